@@ -197,9 +197,8 @@ def test_ignore_rules_and_baselines_tell_environments_apart(audit: Audit) -> Non
     if not (shutil.which("kustomize") or shutil.which("kubectl")):
         pytest.skip("needs kustomize or kubectl")
     assert failing() == [["prod", "test"]]
-    assert audit(". --write-baseline known.json")[0] == 0
-    write("known.json", Path("known.json").read_text().replace("@prod", "@gone"))
-    assert failing("--baseline known.json") == [["prod"]]
+    assert audit(". --only test --write-baseline known.json")[0] == 0 and failing("--baseline known.json") == [["prod"]]
+    assert audit(". --only prod --write-baseline known.json")[0] == 0 and failing("--baseline known.json") == []
     write(".quorate.yaml", {"audit": {"ignore": [{"environment": "pr*", "reason": "not live yet"}]}})
     assert failing() == [["test"]]
 

@@ -14,7 +14,7 @@ from quorate.model.not_judged import Judged, NotJudged, blocking, with_acceptanc
 from quorate.report import junit, sarif, terminal
 from quorate.report.coverage import (
     NOT_JUDGED,
-    Mark,
+    Observation,
     not_judged_sections,
     not_judged_suites,
     with_coverage,
@@ -44,12 +44,14 @@ def test_each_workload_has_one_line_the_worst_first() -> None:
     prod, test = workload("db", "shop-prod", "prod"), workload("db", "shop-test", "test")
     logs = workload("logs", "shop", "prod", "test", release="elk")
     invoices = Judged(ObjectRef("Cluster", "shop", "invoices"), "base/pg.yaml:4", environments=("prod",))
-    marks = [
-        Mark(logs.ref, "warning", "zones-missing", ("prod",)),
-        Mark(prod.ref, "error", "budget-missing", ("prod",)),
-        Mark(test.ref, "error", "budget-missing", ("test",)),
+    observations = [
+        Observation(logs.ref, "warning", "zones-missing", ("prod",)),
+        Observation(prod.ref, "error", "budget-missing", ("prod",)),
+        Observation(test.ref, "error", "budget-missing", ("test",)),
     ]
-    table = workload_table([invoices, logs, prod, test], marks, [release("redis", "yes"), release("web")], VERDICTS)
+    table = workload_table(
+        [invoices, logs, prod, test], observations, [release("redis", "yes"), release("web")], VERDICTS
+    )
     assert (
         text_of(table)
         == """\
@@ -64,8 +66,8 @@ passed      shop          Cluster/invoices                base/pg.yaml:4     non
 
 def test_tenants_of_one_environment_keep_their_lines_also_in_80_columns() -> None:
     tenants = [workload("database", f"tenant-{number}", "prod") for number in range(200)]
-    marks = [Mark(w.ref, "error", "budget-missing", w.environments) for w in tenants]
-    lines = text_of(workload_table(tenants, marks, [], VERDICTS), width=80).splitlines()
+    observations = [Observation(w.ref, "error", "budget-missing", w.environments) for w in tenants]
+    lines = text_of(workload_table(tenants, observations, [], VERDICTS), width=80).splitlines()
     assert len(lines) == 201 and max(map(len, lines)) <= 80
 
 

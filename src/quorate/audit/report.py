@@ -27,7 +27,7 @@ from quorate.model.not_judged import blocking, shown_name
 from quorate.model.wording import join_words, plural
 from quorate.report.coverage import (
     NOT_JUDGED,
-    Mark,
+    Observation,
     count_of,
     coverage_data,
     in_environments,
@@ -535,7 +535,7 @@ def audit_document(report: Report, format: str = "table") -> Document:
     not_counted = [Item(f"{check}, {where}: {why}") for check, where, why in accepted(result) if report.show_ignored]
     blocks = [
         Gap(),
-        workload_table(result.judged, _marks(report, rows), result.not_judged, VERDICTS)
+        workload_table(result.judged, _observations(report, rows), result.not_judged, VERDICTS)
         if has_overview
         else Table(HEADINGS, [_row(row, report, is_page) for row in rows], right=(0,), prose=MIN_TEXT_WIDTH),
         *optional("How to fix them" if len(rows) > 1 else "How to fix it", _fixes(report, rows, format, has_overview)),
@@ -555,19 +555,19 @@ def audit_document(report: Report, format: str = "table") -> Document:
     return Document(f"Audit of {report.subject}", [counts, *blocks] if is_page else [*blocks, counts], report.verdict)
 
 
-def _marks(report: Report, rows: Sequence[FindingRow]) -> Iterator[Mark]:
+def _observations(report: Report, rows: Sequence[FindingRow]) -> Iterator[Observation]:
     shown = [row for row, _ in fixes_to_show(report, rows)]
     numbers, examples = {row.number for row in shown}, {row.finding.check: row.number for row in shown}
     for row in rows:
         link = f"finding-{row.number if row.number in numbers else examples[row.finding.check]}"
         for f in (row.finding, *row.alike):
-            yield Mark(f.workload or f.subject, f.severity, f.check, f.environments, shown_place(f.place), link)
+            yield Observation(f.workload or f.subject, f.severity, f.check, f.environments, shown_place(f.place), link)
     for workload in report.result.judged:
         about = (workload.ref, ObjectRef("", workload.ref.namespace, ""), ObjectRef("", "", ""))
         for undecided in (u for u in report.result.undecided if u.subject in about):
             here = tuple(name for name in undecided.environments if name in workload.environments)
             if here or not workload.environments:
-                yield Mark(workload.ref, "unknown", "could not tell", here)
+                yield Observation(workload.ref, "unknown", "could not tell", here)
 
 
 def _name_of(row: FindingRow, with_namespace: bool) -> str:

@@ -250,8 +250,13 @@ def _sharing_a_budget(workload: AuditedWorkload) -> list[AuditedWorkload]:
 
 
 def _parts(workload: AuditedWorkload, obj: Obj) -> Iterator[Obj]:
+    yield obj if workload.scope.is_live else _with_valid_images(obj)
+    yield from objects_around(workload)
+
+
+def objects_around(workload: AuditedWorkload) -> Iterator[Obj]:
+    """Yield its PodDisruptionBudgets, Services, configuration and storage."""
     scope = workload.scope
-    yield obj if scope.is_live else _with_valid_images(obj)
     yield from (*workload.budgets, *workload.context)
     claims = [c for name in named_claims(workload.obj) if (c := scope.get(CLAIMS, name)) is not None]
     yield from claims

@@ -3,17 +3,19 @@
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, replace
 
-from quorate.checks.resources import CLAIMS, CLASSES, DEPLOYMENTS, SETS, VOLUMES
+from quorate.checks.resources import CLASSES, DEPLOYMENTS, SETS
 from quorate.checks.scope import AuditedWorkload, Scope, scopes_of
+from quorate.checks.trial import objects_around
 from quorate.kube import Obj
-from quorate.kube.claims import DEFAULT_CLASS, storage_class_name
-from quorate.kube.objects import annotations_of, field_at, name_of
+from quorate.kube.claims import DEFAULT_CLASS
+from quorate.kube.objects import annotations_of, field_at
 from quorate.kube.selectors import matches
 from quorate.model.discovery import manifest_of
 from quorate.model.evidence import Evidence
 from quorate.model.fix import ObjectRef
 from quorate.model.manifests import Manifest
-from quorate.model.workload import as_rehearsed, named_claims, pod_labels
+from quorate.model.workload import as_rehearsed, pod_labels
+from quorate.rehearse.fix_evaluation import related_sets
 from quorate.sources.manifests.reader import evidence_of
 
 NAMED_BY_PODS = {
@@ -26,7 +28,7 @@ FOR_ALL_PODS = ("limitranges", "resourcequotas")
 
 @dataclass(frozen=True, slots=True)
 class Group:
-    """Workloads that form an application, depend on each other, or share a PodDisruptionBudget or a PVC.
+    """Workloads that form an application, depend on each other, or share a PodDisruptionBudget, a PVC or a scheduling rule.
 
     refs        of the StatefulSets and Deployments, also those that an operator would make
     workloads   those of them that are complete enough to be understood
@@ -40,12 +42,13 @@ class Group:
 
 def groups_of(scope: Scope) -> Iterator[Group]:
     """Yield the groups of a namespace. A malformed StatefulSet is a group, too: the API server will say what is wrong."""
-    by_tie: dict[object, list[AuditedWorkload]] = {}
-    for workload in scope.workloads:
-        ties = list(_ties(workload))
-        joined = list(dict.fromkeys((*(other for tie in ties for other in by_tie.get(tie, ())), workload)))
-        by_tie |= {tie: joined for member in joined for tie in _ties(member)}
-    for workloads in {id(group): group for group in by_tie.values()}.values():
+    by_title, ties = {w.title: w for w in scope.workloads}, dict[ObjectRef, list[str]]()
+    for w in scope.workloads:
+        ties.setdefault(w.written, []).extend((w.title, *(peer.title for peer in w.peers)))
+        ties[w.written] += w.application.stores if w.application else ()
+    related = [obj for w in scope.workloads for obj in (as_rehearsed(w.obj), *w.budgets)]
+    for titles in related_sets(related, ties.values()):
+        workloads = [workload for title, workload in by_title.items() if title in titles]
         objects = (obj for workload in workloads for obj in _objects_of(workload))
         refs = tuple(workload.ref for workload in workloads)
         yield Group(refs, tuple(workloads), _written(scope.evidence, dict.fromkeys(map(ObjectRef.of, objects)), refs))
@@ -61,26 +64,16 @@ def without_others(manifests: Sequence[Manifest], others: Collection[str]) -> li
     return list({(m.source, ObjectRef.of(m.obj)): m for m in kept}.values())
 
 
-def _ties(workload: AuditedWorkload) -> Iterator[object]:
-    yield from (workload.written, *map(ObjectRef.of, workload.budgets))
-    yield from ((CLAIMS, name) for name in named_claims(workload.obj))
-    yield from (workload.application.title, *workload.application.stores) if workload.application else ()
-
-
 def _objects_of(workload: AuditedWorkload) -> Iterator[Obj]:
     scope, translation = workload.scope, workload.translation
-    yield from (workload.obj, *workload.budgets, *workload.context, *_companions(workload))
+    yield from (workload.obj, *objects_around(workload), *_companions(workload))
     yield from (m.obj for m in (translation.resource, *translation.related)) if translation else ()
     yield from (obj for resource in FOR_ALL_PODS for obj in scope.list(resource))
     # A PodDisruptionBudget or a Service of its name that misses its pods is to be corrected, not to be added.
     named = [(resource, workload.name) for resource in ("poddisruptionbudgets.policy", "services")]
     named += [(resource, workload.pod_spec.get(key) or "") for resource, key in NAMED_BY_PODS.items()]
     yield from filter(None, (scope.get(*pair) for pair in (*named, ("namespaces", scope.namespace))))
-    claims = [claim for name in named_claims(workload.obj) if (claim := scope.get(CLAIMS, name))]
-    classes = {storage_class_name(claim) for claim in (*claims, *workload.templates)}
-    yield from claims
-    yield from (c for c in scope.list(CLASSES) if name_of(c) in classes or DEFAULT_CLASS in annotations_of(c))
-    yield from (volume for volume in scope.list(VOLUMES) if storage_class_name(volume) in classes)
+    yield from (c for c in scope.list(CLASSES) if DEFAULT_CLASS in annotations_of(c))
 
 
 def _companions(workload: AuditedWorkload) -> Iterator[Obj]:

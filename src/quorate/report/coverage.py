@@ -50,7 +50,7 @@ def in_environments(environments: Iterable[str]) -> str:
 
 
 @dataclass(frozen=True, slots=True)
-class Mark:
+class Observation:
     """What was found about an object. `label`: the check or the drill. `link`: the id of the Section with the details."""
 
     ref: ObjectRef
@@ -64,22 +64,27 @@ class Mark:
 @dataclass(slots=True)
 class _Line:
     workloads: list[Judged] = field(default_factory=list)
-    marks: list[Mark] = field(default_factory=list)
+    observations: list[Observation] = field(default_factory=list)
 
 
 def workload_table(
-    judged: Sequence[Judged], marks: Iterable[Mark], not_judged: Sequence[NotJudged], verdicts: Sequence[str]
+    judged: Sequence[Judged],
+    observations: Iterable[Observation],
+    not_judged: Sequence[NotJudged],
+    verdicts: Sequence[str],
 ) -> Table:
-    """Return a row for each workload. `verdicts`: the worst first, NOT_JUDGED among them; the last is that without marks."""
+    """Return a row for each workload. `verdicts`: the worst first, NOT_JUDGED among them; the last is that without observations."""
     missing = (n for n in blocking(not_judged) if n.stateful == "yes")
-    lines = _lines(judged, [*marks, *(Mark(n.ref, NOT_JUDGED, "", n.environments, n.place) for n in missing)])
+    lines = _lines(
+        judged, [*observations, *(Observation(n.ref, NOT_JUDGED, "", n.environments, n.place) for n in missing)]
+    )
     namespaces = {w.ref.namespace for line in lines for w in line.workloads} - {""}
     has_places = any(w.place for line in lines for w in line.workloads)
     headings = ("Result", "Namespace" * (len(namespaces) > 1), "Workload", "File" * has_places, "Findings")
     rows = []
     for line in lines:
-        line.marks.sort(key=lambda mark: verdicts.index(mark.verdict))
-        first, verdict = line.workloads[0], line.marks[0].verdict if line.marks else verdicts[-1]
+        line.observations.sort(key=lambda one: verdicts.index(one.verdict))
+        first, verdict = line.workloads[0], line.observations[0].verdict if line.observations else verdicts[-1]
         cells: Sequence[Text] = (
             status(verdict),
             _first_of(w.ref.namespace for w in line.workloads),
@@ -98,7 +103,7 @@ def workload_table(
     )
 
 
-def _lines(judged: Sequence[Judged], marks: Sequence[Mark]) -> list[_Line]:
+def _lines(judged: Sequence[Judged], observations: Sequence[Observation]) -> list[_Line]:
     """Workloads share a line if they are one resource, or one manifest that environments put into different namespaces."""
     lines: list[_Line] = []
     by_key: dict[object, _Line] = {}
@@ -112,13 +117,13 @@ def _lines(judged: Sequence[Judged], marks: Sequence[Mark]) -> list[_Line]:
             lines.append(line := _Line())
         line.workloads.append(workload)
         by_key |= dict.fromkeys((workload.ref, origin), line)
-    for mark in marks:
+    for one in observations:
         # Objects that belong to no workload, such as released volumes, may be hundreds.
-        key = mark.ref if mark.ref in by_key or not mark.label else (mark.ref.kind, mark.label, mark.place)
+        key = one.ref if one.ref in by_key or not one.label else (one.ref.kind, one.label, one.place)
         if key not in by_key:
-            by_key[key] = _Line([Judged(mark.ref, mark.place, environments=mark.environments)])
+            by_key[key] = _Line([Judged(one.ref, one.place, environments=one.environments)])
             lines.append(by_key[key])
-        by_key[key].marks.append(mark)
+        by_key[key].observations.append(one)
     return lines
 
 
@@ -129,17 +134,17 @@ def _first_of(texts: Iterable[str]) -> str:
 
 def _findings(line: _Line) -> Iterator[Span]:
     """Yield the parts of "budget-missing, spread-missing in prod; passes in test"."""
-    labels: dict[str, list[Mark]] = {}
-    for mark in line.marks:
-        labels.setdefault(mark.label, []).append(mark)
+    labels: dict[str, list[Observation]] = {}
+    for one in line.observations:
+        labels.setdefault(one.label, []).append(one)
     by_environments: dict[str, list[Span]] = {}
-    for label, marks in labels.items():
-        count = len({mark.ref for mark in marks if not mark.environments})
+    for label, observations in labels.items():
+        count = len({one.ref for one in observations if not one.environments})
         text = (label or "see below") + (f" ({count} objects)" if count > 1 else "")
-        where = in_environments(name for mark in marks for name in mark.environments)
-        by_environments.setdefault(where, []).append(Span(text, link=marks[0].link))
-    marked = {name for mark in line.marks for name in mark.environments}
-    if rest := in_environments(name for w in line.workloads for name in w.environments if name not in marked):
+        where = in_environments(name for one in observations for name in one.environments)
+        by_environments.setdefault(where, []).append(Span(text, link=observations[0].link))
+    observed = {name for one in line.observations for name in one.environments}
+    if rest := in_environments(name for w in line.workloads for name in w.environments if name not in observed):
         by_environments[rest] = [Span("none", "dim")]
     for number, (where, parts) in enumerate(by_environments.items()):
         for position, part in enumerate(parts):

@@ -22,7 +22,7 @@ from quorate.rehearse.report.formats import (
 )
 from quorate.report.coverage import (
     NOT_JUDGED,
-    Mark,
+    Observation,
     coverage_data,
     in_environments,
     not_judged_counts,
@@ -96,8 +96,8 @@ def _document(rehearsal: Rehearsal, verbose: bool, format: str) -> Document:
         return replace(own, blocks=blocks, status=verdict) if unknown else own
     parts = sorted(rehearsal.parts, key=_worst_first)
     shown = parts if verbose or format == "html" else parts[:MAX_DETAILS]
-    marks = (mark for number, part in enumerate(parts) for mark in _marks(part, f"part-{number}"))
-    blocks = [Gap(), workload_table(rehearsal.judged, marks, rehearsal.not_judged, VERDICTS)] if parts else []
+    observations = (one for number, part in enumerate(parts) for one in _observations(part, f"part-{number}"))
+    blocks = [Gap(), workload_table(rehearsal.judged, observations, rehearsal.not_judged, VERDICTS)] if parts else []
     blocks += (_details(part, f"part-{number}", format) for number, part in enumerate(shown))
     if len(shown) < len(parts):
         more = f"The drills and fixes of {len(parts) - len(shown)} more are left out: add -v, or select one with --only NAME."
@@ -113,14 +113,14 @@ def _worst_first(part: Part) -> tuple[int, str, str]:
     return WORST_FIRST.index(worst_verdict(part.report)), part.judged[0].ref.namespace, part.judged[0].ref.name
 
 
-def _marks(part: Part, link: str) -> Iterator[Mark]:
+def _observations(part: Part, link: str) -> Iterator[Observation]:
     for workload in part.judged:
         own = [o for o in part.report.outcomes if o.workload in part.applications[workload.ref]]
         worst = min((o.verdict for o in own), key=WORST_FIRST.index, default="skipped")
         drills = [o.drill for o in own if o.verdict == worst] if worst in ("fail", "degraded") else []
         label = some(drills, 2) or ("none" if worst == "pass" else "no drill applies")
         label += " (degraded)" if worst == "degraded" and part.environments else ""  # it may fail in another
-        yield Mark(workload.ref, worst, label, workload.environments, workload.place, link)
+        yield Observation(workload.ref, worst, label, workload.environments, workload.place, link)
 
 
 def _details(part: Part, id: str, format: str) -> Section:
