@@ -93,6 +93,5 @@ class Selection:
         is_for_others = "StorageClass" in kinds or (kinds & CONTEXT_KINDS and not kinds & {*WORKLOADS, *declaring})
         if kinds & PARENT_KINDS or (is_for_others and all(file.name != CHART for file in unit.reads)):
             return True
-        return bool(self._globs or kinds & (declaring | CONTEXT_KINDS)) and self._repository.mentions(
-            unit.reads, self._words
-        )
+        may_lead_there = bool(self._globs or kinds & (declaring | CONTEXT_KINDS))
+        return may_lead_there and self._repository.mentions(unit.reads, self._words, whole=not self._globs)

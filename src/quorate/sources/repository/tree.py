@@ -129,11 +129,12 @@ class Repository:
                 self._kinds[file] = frozenset()
         return self._kinds[file]
 
-    def mentions(self, files: Iterable[Path], words: Sequence[str]) -> bool:
-        """Whether one of the files has one of the words."""
+    def mentions(self, files: Iterable[Path], words: Sequence[str], *, whole: bool = False) -> bool:
+        """Whether one of the files has one of the words; unless `whole`, also as a part of another."""
+        pattern = re.compile((r"\b(%s)\b" if whole else "%s") % "|".join(map(re.escape, words)))
         for file in files if words else ():
             with suppress(FileError):
-                if any(map(self.text(file).__contains__, words)):
+                if pattern.search(self.text(file)):
                     return True
         return False
 

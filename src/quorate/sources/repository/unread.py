@@ -59,8 +59,6 @@ def opaque(name: str, text: str) -> NotJudged | None:
         return absent(name, name, "it is encrypted with git-crypt", unlock)
     if text.startswith("version https://git-lfs"):
         return absent(name, name, "it is a pointer of Git LFS", Fix("Fetch it", (Command(("git", "lfs", "pull")),)))
-    if text.startswith("$ANSIBLE_VAULT"):
-        return NotJudged(name, name, "it is encrypted with Ansible Vault", render_elsewhere(), "no")
     if re.search(r"""^\s{0,4}"?kind"?: "?ENC\[""", text, re.MULTILINE):
         return absent(name, name, "it is encrypted with SOPS", decrypt())
     return None
