@@ -1,7 +1,10 @@
 """Kustomizations, built by the real kustomize."""
 
 import json
+from functools import partial
+from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
+from threading import Thread
 
 import pytest
 from tests.sources.repository.folders import budget, manifest, needs, not_judged, read, replicas, stateful_set, write
@@ -165,3 +168,19 @@ def test_a_missing_program_is_named(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("PATH", "")
     (given,) = read("overlays/dev")
     assert [item.next_step.title.split(" (")[0] for item in given.not_judged] == ["Install kustomize"]
+
+
+def test_a_remote_base_is_fetched_and_then_serves_offline(repository: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setenv("no_proxy", "127.0.0.1")
+    write({"../served/v1.0.0/db.yaml": stateful_set(), "more.yaml": PATCH})
+    handler = partial(SimpleHTTPRequestHandler, directory=str(repository.parent / "served"))
+    with ThreadingHTTPServer(("127.0.0.1", 0), handler) as server:
+        url = f"http://127.0.0.1:{server.server_port}/v1.0.0/db.yaml"
+        write({"kustomization.yaml": f"resources: ['{url}']\npatches: [{{path: more.yaml}}]"})
+        Thread(target=server.serve_forever, args=(0.01,)).start()
+        try:
+            before, online = read(), read_environments(["."])
+        finally:
+            server.shutdown()
+    assert not_judged(before) == {url: "maybe"}
+    assert replicas(online) == replicas(read()) == {"": {"db": 5}}
