@@ -7,6 +7,7 @@ from quorate.kube import Obj
 from quorate.kube.objects import metadata_of
 
 CLUSTER_SCOPED = frozenset({"StorageClass", "PriorityClass", "Namespace", "PersistentVolume", "RuntimeClass"})
+SHARED = ("Namespace", "CustomResourceDefinition")
 HELM_HOOK = "helm.sh/hook"
 
 
@@ -142,7 +143,9 @@ def latest(manifests: Sequence[Manifest]) -> tuple[list[Manifest], list[str]]:
         key = (obj["apiVersion"].rpartition("/")[0], obj["kind"], namespace, name)
         old = by_object.pop(key, None)
         is_same = old is not None and obj["metadata"].get("uid", "") == old.obj["metadata"].get("uid")
-        if old is not None and not is_same:  # an export may contain an object several times
+        # An export may contain an object several times, and applications may share one.
+        is_shared = old is not None and manifest.applications and (old.obj == obj or obj["kind"] in SHARED)
+        if old is not None and not (is_same or is_shared):
             replaced.setdefault(key, []).append(old.source)
         by_object[key] = manifest
     if not replaced:

@@ -169,10 +169,11 @@ def test_sources() -> None:
         *(from_source("oci", "OCIRepository"), source("OCIRepository", "oci", url="oci://example.org/c")),
         source("GitRepository", "flux-system", url=URL),
         from_source("part", "ExternalArtifact", "./own"),
-        resource("source.extensions.fluxcd.io/v1beta1", "ArtifactGenerator", "parts", spec=generator),
+        kustomization("parts", "parts"),
         kustomization("remote", "apps", kubeConfig={"secretRef": {"name": "edge-kubeconfig"}}),
     )
-    found = read(cluster("one", *objects) | {"apps/db.yaml": stateful_set()})
+    parts = resource("source.extensions.fluxcd.io/v1beta1", "ArtifactGenerator", "parts", spec=generator)
+    found = read(cluster("one", *objects) | {"apps/db.yaml": stateful_set(), "parts/all.yaml": parts})
     assert (replicas(found["one"]), replicas(found["edge"])) == ({"mirror/db": 1, "part/db": 1}, {"/db": 1})
     assert sorted(reasons(found["one"]).values()) == [
         f"it comes from another repository, {url}"
@@ -222,3 +223,9 @@ def test_an_implied_cluster_beside_another_environment() -> None:
         "apps/db.yaml": stateful_set(),
     }
     assert set(read(files | {"start/apps.yaml": kustomization("apps", "apps")})) == {"edge", "in-cluster"}
+
+
+def test_what_two_kustomizations_apply_alike_is_no_conflict() -> None:
+    files = {f"clusters/one/{file}.yaml": kustomization(file[-1], "apps") for file in ("a", "more/b")}
+    given = read(files | {"apps/db.yaml": stateful_set()})["one"]
+    assert ([m.obj["kind"] for m in given.documents].count("Kustomization"), given.remarks) == (2, ())

@@ -156,13 +156,13 @@ class ApplicationSet:
         """Return each value with its parameters put into all its texts. Go templates take one run of helm."""
         if not self.is_go:
             return [_mapped(value, partial(_replaced, row)) for value, row in jobs]
-        asked: list[Obj] = []
+        requests: list[Obj] = []
         for value, row in jobs:
             texts: list[str] = []
             _mapped(value, texts.append)
-            asked += [{"text": _for_helm(text), "parameters": row} for text in texts]
-        chart = Chart(str(GO_TEMPLATES), inline=(json.dumps({"jobs": json.dumps(asked)}),))
-        results = iter(render(chart)[0].obj["results"] if asked else ())
+            requests += [{"text": _for_helm(text), "parameters": row} for text in texts]
+        chart = Chart(str(GO_TEMPLATES), inline=(json.dumps({"jobs": json.dumps(requests)}),))
+        results = iter(render(chart)[0].obj["results"] if requests else ())
         return [_mapped(value, lambda _: next(results)) for value, _ in jobs]
 
     def _needs_server(self, reason: str) -> RenderError:

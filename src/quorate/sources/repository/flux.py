@@ -43,7 +43,12 @@ def find(repository: Repository) -> Declared:
     if not repository.claimed.issuperset(file for unit in units for file in unit.reads):
         return units
     taken = {unit.environment for unit in units}
-    return [_implied(repository, unit, taken) for unit in outermost(repository, {"Kustomization"}, KUSTOMIZATION[0])]
+    units = [_implied(repository, unit, taken) for unit in outermost(repository, {"Kustomization"}, KUSTOMIZATION[0])]
+    return [
+        u
+        for u in units
+        if not any(u.environment and u.environment == other.environment and u.reads < other.reads for other in units)
+    ]
 
 
 def _bootstrapped(repository: Repository) -> Iterator[tuple[Path, Manifest]]:

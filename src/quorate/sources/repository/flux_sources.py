@@ -1,9 +1,10 @@
 """The sources of Flux: where a Kustomization or a HelmRelease gets its files."""
 
+from itertools import chain
 from pathlib import Path, PurePosixPath
 
 from quorate.kube import Obj
-from quorate.kube.objects import namespace_of, spec_of
+from quorate.kube.objects import name_of, namespace_of, spec_of
 from quorate.model.fix import Fix
 from quorate.model.manifests import Manifest
 from quorate.sources.manifests.programs import RenderError
@@ -11,6 +12,7 @@ from quorate.sources.repository.references import checkout_of, folder_in, look_u
 from quorate.sources.repository.units import Context
 
 SOURCES = "source.toolkit.fluxcd.io"
+GENERATOR = ("source.extensions.fluxcd.io", "ArtifactGenerator")
 BOOTSTRAP = "flux-system"
 """The namespace of Flux, and the name of the source and of the Kustomization with which a cluster begins."""
 
@@ -37,7 +39,9 @@ def folder_of(context: Context, owner: Manifest, ref: Obj, path: str) -> Path:
 
 def _in_artifact(context: Context, owner: Manifest, name: str, path: str) -> Path:
     """Follow a path back through the ArtifactGenerator that copies folders into this artifact."""
-    for generator in (spec_of(manifest.obj) for manifest in context.all("ArtifactGenerator")):
+    written = context.repository.objects(*GENERATOR, everywhere=True)
+    applied = (look_up(context, *GENERATOR, "", name_of(manifest.obj)) for manifest in written)  # it waits for them
+    for generator in (spec_of(m.obj) for m in chain(context.all(GENERATOR[1]), applied) if m):
         sources = {source["alias"]: source for source in generator["sources"] if source["kind"] != "ExternalArtifact"}
         copies = [copy for artifact in generator["artifacts"] if artifact["name"] == name for copy in artifact["copy"]]
         for copy in reversed(copies):
