@@ -8,7 +8,7 @@ import pytest
 from tests.audit.auditing import audited, example, manifests
 
 from quorate.audit.api import run_audit
-from quorate.audit.engine import AuditResult, audit
+from quorate.audit.engine import AuditResult, audit, combined
 from quorate.audit.simulations import WorldSimulator
 from quorate.checks.registry import check_named
 from quorate.checks.scope import Scope
@@ -86,6 +86,16 @@ def test_an_environment_whose_audit_fails_is_named_and_the_others_are_judged() -
     result = run_audit([bad, good], [CHECK], jobs=1)
     assert [f.environments for f in result.findings] == [("prod",)] and result.exit_code("error") == 2
     assert [entry.name for entry in result.not_judged] == ["test"]
+
+
+def test_one_mistake_of_several_environments_is_one_finding_whatever_the_durations() -> None:
+    def result(environment: str, proof: Proof) -> AuditResult:
+        own = audited_with(proof, [etcd("db")])
+        return replace(own, findings=tuple(replace(f, environments=(environment,)) for f in own.findings))
+
+    milder = Simulated("stops writes for 3s", at_most="warning")
+    results = [result("a", Simulated("stops writes for 16s")), result("b", Simulated("for 17s")), result("c", milder)]
+    assert [f.environments for f in combined(results).findings] == [("a", "b"), ("c",)]
 
 
 def test_a_check_that_fails_could_not_tell() -> None:

@@ -99,6 +99,7 @@ def test_kafka_without_volumes_is_an_error_and_loses_writes() -> None:
     [
         ([cluster(postgresql={"synchronous": {"number": 2}})], [cluster(postgresql={"synchronous": {"number": 1}})]),
         ([cluster(), scheduled("0 2 * * *")], [cluster(), scheduled("0 0 2 * * *")]),
+        ([cluster(), scheduled("0 4 * * *")], [cluster(), scheduled("0 0 4 * *")]),
         ([cluster(plugins=[{"isWALArchiver": True}])], [cluster(plugins=[{"isWALArchiver": True, "enabled": False}])]),
         (
             [

@@ -1,7 +1,7 @@
 """The main path of an audit: detect, simulate, judge."""
 
 import re
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Hashable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from itertools import chain
 from typing import Literal
@@ -121,7 +121,7 @@ def combined(results: Sequence[AuditResult], source: str = "") -> AuditResult:
     return AuditResult(
         results[0].kind if results else "manifests",
         source or ", ".join(dict.fromkeys(r.source for r in results)),
-        tuple(sorted(merge_environments(f for r in results for f in r.findings), key=_worst_first)),
+        tuple(sorted(merge_environments((f for r in results for f in r.findings), _same_change), key=_worst_first)),
         merge_environments(u for r in results for u in r.undecided),
         checks,
         {id: why for r in results for id, why in r.skipped.items() if id not in checks},
@@ -131,6 +131,13 @@ def combined(results: Sequence[AuditResult], source: str = "") -> AuditResult:
         {id: severity for r in results for id, severity in r.severities.items()},
         tuple(Ignored(what, *why) for why, findings in ignored.items() for what in merge_environments(findings)),
     )
+
+
+def _same_change(finding: Finding) -> Hashable:
+    """One mistake with one remedy is one finding, even if its simulations took a second more or less."""
+    values = finding.fix.values
+    fix = replace(finding.fix, values=values if values and values.values else None)
+    return finding.key, finding.place, finding.severity, finding.message, finding.proof.kind, fix
 
 
 # Where a manifest stands. The lines of what helm has made, or of a pipe, are in no file.

@@ -1,6 +1,6 @@
 """What a command has judged, and what the input has beyond that. The latter is named in every report, and is no pass."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Hashable, Iterable, Sequence
 from dataclasses import dataclass, replace
 from fnmatch import fnmatchcase
 from typing import Any, Literal, TypeVar
@@ -113,13 +113,14 @@ def with_acceptances(not_judged: Iterable[NotJudged], acceptances: Sequence[Acce
     return merge_environments(replace(entry, accepted=reason(entry)) for entry in split_environments(not_judged))
 
 
-def merge_environments(items: Iterable[T]) -> tuple[T, ...]:
-    """Return one item for all that differ only in their field `environments`."""
-    merged: dict[Any, dict[str, None]] = {}
+def merge_environments(items: Iterable[T], key: Callable[[T], Hashable] = lambda item: item) -> tuple[T, ...]:
+    """Return the first of all items that have the same key but for their field `environments`, with those of all."""
+    merged: dict[Hashable, tuple[Any, dict[str, None]]] = {}
     item: Any
     for item in items:
-        merged.setdefault(replace(item, environments=()), {}).update(dict.fromkeys(item.environments))
-    return tuple(replace(item, environments=tuple(names)) for item, names in merged.items())
+        _, names = merged.setdefault(key(replace(item, environments=())), (item, {}))
+        names.update(dict.fromkeys(item.environments))
+    return tuple(replace(item, environments=tuple(names)) for item, names in merged.values())
 
 
 def split_environments(items: Iterable[T]) -> list[T]:

@@ -74,8 +74,9 @@ def test_what_cannot_be_had_is_left_out_and_the_rest_is_built() -> None:
                 resources: [db.yaml, secret.yaml, keys, "https://example.org/mq?ref=v1.0.0"]
                 patches: [{path: mq.yaml}, {path: more.yaml}]
                 secretGenerator: [{name: a, envs: [a.env], literals: [a=b]}]
+                replicas: [{name: mq, count: 1}, {name: queue, count: 2}]
             """,
-            "db.yaml": stateful_set(),
+            "db.yaml": stateful_set() + "---\n" + stateful_set("queue"),
             "more.yaml": PATCH,
             "mq.yaml": PATCH.replace("db", "mq"),
             "keys/kustomization.yaml": "generators: [ksops.yaml]",
@@ -83,7 +84,7 @@ def test_what_cannot_be_had_is_left_out_and_the_rest_is_built() -> None:
         }
     )
     (given,) = read()
-    assert replicas([given]) == {"": {"db": 5}}
+    assert replicas([given]) == {"": {"db": 5, "queue": 2}}
     remote = "https://example.org/mq?ref=v1.0.0"
     assert not_judged([given]) == {"secret.yaml": "no", remote: "maybe", "ksops/keys": "no", "a.env": "no"}
     assert [m.obj["kind"] for m in given.manifests if kustomize.is_incomplete(m)] == ["Secret"]

@@ -159,8 +159,9 @@ backups:
 - {if: "${archives}", text: its WAL archive}
 
 mistakes:
+# With an hour in the third field it runs daily, which is probably meant: seconds in front would make that monthly.
 - for-each: {schedule: "${schedules}"}
-  if: ${schedule.spec.schedule.matches(r"^\s*(\S+\s+){4}\S+\s*$")}
+  if: ${schedule.spec.schedule.matches(r"^\s*(\S+\s+){2}\*\s+\S+\s+\S+\s*$")}
   written-in: ${schedule}
   field: spec.schedule
   message: the schedule "${schedule.spec.schedule}" has five fields, but the first one is the second, not the minute

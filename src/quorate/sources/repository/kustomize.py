@@ -174,6 +174,8 @@ class Overlay:
 
     def _file(self, folder: Path, name: str) -> str:
         """Copy a file, and return its name in the copy. Raises FileError."""
+        if re.match(REMOTE, name):
+            raise FileError(f"{name} is not fetched: only resources are", Fix("Copy it into the repository"))
         file = self._repository.resolve(folder, name)
         self._reads.update((file, Path(os.path.normpath(folder / name))))
         content = self._repository.read(file)
@@ -377,7 +379,7 @@ class Overlay:
         return files
 
     def _with_targets(self, folder: Path, kustomization: Obj) -> Obj:
-        """A patch for an object that was left out fails the build, unless it names its target."""
+        """A patch or `replicas` for an object that was left out fails the build; a patch with a target does not."""
         merged = kustomization.get("patchesStrategicMerge") or ()
         patches = []
         for entry in (*({"patch" if "\n" in p else "path": p} for p in merged), *(kustomization.get("patches") or ())):
@@ -387,7 +389,11 @@ class Overlay:
                 {"patch": json.dumps(obj), "target": {"kind": obj["kind"], "name": re.escape(name_of(obj))}}
                 for obj in objects
             ] or [entry]
-        return kustomization | {"patchesStrategicMerge": [], "patches": patches}
+        for entry in mappings_in(kustomization.get("replicas")):
+            change = [{"op": "add", "path": "/spec/replicas", "value": entry.get("count", 0)}]
+            target = {"kind": "Deployment|StatefulSet|ReplicaSet", "name": re.escape(str(entry.get("name")))}
+            patches.append({"patch": json.dumps(change), "target": target})
+        return kustomization | {"patchesStrategicMerge": [], "patches": patches, "replicas": []}
 
     def _run(self, files: Files, run: Callable[[Path], str]) -> Iterator[tuple[Obj, str, int]]:
         """Yield (object, its file relative to the root, its line). Raises RenderError, ManifestError."""
