@@ -27,7 +27,7 @@ from quorate.testing import Cluster
 ROOT = Path(__file__).parents[2]
 PAGES = [p for p in (ROOT / "README.md", *sorted(ROOT.glob("docs/*.md"))) if "```console" in p.read_text()]
 LEFT_OUT = re.compile(r"<!-- not run by tests: (.+?): (.+?) -->")
-OTHER_PROGRAMS = ("curl", "dig", "helm", "jq", "kubectl", "zcat")
+OTHER_PROGRAMS = ("curl", "dig", "flux", "helm", "jq", "kubectl", "zcat")
 """Not every machine has them. Commands that use a missing one are skipped."""
 PATIENCE = 180.0
 """Seconds after which a command hangs; on an idle machine each takes a second."""
@@ -232,7 +232,7 @@ def test_the_commands_of_a_page_run_in_its_order(page: Path, cluster: Cluster, t
     terminal = Terminal(folder, cluster.env)
     try:
         for command, shown in commands:
-            called = command.replace("--chart", "helm ").replace(" -k ", " kubectl ")
+            called = command.replace("--chart", "helm ").replace(" -k ", " kubectl ").replace("gitops", " flux helm ")
             missing = [p for p in OTHER_PROGRAMS if re.search(rf"\b{p} ", called) and not shutil.which(p)]
             missing += ["promtool"] if re.search("--alerts|watch test", command) and program("promtool") is None else []
             if command.startswith(left_out) or missing:
