@@ -9,7 +9,8 @@ from tests.audit.auditing import audited, example, manifests
 from quorate.kube import Obj
 from quorate.kube.patch.json_patch import apply_merge_patch
 from quorate.model.finding import Finding
-from quorate.sources.manifests.reader import ManifestError, check_complete, manifests_in
+from quorate.sources.manifests.documents import complete, documents_in
+from quorate.sources.manifests.reader import ManifestError
 from quorate.sources.repository.reader import read_documents
 
 HEAD = "apiVersion: v1\nkind: Service\nmetadata: {name: a}\n"
@@ -90,7 +91,7 @@ def test_a_budget_that_lets_all_members_go() -> None:
 @pytest.mark.parametrize("text", [HEAD + HEAD, "- " + HEAD.replace("\n", "\n  ")])
 def test_objects_that_kubectl_would_not_read(text: str) -> None:
     with pytest.raises(ManifestError, match=r"4: --- is missing|found a list"):
-        check_complete(manifests_in(text, strict=False))
+        complete(*documents_in(text, "a.yaml"))
 
 
 def test_a_link_to_nothing(tmp_path: Path) -> None:

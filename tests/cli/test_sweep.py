@@ -41,6 +41,15 @@ def test_the_same_report_in_one_process_and_in_two() -> None:
     ]
 
 
+def test_a_custom_resource_leads_to_what_its_operator_made() -> None:
+    queue = {"apiVersion": "example.org/v1", "kind": "Queue", "metadata": {"name": "a", "namespace": "prod"}}
+    done = run("sweep", "-", "--seeds", "1", stdin=json.dumps({**queue, "spec": {"replicas": 3, "storage": "1Gi"}}))
+    text = " ".join(done.stderr.split())
+    assert done.returncode == 2 and "Queue/prod/a at <stdin>:1 is not judged: it has replicas and storage" in text
+    assert "kubectl get sts,deploy,pod,pvc,pdb,svc,cm -n prod -o yaml" in text
+    assert "quorate rehearse --from-cluster" in text
+
+
 def test_the_command_of_a_bad_seed_gives_the_same_row() -> None:
     sweep = report_of(ETCD, "--drill", "leader-hangs", "--seeds", "5", "--set", "takeover=4s,9s", "--zones", "1")
     assert [row["parameters"] for row in sweep["rows"]] == [

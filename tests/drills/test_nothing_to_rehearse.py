@@ -11,7 +11,6 @@ from quorate.drills.nothing_to_rehearse import nothing_to_rehearse
 from quorate.model.manifests import Manifest
 
 CLAIM = {"volumes": [{"name": "data", "persistentVolumeClaim": {"claimName": "files"}}]}
-MEMBERS = {"replicas": 3, "storage": "1Gi"}
 
 
 def message(source: str, api_version: str, kind: str, *, spec: Any = None, **meta: Any) -> str:
@@ -45,46 +44,10 @@ def test_a_web_application() -> None:
     assert "runs no software that is known to hold data (if it does, say which: quorate.dev/judged-as)" in text
 
 
-def test_custom_resources_lead_to_what_their_operator_made() -> None:
-    text = message("a.yaml:1", "example.org/v1", "Queue", spec=MEMBERS, namespace="prod")
-    assert "an operator makes the pods of Queue a" in text
-    assert "quorate rehearse --from-cluster -n prod" in text
-    assert "kubectl get sts,deploy,pod,pvc,pdb,svc,cm -n prod -o yaml | quorate rehearse -" in text
-
-
 def custom(api_version: str, kind: str, name: str, spec: Any = None, **meta: Any) -> Manifest:
     return Manifest(
         "a.yaml:1", {"apiVersion": api_version, "kind": kind, "metadata": {"name": name, **meta}, "spec": spec}
     )
-
-
-KAFKA = "kafka.strimzi.io/v1beta2"
-WEB = custom("apps/v1", "Deployment", "web", {"replicas": 2})
-
-
-@pytest.mark.parametrize(
-    ("manifests", "title", "command"),
-    [
-        (
-            [
-                custom(KAFKA, "KafkaTopic", "orders"),
-                custom(KAFKA, "KafkaNodePool", "broker", MEMBERS),
-                custom(KAFKA, "Kafka", "main", {"kafka": MEMBERS}),
-            ],
-            "Kafka main",
-            "kubectl get kafka.kafka.strimzi.io -A",
-        ),
-        (
-            [WEB, custom("postgresql.cnpg.io/v1", "Cluster", "pg", MEMBERS, namespace="db")],
-            "Cluster pg",
-            "quorate rehearse --from-cluster -n db,",
-        ),
-    ],
-)
-def test_the_custom_resource_with_members_is_named(manifests: list[Manifest], title: str, command: str) -> None:
-    text = nothing_to_rehearse(manifests)
-    assert f"an operator makes the pods of {title}." in text and command in text
-    assert text.endswith("-o yaml | quorate rehearse -")
 
 
 def test_custom_resources_without_pods_have_no_members() -> None:
@@ -104,12 +67,5 @@ def test_other_workloads_can_be_played_by_hand(kind: str, spec: Any) -> None:
     assert "kubectl apply -f k8s/a.yaml && quorate fault inject node-down node-0" in text
 
 
-@pytest.mark.parametrize(
-    ("skipped", "expected"),
-    [
-        ("", "these manifests contain no StatefulSet with replicas."),
-        ("values.yaml:1", "quorate rehearse --chart CHART -f values.yaml"),
-    ],
-)
-def test_no_objects_at_all(skipped: str, expected: str) -> None:
-    assert expected in nothing_to_rehearse([], skipped)
+def test_no_objects_at_all() -> None:
+    assert "these manifests contain no StatefulSet with replicas." in nothing_to_rehearse([])

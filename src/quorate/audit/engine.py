@@ -1,6 +1,5 @@
 """The main path of an audit: detect, simulate, judge."""
 
-import re
 from collections.abc import Callable, Hashable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from itertools import chain
@@ -24,6 +23,7 @@ from quorate.model.disruption import gate, restarts_pods
 from quorate.model.evidence import Evidence
 from quorate.model.finding import SEVERITIES, Finding, Proof, Severity, Simulated, Unknown, is_at_least, mildest
 from quorate.model.fix import Create, Edit, Fix, ObjectRef, Patch, apply_actions
+from quorate.model.manifests import shown_place
 from quorate.model.not_judged import (
     NOT_DEPLOYED,
     REPORT_IT,
@@ -138,27 +138,6 @@ def _same_change(finding: Finding) -> Hashable:
     values = finding.fix.values
     fix = replace(finding.fix, values=values if values and values.values else None)
     return finding.key, finding.place, finding.severity, finding.message, finding.proof.kind, fix
-
-
-# Where a manifest stands. The lines of what helm has made, or of a pipe, are in no file.
-
-STDIN = "<stdin>"
-
-
-def is_written(place: str) -> bool:
-    """Whether the place is a line of a file that people edit."""
-    file, _, line = place.rpartition(":")
-    return line.isdigit() and file != STDIN
-
-
-def file_of(place: str) -> str:
-    """Return the file with the manifest, or the one that it is made from; "" if there is none."""
-    file = re.sub(r":\d+$", "", place)
-    return "" if file == STDIN else file
-
-
-def shown_place(place: str) -> str:
-    return place if is_written(place) else file_of(place)
 
 
 # Workloads that the checks cannot judge as they are written. Their silence about such a workload is no pass.

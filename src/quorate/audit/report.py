@@ -8,7 +8,7 @@ from pathlib import PurePath
 from typing import Any
 
 from quorate.audit.configuration import objects_by_ref
-from quorate.audit.engine import AuditResult, Ignored, file_of, is_written, shown_place
+from quorate.audit.engine import AuditResult, Ignored
 from quorate.checks.check import Check
 from quorate.checks.registry import check_named
 from quorate.checks.resources import DUMP_AGAIN, NOT_IN_DUMP
@@ -23,6 +23,7 @@ from quorate.model.external_owners import helm_release, owner_of_object
 from quorate.model.finding import NO_FIX, SEVERITIES, Finding, Severity, Simulated, is_at_least
 from quorate.model.fix import ChartValues, Edit, Fix, Manual, ObjectRef, Patch, Wait, one_for_each_object, value_at
 from quorate.model.kubectl import commands_for, compact_yaml
+from quorate.model.manifests import file_of, is_written, shown_place
 from quorate.model.not_judged import blocking, shown_name
 from quorate.model.wording import join_words, plural
 from quorate.report.coverage import (

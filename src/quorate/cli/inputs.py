@@ -104,12 +104,12 @@ class RehearsalInput(ManifestOptions):
         return words
 
     def read(self) -> Evidence:
-        """Read one environment. Raises ManifestError, ClusterError, UsageError."""
+        """Read one environment, and warn of what is left out. Raises ManifestError, ClusterError, UsageError."""
+        from quorate.model.discovery import not_judged_in
+        from quorate.report.coverage import sentence
+
         given = _the_only(self.read_environments())
-        read = {manifest.source for manifest in given.documents}
-        warn(
-            *(f"left out {n.name}: {n.reason}" for n in given.not_judged if n.stateful != "no" and n.place not in read)
-        )
+        warn(*(sentence(entry) for entry in not_judged_in(given) if entry.is_blocking))
         return given
 
     def read_environments(self, on_progress: Callable[[str], None] = lambda _: None) -> list[Evidence]:

@@ -7,58 +7,32 @@ from typing import Any
 from quorate.drills.errors import RehearsalError
 from quorate.kube import Obj
 from quorate.kube.objects import field_at, spec_of
-from quorate.kube.regexes import lazy_regex
-from quorate.model.command import Command, Syntax, command, get, kubectl, quorate
-from quorate.model.custom_resources import looks_stateful
-from quorate.model.manifests import Manifest, name_of
-from quorate.model.operators.translation import export
-from quorate.model.workload import JUDGED_AS, namespace_of, title_of
+from quorate.model.command import Command, Syntax, command, kubectl, quorate
+from quorate.model.manifests import Manifest, file_of, name_of
+from quorate.model.workload import JUDGED_AS, title_of
 
 RUNS_PODS = ("Deployment", "DaemonSet", "ReplicaSet", "ReplicationController", "Pod", "Job", "CronJob")
-FILE = lazy_regex(r"(?P<path>.+\.(?:ya?ml|json)):\d+")
-TEMPLATE = lazy_regex(r"(?P<path>.+?)/(?:templates|charts|crds)/.*")
-KUSTOMIZATION = lazy_regex(r"(?P<path>.+) \(kustomize\):\d+")
 
 
 class NothingToRehearseError(RehearsalError):
     """The manifests contain no StatefulSet with replicas, nor a Deployment that holds data."""
 
 
-def nothing_to_rehearse(manifests: Sequence[Manifest], skipped: str = "") -> str:
-    """Return the message for manifests, as they were given. `skipped`: the place of a document that is no object, or ""."""
+def nothing_to_rehearse(manifests: Sequence[Manifest]) -> str:
+    """Return the message for manifests, as they were given."""
     empty = [m for m in manifests if m.obj["kind"] == "StatefulSet" or _replicas(m.obj) == 0]
-    custom = [m for m in manifests if looks_stateful(m.obj)]
     pods = sorted((m for m in manifests if m.obj["kind"] in RUNS_PODS), key=lambda m: RUNS_PODS.index(m.obj["kind"]))
     if empty:
         name = f"{quote(title_of(empty[0].obj))}=" if len(empty) > 1 else ""
         number, replicas = ("three", 3) if empty[0].obj["kind"] == "StatefulSet" else ("one", 1)
         way = f"{_title(empty[0])} has 0 replicas. To rehearse it with {number}, add --replicas {name}{replicas}"
-    elif custom:
-        way = _made_by_operator(custom[0])
     elif pods:
         way = _play_by_hand(pods[0])
-    elif skipped and not manifests:
-        file = FILE.fullmatch(skipped)
-        values = quote(file["path"]) if file else "VALUES"
-        way = f"{skipped} is no Kubernetes object. If it has the values of a chart: quorate rehearse --chart CHART -f {values}"
     else:
         kinds = ", ".join(sorted({m.obj["kind"] for m in manifests}))
         found = f"these manifests contain no StatefulSet with replicas{f' (found: {kinds})' if kinds else ''}"
         way = f"{found}. Name the file of one too, or rehearse what runs in a cluster: quorate rehearse --from-cluster"
     return f"nothing to rehearse: {way}"
-
-
-def _made_by_operator(manifest: Manifest) -> str:
-    obj, namespace = manifest.obj, namespace_of(manifest.obj)
-    option = "" if namespace == "default" else namespace
-    resource = f"{obj['kind'].lower()}.{obj['apiVersion'].partition('/')[0]}"
-    is_placed = option or "namespace" in obj["metadata"]
-    where = "" if is_placed else f", with -n if its namespace ({get(resource, A=True)}) is not your current one"
-    live = quorate("rehearse", from_cluster=True, n=option)
-    piped = export(option) | quorate("rehearse").followed_by("-")
-    return (
-        f"an operator makes the pods of {_title(manifest)}. Rehearse what it made{where}: {live}, or an export: {piped}"
-    )
 
 
 def _play_by_hand(manifest: Manifest) -> str:
@@ -88,12 +62,9 @@ def _volumes(obj: Obj) -> list[Obj]:
 
 
 def _apply(manifest: Manifest) -> Command:
-    if match := KUSTOMIZATION.fullmatch(manifest.source):
-        return kubectl("apply", k=match["path"])
-    if match := FILE.fullmatch(manifest.source):
-        return kubectl("apply", f=match["path"])
-    match = TEMPLATE.fullmatch(manifest.source)
-    return command("helm", "template", match["path"]) | kubectl("apply", f="-") if match else kubectl("apply", f="FILE")
+    if manifest.chart is not None and manifest.chart.path:
+        return command("helm", "template", manifest.chart.path) | kubectl("apply", f="-")
+    return kubectl("apply", f=file_of(manifest.source) or "FILE")
 
 
 def _title(manifest: Manifest) -> str:

@@ -131,20 +131,11 @@ def attach_volumes(world: World) -> None:
     client.create(CSI_DRIVERS, {"apiVersion": "storage.k8s.io/v1", "kind": "CSIDriver", "metadata": {"name": DRIVER}})
 
 
-def _skipped(manifests: Sequence[Manifest]) -> list[str]:
-    """Return one warning for all documents that are not Kubernetes objects."""
-    skipped = [m for m in manifests if m.skipped]
-    if len(skipped) < 2:
-        return [m.skipped for m in skipped]
-    return [f"{skipped[0].source} and {len(skipped) - 1} more documents are skipped: not Kubernetes objects"]
-
-
 @dataclass(frozen=True, slots=True)
 class PreparedManifests:
     """Manifests that can be rehearsed with any seed. Plain data, as another process may rehearse them.
 
     latest     the manifests as they were given, each object once
-    skipped    the place of a document that is not an object; "" if there is none
     warnings   what was changed or left out
     translations  of operators' resources; `manifests` has what is made of them
     """
@@ -152,14 +143,13 @@ class PreparedManifests:
     manifests: tuple[Manifest, ...]
     factory: WorldFactory
     latest: tuple[Manifest, ...]
-    skipped: str
     warnings: tuple[str, ...]
     translations: tuple[Translation, ...] = ()
 
 
 def prepare(manifests: Sequence[Manifest], cluster: ClusterOptions = DEFAULT_CLUSTER) -> PreparedManifests:
     """Do once what is the same for every seed. Raises RehearsalError."""
-    successors, retired = read_as_successors([m for m in manifests if not m.skipped])
+    successors, retired = read_as_successors(manifests)
     latest_manifests, replaced = latest(successors)
     translations = translate(latest_manifests)[0]
     with_sets, equivalent = with_equivalent_sets(in_place_of_resources(as_operated(latest_manifests), translations))
@@ -186,7 +176,6 @@ def prepare(manifests: Sequence[Manifest], cluster: ClusterOptions = DEFAULT_CLU
     )
     read = [warning for m in manifests for warning in m.warnings]
     warnings = (
-        *_skipped(manifests),
         *read,
         *retired,
         *replaced,
@@ -196,7 +185,4 @@ def prepare(manifests: Sequence[Manifest], cluster: ClusterOptions = DEFAULT_CLU
         *moved,
         *requirements.warnings,
     )
-    skipped = next((m.source for m in manifests if m.skipped), "")
-    return PreparedManifests(
-        requirements.manifests, factory, tuple(latest_manifests), skipped, warnings, tuple(translations)
-    )
+    return PreparedManifests(requirements.manifests, factory, tuple(latest_manifests), warnings, tuple(translations))

@@ -8,7 +8,7 @@ from quorate.kube import Obj
 from quorate.kube.objects import owners_of
 from quorate.kube.regexes import lazy_regex
 from quorate.model.evidence import Evidence
-from quorate.model.manifests import is_custom, name_of
+from quorate.model.manifests import group_and_kind, is_custom, name_of
 from quorate.model.not_judged import NotJudged
 from quorate.model.operators.equivalent_sets import OWN_SETS
 from quorate.model.operators.translation import not_translated
@@ -52,7 +52,7 @@ def unknown_stateful(evidence: Evidence, translated: Container[tuple[str, str]] 
     return [
         not_translated(manifest, f"it {sign}, and no data file describes its operator")
         for manifest in evidence.manifests
-        if (manifest.obj["apiVersion"].partition("/")[0], manifest.obj["kind"]) not in translated
+        if group_and_kind(manifest.obj) not in translated
         and (sign := looks_stateful(manifest.obj))
         and (manifest.obj["kind"], namespace_of(manifest.obj), name_of(manifest.obj)) not in owners
     ]
@@ -60,7 +60,7 @@ def unknown_stateful(evidence: Evidence, translated: Container[tuple[str, str]] 
 
 def looks_stateful(obj: Obj) -> str:
     """Return why an operator probably runs members with data for this object: "has replicas and storage"; else ""."""
-    group, kind = obj["apiVersion"].partition("/")[0], obj["kind"]
+    group, kind = group_and_kind(obj)
     if not is_custom(obj) or (f"{group}/", kind) in OWN_SETS or WITHOUT_MEMBERS.search(f"{group}/{kind}"):
         return ""
     fields = list(islice(_fields(obj.get("spec")), MAX_FIELDS))

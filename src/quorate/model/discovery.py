@@ -5,7 +5,7 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from functools import cached_property
-from typing import Literal, TypeVar
+from typing import TypeVar
 
 from quorate.kube import Obj
 from quorate.kube.budgets import BUDGETS, is_healthy, refusal
@@ -18,7 +18,7 @@ from quorate.model.evidence import Evidence
 from quorate.model.fix import Fix, ObjectRef
 from quorate.model.leaders import leaders_of, lock_holders
 from quorate.model.manifests import Manifest
-from quorate.model.not_judged import Judged, NotJudged
+from quorate.model.not_judged import Judged, NotJudged, Stateful
 from quorate.model.operators.equivalent_sets import SETS_OF_OPERATORS, equivalent_sets
 from quorate.model.operators.fixes import origin_of
 from quorate.model.pod_owner import owner_of
@@ -78,7 +78,7 @@ def not_judged_workload(evidence: Evidence, ref: ObjectRef, reason: str, next_st
     """Return that a workload of the evidence, or a whole Namespace, cannot be judged."""
     workload = judged_workload(evidence, ref)
     name = "/".join(filter(None, workload.ref.data.values()))
-    stateful: Literal["yes", "maybe"] = "maybe" if ref.kind == "Namespace" else "yes"
+    stateful: Stateful = "maybe" if ref.kind == "Namespace" else "yes"
     return NotJudged(name, workload.place, " ".join(reason.split()), next_step, stateful, evidence.environments)
 
 

@@ -115,7 +115,7 @@ class Evidence:
     environment: str = ""
     """Of a repository that describes several clusters, the one that these objects are applied to: "production"."""
     documents: tuple[Manifest, ...] = ()
-    """All that were read, in order and as they were written, also those that are skipped."""
+    """All that were read, in order and as they were written."""
     manifests: tuple[Manifest, ...] = ()
     """Those of them that would be applied, each object once. `objects` has them well-formed and at served versions."""
     places: Mapping[ObjectRef, str] = field(default_factory=dict)

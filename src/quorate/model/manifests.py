@@ -9,6 +9,7 @@ from quorate.kube.objects import metadata_of
 CLUSTER_SCOPED = frozenset({"StorageClass", "PriorityClass", "Namespace", "PersistentVolume", "RuntimeClass"})
 SHARED = ("Namespace", "CustomResourceDefinition")
 HELM_HOOK = "helm.sh/hook"
+STDIN = "<stdin>"
 
 
 @dataclass(frozen=True, slots=True)
@@ -101,11 +102,9 @@ class Chart:
 class Manifest:
     """An object and its source, e.g. "etcd.yaml:12".
 
-    skipped    why a document of a folder is not an object; else ""
     warnings   what kubectl accepts but the author hardly meant, such as a key that is written twice
     template   the template of a chart from which helm rendered it, e.g. "shop/charts/redis/templates/set.yaml"; else ""
     chart      the chart, if it was rendered here
-    is_broken  whether a skipped document was meant to be an object, but lacks its name or the like
     unseparated  the place above which "---" is missing, so that this object has replaced the one before; else ""
     applications  the names of the applications of a repository through which it is delivered, the outermost first
     patches    the places of the kustomize patches that may have changed it, the innermost first
@@ -113,11 +112,9 @@ class Manifest:
 
     source: str
     obj: Obj
-    skipped: str = ""
     warnings: tuple[str, ...] = ()
     template: str = ""
     chart: Chart | None = None
-    is_broken: bool = False
     unseparated: str = ""
     applications: tuple[str, ...] = ()
     patches: tuple[str, ...] = ()
@@ -140,7 +137,7 @@ def latest(manifests: Sequence[Manifest]) -> tuple[list[Manifest], list[str]]:
         obj = manifest.obj
         name = str(obj["metadata"].get("name") or manifest.source)  # generateName: each is an object of its own
         namespace = str(identity_namespace(obj))  # the API server reports a wrong type
-        key = (obj["apiVersion"].rpartition("/")[0], obj["kind"], namespace, name)
+        key = (*group_and_kind(obj), namespace, name)
         old = by_object.pop(key, None)
         is_same = old is not None and obj["metadata"].get("uid", "") == old.obj["metadata"].get("uid")
         # An export may contain an object several times, and applications may share one.
@@ -157,6 +154,10 @@ def latest(manifests: Sequence[Manifest]) -> tuple[list[Manifest], list[str]]:
     return list(by_object.values()), [f"of objects with the same name the last one counts: {'; '.join(choices)}"]
 
 
+def group_and_kind(obj: Obj) -> tuple[str, str]:
+    return obj["apiVersion"].rpartition("/")[0], obj["kind"]
+
+
 def is_custom(obj: Obj) -> bool:
     """Whether the object's group is not one of Kubernetes."""
     group = obj["apiVersion"].rpartition("/")[0]
@@ -168,6 +169,35 @@ def name_of(obj: Obj) -> str:
     return str(meta.get("name") or meta.get("generateName"))
 
 
+def full_name(obj: Obj) -> str:
+    """Return "KIND/NAMESPACE/NAME", or "KIND/NAME" if the object names no namespace."""
+    return "/".join(str(part) for part in (obj["kind"], obj["metadata"].get("namespace"), name_of(obj)) if part)
+
+
 def identity_namespace(obj: Obj) -> str:
     """Return the object's namespace; "" if its kind is cluster-scoped."""
     return "" if obj.get("kind") in CLUSTER_SCOPED else metadata_of(obj).get("namespace") or "default"
+
+
+# Where a manifest stands. The lines of what helm has made, or of a pipe, are in no file.
+
+
+def split_place(place: str) -> tuple[str, int]:
+    """Return ("k8s/db.yaml", 12) for "k8s/db.yaml:12"; the line is 0 if the place has none."""
+    file, _, line = place.rpartition(":")
+    return (file, int(line)) if line.isdecimal() else (place, 0)
+
+
+def file_of(place: str) -> str:
+    """Return the file with the manifest, or the one that it is made from; "" if there is none."""
+    file = split_place(place)[0]
+    return "" if file == STDIN else file
+
+
+def is_written(place: str) -> bool:
+    """Whether the place is a line of a file that people edit."""
+    return file_of(place) not in ("", place)
+
+
+def shown_place(place: str) -> str:
+    return place if file_of(place) else ""

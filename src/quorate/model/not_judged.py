@@ -13,6 +13,7 @@ CONFIGURATION, ACCEPT = ".quorate.yaml", "accept-not-judged"
 NOT_DEPLOYED = "correct what keeps it from starting; if it does start in your cluster, report this as a bug of Quorate"
 REPORT_IT = "check that the manifests are valid; if they are, report this as a bug of Quorate"
 T = TypeVar("T")
+Stateful = Literal["yes", "maybe", "no"]
 
 
 @dataclass(frozen=True, slots=True)
@@ -57,7 +58,7 @@ class NotJudged:
     place: str
     reason: str
     next_step: Fix
-    stateful: Literal["yes", "maybe", "no"] = "maybe"
+    stateful: Stateful = "maybe"
     environments: tuple[str, ...] = ()
     accepted: str = ""
 

@@ -31,7 +31,7 @@ __all__ = [
 
 def given_objects(manifests: Sequence[Manifest]) -> list[Manifest]:
     """Return the objects as they were given, each once and at a version that is served."""
-    return latest(read_as_successors([m for m in manifests if not m.skipped])[0])[0]
+    return latest(read_as_successors(manifests)[0])[0]
 
 
 def rehearse_manifests(

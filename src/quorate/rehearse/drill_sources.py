@@ -51,6 +51,7 @@ def known_drills(folders: Sequence[Path] = (), manifests: Sequence[Manifest] = (
     own: list[Drill] = []
     errors: list[ConfigError] = []
     documents = [Document(m.source, "", m.obj) for m in manifests if is_experiment(m.obj)]
+    rest = tuple(m for m in manifests if not is_experiment(m.obj))
     try:
         for file, text in ((file, decode(raw)) for folder in folders for file, raw in read_documents(folder)):
             found = _experiments(file, text)
@@ -62,18 +63,16 @@ def known_drills(folders: Sequence[Path] = (), manifests: Sequence[Manifest] = (
                     errors.append(error)
         if errors:
             raise DrillsError("\n".join(map(str, errors)))
-        played, warnings = drills_of(documents, _workloads(manifests) if documents else ())
+        played, warnings = drills_of(documents, _workloads(rest) if documents else ())
     except ConfigError as error:
         raise DrillsError(str(error)) from None
     by_name = {d.name: d for d in (*drills(), *own)}
-    rest = tuple(m for m in manifests if not is_experiment(m.obj))
     return KnownDrills(in_order((*by_name.values(), *_with_own_names(played, by_name))), rest, warnings)
 
 
 def _workloads(manifests: Sequence[Manifest]) -> list[Obj]:
     """Return the StatefulSets and Deployments that are rehearsed."""
-    objects = [m for m in manifests if not m.skipped and not is_experiment(m.obj)]
-    return [m.obj for m in with_rehearsed_deployments(objects) if is_rehearsed(m.obj)]
+    return [m.obj for m in with_rehearsed_deployments(manifests) if is_rehearsed(m.obj)]
 
 
 def _experiments(file: Path, text: str) -> list[Document]:

@@ -161,7 +161,7 @@ def rehearse_prepared(
     try:
         deployed = deploy_once(trial, manifests)
     except NothingToRehearseError:
-        raise NothingToRehearseError(nothing_to_rehearse(prepared.latest, prepared.skipped)) from None
+        raise NothingToRehearseError(nothing_to_rehearse(prepared.latest)) from None
     tasks = drill_tasks(deployed, drills, recording)
     results: list[DrillResult] = []
     on_progress(f"0 of {len(tasks)} drills done")

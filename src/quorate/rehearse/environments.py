@@ -59,9 +59,7 @@ class Rehearser:
                 tenants[text] += 1
                 equal.setdefault((text, tenants[text]), []).append((given, group))
         if not equal and not not_judged:
-            documents = [m for given in environments for m in given.documents]
-            skipped = next((m.source for m in documents if m.skipped), "")
-            raise NothingToRehearseError(nothing_to_rehearse([m for m in documents if not m.skipped], skipped))
+            raise NothingToRehearseError(nothing_to_rehearse([m for given in environments for m in given.documents]))
         self._check_options([alike[0][1] for alike in equal.values()])
         parts = []
         for number, alike in enumerate(equal.values(), 1):

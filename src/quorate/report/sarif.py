@@ -1,7 +1,6 @@
 """SARIF 2.1.0, which code scanning shows beside the lines of the manifests."""
 
 import hashlib
-import re
 from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
@@ -12,6 +11,7 @@ from urllib.parse import quote
 from quorate import __version__
 from quorate.kube import Obj
 from quorate.model.finding import Finding, Severity
+from quorate.model.manifests import split_place
 from quorate.model.redaction import redact
 from quorate.report.markdown import escape
 
@@ -138,13 +138,12 @@ def _location(place: str, run: Run) -> Obj:
 
 
 def _address(place: str, root: PurePath) -> Obj:
-    match = re.fullmatch(r"(.+):(\d+)", place)
-    file, line = match.groups() if match else (place, "1")
+    file, line = split_place(place)
     path = PurePath(file)
     if path.is_absolute() and path.is_relative_to(root):
         path = path.relative_to(root)
     address = path.as_uri() if path.is_absolute() else quote(path.as_posix(), errors="surrogateescape")
-    return {"artifactLocation": {"uri": address}, "region": {"startLine": max(1, int(line))}}
+    return {"artifactLocation": {"uri": address}, "region": {"startLine": max(1, line)}}
 
 
 def _message(text: str) -> Obj:

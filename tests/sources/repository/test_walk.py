@@ -19,7 +19,7 @@ def include(name: str) -> str:
 
 def file_unit(repository: Repository, name: str, file: str) -> Unit:
     path = repository.root / f"{file}.yaml"
-    return Unit(name, name, lambda: repository.documents(path), frozenset([path]), "test")
+    return Unit(name, name, lambda: repository.documents(path)[0], frozenset([path]), "test")
 
 
 def by_setting(declaring: Manifest, context: Context) -> Iterator[Unit]:

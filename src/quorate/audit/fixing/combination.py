@@ -9,7 +9,7 @@ from itertools import zip_longest
 from pathlib import Path
 
 from quorate.audit.baseline import Baseline, with_baseline
-from quorate.audit.engine import AuditResult, file_of
+from quorate.audit.engine import AuditResult
 from quorate.audit.fixing.file_changes import why_not_edited, why_without_file, with_fixes
 from quorate.audit.fixing.places import Texts
 from quorate.audit.fixing.yaml_edits import EditError
@@ -25,6 +25,7 @@ from quorate.kube.errors import StatusError
 from quorate.model.evidence import Evidence
 from quorate.model.finding import Finding, is_at_least
 from quorate.model.fix import ObjectRef
+from quorate.model.manifests import file_of
 from quorate.model.not_judged import merge_environments
 from quorate.report.document import Block, Item, Paragraph
 from quorate.sources.chart_values.search import RENAMED_OFTEN

@@ -8,7 +8,6 @@ from functools import partial, reduce
 from pathlib import Path
 from typing import Any
 
-from quorate.audit.engine import STDIN
 from quorate.audit.fixing.places import Texts, changed_paths, file_and_line, manifest_of, patch_with
 from quorate.audit.fixing.yaml_edits import (
     EditError,
@@ -27,7 +26,7 @@ from quorate.kube.regexes import lazy_regex
 from quorate.model.evidence import Evidence
 from quorate.model.finding import Finding
 from quorate.model.fix import ObjectRef, item_name, merge_three, value_at
-from quorate.model.manifests import ValuesPlace
+from quorate.model.manifests import STDIN, ValuesPlace
 from quorate.sources.manifests.documents import ManifestError, manifests_in
 from quorate.sources.repository.kustomize import built_from
 from quorate.sources.repository.tree import CHART, FOREIGN, KUSTOMIZATIONS
@@ -261,7 +260,7 @@ def _changes(finding: Finding, given: Evidence, texts: Texts) -> Iterator[_Chang
 def _written(built: Obj, at: ValuesPlace, texts: Texts) -> Obj:
     """Return the object as its file has it."""
     documents = manifests_in(texts(at.file), "", strict=False)
-    if (found := built_from(built, [m for m in documents if m.source == f":{at.line}" and not m.skipped])) is None:
+    if (found := built_from(built, [m for m in documents if m.source == f":{at.line}"])) is None:
         raise EditError(f"{at.file} only declares what renders {item_name(built)}: the report shows what to change")
     return found.obj
 

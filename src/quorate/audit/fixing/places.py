@@ -8,14 +8,13 @@ from functools import cache
 from pathlib import Path
 from typing import Any
 
-from quorate.audit.engine import is_written
 from quorate.audit.fixing.yaml_edits import EditError, Key, line_of, part_of, value_in
 from quorate.kube.go_yaml import YamlError, decode
 from quorate.model import discovery
 from quorate.model.evidence import Evidence
 from quorate.model.finding import Finding
 from quorate.model.fix import Edit, ObjectRef, item_name
-from quorate.model.manifests import Manifest, ValuesPlace
+from quorate.model.manifests import Manifest, ValuesPlace, is_written, split_place
 from quorate.model.operators.fixes import pointer_keys
 from quorate.sources.manifests.files import read_bytes
 from quorate.system.cache import content_key, load_as, store_value
@@ -26,8 +25,7 @@ Texts = Callable[[str], str]
 
 def file_and_line(place: str) -> tuple[str, int] | None:
     """Return ("k8s/db.yaml", 12) for "k8s/db.yaml:12"; None for what was rendered, piped or read from a cluster."""
-    file, _, line = place.rpartition(":")
-    return (file, int(line)) if is_written(place) else None
+    return split_place(place) if is_written(place) else None
 
 
 def manifest_of(change: Edit | None, finding: Finding, given: Evidence) -> Manifest | None:

@@ -10,9 +10,9 @@ from quorate.kube.objects import annotations_of, labels_of, with_spec
 from quorate.kube.patch import apply_patch
 from quorate.kube.patch.json_patch import PatchError, apply_merge_patch
 from quorate.kube.well_formed import well_formed
-from quorate.model.command import Command, get, quorate
+from quorate.model.command import get, quorate
 from quorate.model.fix import Fix, ObjectRef, new_object
-from quorate.model.manifests import Manifest, is_custom, name_of
+from quorate.model.manifests import Manifest, full_name, group_and_kind, is_custom, name_of
 from quorate.model.not_judged import NotJudged
 from quorate.model.operators.equivalent_sets import with_equivalent_sets
 from quorate.model.workload import (
@@ -95,7 +95,7 @@ class Translation:
 def translate(manifests: Sequence[Manifest]) -> tuple[list[Translation], list[NotJudged]]:
     """Return (the translations of the resources of known operators, those that have none). `manifests`: each object once."""
     custom = [m for m in manifests if is_custom(m.obj)]
-    known = [(m, operator) for m in custom if (operator := operators().get(_kind(m.obj)))]
+    known = [(m, operator) for m in custom if (operator := operators().get(group_and_kind(m.obj)))]
     running = [m.obj for m in with_equivalent_sets(manifests)[0] if m.obj["kind"] == "StatefulSet"] if known else []
     taken = {_identity(m.obj) for m in manifests if known and not m.obj["metadata"].get("uid")}
     translations, not_judged = [], []
@@ -159,10 +159,6 @@ def _texts(remarks: Iterable[Remark], variables: Variables) -> tuple[str, ...]:
     return tuple(str(render(remark.text, own)) for remark in remarks for own in remark.instances(variables))
 
 
-def _kind(obj: Obj) -> tuple[str, str]:
-    return obj["apiVersion"].rpartition("/")[0], obj["kind"]
-
-
 def _identity(obj: Obj) -> tuple[str, str, str]:
     """Reports name workloads without their kind."""
     return obj["kind"].replace("Deployment", "StatefulSet"), str(namespace_of(obj)), name_of(obj)
@@ -207,7 +203,7 @@ def _related(
 ) -> Iterator[tuple[Manifest, Obj]]:
     """Yield each related manifest, and its object with the defaults."""
     kind = operator.group if entry.group is None else entry.group, entry.kind
-    for manifest in (m for m in manifests if m.obj["kind"] == entry.kind and _kind(m.obj) == kind):
+    for manifest in (m for m in manifests if m.obj["kind"] == entry.kind and group_and_kind(m.obj) == kind):
         if entry.any_namespace or namespace_of(manifest.obj) == namespace_of(variables["resource"]):
             obj = {**manifest.obj, "metadata": {**manifest.obj["metadata"], "labels": labels_of(manifest.obj)}}
             item = _with_defaults(obj, entry.defaults, f"{entry.kind}/{name_of(obj)}")
@@ -276,7 +272,7 @@ def _finished(obj: Obj, resource: Obj) -> Obj:
 def _orphans(custom: Sequence[Manifest], resources: Sequence[Manifest]) -> Iterator[NotJudged]:
     """Yield the parts, such as node pools, whose resource is not in the input."""
     for operator in operators().values() if custom else ():
-        own = [m.obj for m in resources if _kind(m.obj) == (operator.group, operator.kind)]
+        own = [m.obj for m in resources if group_and_kind(m.obj) == (operator.group, operator.kind)]
         for entry in (e for e in operator.related.values() if e.needs_resource):
             for manifest in (m for m in custom if m.obj["kind"] == entry.kind):
                 if not any(_belongs_to(resource, operator, entry, manifest) for resource in own):
@@ -293,14 +289,8 @@ def _belongs_to(resource: Obj, operator: Operator, entry: Related, part: Manifes
 
 def not_translated(manifest: Manifest, reason: str) -> NotJudged:
     """Return a custom resource as not judged, with the commands that judge what its operator made."""
-    obj = manifest.obj
-    namespace = str(obj["metadata"].get("namespace") or "")
-    steps = (quorate("audit", n=namespace), export(namespace) | quorate("audit").followed_by("-"))
+    namespace = str(manifest.obj["metadata"].get("namespace") or "")
+    export = get("sts,deploy,pod,pvc,pdb,svc,cm", n=namespace, o="yaml")
+    steps = (quorate("audit", n=namespace), export | quorate("audit").followed_by("-"))
     title = "Audit what the operator made, in the cluster or in an export; or write a data file (docs/operators.md)"
-    name = "/".join(filter(None, (obj["kind"], namespace, name_of(obj))))
-    return NotJudged(name, manifest.source, reason, Fix(title, steps), "yes")
-
-
-def export(namespace: str) -> Command:
-    """Return the command that prints what operators have made in a namespace; "": in the current one."""
-    return get("sts,deploy,pod,pvc,pdb,svc,cm", n=namespace, o="yaml")
+    return NotJudged(full_name(manifest.obj), manifest.source, reason, Fix(title, steps), "yes")

@@ -2,7 +2,7 @@
 
 import re
 from bisect import bisect
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from operator import itemgetter
 from typing import Any
@@ -23,16 +23,23 @@ class ManifestError(QuorateError):
     """A file cannot be read as Kubernetes manifests. The message gives the file, the line and the problem."""
 
 
-class _NotAnObjectError(Exception):
-    """A YAML document is not a Kubernetes object."""
+class NotAnObjectError(ManifestError):
+    """A YAML document is not a Kubernetes object. `is_meant`: it is meant to be one, but lacks its name or the like."""
+
+    is_meant = False
 
 
 def manifests_in(text: str, source: str = "<text>", *, strict: bool = True) -> list[Manifest]:
-    """Return the documents of a text. Raises ManifestError; unless `strict`, not for documents that are no objects."""
-    return list(_documents(source, text, strict))
+    """Return the objects of a text. Raises ManifestError; unless `strict`, not for documents that are no objects."""
+    objects, others = documents_in(text, source)
+    if strict and others:
+        raise others[0]
+    return objects
 
 
-def _documents(file: str, text: str, strict: bool) -> Iterator[Manifest]:
+def documents_in(text: str, file: str) -> tuple[list[Manifest], list[NotAnObjectError]]:
+    """Return (the objects of a text, what is wrong with its other documents). Raises ManifestError if it is no YAML."""
+    objects, others = [], []
     templates = [(0, ""), *((text.count("\n", 0, m.start()) + 1, m[1]) for m in TEMPLATE.finditer(text))]
     try:
         for document in go_yaml.documents(text):
@@ -45,16 +52,25 @@ def _documents(file: str, text: str, strict: bool) -> Iterator[Manifest]:
             unseparated = f"{file}:{min(map(twice.__getitem__, HEAD))}" if twice.keys() >= HEAD else ""
             try:
                 for manifest in _objects(f"{file}:{document.line}", document.value):
-                    yield replace(manifest, warnings=warnings, template=template, unseparated=unseparated)
+                    objects.append(replace(manifest, warnings=warnings, template=template, unseparated=unseparated))
                     warnings = ()
-            except _NotAnObjectError as error:
-                if strict:
-                    raise ManifestError(str(error)) from None
-                yield Manifest(f"{file}:{document.line}", {}, f"{error}: skipped", is_broken=_is_meant(document.value))
+            except NotAnObjectError as error:
+                error.is_meant = _is_meant(document.value)
+                others.append(error)
     except YamlError as error:
         at = f":{error.line}" if error.line else ""
         hint = " (a Helm template? helm template CHART | quorate rehearse -)" if "{{" in text else ""
         raise ManifestError(f"{file}{at}: {error}{hint}") from None
+    return objects, others
+
+
+def complete(objects: Sequence[Manifest], others: Sequence[NotAnObjectError] = ()) -> list[Manifest]:
+    """Return the objects. Raises ManifestError if a document that is meant to be one is not, or the next has replaced it."""
+    for error in (error for error in others if error.is_meant):
+        raise error
+    for place in (m.unseparated for m in objects if m.unseparated and not m.template):  # few may edit the chart
+        raise ManifestError(f"{place}: --- is missing above this object; kubectl would drop the one before")
+    return list(objects)
 
 
 def _is_meant(value: Any) -> bool:
@@ -69,7 +85,7 @@ def _is_meant(value: Any) -> bool:
 def _objects(source: str, obj: Any, list_of: Obj | None = None) -> Iterator[Manifest]:
     """Yield the object, or those of a list. The items of a list such as PodList need no kind of their own."""
     if not isinstance(obj, dict):
-        raise _NotAnObjectError(f"{source}: expected a Kubernetes object, found {_describe(obj)}")
+        raise NotAnObjectError(f"{source}: expected a Kubernetes object, found {_describe(obj)}")
     if str(obj.get("kind", "")).endswith("List") and isinstance(obj.get("items", ""), list | None):
         for item in obj["items"] or ():
             yield from _objects(source, item, obj)
@@ -78,12 +94,12 @@ def _objects(source: str, obj: Any, list_of: Obj | None = None) -> Iterator[Mani
         obj = {"apiVersion": list_of.get("apiVersion"), "kind": list_of["kind"].removesuffix("List"), **obj}
     for field in ("apiVersion", "kind"):
         if not isinstance(obj.get(field), str):
-            raise _NotAnObjectError(f"{source}: {field} is missing: not a Kubernetes object")
+            raise NotAnObjectError(f"{source}: {field} is missing: not a Kubernetes object")
     meta = obj.get("metadata")
     if not isinstance(meta, dict) or not (meta.get("name") or meta.get("generateName")):
-        raise _NotAnObjectError(f"{source}: {obj['kind']} without metadata.name")
+        raise NotAnObjectError(f"{source}: {obj['kind']} without metadata.name")
     if not isinstance(meta.get("name", ""), str):
-        raise _NotAnObjectError(f"{source}: metadata.name of this {obj['kind']} is not text: write it in quotes")
+        raise NotAnObjectError(f"{source}: metadata.name of this {obj['kind']} is not text: write it in quotes")
     yield Manifest(source, obj)
 
 

@@ -6,19 +6,18 @@ import threading
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from contextlib import suppress
 from pathlib import Path
-from typing import TYPE_CHECKING, Literal, TypeVar
+from typing import TYPE_CHECKING, TypeVar
 
 from quorate.errors import QuorateError
 from quorate.kube import go_yaml
 from quorate.model.fix import Fix
-from quorate.model.not_judged import NotJudged
+from quorate.model.not_judged import NotJudged, Stateful
 
 if TYPE_CHECKING:
     from subprocess import Popen
 
 T = TypeVar("T")
 R = TypeVar("R")
-Stateful = Literal["yes", "maybe", "no"]
 
 MAX_OUTPUT = 128 << 20
 MAX_MEMORY = 4 << 30

@@ -16,7 +16,7 @@ from quorate.model.manifests import Chart, Manifest, is_helm_test, latest, name_
 from quorate.model.operators.translation import translate
 from quorate.model.references import in_common_namespace
 from quorate.model.retired_versions import read_as_successors
-from quorate.sources.manifests.documents import ManifestError, manifests_in
+from quorate.sources.manifests.documents import ManifestError, complete, manifests_in
 from quorate.sources.manifests.files import read_bytes, read_once
 from quorate.sources.manifests.rendering import RenderError, render
 
@@ -28,7 +28,7 @@ def read(paths: Sequence[str], namespace: str = "") -> Evidence:
 
 def evidence_of(documents: Sequence[Manifest], source: str = "", namespace: str = "") -> Evidence:
     """Index documents. `namespace` is for the objects that name none, as with kubectl apply -n."""
-    applied, replaced = latest([m for m in documents if not m.skipped and not is_helm_test(m)])
+    applied, replaced = latest([m for m in documents if not is_helm_test(m)])
     successors = read_as_successors(applied)[0]
     left_out: list[list[str]] = [[] for _ in successors]
     served = [Manifest(m.source, well_formed(m.obj, own.append)) for m, own in zip(successors, left_out, strict=True)]
@@ -114,19 +114,8 @@ def _read(path: str) -> list[Manifest]:
         raise ManifestError(f"{path}: {error.strerror}") from None
 
 
-def check_complete(manifests: Sequence[Manifest]) -> None:
-    """Raise ManifestError for a document that is meant to be an object, but was skipped or replaced by the next one."""
-    for manifest in manifests:
-        if manifest.is_broken:
-            raise ManifestError(manifest.skipped.removesuffix(": skipped"))
-        if manifest.unseparated and not manifest.template:  # who renders a chart often may not edit it
-            raise ManifestError(
-                f"{manifest.unseparated}: --- is missing above this object; kubectl would drop the one before"
-            )
-
-
 def check_auditable(given: Evidence) -> None:
     """Raise for broken documents, and for input without objects, such as the output of a program that has failed."""
-    check_complete(given.documents)
+    complete(given.documents)
     if not (given.documents or given.not_judged):
         raise UsageError(f"no Kubernetes object in {'standard input' if given.source == '-' else given.source}")

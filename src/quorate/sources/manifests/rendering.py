@@ -17,6 +17,7 @@ from quorate.kube.regexes import lazy_regex
 from quorate.model.evidence import is_namespaced
 from quorate.model.fix import Fix
 from quorate.model.manifests import HELM_HOOK, Chart, ChartReference, Manifest
+from quorate.model.not_judged import Stateful
 from quorate.software.configuration import names_server
 from quorate.software.servers import WITHOUT_DATA, images_where, usual_ports
 from quorate.sources.manifests.chart_files import (
@@ -32,9 +33,9 @@ from quorate.sources.manifests.chart_files import (
     within,
     write_files,
 )
-from quorate.sources.manifests.documents import ManifestError, manifests_in
+from quorate.sources.manifests.documents import ManifestError, complete, documents_in
 from quorate.sources.manifests.fetching import NO_PLUGINS, VERSION, fetch_chart, reference_in
-from quorate.sources.manifests.programs import RenderError, Stateful, kustomize_command, locate, run
+from quorate.sources.manifests.programs import RenderError, kustomize_command, locate, run
 from quorate.system.cache import cache_key, load, store
 
 KUBERNETES_VERSION = "1.36.0"
@@ -286,12 +287,11 @@ def without_big_schemas(text: str) -> str:
 
 def _parsed(text: str) -> list[Manifest]:
     try:
-        documents = manifests_in(without_big_schemas(text), "the output", strict=False)
+        objects, others = documents_in(without_big_schemas(text), "the output")
+        complete((), others)
     except ManifestError as error:
         raise RenderError(str(error)) from None
-    if broken := next((m for m in documents if m.is_broken), None):
-        raise RenderError(broken.skipped.removesuffix(": skipped"))
-    return [m for m in documents if not m.skipped and _stays_installed(m.obj)]
+    return [m for m in objects if _stays_installed(m.obj)]
 
 
 def _stays_installed(obj: Obj) -> bool:

@@ -14,7 +14,7 @@ from quorate.kube.objects import field_at, labels_of, name_of, namespace_of, spe
 from quorate.kube.patch.json_patch import apply_merge_patch
 from quorate.model.command import Command, quorate
 from quorate.model.fix import Fix
-from quorate.model.manifests import Chart, ChartReference, Manifest, ValuesPlace
+from quorate.model.manifests import Chart, ChartReference, Manifest, ValuesPlace, full_name
 from quorate.model.not_judged import NotJudged
 from quorate.sources.manifests.programs import RenderError
 from quorate.sources.manifests.rendering import render
@@ -33,7 +33,7 @@ from quorate.sources.repository.references import (
     values_place,
 )
 from quorate.sources.repository.roots import outermost
-from quorate.sources.repository.tree import CHART, KUSTOMIZATIONS, SUFFIXES, Repository, full_name
+from quorate.sources.repository.tree import CHART, KUSTOMIZATIONS, SUFFIXES, Repository
 from quorate.sources.repository.units import Context, Declared, Rendered, Tool, Unit
 from quorate.sources.repository.unknown_values import NEXT_STEP, decisive_unknown, without_unknown
 
@@ -98,7 +98,7 @@ def application(manifest: Manifest, context: Context, at: tuple[str, ...] = ("sp
 
 
 def _in_namespace(found: Manifest | NotJudged, namespace: str) -> Manifest | NotJudged:
-    if isinstance(found, NotJudged) or found.skipped or namespace_of(found.obj) or not namespace:
+    if isinstance(found, NotJudged) or namespace_of(found.obj) or not namespace:
         return found
     return replace(found, obj=with_metadata(found.obj, namespace=namespace))
 

@@ -12,7 +12,7 @@ from pathlib import Path
 from quorate.kube import Obj
 from quorate.kube.objects import annotations_of, field_at, name_of, namespace_of, spec_of
 from quorate.model.fix import Fix
-from quorate.model.manifests import Manifest
+from quorate.model.manifests import Manifest, full_name
 from quorate.model.not_judged import NotJudged
 from quorate.sources.manifests.programs import RenderError, run
 from quorate.sources.repository import helm_releases
@@ -20,7 +20,7 @@ from quorate.sources.repository.flux_sources import BOOTSTRAP, cluster_of, folde
 from quorate.sources.repository.kustomize import INCOMPLETE, Overlay
 from quorate.sources.repository.references import as_yaml, checkout_of, components_of, data_of, folder_in, look_up
 from quorate.sources.repository.roots import outermost
-from quorate.sources.repository.tree import Repository, full_name, mapping_at, path_of
+from quorate.sources.repository.tree import Repository, mapping_at, path_of
 from quorate.sources.repository.units import Context, Declared, Rendered, Tool, Unit
 from quorate.sources.repository.unknown_values import placeholder, without_unknown
 

@@ -9,7 +9,7 @@ from dataclasses import replace
 from quorate.kube import Obj
 from quorate.kube.objects import field_at, name_of, namespace_of, spec_of
 from quorate.model.fix import Fix
-from quorate.model.manifests import Chart, ChartReference, Manifest, ValuesPlace
+from quorate.model.manifests import Chart, ChartReference, Manifest, ValuesPlace, full_name
 from quorate.model.not_judged import NotJudged
 from quorate.sources.manifests.programs import RenderError
 from quorate.sources.manifests.rendering import render
@@ -17,7 +17,7 @@ from quorate.sources.repository.flux_sources import cluster_of, folder_of, sourc
 from quorate.sources.repository.kustomize import is_incomplete
 from quorate.sources.repository.local_charts import chart_files
 from quorate.sources.repository.references import as_yaml, data_of, look_up, parsed, values_place
-from quorate.sources.repository.tree import Repository, full_name, path_of
+from quorate.sources.repository.tree import Repository, path_of
 from quorate.sources.repository.units import Context, Declare, Rendered, Unit
 from quorate.sources.repository.unknown_values import (
     NEXT_STEP,

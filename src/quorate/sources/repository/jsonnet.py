@@ -123,10 +123,9 @@ class Program:
 
 
 def _objects(value: Any) -> Iterator[Any]:
-    if isinstance(value, dict) and value.get("kind") != "Environment" and "items" not in value:
-        found = manifests_in(orjson.dumps(value).decode(), strict=False) if "apiVersion" in value else ()
-        if found and not found[0].skipped:
-            yield value
-            return
+    is_single = isinstance(value, dict) and value.get("kind") != "Environment" and "items" not in value
+    if is_single and "apiVersion" in value and manifests_in(orjson.dumps(value).decode(), strict=False):
+        yield value
+        return
     for inner in value.values() if isinstance(value, dict) else value if isinstance(value, list) else ():
         yield from _objects(inner)

@@ -17,11 +17,11 @@ import orjson
 
 from quorate.kube import Obj, go_yaml
 from quorate.model.fix import Fix
-from quorate.model.manifests import Chart, ChartReference, Manifest, ValuesPlace, is_custom, name_of
-from quorate.model.not_judged import NotJudged
+from quorate.model.manifests import Chart, ChartReference, Manifest, ValuesPlace, is_custom, name_of, split_place
+from quorate.model.not_judged import NotJudged, Stateful
 from quorate.sources.manifests.chart_files import Files, mapping_in, write_files
 from quorate.sources.manifests.documents import ManifestError, manifests_in
-from quorate.sources.manifests.programs import RenderError, Stateful, kustomize_command, locate, run
+from quorate.sources.manifests.programs import RenderError, kustomize_command, locate, run
 from quorate.sources.manifests.rendering import render, without_big_schemas
 from quorate.sources.repository import unread
 from quorate.sources.repository.local_charts import chart_files
@@ -384,7 +384,7 @@ class Overlay:
         patches = []
         for entry in (*({"patch" if "\n" in p else "path": p} for p in merged), *(kustomization.get("patches") or ())):
             text = self._repository.text(folder / entry["path"]) if entry.get("path") else str(entry.get("patch"))
-            objects = [] if entry.get("target") else [m.obj for m in manifests_in(text, strict=False) if not m.skipped]
+            objects = [] if entry.get("target") else [m.obj for m in manifests_in(text, strict=False)]
             patches += [
                 {"patch": json.dumps(obj), "target": {"kind": obj["kind"], "name": re.escape(name_of(obj))}}
                 for obj in objects
@@ -407,15 +407,14 @@ class Overlay:
                 reason = error.reason.replace(f"{copy}/", "" if root == "." else f"{root}/").replace(str(copy), root)
                 raise RenderError(reason, error.next_step) from None
         for manifest in manifests_in(without_big_schemas(text), "the output of kustomize", strict=False):
-            if not manifest.skipped:
-                meta = manifest.obj["metadata"]
-                origin = mapping_in(str((meta.get("annotations") or {}).pop(ORIGIN, "")))
-                if not meta.get("annotations"):
-                    meta.pop("annotations", None)
-                name = origin.get("path") or origin.get("configuredIn") or KUSTOMIZATIONS[0]
-                file = Path(os.path.normpath(self._folder / str(name)))
-                written = built_from(manifest.obj, self._repository.manifests(file) if file in self._files else ())
-                yield manifest.obj, self._relative(file), int(written.source.rpartition(":")[2]) if written else 1
+            meta = manifest.obj["metadata"]
+            origin = mapping_in(str((meta.get("annotations") or {}).pop(ORIGIN, "")))
+            if not meta.get("annotations"):
+                meta.pop("annotations", None)
+            name = origin.get("path") or origin.get("configuredIn") or KUSTOMIZATIONS[0]
+            file = Path(os.path.normpath(self._folder / str(name)))
+            written = built_from(manifest.obj, self._repository.manifests(file) if file in self._files else ())
+            yield manifest.obj, self._relative(file), split_place(written.source)[1] if written else 1
 
     def _located(self, obj: Obj, name: str, line: int, included: dict[Path, list[Manifest]]) -> Manifest:
         file = self._repository.root / name

@@ -6,13 +6,11 @@ from functools import partial
 from pathlib import Path
 
 from quorate.model.fix import Fix
-from quorate.model.manifests import Manifest, name_of
-from quorate.model.not_judged import NotJudged
-from quorate.sources.manifests.documents import ManifestError
-from quorate.sources.manifests.programs import Stateful
-from quorate.sources.manifests.reader import check_complete
+from quorate.model.manifests import Manifest, group_and_kind, name_of
+from quorate.model.not_judged import NotJudged, Stateful
+from quorate.sources.manifests.documents import ManifestError, complete
 from quorate.sources.repository import unread
-from quorate.sources.repository.tree import CHART, KUSTOMIZATIONS, SUFFIXES, FileError, Repository, group_and_kind
+from quorate.sources.repository.tree import CHART, KUSTOMIZATIONS, SUFFIXES, FileError, Repository
 from quorate.sources.repository.units import Rendered, Unit
 
 TEMPLATES = (".j2", ".jinja", ".jinja2", ".tpl", ".tmpl", ".tftpl", ".gotmpl", ".template", ".erb", ".envsubst", ".in")
@@ -68,8 +66,7 @@ def _read(repository: Repository, file: Path) -> Rendered:
 def _objects(repository: Repository, file: Path, text: str) -> Rendered:
     name = repository.shown(file)
     try:
-        documents = repository.documents(file)
-        check_complete(documents)
+        objects = complete(*repository.documents(file))
     except ManifestError as error:
         if not _is_meant(text):
             return []
@@ -78,7 +75,6 @@ def _objects(repository: Repository, file: Path, text: str) -> Rendered:
             return [unread.template(name, name + line, text)]
         stateful: Stateful = "yes" if unread.stateful_in(text) == "yes" else "maybe"  # kubectl would fail, too
         return [NotJudged(name, name + line, problem, Fix("Repair the manifest"), stateful)]
-    objects = [document for document in documents if not document.skipped]
     if not objects and "StatefulSet" in repository.kinds(file) and "containers" in text:  # as in a task of Ansible
         return [unread.template(name, name, text, "with a StatefulSet inside")]
     return objects
@@ -107,6 +103,6 @@ def _is_patch(repository: Repository, found: Manifest | NotJudged) -> bool:
     if found.obj["kind"] in ("StatefulSet", "Deployment"):
         return not (isinstance(spec, dict) and spec.keys() >= {"selector", "template"})
     others = (
-        m for m in repository.objects(*group_and_kind(found)) if repository.file_of(m) != repository.file_of(found)
+        m for m in repository.objects(*group_and_kind(found.obj)) if repository.file_of(m) != repository.file_of(found)
     )
     return "patch" in found.source or (spec is not None and any(name_of(m.obj) == name_of(found.obj) for m in others))

@@ -10,7 +10,7 @@ from pathlib import Path
 
 from quorate.errors import UsageError
 from quorate.model.evidence import Evidence
-from quorate.model.manifests import Manifest, RenderOptions
+from quorate.model.manifests import Manifest, RenderOptions, full_name
 from quorate.model.not_judged import NotJudged
 from quorate.sources.manifests.documents import ManifestError
 from quorate.sources.manifests.programs import RenderError
@@ -20,7 +20,7 @@ from quorate.sources.repository.environments import DEFAULT, sort_into_environme
 from quorate.sources.repository.kustomize import Overlay, kustomization_in
 from quorate.sources.repository.selection import Selection
 from quorate.sources.repository.tools import TOOLS
-from quorate.sources.repository.tree import Repository, full_name, root_of
+from quorate.sources.repository.tree import Repository, root_of
 from quorate.sources.repository.units import Unit, is_workload
 from quorate.sources.repository.walk import Visit, Walk
 

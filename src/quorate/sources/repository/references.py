@@ -11,7 +11,7 @@ from quorate.kube import Obj, go_yaml
 from quorate.kube.objects import field_at, name_of, namespace_of
 from quorate.model.command import Command
 from quorate.model.fix import Fix
-from quorate.model.manifests import Manifest, ValuesPlace
+from quorate.model.manifests import Manifest, ValuesPlace, split_place
 from quorate.sources.manifests.programs import RenderError
 from quorate.sources.repository.tree import SUFFIXES, Repository
 from quorate.sources.repository.units import Context
@@ -107,8 +107,8 @@ def folder_in(repository: Repository, checkout: Path, path: str) -> Path:
 
 def values_place(place: str, *path: str | int) -> ValuesPlace | None:
     """Return the values at a path in the document at "FILE:LINE"; None if the place has no line."""
-    file, _, line = place.rpartition(":")
-    return ValuesPlace(file, int(line), path) if line.isdigit() else None
+    file, line = split_place(place)
+    return ValuesPlace(file, line, path) if line else None
 
 
 def components_of(repository: Repository, folder: Path, spec: Obj) -> list[str]:

@@ -12,8 +12,8 @@ from quorate.kube import Obj
 from quorate.kube.go_yaml import YamlError, decode, load
 from quorate.kube.regexes import lazy_regex
 from quorate.model.fix import Fix
-from quorate.model.manifests import Manifest, RenderOptions, name_of
-from quorate.sources.manifests.documents import ManifestError, manifests_in
+from quorate.model.manifests import Manifest, RenderOptions, group_and_kind, name_of, split_place
+from quorate.sources.manifests.documents import ManifestError, NotAnObjectError, documents_in
 from quorate.sources.manifests.files import read_bytes
 from quorate.sources.manifests.programs import RenderError
 
@@ -59,7 +59,7 @@ class Repository:
         self._resolved: dict[tuple[Path, str], Path] = {}
         self._real_folder = cache(os.path.realpath)
         self._kinds: dict[Path, frozenset[str]] = {}
-        self._manifests: dict[Path, list[Manifest]] = {}
+        self._documents: dict[Path, tuple[list[Manifest], list[NotAnObjectError]]] = {}
         self._objects: dict[tuple[str, bool], list[Manifest]] = {}
         self._mappings: dict[Path, Obj] = {}
 
@@ -152,22 +152,22 @@ class Repository:
             self._mappings[file] = value if isinstance(value, dict) else {}
         return self._mappings[file]
 
-    def documents(self, file: Path) -> list[Manifest]:
-        """Return all documents of a file, also those that are no objects. Raises FileError, ManifestError."""
-        if file not in self._manifests:
-            self._manifests[file] = manifests_in(self.text(file), self.shown(file), strict=False)
-        return self._manifests[file]
+    def documents(self, file: Path) -> tuple[list[Manifest], list[NotAnObjectError]]:
+        """Return what `documents_in` finds in a file. Never change it. Raises FileError, ManifestError."""
+        if file not in self._documents:
+            self._documents[file] = documents_in(self.text(file), self.shown(file))
+        return self._documents[file]
 
     def manifests(self, file: Path) -> list[Manifest]:
         """Return the objects of a file as they are written; none if it cannot be read."""
         try:
-            return [manifest for manifest in self.documents(file) if not manifest.skipped]
+            return self.documents(file)[0]
         except (FileError, ManifestError):
             return []
 
     def objects(self, group: str, kind: str, *, everywhere: bool = False) -> list[Manifest]:
         """Return the objects of a kind as they are written in the scope, or in the whole repository."""
-        return [manifest for manifest in self._of_kind(kind, everywhere) if group_and_kind(manifest)[0] == group]
+        return [manifest for manifest in self._of_kind(kind, everywhere) if group_and_kind(manifest.obj)[0] == group]
 
     def _of_kind(self, kind: str, everywhere: bool) -> list[Manifest]:
         if (kind, everywhere) not in self._objects:
@@ -232,12 +232,7 @@ class Repository:
 
 def path_of(place: str) -> Path:
     """Return the absolute path of a place such as "apps/db.yaml:12"."""
-    file, _, line = place.rpartition(":")
-    return Path(os.path.abspath(file if line.isdigit() else place))
-
-
-def group_and_kind(manifest: Manifest) -> tuple[str, str]:
-    return manifest.obj["apiVersion"].rpartition("/")[0], manifest.obj["kind"]
+    return Path(os.path.abspath(split_place(place)[0]))
 
 
 def mappings_in(value: object) -> list[Obj]:
@@ -250,11 +245,6 @@ def mapping_at(value: object, *keys: str) -> Obj:
     for key in keys:
         value = value.get(key) if isinstance(value, dict) else None
     return value if isinstance(value, dict) else {}
-
-
-def full_name(obj: Obj) -> str:
-    """Return "KIND/NAMESPACE/NAME", or "KIND/NAME" if the object names no namespace."""
-    return "/".join(str(part) for part in (obj["kind"], obj["metadata"].get("namespace"), name_of(obj)) if part)
 
 
 def root_of(paths: Sequence[Path]) -> Path:

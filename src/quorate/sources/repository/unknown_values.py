@@ -15,9 +15,8 @@ from quorate.kube.regexes import lazy_regex
 from quorate.kube.selectors import matches
 from quorate.model.custom_resources import looks_stateful
 from quorate.model.fix import Fix
-from quorate.model.manifests import Manifest, is_custom
+from quorate.model.manifests import Manifest, full_name, is_custom
 from quorate.model.not_judged import NotJudged
-from quorate.sources.repository.tree import full_name
 from quorate.sources.repository.units import Rendered
 
 PREFIX = "unknown--"
@@ -66,7 +65,7 @@ def typed(value: Any, key: str = "") -> Any:
 
 
 def _with_types(manifest: Manifest) -> Manifest:
-    is_checked = not (manifest.skipped or is_custom(manifest.obj) or manifest.obj["kind"] in ("ConfigMap", "Secret"))
+    is_checked = not (is_custom(manifest.obj) or manifest.obj["kind"] in ("ConfigMap", "Secret"))
     return replace(manifest, obj=typed(manifest.obj)) if is_checked else manifest
 
 
@@ -92,11 +91,11 @@ def _claims(obj: Obj) -> list[str]:
 def without_unknown(rendered: Rendered, place: str, assumed: Sequence[str] = ()) -> Iterator[Manifest | NotJudged]:
     """Replace the stateful workloads that depend on an unknown value. The first other warns of what is `assumed`."""
     items = [_with_types(item) if isinstance(item, Manifest) else item for item in rendered]
-    objects = [item.obj for item in items if isinstance(item, Manifest) and not item.skipped]
+    objects = [item.obj for item in items if isinstance(item, Manifest)]
     parts = [obj for obj in objects if obj["kind"] in ("PersistentVolumeClaim", "PodDisruptionBudget")]
     unknown = [(obj, reason) for obj in parts if (reason := decisive_unknown(spec_of(obj)))]
     for item in items:
-        if isinstance(item, NotJudged) or item.skipped:
+        if isinstance(item, NotJudged):
             yield item
         elif is_stateful(item.obj):
             reasons = (f"{full_name(part)}: {reason}" for part, reason in unknown if _belongs_to(part, item.obj))

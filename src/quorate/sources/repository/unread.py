@@ -7,8 +7,8 @@ from quorate.kube.go_yaml import load
 from quorate.kube.regexes import lazy_regex
 from quorate.model.command import Command, quorate
 from quorate.model.fix import Fix
-from quorate.model.not_judged import NotJudged
-from quorate.sources.manifests.programs import RenderError, Stateful
+from quorate.model.not_judged import NotJudged, Stateful
+from quorate.sources.manifests.programs import RenderError
 from quorate.sources.repository.tree import KIND
 from quorate.sources.repository.units import PARENT_KINDS
 

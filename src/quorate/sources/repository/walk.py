@@ -7,12 +7,12 @@ from pathlib import Path
 from threading import Lock
 
 from quorate.model.fix import Fix
-from quorate.model.manifests import Manifest, name_of
+from quorate.model.manifests import Manifest, full_name, group_and_kind, name_of
 from quorate.model.not_judged import NotJudged
 from quorate.sources.manifests.documents import ManifestError
 from quorate.sources.manifests.programs import RenderError, side_by_side
 from quorate.sources.repository.selection import Selection
-from quorate.sources.repository.tree import Repository, full_name, group_and_kind
+from quorate.sources.repository.tree import Repository
 from quorate.sources.repository.units import Declared, Tool, Unit, kinds_in
 from quorate.system.parallel import cores
 
@@ -170,7 +170,7 @@ class Walk:
             rendered = results[visit]
             names = tuple(v.unit.name for v in visit.lineage if v.unit.origin == "rendered")
             visit.not_judged += [item for item in rendered if isinstance(item, NotJudged)]
-            objects = [replace(m, applications=names) for m in rendered if isinstance(m, Manifest) and not m.skipped]
+            objects = [replace(m, applications=names) for m in rendered if isinstance(m, Manifest)]
             visit.manifests = objects
             visit.is_selected = visit.is_selected or self._selection.has_input(visit.unit, objects, visit.not_judged)
             visit.selected = [m for m in objects if self._selection.has_object(m) or visit.is_selected]
@@ -178,7 +178,7 @@ class Walk:
             for manifest in objects:
                 named = self.rendered(visit.environment, manifest.obj["kind"])
                 named.setdefault(name_of(manifest.obj), []).append((visit, manifest))
-                if group_and_kind(manifest) in self._declares:
+                if group_and_kind(manifest.obj) in self._declares:
                     self._waiting.append(_Declaration(self, visit, manifest))
 
     def _render(self, visit: Visit) -> list[Manifest | NotJudged]:
@@ -200,7 +200,7 @@ class Walk:
         manifest = declaration.manifest
         declaration.found = [manifest]
         try:
-            declared = list(self._declares[group_and_kind(manifest)](manifest, declaration))
+            declared = list(self._declares[group_and_kind(manifest.obj)](manifest, declaration))
         except _NotYetError:
             return False
         except (RenderError, ManifestError, *MALFORMED) as error:
@@ -217,8 +217,8 @@ class Walk:
             self._due.sort(key=self.visits.index)
             return
         order = list(self._declares)
-        first = min((group_and_kind(d.manifest) for d in self._waiting), key=order.index)
-        awaited = [(d.visit.environment, d.awaited) for d in self._waiting if group_and_kind(d.manifest) == first]
+        first = min((group_and_kind(d.manifest.obj) for d in self._waiting), key=order.index)
+        awaited = [(d.visit.environment, d.awaited) for d in self._waiting if group_and_kind(d.manifest.obj) == first]
         # What is written somewhere may come with an object that only waits for something that is not.
         hopeless = [(e, key) for e, key in awaited if not self.repository.may_define(key[0], key[2])]
         self.absent.update(hopeless or awaited[:1])

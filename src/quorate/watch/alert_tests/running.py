@@ -268,7 +268,7 @@ def check_manifests(paths: Sequence[str], selection: Selection) -> None:
 
 def untested_rules(manifests: Sequence[Manifest], selection: Selection) -> str:
     """Return a warning if the manifests bring rules of their own, whose owner would take the verdict to be about them; else ""."""
-    own = next((m.obj for m in manifests if not m.skipped and m.obj.get("kind") == "PrometheusRule"), None)
+    own = next((m.obj for m in manifests if m.obj["kind"] == "PrometheusRule"), None)
     if own is None or selection.rules:
         return ""
     return (
