@@ -9,18 +9,22 @@ from typing import Any
 from quorate.checks.api_server import DEFINITION, BareServer
 from quorate.checks.check import check
 from quorate.checks.scope import Scope
+from quorate.checks.trial import objects_around
 from quorate.drills.deploy import PLACEHOLDER
 from quorate.kube import Obj
 from quorate.kube.api_resources import built_in_resources, by_kind
 from quorate.kube.errors import StatusError
 from quorate.kube.names import strings_in
 from quorate.kube.objects import spec_of
+from quorate.kube.patch.json_patch import without_nulls
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.schema import Type, minor_version, own_minor_version, type_of
 from quorate.kube.well_formed import well_formed
+from quorate.model.discovery import manifest_of
+from quorate.model.evidence import UNREFERENCED
 from quorate.model.finding import Finding, Observed, Severity, Simulated
 from quorate.model.fix import Fix, ObjectRef, Patch, value_at
-from quorate.model.manifests import Manifest, name_of
+from quorate.model.manifests import Manifest, as_delivered, name_of
 from quorate.model.retired_versions import read_as_successors, removed_in
 
 # The manifests as they were written, and the typos in them that can be corrected without a guess.
@@ -110,6 +114,7 @@ _OF_THE_CLUSTER = lazy_regex(r"not configured (?:for|on)|not in the valid range|
 _UNKNOWN_FIELD = lazy_regex(r'unknown field "([^"]*)"')
 MAX_MESSAGE = 160
 DEFINED_KIND = ("spec", "names", "kind")
+STATEFUL_KINDS = ("StatefulSet", "PodDisruptionBudget", "PersistentVolumeClaim", "PersistentVolume", "StorageClass")
 
 
 @check(
@@ -126,7 +131,8 @@ def schema(scope: Scope) -> Iterator[Finding]:
     """The API server refuses a manifest: it has an unknown field, a value of a wrong type or an invalid value.
 
     Custom resources are checked if their CustomResourceDefinition is among the manifests. Annotations of quorate.dev
-    are checked, too.
+    are checked, too. In a repository it is a warning if nothing applies the object, if no stateful workload depends
+    on it, or if Helm or Argo CD drops the field.
     """
     for workload in (w for w in scope.workloads if w.problem):
         yield workload.finding(
@@ -145,7 +151,39 @@ def schema(scope: Scope) -> Iterator[Finding]:
         elif refusal := _refusal(
             server, obj, keep=obj["kind"] == DEFINITION and str(value_at(obj, DEFINED_KIND)) in kinds
         ):
-            yield _refused(server, ref, obj, refusal, is_newer)
+            yield _in_repository(scope, _unless_dropped(scope, server, _refused(server, ref, obj, refusal, is_newer)))
+
+
+def _in_repository(scope: Scope, finding: Finding) -> Finding:
+    """In a repository, a refusal is an error only if the object is applied, and a stateful workload depends on it."""
+    ref, given = finding.subject, scope.evidence
+    if given.places.get(ref) not in given.discovered:
+        return finding
+    workloads = scope.cached(f"workloads in {ref.namespace}", lambda: Scope(given, ref.namespace).workloads)
+    needed = (r for w in workloads for r in (w.ref, w.written, *map(ObjectRef.of, objects_around(w))))
+    if UNREFERENCED in given.environment:
+        fact = "nothing in the repository applies it"
+    elif ref.kind in STATEFUL_KINDS or ref in needed:
+        return finding
+    else:
+        fact = "no stateful workload depends on it"
+    return replace(finding, evidence=(*finding.evidence, fact), severity="warning")
+
+
+def _unless_dropped(scope: Scope, server: BareServer, finding: Finding) -> Finding:
+    """Return a warning if what is wrong does not reach the API server, so that the object may well be in use."""
+    manifest = manifest_of(scope.evidence, finding.subject)
+    if manifest is None or manifest.source not in scope.evidence.discovered:
+        return finding
+    delivered = as_delivered(manifest).obj
+    if _refusal(server, delivered) is None:
+        text = "Helm 3 and Argo CD drop the field; kubectl and server-side apply (Helm 4) refuse it"
+    elif _refusal(server, without_nulls(delivered)) is None:
+        text = "an update drops a null value, but in a new object it counts as 0 or empty and is refused"
+        finding = replace(finding, fix=Fix("remove the field whose value is null"))
+    else:
+        return finding
+    return replace(finding, proof=replace(finding.proof, text=text), severity="warning")
 
 
 def _refusal(server: BareServer, obj: Obj, *, keep: bool = False) -> StatusError | None:
@@ -279,7 +317,8 @@ def api_removed(scope: Scope) -> Iterator[Finding]:
         removed = removed_in(obj)
         if removed is not None and removed <= (target[0], target[1] + 1):
             finding = _removed(ref, obj, "{}.{}".format(*removed), is_next=removed > target)
-            yield _as_rendered(finding) if scope.evidence.places.get(ref) in scope.evidence.helm_output else finding
+            is_output = scope.evidence.places.get(ref) in scope.evidence.helm_output
+            yield _as_rendered(finding) if is_output else _in_repository(scope, finding)
 
 
 def _as_rendered(finding: Finding) -> Finding:

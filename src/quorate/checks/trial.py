@@ -205,13 +205,21 @@ def built_in_drill(name: str) -> Drill:
 
 
 def supported_severity(outcome: Outcome, application: Application) -> Severity:
-    """Of software that is not known, only a failed drill proves an error."""
-    return "error" if application.is_known or outcome.verdict == "fail" else "warning"
+    """Of software that is not known, only a failed drill proves an error, and only if data or a quorum is at stake."""
+    if application.is_known:
+        is_slight = outcome.lost_writes and application.recognised.keeps_only and outcome.longest_outage < MINUTE
+        return "warning" if is_slight else "error"
+    has_stake = any(
+        w.obj["spec"].get("volumeClaimTemplates") or w.stays_on_nodes or w.quorum for w in application.workloads
+    )
+    return "error" if outcome.verdict == "fail" and (has_stake or outcome.lost_writes) else "warning"
 
 
 def consequence(outcome: Outcome, application: Application) -> str:
     """Return the harm of a drill as a predicate: "stops writes for 16s"."""
     duration = short_duration(outcome.longest_outage)
+    if outcome.lost_writes and (kept := application.recognised.keeps_only):
+        return f"destroys {kept}"
     if outcome.lost_writes:
         return "destroys acknowledged writes" if application.is_known else "destroys data"
     if outcome.longest_outage and outcome.recovery is not None:

@@ -22,7 +22,7 @@ from quorate.drills.requirements import OLD_ZONE, ClusterRequirements, cluster_r
 from quorate.kube.claims import CSI_DRIVERS, DEFAULT_CLASS
 from quorate.kube.names import HOSTNAME, ZONE
 from quorate.kube.objects import name_of
-from quorate.model.manifests import Manifest, latest
+from quorate.model.manifests import Manifest, as_delivered, latest
 from quorate.model.operators.equivalent_sets import as_operated, with_equivalent_sets
 from quorate.model.operators.translation import Translation, in_place_of_resources, translate
 from quorate.model.references import DRIVER, in_common_namespace
@@ -149,7 +149,7 @@ class PreparedManifests:
 
 def prepare(manifests: Sequence[Manifest], cluster: ClusterOptions = DEFAULT_CLUSTER) -> PreparedManifests:
     """Do once what is the same for every seed. Raises RehearsalError."""
-    successors, retired = read_as_successors(manifests)
+    successors, retired = read_as_successors([*map(as_delivered, manifests)])
     latest_manifests, replaced = latest(successors)
     translations = translate(latest_manifests)[0]
     with_sets, equivalent = with_equivalent_sets(in_place_of_resources(as_operated(latest_manifests), translations))

@@ -35,6 +35,8 @@ About = tuple[str, str, str]
 
 RUNTIME_TIME = lazy_regex(r"^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{9}(?:Z|[+-]\d\d:\d\d) ")
 """What `kubectl logs --timestamps` puts before a line."""
+UNREFERENCED = "unreferenced"
+"""The environment of what no cluster, application or kustomization of the repository refers to."""
 FORBIDDEN, NOT_SERVED = "forbidden", "not served"
 LISTED_FILE, LISTED = "listed.yaml", "# listed: "
 """A note beside the objects of a dump, and its beginning: the resources asked for, which empty lists do not tell."""
@@ -120,6 +122,8 @@ class Evidence:
     """Those of them that would be applied, each object once. `objects` has them well-formed and at served versions."""
     places: Mapping[ObjectRef, str] = field(default_factory=dict)
     """Where each object stands, e.g. "k8s/db.yaml:12"."""
+    discovered: frozenset[str] = frozenset()
+    """The places of what was found in a repository, not in a file that the user has named."""
     implicit: frozenset[ObjectRef] = frozenset()
     """Objects whose manifest names no namespace."""
     mistyped: Mapping[ObjectRef, str] = field(default_factory=dict)

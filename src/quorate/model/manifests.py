@@ -1,7 +1,8 @@
 """Manifests: objects as somebody has written them, each with its place."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from contextlib import suppress
+from dataclasses import dataclass, replace
 
 from quorate.kube import Obj
 from quorate.kube.objects import metadata_of
@@ -127,6 +128,19 @@ def is_helm_test(manifest: Manifest) -> bool:
         return False
     hooks = str(annotations.get(HELM_HOOK) or "").split(",")
     return any(h.strip().startswith("test") for h in hooks)
+
+
+def as_delivered(manifest: Manifest) -> Manifest:
+    """Return it without unknown fields if Helm or Argo CD delivers it. Unless they apply server-side, they drop them."""
+    if not any(manifest.chart or name.startswith("Application/") for name in manifest.applications):
+        return manifest
+    from quorate.kube import api_resources, decode, schema
+
+    resource = api_resources.by_kind(manifest.obj["apiVersion"], manifest.obj["kind"])
+    with suppress(decode.DecodeError):
+        if resource and (shape := schema.type_of(resource)) and decode.decode(resource, manifest.obj).unknown:
+            return replace(manifest, obj=decode.check(shape, manifest.obj)[0])
+    return manifest
 
 
 def latest(manifests: Sequence[Manifest]) -> tuple[list[Manifest], list[str]]:

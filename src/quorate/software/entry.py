@@ -284,6 +284,10 @@ class Storage(Section):
     """Acknowledged writes can be lost with it."""
     only_in_volumes: bool = False
     """Its data is elsewhere if its pods have no volumes, as that of many web applications."""
+    keeps_only: str = ""
+    """What is lost with its volumes, if that is no data of record: `its silences`. The audit then only warns of it."""
+    keeps_only_if: Pattern = ""
+    """`keeps-only` holds only with these settings."""
     cache_if: Pattern = ""
     """It saves nothing, or drops any data when its memory is full: it is a cache, unless `saved-if` matches."""
     unsaved: float = 0

@@ -76,6 +76,12 @@ class Recognised:
         return self.software.storage.holds_data and not self.cache_by
 
     @property
+    def keeps_only(self) -> str:
+        """What is lost with its volumes, in words, if that is no data of record; else ""."""
+        storage = self.software.storage
+        return storage.keeps_only if not storage.keeps_only_if or self.found(storage.keeps_only_if) else ""
+
+    @property
     def hands_over(self) -> bool:
         """Whether a preStop hook moves the leadership away before a member stops."""
         return has_pattern(self.configuration.pre_stop, self.software.failover.switchover_if)

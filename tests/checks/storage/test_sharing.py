@@ -1,5 +1,6 @@
 """The checks of pods that share a claim, or that lack an identity."""
 
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
@@ -141,3 +142,37 @@ def test_the_writes_that_a_deployment_loses_are_not_blamed_on_its_placement() ->
 def test_claim_templates_are_never_written_for_members_that_may_have_data() -> None:
     (finding,) = detected(SHARED, example(SHARED))
     assert not finding.is_undecided and finding.fix.written == "never"
+
+
+def one_server(image: str, class_name: str = "") -> list[Obj]:
+    claim, db = example(DEPLOYMENT, "silent")
+    db["spec"]["strategy"], pod_spec(db)["containers"][0]["image"] = {}, image
+    claim["spec"] |= {"storageClassName": class_name} if class_name else {}
+    return [claim, db]
+
+
+def default_class(provisioner: str) -> Obj:
+    meta = {"name": "usual", "annotations": {"storageclass.kubernetes.io/is-default-class": "true"}}
+    return {"apiVersion": "storage.k8s.io/v1", "kind": "StorageClass", "metadata": meta, "provisioner": provisioner}
+
+
+@pytest.mark.parametrize(
+    ("name", "is_found"),
+    [("local-path", False), ("openebs-hostpath", False), ("nfs-client", False), ("longhorn", True)],
+)
+def test_an_update_may_share_a_volume_that_is_not_attached(name: str, is_found: bool) -> None:
+    assert bool(detected(DEPLOYMENT, one_server("acme/shop:1", name))) == is_found
+    assert bool(detected(DEPLOYMENT, [*one_server("acme/shop:1"), default_class(f"acme.io/{name}")])) == is_found
+
+
+def test_a_database_needs_its_files_for_itself_on_any_volume() -> None:
+    (finding,) = audited(manifests(one_server("postgres:17", "nfs-client")), DEPLOYMENT).findings
+    assert finding.severity == "error" and "attach" not in finding.proof.text and finding.has_simulated_fix
+
+
+@pytest.mark.parametrize(("classes", "severity"), [([], "warning"), ([default_class("ebs.csi.aws.com")], "error")])
+def test_in_a_repository_no_error_rests_on_an_unknown_default_class(classes: list[Obj], severity: str) -> None:
+    given = manifests([*one_server("acme/shop:1"), *classes])
+    (finding,) = audited(replace(given, discovered=frozenset(given.places.values())), DEPLOYMENT).findings
+    assert finding.severity == severity and "if the new pod starts on another node" in finding.proof.text
+    assert ("unless the default StorageClass" in finding.proof.text) == (not classes)

@@ -9,7 +9,7 @@ from quorate.checks.resources import CLAIMS, CLASSES, DEPLOYMENTS, SETS
 from quorate.checks.scope import AuditedWorkload, Scope
 from quorate.kube import Obj
 from quorate.kube import volume_snapshots as snapshots
-from quorate.kube.claims import NO_PROVISIONER, default_class, has_class, storage_class_name
+from quorate.kube.claims import NO_PROVISIONER, default_class, has_class, is_on_nodes, storage_class_name
 from quorate.kube.objects import field_at, metadata_of, name_of, spec_of, status_of
 from quorate.kube.pod import claim_names
 from quorate.kube.regexes import lazy_regex
@@ -244,6 +244,12 @@ def is_zonal(storage_class: Obj) -> bool:
     """Whether its provisioner and its parameters tell that each volume belongs to one zone."""
     values = (storage_class.get("parameters") or {}).values()
     return storage_class.get("provisioner") in ZONAL and not any(IN_SEVERAL_ZONES.search(str(v)) for v in values)
+
+
+def needs_no_attachment(scope: Scope, claim: Obj) -> bool:
+    """Whether its provisioner, or else the name of its class, tells of a disk that pins its pods to a node, or of a file share."""
+    name = str((class_of(scope, claim) or {}).get("provisioner") or storage_class_name(claim))
+    return name == NO_PROVISIONER or is_on_nodes(name) or _FOLDERS.search(name) is not None
 
 
 def has_own_size(storage_class: Obj) -> bool:

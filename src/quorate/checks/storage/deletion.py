@@ -73,8 +73,8 @@ def reclaim_deletes(scope: Scope) -> Iterator[Finding]:
     if THROWN_AWAY.search(scope.namespace):
         return
     for workload in scope.with_data:
-        if any(map(deleting_rules, workload.peers)):
-            continue  # retention-deletes says more
+        if any(map(deleting_rules, workload.peers)) or workload.recognised.keeps_only:
+            continue  # retention-deletes says more, or there is nothing to back up
         finding = _of_volumes(workload) if scope.is_live else _of_class(workload)
         if finding is not None and newest_backup(workload).state not in ("fresh", "scheduled"):
             yield finding
@@ -171,14 +171,16 @@ def retention_deletes(scope: Scope) -> Iterator[Finding]:
             yield from _deleted_with_resource(workload, change)
             continue
         autoscaler = _autoscaler(workload) if "whenScaled" in rules else ""
+        kept = workload.recognised.keeps_only
         yield workload.finding(
             f"spec.{RETENTION}",
             f"{' and '.join(rules)} {verb(rules, 'is')} Delete{', and an autoscaler scales it' if autoscaler else ''}",
             f"{RETENTION} deletes its claims; nothing tells that their volumes are retained",
             *filter(None, [autoscaler]),
             simulation=ClaimsDeleted(
-                plain_set(workload, claim_sources(workload)[0]), tuple(rules), _is_alone(workload)
+                plain_set(workload, claim_sources(workload)[0]), tuple(rules), _is_alone(workload), kept
             ),
+            severity="warning" if kept else "error",
             fix=Fix(
                 f"set {' and '.join(rules)} to Retain",
                 (change,),
@@ -248,6 +250,7 @@ class ClaimsDeleted:
     stateful_set: Obj
     rules: tuple[str, ...]
     is_alone: bool
+    keeps_only: str
 
     def __call__(self, trial: Trial) -> Simulated:
         if "whenScaled" in self.rules and not self.is_alone:
@@ -259,7 +262,7 @@ class ClaimsDeleted:
             return refuted(f"{action} leaves the volumes", "set-removal", "kept", "kept")
         is_kept = self._keeps_volume(trial, "Retain")
         return Simulated(
-            f"{action} deletes the volumes with all data",
+            f"{action} deletes the volumes with {self.keeps_only or 'all data'}",
             "set-removal",
             "lost",
             "kept" if is_kept else "lost",

@@ -9,20 +9,21 @@ from quorate.checks.mistakes import RECREATE
 from quorate.checks.placement.rules import REQUIRED, has_nodes, surges, usable_nodes
 from quorate.checks.resources import CLAIMS, CLASSES, DEPLOYMENTS
 from quorate.checks.scope import AuditedWorkload, Scope
+from quorate.checks.storage.claims import class_of, needs_no_attachment
 from quorate.checks.storage.simulations import claim_spec
-from quorate.checks.trial import NewCluster, Trial, built_in_drill, compared, consequence, trial_objects
+from quorate.checks.trial import Assuming, NewCluster, Trial, built_in_drill, compared, consequence, trial_objects
 from quorate.drills.drill_file import drill_named
 from quorate.drills.members import hosts_of_volume
 from quorate.drills.verdict import Outcome
 from quorate.kube import Obj
-from quorate.kube.claims import CSI_DRIVERS, driver_of, storage_class_name
+from quorate.kube.claims import CSI_DRIVERS, driver_of, has_class, storage_class_name
 from quorate.kube.names import HOSTNAME
 from quorate.kube.objects import annotations_of, field_at, name_of, spec_of
 from quorate.kube.pod import is_ready
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.selectors import matches
 from quorate.model.finding import Finding, Simulated, refuted
-from quorate.model.fix import Edit, Fix, ObjectRef, Patch, apply_actions, edit
+from quorate.model.fix import Edit, Fix, ObjectRef, Patch, apply_actions, edit, edit_pod_spec
 from quorate.model.workload import named_claims
 
 # Claims that a pod template names, so that all its pods share them, but that only one node can attach.
@@ -73,11 +74,13 @@ def _is_file_share(workload: AuditedWorkload, claim: Obj) -> bool:
 
 
 def is_pinned(workload: AuditedWorkload, claim: Obj) -> bool:
-    """Whether all its pods must run on one node, where they can share the claim."""
+    """Whether all its pods can share the claim: they must run on one node, or its class attaches nothing."""
     spec, volume = workload.pod_spec, workload.scope.volume_of(claim)
     if is_for_one_pod(claim):
         return False
     if spec.get("nodeName") or HOSTNAME in (spec.get("nodeSelector") or {}):
+        return True
+    if volume is None and needs_no_attachment(workload.scope, claim):
         return True
     if volume is not None and len(hosts_of_volume(volume)) == 1:
         return True
@@ -258,7 +261,7 @@ MIGRATION = "a new StatefulSet begins with empty volumes: move the data with the
     reads="Deployments that hold data: their replicas, strategy, claims and software",
     proof="the first start, or the drill rolling-update: the new pod cannot attach the volume, or the members lose their data; compared with a StatefulSet",
     fix="a StatefulSet, to which the owner moves the data; for one replica the strategy Recreate",
-    silent="one replica with Recreate, or without a surge; ReadWriteMany; software that takes members under any name; gateways beside a "
+    silent="one replica with Recreate, or without a surge; ReadWriteMany; local and NFS volumes, unless the software locks its files; software that takes members under any name; gateways beside a "
     "StatefulSet of the same software; Deployments of an operator; a claim that other workloads mount, too (shared-claim)",
     needs=(DEPLOYMENTS,),
 )
@@ -278,7 +281,7 @@ def set_as_deployment(scope: Scope) -> Iterator[Finding]:
         if claim is not None and workload.replicas == 1:
             # While another workload holds the volume, Recreate would turn a rollout that waits into an outage.
             if surges(workload.obj) and not any(other_users(workload, c) for c in claims.values()):
-                yield _two_pods_in_update(workload, claim)
+                yield from _two_pods_in_update(workload, list(claims.values()))
         elif claim is not None and (
             workload.application.software.storage.second_server or not is_pinned(workload, claim)
         ):
@@ -326,18 +329,30 @@ def _is_group(workload: AuditedWorkload) -> bool:
     return bool(software.storage.second_server or application.rules.shards or _data_mount(workload))
 
 
-def _two_pods_in_update(workload: AuditedWorkload, claim: Obj) -> Finding:
+def _two_pods_in_update(workload: AuditedWorkload, claims: Sequence[Obj]) -> Iterator[Finding]:
+    """If the pods can share the volumes, only software that needs its files for itself has a problem."""
+    scope, claim = workload.scope, next((c for c in claims if not is_pinned(workload, c)), claims[0])
+    is_exclusive = is_for_one_pod(claim) or workload.recognised.software.storage.second_server
+    is_shared = is_pinned(workload, claim)
+    if is_shared and not is_exclusive:
+        return
+    # The default class of a repository's cluster may well be a local one.
+    is_unknown = not (is_exclusive or has_class(claim) or class_of(scope, claim))
+    is_doubtful = is_unknown and scope.evidence.places.get(workload.ref) in scope.evidence.discovered
     name, change = name_of(claim), edit(workload.obj, RECREATE)
-    return workload.finding(
+    play = partial(_on_one_node if is_shared and not workload.pod_spec.get("nodeName") else _replace_pods, change)
+    yield workload.finding(
         "spec.strategy",
         f"an update starts a second pod on claim {name}, which is {access_mode(claim)}",
         "the strategy RollingUpdate starts the new pod before it stops the old one",
         f"both mount the claim {name}",
-        simulation=partial(_replace_pods, change),
+        simulation=Assuming("unless the default StorageClass is local or NFS" * is_doubtful, play),
+        severity="warning" if is_doubtful else "error",
         fix=Fix(
             "use the strategy Recreate",
             (change,),
-            risk="each update is then a short outage, and a bad one lasts until it is reverted",
+            risk="each update is then a short outage, and a bad one lasts until it is reverted. With server-side apply, "
+            "also remove spec.strategy.rollingUpdate from the running Deployment",
         ),
     )
 
@@ -370,6 +385,13 @@ def _start_then_replace(change: Edit, trial: Trial) -> Simulated:
     return proof if not proof.is_harmless else _replace_pods(change, trial)
 
 
+def _on_one_node(change: Edit, trial: Trial) -> Simulated:
+    """Where the pods can share the volume, what two servers do to the same files shows."""
+    assert change.old is not None
+    pin = edit_pod_spec(change.old, {"nodeSelector": {HOSTNAME: "one-node"}, "affinity": None})
+    return _replace_pods(change, replace(trial, objects=replaced_objects(trial, pin)))
+
+
 def _replace_pods(change: Edit, trial: Trial) -> Simulated:
     fixed = replaced_objects(trial, change)
     for drill in filter(None, map(drill_named, DRILLS)):
@@ -390,7 +412,9 @@ def _harm(outcome: Outcome, trial: Trial) -> str:
     if outcome.lost_writes:
         return consequence(outcome, trial.application(trial.objects))
     text = " ".join((outcome.why, *outcome.facts))
-    if "Multi-Attach" in text or "ReadWriteOncePod" in text:
+    if "Multi-Attach" in text:
+        return "never ends if the new pod starts on another node: it cannot attach the volume"
+    if "ReadWriteOncePod" in text:
         return "never ends: the new pod cannot attach the volume"
     if "still runs on the data" in text:
         return "never ends: the old pod has locked the data"

@@ -11,6 +11,7 @@ members:
   any-name: true
   grows: true
 storage:
+  keeps-only: its silences
   directories:
   - image: '^docker\.io/prom/alertmanager:'
     path: /alertmanager

@@ -10,4 +10,6 @@ failover:
 members:
   any-name: true
   grows: true
+storage:
+  keeps-only: its sessions, retained messages and built-in database
 source: general knowledge; the sessions of a lost member are gone

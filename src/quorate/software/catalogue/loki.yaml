@@ -13,6 +13,9 @@ replication:
 members:
   any-name: true
   grows: true
+storage:
+  keeps-only: what is not yet in object storage
+  keeps-only-if: ^\s*(?:object_store|backend):\s*["']?(?:s3|aws|gcs|azure|swift)\b
 health:
   probes:
   - read: /ready

@@ -12,7 +12,7 @@ from quorate.kube.objects import spec_of, with_spec
 from quorate.kube.well_formed import well_formed
 from quorate.model.evidence import Evidence, is_namespaced
 from quorate.model.fix import ObjectRef
-from quorate.model.manifests import Chart, Manifest, is_helm_test, latest, name_of
+from quorate.model.manifests import Chart, Manifest, as_delivered, is_helm_test, latest, name_of
 from quorate.model.operators.translation import translate
 from quorate.model.references import in_common_namespace
 from quorate.model.retired_versions import read_as_successors
@@ -29,7 +29,7 @@ def read(paths: Sequence[str], namespace: str = "") -> Evidence:
 def evidence_of(documents: Sequence[Manifest], source: str = "", namespace: str = "") -> Evidence:
     """Index documents. `namespace` is for the objects that name none, as with kubectl apply -n."""
     applied, replaced = latest([m for m in documents if not is_helm_test(m)])
-    successors = read_as_successors(applied)[0]
+    successors = read_as_successors([*map(as_delivered, applied)])[0]
     left_out: list[list[str]] = [[] for _ in successors]
     served = [Manifest(m.source, well_formed(m.obj, own.append)) for m, own in zip(successors, left_out, strict=True)]
     moved, assumed = (served, ()) if namespace else in_common_namespace(served)

@@ -10,7 +10,7 @@ from pathlib import PurePath
 from quorate.kube import Obj
 from quorate.kube.api_resources import resource_of
 from quorate.kube.selectors import matches
-from quorate.model.evidence import is_namespaced
+from quorate.model.evidence import UNREFERENCED, is_namespaced
 from quorate.model.manifests import Manifest, identity_namespace, is_custom, name_of
 from quorate.sources.repository.tree import mapping_at
 from quorate.sources.repository.units import is_workload, key_of
@@ -18,8 +18,6 @@ from quorate.sources.repository.walk import Visit
 
 DEFAULT = "default"
 """Beside other environments, that of what belongs to none of them, and of a chart with its own values."""
-UNREFERENCED = "unreferenced"
-"""The environment of what no cluster, application or kustomization of the repository refers to."""
 MAX_SHARING = 8
 """With more environments than this, the folder is a collection of examples, and a workload beside them is judged once."""
 GENERIC = frozenset(("overlays", "overlay", "environments", "envs", "env", "clusters", "stages"))

@@ -98,7 +98,10 @@ class Reading:
             not_judged += [found] if found and (found.stateful != "no" or id(manifest) in asked_for) else []
             readable += [] if found else [manifest]
         given = evidence_of(readable, self._source, self._repository.namespace)
-        return replace(given, environment=name, not_judged=(*given.not_judged, *dict.fromkeys(not_judged)))
+        discovered = frozenset(m.source for v in visits if v.unit.name != NAMED for m in v.manifests)
+        return replace(
+            given, environment=name, discovered=discovered, not_judged=(*given.not_judged, *dict.fromkeys(not_judged))
+        )
 
 
 def _unknown(manifest: Manifest, may_have_variables: bool) -> NotJudged | None:
