@@ -81,3 +81,9 @@ def test_deleted_volumes_are_an_error_only_with_data_of_record(image: str, setti
         image, 1, {"args": [setting]}, volumeClaimTemplates=[CLAIM], persistentVolumeClaimRetentionPolicy=policy
     )
     assert [f.severity for f in audited(manifests([db]), "retention-deletes").findings] == severities
+
+
+def test_the_simulated_nodes_offer_extended_resources() -> None:
+    resources = {"limits": {"nvidia.com/gpu": 1}}
+    given = manifests([stateful_set("acme/model:1", 2, {"resources": resources}, volumeClaimTemplates=[CLAIM])])
+    assert [f.proof.kind for f in audited(given, "spread-missing").findings] == ["played"]
