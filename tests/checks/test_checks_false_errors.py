@@ -40,7 +40,8 @@ def test_in_a_folder_only_the_refusal_of_what_a_stateful_workload_needs_is_an_er
 
     assert severities(file) == {"db": "error", "web": "error", "old": "error"}
     assert severities(tmp_path) == {"db": "error", "web": "warning", "old": "warning"}
-    assert set(severities(tmp_path, "unreferenced").values()) == {"warning"}
+    for environment, severity in (("unreferenced", "warning"), ("minikube", "warning"), ("production", "error")):
+        assert severities(tmp_path, environment)["db"] == severity
 
 
 @pytest.mark.parametrize(("application", "severity"), [("Application/db", "warning"), ("Kustomization/db", "error")])

@@ -20,7 +20,7 @@ from quorate.kube.patch.json_patch import apply_merge_patch
 from quorate.model.command import Command
 from quorate.model.discovery import MOST_MEMBERS, judged_workload, not_judged_in, not_judged_workload, written_ref
 from quorate.model.disruption import gate, restarts_pods
-from quorate.model.evidence import Evidence
+from quorate.model.evidence import UNREFERENCED, Evidence
 from quorate.model.finding import SEVERITIES, Finding, Proof, Severity, Simulated, Unknown, is_at_least, mildest
 from quorate.model.fix import Create, Edit, Fix, ObjectRef, Patch, apply_actions
 from quorate.model.manifests import shown_place
@@ -181,6 +181,8 @@ def _obstacles(scope: Scope, refused: set[ObjectRef]) -> Iterator[Obstacle]:
 
 NEEDS_CLUSTER = "needs a cluster or a dump"
 NEEDS_MANIFESTS = "needs manifests"
+ON_ONE_MACHINE = frozenset({"local", "minikube", "kind", "k3d", "docker-desktop"})
+"""The usual names of an environment that a developer runs on one node."""
 MOST_PLAYED = 100
 """Members of an application. The time of a drill grows faster than their number."""
 
@@ -301,6 +303,8 @@ def _judged(suspicion: Suspicion, proof: Proof) -> Finding | None:
         proof = replace(proof, fix_helps=False) if isinstance(proof, Simulated) and not finding.fix.edits else proof
     severity = mildest(finding.severity, check_named(finding.check).severity, supported)
     place = given.places.get(finding.subject) or given.places.get(finding.workload or finding.subject, "")
+    if severity == "error" and place in given.discovered and (doubt := _not_in_service(given.environment)):
+        severity, finding = "warning", replace(finding, evidence=(*finding.evidence, f"only a warning, as {doubt}"))
     edits = {id(change): _as_written(change, finding, place, given) for change in finding.fix.edits}
     fix = replace(finding.fix, steps=tuple(edits.get(id(step), step) for step in finding.fix.steps))
     fix = _gated(fix, scope) if scope.is_live and not (workload and workload.operator) else fix
@@ -312,6 +316,13 @@ def _judged(suspicion: Suspicion, proof: Proof) -> Finding | None:
         fix = replace(fix, steps=fix.edits, risk=risk)
         proof = replace(proof, fix_helps=False) if isinstance(proof, Simulated) else proof
     return replace(finding, proof=proof, simulation=None, severity=severity, fix=fix, place=place)
+
+
+def _not_in_service(environment: str) -> str:
+    """Return why nobody seems to depend on the objects of an environment; else ""."""
+    if UNREFERENCED in environment:
+        return "nothing in the repository applies it"
+    return f"{environment} is taken for a developer's cluster" if environment in ON_ONE_MACHINE else ""
 
 
 def _gated(fix: Fix, scope: Scope) -> Fix:

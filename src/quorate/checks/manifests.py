@@ -21,7 +21,6 @@ from quorate.kube.regexes import lazy_regex
 from quorate.kube.schema import Type, minor_version, own_minor_version, type_of
 from quorate.kube.well_formed import well_formed
 from quorate.model.discovery import manifest_of
-from quorate.model.evidence import UNREFERENCED
 from quorate.model.finding import Finding, Observed, Severity, Simulated
 from quorate.model.fix import Fix, ObjectRef, Patch, value_at
 from quorate.model.manifests import Manifest, as_delivered, name_of
@@ -131,8 +130,8 @@ def schema(scope: Scope) -> Iterator[Finding]:
     """The API server refuses a manifest: it has an unknown field, a value of a wrong type or an invalid value.
 
     Custom resources are checked if their CustomResourceDefinition is among the manifests. Annotations of quorate.dev
-    are checked, too. In a repository it is a warning if nothing applies the object, if no stateful workload depends
-    on it, or if Helm or Argo CD drops the field.
+    are checked, too. In a repository it is a warning if no stateful workload depends on the object, or if
+    Helm or Argo CD drops the field.
     """
     for workload in (w for w in scope.workloads if w.problem):
         yield workload.finding(
@@ -155,19 +154,15 @@ def schema(scope: Scope) -> Iterator[Finding]:
 
 
 def _in_repository(scope: Scope, finding: Finding) -> Finding:
-    """In a repository, a refusal is an error only if the object is applied, and a stateful workload depends on it."""
+    """In a repository, a refusal is an error only if a stateful workload depends on the object."""
     ref, given = finding.subject, scope.evidence
     if given.places.get(ref) not in given.discovered:
         return finding
     workloads = scope.cached(f"workloads in {ref.namespace}", lambda: Scope(given, ref.namespace).workloads)
     needed = (r for w in workloads for r in (w.ref, w.written, *map(ObjectRef.of, objects_around(w))))
-    if UNREFERENCED in given.environment:
-        fact = "nothing in the repository applies it"
-    elif ref.kind in STATEFUL_KINDS or ref in needed:
+    if ref.kind in STATEFUL_KINDS or ref in needed:
         return finding
-    else:
-        fact = "no stateful workload depends on it"
-    return replace(finding, evidence=(*finding.evidence, fact), severity="warning")
+    return replace(finding, evidence=(*finding.evidence, "no stateful workload depends on it"), severity="warning")
 
 
 def _unless_dropped(scope: Scope, server: BareServer, finding: Finding) -> Finding:

@@ -22,7 +22,6 @@ from quorate.kube.objects import annotations_of, field_at, name_of, spec_of
 from quorate.kube.pod import is_ready
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.selectors import matches
-from quorate.model.evidence import UNREFERENCED
 from quorate.model.finding import Finding, Simulated, refuted
 from quorate.model.fix import Edit, Fix, ObjectRef, Patch, apply_actions, edit, edit_pod_spec
 from quorate.model.workload import named_claims
@@ -338,8 +337,7 @@ def _two_pods_in_update(workload: AuditedWorkload, claims: Sequence[Obj]) -> Ite
     if is_shared and not is_exclusive:
         return
     # The default class of a repository's cluster may well be a local one.
-    has_default = class_of(scope, claim) and UNREFERENCED not in scope.evidence.environment
-    is_unknown = not (is_exclusive or has_class(claim) or has_default)
+    is_unknown = not (is_exclusive or has_class(claim) or class_of(scope, claim))
     is_doubtful = is_unknown and scope.evidence.places.get(workload.ref) in scope.evidence.discovered
     name, change = name_of(claim), edit(workload.obj, RECREATE)
     play = partial(_on_one_node if is_shared and not workload.pod_spec.get("nodeName") else _replace_pods, change)
