@@ -223,6 +223,7 @@ class ChartValues:
     untested   what is to be known about them if the chart was not at hand; "": it was rendered with them
     at         where they are written; None if no file has the values of this release
     otherwise  what to do if the chart has none
+    lacks      the fields for which it has none, if it has some for the others
     key        for a fix that only a person can write: the value that becomes its field, "prometheus.storageSpec"
     """
 
@@ -233,6 +234,7 @@ class ChartValues:
     untested: str = ""
     at: ValuesPlace | None = None
     otherwise: str = ""
+    lacks: str = ""
     key: str = ""
 
     @property
@@ -243,7 +245,8 @@ class ChartValues:
         if self.key:
             return f"chart {self.chart} takes this field from its value {self.key}{where}{under}"
         if not self.values:
-            return f"chart {self.chart} has no known value for this" + (f": {self.otherwise}" if self.otherwise else "")
+            part = f"{self.lacks}, which is a part of this" if self.lacks else "this"
+            return f"chart {self.chart} has no known value for {part}" + f": {self.otherwise}" * bool(self.otherwise)
         return f"as values of chart {self.chart}{where}{under}" + (f" ({self.untested})" if self.untested else "")
 
 

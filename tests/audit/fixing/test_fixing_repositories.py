@@ -9,6 +9,7 @@ import pytest
 
 from quorate.audit.fixing import combination
 from quorate.cli.main import main
+from quorate.kube import go_yaml
 
 EXAMPLE = Path(__file__).parents[3] / "examples" / "gitops"
 ON = "podDisruptionBudget:\n{0}  enabled: true\n{0}  maxUnavailable: 1\n"
@@ -141,6 +142,89 @@ def test_files_and_values_that_are_not_edited(audit: Audit, values: str, reason:
     write({"values.yaml": values}, "charts")
     changed, output = changes(audit, "--chart", "charts/locks", "-f", "values.yaml")
     assert changed == {} and reason in output
+
+
+BUDGET = {"podDisruptionBudget": {"enabled": True, "maxUnavailable": 1}}
+
+
+@pytest.mark.parametrize(
+    ("written", "values"),
+    [
+        ("", [BUDGET]),
+        ("  values:\n  - replicas: 3\n", [{"replicas": 3, **BUDGET}]),
+        ("  values: [own.yaml.gotmpl]\n", ["own.yaml.gotmpl", BUDGET]),
+        ("  values: [own.yaml]\n", None),
+    ],
+)
+def test_values_of_a_helmfile(audit: Audit, written: str, values: list[object] | None) -> None:
+    own = dict.fromkeys(("own.yaml", "own.yaml.gotmpl"), "replicas: 3\n")
+    write({"helmfile.yaml": f"releases:\n- name: locks\n  chart: charts/locks\n{written}", **own}, "charts")
+    ((file, text),) = changes(audit, ".")[0].items()
+    if values is None:
+        assert (file, text) == ("own.yaml", "replicas: 3\n" + ON.format(""))
+    else:
+        assert go_yaml.load(text)["releases"][0]["values"] == values
+
+
+def test_a_helmfile_that_is_a_template_is_not_edited(audit: Audit) -> None:
+    write({"helmfile.yaml.gotmpl": "releases: [{name: locks, chart: charts/locks}]"}, "charts")
+    changed, output = changes(audit, ".")
+    assert changed == {} and "no plain YAML file has the values of release locks" in output
+
+
+APPLICATION_SET = """\
+apiVersion: argoproj.io/v1alpha1
+kind: ApplicationSet
+metadata: {name: locks}
+spec:
+  generators:
+  - list: {elements: [{name: a, chart: locks, most: "1"}, {name: b, chart: locks, most: "1"}]}
+  template:
+    metadata: {name: "{{name}}"}
+    spec:
+      destination: {name: in-cluster, namespace: "{{name}}"}
+      source:
+        repoURL: https://git.example.com/shop/gitops.git
+        path: charts/locks
+        helm:
+          values: |
+            owner: "{{name}}"
+"""
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "reason"),
+    [
+        ("", "", ""),
+        ("charts/locks", "charts/{{chart}}", "gives the same values to several charts"),
+        ('owner: "{{name}}"', "owner: {{name}}", "no plain YAML"),
+        ('owner: "{{name}}"', 'podDisruptionBudget: {maxUnavailable: "{{most}}0"}', "would replace {{most}}"),
+    ],
+)
+def test_values_of_an_application_set(audit: Audit, old: str, new: str, reason: str) -> None:
+    write({"set.yaml": APPLICATION_SET.replace(old, new)}, "charts")
+    changed, output = changes(audit, ".")
+    assert reason in output
+    assert changed == ({} if reason else {"set.yaml": APPLICATION_SET + " " * 12 + ON.format(" " * 12)})
+
+
+@needs_flux
+@pytest.mark.parametrize("is_generated", [True, False])
+def test_values_from_a_config_map(audit: Audit, is_generated: bool) -> None:
+    write({}, "apps", "charts", "clusters")
+    release, values = Path("apps/base/locks.yaml"), "podDisruptionBudget:\n  enabled: false\n"
+    text = release.read_text().partition("  values:")[0] + "  valuesFrom: [{kind: ConfigMap, name: own}]\n"
+    meta = {"name": "own", "namespace": go_yaml.load(text)["metadata"].get("namespace")}
+    if is_generated:
+        generator = {**meta, "files": ["values.yaml=own.yaml"], "options": {"disableNameSuffixHash": True}}
+        write({str(release): text, "apps/base/own.yaml": values})
+        with Path("apps/base/kustomization.yaml").open("a") as file:
+            file.write(go_yaml.dump({"configMapGenerator": [generator]}))
+        assert changes(audit, ".")[0] == {"apps/base/own.yaml": ON.format("")}
+    else:
+        config_map = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": meta, "data": {"values.yaml": values}}
+        release.write_text(text := f"{go_yaml.dump(config_map)}---\n{text}")
+        assert changes(audit, ".")[0] == {str(release): f"{text}  values:\n    " + ON.format("    ")}
 
 
 def test_a_pulled_chart_is_not_edited_but_an_empty_file_of_values_is(audit: Audit) -> None:

@@ -187,6 +187,14 @@ def test_a_chart_without_the_value_is_not_rendered(tmp_path: Path, tried: list[O
     assert found(chart, None) == {} and not tried
 
 
+def test_a_fix_for_which_the_chart_has_only_some_values_names_the_missing_field(tmp_path: Path) -> None:
+    chart = chart_of(tmp_path, "wait: 1", set=stateful_set("  minReadySeconds: {{ .Values.wait }}"))
+    spec = {"minReadySeconds": 5, "podManagementPolicy": "Parallel"}
+    (manifest,) = render(chart)
+    offer = ValuesSearch(chart).offer(manifest, found(chart, spec), [edit(manifest.obj, {"spec": spec})])
+    assert "no known value for podManagementPolicy, which is a part of this: change its templates" in offer.heading
+
+
 def test_a_marker_shows_which_value_becomes_a_field(tmp_path: Path) -> None:
     chart = chart_of(
         tmp_path, "disk: {}", set=stateful_set("  {{- with .Values.disk }}\n  storage: {{ toJson . }}\n  {{- end }}")

@@ -170,6 +170,30 @@ def test_a_secret_whose_password_is_elsewhere_is_left_out(tmp_path: Path) -> Non
         render(replace(chart, place=""))
 
 
+def test_a_test_of_the_chart_that_fails_is_left_out(tmp_path: Path) -> None:
+    chart, test = declared(tmp_path), tmp_path / "repo/db/templates/check.yaml"
+    test.write_text('kind: Pod\nmetadata: {annotations: {"helm.sh/hook": test}}\n{{ include "gone" . }}')
+    assert "without the test templates/check.yaml" in render(chart)[0].warnings[0]
+    test.write_text(f"{test.read_text()}\n---\n{SET}")
+    with pytest.raises(RenderError, match='no template "gone"'):
+        render(chart)
+
+
+def test_a_dependency_that_cannot_be_had_is_named_and_the_rest_is_rendered(tmp_path: Path) -> None:
+    chart = declared(tmp_path, values="{old: {enabled: false}, own: statefulset}", namespace="shop")
+    listed = [{"name": "redis", "alias": "cache"}, {"name": "proxy"}, {"name": "old", "condition": "old.enabled"}]
+    with (tmp_path / "repo/db/Chart.yaml").open("a") as file:
+        file.write(f"dependencies: {[own | {'repository': 'https://a.test', 'version': '1.0.0'} for own in listed]}")
+    manifest, *missing = render(chart)
+    assert manifest.obj["kind"] == "StatefulSet"
+    assert sorted((n.name, n.stateful, n.reason) for n in missing) == [
+        ("Subchart/shop/db-cache", "yes", "the chart redis 1.0.0 is not in the cache"),
+        ("Subchart/shop/db-proxy", "maybe", "the chart proxy 1.0.0 is not in the cache"),
+    ]
+    with pytest.raises(RenderError, match="is not in the cache"):
+        render(replace(chart, place=""))
+
+
 def test_the_long_schema_of_a_crd_is_not_parsed() -> None:
     head = "versions:\n- name: v1\n  schema:\n    openAPIV3Schema:\n"
     text = head + "".join(f"      k{i}: a\n\n" for i in range(400)) + "  served: true\n"
@@ -215,9 +239,10 @@ def test_a_name_is_no_option_and_a_chart_may_not_need_itself(tmp_path: Path) -> 
         ("prometheus-redis-exporter", "", "maybe"),
         ("shop", "postgresql: {enabled: true}", "yes"),
         ("shop", "{postgresql: {enabled: false, persistence: {enabled: true}}}", "maybe"),
-        ("shop", "main: {persistence: {size: 1Gi}}", "yes"),
+        ("shop", "main: {volumeClaimTemplates: [{name: data}]}", "yes"),
         ("shop", "controllers: {main: {type: statefulset}}", "yes"),
-        ("shop", "persistence: {data: {existingClaim: shop}}", "yes"),
+        ("shop", "persistence: {data: {existingClaim: shop}}", "maybe"),
+        ("shop-operator", "postgresql: {enabled: true}", "maybe"),
         ("shop", "persistence: {tmp: {type: emptyDir}}", "maybe"),
     ],
 )

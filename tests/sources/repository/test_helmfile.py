@@ -174,6 +174,37 @@ def test_a_helmfile_that_is_named_is_read_alone() -> None:
     ]
 
 
+@pytest.mark.parametrize(("default", "fails"), [("{kubeContext: none}", False), ("{values: [{other: 1}]}", True)])
+def test_a_default_environment_without_values_may_fail(default: str, fails: bool) -> None:
+    state = f"environments: {{default: {default}, prod: {{values: [{{name: db}}]}}}}\n---\n"
+    environments = read({"helmfile.yaml.gotmpl": state + "releases:\n- chart: ./db\n  name: {{ .Values.name }}"})
+    assert environments["prod"].manifests and any(own.not_judged for own in environments.values()) == fails
+
+
+@pytest.mark.parametrize("own", ["", "environments: {dev: {}}\n---\n"])
+def test_an_environment_that_only_a_nested_helmfile_defines(own: str) -> None:
+    nested = "environments: {dev: {values: [{size: 1}]}, prod: {values: [{size: 3}]}}\n---\n"
+    nested += "releases:\n- name: db\n  chart: ./db\n  values:\n  - replicas: {{ .Values.size }}"
+    environments = read({"helmfile.yaml": own + "helmfiles: [db.yaml.gotmpl]", "db.yaml.gotmpl": nested})
+    assert [values_in(environments[name])["replicas"] for name in ("dev", "prod")] == [1, 3]
+    assert not any(evidence.not_judged for evidence in environments.values())
+
+
+@pytest.mark.parametrize(("touched", "is_judged"), [("MARK", True), ("own.yaml", False), ("./db/values.yaml", False)])
+def test_a_global_prepare_hook_matters_if_it_names_the_chart_or_the_values(touched: str, is_judged: bool) -> None:
+    state = f"hooks: [{{events: [prepare], command: touch, args: [{touched}]}}]\n"
+    evidence = only({"helmfile.yaml": state + "releases: [{name: a, chart: ./db, values: [own.yaml]}]", "own.yaml": ""})
+    assert any("prepare hook was not run" in remark for remark in evidence.remarks) == is_judged
+    assert bool(evidence.not_judged) != is_judged and not Path(RAN).exists()
+
+
+@pytest.mark.parametrize("values", ["- env/{{`{{ .Release.Name }}`}}.yaml", "- replicas: {{ add 1 2 }}"])
+def test_a_plain_file_that_was_a_template_before_helmfile_1(values: str) -> None:
+    state = f"releases:\n- name: db\n  chart: ./db\n  values:\n  {values}"
+    evidence = only({"helmfile.yaml": state, "env/db.yaml": "replicas: 3"})
+    assert values_in(evidence)["replicas"] == 3 and "as helmfile did before 1.0" in evidence.remarks[0]
+
+
 def test_hooks_binaries_and_references_to_secrets_are_passed_over() -> None:
     state = """helmBinary: ./helm.sh
 hooks: [{events: [cleanup, presync], command: touch, args: [MARK]}]
@@ -203,6 +234,7 @@ releases:
         ('{{ tpl (readFile "text") . }}', "calls EXEC"),
         ('{{ readFile (print ".." "/outside.yaml") }}', "calls readFile"),
         ('{{ readFile "../outside.yaml" }}', "leads out of the repository"),
+        ('{{ tpl (requiredEnv "text") . }}', "calls requiredEnv"),
         ('{{ expandenv "$HOME" }}', "calls expandenv"),
         ("{{ '\"' }}", "not understood"),
     ],
@@ -243,6 +275,11 @@ def test_what_only_helmfile_can_read_needs_allow_exec() -> None:
         ("values: [../outside.yaml]", "leads out of the repository", "maybe"),
         ("values: [absent.yaml]", "absent.yaml does not exist", "maybe"),
         ("values: ['https://a.test/v.yaml']", "only helmfile itself can read", "maybe"),
+        (
+            "values: ['{{ requiredEnv \"APPS_DIR\" }}/v.yaml']",
+            "$APPS_DIR/v.yaml needs an environment variable",
+            "maybe",
+        ),
         ("values: 3", "wrong type", "maybe"),
         ("condition: db.enabled", "have no db for its condition", "maybe"),
         ("inherit: [{template: loop}]", "inherits from itself", "maybe"),

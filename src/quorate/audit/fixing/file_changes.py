@@ -19,6 +19,7 @@ from quorate.audit.fixing.yaml_edits import (
     parse,
     part_of,
     style_of,
+    value_in,
 )
 from quorate.kube import Obj
 from quorate.kube.go_yaml import YamlError, documents
@@ -125,7 +126,7 @@ def _with_document(text: str, obj: Obj, style: Style) -> str:
 
 # The file in which each change of a fix is made, and why some have none.
 
-PLACEHOLDER = lazy_regex(r"\$\{[^}]*\}")
+PLACEHOLDER = lazy_regex(r"\$\{[^}]*\}|\{\{[^{}]*\}\}")
 GENERATED = lazy_regex(r"(?im)^\s*#.*(do not (edit|modify)|(code|auto|automatically)[ -]?generated|@generated)")
 TEMPLATES = (".jsonnet", ".libsonnet", ".gotmpl", ".j2", ".tpl", ".tmpl")
 
@@ -166,7 +167,11 @@ def why_without_file(finding: Finding, given: Evidence) -> str:
     """Return why the fix cannot be written and what to use instead; "" if a file has its objects or its values."""
     offer = finding.fix.values
     if offer is not None and offer.values:
-        return "" if offer.at else f"no file has the values of release {offer.release}: the report shows what to add"
+        return (
+            ""
+            if offer.at
+            else f"no plain YAML file has the values of release {offer.release}: the report shows what to add"
+        )
     change = next((c for c in finding.fix.edits if given.is_live or file_and_line(c.place) is None), None)
     if offer is not None and (change is not None or any(c.old is not None for c in finding.fix.edits)):
         return offer.heading
@@ -225,8 +230,9 @@ def _changed_at(tree: Any, path: Sequence[Key], change: Callable[[Any], Any]) ->
         return edited_document(tree, new, style_of(tree, parse(tree), "\n", False))
     if not path:
         return change(tree)
-    if isinstance(tree, list):
-        return [_changed_at(item, path[1:], change) if n == path[0] else item for n, item in enumerate(tree)]
+    if isinstance(position := path[0], int):  # it may be that of a new item
+        items = list(tree or ())
+        return [*items[:position], _changed_at(part_of(items, position), path[1:], change), *items[position + 1 :]]
     fields = tree if isinstance(tree, dict) else {}
     return {**fields, path[0]: _changed_at(fields.get(path[0]), path[1:], change)}
 
@@ -234,7 +240,11 @@ def _changed_at(tree: Any, path: Sequence[Key], change: Callable[[Any], Any]) ->
 def _changes(finding: Finding, given: Evidence, texts: Texts) -> Iterator[_Change]:
     offer = finding.fix.values
     if offer is not None and offer.values and offer.at is not None:
-        yield _Change(offer.at, partial(_with_values, values=offer.values))
+        at = offer.at
+        source = value_in(texts(at.file), at.line, at.path[:-2]) if at.path[:2] == ("spec", "template") else {}
+        if any("{{" in str(part_of(source, key)) for key in ("chart", "path")):
+            raise EditError(f"{at.file} gives the same values to several charts: add these for {offer.release} by hand")
+        yield _Change(at, partial(_with_values, values=offer.values))
         return
     for change in finding.fix.edits:
         manifest = manifest_of(change, finding, given)

@@ -17,7 +17,7 @@ from quorate.sources.chart_values.fields import Field, differences, fields_of
 from quorate.sources.chart_values.templates import Templates, Value
 from quorate.sources.manifests.chart_files import Files, all_files, mapping_in, subchart, unpacked
 from quorate.sources.manifests.programs import RenderError
-from quorate.sources.manifests.rendering import files_of, release_name, render, values_given
+from quorate.sources.manifests.rendering import files_of, objects_of, release_name, render, values_given
 from quorate.system.cache import cache_key
 
 Wanted = Callable[[Sequence[Manifest]], Sequence[Edit] | None]
@@ -83,7 +83,7 @@ class ValuesSearch:
 
     def _render(self, values: Obj) -> list[Manifest]:
         if (key := repr(values)) not in self._rendered:
-            self._rendered[key] = render(self.chart, values)
+            self._rendered[key] = objects_of(render(self.chart, values))
         return self._rendered[key]
 
     def with_values(self, documents: Sequence[Manifest], values: Obj) -> list[Manifest]:
@@ -111,7 +111,14 @@ class ValuesSearch:
             otherwise = "add a manifest beside the release"
         else:
             otherwise = "patch what it renders, with postRenderers of a HelmRelease or with kustomize"
-        return replace(offer, otherwise=otherwise)
+        return replace(offer, otherwise=otherwise, lacks=self._lacking(workload, fields_of(edits)))
+
+    def _lacking(self, workload: Manifest, fields: Sequence[Field]) -> str:
+        """Name the fields without a value, if others have one. Half a fix is not offered: nothing has tested it."""
+        with suppress(RenderError):
+            names = [f.name for f in fields if len(fields) > 1 and not self._candidates(f, workload, [workload], {})]
+            return " and ".join(dict.fromkeys(names)) if len(names) < len(fields) else ""
+        return ""
 
     @cached_property
     def key(self) -> str:

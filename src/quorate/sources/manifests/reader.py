@@ -18,7 +18,7 @@ from quorate.model.references import in_common_namespace
 from quorate.model.retired_versions import read_as_successors
 from quorate.sources.manifests.documents import ManifestError, complete, manifests_in
 from quorate.sources.manifests.files import read_bytes, read_once
-from quorate.sources.manifests.rendering import RenderError, render
+from quorate.sources.manifests.rendering import RenderError, objects_of, render
 
 
 def read(paths: Sequence[str], namespace: str = "") -> Evidence:
@@ -98,7 +98,7 @@ def read_manifests(paths: Sequence[str], *, chart: Chart | None = None) -> list[
     Folders are read by `quorate.sources.repository`.
     """
     try:
-        return [*(manifest for path in paths for manifest in _read(path)), *(render(chart) if chart else ())]
+        return [*(manifest for path in paths for manifest in _read(path)), *objects_of(render(chart) if chart else ())]
     except RenderError as error:
         raise ManifestError(str(error)) from None
 

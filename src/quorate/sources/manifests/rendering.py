@@ -3,7 +3,7 @@
 import json
 import os
 import re
-from collections.abc import Iterator
+from collections.abc import Iterable, Sequence
 from functools import cache
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -15,9 +15,9 @@ from quorate.kube import Obj
 from quorate.kube.api_resources import built_in_resources, resource_of
 from quorate.kube.regexes import lazy_regex
 from quorate.model.evidence import is_namespaced
-from quorate.model.fix import Fix
+from quorate.model.fix import Fix, value_at
 from quorate.model.manifests import HELM_HOOK, Chart, ChartReference, Manifest
-from quorate.model.not_judged import Stateful
+from quorate.model.not_judged import NotJudged, Stateful
 from quorate.software.configuration import names_server
 from quorate.software.servers import WITHOUT_DATA, images_where, usual_ports
 from quorate.sources.manifests.chart_files import (
@@ -46,19 +46,27 @@ STORAGE = lazy_regex(r"statefulset|volumeclaim|storageclass|persistence")
 FAILED = Fix("Set the value that the chart needs, or correct its template")
 MAX_SUBCHARTS = 200
 MAX_RETRIES = 5
+STAND_IN = b"""apiVersion: quorate.dev/v1
+kind: MissingChart
+metadata: {name: {{ quote .Chart.Name }}}
+chart: {{ quote .Chart.Description }}
+values: {{ omit .Values "global" | toJson }}"""
+"""The template of a dependency that cannot be had. So helm tells whether it is on, under which alias, and with which values."""
 
 
-def render(chart: Chart, values: Obj | None = None) -> list[Manifest]:
+def render(chart: Chart, values: Obj | None = None) -> list[Manifest | NotJudged]:
     """Return the objects that run after `helm install`, with the chart's CRDs. Every thread may call it. Raises RenderError.
 
     values   override all others
     The source of an object is its template; the chart's `place` if the chart is not in the repository.
+    A dependency that cannot be had is a `NotJudged`; for a chart of the command line it is an error.
     """
     loaded, texts = _LoadedChart(chart), []
     try:
         texts = [*map(loaded.values_file, chart.values), *(text.encode() for text in chart.inline)]
         loaded.load()
         rendered = _cached(loaded, texts, values)
+        missing = list(map(loaded.not_judged, rendered["missing"]))
     except RenderError as error:
         reason = error.reason if chart.place else f"{chart.path}: {error.reason}"
         raise RenderError(reason, error.next_step, _stateful(loaded, texts)) from None
@@ -69,12 +77,15 @@ def render(chart: Chart, values: Obj | None = None) -> list[Manifest]:
             obj["metadata"]["namespace"] = chart.namespace
         file = f"{chart.path or chart.reference}/{template.partition('/')[2]}"
         source = chart.place if chart.place and not os.path.isfile(file) else file
-        own = (
-            () if chart.reference else (f"{source}: {warning}" for warning in warnings)
-        )  # of a template that can be edited
+        own = [] if chart.reference else [f"{source}: {warning}" for warning in warnings]  # nobody edits a pulled one
         manifests.append(Manifest(source, obj, warnings=(*notes, *own), template=template, chart=chart))
         notes = ()
-    return manifests
+    return [*manifests, *missing]
+
+
+def objects_of(rendered: Iterable[Manifest | NotJudged]) -> list[Manifest]:
+    """Leave out what is not judged."""
+    return [item for item in rendered if isinstance(item, Manifest)]
 
 
 def release_name(chart: Chart) -> str:
@@ -101,7 +112,7 @@ class _LoadedChart:
     """A chart in memory.
 
     notes     what was assumed
-    missing   why dependencies cannot be had. Each has a stand-in, which fails only if the values turn it on
+    missing   why dependencies cannot be had. Each has a stand-in
     """
 
     def __init__(self, chart: Chart) -> None:
@@ -136,11 +147,17 @@ class _LoadedChart:
             raise RenderError(f"the chart {self.chart.reference} has no file {absent[0]}")
         return [files[n] if n in files else read_file(within(Path(self.chart.path, n), self._root)) for n in names]
 
-    def cause_of(self, error: RenderError) -> RenderError:
-        """Return the missing dependency because of which helm has failed, if there is one."""
-        named = [cause for name, cause in self.missing.items() if f"/{name}/" in error.reason]
-        own = RenderError(error.reason, error.next_step or (FAILED if self.chart.place else None))
-        return (named or [*self.missing.values(), own])[0]
+    def not_judged(self, stand_in: Obj) -> NotJudged:
+        """Return the dependency that has this stand-in. Raises RenderError for a chart of the command line."""
+        chart, name = self.chart, stand_in["chart"]
+        cause = self.missing[name]
+        if not chart.place:
+            raise cause
+        stateful: Stateful = "yes" if _surely_stateful(name, [stand_in["values"]]) else "maybe"
+        parts = ("Subchart", chart.namespace, f"{release_name(chart)}-{stand_in['metadata']['name']}")
+        return RenderError(cause.reason, cause.next_step, stateful).not_judged(
+            "/".join(filter(None, parts)), chart.place
+        )
 
     def _fetch(self, reference: ChartReference) -> Package:
         fetched = fetch_chart(reference, self.chart.options)
@@ -188,12 +205,12 @@ class _LoadedChart:
         except RenderError as error:
             self.missing[reference.name] = error
         version = ".".join([*re.findall(r"\d+", reference.version), "0", "0", "0"][:3])
-        described = {"apiVersion": "v2", "name": reference.name, "version": version}
-        return {"Chart.yaml": orjson.dumps(described), "templates/stand-in.yaml": b'{{ fail "missing" }}'}
+        described = {"apiVersion": "v2", "name": reference.name, "version": version, "description": reference.name}
+        return {"Chart.yaml": orjson.dumps(described), "templates/stand-in.yaml": STAND_IN}
 
 
 def _cached(loaded: _LoadedChart, texts: list[bytes], values: Obj | None) -> Obj:
-    """Return {"objects": [[template, object, warnings]], "notes": [text]}."""
+    """Return {"objects": [[template, object, warnings]], "missing": [stand-in], "notes": [text]}."""
     chart, package = loaded.chart, loaded.package
     all_texts = [*loaded.default_values(), *texts, *([json.dumps(values).encode()] if values else [])]
     arguments = _arguments(chart)
@@ -217,15 +234,18 @@ def _cached(loaded: _LoadedChart, texts: list[bytes], values: Obj | None) -> Obj
                 notes.append(
                     f"rendered although the chart's schema refuses the values:{error.reason.partition('(s):')[2]}"
                 )
-            elif chart.place and len(notes) < MAX_RETRIES and (secret := _failed_secret(files, error.reason)):
-                files[secret] = b""
-                notes.append(f"rendered without the Secret of {secret}, whose values are not in the repository")
-            else:
-                raise loaded.cause_of(error) from None
-    objects = [[m.template, m.obj, [w.partition(": ")[2] for w in m.warnings]] for m in _parsed(text)]
+            elif len(notes) < MAX_RETRIES and (needless := _needless(files, error.reason, bool(chart.place))):
+                files[needless[0]] = b""
+                notes.append(f"rendered without {needless[1]}")
+            else:  # it may need the named templates of a missing dependency
+                own = RenderError(error.reason, error.next_step or (FAILED if chart.place else None))
+                raise next(iter(loaded.missing.values()), own) from None
+    parsed = _parsed(text)
+    missing = [m.obj for m in parsed if m.obj["kind"] == "MissingChart" and str(m.obj.get("chart")) in loaded.missing]
+    objects = [[m.template, m.obj, [w.partition(": ")[2] for w in m.warnings]] for m in parsed if m.obj not in missing]
     for post_renderer in chart.post_renderers:
         objects = _post_rendered(objects, post_renderer)
-    rendered = {"objects": objects, "notes": notes}
+    rendered = {"objects": objects, "missing": missing, "notes": notes}
     if chart.place or not (texts or chart.settings):  # the command line may have passwords that no file has
         store(key, json.dumps(rendered).encode())
     return rendered
@@ -271,12 +291,18 @@ def _template(files: Files, values: list[bytes], arguments: list[str]) -> str:
         return run(command, cwd=folder, seconds=60, environment=NO_PLUGINS)
 
 
-def _failed_secret(files: Files, error: str) -> str:
-    """Return a template that makes nothing but Secrets, and that the error names or a named one includes; else ""."""
+def _needless(files: Files, error: str, may_lack_secrets: bool) -> tuple[str, str] | None:
+    """Return a template that no verdict needs, and that the error names or a named one includes; and what it makes."""
     names = re.findall(r"(?<![\w./-])[\w.-]+/((?:charts/[\w.-]+/)*templates/[\w./-]+)", error)
     included = re.findall(rb'BasePath "/([\w./-]+)"', files.get(names[0], b"")) if names else []
     names += [f"{names[0].rpartition('templates/')[0]}templates/{name.decode()}" for name in included]
-    return next((n for n in names if set(re.findall(rb"(?m)^kind: *(\S+)", files.get(n, b""))) == {b"Secret"}), "")
+    for name in names:
+        kinds = set(re.findall(rb"(?m)^kind: *(\S+)", text := files.get(name, b"")))
+        if kinds == {b"Secret"} and may_lack_secrets:
+            return name, f"the Secret of {name}, whose values are not in the repository"
+        if 0 < len(re.findall(rb"helm\.sh/hook\W+test", text)) >= len(re.findall(rb"(?m)^kind:", text)):
+            return name, f"the test {name}, on which helm fails"
+    return None
 
 
 def without_big_schemas(text: str) -> str:
@@ -322,17 +348,8 @@ def _post_rendered(objects: list[Any], post_renderer: str) -> list[Any]:
 
 def _stateful(loaded: _LoadedChart, texts: list[bytes]) -> Stateful:
     """Tell from its name, values and files whether a chart that was not rendered has a stateful workload."""
-    chart, servers = loaded.chart, usual_ports().keys() - WITHOUT_DATA.keys()
-    values = [mapping_in(text) for text in texts]
-    name = chart.reference.name if chart.reference else Path(chart.path).name
-    if any(names_server(word, server) for value in values for word in _turned_on(value) for server in servers):
-        return "yes"
-    images = images_where(lambda entry: entry.storage.holds_data and not entry.storage.only_in_volumes)
-    # Many charts only work with a server, and are called after it: PRODUCT-webhook.
-    product = re.sub(r"(-(k8s|stack|single|standalone|cluster|ha|distributed))+$", "", name)
-    if any(f"-{product}".endswith(f"-{image}") for image in images):
-        return "yes"
-    if any(names_server(name, server) for server in servers) or any(map(_persists, values)):
+    chart = loaded.chart
+    if _surely_stateful(chart.reference.name if chart.reference else Path(chart.path).name, [*map(mapping_in, texts)]):
         return "yes"
     if loaded.missing or not loaded.package:
         return "maybe"
@@ -343,23 +360,33 @@ def _stateful(loaded: _LoadedChart, texts: list[bytes]) -> Stateful:
     except RenderError:
         return "maybe"
     text = b" ".join((*files, *texts)).decode(errors="replace").lower() + repr(chart.settings).lower()
-    return "maybe" if STORAGE.search(text) or not servers.isdisjoint(re.findall("[a-z0-9]+", text)) else "no"
+    return "maybe" if STORAGE.search(text) or not _servers().isdisjoint(re.findall("[a-z0-9]+", text)) else "no"
 
 
-def _turned_on(values: Obj) -> Iterator[str]:
-    """Yield the keys of the sections, such as subcharts, that have `enabled: true`."""
-    return (key for key, value in values.items() if isinstance(value, dict) and value.get("enabled") is True)
+def _servers() -> set[str]:
+    return usual_ports().keys() - WITHOUT_DATA.keys()
 
 
-def _persists(values: Any) -> bool:
-    """Whether values ask for a StatefulSet or a PVC."""
-    if not isinstance(values, dict):
-        return isinstance(values, str) and values.lower() in ("statefulset", "persistentvolumeclaim")
-    if values.get("enabled") is False:
+def _surely_stateful(name: str, values: Sequence[Obj]) -> bool:
+    """Whether a chart is called like a server with data, or its values ask for one or for a StatefulSet.
+
+    A PVC does not tell: it may have a cache, or be for the resources of an operator, which are judged by themselves.
+    """
+    if name.endswith("operator"):
         return False
-    for key, value in values.items():
-        section = value if isinstance(value, dict) else {}
-        is_on = section.get("enabled", "size" in section) and re.search("(?i)persisten|statefulset|datastorage", key)
-        if is_on or (value and re.fullmatch("existingClaim|volumeClaimTemplates?", key)):
-            return True
-    return any(map(_persists, values.values()))
+    images = images_where(lambda entry: entry.storage.holds_data and not entry.storage.only_in_volumes)
+    # Many charts only work with a server, and are called after it: PRODUCT-webhook.
+    product = re.sub(r"(-(k8s|stack|single|standalone|cluster|ha|distributed))+$", "", name)
+    subcharts = [key for own in values for key in own if value_at(own, (key, "enabled")) is True]
+    return (
+        any(f"-{product}".endswith(f"-{image}") for image in images)
+        or any(names_server(word, server) for word in (name, *subcharts) for server in _servers())
+        or any(map(_asks_for_set, values))
+    )
+
+
+def _asks_for_set(values: Any) -> bool:
+    if not isinstance(values, dict):
+        return isinstance(values, str) and values.lower() == "statefulset"
+    has_claims = values.get("volumeClaimTemplates") or values.get("volumeClaimTemplate")
+    return values.get("enabled") is not False and bool(has_claims or any(map(_asks_for_set, values.values())))

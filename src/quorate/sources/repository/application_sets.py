@@ -17,7 +17,7 @@ from quorate.model.command import Command, quorate
 from quorate.model.fix import Fix
 from quorate.model.manifests import Chart, Manifest
 from quorate.sources.manifests.programs import RenderError
-from quorate.sources.manifests.rendering import render
+from quorate.sources.manifests.rendering import objects_of, render
 from quorate.sources.repository.references import checkout_of, data_of, parsed
 from quorate.sources.repository.tree import Repository
 from quorate.sources.repository.unknown_values import leaves
@@ -162,7 +162,7 @@ class ApplicationSet:
             _mapped(value, texts.append)
             requests += [{"text": _for_helm(text), "parameters": row} for text in texts]
         chart = Chart(str(GO_TEMPLATES), inline=(json.dumps({"jobs": json.dumps(requests)}),))
-        results = iter(render(chart)[0].obj["results"] if requests else ())
+        results = iter(objects_of(render(chart))[0].obj["results"] if requests else ())
         return [_mapped(value, lambda _: next(results)) for value, _ in jobs]
 
     def _needs_server(self, reason: str) -> RenderError:

@@ -12,7 +12,7 @@ from quorate.model.fix import Fix
 from quorate.model.manifests import Chart, ChartReference, Manifest, ValuesPlace, full_name
 from quorate.model.not_judged import NotJudged
 from quorate.sources.manifests.programs import RenderError
-from quorate.sources.manifests.rendering import render
+from quorate.sources.manifests.rendering import objects_of, render
 from quorate.sources.repository.flux_sources import cluster_of, folder_of, source_of
 from quorate.sources.repository.kustomize import is_incomplete
 from quorate.sources.repository.local_charts import chart_files
@@ -53,7 +53,7 @@ def helm_release(manifest: Manifest, context: Context) -> Iterator[Unit]:
         if not unknown:
             return without_unknown(render(chart), manifest.source, assumed)
         try:
-            has_data = any(is_stateful(m.obj) for m in render(chart))
+            has_data = any(is_stateful(m.obj) for m in objects_of(render(chart)))
         except RenderError as error:  # it may require the unknown values
             has_data = error.stateful == "yes"
         return [NotJudged(name, manifest.source, unknown, NEXT_STEP, "yes" if has_data else "maybe")]

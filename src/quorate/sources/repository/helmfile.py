@@ -15,8 +15,15 @@ from quorate.model.fix import Fix
 from quorate.model.manifests import Chart, ChartReference, ValuesPlace
 from quorate.sources.manifests.fetching import VERSION, reference_in
 from quorate.sources.manifests.programs import RenderError
-from quorate.sources.manifests.rendering import render
-from quorate.sources.repository.helmfile_states import DEFAULT, State, StateReader, completed, without_secrets
+from quorate.sources.manifests.rendering import objects_of, render
+from quorate.sources.repository.helmfile_states import (
+    DEFAULT,
+    FailedState,
+    State,
+    StateReader,
+    completed,
+    without_secrets,
+)
 from quorate.sources.repository.helmfile_templates import NeedsExecError, Templates
 from quorate.sources.repository.local_charts import chart_files
 from quorate.sources.repository.tree import FileError, Repository, mappings_in
@@ -58,17 +65,30 @@ def _keys_of_state(repository: Repository, file: Path) -> set[str]:
     return set()
 
 
-def _units(repository: Repository, root: Path) -> Iterator[Unit]:
-    """Unless the environment `default` is written out, it counts only for the files that have no other."""
+def _states(repository: Repository, root: Path) -> Iterator[tuple[StateReader, State | FailedState]]:
+    """Yield the state files in each environment. One that only nested files define is applied from those."""
     default = StateReader(repository, DEFAULT)
-    default_states = list(default.states(root))
-    readers = [StateReader(repository, name) for name in sorted(default.environments - {DEFAULT})]
-    states = [(reader, state) for reader in readers for state in reader.states(root)]
-    covered = {state.file for _, state in states if DEFAULT not in default.environments}
-    states += [(default, state) for state in default_states if state.file not in covered]
+    default_states, defined = list(default.states(root)), default.environments
+    done, covered = {DEFAULT}, set()
+    while name := min(defined.keys() - done, default=""):
+        done.add(name)
+        reader = StateReader(repository, name, environments=defined)
+        for file in [root] if root in defined[name] else list(defined[name]):
+            for state in reader.states(file) if file not in reader.reads else ():
+                covered.add(state.file)
+                yield reader, state
+    # Beside others, `default` counts only if it is written out. Without values it is often there to fail.
+    has_values = defined.get(DEFAULT, {})
+    for state in default_states:
+        is_meant = has_values and (isinstance(state, State) or any(has_values.values()))
+        if is_meant or state.file not in covered:
+            yield default, state
+
+
+def _units(repository: Repository, root: Path) -> Iterator[Unit]:
     shown = repository.shown(root.parent if root.parent.name == "helmfile.d" else root)
-    for reader, state in states:
-        environment = shown if reader is default else reader.environment
+    for reader, state in list(_states(repository, root)):
+        environment = shown if reader.environment == DEFAULT else reader.environment
         units = (
             list(_releases(reader, state))
             if isinstance(state, State)
@@ -161,15 +181,18 @@ def _release(reader: StateReader, state: State, release: Obj, name: str, place: 
         reason, step = "", NEXT_STEP
         for text in (text for text in texts if "unknown--" in text):
             reason = reason or decisive_unknown(reader.mapping(text, state.file))
-        if foreign := [key for key in NOT_APPLIED if release.get(key) or defaults.get(key)] + _prepares(state, release):
+        foreign = [key for key in NOT_APPLIED if release.get(key) or defaults.get(key)]
+        if foreign := foreign + ["prepare hook"] * _is_prepared(state, release, files):
             reason, step = f"only helmfile itself can apply its {foreign[0]}", _by_helmfile(state, release)
         if reason:
-            raise RenderError(reason, step, "yes" if any(is_stateful(m.obj) for m in manifests) else "maybe")
+            raise RenderError(
+                reason, step, "yes" if any(is_stateful(m.obj) for m in objects_of(manifests)) else "maybe"
+            )
         return without_unknown(manifests, place, sorted(state.templates.assumed))
 
     files = [source for source in (*values, *secrets, *patches) if isinstance(source, Path)]
-    files += chart_files(repository, folder) if chart.path else ()
-    yield Unit(name, place, rendered, frozenset((*reader.reads, *files)))
+    reads = (*reader.reads, *files, *(chart_files(repository, folder) if chart.path else ()))
+    yield Unit(name, place, rendered, frozenset(reads))
 
 
 def _by_helmfile(state: State, release: Obj) -> Fix:
@@ -178,11 +201,17 @@ def _by_helmfile(state: State, release: Obj) -> Fix:
     return Fix("If you trust the repository, let helmfile render it", (template | quorate("audit").followed_by("-"),))
 
 
-def _prepares(state: State, release: Obj) -> list[str]:
-    """Other hooks run after the chart has been rendered. These may create or change the files of a local chart."""
-    hooks = mappings_in([*(release.get("hooks") or ()), *(state.spec.get("hooks") or ())])
-    is_local = release["chart"].startswith(".") or (state.file.parent / release["chart"]).exists()
-    return ["prepare hook" for hook in hooks if is_local and "prepare" in (hook.get("events") or ())]
+def _is_prepared(state: State, release: Obj, files: list[Path]) -> bool:
+    """Whether a `prepare` hook may make the chart or the values: one that names them, or that of a local chart's release."""
+    own, shared = (
+        [hook for hook in mappings_in(spec.get("hooks")) if "prepare" in (hook.get("events") or ())]
+        for spec in (release, state.spec)
+    )
+    if own or shared:
+        state.templates.assumed.add("a prepare hook was not run: assumed that it changes neither chart nor values")
+    is_local = (state.file.parent / release["chart"]).exists()
+    names = [file.name for file in files] + [release["chart"].removeprefix("./")] * is_local
+    return bool(own and is_local) or any(name in str([own, shared]) for name in names)
 
 
 def _chart(state: State, release: Obj) -> Chart:
@@ -199,8 +228,8 @@ def _chart(state: State, release: Obj) -> Chart:
         reference = (
             reference_in(f"{url}/{rest}", version) if url.startswith("oci:") else ChartReference(url, rest, version)
         )
-    elif "://" not in name and (alias in ("", ".", "..") or not rest or (state.file.parent / alias).is_dir()):
-        return Chart(repository.shown(repository.resolve(state.file.parent, name)), options=options)
+    elif "://" not in name and (alias in ("", ".", "..") or not rest or state.resolve(alias).is_dir()):
+        return Chart(repository.shown(state.resolve(name)), options=options)
     elif "::" in name:
         raise RenderError("its chart is in another Git repository", Fix("Audit that repository"))
     else:
@@ -242,19 +271,17 @@ def _patch(written: Obj) -> Obj:
 
 
 def _values_at(repository: Repository, release: Obj, values: list[Any]) -> ValuesPlace | None:
-    """Return the last of the values, if they are plain YAML that is written for this release."""
-    last = values[-1] if values else None
-    if isinstance(last, Path):
-        return None if last.suffix == ".gotmpl" else ValuesPlace(repository.shown(last))
+    """Return the last of the values if they are plain YAML; else a further entry of the release, unless that is a template."""
+    last, file = values[-1] if values else None, release["file"]
+    if isinstance(last, Path) and last.suffix != ".gotmpl":
+        return ValuesPlace(repository.shown(last))
     with suppress(RenderError, ValueError):
-        for document in (
-            go_yaml.documents(repository.text(release["file"])) if release["file"].suffix != ".gotmpl" else ()
-        ):
+        for document in go_yaml.documents(repository.text(file)) if file.suffix != ".gotmpl" else ():
             for number, written in enumerate(mappings_in(document.value.get("releases"))):
-                own = written.get("values") or ()
-                if written.get("name") == release["name"] and own and own[-1] == last:
-                    path = ("releases", number, "values", len(own) - 1)
-                    return ValuesPlace(repository.shown(release["file"]), document.line, path)
+                if written.get("name") == release["name"] and written.get("namespace") in (None, release["namespace"]):
+                    own = written.get("values") or ()
+                    path = ("releases", number, "values", len(own) - 1 if own and own[-1] == last else len(own))
+                    return ValuesPlace(repository.shown(file), document.line, path)
     return None
 
 

@@ -14,10 +14,12 @@ from typing import Any
 from quorate.kube import Obj, go_yaml
 from quorate.kube.objects import field_at
 from quorate.kube.regexes import lazy_regex
+from quorate.model.fix import Fix
+from quorate.sources.manifests.chart_files import mapping_in
 from quorate.sources.manifests.programs import RenderError, run
 from quorate.sources.repository.helmfile_templates import NeedsExecError, Templates, user_variables
 from quorate.sources.repository.tree import Repository, mappings_in
-from quorate.sources.repository.unknown_values import placeholder
+from quorate.sources.repository.unknown_values import PREFIX, placeholder
 
 DEFAULT = "default"
 MAX_STATES = 1000
@@ -46,6 +48,16 @@ class State:
     values: Obj
     templates: Templates
 
+    def resolve(self, name: str) -> Path:
+        """Return the file or folder with this name. Raises RenderError."""
+        if unknown := re.search(rf"{PREFIX}([\w-]+)", name):
+            variable = unknown[1].upper().replace("-", "_")
+            step = Fix(f"If you trust the repository, set {variable} and pass --allow-exec")
+            raise RenderError(
+                f"the path {name.replace(unknown[0], f'${variable}')} needs an environment variable", step
+            )
+        return self.templates.repository.resolve(self.file.parent, name)
+
     def data(self, release: Obj | None = None) -> Obj:
         """Return what a template sees."""
         data = {
@@ -68,13 +80,13 @@ class StateReader:
     """Reads for one environment.
 
     reads         the files so far
-    environments  the names of all environments that they define
+    environments  those that the state files define: for each file, whether it gives them values
     """
 
     repository: Repository
     environment: str
     reads: set[Path] = field(default_factory=set)
-    environments: set[str] = field(default_factory=set)
+    environments: dict[str, dict[Path, bool]] = field(default_factory=dict)
     count: int = 0
 
     def states(self, file: Path, given: Obj | None = None, selectors: Any = None) -> Iterator[State | FailedState]:
@@ -113,7 +125,9 @@ class StateReader:
         values = state.values
         for text in self.repository.text(file).replace("\r\n", "\n").split("\n---\n"):
             state = replace(state, values=merged(values, given))
-            if file.suffix == ".gotmpl":
+            if is_old := file.suffix != ".gotmpl" and _is_template(text):
+                state.templates.assumed.add(f"{file.name} was read as a template, as helmfile did before 1.0")
+            if is_old or file.suffix == ".gotmpl":
                 text = state.templates.evaluate(text, file, state.data(), state.file.parent)
             part = self.mapping(re.sub(r"(?m)^( +version: +)(\d+\.\d*0)$", r'\1"\2"', text), file)
             part["releases"] = [release | {"file": file} for release in part.get("releases") or ()]
@@ -123,13 +137,17 @@ class StateReader:
                 for f in self.files(state, name, {})
             ]
             part = reduce(_joined, [*(base.spec for base in bases), part])
-            self.environments.update(map(str, part.get("environments") or ()))
+            self._note_environments(state.file, part)
             own = field_at(part, "environments", self.environment)
             entries = [*(own.get("values") or ()), *(own.get("secrets") or ())]
             defaults = self._values(state, part.get("values"), part)
             values = merged(merged(defaults, values), self._values(state, entries, part | own))
             whole = merged(whole, {key: value for key, value in part.items() if value})
         return replace(state, spec=whole, values=merged(values, given))
+
+    def _note_environments(self, file: Path, spec: Obj) -> None:
+        for name, own in field_at(spec, "environments").items():
+            self.environments.setdefault(str(name), {})[file] = bool(own and own.get("values"))
 
     def _values(self, state: State, entries: Any, handler: Obj) -> Obj:
         values: Obj = {}
@@ -145,7 +163,7 @@ class StateReader:
         """Return the files that a pattern names. `handler` may have a missingFileHandler. Raises RenderError."""
         if "::" in pattern or "://" in pattern or pattern.endswith(".hcl"):
             raise NeedsExecError(f"only helmfile itself can read {re.sub('://[^/]*@', '://', pattern)}")
-        path = self.repository.resolve(state.file.parent, pattern)
+        path = state.resolve(pattern)
         found = glob.glob(str(path.relative_to(self.repository.root)), root_dir=self.repository.root)
         files = [self.repository.resolve(self.repository.root, name) for name in sorted(found)]
         if not files and handler.get("missingFileHandler", "Error") == "Error":
@@ -174,10 +192,15 @@ class StateReader:
                 own, spec = file.parent / source, self.mapping(text, file) | {"defaultInherit": None}
                 spec["releases"] = [release | {"file": own} for release in mappings_in(spec.get("releases"))]
                 self.reads.add(own)
-                self.environments.update(spec.get("environments") or ())
+                self._note_environments(own, spec)
                 yield State(own, self.environment, spec, spec.get("renderedvalues") or {}, Templates(self.repository))
         except RenderError as error:
             yield FailedState(file, error)
+
+
+def _is_template(text: str) -> bool:
+    """Plain YAML may have templates in the fields of a release, but it has no need to escape them."""
+    return "{{" in text and bool(re.search(r"\{\{ *`\{\{ *\.Release", text) or not mapping_in(text))
 
 
 def merged(old: Any, new: Any, *, join: bool = False) -> Any:

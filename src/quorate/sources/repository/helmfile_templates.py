@@ -14,7 +14,7 @@ from quorate.kube.regexes import lazy_regex
 from quorate.model.fix import Fix
 from quorate.sources.manifests.programs import NO_NETWORK, RenderError, locate, run
 from quorate.sources.repository.tree import Repository
-from quorate.sources.repository.unknown_values import PREFIX
+from quorate.sources.repository.unknown_values import PREFIX, placeholder
 from quorate.system.cache import cache_key, load, store
 
 STRING = r'"(?:\\.|[^"\\\n])*+"|`[^`]*+`'
@@ -22,7 +22,9 @@ ACTION = lazy_regex(
     rf"""\{{\{{(?:-\s)?/\*.*?\*/(?:\s-)?\}}\}}|\{{\{{((?:{STRING}|(?!/\*|\}}\}})[^"'`])*+)\}}\}}|\{{\{{""", re.S
 )
 """A comment, an action, or the start of something else."""
-WORD = lazy_regex(rf"{STRING}|(?<![\w.$])(?:(tpl\s+\(\s*)?(readFile|isFile)\s+({STRING})(?(1)(?=\s*\)))|([^\W\d]\w*))")
+WORD = lazy_regex(
+    rf"{STRING}|(?<![\w.$])(?:(tpl\s+\(\s*)?(readFile|isFile|requiredEnv)\s+({STRING})(?(1)(?=\s*\)))|([^\W\d]\w*))"
+)
 FIELD = lazy_regex(r"\{\{ *\.(Release|Environment)\.(Name|Namespace) *\}\}")
 OWN_WORDS = (
     r'^helmfile.*error calling tpl: (template: )?(stringTemplate:)?|executing "stringTemplate" |at <[^>]{100,}>: '
@@ -87,14 +89,16 @@ class Templates:
 
         def word(match: re.Match[str]) -> str:
             tpl, reader, literal, name = match.groups()
-            if reader and "\\" not in literal and not is_nested:
+            if {name, reader} & {"env", "requiredEnv"}:
+                self.assumed.add("its templates were rendered without environment variables; --allow-exec passes them")
+            if reader == "requiredEnv" and not tpl:
+                return json.dumps(placeholder(literal))
+            if reader in ("readFile", "isFile") and "\\" not in literal and not is_nested:
                 path = self.repository.resolve(folder, literal[1:-1])
                 if reader == "isFile" and not tpl:
                     return json.dumps(path.is_file())
                 content = self.repository.text(path)
                 return f"{tpl or ''}b64dec {_encoded(self._pure(content, folder, True) if tpl else content)}"
-            if name in ("env", "requiredEnv"):
-                self.assumed.add("its templates were rendered without environment variables; --allow-exec passes them")
             if reader or (name and name not in STAND_INS and name not in _pure_functions()):
                 raise NeedsExecError(f"the template calls {reader or name}")
             return STAND_INS.get(name, match[0])

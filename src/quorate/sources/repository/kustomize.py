@@ -22,12 +22,12 @@ from quorate.model.not_judged import NotJudged, Stateful
 from quorate.sources.manifests.chart_files import Files, mapping_in, write_files
 from quorate.sources.manifests.documents import ManifestError, manifests_in
 from quorate.sources.manifests.programs import RenderError, kustomize_command, locate, run
-from quorate.sources.manifests.rendering import render, without_big_schemas
+from quorate.sources.manifests.rendering import objects_of, render, without_big_schemas
 from quorate.sources.repository import unread
 from quorate.sources.repository.local_charts import chart_files
 from quorate.sources.repository.plain import read_files
 from quorate.sources.repository.tree import CHART, KUSTOMIZATIONS, FileError, Repository, mappings_in
-from quorate.sources.repository.units import Unit, key_of
+from quorate.sources.repository.units import Rendered, Unit, key_of
 from quorate.system.cache import cache_key, load, store
 
 ORIGIN = "config.kubernetes.io/origin"
@@ -83,7 +83,7 @@ class Overlay:
         self._components: set[Path] = set()
         self._files: dict[Path, bytes] = {}
         self._resources: dict[Path, bool] = {}
-        self._included: dict[Path, tuple[str, str, Callable[[], list[Manifest]]]] = {}
+        self._included: dict[Path, tuple[str, str, Callable[[], Rendered]]] = {}
         self._patches: list[tuple[str, Obj]] = []
         self._left_out: list[NotJudged] = []
         self._error: RenderError | None = None
@@ -207,7 +207,7 @@ class Overlay:
         found = unread.absent(shown, place, error.reason.removeprefix(f"{shown}: "), error.next_step)
         self._left_out.append(replace(found, stateful="no") if is_data else found)
 
-    def _include(self, folder: Path, name: str, place: str, make: Callable[[], list[Manifest]]) -> str:
+    def _include(self, folder: Path, name: str, place: str, make: Callable[[], Rendered]) -> str:
         """Return the name of a file that will have the objects of a chart or a remote base."""
         file = f"included-{len(self._included)}.quorate.yaml"
         self._included[folder / file] = (name, place, make)
@@ -333,7 +333,9 @@ class Overlay:
         left_out, included = list(self._left_out), dict[Path, list[Manifest]]()
         for file, (name, place, make) in self._included.items():
             try:
-                included[file] = [manifest for manifest in make() if not self._is_also_written(manifest)]
+                made = list(make())
+                included[file] = [manifest for manifest in objects_of(made) if not self._is_also_written(manifest)]
+                left_out += [item for item in made if isinstance(item, NotJudged)]
             except RenderError as error:
                 included[file] = []
                 left_out.append(error.not_judged(name, place))

@@ -6,11 +6,11 @@ from contextlib import suppress
 from functools import partial
 from pathlib import Path
 
-from quorate.model.manifests import Chart, Manifest, ValuesPlace
+from quorate.model.manifests import Chart, ValuesPlace
 from quorate.sources.manifests.programs import RenderError
 from quorate.sources.manifests.rendering import render
 from quorate.sources.repository.tree import CHART, FileError, Repository, mappings_in
-from quorate.sources.repository.units import Unit
+from quorate.sources.repository.units import Rendered, Unit
 
 VALUES = r"(?:.*[-_./])?(?:values|env|envs|environments?|stages|clusters)[-_./].*ya?ml"
 """The path of a file of values, from the chart or from the folder that has both."""
@@ -88,7 +88,7 @@ def _chart(repository: Repository, folder: Path, values: Path | None = None) -> 
     )
 
 
-def _with_defaults(chart: Chart, has_values: bool) -> list[Manifest]:
+def _with_defaults(chart: Chart, has_values: bool) -> Rendered:
     """A chart that requires values is not meant to be installed without one of its files."""
     try:
         return render(chart)
