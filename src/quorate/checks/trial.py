@@ -242,12 +242,7 @@ def trial_objects(workload: AuditedWorkload, changes: Iterable[Edit] = ()) -> tu
     by_ref: dict[ObjectRef, Obj] = {}
     for obj in objects:
         by_ref.setdefault(ObjectRef.of(obj), obj)
-    return tuple(_as_manifest(o) if "uid" in o["metadata"] else o for o in by_ref.values())
-
-
-def _as_manifest(obj: Obj) -> Obj:
-    """Evidence gives every object a spec, which the API server refuses in a ConfigMap or a StorageClass."""
-    return {k: v for k, v in without_server_fields(obj).items() if k != "spec" or v}
+    return tuple(without_server_fields(o) if "uid" in o["metadata"] else o for o in by_ref.values())
 
 
 def _sharing_a_budget(workload: AuditedWorkload) -> list[AuditedWorkload]:

@@ -16,6 +16,7 @@ from quorate.cli.options import KubeOptions, cluster_options, dump_option, prome
 from quorate.cli.parsing import Decorator, argument, combined, flag, gathered, option, refuse_if, repeatable
 from quorate.errors import UsageError
 from quorate.model.command import Command, KubeconfigOptions
+from quorate.model.wording import some
 from quorate.report.output import warn
 
 if TYPE_CHECKING:
@@ -182,7 +183,7 @@ class Source(ManifestOptions):
             found = [read_cluster(self.cluster, namespace, version=version, on_progress=on_progress)]
         else:
             with suggesting_this_command():
-                found = [replace(given, version=version) for given in self._input_of_manifests(on_progress)]
+                found = self._input_of_manifests(on_progress)
         if not (self.prometheus or self.alertmanager):
             return found
         from quorate.sources.prometheus import with_monitoring
@@ -193,9 +194,7 @@ class Source(ManifestOptions):
         """Take the paths for changed files, and read what they have a share in. Raises ManifestError."""
         from quorate.sources.repository.reader import read_changed
 
-        options = self.render_options
-        found = read_changed(self.paths, self.namespace or "", options, on_progress)
-        return [replace(given, version=options.kubernetes_version) for given in found]
+        return read_changed(self.paths, self.namespace or "", self.render_options, on_progress)
 
     @property
     def roots(self) -> list[Path]:
@@ -210,13 +209,12 @@ class Source(ManifestOptions):
         from quorate.sources.repository.reader import read_changed
         from quorate.sources.repository.tree import root_of
 
-        root, options = root_of([Path(file).resolve() for file in files]), self.render_options
+        root = root_of([Path(file).resolve() for file in files])
         is_everything = root in (Path(path).resolve() for path in self.paths) and not self.patterns
         # Without Git the extent of the repository is a guess, which may be a home folder.
         if is_everything or not ((root / ".git").exists() or self.patterns or self.kustomize):
             return []
-        found = read_changed(files, self.namespace or "", options, lambda _: None, str(root))
-        return [replace(given, version=options.kubernetes_version) for given in found]
+        return read_changed(files, self.namespace or "", self.render_options, lambda _: None, str(root))
 
     def _input_of_manifests(self, on_progress: Callable[[str], None]) -> list[Evidence]:
         """Input without objects, such as the output of a program that has failed, is an error and no pass."""
@@ -236,10 +234,9 @@ class Source(ManifestOptions):
 def _the_only(environments: list[Evidence]) -> Evidence:
     """Return the environment for a command that takes one. Raises UsageError if there are several."""
     names = [given.environment or "default" for given in environments]
-    listed = ", ".join(names[:5]) + (f" and {len(names) - 5} more" if len(names) > 5 else "")
     if len(environments) > 1:
         name = next(param.opts[0] for param in click.get_current_context().command.params if param.name == "patterns")
-        raise UsageError(f"this takes one environment: select it with {name} ({listed})")
+        raise UsageError(f"this takes one environment: select it with {name} ({some(names, 5)})")
     return environments[0]
 
 

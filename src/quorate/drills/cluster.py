@@ -43,16 +43,20 @@ DEFAULT_CLUSTER = ClusterOptions()
 
 def with_replicas(manifests: Sequence[Manifest], replicas: Mapping[str, int]) -> list[Manifest]:
     """Return the manifests with these numbers of replicas. Raises RehearsalError if it is not clear of which StatefulSet."""
-    titles = [title_of(m.obj) for m in manifests if is_rehearsed(m.obj)]
-    if "" in replicas and len(titles) > 1:
-        raise RehearsalError(f"--replicas: say of which StatefulSet, e.g. {titles[0]}={replicas['']}")
-    unknown = next((name for name in replicas if name and name not in titles), None)
-    if unknown is not None and titles:
-        raise RehearsalError(f"--replicas: no StatefulSet {unknown} (there are {', '.join(titles)})")
+    if titles := [title_of(m.obj) for m in manifests if is_rehearsed(m.obj)]:
+        check_replicas(replicas, titles)
     return [
         replace(m, obj=_scaled(m.obj, replicas.get(title_of(m.obj), replicas.get("")))) if is_rehearsed(m.obj) else m
         for m in manifests
     ]
+
+
+def check_replicas(replicas: Mapping[str, int], titles: Sequence[str]) -> None:
+    """Raise RehearsalError unless each number is for exactly one of the workloads with these titles."""
+    if "" in replicas and len(titles) > 1:
+        raise RehearsalError(f"--replicas: say of which StatefulSet, e.g. {titles[0]}={replicas['']}")
+    for name in (name for name in replicas if name and name not in titles):
+        raise RehearsalError(f"--replicas: no StatefulSet {name} (there are {', '.join(titles)})")
 
 
 def _scaled(stateful_set: Obj, replicas: int | None) -> Obj:
@@ -143,8 +147,8 @@ def replicas_of(obj: Obj) -> int:
 def _pods_apart(obj: Obj, manifests: Sequence[Manifest]) -> int:
     """Return how many pods may have to be on nodes of their own: a set's, and those with which they may share no node."""
     own = replicas_of(obj) if obj["kind"] == "StatefulSet" else 0
-    ports = _host_ports(obj)
-    with_ports = sum(replicas_of(m.obj) for m in manifests if ports & _host_ports(m.obj)) if ports else 0
+    ports = host_ports(obj)
+    with_ports = sum(replicas_of(m.obj) for m in manifests if ports & host_ports(m.obj)) if ports else 0
     return max(own, with_ports, _apart(obj, manifests, ""))
 
 
@@ -166,7 +170,7 @@ def _apart(obj: Obj, manifests: Sequence[Manifest], topology_key: str) -> int:
     return 0
 
 
-def _host_ports(obj: Obj) -> set[Any]:
+def host_ports(obj: Obj) -> set[Any]:
     """Return the ports of the node that the object's pods take."""
     with suppress(KeyError, TypeError, AttributeError):
         spec = obj["spec"]["template"]["spec"]

@@ -19,6 +19,7 @@ from quorate.kube import Obj
 from quorate.kube.claims import NO_PROVISIONER, is_on_nodes
 from quorate.kube.names import HOSTNAME, REGION, ZONE
 from quorate.kube.objects import name_of, with_spec, without
+from quorate.model.fix import value_at
 from quorate.model.manifests import Manifest, identity_namespace
 from quorate.model.references import DRIVER, EXISTS, merge_keys, referenced_objects, until_malformed
 
@@ -189,9 +190,7 @@ def _pod_spec(obj: Obj) -> Obj | None:
 
 
 def _at(obj: Any, *path: str) -> Any:
-    for part in path:
-        obj = obj.get(part) if isinstance(obj, dict) else None
-    return obj
+    return value_at(obj, path)
 
 
 def _list(obj: Any, *path: str) -> list[Any]:

@@ -7,7 +7,7 @@ from functools import partial
 from typing import Any
 
 from quorate.checks.scope import scopes_of
-from quorate.drills.cluster import DEFAULT_CLUSTER, ClusterOptions
+from quorate.drills.cluster import DEFAULT_CLUSTER, ClusterOptions, check_replicas
 from quorate.drills.errors import RehearsalError
 from quorate.drills.nothing_to_rehearse import NothingToRehearseError, nothing_to_rehearse
 from quorate.model.application import START, TAKEOVER
@@ -79,11 +79,7 @@ class Rehearser:
     def _check_options(self, groups: Sequence[Group]) -> None:
         """Each group gets only the options that concern it, so one that concerns none would go unnoticed."""
         titles = list(dict.fromkeys(w.title for group in groups for w in group.workloads))
-        for name, count in self.cluster.replicas.items():
-            if not name and len(titles) > 1:
-                raise RehearsalError(f"--replicas: say of which StatefulSet, e.g. {titles[0]}={count}")
-            if name and name not in titles:
-                raise RehearsalError(f"--replicas: no StatefulSet {name} (there are {', '.join(titles)})")
+        check_replicas(self.cluster.replicas, titles)
         for name in self.judgement.settings.keys() - {name for group in groups for name in self._settings(group)}:
             raise RehearsalError(f"no such setting: {name}")
 

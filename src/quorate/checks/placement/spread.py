@@ -48,6 +48,7 @@ from quorate.checks.placement.rules import (
 from quorate.checks.resources import CLAIMS, CLASSES, DEPLOYMENTS, NODES, PODS, SETS
 from quorate.checks.scope import AuditedWorkload, Scope
 from quorate.checks.trial import THIRD_VOTER, Assuming, Trial, separate_servers, third_voter
+from quorate.drills.cluster import host_ports
 from quorate.kube import Obj
 from quorate.kube.claims import storage_class_name
 from quorate.kube.names import HOSTNAME, ZONE
@@ -138,15 +139,7 @@ def _is_tied_to_a_node(workload: AuditedWorkload) -> bool:
 
 def _has_host_port(group: MemberGroup) -> bool:
     """Whether all members take the same port of their node."""
-    taken = (
-        {
-            port.get("hostPort") or (port.get("containerPort") if w.pod_spec.get("hostNetwork") else None)
-            for container in w.pod_spec["containers"]
-            for port in container.get("ports") or ()
-        }
-        for w in group.workloads
-    )
-    return bool(set.intersection(*taken) - {None})
+    return bool(set.intersection(*(host_ports(w.obj) for w in group.workloads)))
 
 
 def _shared_node(group: MemberGroup) -> Finding:

@@ -195,7 +195,11 @@ def rehearsal_document(report: Report, format: str = "table") -> Document:
     applications = [_application(application, report, format) for application in report.workloads]
     if format not in ("markdown", "html"):
         return Document("", [*applications, *alerts, *fixes, Gap(), *map(Paragraph, (to_do, *more))])
-    blocks = [Paragraph(to_do, "strong"), *map(Paragraph, more), Paragraph(f"Drills: {_counts(report.outcomes)}.")]
+    blocks = [
+        Paragraph(to_do, "strong"),
+        *map(Paragraph, more),
+        Paragraph(f"Drills: {verdict_counts(report.outcomes)}."),
+    ]
     warnings = optional(plural(len(report.warnings), "warning"), map(Item, report.warnings), fold="closed")
     title = f"Rehearsal of {join_words(application.title for application in report.workloads)}"
     return Document(
@@ -203,7 +207,8 @@ def rehearsal_document(report: Report, format: str = "table") -> Document:
     )
 
 
-def _counts(outcomes: Iterable[Outcome]) -> str:
+def verdict_counts(outcomes: Iterable[Outcome]) -> str:
+    """Return "1 fail, 8 pass"."""
     counts = Counter[str](outcome.verdict for outcome in outcomes)
     return ", ".join(f"{counts[verdict]} {verdict}" for verdict in WORST_FIRST if counts[verdict])
 
@@ -221,7 +226,9 @@ def _application(application: Application, report: Report, format: str) -> Secti
     blocks = [Paragraph(f"judged as: {application.judged_as}{_operator(application, report)}"), _table(outcomes)]
     if format == "markdown":
         blocks[1] = _table([outcome for outcome in outcomes if outcome.verdict in ("fail", "degraded")])
-        blocks.append(Section(f"All drills of {application.title}: {_counts(outcomes)}", [_table(outcomes)], "closed"))
+        blocks.append(
+            Section(f"All drills of {application.title}: {verdict_counts(outcomes)}", [_table(outcomes)], "closed")
+        )
     elif format == "html":
         blocks += [Figure("legend.html"), *(_drill_section(outcome, timeline, report) for outcome, timeline in drills)]
     return Section(title, blocks)

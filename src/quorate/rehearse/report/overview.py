@@ -1,6 +1,5 @@
 """The rehearsal of a whole input in all formats: a line for each workload, the reports of its parts, what was not judged."""
 
-from collections import Counter
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
 from functools import partial
@@ -18,6 +17,7 @@ from quorate.rehearse.report.formats import (
     report_data,
     sarif_results,
     suites_of,
+    verdict_counts,
     worst_verdict,
 )
 from quorate.report.coverage import (
@@ -134,8 +134,7 @@ def _details(part: Part, id: str, format: str) -> Section:
 
 
 def _summary(rehearsal: Rehearsal) -> str:
-    counts = Counter[str](outcome.verdict for outcome in rehearsal.outcomes)
-    drills = ", ".join(f"{counts[verdict]} {verdict}" for verdict in WORST_FIRST if counts[verdict])
+    drills = verdict_counts(rehearsal.outcomes)
     judged = f"Drills of {scope_text(rehearsal.judged)}: {drills}" if rehearsal.parts else "Nothing was judged"
     return "; ".join((judged, *not_judged_counts(rehearsal.not_judged))) + "."
 

@@ -3,12 +3,12 @@
 import hashlib
 import os
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 from dataclasses import replace
 
 from quorate.kube import Obj
 from quorate.kube.objects import field_at, name_of, namespace_of, spec_of
-from quorate.model.fix import Fix
+from quorate.model.fix import Fix, nested
 from quorate.model.manifests import Chart, ChartReference, Manifest, ValuesPlace, full_name
 from quorate.model.not_judged import NotJudged
 from quorate.sources.manifests.programs import RenderError
@@ -122,16 +122,12 @@ def _with_values(chart: Chart, obj: Obj, context: Context) -> tuple[Chart, str, 
         keys = tuple(re.findall(r"[^.\[\]]+", ref["targetPath"]))
         if text is None or any(path == keys for layer in layers[position:] for path, _ in leaves(layer)):
             text = placeholder(ref["name"])
-            unknown.append(decisive_unknown(_nested(keys, text)))
+            unknown.append(decisive_unknown(nested(keys, text)))
         chart = _with_setting(chart, ref, text)
     unknown += map(decisive_unknown, layers)
     if chart.reference and PREFIX in repr(chart.reference):
         unknown.append("its chart depends on a variable that is encrypted, or not in the repository")
     return replace(chart, inline=tuple(map(as_yaml, typed(layers)))), next(filter(None, unknown), ""), assumed
-
-
-def _nested(keys: Sequence[str], value: str) -> Obj:
-    return {keys[0]: _nested(keys[1:], value) if keys[1:] else value}
 
 
 def _with_setting(chart: Chart, ref: Obj, text: str) -> Chart:

@@ -15,7 +15,7 @@ from quorate.model.manifests import Manifest
 from quorate.sources.manifests.chart_files import write_files
 from quorate.sources.manifests.documents import manifests_in
 from quorate.sources.manifests.programs import RenderError, run
-from quorate.sources.repository.tree import OutsideError, Repository
+from quorate.sources.repository.tree import FileError, Repository
 from quorate.sources.repository.units import Unit
 from quorate.system.cache import cache_key, load, store
 
@@ -96,7 +96,7 @@ class Program:
                 or (climbs and not found)
             ):
                 reason = f"{self._repository.shown(file)} may import a file from outside the repository"
-                raise OutsideError(reason, Fix("Import by a plain relative path"))
+                raise FileError(reason, Fix("Import by a plain relative path"))
             yield from ((path, not kind) for path in found)
 
     def evaluate(self, arguments: Sequence[str] = ()) -> list[Manifest]:

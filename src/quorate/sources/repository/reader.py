@@ -34,7 +34,7 @@ def read_environments(
     named = read_manifests(files, chart=chart and replace(chart, options=options))
     source = " ".join((*paths, *kustomizations, *([chart.path] if chart else [])))
     if not (folders or kustomizations or only or any(g in m.obj["apiVersion"] for m in named for g in DECLARING)):
-        return [evidence_of(named, source, namespace)]
+        return [replace(evidence_of(named, source, namespace), version=options.kubernetes_version)]
     from quorate.sources.repository.reading import Reading
 
     reading = Reading([*paths, *kustomizations], folders, source, namespace, options, on_progress)

@@ -100,7 +100,11 @@ class Reading:
         given = evidence_of(readable, self._source, self._repository.namespace)
         discovered = frozenset(m.source for v in visits if v.unit.name != NAMED for m in v.manifests)
         return replace(
-            given, environment=name, discovered=discovered, not_judged=(*given.not_judged, *dict.fromkeys(not_judged))
+            given,
+            environment=name,
+            version=self._repository.options.kubernetes_version,
+            discovered=discovered,
+            not_judged=(*given.not_judged, *dict.fromkeys(not_judged)),
         )
 
 

@@ -18,6 +18,7 @@ from quorate.sources.repository.units import Context
 
 ENCRYPTED = ("ENC[", "**SOPS**")
 """How a value begins that SOPS has encrypted, in a file and in the output of flux build."""
+URL = r"""(?:url|repoURL)["']?: *["']?([^\s"']+)"""
 
 
 def look_up(context: Context, group: str, kind: str, namespace: str, name: str) -> Manifest | None:
@@ -30,7 +31,7 @@ def look_up(context: Context, group: str, kind: str, namespace: str, name: str) 
     repository = context.repository
     written = [m for m in repository.objects(group, kind, everywhere=True) if name_of(m.obj) == name]
     if not group:  # data that another cluster applies says nothing about this one
-        written = [m for m in written if not repository.is_claimed(repository.file_of(m))]
+        written = [m for m in written if repository.file_of(m) not in repository.claimed]
     written = [m for m in written if not namespace or namespace_of(m.obj) in (namespace, "")]
     contents = {repr([m.obj.get(key) for key in ("spec", "data", "stringData")]) for m in written}
     return written[0] if len(contents) == 1 else None
@@ -75,15 +76,14 @@ def checkout_of(repository: Repository, manifest: Manifest, url: str, path: str 
     remote, as after a move, or if there is no URL, it is if it has the path.
     """
     root, path = repository.root, path.strip("/") or "."
-    remotes = {_project(remote) for remote in _remotes(root)}
+    remotes = _remotes(root)
     if url and _project(url) in {*remotes, root.name.lower()}:
         return root
     above = [folder for folder in reversed(repository.file_of(manifest).parents) if folder.is_relative_to(root)]
     if url:  # what the user has pointed at may be the copy of a repository within another
         given = [folder for folder in above if folder != root and folder in (*repository.scope, Path.cwd())]
-        above = (
-            [*([] if _names_itself(repository) else [root]), *given] if Path(path).parts else []
-        )  # every repository has a root
+        own = [] if _names_itself(repository) else [root]
+        above = [*own, *given] if Path(path).parts else []  # every repository has a root
     for folder in above if url else (root, *above):
         if repository.resolve(folder, path).exists():
             return folder
@@ -124,17 +124,15 @@ def _project(url: str) -> str:
 @lru_cache(maxsize=1)
 def _names_itself(repository: Repository) -> bool:
     """Whether a manifest has the URL of one of its remotes."""
-    remotes = {_project(remote) for remote in _remotes(repository.root)}
-    for file in repository.all_files if remotes else ():
-        if file.name.endswith(SUFFIXES) and repository.kinds(file) & {"GitRepository", "Application", "ApplicationSet"}:
-            urls = re.findall(r"""(?:url|repoURL)["']?: *["']?([^\s"']+)""", repository.text(file))
-            if not remotes.isdisjoint(map(_project, urls)):
-                return True
-    return False
+    remotes, kinds = _remotes(repository.root), {"GitRepository", "Application", "ApplicationSet"}
+    files = (f for f in repository.all_files if remotes and f.name.endswith(SUFFIXES) and repository.kinds(f) & kinds)
+    return not remotes.isdisjoint(map(_project, repository.findall(URL, files)))
 
 
-def _remotes(root: Path) -> list[str]:
+def _remotes(root: Path) -> set[str]:
+    """Return the names of the projects that are its Git remotes."""
     try:
-        return re.findall(r"(?m)^\s*url *= *(\S+)", (root / ".git" / "config").read_text(errors="replace"))
+        text = (root / ".git" / "config").read_text(errors="replace")
     except OSError:
-        return []
+        return set()
+    return set(map(_project, re.findall(r"(?m)^\s*url *= *(\S+)", text)))

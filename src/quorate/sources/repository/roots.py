@@ -1,14 +1,12 @@
 """Where to begin among folders, overlays and charts whose objects refer to other folders of the repository."""
 
-import re
 from collections import Counter
-from contextlib import suppress
 from pathlib import Path
 
 from quorate.sources.repository.kustomize import overlays
 from quorate.sources.repository.local_charts import local_charts
 from quorate.sources.repository.plain import folders
-from quorate.sources.repository.tree import CHART, SUFFIXES, FileError, Repository, path_of
+from quorate.sources.repository.tree import CHART, SUFFIXES, Repository, path_of
 from quorate.sources.repository.units import Unit
 
 PATH = r"""\bpath["']?: *["']?\.?/?([\w./-]+)"""
@@ -22,11 +20,9 @@ def outermost(repository: Repository, kinds: set[str], marker: str) -> list[Unit
     Whether one leads to another is guessed from the paths in its text. A guess only changes the order: what is left
     over comes with the next call.
     """
-    marked = set()
-    for file in repository.unclaimed():
-        if file.name == CHART or (file.name.endswith(SUFFIXES) and repository.kinds(file) & kinds):
-            with suppress(FileError):
-                marked |= {file} if re.search(marker, repository.text(file)) else set()
+    files = (f for f in repository.unclaimed() if f.name.endswith(SUFFIXES))
+    candidates = (file for file in files if file.name == CHART or repository.kinds(file) & kinds)
+    marked = {file for file in candidates if any(repository.findall(marker, [file]))}
     if not marked:
         return []
     built = [unit for unit in (*overlays(repository), *local_charts(repository)) if unit.reads & marked]
@@ -41,8 +37,5 @@ def outermost(repository: Repository, kinds: set[str], marker: str) -> list[Unit
 
 
 def _paths_in(repository: Repository, unit: Unit) -> set[Path]:
-    found: set[str] = set()
-    for file in (file for file in unit.reads if file.name.endswith(SUFFIXES)):
-        with suppress(FileError):
-            found.update(re.findall(PATH, repository.text(file)))
+    found = repository.findall(PATH, (file for file in unit.reads if file.name.endswith(SUFFIXES)))
     return {repository.root / path for path in found if path.strip("./")}

@@ -10,8 +10,7 @@ from typing import TYPE_CHECKING
 
 from quorate.kube import Obj
 from quorate.kube.go_yaml import YamlError, decode, load
-from quorate.kube.regexes import lazy_regex
-from quorate.model.fix import Fix
+from quorate.model.fix import Fix, value_at
 from quorate.model.manifests import Manifest, RenderOptions, group_and_kind, name_of, split_place
 from quorate.sources.manifests.documents import ManifestError, NotAnObjectError, documents_in
 from quorate.sources.manifests.files import read_bytes
@@ -29,18 +28,14 @@ VISIBLE = (".k8s", ".kubernetes", ".helm", ".kustomize", ".manifests", ".deploy"
 """The hidden folders in which applications keep their manifests. Others have those of tools, or an archive."""
 MAX_FILE = 32 << 20
 """Bytes. The largest bundles of CustomResourceDefinitions have about 10 MB."""
-KIND = lazy_regex(r"""kind["']? *[:=] *["']?(\w+)""")
+KIND = r"""kind["']? *[:=] *["']?(\w+)"""
 
 Ignores = tuple[tuple[str, "GitIgnoreSpec"], ...]
 """Patterns, each with the folder to which they are relative; the outermost first."""
 
 
 class FileError(RenderError):
-    """A file is missing, too large, or no regular file."""
-
-
-class OutsideError(FileError):
-    """A path or a symbolic link leads out of the repository."""
+    """A file is missing, too large, no regular file, or outside the repository."""
 
 
 class Repository:
@@ -73,9 +68,6 @@ class Repository:
         """Those of the whole repository. Without Git its extent is a guess, so these are the files in the scope."""
         return self.below(self.root) if (self.root / ".git").exists() else self.files
 
-    def is_claimed(self, file: Path) -> bool:
-        return file in self.claimed
-
     def unclaimed(self) -> list[Path]:
         """Return the files in the scope that no application has read so far."""
         return [file for file in self.files if file not in self.claimed]
@@ -92,7 +84,7 @@ class Repository:
         return path_of(manifest.source)
 
     def resolve(self, folder: Path, name: str = ".") -> Path:
-        """Return what a name in the folder refers to, whether it exists or not. Raises OutsideError."""
+        """Return what a name in the folder refers to, whether it exists or not. Raises FileError."""
         if (folder, name) not in self._resolved:
             parent, last = os.path.split(path := os.path.join(folder, name.replace("\0", "")).removesuffix("/."))
             is_plain = last not in ("", ".", "..") and not os.path.islink(path)
@@ -100,7 +92,7 @@ class Repository:
             root = os.path.join(self.root, "")
             if not (path + os.sep).startswith(root) or ".git" in path[len(root) :].split(os.sep):
                 shown = self.shown(Path(os.path.normpath(folder / name)))
-                raise OutsideError(f"{shown} leads out of the repository", Fix("Move it into the repository"))
+                raise FileError(f"{shown} leads out of the repository", Fix("Move it into the repository"))
             self._resolved[folder, name] = Path(path)
         return self._resolved[folder, name]
 
@@ -120,23 +112,22 @@ class Repository:
         """Raises FileError."""
         return decode(self.read(file))
 
+    def findall(self, pattern: str, files: Iterable[Path]) -> Iterator[str]:
+        """Yield the matches of a regular expression with at most one group. Files that cannot be read have none."""
+        for file in files:
+            with suppress(FileError):
+                yield from re.findall(pattern, self.text(file))
+
     def kinds(self, file: Path) -> frozenset[str]:
         """Return every word that follows a key `kind` in the file. It is not parsed, so this is cheap."""
         if file not in self._kinds:
-            try:
-                self._kinds[file] = frozenset(KIND.findall(self.text(file)))
-            except FileError:
-                self._kinds[file] = frozenset()
+            self._kinds[file] = frozenset(self.findall(KIND, [file]))
         return self._kinds[file]
 
     def mentions(self, files: Iterable[Path], words: Sequence[str], *, whole: bool = False) -> bool:
         """Whether one of the files has one of the words; unless `whole`, also as a part of another."""
-        pattern = re.compile((r"\b(%s)\b" if whole else "%s") % "|".join(map(re.escape, words)))
-        for file in files if words else ():
-            with suppress(FileError):
-                if pattern.search(self.text(file)):
-                    return True
-        return False
+        pattern = (r"\b(%s)\b" if whole else "%s") % "|".join(map(re.escape, words))
+        return any(True for _ in self.findall(pattern, files if words else ()))
 
     def may_define(self, kind: str, name: str) -> bool:
         """Whether a file in the scope has an object of this kind and name."""
@@ -242,9 +233,7 @@ def mappings_in(value: object) -> list[Obj]:
 
 def mapping_at(value: object, *keys: str) -> Obj:
     """Return the mapping at a path; {} if something else is there or on the way."""
-    for key in keys:
-        value = value.get(key) if isinstance(value, dict) else None
-    return value if isinstance(value, dict) else {}
+    return found if isinstance(found := value_at(value, keys), dict) else {}
 
 
 def root_of(paths: Sequence[Path]) -> Path:

@@ -10,13 +10,14 @@ from typing import Any
 from zlib import crc32
 
 from quorate.kube import Obj
-from quorate.kube.objects import field_at, labels_of, name_of, spec_of
+from quorate.kube.objects import field_at, name_of, spec_of
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.selectors import matches
 from quorate.model.custom_resources import looks_stateful
 from quorate.model.fix import Fix
 from quorate.model.manifests import Manifest, full_name, is_custom
 from quorate.model.not_judged import NotJudged
+from quorate.model.workload import claims_of, pod_labels
 from quorate.sources.repository.units import Rendered
 
 PREFIX = "unknown--"
@@ -84,8 +85,7 @@ def is_stateful(obj: Obj) -> bool:
 
 
 def _claims(obj: Obj) -> list[str]:
-    volumes = field_at(obj, "spec", "template", "spec").get("volumes") or ()
-    return [name for volume in volumes if (name := field_at(volume, "persistentVolumeClaim").get("claimName"))]
+    return claims_of(field_at(obj, "spec", "template"))
 
 
 def without_unknown(rendered: Rendered, place: str, assumed: Sequence[str] = ()) -> Iterator[Manifest | NotJudged]:
@@ -113,6 +113,6 @@ def without_unknown(rendered: Rendered, place: str, assumed: Sequence[str] = ())
 
 
 def _belongs_to(part: Obj, workload: Obj) -> bool:
-    labels = labels_of(field_at(workload, "spec", "template"))
-    is_budget = part["kind"] == "PodDisruptionBudget"
-    return matches(spec_of(part).get("selector"), labels) if is_budget else name_of(part) in _claims(workload)
+    if part["kind"] == "PodDisruptionBudget":
+        return matches(spec_of(part).get("selector"), pod_labels(workload))
+    return name_of(part) in _claims(workload)

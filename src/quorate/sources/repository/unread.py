@@ -30,7 +30,7 @@ def stateful_in(*texts: str) -> Stateful:
     """Return whether texts of manifests that cannot be parsed have a stateful workload."""
     found: Stateful = "no"
     for text in texts:
-        kinds = set(KIND.findall(text)) if "kustomize.config.k8s.io" not in text else set()
+        kinds = set(re.findall(KIND, text)) if "kustomize.config.k8s.io" not in text else set()
         if "StatefulSet" in kinds and "scaleTargetRef" not in text:
             return "yes"
         if kinds & {*PARENT_KINDS, "HelmRelease", "PodDisruptionBudget"} or (kinds - DATA and STORAGE.search(text)):
