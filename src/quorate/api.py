@@ -14,7 +14,7 @@ from quorate.diagnose.api import DiagnosisRequest, DiagnosisResult, diagnose_dum
 from quorate.errors import QuorateError, UsageError
 from quorate.model.finding import Finding, Observed, Simulated, Unknown
 from quorate.model.not_judged import with_acceptances
-from quorate.rehearse.api import Rehearsal, Rehearser, known_drills, rehearse_environments, rehearse_manifests
+from quorate.rehearse.api import Rehearsal, Rehearser, known_drills, rehearse_manifests
 from quorate.sources.dump import reader as dumps
 from quorate.sources.manifests import reader as manifests
 from quorate.sources.repository.reader import read_environments
@@ -66,7 +66,7 @@ def rehearse(
     known = known_drills((), [m for given in environments for m in given.documents])
     rehearser = Rehearser(partial(rehearse_manifests, drills=known.chosen(drills), seed=seed, prove=fixes))
     with workers(jobs):
-        result = rehearse_environments(environments, names, rehearser)
+        result = rehearser(environments, names)
     not_judged = with_acceptances(result.not_judged, configuration.acceptances)
     return replace(result, warnings=(*known.warnings, *result.warnings), not_judged=not_judged)
 

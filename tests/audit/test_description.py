@@ -7,7 +7,7 @@ from collections.abc import Callable
 from pathlib import Path
 
 import pytest
-from bench.repository import application
+from scenarios.random_sets import application
 
 from quorate.audit.description import KINDS, Describer
 from quorate.audit.simulations import DESCRIBED_STEPS, CachingSimulator, WorldSimulator

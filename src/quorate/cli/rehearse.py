@@ -210,7 +210,7 @@ def rehearse(
 ) -> int:
     """Run drills against manifests in a simulated cluster and report quorum, data loss and availability."""
     with loading_modules():
-        from quorate.rehearse.api import Rehearser, known_drills, rehearse_environments, rehearse_manifests
+        from quorate.rehearse.api import Rehearser, known_drills, rehearse_manifests
     from quorate.drills.cluster import ClusterOptions
     from quorate.drills.trial import Recording
     from quorate.model.not_judged import with_acceptances
@@ -262,7 +262,7 @@ def rehearse(
             ClusterOptions(nodes, zones, cpu, memory, dict(replicas)),
             tell,
         )
-        result = rehearse_environments(environments, given.paths, rehearser)
+        result = rehearser(environments, given.paths)
         if judge_alerts is not None:
             tell("evaluating alerts")
             result = replace(result, parts=tuple(replace(p, report=judge_alerts(p.report)) for p in result.parts))

@@ -2,13 +2,11 @@
 
 from collections.abc import Callable, Sequence
 from functools import partial
-from pathlib import Path
 
 from quorate.drills.cluster import DEFAULT_CLUSTER, ClusterOptions
 from quorate.drills.drill import Drill
 from quorate.drills.preparation import PreparedManifests, prepare
 from quorate.drills.trial import NO_RECORDING, Recording
-from quorate.model.evidence import Evidence
 from quorate.model.manifests import Manifest, latest
 from quorate.model.retired_versions import read_as_successors
 from quorate.model.workload import NO_JUDGEMENT, Judgement
@@ -18,15 +16,7 @@ from quorate.rehearse.engine import Rehearsal, Report, rehearse_prepared
 from quorate.rehearse.environments import Rehearser
 from quorate.system.workers import workers
 
-__all__ = [
-    "Rehearsal",
-    "Rehearser",
-    "Report",
-    "given_objects",
-    "known_drills",
-    "rehearse_environments",
-    "rehearse_manifests",
-]
+__all__ = ["Rehearsal", "Rehearser", "Report", "given_objects", "known_drills", "rehearse_manifests"]
 
 
 def given_objects(manifests: Sequence[Manifest]) -> list[Manifest]:
@@ -62,18 +52,3 @@ def rehearse_manifests(
             on_progress("trying the fixes as values of the chart")
         again = prepared, partial(play, prove=False)
         return offer_replication(offer_values(report, manifests, *again), manifests, *again)
-
-
-def rehearse_environments(environments: Sequence[Evidence], paths: Sequence[str], rehearser: Rehearser) -> Rehearsal:
-    """Rehearse what was read from `paths`: files together, a folder or declared releases application by application.
-
-    Raises RehearsalError, WorkerError.
-    """
-    is_repository = any(Path(path).is_dir() for path in paths) or any(
-        m.applications for e in environments for m in e.manifests
-    )
-    return (
-        rehearser.apart(environments)
-        if is_repository or len(environments) != 1
-        else rehearser.together(environments[0])
-    )

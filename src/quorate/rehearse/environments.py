@@ -1,5 +1,6 @@
 """Rehearses a whole input: files in one simulated cluster, each application of a repository in one of its own."""
 
+import os
 from collections import Counter
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
@@ -34,6 +35,16 @@ class Rehearser:
     judgement: Judgement = NO_JUDGEMENT
     cluster: ClusterOptions = DEFAULT_CLUSTER
     on_progress: Callable[[str], None] = lambda _: None
+
+    def __call__(self, environments: Sequence[Evidence], paths: Sequence[str]) -> Rehearsal:
+        """Rehearse what was read from `paths`: files together, a folder or declared releases application by application.
+
+        Raises RehearsalError, WorkerError.
+        """
+        given, *others = environments
+        if others or any(map(os.path.isdir, paths)) or any(m.applications for m in given.manifests):
+            return self.apart(environments)
+        return self.together(given)
 
     def together(self, given: Evidence) -> Rehearsal:
         """Rehearse all manifests in one cluster. Raises RehearsalError if they cannot be deployed."""

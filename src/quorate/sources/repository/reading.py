@@ -3,7 +3,7 @@
 import json
 import os
 import re
-from collections.abc import Callable, Collection, Sequence
+from collections.abc import Callable, Collection, Iterator, Sequence
 from dataclasses import replace
 from difflib import get_close_matches
 from pathlib import Path
@@ -15,13 +15,15 @@ from quorate.model.not_judged import NotJudged
 from quorate.sources.manifests.documents import ManifestError
 from quorate.sources.manifests.programs import RenderError
 from quorate.sources.manifests.reader import evidence_of
-from quorate.sources.repository import unread
+from quorate.sources.repository import argo, flux, helmfile, unread
 from quorate.sources.repository.environments import DEFAULT, sort_into_environments, with_context
-from quorate.sources.repository.kustomize import Overlay, kustomization_in
+from quorate.sources.repository.jsonnet import programs
+from quorate.sources.repository.kustomize import Overlay, kustomization_in, overlays
+from quorate.sources.repository.local_charts import local_charts
+from quorate.sources.repository.plain import folders
 from quorate.sources.repository.selection import Selection
-from quorate.sources.repository.tools import TOOLS
 from quorate.sources.repository.tree import Repository, root_of
-from quorate.sources.repository.units import Unit, is_workload
+from quorate.sources.repository.units import Tool, Unit, is_workload
 from quorate.sources.repository.walk import Visit, Walk
 
 VARIABLE = (
@@ -29,6 +31,18 @@ VARIABLE = (
 )
 """In JSON: a placeholder of envsubst in a field that is no script."""
 NAMED = "the command line"
+
+
+def _overlays_and_folders(repository: Repository) -> Iterator[Unit]:
+    """They are walked together, because a release in one may need a ConfigMap of the other."""
+    for overlay in list(overlays(repository)):
+        repository.claimed |= overlay.reads
+        yield overlay
+    yield from folders(repository)
+
+
+TOOLS = (flux.TOOL, helmfile.TOOL, argo.TOOL, Tool(programs), Tool(_overlays_and_folders), Tool(local_charts))
+"""The ways to deliver manifests, in the order in which they may claim files."""
 
 
 class Reading:
