@@ -38,6 +38,7 @@ from quorate.simulator.cluster_copy import copy_cluster
 from quorate.simulator.world import World, WorldConfig, create_world
 from quorate.software.entry import added
 from quorate.system.cache import content_key, load_as, store_value
+from quorate.system.memory import short_lived_world
 from quorate.system.parallel import cores
 
 T = TypeVar("T")
@@ -293,7 +294,8 @@ class CachingSimulator(WorldSimulator):
         known: Any = (key and self._results.get(key)) or load_as(tuple[kind | None, str], key)
         if not known:
             try:
-                known = simulator.measure(experiment, kind, objects, workload), ""
+                with short_lived_world():
+                    known = simulator.measure(experiment, kind, objects, workload), ""
             except (RehearsalError, StatusError) as error:
                 known = None, str(error)
             store_value(key, known)

@@ -22,3 +22,16 @@ def loading_modules() -> Iterator[None]:
         gc.unfreeze()  # into the oldest generation
         if was_enabled:
             gc.enable()
+
+
+@contextmanager
+def short_lived_world() -> Iterator[None]:
+    """Collect once, when the world that is made here is garbage. Before, the collector would visit it several times in vain."""
+    was_enabled = gc.isenabled()
+    gc.disable()
+    try:
+        yield
+    finally:
+        if was_enabled:
+            gc.collect(0)
+            gc.enable()
