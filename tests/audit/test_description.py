@@ -180,13 +180,13 @@ APPLICATIONS = [
 @pytest.mark.parametrize("number", range(len(APPLICATIONS)))
 def test_a_description_has_the_outcomes_of_its_application(number: int, monkeypatch: pytest.MonkeyPatch) -> None:
     """Names only seed the random numbers of a group. And no simulation asks the configuration what a description has not kept."""
-    stream, find, asked = RandomStreams.stream, Configuration.find, set()
+    stream, find, patterns = RandomStreams.stream, Configuration.find, set()
     monkeypatch.setattr(RandomStreams, "stream", lambda self, name: stream(self, re.sub("^group/.*", "group", name)))
     objects, exact, caching = APPLICATIONS[number], WorldSimulator(), CachingSimulator()
     assert described(objects) is not None
     (first, *_) = exact.applications(objects)
-    monkeypatch.setattr(Configuration, "find", lambda self, p, own=False: asked.add(p) or find(self, p, own))
+    monkeypatch.setattr(Configuration, "find", lambda self, p, own=False: patterns.add(p) or find(self, p, own))
     drills = [built_in_drill(DRILLS[(number + offset) % len(DRILLS)]) for offset in (0, 1)]
     expected = [exact.outcome(objects, first.title, drill) for drill in drills]
-    assert asked <= set(patterns_of(catalogue()[first.software.id]))
+    assert patterns <= set(patterns_of(catalogue()[first.software.id]))
     assert [caching.outcome(objects, first.title, drill) for drill in drills] == expected

@@ -5,9 +5,9 @@ Only what is listed here is changed. Any other field stays, and keeps the names 
 """
 
 import re
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence, Set
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import lru_cache
 from string import ascii_lowercase
 from typing import Any
@@ -20,16 +20,19 @@ from quorate.drills.cluster import CPU, node_capacity, replicas_of
 from quorate.drills.deploy import applications_in
 from quorate.drills.errors import RehearsalError
 from quorate.drills.preparation import prepare
+from quorate.drills.steps import EVICTING
 from quorate.kube import Obj, quantity
+from quorate.kube.claims import has_class
 from quorate.kube.errors import StatusError
 from quorate.kube.names import HOSTNAME
 from quorate.kube.objects import annotations_of, field_at, name_of, with_spec, without
 from quorate.kube.pod import totals
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.selectors import matches
+from quorate.kube.stateful_sets import claim_templates
 from quorate.model.application import Application
 from quorate.model.manifests import Manifest
-from quorate.model.workload import MADE_FROM, RESOURCES, namespace_of, pod_labels
+from quorate.model.workload import MADE_FROM, RESOURCES, Workload, namespace_of, pod_labels
 from quorate.simulator.nodes.simulated.annotations import PREFIX
 from quorate.software.configuration import contents_of
 from quorate.software.entry import patterns_of
@@ -48,6 +51,8 @@ VERSION = lazy_regex(r":(?!latest\b)\w[\w.-]{0,127}(?:@sha256:[0-9a-f]{64})?$")
 """Of an image. The tag latest changes its pull policy."""
 GRACE = range(10, 3600)
 """Grace periods, in seconds, in which a container without a preStop hook stops by itself."""
+NODE_STEPS = frozenset({"drain", "uncordon", "crash", "out-of-service", "power-on", "sleep", "wait-until-healthy"})
+"""Steps that only take nodes away and bring them back."""
 
 NAME = lazy_regex(r"(?!(?:default|kube|kubernetes|node|zone|system|true|false)\b)[a-z][a-z0-9]*(?:-[a-z0-9]+)*")
 """What may be renamed: no invalid name, and none that the cluster has by itself."""
@@ -67,10 +72,25 @@ UNRELATED = frozenset({"image", "mountPath", "subPath", "path"})
 
 @dataclass(frozen=True, slots=True)
 class Description:
-    """Objects to simulate in place of others. `names`: true name -> canonical name, in the order of replacement."""
+    """Objects to simulate in place of others.
+
+    names             true name -> canonical name, in the order of replacement
+    probes_are_idle   whether only updates and PodDisruptionBudgets wait for its readiness probes
+    """
 
     objects: tuple[Obj, ...]
     names: Mapping[str, str]
+    probes_are_idle: bool = False
+
+    def for_steps(self, steps: Set[str]) -> list[Obj]:
+        """Return the objects without the budgets and readiness probes that have no say in these steps of a drill."""
+        objects = [o for o in self.objects if o["kind"] != BUDGET or steps & EVICTING]
+        if not (self.probes_are_idle and steps <= NODE_STEPS) or any(o["kind"] == BUDGET for o in objects):
+            return objects
+        return [
+            _with_containers(o, lambda c: without(c, "readinessProbe")) if o["kind"] in RESOURCES else o
+            for o in objects
+        ]
 
     def renamed(self, text: str) -> str:
         return _renamed(text, self.names)
@@ -104,7 +124,8 @@ class Describer:
             if (key := orjson.dumps((objects, names))) not in self._descriptions:
                 description = _with_canonical_names(_reduced(objects, patterns), names)
                 is_alike = description.restored(self._model(description.objects)[1]) == model
-                self._descriptions[key] = description if is_alike else None
+                are_idle = all(_has_idle_probes(w) for a in applications for w in a.workloads)
+                self._descriptions[key] = replace(description, probes_are_idle=are_idle) if is_alike else None
             return self._descriptions[key]
         return None
 
@@ -144,6 +165,38 @@ def _facts(application: Application) -> Iterator[object]:
             yield (found := recognised.configuration.find(pattern)) and found[0].groups()
 
 
+def _has_idle_probes(workload: Workload) -> bool:
+    """Whether its pods start without waiting for each other, and are ready within a minute of their process."""
+    probes = [field_at(c, "readinessProbe") for c in workload.pod_spec["containers"]]
+    delays = (
+        p.get("initialDelaySeconds", 0) + p.get("periodSeconds", 10) * p.get("successThreshold", 1) for p in probes
+    )
+    is_plain = not any(key.startswith(PREFIX) for key in annotations_of(workload.obj["spec"]["template"]))
+    is_parallel = workload.is_stateful_set and not workload.ordered
+    return is_parallel and is_plain and workload.probe_tells in ("process", None) and max(delays) <= 60
+
+
+# The nodes that a description uses.
+
+
+def _only_set(objects: Sequence[Obj]) -> Obj | None:
+    first, *others = (o for o in objects if o["kind"] in RESOURCES)
+    return first if first["kind"] == "StatefulSet" and not others else None
+
+
+def fewest_nodes(objects: Sequence[Obj]) -> int:
+    """Return on how many nodes the pods are at least; 0 unless they are those of one StatefulSet."""
+    return 0 if (obj := _only_set(objects)) is None else replicas_of(obj) if _has_nodes_of_its_own(obj) else 1
+
+
+def stays_in_one_zone(objects: Sequence[Obj]) -> bool:
+    """Whether all pods start in the first zone, as no rule names more than host names, and their volumes keep them there."""
+    if (obj := _only_set(objects)) is None or any(o["kind"] in ("StorageClass", "PersistentVolume") for o in objects):
+        return False
+    claims, text = claim_templates(obj), orjson.dumps(obj).decode().replace(f'"topologyKey":"{HOSTNAME}"', "")
+    return bool(claims) and not any(map(has_class, claims)) and not re.search(r'"(?:topologyKey|node[A-Z]\w*)":', text)
+
+
 # What no drill notices.
 
 
@@ -162,10 +215,8 @@ def _reduced(objects: Sequence[Obj], patterns: Sequence[str]) -> list[Obj]:
     for obj in objects:
         obj = _without_bookkeeping(obj, selected)
         if obj["kind"] in RESOURCES:
-            obj = with_spec(
-                obj, template=_plain_template(_without_bookkeeping(obj["spec"]["template"], selected), blank)
-            )
-            obj = _with_usual_grace(obj)
+            obj = with_spec(obj, template=_without_bookkeeping(obj["spec"]["template"], selected))
+            obj = _with_usual_grace(_with_plain_containers(obj, blank))
         elif obj["kind"] == "ConfigMap" or (obj["kind"] == "Secret" and obj.get("type", "Opaque") == "Opaque"):
             obj = _with_blank_values(obj, blank)
         reduced.append(obj if has_volumes else _with_small_claims(obj))
@@ -201,19 +252,22 @@ def _with_blank_values(obj: Obj, blank: Callable[[str, str], str]) -> Obj:
     return {**without(obj, "data"), "stringData": {key: blank(key, text) for key, text in contents.items()}}
 
 
-def _plain_template(template: Obj, blank: Callable[[str, str], str]) -> Obj:
+def _with_plain_containers(obj: Obj, blank: Callable[[str, str], str]) -> Obj:
     def plain(container: Obj) -> Obj:
         env = [
             {**v, "value": blank(v["name"], v["value"])} if v.get("value") else v for v in container.get("env") or ()
         ]
         return {**container, "image": VERSION.sub(":1", container["image"]), "env": env}
 
-    return _with_containers(template, plain)
+    return _with_containers(obj, plain)
 
 
-def _with_containers(template: Obj, change: Callable[[Obj], Obj]) -> Obj:
-    spec = template["spec"]
-    return with_spec(template, **{f: [*map(change, spec[f])] for f in ("containers", "initContainers") if spec.get(f)})
+def _with_containers(obj: Obj, change: Callable[[Obj], Obj]) -> Obj:
+    template = obj["spec"]["template"]
+    lists = {
+        f: [*map(change, template["spec"][f])] for f in ("containers", "initContainers") if template["spec"].get(f)
+    }
+    return with_spec(obj, template=with_spec(template, **lists))
 
 
 def _with_usual_grace(obj: Obj) -> Obj:
@@ -244,9 +298,9 @@ def _with_plain_requests(objects: list[Obj]) -> list[Obj]:
     if any(spec.get("resources") or spec.get("overhead") for spec in specs):
         return objects
     pods = [replicas_of(w) * (2 if w["kind"] == "Deployment" else 1) for w in workloads]  # an update adds pods first
-    asked = [{**totals(spec, "limits"), **totals(spec, "requests")} for spec in specs]
+    requested = [{**totals(spec, "limits"), **totals(spec, "requests")} for spec in specs]
     load = max(
-        sum(n * quantity.parse(own.get(name, "0")) for n, own in zip(pods, asked, strict=True))
+        sum(n * quantity.parse(own.get(name, "0")) for n, own in zip(pods, requested, strict=True))
         / quantity.parse(capacity[name])
         for name in ("cpu", "memory")
     )
@@ -280,7 +334,7 @@ def _asking_for(cpu: str, obj: Obj) -> Obj:
             resources["requests"] = {**resources["requests"], "cpu": cpu}
         return {**container, "resources": resources}
 
-    return with_spec(obj, template=_with_containers(template, plain))
+    return _with_containers(obj, plain)
 
 
 # Canonical names.

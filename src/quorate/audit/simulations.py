@@ -1,6 +1,6 @@
 """Simulates the findings of an audit: each description once, in several processes, with the results in the user's cache."""
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence, Set
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from functools import partial
@@ -11,7 +11,7 @@ from typing import Any, TypeVar
 import msgspec
 import orjson
 
-from quorate.audit.description import BUDGET, Describer, as_manifests
+from quorate.audit.description import BUDGET, Describer, as_manifests, fewest_nodes, stays_in_one_zone
 from quorate.checks.check import MALFORMED, MALFORMED_ERRORS
 from quorate.checks.scope import Scope
 from quorate.checks.trial import Simulation, Simulator, Trial, trial_objects
@@ -22,7 +22,6 @@ from quorate.drills.drill import Drill
 from quorate.drills.errors import RehearsalError
 from quorate.drills.preparation import PreparedManifests, prepare
 from quorate.drills.simulated_application import SimulatedApplication
-from quorate.drills.steps import EVICTING
 from quorate.drills.trial import NO_RECORDING, Mapper, Recording, run_drill
 from quorate.drills.verdict import Outcome
 from quorate.kube import Obj
@@ -163,14 +162,16 @@ class WorldSimulator:
         key = _key(objects)
         if key not in self._deployed:
             try:
-                prepared = _prepare(objects)
-                self._deployed[key] = deploy(prepared.factory(prepared.manifests), prepared.manifests)
+                self._deployed[key] = self._deploy(_prepare(objects))
             except RehearsalError as error:
                 self._deployed[key] = error
         deployed = self._deployed[key]
         if isinstance(deployed, RehearsalError):
             raise deployed
         return deployed
+
+    def _deploy(self, prepared: PreparedManifests) -> DeployedWorld:
+        return deploy(prepared.factory(prepared.manifests), prepared.manifests)
 
     def outcome(self, objects: Sequence[Obj], workload: str, drill: Drill) -> Outcome:
         deployed = self.deploy(objects)
@@ -244,7 +245,7 @@ class CachingSimulator(WorldSimulator):
 
     def __init__(self) -> None:
         super().__init__()
-        self._describer, self._described, self._exact = Describer(), _BudgetsLast(), WorldSimulator()
+        self._describer, self._described, self._exact = Describer(), _LeanSimulator(), WorldSimulator()
         self._catalogue = repr(added())
         self._results: dict[str | None, tuple[Any, str]] = {}
 
@@ -256,7 +257,7 @@ class CachingSimulator(WorldSimulator):
         if steps <= DESCRIBED_STEPS:
             arguments = " ".join(step.text.removeprefix(step.name.replace("-", " ")) for step in drill.steps)
             with suppress(RehearsalError):
-                return self._on_description(experiment, Outcome, objects, workload, arguments, bool(steps & EVICTING))
+                return self._on_description(experiment, Outcome, objects, workload, arguments, steps)
         return self._once(self._exact, experiment, Outcome, objects, workload)
 
     def measure(self, experiment: Callable[[Trial], T], kind: type[T], objects: Sequence[Obj], workload: str) -> T:
@@ -271,12 +272,12 @@ class CachingSimulator(WorldSimulator):
         objects: Sequence[Obj],
         workload: str,
         mentioned: str = "",
-        evicts: bool = True,
+        steps: Set[str] = DESCRIBED_STEPS,
     ) -> T:
         """Raises RehearsalError if the result must come from the true objects: so an error has their names and sizes."""
         if (description := self._describer.describe(objects, mentioned)) is None:
             raise RehearsalError("there is no description")
-        reduced = [o for o in description.objects if evicts or o["kind"] != BUDGET]
+        reduced = description.for_steps(steps)
         result = self._once(self._described, experiment, kind, reduced, description.renamed(workload))
         if "Insufficient " in (text := msgspec.json.encode(result).decode()):
             raise RehearsalError("the scheduler names a resource")
@@ -309,10 +310,16 @@ def _outcome(drill: Drill, trial: Trial) -> Outcome:
     return trial.outcome(trial.objects, drill)
 
 
-class _BudgetsLast(WorldSimulator):
-    """Creates PodDisruptionBudgets when the members serve. They have no part in a start, so all their variants share one."""
+class _LeanSimulator(WorldSimulator):
+    """Simulates descriptions, in a cluster without the controllers and nodes that they cannot use."""
+
+    def _deploy(self, prepared: PreparedManifests) -> DeployedWorld:
+        objects = [m.obj for m in prepared.manifests]
+        factory = replace(prepared.factory, lean=True, one_full_zone=stays_in_one_zone(objects))
+        return deploy(factory(prepared.manifests), prepared.manifests, opened=fewest_nodes(objects))
 
     def deploy(self, objects: Sequence[Obj]) -> DeployedWorld:
+        """PodDisruptionBudgets have no part in a start. So they are created last, and all their variants share one."""
         deployed = super().deploy([o for o in objects if o["kind"] != BUDGET])
         budgets = as_manifests([o for o in objects if o["kind"] == BUDGET])
         return replace(deployed, checkpoint=_WithBudgets(deployed.checkpoint, budgets))

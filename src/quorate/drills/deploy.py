@@ -105,15 +105,25 @@ class DeployedWorld:
 
 
 def deploy(
-    world: World, manifests: tuple[Manifest, ...], judgement: Judgement = NO_JUDGEMENT, *, is_placed: bool = False
+    world: World,
+    manifests: tuple[Manifest, ...],
+    judgement: Judgement = NO_JUDGEMENT,
+    *,
+    is_placed: bool = False,
+    opened: int = 0,
 ) -> DeployedWorld:
     """Create all objects and wait until the members of every application serve. Raises RehearsalError if they do not.
 
-    `is_placed`: the caller ties the pods to their nodes, so no node is cordoned.
+    `is_placed`: the caller ties the pods to their nodes, so no node is cordoned. `opened`: so many nodes are open from the
+    start, since the pods need them in any case.
     """
     warnings: list[str] = []
     created: list[Manifest] = []
-    nodes = [] if is_placed else _cordon_nodes(world)
+    nodes = [] if is_placed else _cordon_nodes(world, opened)
+    if opened:
+        world.run_for(
+            opened * SECOND
+        )  # as long as it takes to open them, so that periodic work comes at the same times
     for manifest in in_creation_order(manifests):
         try:
             warning = create_manifest(world, manifest)
@@ -133,7 +143,7 @@ def deploy(
         application.depend_on([by_title[title] for title in application.spec.stores])
     for application in applications:
         application.start()
-    _wait_until_serving(world, applications, nodes)
+    _wait_until_serving(world, applications, nodes, opened)
     return DeployedWorld(Checkpoint((world, applications)), tuple(specs), tuple(warnings))
 
 
@@ -152,12 +162,12 @@ def applications_in(created: Sequence[Manifest], judgement: Judgement = NO_JUDGE
         raise RehearsalError(str(error)) from None
 
 
-def _cordon_nodes(world: World) -> list[str]:
-    """Cordon every node and return the names, zone by zone."""
+def _cordon_nodes(world: World, opened: int) -> list[str]:
+    """Cordon all nodes but the first `opened`, and return the names of all, zone by zone."""
     client = world.client("system:admin", "rehearsal")
     zones = {name_of(node): zone_of(node) for node in world.reader.list("nodes")}
     names = sorted(zones, key=lambda name: (zones[name], len(name), name))
-    _cordon(client, names, True)
+    _cordon(client, names[opened:], True)
     return names
 
 
@@ -210,7 +220,7 @@ def with_default_delays(stateful_set: Obj) -> Obj:
         return stateful_set  # the API server reports the malformed field
 
 
-def _wait_until_serving(world: World, applications: list[SimulatedApplication], nodes: list[str]) -> None:
+def _wait_until_serving(world: World, applications: list[SimulatedApplication], nodes: list[str], opened: int) -> None:
     """Advance the world until all members serve. Open the next node whenever a pod is unschedulable, at the end all.
 
     With several StatefulSets only one node at a time is open, and the first one again when all pods have a node: else a rule that
@@ -220,7 +230,7 @@ def _wait_until_serving(world: World, applications: list[SimulatedApplication], 
     has_several = sum(len(a.spec.workloads) for a in applications) > 1
     deadline, most_ready = world.now + READY_TIMEOUT, 0
     world.run_for(SECOND)
-    last = -1
+    last = opened - 1
     while not all(a.all_serving() for a in applications):
         ready = sum(map(_ready_members, applications))
         if ready > most_ready:

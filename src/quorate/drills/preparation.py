@@ -43,6 +43,7 @@ class WorldFactory:
     cpu, memory   capacity of each node; "": as much as they need
     observed      whether somebody looks at the world itself, not only at the result
     monitored     whether it has what only monitoring sees: the Leases of the control plane, and attachments of all volumes
+    lean, one_full_zone   see WorldConfig
     """
 
     seed: int
@@ -53,6 +54,8 @@ class WorldFactory:
     memory: str = ""
     observed: bool = False
     monitored: bool = False
+    lean: bool = False
+    one_full_zone: bool = False
 
     @property
     def has_room(self) -> bool:
@@ -75,6 +78,8 @@ class WorldFactory:
             heartbeats=False,
             observed=self.observed,
             leader_election=self.monitored,
+            lean=self.lean,
+            one_full_zone=self.one_full_zone,
         )
         world = _empty_world(self.seed, config).load()
         self._configure(world, capacity)
@@ -115,7 +120,7 @@ class WorldFactory:
             client.patch("storageclasses.storage.k8s.io", "", name, {"metadata": meta})
 
 
-@lru_cache(maxsize=4)
+@lru_cache(maxsize=8)
 def _empty_world(seed: int, config: WorldConfig) -> Checkpoint[World]:
     """To copy a world takes a third of the time to create it."""
     return Checkpoint(create_world(seed, config))

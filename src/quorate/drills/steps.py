@@ -395,10 +395,10 @@ def evict_until_gone(
 
     on_answer   gets each pod with the reason why its eviction is refused; "" if it is not
     """
-    asked_at = None
+    tried_at = None
     while pods := left():
         # While nothing has changed, the answers are decided.
-        has_changed, asked_at = world.revision != asked_at, world.revision
+        has_changed, tried_at = world.revision != tried_at, world.revision
         for pod in (pod for pod in pods if has_changed and not is_terminating(pod)):
             try:
                 client.evict(pod["metadata"]["namespace"], name_of(pod))

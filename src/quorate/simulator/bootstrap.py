@@ -49,7 +49,7 @@ def bootstrap_objects(config: WorldConfig, now: Instant) -> list[tuple[str, Obj]
     if config.runs_pods:
         out += [("storageclasses.storage.k8s.io", c) for c in storage_classes()]
         out.append(("csidrivers.storage.k8s.io", csi_driver()))
-    out += [("nodes", _node(i, config, now)) for i in range(config.nodes)]
+    out += [("nodes", _node(i, config, now)) for i in _node_numbers(config)]
     if config.service_cidr:
         meta = {"name": "kubernetes", "finalizers": ["networking.k8s.io/service-cidr-finalizer"]}
         service_cidr = {"apiVersion": "networking.k8s.io/v1", "kind": "ServiceCIDR", "metadata": meta}
@@ -103,6 +103,10 @@ def _api_server_endpoints() -> list[tuple[str, Obj]]:
             },
         ),
     ]
+
+
+def _node_numbers(config: WorldConfig) -> list[int]:
+    return [i for i in range(config.nodes) if not config.one_full_zone or i < config.zones or i % config.zones == 0]
 
 
 def _node(index: int, config: WorldConfig, now: Instant) -> Obj:

@@ -67,6 +67,7 @@ class World:
             config.heartbeats,
             config.observed,
             config.runs_pods,
+            config.lean,
         )
         recorder = EventRecorder(normal=config.observed)
         self.manager = Manager(self.loop, self.informer, controllers, self._writer_for, recorder)

@@ -29,6 +29,8 @@ class WorldConfig:
     zone_names                  names of the first zones, in place of zone-a, ...
     disabled_admission_plugins  by kube-apiserver's names: "ServiceAccount"
     labels                      additional labels of every node
+    lean                        whether the controllers of Jobs, DaemonSets, quotas, custom resources and the like are left out
+    one_full_zone               whether each zone but the first has only its first node
     """
 
     nodes: int = 3
@@ -51,3 +53,5 @@ class WorldConfig:
     zone_names: tuple[str, ...] = ()
     disabled_admission_plugins: tuple[str, ...] = ()
     labels: tuple[tuple[str, str], ...] = ()
+    lean: bool = False
+    one_full_zone: bool = False

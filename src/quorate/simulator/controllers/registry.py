@@ -38,6 +38,7 @@ def all_controllers(
     heartbeats: bool = True,
     observed: bool = True,
     scheduler: bool = True,
+    lean: bool = False,
 ) -> tuple[Controller, ...]:
     """Return all controllers.
 
@@ -46,21 +47,22 @@ def all_controllers(
     heartbeats                  whether kubelets write the heartbeats that change nothing
     observed                    whether the endpoints of Services are written, which no controller reads
     scheduler                   whether pods are assigned to nodes
+    lean                        whether to leave out those for kinds of objects that an application does not have
 
     The order is their priority when one change wakes several: if a user scales a ReplicaSet, it creates its pods before its
     Deployment reverts the change, as in a real cluster, where both run concurrently.
     """
+
+    def extra(*groups: tuple[Controller, ...]) -> list[Controller]:
+        return [] if lean else [controller for group in groups for controller in group]
+
     period = min(5 * SECOND, node_monitor_grace_period // 8)
     return (
         *statefulset.CONTROLLERS,
         *replicaset.CONTROLLERS,
         *deployment.CONTROLLERS,
-        *replicaset.REPLICATION_CONTROLLERS,
-        *daemonset.CONTROLLERS,
-        *job.CONTROLLERS,
-        *cronjob.CONTROLLERS,
-        *horizontalpodautoscaler.CONTROLLERS,
-        *TTL_CONTROLLERS,
+        *extra(replicaset.REPLICATION_CONTROLLERS, daemonset.CONTROLLERS, job.CONTROLLERS, cronjob.CONTROLLERS),
+        *extra(horizontalpodautoscaler.CONTROLLERS, TTL_CONTROLLERS),
         *(SCHEDULER if scheduler else ()),
         *simulated.controllers(node_monitor_grace_period, heartbeats),
         *csi.CONTROLLERS,
@@ -71,12 +73,8 @@ def all_controllers(
         *nodes.controllers(node_monitor_grace_period, period),
         *podgc.CONTROLLERS,
         *garbagecollector.CONTROLLERS,
-        *crds.CONTROLLERS,
-        *namespace.CONTROLLERS,
-        *clusterroles.CONTROLLERS,
-        *admissionpolicies.CONTROLLERS,
+        *extra(crds.CONTROLLERS, namespace.CONTROLLERS, clusterroles.CONTROLLERS, admissionpolicies.CONTROLLERS),
         *serviceaccounts.CONTROLLERS,
-        *certificates.CONTROLLERS,
-        *resourcequota.CONTROLLERS,
+        *extra(certificates.CONTROLLERS, resourcequota.CONTROLLERS),
         *(leaderelection.CONTROLLERS if leader_election else ()),
     )
