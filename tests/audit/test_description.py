@@ -9,12 +9,14 @@ from pathlib import Path
 import pytest
 from scenarios.random_sets import application
 
-from quorate.audit.description import KINDS, Describer
+from quorate.audit.description import KINDS, Describer, stays_in_one_zone
 from quorate.audit.simulations import DESCRIBED_STEPS, CachingSimulator, WorldSimulator
 from quorate.checks.trial import built_in_drill
 from quorate.drills.errors import RehearsalError
 from quorate.drills.steps import definitions
+from quorate.drills.verdict import Outcome, severity
 from quorate.kube import Obj
+from quorate.kube.clock import SECOND
 from quorate.model.workload import title_of
 from quorate.simulator.loop import RandomStreams
 from quorate.software.configuration import Configuration
@@ -161,6 +163,36 @@ def test_what_does_not_start_says_so_with_true_names_and_sizes(objects: list[Obj
         CachingSimulator().outcome(objects, title_of(objects[0]), built_in_drill("node-crash"))
 
 
+@pytest.mark.parametrize(
+    ("policy", "delay", "steps", "is_kept"),
+    [
+        ("Parallel", 5, {"crash", "sleep"}, False),
+        ("Parallel", 5, {"update"}, True),
+        ("Parallel", 900, {"crash"}, True),
+        ("OrderedReady", 5, {"crash"}, True),
+    ],
+)
+def test_a_readiness_probe_stays_if_something_waits_for_it(
+    policy: str, delay: int, steps: set[str], is_kept: bool
+) -> None:
+    def probed(obj: Obj, _: Obj, container: Obj) -> None:
+        obj["spec"]["podManagementPolicy"] = policy
+        container["readinessProbe"] = {"tcpSocket": {"port": 2181}, "initialDelaySeconds": delay}
+
+    description = Describer().describe(release(change=probed))
+    assert description is not None and ("readinessProbe" in str(description.for_steps(steps))) == is_kept
+
+
+def test_only_pods_with_zonal_volumes_and_no_other_rule_stay_in_one_zone() -> None:
+    changes: list[Change] = [
+        lambda obj, *_: obj["spec"].pop("volumeClaimTemplates"),
+        lambda obj, *_: obj["spec"]["volumeClaimTemplates"][0]["spec"].update(storageClassName="standard"),
+        lambda _, pod, __: pod.update(nodeSelector={"disk": "ssd"}),
+        lambda _, pod, __: pod.update(topologySpreadConstraints=[{"topologyKey": "topology.kubernetes.io/zone"}]),
+    ]
+    assert stays_in_one_zone(release()) and not any(stays_in_one_zone(release(change=change)) for change in changes)
+
+
 def test_the_steps_of_descriptions_exist() -> None:
     assert definitions().keys() > DESCRIBED_STEPS
 
@@ -189,4 +221,12 @@ def test_a_description_has_the_outcomes_of_its_application(number: int, monkeypa
     drills = [built_in_drill(DRILLS[(number + offset) % len(DRILLS)]) for offset in (0, 1)]
     expected = [exact.outcome(objects, first.title, drill) for drill in drills]
     assert patterns <= set(patterns_of(catalogue()[first.software.id]))
-    assert [caching.outcome(objects, first.title, drill) for drill in drills] == expected
+    outcomes = [caching.outcome(objects, first.title, drill) for drill in drills]
+    assert [*map(essence, outcomes)] == [*map(essence, expected)]
+    assert [o.longest_outage for o in outcomes] == pytest.approx([o.longest_outage for o in expected], abs=2 * SECOND)
+
+
+def essence(outcome: Outcome) -> tuple[object, ...]:
+    """What an audit reads of an outcome, but for durations and for which of several equal members and nodes it names."""
+    why = re.sub(r"-\d+\b|\b\d[\d.ms]*s\b", "", outcome.why)
+    return severity(outcome), outcome.verdict, why, bool(outcome.lost_writes), outcome.recovery is None, outcome.sets

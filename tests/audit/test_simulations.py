@@ -77,3 +77,11 @@ def test_a_simulation_that_crashes_is_no_proof_and_is_not_kept(monkeypatch: pyte
         patch.setattr(simulations, "run_drill", lambda task: (_ for _ in ()).throw(MemoryError("full")))
         assert audited(release()).findings[0].proof.text == "the simulation has failed (MemoryError: full)"
     assert audited(release()).findings[0].proof.kind == "played"
+
+
+def test_an_object_that_was_accepted_is_refused_when_it_has_changed() -> None:
+    def refused(objects: list[Obj]) -> list[str]:
+        return [f.subject.name for f in run_audit(manifests(objects), [check_named("schema")], jobs=1).findings]
+
+    wrong = release(change=lambda _, pod, __: pod.update(restartPolicy="Never"))
+    assert [refused(objects) for objects in (release(), wrong, wrong, release())] == [[], ["blue"], ["blue"], []]

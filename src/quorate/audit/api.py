@@ -2,6 +2,7 @@
 
 from collections.abc import Callable, Sequence
 from dataclasses import replace
+from pathlib import Path
 
 from quorate.audit.baseline import Baseline, with_baseline
 from quorate.audit.configuration import Configuration, configured, read_configuration
@@ -11,11 +12,13 @@ from quorate.audit.fixing.values import with_values
 from quorate.audit.reading import read_cluster
 from quorate.audit.simulations import CachingSimulator
 from quorate.checks.check import Check
+from quorate.checks.manifests import ACCEPTED
 from quorate.checks.registry import load
 from quorate.errors import QuorateError
 from quorate.model.evidence import Evidence
 from quorate.model.fix import Fix
 from quorate.model.not_judged import REPORT_IT, NotJudged, unexpected, with_acceptances
+from quorate.system.cache import cache_key, load_as, store_value
 from quorate.system.workers import workers
 
 __all__ = ["AuditResult", "Configuration", "read_cluster", "read_configuration", "run_audit"]
@@ -58,7 +61,10 @@ def audit_each(
         for number, given in enumerate(environments, 1):
             step = f"{given.environment} ({number} of {len(environments)}): " if given.environment else ""
             try:
+                key = cache_key(ACCEPTED, str(Path.cwd()), given.source, given.environment)
+                given.cache[ACCEPTED] = load_as(set[str], key) or set()
                 result = audit(given, checks, CachingSimulator, mapper, tell)
+                store_value(key, given.cache[ACCEPTED])
                 result = result if configuration is None else configured(result, given, configuration)
                 shown = {f.key for f in with_baseline(result, baseline or {}, None).findings}
                 findings = with_values(result.findings, given, shown, tell)

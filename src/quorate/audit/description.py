@@ -131,6 +131,8 @@ class Describer:
 
     def applications(self, objects: Sequence[Obj]) -> list[Application]:
         """Return the applications that a deployment of the objects has. Raises RehearsalError."""
+        if not all(map(self._is_valid, objects)):
+            objects = [m.obj for m in prepare(as_manifests(objects)).manifests]
         return self._model(objects)[0]
 
     def _is_valid(self, obj: Obj) -> bool:
@@ -145,7 +147,7 @@ class Describer:
     def _model(self, objects: Sequence[Obj]) -> tuple[list[Application], str]:
         objects = [o for o in objects if o["kind"] != BUDGET]
         if (key := orjson.dumps(objects, option=orjson.OPT_NON_STR_KEYS)) not in self._models:
-            applications = applications_in(prepare(as_manifests(objects)).manifests)
+            applications = applications_in(as_manifests(objects))
             self._models[key] = applications, repr([list(_facts(a)) for a in applications])
         return self._models[key]
 

@@ -4,6 +4,7 @@ import re
 from collections.abc import Iterator
 from dataclasses import replace
 from difflib import get_close_matches
+from hashlib import sha256
 from typing import Any
 
 from quorate.checks.api_server import DEFINITION, BareServer
@@ -27,6 +28,10 @@ from quorate.model.manifests import Manifest, as_delivered, name_of
 from quorate.model.retired_versions import read_as_successors, removed_in
 
 # The manifests as they were written, and the typos in them that can be corrected without a guess.
+
+
+ACCEPTED = "accepted objects"
+"""In `Evidence.cache`: hashes of the objects that the API server has accepted, also in an earlier audit."""
 
 
 def documents(scope: Scope) -> Iterator[tuple[ObjectRef, Obj]]:
@@ -142,15 +147,23 @@ def schema(scope: Scope) -> Iterator[Finding]:
             fix=Fix("correct the annotation of quorate.dev, or remove it"),
         )
     given = [(ref, obj) for ref, obj in documents(scope) if removed_in(obj) is None]
+    known, accepted = scope.evidence.cache.get(ACCEPTED, ()), set[str]()
+    if given:
+        scope.evidence.cache[ACCEPTED] = accepted
     server, kinds = BareServer(), {obj["kind"] for _, obj in given}
     is_newer = (minor_version(scope.evidence.version) or own_minor_version()) > own_minor_version()
     for ref, obj in sorted(given, key=lambda document: document[0].kind != DEFINITION):
-        if server.resource_of(obj) is None:
+        digest = _digest(obj)
+        if digest in known:
+            accepted.add(digest)
+        elif server.resource_of(obj) is None:
             yield from _unknown_kind(ref, obj)
         elif refusal := _refusal(
             server, obj, keep=obj["kind"] == DEFINITION and str(value_at(obj, DEFINED_KIND)) in kinds
         ):
             yield _in_repository(scope, _unless_dropped(scope, server, _refused(server, ref, obj, refusal, is_newer)))
+        elif digest:
+            accepted.add(digest)
 
 
 def _in_repository(scope: Scope, finding: Finding) -> Finding:
@@ -179,6 +192,13 @@ def _unless_dropped(scope: Scope, server: BareServer, finding: Finding) -> Findi
     else:
         return finding
     return replace(finding, proof=replace(finding.proof, text=text), severity="warning")
+
+
+def _digest(obj: Obj) -> str:
+    """Return "" for an object that has a part in the answer to another one, or depends on one."""
+    if obj["kind"] == DEFINITION or by_kind(obj["apiVersion"], obj["kind"]) is None:
+        return ""
+    return sha256(repr(obj).encode(errors="backslashreplace")).hexdigest()
 
 
 def _refusal(server: BareServer, obj: Obj, *, keep: bool = False) -> StatusError | None:

@@ -26,6 +26,7 @@ from quorate.model.command import Command
 from quorate.model.finding import SEVERITIES, Severity
 from quorate.report.output import echo, print_data, print_diff, progress, show, warn_of_some
 from quorate.report.terminal import UNLIMITED
+from quorate.system.memory import loading_modules
 
 if TYPE_CHECKING:
     from quorate.audit.baseline import Baseline
@@ -131,7 +132,8 @@ def audit(
     fail_on: str,
 ) -> int:
     """Find the known mistakes of stateful workloads in manifests, a cluster or a dump, and prove each by playing it."""
-    from quorate.audit.api import audit_each
+    with loading_modules():
+        from quorate.audit.api import audit_each
     from quorate.audit.baseline import baseline_of, baseline_text, with_baseline
     from quorate.audit.engine import combined
     from quorate.audit.report import Report, audit_formats, check_formats, list_formats, writers_of

@@ -144,6 +144,8 @@ def deploy(
     for application in applications:
         application.start()
     _wait_until_serving(world, applications, nodes, opened)
+    for application in applications:
+        application.unavailabilities.clear()  # those of the first start, which each drill would copy
     return DeployedWorld(Checkpoint((world, applications)), tuple(specs), tuple(warnings))
 
 

@@ -40,13 +40,15 @@ def manifest_of(change: Edit | None, finding: Finding, given: Evidence) -> Manif
 
 def changed_paths(old: Any, new: Any) -> Iterator[tuple[Key, ...]]:
     """Yield the paths of what differs. An item of a list is given by its name, or else by its position."""
+    if old == new:
+        return
     if isinstance(new, list) and isinstance(old, list) and len(old) == len(new):
         old, new = ({item_name(item) or number: item for number, item in enumerate(items)} for items in (old, new))
     if isinstance(new, dict) and new:
         old = old if isinstance(old, dict) else {}
         for key in new | old:
             yield from ((key, *rest) for rest in changed_paths(old.get(key), new.get(key)))
-    elif old != new:
+    else:
         yield ()
 
 

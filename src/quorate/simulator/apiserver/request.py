@@ -9,7 +9,7 @@ from quorate.simulator.apiserver.access.user import ADMIN, User
 FieldValidation = Literal["Ignore", "Warn", "Strict"]
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True)
 class Options:
     """Create-, Update-, Patch- and DeleteOptions in one.
 

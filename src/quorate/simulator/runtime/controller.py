@@ -221,7 +221,7 @@ class Watch(NamedTuple):
     keys: Keys
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True)
 class Index:
     """An index of a resource's objects: `values(obj)` returns the strings under which an object is found."""
 
@@ -230,7 +230,7 @@ class Index:
     values: Callable[[Obj], Iterable[str]]
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True)  # with slots, each copy of a world would take a third longer
 class Controller:
     """One controller. Its functions are pure, and module-level because a world is pickled.
 

@@ -11,7 +11,7 @@ ACCOUNTS = "system:serviceaccounts"
 _ACCOUNT = "system:serviceaccount:"
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True)
 class User:
     """`extra`: (key, values) pairs, sorted by key."""
 
