@@ -220,7 +220,6 @@ class ChartValues:
     release    how it is installed
     values     {} if the chart has none for this fix
     ids        the fixes for which these values stand, of several that are shown as one
-    untested   what is to be known about them if the chart was not at hand; "": it was rendered with them
     at         where they are written; None if no file has the values of this release
     otherwise  what to do if the chart has none
     lacks      the fields for which it has none, if it has some for the others
@@ -231,7 +230,6 @@ class ChartValues:
     release: str
     values: Obj = field(hash=False)
     ids: frozenset[str] = frozenset()
-    untested: str = ""
     at: ValuesPlace | None = None
     otherwise: str = ""
     lacks: str = ""
@@ -247,7 +245,7 @@ class ChartValues:
         if not self.values:
             part = f"{self.lacks}, which is a part of this" if self.lacks else "this"
             return f"chart {self.chart} has no known value for {part}" + f": {self.otherwise}" * bool(self.otherwise)
-        return f"as values of chart {self.chart}{where}{under}" + (f" ({self.untested})" if self.untested else "")
+        return f"as values of chart {self.chart}{where}{under}"
 
 
 @dataclass(frozen=True, slots=True)
@@ -295,9 +293,28 @@ def nested(path: Iterable[str], value: Any) -> Any:
     return reduce(lambda inner, key: {key: inner}, reversed(tuple(path)), value)
 
 
-def value_at(tree: Any, path: Iterable[str]) -> Any:
-    """Return the value under these fields; None if one is missing."""
-    return reduce(lambda inner, key: inner.get(key) if isinstance(inner, dict) else None, path, tree)
+def value_at(tree: Any, path: Iterable[str | int]) -> Any:
+    """Return the value under these fields and positions in lists; None if one is missing."""
+    for key in path:
+        parts = {str(number): item for number, item in enumerate(tree)} if isinstance(tree, list) else tree
+        tree = parts.get(str(key)) if isinstance(parts, dict) else None
+    return tree
+
+
+def merged(*trees: Any, join: bool = False) -> Any:
+    """Merge mappings at any depth, as helm does with files. Other values, also None, replace those before them.
+
+    join   lists are joined, and None replaces nothing
+    """
+
+    def merge(old: Any, new: Any) -> Any:
+        if isinstance(old, dict) and isinstance(new, dict):
+            return old | {key: merge(old.get(key), value) for key, value in new.items()}
+        if join and isinstance(old, list) and isinstance(new, list):
+            return old + new
+        return old if join and new is None else new
+
+    return reduce(merge, trees, {})
 
 
 def add_field(ref: ObjectRef, path: str, value: Any) -> Patch:

@@ -192,6 +192,13 @@ def test_a_dependency_that_cannot_be_had_is_named_and_the_rest_is_rendered(tmp_p
     ]
     with pytest.raises(RenderError, match="is not in the cache"):
         render(replace(chart, place=""))
+    for call, reason in (
+        ('include "redis.name" .', "is not in the cache"),
+        ('required "no host" .Values.h', "no host"),
+    ):
+        (tmp_path / "repo/db/templates/more.yaml").write_text("{{ " + call + " }}")
+        with pytest.raises(RenderError, match=reason):
+            render(chart)
 
 
 def test_the_long_schema_of_a_crd_is_not_parsed() -> None:

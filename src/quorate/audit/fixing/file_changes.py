@@ -4,7 +4,7 @@ import re
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
-from functools import partial, reduce
+from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -17,7 +17,6 @@ from quorate.audit.fixing.yaml_edits import (
     canonical,
     document_spans,
     parse,
-    part_of,
     style_of,
     value_in,
 )
@@ -232,7 +231,7 @@ def _changed_at(tree: Any, path: Sequence[Key], change: Callable[[Any], Any]) ->
         return change(tree)
     if isinstance(position := path[0], int):  # it may be that of a new item
         items = list(tree or ())
-        return [*items[:position], _changed_at(part_of(items, position), path[1:], change), *items[position + 1 :]]
+        return [*items[:position], _changed_at(value_at(items, [position]), path[1:], change), *items[position + 1 :]]
     fields = tree if isinstance(tree, dict) else {}
     return {**fields, path[0]: _changed_at(fields.get(path[0]), path[1:], change)}
 
@@ -242,7 +241,7 @@ def _changes(finding: Finding, given: Evidence, texts: Texts) -> Iterator[_Chang
     if offer is not None and offer.values and offer.at is not None:
         at = offer.at
         source = value_in(texts(at.file), at.line, at.path[:-2]) if at.path[:2] == ("spec", "template") else {}
-        if any("{{" in str(part_of(source, key)) for key in ("chart", "path")):
+        if any("{{" in str(value_at(source, [key])) for key in ("chart", "path")):
             raise EditError(f"{at.file} gives the same values to several charts: add these for {offer.release} by hand")
         yield _Change(at, partial(_with_values, values=offer.values))
         return
@@ -261,7 +260,7 @@ def _changes(finding: Finding, given: Evidence, texts: Texts) -> Iterator[_Chang
                 raise EditError(f"{change.ref.argument} would be added, but exists already")
             yield _Change(at, old=written, added=(_named_as(new, built, written),))
         elif patch := patch_with(manifest, list(changed_paths(change.old, change.new)), texts):
-            old, new = (reduce(part_of, patch[1], obj) for obj in (old, new))
+            old, new = (value_at(obj, patch[1]) for obj in (old, new))
             yield _Change(patch[0], partial(_onto, old=old, new=new, is_patch=not patch[1]))
         else:
             yield _Change(at, partial(_onto, old=old, new=new), written)

@@ -8,12 +8,12 @@ from functools import cache
 from pathlib import Path
 from typing import Any
 
-from quorate.audit.fixing.yaml_edits import EditError, Key, line_of, part_of, value_in
+from quorate.audit.fixing.yaml_edits import EditError, Key, line_of, value_in
 from quorate.kube.go_yaml import YamlError, decode
 from quorate.model import discovery
 from quorate.model.evidence import Evidence
 from quorate.model.finding import Finding
-from quorate.model.fix import Edit, ObjectRef, item_name
+from quorate.model.fix import Edit, ObjectRef, item_name, value_at
 from quorate.model.manifests import Manifest, ValuesPlace, is_written, split_place
 from quorate.model.operators.fixes import pointer_keys
 from quorate.sources.manifests.files import read_bytes
@@ -64,7 +64,7 @@ def patch_with(
         if isinstance(patch, dict) and any(_sets(patch, path) for path in paths):
             return at, []
         for number, operation in reversed(list(enumerate(patch))) if isinstance(patch, list) else ():
-            keys = pointer_keys(str(part_of(operation, "path")))
+            keys = pointer_keys(str(value_at(operation, ["path"])))
             if keys and "value" in operation and any(_leads_to(keys, path, manifest.obj) for path in paths):
                 return replace(at, path=(*at.path, number, "value")), keys
     return None
@@ -93,7 +93,7 @@ def _sets(tree: Any, path: Sequence[Key]) -> bool:
 
 def _leads_to(keys: Sequence[str], path: Sequence[Key], tree: Any) -> bool:
     for key, step in zip(keys, path, strict=False):
-        tree = part_of(tree, key)
+        tree = value_at(tree, [key])
         if key != str(step) and not (key.isdigit() and step == item_name(tree)):
             return False
     return len(keys) <= len(path)

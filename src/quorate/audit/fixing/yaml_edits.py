@@ -14,7 +14,7 @@ from typing import Any, Literal
 import yaml
 
 from quorate.kube import go_yaml
-from quorate.model.fix import item_name
+from quorate.model.fix import item_name, value_at
 
 # The nodes of a YAML or JSON text with their positions. Unlike PyYAML's nodes, they keep anchors and aliases apart.
 
@@ -165,14 +165,8 @@ def value_in(text: str, line: int, path: Sequence[Key]) -> Any:
     """Return the value at a path in the document at a line; None if there is none. Text counts as YAML. Raises YamlError."""
     value = go_yaml.load(document[1]) if (document := _document_at(text, line)) else None
     for key in path:
-        value = go_yaml.load(part) if isinstance(part := part_of(value, key), str) else part
+        value = go_yaml.load(part) if isinstance(part := value_at(value, [key]), str) else part
     return value
-
-
-def part_of(tree: Any, key: Key) -> Any:
-    """Return the value of a key of a map, or the item of a list at a position; None if there is none."""
-    parts = {str(number): item for number, item in enumerate(tree)} if isinstance(tree, list) else tree
-    return parts.get(str(key)) if isinstance(parts, dict) else None
 
 
 def line_start(text: str, offset: int) -> int:

@@ -4,12 +4,11 @@ from collections.abc import Sequence
 
 from quorate.kube import Obj, go_yaml
 from quorate.kube.objects import name_of
-from quorate.model.fix import Edit
+from quorate.model.fix import Edit, merged
 from quorate.model.manifests import Manifest
 from quorate.model.workload import namespace_of
 from quorate.rehearse.fix_evaluation import EvaluatedFix
 from quorate.rehearse.fixes import strategic_patch
-from quorate.sources.chart_values.candidates import merged
 
 KUSTOMIZATION = "kustomization.yaml"
 MANIFESTS = "manifests.yaml"
@@ -52,7 +51,7 @@ def values_files(fixes: Sequence[EvaluatedFix]) -> dict[str, str]:
             for p, v in parts
             if p.check not in v.ids
         ]
-        values = merged(v.values for _, v in own)
+        values = merged(*(v.values for _, v in own))
         heading = next(v.heading for _, v in own if v.values)
         head = f"# Fixes {heading}.\n# Give this file to helm after your own values.\n"
         files[f"values-{release}.yaml"] = "".join((head, *missing, go_yaml.dump(values)))

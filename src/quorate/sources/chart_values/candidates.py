@@ -5,13 +5,13 @@ from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import cache, reduce
 from importlib import resources
-from itertools import pairwise, takewhile
+from itertools import pairwise, starmap, takewhile
 from typing import Any
 
 from quorate.kube import Obj, go_yaml
 from quorate.kube.budgets import LIMITS
 from quorate.kube.regexes import lazy_regex
-from quorate.model.fix import merge_difference, merge_three, nested, value_at
+from quorate.model.fix import merge_difference, merge_three, merged, nested, value_at
 from quorate.sources.chart_values.fields import BUDGET, Field
 from quorate.sources.chart_values.templates import ANY, Conditions, Logic, Output, Path, Value
 
@@ -20,19 +20,6 @@ Settings = dict[Keys, Any]
 """Values by their paths. None removes a value."""
 AMOUNT = lazy_regex(r"\d+%?")
 CHOSEN_BY_CHART = frozenset({"selector", "labelSelector", "metadata"})
-
-
-def merged(values: Iterable[Obj]) -> Obj:
-    """Merge values as helm does with files, the last one counts."""
-    start: Obj = {}
-    return reduce(merge, values, start)
-
-
-def merge(old: Any, new: Any) -> Any:
-    """Merge two nested mappings; other values of `new`, also None, replace those of `old`."""
-    if isinstance(old, dict) and isinstance(new, dict):
-        return {**old, **{key: merge(old.get(key), value) for key, value in new.items()}}
-    return new
 
 
 def words_of(*names: str) -> tuple[str, ...]:
@@ -97,7 +84,7 @@ class TemplateValues:
                 outputs = [o._replace(conditions=o.conditions[len(kind) :]) for o in own]
                 found += replace(self, outputs=outputs)._settings(field)
         found = found or ([] if is_new else self._settings(field))
-        return [merged(nested(path, value) for path, value in settings.items()) for settings in found]
+        return [merged(*starmap(nested, settings.items())) for settings in found]
 
     def _settings(self, field: Field) -> list[Settings]:
         if field.kind == BUDGET or not field.path:
@@ -116,22 +103,19 @@ class TemplateValues:
 
     def _paths(self, value: Value) -> Iterator[Keys]:
         for term in (output.term for output in value):
-            inner = (
-                (keys for argument in term.arguments for keys in self._paths(argument))
-                if isinstance(term, Logic)
-                else ()
-            )
-            yield from (self.keys_of(term), *inner)
+            yield self.keys_of(term)
+            for argument in term.arguments if isinstance(term, Logic) else ():
+                yield from self._paths(argument)
 
     def usual(self, field: Field) -> list[Obj]:
         """Return values by their usual names, among those that the template reads; among all if it computes its whole object."""
         paths = filter(None, (self.keys_of(Path(("Values", *keys))) for keys in self.mentioned))
-        keys = merged(nested(path, {}) for path in sorted(paths))
+        keys = merged(*(nested(path, {}) for path in sorted(paths)))
         is_computed = not any(output.keys == ("kind",) for output in self.outputs)
         if field.kind == BUDGET and not is_computed:
             return []
         value = merge_difference(field.old, field.new)
-        keys = merge(keys, self.values) if is_computed else keys
+        keys = merged(keys, self.values) if is_computed else keys
         return [_known_part(values, keys) for values in usual_values(field.name, value, keys, self.words)]
 
     def _limits(self, field: Field) -> list[_Way]:
@@ -295,7 +279,7 @@ class TemplateValues:
 
     def _with(self, settings: Settings, keys: Keys) -> Any:
         own = (nested(path, value) for path, value in settings.items() if path[0] == keys[0])
-        return value_at(merged(({keys[0]: self.values.get(keys[0])}, *own)), keys)
+        return value_at(merged({keys[0]: self.values.get(keys[0])}, *own), keys)
 
 
 def _with_key(output: Output, key: str) -> Output:
@@ -320,7 +304,7 @@ def _size(value: Any) -> int:
     return 1 + str(value).count("\n")
 
 
-# What charts usually call a field, for templates that compute their objects, and for charts that are not at hand.
+# What charts usually call a field, for templates that compute their objects.
 
 MAX_DEPTH = 4
 """How deep a chart's values for one component are nested at most, e.g. server.ha."""

@@ -10,9 +10,9 @@ from pathlib import Path
 
 from quorate.kube import Obj
 from quorate.kube.objects import field_at, labels_of, spec_of
-from quorate.model.fix import ChartValues, Edit, item_name, merge_three, nested, value_at
+from quorate.model.fix import ChartValues, Edit, item_name, merge_three, merged, nested, value_at
 from quorate.model.manifests import Chart, Manifest, ValuesPlace, is_custom
-from quorate.sources.chart_values.candidates import TemplateValues, merge, merged, words_of
+from quorate.sources.chart_values.candidates import TemplateValues, words_of
 from quorate.sources.chart_values.fields import Field, differences, fields_of
 from quorate.sources.chart_values.templates import Templates, Value
 from quorate.sources.manifests.chart_files import Files, all_files, mapping_in, subchart, unpacked
@@ -53,10 +53,10 @@ class ValuesSearch:
             fields = remaining = fields_of(wanted(before) or ())
             for field in fields:
                 own = next((f for f in remaining if f == field), None)
-                for values in self._candidates(own, workload, before, merge(given, found)) if own else ():
-                    edits = self._try(documents, given, merge(found, values), fields, wanted)
+                for values in self._candidates(own, workload, before, merged(given, found)) if own else ():
+                    edits = self._try(documents, given, merged(found, values), fields, wanted)
                     if edits is not None and field not in (rest := fields_of(edits)):
-                        found, remaining = merge(found, values), rest
+                        found, remaining = merged(found, values), rest
                         break
         except RenderError:
             return {}
@@ -75,11 +75,11 @@ class ValuesSearch:
         self, documents: Sequence[Manifest], given: Obj, values: Obj, fields: Sequence[Field], wanted: Wanted
     ) -> Sequence[Edit] | None:
         try:
-            before, after = self._render(given), self._render(merge(given, values))
+            before, after = self._render(given), self._render(merged(given, values))
         except RenderError:
             return None
-        is_harmful = has_side_effects(before, after, fields, is_for_one="matchLabels" in str(values))
-        return None if is_harmful else wanted(self.with_values(documents, merge(given, values)))
+        is_harmful = _has_side_effects(before, after, fields, is_for_one="matchLabels" in str(values))
+        return None if is_harmful else wanted(self.with_values(documents, merged(given, values)))
 
     def _render(self, values: Obj) -> list[Manifest]:
         if (key := repr(values)) not in self._rendered:
@@ -102,7 +102,7 @@ class ValuesSearch:
     def offer(self, workload: Manifest, values: Obj, edits: Sequence[Edit]) -> ChartValues:
         """Return these values with their place; if there are none, what else makes these edits."""
         name = str(self.chart.reference or workload.template.partition("/")[0] or self.chart.path)
-        offer = ChartValues(name, release_name(self.chart), values, at=values_place(self.chart))
+        offer = ChartValues(name, release_name(self.chart), values, at=_values_place(self.chart))
         if values:
             return offer
         if os.path.isfile(workload.source):
@@ -139,15 +139,15 @@ class ValuesSearch:
         own = [mapping_in(self._files.get("values.yaml", b""))] * (not self.chart.default_values)
         settings = (setting.partition("=") for setting in self.chart.settings)
         scalars = (nested(key.split("."), mapping_in(f"v: {text}").get("v")) for key, _, text in settings)
-        return merged((*own, *map(mapping_in, values_given(self.chart)), *scalars))
+        return dict(merged(*own, *map(mapping_in, values_given(self.chart)), *scalars))
 
     def _candidates(self, field: Field, workload: Manifest, documents: Sequence[Manifest], found: Obj) -> list[Obj]:
         owner = next((m for m in documents if m.chart == self.chart and _name(m) == field.owner), None)
         folders, _, template = (owner or workload).template.partition("/templates/")
-        files, values, subcharts = self._files, merge(self._given, found), folders.split("/charts/")[1:]
+        files, values, subcharts = self._files, merged(self._given, found), folders.split("/charts/")[1:]
         for name in subcharts:
             files = unpacked(subchart(files, name))
-            values = merge(mapping_in(files.get("values.yaml", b"")), field_at(values, name))
+            values = merged(mapping_in(files.get("values.yaml", b"")), field_at(values, name))
         labels = labels_of(workload.obj)
         components = (text for key, text in labels.items() if key.endswith(("component", "controller")))
         words = words_of(field.container, *map(str, components), os.path.dirname(template), item_name(workload.obj))
@@ -161,7 +161,7 @@ class ValuesSearch:
         readers = [self._reader(text, values, words, members if isinstance(members, int) else 1) for text in texts]
         ways = [*(way for reader in readers for way in reader.candidates(field)), *readers[-1].usual(field)]
         distinct = {repr(way): way for way in ways}.values()
-        return [nested(subcharts, way) for way in distinct if merge(values, way) != values][:MAX_TRIES]
+        return [nested(subcharts, way) for way in distinct if merged(values, way) != values][:MAX_TRIES]
 
     def _reader(self, text: bytes, values: Obj, words: Sequence[str], members: int) -> TemplateValues:
         if text not in self._readings:
@@ -169,7 +169,7 @@ class ValuesSearch:
         return TemplateValues(*self._readings[text], values, words, members)
 
 
-def values_place(chart: Chart) -> ValuesPlace | None:
+def _values_place(chart: Chart) -> ValuesPlace | None:
     """Return where the values of a release are edited: for the command line its last file of values, or that of the chart."""
     if chart.values_at is not None or chart.place:
         return chart.values_at
@@ -193,7 +193,7 @@ def _by_name(manifests: Sequence[Manifest]) -> dict[tuple[str, str], Manifest]:
     return {_name(m): m for m in manifests}
 
 
-def has_side_effects(
+def _has_side_effects(
     before: Sequence[Manifest], after: Sequence[Manifest], fields: Sequence[Field], *, is_for_one: bool = False
 ) -> bool:
     """Whether values change more than these fields: lose or rename an object, start a workload, or change another field.

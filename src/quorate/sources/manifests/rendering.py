@@ -237,9 +237,10 @@ def _cached(loaded: _LoadedChart, texts: list[bytes], values: Obj | None) -> Obj
             elif len(notes) < MAX_RETRIES and (needless := _needless(files, error.reason, bool(chart.place))):
                 files[needless[0]] = b""
                 notes.append(f"rendered without {needless[1]}")
-            else:  # it may need the named templates of a missing dependency
-                own = RenderError(error.reason, error.next_step or (FAILED if chart.place else None))
-                raise next(iter(loaded.missing.values()), own) from None
+            elif loaded.missing and "execution error at" not in error.reason:  # else the chart asks for a value
+                raise next(iter(loaded.missing.values())) from None  # it needs their named templates or defaults
+            else:
+                raise RenderError(error.reason, error.next_step or (FAILED if chart.place else None)) from None
     parsed = _parsed(text)
     missing = [m.obj for m in parsed if m.obj["kind"] == "MissingChart" and str(m.obj.get("chart")) in loaded.missing]
     objects = [[m.template, m.obj, [w.partition(": ")[2] for w in m.warnings]] for m in parsed if m.obj not in missing]

@@ -10,7 +10,6 @@ from quorate.kube import Obj
 from quorate.kube.objects import field_at, name_of, namespace_of, spec_of
 from quorate.model.fix import Fix, nested
 from quorate.model.manifests import Chart, ChartReference, Manifest, ValuesPlace, full_name
-from quorate.model.not_judged import NotJudged
 from quorate.sources.manifests.programs import RenderError
 from quorate.sources.manifests.rendering import objects_of, render
 from quorate.sources.repository.flux_sources import cluster_of, folder_of, source_of
@@ -50,16 +49,21 @@ def helm_release(manifest: Manifest, context: Context) -> Iterator[Unit]:
     name = full_name(obj)
 
     def rendered() -> Rendered:
-        if not unknown:
-            return without_unknown(render(chart), manifest.source, assumed)
-        try:
-            has_data = any(is_stateful(m.obj) for m in objects_of(render(chart)))
-        except RenderError as error:  # it may require the unknown values
-            has_data = error.stateful == "yes"
-        return [NotJudged(name, manifest.source, unknown, NEXT_STEP, "yes" if has_data else "maybe")]
+        if unknown:
+            raise refusal(chart, unknown)
+        return without_unknown(render(chart), manifest.source, assumed)
 
     reads = chart_files(repository, path_of(chart.path)) if chart.path else ()
     yield Unit(name, manifest.source, rendered, frozenset(reads), cluster_of(obj))
+
+
+def refusal(chart: Chart, reason: str, next_step: Fix = NEXT_STEP) -> RenderError:
+    """Return the error for a release that is not judged. It is rendered only to tell whether it is stateful."""
+    try:
+        has_data = any(is_stateful(m.obj) for m in objects_of(render(chart)))
+    except RenderError as error:  # it may require the unknown values
+        has_data = error.stateful == "yes"
+    return RenderError(reason, next_step, "yes" if has_data else "maybe")
 
 
 def release_name(obj: Obj) -> str:

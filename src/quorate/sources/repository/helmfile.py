@@ -15,7 +15,8 @@ from quorate.model.fix import Fix
 from quorate.model.manifests import Chart, ChartReference, ValuesPlace
 from quorate.sources.manifests.fetching import VERSION, reference_in
 from quorate.sources.manifests.programs import RenderError
-from quorate.sources.manifests.rendering import objects_of, render
+from quorate.sources.manifests.rendering import render
+from quorate.sources.repository.helm_releases import refusal
 from quorate.sources.repository.helmfile_states import (
     DEFAULT,
     FailedState,
@@ -26,9 +27,10 @@ from quorate.sources.repository.helmfile_states import (
 )
 from quorate.sources.repository.helmfile_templates import NeedsExecError, Templates
 from quorate.sources.repository.local_charts import chart_files
+from quorate.sources.repository.references import parsed
 from quorate.sources.repository.tree import FileError, Repository, mappings_in
 from quorate.sources.repository.units import Rendered, Tool, Unit
-from quorate.sources.repository.unknown_values import NEXT_STEP, decisive_unknown, is_stateful, without_unknown
+from quorate.sources.repository.unknown_values import PREFIX, decisive_unknown, without_unknown
 
 SUFFIXES = (".yaml", ".yml", ".gotmpl")
 STATE = lazy_regex(r"(?m)^(helmfiles|bases|releases):")
@@ -168,27 +170,17 @@ def _release(reader: StateReader, state: State, release: Obj, name: str, place: 
         values_at=_values_at(repository, release, values),
     )
 
-    def text_of(source: Path | Obj) -> str:
-        text = state.templates.file(source, state.data(release)) if isinstance(source, Path) else json.dumps(source)
-        return without_secrets(text)
-
     def rendered() -> Rendered:
-        texts = tuple(map(text_of, (*values, *secrets)))
-        edits = [_patch(reader.mapping(text_of(source), state.file)) for source in patches]
-        manifests = render(
-            replace(chart, inline=texts, post_renderers=(json.dumps({"patches": edits}),) if edits else ())
-        )
-        reason, step = "", NEXT_STEP
-        for text in (text for text in texts if "unknown--" in text):
-            reason = reason or decisive_unknown(reader.mapping(text, state.file))
+        texts = tuple(state.text_of(source, release) for source in (*values, *secrets))
+        edits = [_patch(parsed(state.text_of(source, release), "a patch")) for source in patches]
+        whole = replace(chart, inline=texts, post_renderers=(json.dumps({"patches": edits}),) if edits else ())
         foreign = [key for key in NOT_APPLIED if release.get(key) or defaults.get(key)]
         if foreign := foreign + ["prepare hook"] * _is_prepared(state, release, files):
-            reason, step = f"only helmfile itself can apply its {foreign[0]}", _by_helmfile(state, release)
-        if reason:
-            raise RenderError(
-                reason, step, "yes" if any(is_stateful(m.obj) for m in objects_of(manifests)) else "maybe"
-            )
-        return without_unknown(manifests, place, sorted(state.templates.assumed))
+            raise refusal(whole, f"only helmfile itself can apply its {foreign[0]}", _by_helmfile(state, release))
+        for text in texts:
+            if PREFIX in text and (unknown := decisive_unknown(parsed(text, "its values"))):
+                raise refusal(whole, unknown)
+        return without_unknown(render(whole), place, sorted(state.templates.assumed))
 
     files = [source for source in (*values, *secrets, *patches) if isinstance(source, Path)]
     reads = (*reader.reads, *files, *(chart_files(repository, folder) if chart.path else ()))

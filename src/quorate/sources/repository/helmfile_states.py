@@ -4,20 +4,21 @@ A state file can name commands, so helmfile sees none without --allow-exec. It e
 """
 
 import glob
+import json
 import re
 from collections.abc import Iterator
 from dataclasses import dataclass, field, replace
-from functools import reduce
 from pathlib import Path
 from typing import Any
 
-from quorate.kube import Obj, go_yaml
+from quorate.kube import Obj
 from quorate.kube.objects import field_at
 from quorate.kube.regexes import lazy_regex
-from quorate.model.fix import Fix
+from quorate.model.fix import Fix, merged
 from quorate.sources.manifests.chart_files import mapping_in
 from quorate.sources.manifests.programs import RenderError, run
 from quorate.sources.repository.helmfile_templates import NeedsExecError, Templates, user_variables
+from quorate.sources.repository.references import parsed
 from quorate.sources.repository.tree import Repository, mappings_in
 from quorate.sources.repository.unknown_values import PREFIX, placeholder
 
@@ -57,6 +58,14 @@ class State:
                 f"the path {name.replace(unknown[0], f'${variable}')} needs an environment variable", step
             )
         return self.templates.repository.resolve(self.file.parent, name)
+
+    def text_of(self, source: Path | Obj, release: Obj | None = None) -> str:
+        """Return values as text, without secrets. Only a .gotmpl is a template. Raises RenderError."""
+        if not isinstance(source, Path):
+            return without_secrets(json.dumps(source))
+        text = self.templates.repository.text(source)
+        is_template = source.suffix == ".gotmpl"
+        return without_secrets(self.templates.evaluate(text, source, self.data(release)) if is_template else text)
 
     def data(self, release: Obj | None = None) -> Obj:
         """Return what a template sees."""
@@ -122,26 +131,26 @@ class StateReader:
         if self.count > MAX_STATES:
             raise RenderError(f"it includes more than {MAX_STATES} files")
         whole: Obj = {}
-        values = state.values
+        values, shown = state.values, self.repository.shown
         for text in self.repository.text(file).replace("\r\n", "\n").split("\n---\n"):
             state = replace(state, values=merged(values, given))
             if is_old := file.suffix != ".gotmpl" and _is_template(text):
                 state.templates.assumed.add(f"{file.name} was read as a template, as helmfile did before 1.0")
             if is_old or file.suffix == ".gotmpl":
                 text = state.templates.evaluate(text, file, state.data(), state.file.parent)
-            part = self.mapping(re.sub(r"(?m)^( +version: +)(\d+\.\d*0)$", r'\1"\2"', text), file)
+            part = parsed(re.sub(r"(?m)^( +version: +)(\d+\.\d*0)$", r'\1"\2"', text), shown(file))
             part["releases"] = [release | {"file": file} for release in part.get("releases") or ()]
             bases = [
                 self._read(state, f, given)
                 for name in part.pop("bases", None) or ()
                 for f in self.files(state, name, {})
             ]
-            part = reduce(_joined, [*(base.spec for base in bases), part])
+            part = merged(*(base.spec for base in bases), part, join=True)
             self._note_environments(state.file, part)
             own = field_at(part, "environments", self.environment)
             entries = [*(own.get("values") or ()), *(own.get("secrets") or ())]
             defaults = self._values(state, part.get("values"), part)
-            values = merged(merged(defaults, values), self._values(state, entries, part | own))
+            values = merged(defaults, values, self._values(state, entries, part | own))
             whole = merged(whole, {key: value for key, value in part.items() if value})
         return replace(state, spec=whole, values=merged(values, given))
 
@@ -155,7 +164,7 @@ class StateReader:
             for source in self.files(state, entry, handler) if isinstance(entry, str) else [entry]:
                 if isinstance(source, Path):
                     self.reads.add(source)
-                    source = self.mapping(without_secrets(state.templates.file(source, state.data())), source)
+                    source = parsed(state.text_of(source), self.repository.shown(source))
                 values = merged(values, source)
         return values
 
@@ -170,13 +179,6 @@ class StateReader:
             raise RenderError(f"{self.repository.shown(path)} does not exist")
         return [inner for file in files for inner in (sorted(file.glob("*.y*ml*")) if file.is_dir() else [file])]
 
-    def mapping(self, text: str, file: Path) -> Obj:
-        """Raises RenderError."""
-        try:
-            return dict(go_yaml.load(text) or {})
-        except (ValueError, TypeError) as error:
-            raise RenderError(f"{self.repository.shown(file)} has no YAML mapping: {error}") from None
-
     def _built(self, file: Path) -> Iterator[State | FailedState]:
         """Leave it all to helmfile, which also fetches remote files and runs `prepare` hooks."""
         command = [
@@ -189,7 +191,7 @@ class StateReader:
         try:
             printed = run(command, cwd=file.parent, environment=user_variables(self.repository.options.offline))
             for source, text in re.findall(r"(?ms)^#  Source: (.*?)\n(.*?)(?=^---$|\Z)", printed):
-                own, spec = file.parent / source, self.mapping(text, file) | {"defaultInherit": None}
+                own, spec = file.parent / source, parsed(text, "helmfile build") | {"defaultInherit": None}
                 spec["releases"] = [release | {"file": own} for release in mappings_in(spec.get("releases"))]
                 self.reads.add(own)
                 self._note_environments(own, spec)
@@ -201,19 +203,6 @@ class StateReader:
 def _is_template(text: str) -> bool:
     """Plain YAML may have templates in the fields of a release, but it has no need to escape them."""
     return "{{" in text and bool(re.search(r"\{\{ *`\{\{ *\.Release", text) or not mapping_in(text))
-
-
-def merged(old: Any, new: Any, *, join: bool = False) -> Any:
-    """Merge mappings at any depth. Other values replace the old ones; with `join`, lists are joined and null is nothing."""
-    if isinstance(old, dict) and isinstance(new, dict):
-        return old | {key: merged(old.get(key), value, join=join) for key, value in new.items()}
-    if join and isinstance(old, list) and isinstance(new, list):
-        return old + new
-    return old if join and new is None else new
-
-
-def _joined(old: Obj, new: Obj) -> Obj:
-    return dict(merged(old, new, join=True))
 
 
 def without_secrets(text: str) -> str:
@@ -256,7 +245,7 @@ def _inherited(state: State, release: Obj, path: list[str]) -> Obj:
             raise RenderError(f"the release template {name} does not exist, or inherits from itself")
         template = _inherited(state, state.spec["templates"][name], path)
         layers.append({key: value for key, value in template.items() if key not in (entry.get("except") or ())})
-    return reduce(_joined, (*layers, release))
+    return dict(merged(*layers, release, join=True))
 
 
 def _is_installed(state: State, release: Obj) -> bool:

@@ -53,11 +53,6 @@ class Templates:
     repository: Repository
     assumed: set[str] = field(default_factory=set)
 
-    def file(self, file: Path, data: Obj) -> str:
-        """Return the text of a file. Only a .gotmpl is a template. Raises RenderError."""
-        text = self.repository.text(file)
-        return self.evaluate(text, file, data) if file.suffix == ".gotmpl" else text
-
     def evaluate(self, text: str, file: Path, data: Obj, folder: Path | None = None) -> str:
         """Return the result of a template in this file. It names other files relative to `folder`. Raises RenderError."""
         if "{{" not in (simple := FIELD.sub(lambda m: str(data.get(m[1], {}).get(m[2], m[0])), text)):
