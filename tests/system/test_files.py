@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from quorate.system.files import replace_file
+from quorate.system.files import OutputFile, replace_file
 
 
 def test_a_file_is_replaced_and_a_link_stays(tmp_path: Path) -> None:
@@ -16,6 +16,14 @@ def test_a_file_is_replaced_and_a_link_stays(tmp_path: Path) -> None:
     replace_file(link, b"new")
     assert link.is_symlink() and target.read_bytes() == b"new"
     assert target.stat().st_mode & 0o777 == 0o600, "it may contain secrets"
+
+
+def test_a_report_is_not_written_through_a_link(tmp_path: Path) -> None:
+    (other := tmp_path / "other").write_bytes(b"old")
+    (tmp_path / ".report.partial").symlink_to(other)
+    with OutputFile(tmp_path / "report", "report") as file:
+        file.write([b"new"])
+    assert (other.read_bytes(), (tmp_path / "report").read_bytes()) == (b"old", b"new")
 
 
 def test_a_failure_changes_nothing(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -138,7 +138,7 @@ def audit(
     from quorate.audit.engine import combined
     from quorate.audit.report import Report, audit_formats, check_formats, list_formats, writers_of
     from quorate.system.files import OutputFile
-    from quorate.system.repository import folders_up_to_root
+    from quorate.system.repository import folders_up_to_root, refuse_links_out
     from quorate.system.signals import exit_on_signals
 
     threshold, checks = _threshold(fail_on), _chosen_checks(only, skip)
@@ -168,6 +168,7 @@ def audit(
         fix and (changed or write_baseline),
         "--fix goes with neither --changed nor --write-baseline: run it first, by itself",
     )
+    refuse_links_out(baseline, write_baseline)
     _check_files(reports, [*source.paths, *source.dump, config, baseline, write_baseline])
     configuration, known = read_configuration(config), _read_baseline(baseline, write_baseline)
     with exit_on_signals(), progress() as tell, suggesting_this_command(), ExitStack() as opened:

@@ -18,6 +18,7 @@ from quorate.errors import UsageError
 from quorate.model.command import Command, KubeconfigOptions
 from quorate.model.wording import some
 from quorate.report.output import warn
+from quorate.system.repository import refuse_links_out
 
 if TYPE_CHECKING:
     from quorate.model.evidence import Evidence
@@ -51,6 +52,7 @@ class ManifestOptions(KubeOptions):
 
     def check_chart(self) -> None:
         """Raises UsageError."""
+        refuse_links_out(*self.paths, *self.kustomize, self.chart, *self.values, *self.charts_dir)
         refuse_if(self.patterns and not self.has_manifests, "--only selects a part of manifests: give a folder, too")
         refuse_if(
             self.values and not self.has_manifests,
@@ -283,7 +285,7 @@ def _manifest_options(*more_names_of_set: str, only: str = "--only") -> Decorato
             metavar="DIR",
             help="A folder of chart archives, NAME-VERSION.tgz, to take before pulling.",
         ),
-        flag("--allow-exec", help="Let helmfile and Tanka run what the repository tells them to. Trust it first."),
+        flag("--allow-exec", help="Let helmfile, Tanka and SSH do what the repository says. Trust it first."),
     )
 
 

@@ -267,9 +267,9 @@ def read_configuration(file: Path | None) -> Configuration:
     """Read this file, else the one of the repository if there is one. Raises UsageError, ConfigError."""
     from quorate.audit import configuration
     from quorate.model.not_judged import CONFIGURATION
-    from quorate.system.repository import find_upwards
+    from quorate.system.repository import find_upwards, refuse_links_out
 
-    file = file or find_upwards(CONFIGURATION)
+    refuse_links_out(file := file or find_upwards(CONFIGURATION))
     return configuration.Configuration() if file is None else configuration.read_configuration(file)
 
 

@@ -76,7 +76,9 @@ class OutputFile:
         try:
             if self.path.is_file() and not os.access(self.path, os.W_OK):
                 raise PermissionError(13, "Permission denied")
-            self._file = (self._partial or self.path).open("wb")
+            if self._partial:  # it may be a link that came with a repository
+                self._partial.unlink(missing_ok=True)
+            self._file = self._partial.open("xb") if self._partial else self.path.open("wb")
         except OSError as error:
             raise self._write_error(error) from None
         return self

@@ -2,6 +2,7 @@
 
 import gzip
 import os
+import posixpath
 import re
 import tarfile
 import zlib
@@ -26,8 +27,10 @@ MAX_FILES = 20_000
 def within(path: Path, root: Path) -> Path:
     """Return the path without symbolic links. Raises RenderError if that is outside of the root."""
     real = Path(os.path.realpath(path))
-    if not real.is_relative_to(os.path.realpath(root)) or ".git" in real.parts[len(root.parts) :]:
+    if not real.is_relative_to(os.path.realpath(root)) or ".git" in map(str.lower, real.parts[len(root.parts) :]):
         raise RenderError(f"{path} leads out of the repository", Fix("Copy the file into the repository"))
+    if os.path.exists(real) and not (real.is_file() or real.is_dir()):
+        raise RenderError(f"{path} is no regular file")
     return real
 
 
@@ -72,10 +75,15 @@ def unpacked(package: Package) -> Files:
             with tarfile.open(fileobj=BytesIO(content), mode="r:") as tar:
                 members = [m for m in tar if m.isfile() and not m.name.endswith("/.helmignore")]  # it has been applied
                 if len(members) <= MAX_FILES and sum(member.size for member in members) <= MAX_CHART:
-                    return {m.name.partition("/")[2]: file.read() for m in members if (file := tar.extractfile(m))}
+                    return {_name_of(m): file.read() for m in members if (file := tar.extractfile(m))}
     except (OSError, EOFError, zlib.error, tarfile.TarError) as error:
         raise RenderError(f"the archive of a chart is damaged: {error}") from None
     raise RenderError(f"the archive of a chart expands to more than {MAX_CHART >> 20} MB")
+
+
+def _name_of(member: tarfile.TarInfo) -> str:
+    """As helm reads it."""
+    return posixpath.normpath(member.name.replace("\\", "/").partition("/")[2])
 
 
 def all_files(files: Files) -> Iterator[tuple[str, bytes]]:

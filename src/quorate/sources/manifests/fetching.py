@@ -163,7 +163,7 @@ def _in_folders(reference: ChartReference, folders: tuple[str, ...]) -> dict[str
 
 
 def _one_of(paths: list[Path], reference: ChartReference) -> Package:
-    first, *others = (read_package(path, Path(path.absolute().anchor)) for path in paths)
+    first, *others = (read_package(path, path.resolve()) for path in paths)
     if any(other != first and _origin(other) != _origin(first) for other in others):
         folder = _without_password(reference.repository).rpartition("://")[2]
         raise RenderError(

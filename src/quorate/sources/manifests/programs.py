@@ -37,6 +37,7 @@ KEPT = (
 NO_NETWORK = dict.fromkeys(("HTTP_PROXY", "HTTPS_PROXY", "http_proxy", "https_proxy"), "http://127.0.0.1:0")
 """A proxy that refuses at once."""
 NO_CLUSTER = {"KUBECONFIG": os.devnull, "KUBERNETES_SERVICE_HOST": "", "HELM_KUBEAPISERVER": ""}
+TRUST = Fix("If you trust the repository, pass --allow-exec")
 
 _running: "set[Popen[bytes]]" = set()
 _interrupted = threading.Event()
@@ -78,6 +79,15 @@ def locate(*names: str) -> str:
     raise RenderError(f"{names[0]} is not in PATH", Fix(f"Install {names[0]} ({page})"))
 
 
+def installed(*names: str) -> str:
+    """Return what changes when one of these programs is replaced, for a key of the cache."""
+    found = []
+    for name in names:
+        with suppress(RenderError):
+            found.append((path := os.path.realpath(locate(name)), os.path.getmtime(path)))
+    return repr(found)
+
+
 def kustomize_command() -> list[str]:
     """Return the command that builds a kustomization. Raises RenderError."""
     return (
@@ -96,11 +106,12 @@ def run(
 ) -> str:
     """Return the output of a program. It has no terminal and no cluster. Every thread may call this. Raises RenderError.
 
+    cwd           never among a stranger's files: there they tell a version manager, such as asdf, which program to start
     environment   further variables
     network       it gets all of the user's variables, for proxies and credential helpers: never let it evaluate templates
     """
     import subprocess
-    from tempfile import TemporaryFile
+    from tempfile import TemporaryFile, gettempdir
 
     arguments = [locate(command[0]), *command[1:]]
     name = " ".join(word for word in command[:2] if word.isalpha())
@@ -115,7 +126,7 @@ def run(
                 stdin=given,
                 stdout=subprocess.PIPE,
                 stderr=errors,
-                cwd=cwd,
+                cwd=cwd or gettempdir(),
                 env=variables,
                 start_new_session=True,
             )

@@ -35,7 +35,7 @@ from quorate.sources.manifests.chart_files import (
 )
 from quorate.sources.manifests.documents import ManifestError, complete, documents_in
 from quorate.sources.manifests.fetching import NO_PLUGINS, VERSION, fetch_chart, reference_in
-from quorate.sources.manifests.programs import RenderError, kustomize_command, locate, run
+from quorate.sources.manifests.programs import RenderError, installed, kustomize_command, locate, run
 from quorate.system.cache import cache_key, load, store
 
 KUBERNETES_VERSION = "1.36.0"
@@ -121,10 +121,10 @@ class _LoadedChart:
         self.notes: list[str] = []
         self.missing: dict[str, RenderError] = {}
         self._subcharts = 0
-        path = Path(chart.path).absolute()
-        work_tree = next((folder for folder in path.parents if (folder / ".git").exists()), path.parent)
-        # What the command line names is the user's own.
-        self._root = Path(chart.options.root or (work_tree if chart.place else path.anchor))
+        path = Path(os.path.abspath(chart.path))
+        work_tree = next((folder for folder in (path, *path.parents) if (folder / ".git").exists()), None)
+        # Outside of a repository, what the command line names is the user's own.
+        self._root = Path(chart.options.root or work_tree or (path.parent if chart.place else path.anchor))
 
     def load(self) -> Package:
         chart, path = self.chart, Path(self.chart.path)
@@ -216,6 +216,7 @@ def _cached(loaded: _LoadedChart, texts: list[bytes], values: Obj | None) -> Obj
     arguments = _arguments(chart)
     content = [package] if isinstance(package, bytes) else [part for file in sorted(package.items()) for part in file]
     settings = repr((arguments, chart.post_renderers, len(chart.default_values), len(all_texts), bool(chart.place)))
+    settings += installed("kustomize", "kubectl") if chart.post_renderers else ""
     key = cache_key("render", _helm_version(locate("helm")), settings, *all_texts, *content)
     if (stored := load(key)) is not None:
         return dict(orjson.loads(stored))
@@ -289,7 +290,10 @@ def _template(files: Files, values: list[bytes], arguments: list[str]) -> str:
         write_files(files, Path(folder, "chart"))
         write_files(named := {f"values-{number}.yaml": text for number, text in enumerate(values, 1)}, Path(folder))
         command = ["helm", "template", *(f"--values={name}" for name in named), *arguments]
-        return run(command, cwd=folder, seconds=60, environment=NO_PLUGINS)
+        text = run(command, cwd=folder, seconds=60, environment=NO_PLUGINS)
+    if text.strip() and "---" not in text:
+        raise RenderError("helm printed no manifests", Fix("Check which program is called helm"))
+    return text
 
 
 def _needless(files: Files, error: str, may_lack_secrets: bool) -> tuple[str, str] | None:

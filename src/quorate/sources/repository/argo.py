@@ -118,7 +118,7 @@ def _environment(destination: Obj, context: Context) -> str | None:
     if name == IN_CLUSTER["name"] or server.startswith("https://kubernetes.default") or not (name or server):
         return None
     named = (data.get("name") for data in map(data_of, _clusters(context)) if data.get("server") == server)
-    return str(name or next(named, None) or server.rpartition("//")[2])
+    return str(name or next(named, None) or re.split("//|@", server)[-1])
 
 
 @dataclass(frozen=True, slots=True)
@@ -272,9 +272,9 @@ class _Source:
         for option, key in (("ext", "extVars"), ("tla", "tlas")):
             for variable in settings.get(key) or ():
                 form = "code" if variable.get("code") else "str"
-                if form == "code" and "import" in str(variable.get("value")):  # it could read any file of the machine
-                    raise RenderError("a variable of Jsonnet imports a file", Fix("Import it in the Jsonnet file"))
                 arguments += [f"--{option}-{form}={variable['name']}={self._expanded(variable.get('value', ''))}"]
+                if form == "code" and "import" in arguments[-1]:  # it could read any file of the machine
+                    raise RenderError("a variable of Jsonnet imports a file", Fix("Import it in the Jsonnet file"))
 
         def rendered() -> Rendered:
             yield from read_files(self.repository, (file for file in files if file.suffix != ".jsonnet"))

@@ -60,7 +60,7 @@ def sort_into_environments(visits: Sequence[Visit]) -> dict[str, list[Visit]]:
         parents = ("Application/",) if has_flux else ("Application/", "Kustomization/")
         managing = {v.lineage[0] for v in visits if v.unit.name.startswith(parents)}
         for name, group in _split([entries.pop(root) for root in list(entries) if root in managing]).items():
-            if any(v.parent and (v.manifests or v.not_judged) for v in group):
+            if any(v.not_judged or any(v.parent or is_workload(m.obj) for m in v.manifests) for v in group):
                 environments.setdefault(name or "in-cluster", []).extend(group)
     unreferenced = [entry for root, entry in entries.items() if environments or root.unit.origin == "stray"]
     environments = environments or _split([e for root, e in entries.items() if root.unit.origin != "stray"])

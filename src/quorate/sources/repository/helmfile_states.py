@@ -120,7 +120,7 @@ class StateReader:
             )
         except RenderError as error:
             yield FailedState(file, error)
-        except (AttributeError, KeyError, TypeError, RecursionError):
+        except (AttributeError, KeyError, TypeError, RecursionError, OSError):
             reason = "it is no valid helmfile: a field has the wrong type, or files include each other"
             yield FailedState(file, RenderError(reason))
 
@@ -173,8 +173,9 @@ class StateReader:
         if "::" in pattern or "://" in pattern or pattern.endswith(".hcl"):
             raise NeedsExecError(f"only helmfile itself can read {re.sub('://[^/]*@', '://', pattern)}")
         path = state.resolve(pattern)
-        found = glob.glob(str(path.relative_to(self.repository.root)), root_dir=self.repository.root)
-        files = [self.repository.resolve(self.repository.root, name) for name in sorted(found)]
+        files = [self.repository.root]
+        for part in path.relative_to(self.repository.root).parts:  # in one step, links could multiply the matches
+            files = sorted({self.repository.resolve(f, name) for f in files for name in glob.glob(part, root_dir=f)})
         if not files and handler.get("missingFileHandler", "Error") == "Error":
             raise RenderError(f"{self.repository.shown(path)} does not exist")
         return [inner for file in files for inner in (sorted(file.glob("*.y*ml*")) if file.is_dir() else [file])]

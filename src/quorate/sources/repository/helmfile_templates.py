@@ -11,8 +11,7 @@ from tempfile import TemporaryDirectory
 
 from quorate.kube import Obj
 from quorate.kube.regexes import lazy_regex
-from quorate.model.fix import Fix
-from quorate.sources.manifests.programs import NO_NETWORK, RenderError, locate, run
+from quorate.sources.manifests.programs import NO_NETWORK, TRUST, RenderError, installed, run
 from quorate.sources.repository.tree import Repository
 from quorate.sources.repository.unknown_values import PREFIX, placeholder
 from quorate.system.cache import cache_key, load, store
@@ -43,7 +42,7 @@ class NeedsExecError(RenderError):
     """What it is made of may run commands, or read more than the repository."""
 
     def __init__(self, reason: str) -> None:
-        super().__init__(reason, Fix("If you trust the repository, pass --allow-exec"))
+        super().__init__(reason, TRUST)
 
 
 @dataclass(frozen=True, slots=True)
@@ -63,7 +62,7 @@ class Templates:
                 return _evaluated(text, data, folder, user_variables(options.offline))
             helpers = "".join(self.repository.text(helper).strip() for helper in sorted(folder.glob("_*.tpl")))
             pure = self._pure((helpers if "include" in text else "") + text, folder)
-            key = cache_key("helmfile", str(os.stat(locate("helmfile")).st_mtime), pure, json.dumps(data))
+            key = cache_key("helmfile", installed("helmfile"), pure, json.dumps(data))
             if (result := load(key)) is None:
                 with TemporaryDirectory() as empty:
                     result = _evaluated(
@@ -131,4 +130,7 @@ def _evaluated(text: str, data: Obj, folder: Path, variables: dict[str, str]) ->
     )
     command = ["helmfile", "list", "--file=-", "--environment=default", "--skip-charts", "--output=json"]
     printed = run(command, cwd=folder, stdin=state.encode(), environment=variables | {"HELMFILE_RENDER_YAML": "true"})
-    return b64decode(json.loads(printed)[0]["name"][1:]).decode(errors="replace")
+    try:
+        return b64decode(json.loads(printed)[0]["name"][1:]).decode(errors="replace")
+    except (ValueError, LookupError):
+        raise RenderError("helmfile list printed no release") from None

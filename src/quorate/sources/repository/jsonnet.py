@@ -14,7 +14,7 @@ from quorate.model.fix import Fix
 from quorate.model.manifests import Manifest
 from quorate.sources.manifests.chart_files import write_files
 from quorate.sources.manifests.documents import manifests_in
-from quorate.sources.manifests.programs import RenderError, run
+from quorate.sources.manifests.programs import RenderError, installed, run
 from quorate.sources.repository.tree import FileError, Repository
 from quorate.sources.repository.units import Unit
 from quorate.system.cache import cache_key, load, store
@@ -22,6 +22,7 @@ from quorate.system.cache import cache_key, load, store
 IMPORT = r"""(?s)import(str|bin)?(?=(?:\s|(?://|#)[^\n]*|/\*.*?\*/)*+(?:(\|\|\|)|@?(["'])(.*?)\3(\3?)))"""
 """Imports are always literals. This also finds what only looks like one, in a comment or a text."""
 PROJECT = "jsonnetfile.json"
+COPY = "_copy/"
 MARGIN = 8
 """Empty folders above the copy: "../a" is also tried from each library, which may lie higher than the importing file."""
 
@@ -105,20 +106,20 @@ class Program:
             raise self._error
         root, shown = self._repository.root, self._repository.shown
         files = {str(file.relative_to(root)): self._repository.read(file) for file in sorted(self.reads)}
-        paths = [f"--jpath={folder.relative_to(root)}" for folder in self._libraries]
+        paths = [f"--jpath={COPY}{folder.relative_to(root)}" for folder in self._libraries]
         options = [word for option in (*paths, *arguments) for word in option.split("=", 1)]
-        command = ["jsonnet", *options, f"./{self._file.relative_to(root)}"]
-        key = cache_key("jsonnet", *command, *(part for item in files.items() for part in item))
+        command = ["jsonnet", *options, f"{COPY}{self._file.relative_to(root)}"]
+        key = cache_key(installed("jsonnet"), *command, *(part for item in files.items() for part in item))
         if (output := load(key)) is None:
             with TemporaryDirectory() as temporary:
-                write_files(files, copy := Path(temporary, *"_" * MARGIN))
+                write_files(files, copy := Path(temporary, *"_" * MARGIN, COPY))
                 try:
-                    store(key, output := run(command, cwd=copy, seconds=60).encode())
+                    store(key, output := run(command, cwd=copy.parent, seconds=60).encode())
                 except RenderError as error:
                     needs_vendor = (self._project / PROJECT).exists() and not (self._project / "vendor").exists()
                     install = Command(("cd", shown(self._project))) & Command(("jb", "install"))
                     step = error.next_step or (Fix("Install its libraries", (install,)) if needs_vendor else None)
-                    raise RenderError(error.reason, step) from None
+                    raise RenderError(error.reason.replace(COPY, ""), step) from None
         return [Manifest(f"{shown(self._file)}:1", obj) for obj in _objects(orjson.loads(output))]
 
 

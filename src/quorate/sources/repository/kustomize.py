@@ -17,11 +17,20 @@ import orjson
 
 from quorate.kube import Obj, go_yaml
 from quorate.model.fix import Fix
-from quorate.model.manifests import Chart, ChartReference, Manifest, ValuesPlace, is_custom, name_of, split_place
+from quorate.model.manifests import (
+    Chart,
+    ChartReference,
+    Manifest,
+    RenderOptions,
+    ValuesPlace,
+    is_custom,
+    name_of,
+    split_place,
+)
 from quorate.model.not_judged import NotJudged, Stateful
 from quorate.sources.manifests.chart_files import Files, mapping_in, write_files
 from quorate.sources.manifests.documents import ManifestError, manifests_in
-from quorate.sources.manifests.programs import RenderError, kustomize_command, locate, run
+from quorate.sources.manifests.programs import TRUST, RenderError, installed, kustomize_command, run
 from quorate.sources.manifests.rendering import objects_of, render, without_big_schemas
 from quorate.sources.repository import unread
 from quorate.sources.repository.local_charts import chart_files
@@ -65,7 +74,7 @@ def is_incomplete(manifest: Manifest) -> bool:
 def build_folder(folder: Path) -> str:
     """Return the output of kustomize for the copy that `Overlay.build` has made. Raises RenderError."""
     return run(
-        [*kustomize_command(), "--load-restrictor=LoadRestrictionsNone", "."], cwd=folder, environment={"GOGC": "400"}
+        [*kustomize_command(), "--load-restrictor=LoadRestrictionsNone", str(folder)], environment={"GOGC": "400"}
     )
 
 
@@ -82,6 +91,7 @@ class Overlay:
         self._kustomizations: dict[Path, Obj] = {}
         self._components: set[Path] = set()
         self._files: dict[Path, bytes] = {}
+        self._inline: dict[Path, bytes] = {}
         self._resources: dict[Path, bool] = {}
         self._included: dict[Path, tuple[str, str, Callable[[], Rendered]]] = {}
         self._patches: list[tuple[str, Obj]] = []
@@ -94,8 +104,8 @@ class Overlay:
                 self._resource(self._folder, component, repository.shown(folder))
         except RenderError as error:
             self._error = error
-        except RecursionError:
-            self._error = RenderError("its bases are nested too deeply")
+        except (RecursionError, OSError) as error:
+            self._error = RenderError(getattr(error, "strerror", "its bases are nested too deeply"))
         self.reads = frozenset(self._reads)
 
     @property
@@ -165,11 +175,18 @@ class Overlay:
         if field == "openapi":
             return self._with_files(folder, value, place, is_patch=False)
         if field == "patchesstrategicmerge":
-            return [self._patch(folder, {"patch" if "\n" in text else "path": text}, place) for text in value]
+            return [
+                self._patch(folder, {"patch" if "\n" in text else "path": text}, place) or self._as_file(folder, text)
+                for text in value
+            ]
         if field in WITH_FILES:
             return [self._with_files(folder, entry, place, is_patch=field.startswith("patches")) for entry in value]
         if field in PLUGINS:
-            return [json.dumps(found) for name in value for found in self._built_in_plugins(folder, name, place)]
+            return [
+                self._as_file(folder, json.dumps(found))
+                for name in value
+                for found in self._built_in_plugins(folder, name, place)
+            ]
         return value
 
     def _file(self, folder: Path, name: str) -> str:
@@ -184,13 +201,18 @@ class Overlay:
         self._files[file] = content
         return "./" + os.path.relpath(file, folder)
 
+    def _as_file(self, folder: Path, text: str) -> str:
+        """Return the name of a file with this text. Where a field takes either, kustomize may read a text as a path."""
+        self._inline[folder / (name := f"inline-{len(self._inline)}.quorate.yaml")] = text.encode()
+        return name
+
     def _resource(self, folder: Path, name: str, place: str, field: str = "resources") -> str:
         """Return the name of a file or base in the copy; "" if it is left out."""
         try:
             if re.match(REMOTE, name):
                 if field == "components":
                     raise FileError("a remote component is not fetched", Fix("Copy it into the repository"))
-                return self._include(folder, name, place, lambda: _fetched(name, self._repository.options.offline))
+                return self._include(folder, name, place, lambda: _fetched(name, self._repository.options))
             if not (path := self._repository.resolve(folder, name)).is_dir():
                 self._resources[path] = folder not in self._components
                 return self._file(folder, name)
@@ -214,7 +236,7 @@ class Overlay:
         return file
 
     def _patch(self, folder: Path, entry: Obj, place: str) -> str:
-        """Note which objects a patch is for. Return its text, or its name in the copy."""
+        """Note which objects a patch is for. Return its name in the copy; "" if it is inline."""
         name = self._file(folder, entry["path"]) if entry.get("path") else ""
         file = self._repository.resolve(folder, name)
         documents = self._repository.manifests(file) if name else []
@@ -223,7 +245,7 @@ class Overlay:
             self._patches.append((f"{self._repository.shown(file)}:1" if name else place, target))
         for source, obj in [] if target else [(m.source, m.obj) for m in documents] or [(place, inline)]:
             self._patches.append((source, {"kind": obj.get("kind"), "name": (obj.get("metadata") or {}).get("name")}))
-        return name or str(entry.get("patch"))
+        return name
 
     def _with_files(self, folder: Path, entry: Obj, place: str, *, is_patch: bool) -> Obj:
         """Return a patch, a replacement or a generator as the copy has it."""
@@ -340,8 +362,7 @@ class Overlay:
                 included[file] = []
                 left_out.append(error.not_judged(name, place))
         files = self._copy(included, is_partial=any(item.stateful != "no" for item in left_out))
-        program = "" if run else locate("kustomize", "kubectl")
-        names = (self._relative(self._folder), key, program and f"{program} {os.stat(program).st_mtime}")
+        names = (self._relative(self._folder), key, installed("kustomize", "kubectl", "flux"))
         key = cache_key("kustomize", *names, *(part for item in files.items() for part in item))
         if (stored := load(key)) is None:
             try:
@@ -369,7 +390,7 @@ class Overlay:
         return str(path)[len(str(self._repository.root)) :].lstrip(os.sep)
 
     def _copy(self, included: dict[Path, list[Manifest]], *, is_partial: bool) -> Files:
-        files = {self._relative(file): content for file, content in self._files.items()}
+        files = {self._relative(file): content for file, content in (self._files | self._inline).items()}
         for file, manifests in included.items():
             files[self._relative(file)] = "\n---\n".join(
                 json.dumps(m.obj, ensure_ascii=False) for m in manifests
@@ -384,8 +405,9 @@ class Overlay:
         """A patch or `replicas` for an object that was left out fails the build; a patch with a target does not."""
         merged = kustomization.get("patchesStrategicMerge") or ()
         patches = []
-        for entry in (*({"patch" if "\n" in p else "path": p} for p in merged), *(kustomization.get("patches") or ())):
-            text = self._repository.text(folder / entry["path"]) if entry.get("path") else str(entry.get("patch"))
+        for entry in (*({"path": name} for name in merged), *(kustomization.get("patches") or ())):
+            file = Path(os.path.normpath(folder / (entry.get("path") or "")))
+            text = go_yaml.decode(self._inline.get(file) or self._files.get(file, b"")) or str(entry.get("patch"))
             objects = [] if entry.get("target") else [m.obj for m in manifests_in(text, strict=False)]
             patches += [
                 {"patch": json.dumps(obj), "target": {"kind": obj["kind"], "name": re.escape(name_of(obj))}}
@@ -408,7 +430,7 @@ class Overlay:
                 root = self._repository.shown(self._repository.root)
                 reason = error.reason.replace(f"{copy}/", "" if root == "." else f"{root}/").replace(str(copy), root)
                 raise RenderError(reason, error.next_step) from None
-        for manifest in manifests_in(without_big_schemas(text), "the output of kustomize", strict=False):
+        for manifest in manifests_in(without_big_schemas(text), "the output of kustomize"):
             meta = manifest.obj["metadata"]
             origin = mapping_in(str((meta.get("annotations") or {}).pop(ORIGIN, "")))
             if not meta.get("annotations"):
@@ -445,19 +467,22 @@ def may_target(target: Obj, obj: Obj) -> bool:
     return target.get("kind") in (None, "", obj["kind"]) and name in name_of(obj)
 
 
-def _fetched(url: str, offline: bool) -> list[Manifest]:
+def _fetched(url: str, options: RenderOptions) -> list[Manifest]:
     """Return the objects of a remote base; one that is pinned is cached. Raises RenderError."""
     key = cache_key("remote base", url, versioned=False)
-    stored = load(key) if offline or re.search(PINNED, url) else None
+    stored = load(key) if options.offline or re.search(PINNED, url) else None
     try:
-        if stored is None and offline:
+        if stored is None and options.offline:
             raise RenderError("the remote base is not in the cache", Fix("Run once without --offline"))
         if stored is None:
             with TemporaryDirectory() as folder:
                 write_files({KUSTOMIZATIONS[0]: orjson.dumps({"resources": [url]})}, Path(folder))
-                variables = {"GIT_TERMINAL_PROMPT": "0", "GIT_ALLOW_PROTOCOL": "http:https:ssh"}
+                # SSH logs in with the user's keys wherever the base, or a base of that, tells it to.
+                protocols = "http:https" + ":ssh" * options.allow_exec
+                variables = {"GIT_TERMINAL_PROMPT": "0", "GIT_ALLOW_PROTOCOL": protocols}
                 stored = run([*kustomize_command(), "."], cwd=folder, network=True, environment=variables).encode()
             store(key, stored)
         return [Manifest("", m.obj) for m in manifests_in(without_big_schemas(stored.decode()), url)]
     except RenderError as error:
-        raise RenderError(error.reason, error.next_step, unread.stateful_by_name(url)) from None
+        step = TRUST if "'ssh' not allowed" in error.reason else error.next_step
+        raise RenderError(error.reason, step, unread.stateful_by_name(url)) from None

@@ -14,6 +14,7 @@ from quorate.sources.repository.units import Rendered, Unit
 
 VALUES = r"(?:.*[-_./])?(?:values|env|envs|environments?|stages|clusters)[-_./].*ya?ml"
 """The path of a file of values, from the chart or from the folder that has both."""
+OWN = r"(templates|charts|crds|ci|tests?|files|values)/|[^/]+$"
 NO_ENVIRONMENT = r"^(templates|charts|crds|ci|tests?|files)/|secret|schema|example|sample|\.enc\."
 
 
@@ -25,7 +26,14 @@ def chart_files(repository: Repository, folder: Path) -> frozenset[Path]:
             listed = (d.get("repository") for d in mappings_in(repository.mapping(chart / CHART).get("dependencies")))
             paths = (repository.resolve(chart, url[7:]) for url in map(str, listed) if url.startswith("file://"))
             folders += [path for path in paths if path not in folders]
-    return frozenset(file for chart in folders for file in repository.below(chart))
+    return frozenset(
+        file for chart in folders for file in repository.below(chart) if is_of_chart(repository, chart, file)
+    )
+
+
+def is_of_chart(repository: Repository, chart: Path, file: Path) -> bool:
+    """Whether a file below a chart is a part of it. Below a chart at the root lies all the rest, too."""
+    return chart != repository.root or bool(re.match(OWN, file.relative_to(chart).as_posix()))
 
 
 def local_charts(repository: Repository) -> Iterator[Unit]:

@@ -1,5 +1,6 @@
 """Files of manifests that are applied as they are."""
 
+import os
 import re
 from collections.abc import Iterable, Iterator
 from functools import partial
@@ -10,10 +11,12 @@ from quorate.model.manifests import Manifest, group_and_kind, name_of
 from quorate.model.not_judged import NotJudged, Stateful
 from quorate.sources.manifests.documents import ManifestError, complete
 from quorate.sources.repository import unread
+from quorate.sources.repository.local_charts import is_of_chart
 from quorate.sources.repository.tree import CHART, KUSTOMIZATIONS, SUFFIXES, FileError, Repository
 from quorate.sources.repository.units import Rendered, Unit
 
 TEMPLATES = (".j2", ".jinja", ".jinja2", ".tpl", ".tmpl", ".tftpl", ".gotmpl", ".template", ".erb", ".envsubst", ".in")
+PATCH = "(?<!dis)patch"
 READ = (*SUFFIXES, *TEMPLATES, *(suffix for other in unread.OTHER_TOOLS for suffix in other["suffixes"]))
 
 
@@ -24,12 +27,12 @@ def folders(repository: Repository) -> Iterator[Unit]:
     built = {file.parent for file in files if file.name in KUSTOMIZATIONS}
     by_folder: dict[Path, list[Path]] = {}
     for file in repository.unclaimed():
-        is_linked_folder = "." not in file.name and file.is_symlink()
-        if (file.name.lower().endswith(READ) or is_linked_folder) and file.name not in KUSTOMIZATIONS:
+        is_folder = "." not in file.name and (os.path.islink(file) or os.path.isdir(file))
+        if (file.name.lower().endswith(READ) or is_folder) and file.name not in KUSTOMIZATIONS:
             by_folder.setdefault(file.parent, []).append(file)
     for folder, own in by_folder.items():
         above, name = (folder, *folder.parents), repository.shown(folder)
-        if charts.isdisjoint(above):
+        if not any(is_of_chart(repository, chart, own[0]) for chart in charts.intersection(above)):
             is_stray = not built.isdisjoint(above)
             read = partial(_without_patches if is_stray else read_files, repository, own)
             reads = frozenset(file for file in own if repository.kinds(file))  # the others may be values of a chart
@@ -44,7 +47,7 @@ def read_files(repository: Repository, files: Iterable[Path]) -> list[Manifest |
 def _read(repository: Repository, file: Path) -> Rendered:
     name = repository.shown(file)
     try:
-        if repository.resolve(file).is_dir():  # a link within the repository
+        if os.path.isdir(repository.resolve(file)) and file.is_symlink():
             return []
         text = repository.text(file)
     except FileError as error:
@@ -88,7 +91,7 @@ def _is_meant(text: str) -> bool:
     """Whether a text is meant for Kubernetes. Talos, Ansible and kind have a kind, but no metadata or spec beside it."""
     keys = set(re.findall(r"""^(?:\{? {0,4}["'])?(\w+)["']?:""", text, re.MULTILINE))
     head = keys & {"apiVersion", "kind"}
-    return bool(head and (keys & {"metadata", "spec"} or keys == head))
+    return bool(head and (keys & {"metadata", "spec", "items"} or keys == head))
 
 
 def _without_patches(repository: Repository, files: Iterable[Path]) -> Rendered:
@@ -98,11 +101,11 @@ def _without_patches(repository: Repository, files: Iterable[Path]) -> Rendered:
 
 def _is_patch(repository: Repository, found: Manifest | NotJudged) -> bool:
     if isinstance(found, NotJudged):
-        return "patch" in found.name
+        return bool(re.search(PATCH, found.name))
     spec = found.obj.get("spec")
     if found.obj["kind"] in ("StatefulSet", "Deployment"):
         return not (isinstance(spec, dict) and spec.keys() >= {"selector", "template"})
-    others = (
-        m for m in repository.objects(*group_and_kind(found.obj)) if repository.file_of(m) != repository.file_of(found)
-    )
-    return "patch" in found.source or (spec is not None and any(name_of(m.obj) == name_of(found.obj) for m in others))
+    named = (m for m in repository.objects(*group_and_kind(found.obj)) if name_of(m.obj) == name_of(found.obj))
+    twins = set(map(repository.file_of, named))
+    is_built = any((file.parent / name).exists() for file in twins for name in KUSTOMIZATIONS)
+    return (spec is not None and len(twins) > 1 and is_built) or bool(re.search(PATCH, found.source))

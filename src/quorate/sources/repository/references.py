@@ -91,7 +91,7 @@ def checkout_of(repository: Repository, manifest: Manifest, url: str, path: str 
         raise RenderError(
             f"this repository has no {path}", Fix("Correct the path, or audit the repository that has it")
         )
-    url = re.sub(r"(?<=://)[^/@]*:[^/@]*@", "", url)
+    url = re.sub(r"(?<=://)(?!git@)[^/@]*@", "", url)
     title = "Audit a checkout of that repository. If it is this one, add its URL as a Git remote"
     step = Fix(title, (Command(("git", "remote", "add", "--", _project(url), url)),) * bool(remotes))
     raise RenderError(f"it comes from another repository, {url}", step)
@@ -102,6 +102,9 @@ def folder_in(repository: Repository, checkout: Path, path: str) -> Path:
     folder = repository.resolve(checkout, path.lstrip("/"))
     if not folder.exists():
         raise RenderError(f"{repository.shown(folder)} does not exist", Fix("Correct the path"))
+    if folder.is_dir() and not any(folder.iterdir()) and (checkout / ".gitmodules").exists():
+        fetch = Command(("git", "submodule", "update", "--init"))
+        raise RenderError(f"{repository.shown(folder)} is empty", Fix("Check out the submodule", (fetch,)))
     return folder
 
 
@@ -114,7 +117,12 @@ def values_place(place: str, *path: str | int) -> ValuesPlace | None:
 def components_of(repository: Repository, folder: Path, spec: Obj) -> list[str]:
     """Return the components that an object adds to a kustomization, relative to its folder. Raises RenderError."""
     paths = [repository.resolve(folder, name) for name in spec.get("components") or ()]
-    return [os.path.relpath(path, folder) for path in paths if path.exists() or not spec.get("ignoreMissingComponents")]
+    # Without "./", kustomize may take a folder's name for a URL.
+    return [
+        "./" + os.path.relpath(path, folder)
+        for path in paths
+        if path.exists() or not spec.get("ignoreMissingComponents")
+    ]
 
 
 def _project(url: str) -> str:

@@ -6,6 +6,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
 from functools import cache, cached_property
 from pathlib import Path
+from tempfile import gettempdir
 from typing import TYPE_CHECKING
 
 from quorate.kube import Obj
@@ -28,6 +29,7 @@ VISIBLE = (".k8s", ".kubernetes", ".helm", ".kustomize", ".manifests", ".deploy"
 """The hidden folders in which applications keep their manifests. Others have those of tools, or an archive."""
 MAX_FILE = 32 << 20
 """Bytes. The largest bundles of CustomResourceDefinitions have about 10 MB."""
+MAX_DEPTH = 100
 KIND = r"""kind["']? *[:=] *["']?(\w+)"""
 
 Ignores = tuple[tuple[str, "GitIgnoreSpec"], ...]
@@ -90,7 +92,7 @@ class Repository:
             is_plain = last not in ("", ".", "..") and not os.path.islink(path)
             path = os.path.join(self._real_folder(parent), last) if is_plain else os.path.realpath(path)
             root = os.path.join(self.root, "")
-            if not (path + os.sep).startswith(root) or ".git" in path[len(root) :].split(os.sep):
+            if not (path + os.sep).startswith(root) or ".git" in path[len(root) :].lower().split(os.sep):
                 shown = self.shown(Path(os.path.normpath(folder / name)))
                 raise FileError(f"{shown} leads out of the repository", Fix("Move it into the repository"))
             self._resolved[folder, name] = Path(path)
@@ -168,7 +170,7 @@ class Repository:
         return self._objects[kind, everywhere]
 
     def below(self, folder: Path, *, hidden: bool = False, ignore: str = ".gitignore") -> list[Path]:
-        """Return the files in a folder and below it, sorted. Links are listed, but not followed.
+        """Return the files in a folder and below it, sorted. Links and closed folders are listed, but not entered.
 
         ignore   the name of the files whose patterns say what to leave out; "" for none
         """
@@ -187,11 +189,13 @@ class Repository:
         for entry in entries:
             is_folder = entry.is_dir(follow_symlinks=False)
             path = entry.path + "/" * is_folder
-            if entry.name in FOREIGN or (entry.name.startswith(".") and not hidden and entry.name not in VISIBLE):
+            is_hidden = entry.name in FOREIGN or (entry.name.startswith(".") and entry.name not in VISIBLE)
+            if entry.name == ".git" or (is_hidden and not hidden):
                 continue
             if self._is_ignored(path, ignores) and not (ignore == ".gitignore" and self._is_tracked(path)):
                 continue
-            yield from self._walk(entry.path, hidden, ignore, ignores) if is_folder else (entry.path,)
+            is_open = is_folder and path.count(os.sep) < MAX_DEPTH and os.access(path, os.R_OK | os.X_OK)
+            yield from self._walk(entry.path, hidden, ignore, ignores) if is_open else (entry.path,)
 
     def _patterns(self, folder: str, name: str) -> Ignores:
         if not os.path.isfile(os.path.join(folder, name)):
@@ -216,7 +220,9 @@ class Repository:
     @cached_property
     def _index(self) -> bytes:
         try:
-            return (self.root / ".git" / "index").read_bytes()
+            if (git := self.root / ".git").is_file():  # a linked work tree, or a submodule
+                git = self.root / os.fsdecode(git.read_bytes()).removeprefix("gitdir:").strip()
+            return (git / "index").read_bytes() if (git / "index").is_file() else b""
         except OSError:
             return b""
 
@@ -240,6 +246,7 @@ def root_of(paths: Sequence[Path]) -> Path:
     """Return the root of the Git repository that has these paths.
 
     Without one, it is the folder that has them and the bases and charts that they refer to, or else the working directory.
+    The files decide that, so it never has the home or the temporary folder.
     """
     common = Path(os.path.commonpath([path if path.is_dir() else path.parent for path in paths]))
     if root := next((folder for folder in (common, *common.parents) if (folder / ".git").exists()), None):
@@ -253,5 +260,6 @@ def root_of(paths: Sequence[Path]) -> Path:
             }
             outer = (folder / name for folder in folders if not folder.is_relative_to(common) for name in names)
             files += [found for found in outer if found not in files and os.path.isfile(found)]
-    common = Path(os.path.commonpath([common, *(file.parent for file in files)]))
-    return Path.cwd() if common.is_relative_to(Path.cwd()) else common
+    wider = Path(os.path.commonpath([common, *(file.parent for file in files)]))
+    private = {folder for own in (Path.home(), Path(gettempdir())) for folder in (own, *own.resolve().parents)}
+    return next((root for root in (Path.cwd(), wider) if wider.is_relative_to(root) and root not in private), common)

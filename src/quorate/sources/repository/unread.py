@@ -8,6 +8,7 @@ from quorate.kube.regexes import lazy_regex
 from quorate.model.command import Command, quorate
 from quorate.model.fix import Fix
 from quorate.model.not_judged import NotJudged, Stateful
+from quorate.software.operator_entry import operators
 from quorate.sources.manifests.programs import RenderError
 from quorate.sources.repository.tree import KIND
 from quorate.sources.repository.units import PARENT_KINDS
@@ -30,10 +31,11 @@ def stateful_in(*texts: str) -> Stateful:
     """Return whether texts of manifests that cannot be parsed have a stateful workload."""
     found: Stateful = "no"
     for text in texts:
-        kinds = set(re.findall(KIND, text)) if "kustomize.config.k8s.io" not in text else set()
-        if "StatefulSet" in kinds and "scaleTargetRef" not in text:
+        kinds = set(re.findall(KIND, text)) if "kustomize.config.k8s.io/v1" not in text else set()
+        if "StatefulSet" in kinds and ("scaleTargetRef" not in text or "\nkind: StatefulSet" in text):
             return "yes"
-        if kinds & {*PARENT_KINDS, "HelmRelease", "PodDisruptionBudget"} or (kinds - DATA and STORAGE.search(text)):
+        telling = {*PARENT_KINDS, "HelmRelease", "HelmChart", "PodDisruptionBudget", *(kind for _, kind in operators())}
+        if kinds & telling or (kinds - DATA and STORAGE.search(text)):
             found = "maybe"
     return found
 

@@ -8,3 +8,7 @@
   stateful: "yes"
   pattern: '(?s)\A(?=.*?(cdk8s|@pulumi/|pulumi.kubernetes)).*StatefulSet\('
 - {tool: ytt, suffixes: [.yaml, .yml], stateful: "yes", pattern: '(?s)\A(?=.*?#@[ a-z]).*^kind: StatefulSet'}
+- {tool: Fleet, suffixes: [fleet.yaml], stateful: maybe, pattern: '^ +(repo: |chart: *\W?oci:)'}
+- {tool: Skaffold, suffixes: [skaffold.yaml], stateful: maybe, pattern: '\bremoteChart:'}
+- {tool: the Helm Operator of Flux 1, suffixes: [.yaml, .yml], stateful: maybe, pattern: '^apiVersion: \W?helm\.fluxcd\.io/'}
+- {tool: Crossplane, suffixes: [.yaml, .yml], stateful: maybe, pattern: '^apiVersion: \W?helm\.(m\.)?crossplane\.io/\w+\W?\nkind: Release'}

@@ -19,7 +19,7 @@ from quorate.system.parallel import cores
 MAX_DEPTH = 20
 MAX_UNITS = 20_000
 MAX_OBJECTS = 300_000
-MALFORMED = (AttributeError, LookupError, TypeError, ValueError)
+MALFORMED = (AttributeError, LookupError, TypeError, ValueError, OSError, RecursionError)
 """What reading an object raises if it does not follow the schema of its kind."""
 Key = tuple[str, str, str]
 """(kind, namespace, name)"""
@@ -105,7 +105,7 @@ class Walk:
         self._tools, self._selection, self._on_progress = tools, selection, on_progress
         self._declares = {kind: declare for tool in tools for kind, declare in tool.declares.items()}
         self._index: dict[tuple[str | None, str], dict[str, list[tuple[Visit, Manifest]]]] = {}
-        self._seen: set[tuple[object, ...]] = set()
+        self._seen: dict[tuple[object, ...], Visit] = {}
         self._selected: set[int] = set()
         self._due: list[Visit] = []
         self._skipped: list[Visit] = []
@@ -146,9 +146,12 @@ class Walk:
         visit = Visit(unit, parent, environment, inputs)
         scope = visit.lineage[0].unit.name if environment is None else ""
         key = (environment, scope, unit.name, unit.origin, found.reason if isinstance(found, NotJudged) else None)
-        if key in self._seen:
+        if (first := self._seen.setdefault(key, visit)) is not visit:
+            specs = [own[0].obj.get("spec") for own in (inputs, first.inputs) if own]
+            if specs[1:] and specs[0] != specs[1] and first not in visit.lineage:
+                reason = f"another of this name is judged, that of {first.unit.place}"
+                self._add(NotJudged(unit.name, unit.place, reason, Fix("Audit this file by itself")), parent)
             return
-        self._seen.add(key)
         if len(visit.lineage) > MAX_DEPTH or len(self.visits) >= MAX_UNITS:
             reason = f"there are more than {MAX_UNITS} applications, or they are nested more than {MAX_DEPTH} deep"
             visit.not_judged.append(NotJudged(unit.name, unit.place, reason, Fix("Give the path of a part")))
