@@ -41,14 +41,14 @@ def _is_named(key: str, words: Collection[str]) -> bool:
 
 
 @dataclass(frozen=True, slots=True)
-class _Way:
+class _Assignment:
     """Values that are written into a field, if the conditions hold."""
 
     settings: Settings
     conditions: Conditions
 
-    def __add__(self, other: "_Way") -> "_Way":
-        return _Way(self.settings | other.settings, self.conditions + other.conditions)
+    def __add__(self, other: "_Assignment") -> "_Assignment":
+        return _Assignment(self.settings | other.settings, self.conditions + other.conditions)
 
 
 @dataclass(frozen=True, slots=True)
@@ -79,7 +79,7 @@ class TemplateValues:
             kind = self.outputs[start].conditions
             own = [o for o in self.outputs[start:end] if _starts_with(o.conditions, kind)]
             if is_new:
-                found += replace(self, outputs=own)._settings(field) + self._solved([_Way({}, kind)])
+                found += replace(self, outputs=own)._settings(field) + self._solved([_Assignment({}, kind)])
             else:  # they hold, as the object is there
                 outputs = [o._replace(conditions=o.conditions[len(kind) :]) for o in own]
                 found += replace(self, outputs=outputs)._settings(field)
@@ -94,7 +94,9 @@ class TemplateValues:
             # Some charts merge a value into the spec of the pod, or into the whole object.
             rest = nested(field.path[depth:], merge_difference(field.old, field.new))
             written = self._written(field.path[:depth], "")
-            found += self._solved(_Way({p: rest}, o.conditions) for o, p in written if o.keys == field.path[:depth])
+            found += self._solved(
+                _Assignment({p: rest}, o.conditions) for o, p in written if o.keys == field.path[:depth]
+            )
         if not field.container and field.old is not None:
             # The default of Kubernetes may do in place of what the chart spells out.
             guards = (value for o in self._fitting(field.path, field.name) for value, _ in o.conditions[-1:])
@@ -118,47 +120,55 @@ class TemplateValues:
         keys = merged(keys, self.values) if is_computed else keys
         return [_known_part(values, keys) for values in usual_values(field.name, value, keys, self.words)]
 
-    def _limits(self, field: Field) -> list[_Way]:
+    def _limits(self, field: Field) -> list[_Assignment]:
         """One eviction at a time can be said in two ways. A chart may have only one of them, or a default for the other."""
         old = {key: value for key, value in (field.old or {}).items() if key in LIMITS}
         new = {key: value for key, value in field.new.items() if key in LIMITS}
         if new == old:
             return self._inner(field.path, "spec", field.old, field.new)
         is_one = new == {"maxUnavailable": 1} and self.members > 1
-        ways = []
+        assignments = []
         for limits in (new, *[{"minAvailable": self.members - 1}] * is_one):
             unset = {key: None for key in LIMITS if key not in limits}
             others = [path for key in unset for _, path in self._written(("spec", key), key) if self._at(path)]
-            for way in (w for key, value in limits.items() for w in self._direct(("spec", key), key, None, value)):
+            for assignment in (
+                w for key, value in limits.items() for w in self._direct(("spec", key), key, None, value)
+            ):
                 # The limits of other budgets of the template are in other sections.
-                sections = {path[:-1] for path in way.settings}
-                ways.append(_Way({p: None for p in others if p[:-1] in sections}, ()) + way)
+                sections = {path[:-1] for path in assignment.settings}
+                assignments.append(_Assignment({p: None for p in others if p[:-1] in sections}, ()) + assignment)
             for output, path in self._written(("spec",), "spec"):
                 removed = {(*path, key): None for key in unset if self._at((*path, key)) is not None}
-                ways.append(_Way(removed | {(*path, key): value for key, value in limits.items()}, output.conditions))
-        return ways
+                assignments.append(
+                    _Assignment(removed | {(*path, key): value for key, value in limits.items()}, output.conditions)
+                )
+        return assignments
 
-    def _inner(self, path: Keys, name: str, old: Any, new: Any) -> list[_Way]:
-        """Return ways to write a part of the field `name`: as a whole, by a switch, or key by key."""
-        ways = self._direct(path, name, old, new)
+    def _inner(self, path: Keys, name: str, old: Any, new: Any) -> list[_Assignment]:
+        """Return assignments that write a part of the field `name`: as a whole, by a switch, or key by key."""
+        assignments = self._direct(path, name, old, new)
         if isinstance(new, list) and len(added := [i for i in new if i not in (old or ())]) == 1:
             gone = [item for item in old or () if item not in new]
             old, new = gone[0] if gone else None, added[0]
         if not isinstance(new, dict):
-            return ways
+            return assignments
         before = old if isinstance(old, dict) else {}
         changed = [key for key in new if key not in CHOSEN_BY_CHART and before.get(key) != new[key]]
         parts = [found for key in changed if (found := self._best((*path, key), name, before.get(key), new[key]))]
-        switches = [_Way({}, o.conditions) for o in self._fitting(path, name) if o.term == "" and old is None]
-        return ways + switches + ([reduce(_Way.__add__, parts)] if parts else [])
+        switches = [_Assignment({}, o.conditions) for o in self._fitting(path, name) if o.term == "" and old is None]
+        return assignments + switches + ([reduce(_Assignment.__add__, parts)] if parts else [])
 
-    def _best(self, path: Keys, name: str, old: Any, new: Any) -> _Way | None:
+    def _best(self, path: Keys, name: str, old: Any, new: Any) -> _Assignment | None:
         """Conditions are solved last, as the values of other keys may meet them."""
-        ways = [way for way in self._inner(path, name, old, new) if way.settings or self._solve(way)]
-        return min(ways, key=self._rank, default=None)
+        assignments = [
+            assignment
+            for assignment in self._inner(path, name, old, new)
+            if assignment.settings or self._solve(assignment)
+        ]
+        return min(assignments, key=self._rank, default=None)
 
-    def _direct(self, path: Keys, name: str, old: Any, new: Any) -> list[_Way]:
-        ways = []
+    def _direct(self, path: Keys, name: str, old: Any, new: Any) -> list[_Assignment]:
+        assignments = []
         for output, keys in self._written(path, name):
             current = self._at(keys)
             if not isinstance(new, dict | list):
@@ -167,8 +177,8 @@ class TemplateValues:
                 values = [merge_difference(current, merge_three(current, old, new))]
             else:  # some charts take text, to evaluate it as a template
                 values = [new, go_yaml.dump(new)] if isinstance(current, str) else [new]
-            ways += [_Way({keys: value}, output.conditions) for value in values]
-        return ways + [_Way({}, o.conditions) for o in self._fitting(path, name) if o.term == _text(new)]
+            assignments += [_Assignment({keys: value}, output.conditions) for value in values]
+        return assignments + [_Assignment({}, o.conditions) for o in self._fitting(path, name) if o.term == _text(new)]
 
     def _fitting(self, path: Keys, name: str) -> list[Output]:
         """Return what is written under this key of the field `name`, first where most of the keys above it agree."""
@@ -199,33 +209,37 @@ class TemplateValues:
     def _at(self, keys: Keys) -> Any:
         return value_at(self.values, keys)
 
-    def _solved(self, ways: Iterable[_Way]) -> list[Settings]:
+    def _solved(self, assignments: Iterable[_Assignment]) -> list[Settings]:
         """Conditions may be misread, so values whose conditions no value meets are still tried last."""
-        found = (self._solve(way) or way.settings for way in sorted(ways, key=self._rank))
+        found = (self._solve(assignment) or assignment.settings for assignment in sorted(assignments, key=self._rank))
         return [settings for settings in found if any(self._at(keys) != new for keys, new in settings.items())]
 
-    def _rank(self, way: _Way) -> tuple[object, ...]:
-        solved = self._solve(way)
-        return any(keys[0] not in self.values for keys in way.settings), not solved, self._cost(solved or way.settings)
+    def _rank(self, assignment: _Assignment) -> tuple[object, ...]:
+        solved = self._solve(assignment)
+        return (
+            any(keys[0] not in self.values for keys in assignment.settings),
+            not solved,
+            self._cost(solved or assignment.settings),
+        )
 
     def _cost(self, settings: Settings) -> tuple[int, int, int]:
         """Keys that values.yaml does not name are often deprecated."""
         unknown = sum(_unknown_keys(nested(keys, None), self.values) for keys in settings)
         return _size(settings), unknown, min((_distance(keys[:-1], self.words) for keys in settings), default=0)
 
-    def _solve(self, way: _Way) -> Settings | None:
+    def _solve(self, assignment: _Assignment) -> Settings | None:
         """Return its values, after those that make its conditions hold; None if no value does."""
         switches: Settings = {}
-        for value, is_true in reversed(way.conditions):
-            if (needed := self._making(value, is_true, switches | way.settings)) is None:
+        for value, is_true in reversed(assignment.conditions):
+            if (needed := self._making(value, is_true, switches | assignment.settings)) is None:
                 return None
             switches = needed | switches
-        return switches | way.settings
+        return switches | assignment.settings
 
     def _making(self, value: Value, is_true: bool, settings: Settings) -> Settings | None:
         """Return the further values that make an expression true or false. What is not understood needs none."""
         if is_true and (answers := [o.conditions for o in value if o.term == "true" and o.conditions and not o.keys]):
-            return self._either([self._solve(_Way({}, conditions)) for conditions in answers], needs_all=False)
+            return self._either([self._solve(_Assignment({}, conditions)) for conditions in answers], needs_all=False)
         terms = [None if o.keys else o.term for o in value]
         return self._either([self._making_term(term, is_true, settings) for term in terms], needs_all=not is_true)
 

@@ -38,7 +38,7 @@ class Field:
         return "budget" if self.kind == BUDGET else self.path[-1] if self.path else self.kind
 
 
-def fields_of(edits: Iterable[Edit]) -> list[Field]:
+def changed_fields(edits: Iterable[Edit]) -> list[Field]:
     """Return the fields that these edits change. Volumes only make room for PVCs, and one value says both."""
     return [f for change in edits for f in differences(change.old, change.new) if f.name != "volumes"]
 

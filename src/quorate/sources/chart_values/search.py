@@ -13,7 +13,7 @@ from quorate.kube.objects import field_at, labels_of, spec_of
 from quorate.model.fix import ChartValues, Edit, item_name, merge_three, merged, nested, value_at
 from quorate.model.manifests import Chart, Manifest, ValuesPlace, is_custom
 from quorate.sources.chart_values.candidates import TemplateValues, words_of
-from quorate.sources.chart_values.fields import Field, differences, fields_of
+from quorate.sources.chart_values.fields import Field, changed_fields, differences
 from quorate.sources.chart_values.templates import Templates, Value
 from quorate.sources.manifests.chart_files import Files, all_files, mapping_in, subchart, unpacked
 from quorate.sources.manifests.programs import RenderError
@@ -50,12 +50,12 @@ class ValuesSearch:
         given, found = given or {}, dict[str, object]()
         try:
             before = self.with_values(documents, given)
-            fields = remaining = fields_of(wanted(before) or ())
+            fields = remaining = changed_fields(wanted(before) or ())
             for field in fields:
                 own = next((f for f in remaining if f == field), None)
                 for values in self._candidates(own, workload, before, merged(given, found)) if own else ():
                     edits = self._try(documents, given, merged(found, values), fields, wanted)
-                    if edits is not None and field not in (rest := fields_of(edits)):
+                    if edits is not None and field not in (rest := changed_fields(edits)):
                         found, remaining = merged(found, values), rest
                         break
         except RenderError:
@@ -111,7 +111,7 @@ class ValuesSearch:
             otherwise = "add a manifest beside the release"
         else:
             otherwise = "patch what it renders, with postRenderers of a HelmRelease or with kustomize"
-        return replace(offer, otherwise=otherwise, lacks=self._lacking(workload, fields_of(edits)))
+        return replace(offer, otherwise=otherwise, lacks=self._lacking(workload, changed_fields(edits)))
 
     def _lacking(self, workload: Manifest, fields: Sequence[Field]) -> str:
         """Name the fields without a value, if others have one. Half a fix is not offered: nothing has tested it."""
@@ -159,9 +159,9 @@ class ValuesSearch:
             texts = [*(files[name] for name in names), *texts]
         members = spec_of(workload.obj).get("replicas")
         readers = [self._reader(text, values, words, members if isinstance(members, int) else 1) for text in texts]
-        ways = [*(way for reader in readers for way in reader.candidates(field)), *readers[-1].usual(field)]
-        distinct = {repr(way): way for way in ways}.values()
-        return [nested(subcharts, way) for way in distinct if merged(values, way) != values][:MAX_TRIES]
+        candidates = [*(own for reader in readers for own in reader.candidates(field)), *readers[-1].usual(field)]
+        distinct = {repr(own): own for own in candidates}.values()
+        return [nested(subcharts, own) for own in distinct if merged(values, own) != values][:MAX_TRIES]
 
     def _reader(self, text: bytes, values: Obj, words: Sequence[str], members: int) -> TemplateValues:
         if text not in self._readings:
