@@ -47,8 +47,11 @@ def read_files(repository: Repository, files: Iterable[Path]) -> list[Manifest |
 def _read(repository: Repository, file: Path) -> Rendered:
     name = repository.shown(file)
     try:
-        if os.path.isdir(repository.resolve(file)) and file.is_symlink():
-            return []
+        if os.path.isdir(repository.resolve(file)):
+            closed = unread.absent(
+                name, name, "the folder cannot be searched", Fix("Make it readable, or let Git ignore it")
+            )
+            return [] if file.is_symlink() else [closed]
         text = repository.text(file)
     except FileError as error:
         return [unread.absent(name, name, error.reason, error.next_step)] if _may_be_manifest(file) else []
