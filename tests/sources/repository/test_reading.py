@@ -66,8 +66,12 @@ def with_programs(monkeypatch: pytest.MonkeyPatch, script: str, *programs: str) 
         {**chart("."), **chart("apps/db")},
         {f"dispatch/{K}": {"resources": ["../other.yaml"]}, "dispatch/db.yaml": CLUSTER},
         {K: {"resources": ["other.yaml"]}, "dev/db.yaml": CLUSTER, "prod/db.yaml": CLUSTER},
+        {
+            K: {"resources": ["other.yaml"]},
+            "db.yaml": resource("operator.victoriametrics.com/v1beta1", "VMSingle", "db"),
+        },
     ],
-    ids=["beside an Application", "vendor", "below a chart", "chart below a chart", "dispatch", "unlisted twins"],
+    ids=["beside an Application", "vendor", "below a chart", "two charts", "dispatch", "unlisted twins", "operator"],
 )
 def test_a_workload_is_found(files: dict[str, Any]) -> None:
     write(OTHER | files)
@@ -84,6 +88,7 @@ def test_a_workload_is_found(files: dict[str, Any]) -> None:
         ({f"a/{K}": {"resources": ["x" * 300]}}, "a"),
         ({"a/fleet.yaml": "helm:\n  repo: https://charts.example.org\n  chart: db"}, "a/fleet.yaml"),
         ({"a.yaml": "apiVersion: helm.fluxcd.io/v1\nkind: HelmRelease\nmetadata: {name: a}"}, "a.yaml"),
+        ({"helmfile.yaml": "releases: [{name: a, chart: ./.raw}]", ".raw/db.yaml": stateful_set()}, "Release/a"),
         ({"d/" * 120 + "db.yaml": stateful_set()}, "d/d/"),
     ],
 )

@@ -146,6 +146,8 @@ def _release(reader: StateReader, state: State, release: Obj, name: str, place: 
     chart = _chart(state, release)
     folder = Path(chart.path).absolute()
     if chart.path and folder.is_dir() and not (folder / "Chart.yaml").exists():
+        if set(repository.below(folder.resolve())).isdisjoint(repository.files):
+            raise RenderError(f"its manifests are in {chart.path}, which was not searched", Fix("Give that path, too"))
         return  # manifests or a kustomization: they are found as such
 
     def sources(key: str, handler: Obj = release) -> list[Any]:

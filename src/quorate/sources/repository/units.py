@@ -7,8 +7,9 @@ from typing import Literal, Protocol
 
 from quorate.kube import Obj
 from quorate.model.custom_resources import looks_stateful
-from quorate.model.manifests import Manifest, identity_namespace, is_custom, name_of
+from quorate.model.manifests import Manifest, group_and_kind, identity_namespace, is_custom, name_of
 from quorate.model.not_judged import NotJudged
+from quorate.software.operator_entry import operators
 from quorate.sources.repository.tree import KUSTOMIZATIONS, Repository
 
 WORKLOADS = ("StatefulSet", "Deployment")
@@ -83,7 +84,9 @@ class Tool:
 
 def is_workload(obj: Obj) -> bool:
     """Whether the object has pods that are judged."""
-    return obj["kind"] in WORKLOADS or (is_custom(obj) and bool(looks_stateful(obj)))
+    return obj["kind"] in WORKLOADS or (
+        is_custom(obj) and bool(group_and_kind(obj) in operators() or looks_stateful(obj))
+    )
 
 
 def key_of(obj: Obj, namespace: str = "") -> tuple[str, ...]:
