@@ -220,6 +220,7 @@ class ChartValues:
     release    how it is installed
     values     {} if the chart has none for this fix
     ids        the fixes for which these values stand, of several that are shown as one
+    untested   what is to be known about them if the chart was not at hand; "": it was rendered with them
     at         where they are written; None if no file has the values of this release
     otherwise  what to do if the chart has none
     lacks      the fields for which it has none, if it has some for the others
@@ -230,6 +231,7 @@ class ChartValues:
     release: str
     values: Obj = field(hash=False)
     ids: frozenset[str] = frozenset()
+    untested: str = ""
     at: ValuesPlace | None = None
     otherwise: str = ""
     lacks: str = ""
@@ -245,7 +247,7 @@ class ChartValues:
         if not self.values:
             part = f"{self.lacks}, which is a part of this" if self.lacks else "this"
             return f"chart {self.chart} has no known value for {part}" + f": {self.otherwise}" * bool(self.otherwise)
-        return f"as values of chart {self.chart}{where}{under}"
+        return f"as values of chart {self.chart}{where}{under}" + (f" ({self.untested})" if self.untested else "")
 
 
 @dataclass(frozen=True, slots=True)

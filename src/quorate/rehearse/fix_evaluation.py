@@ -113,8 +113,10 @@ class EvaluatedFix:
 
     @property
     def patches(self) -> tuple[Edit, ...]:
-        """The changes of manifests that are necessary beside the values."""
-        return self.proposal.edits_without(self.values.ids if self.values is not None else ())
+        """The changes of manifests that are necessary beside tested values."""
+        return self.proposal.edits_without(
+            self.values.ids if self.values is not None and not self.values.untested else ()
+        )
 
 
 @dataclass(frozen=True, slots=True)

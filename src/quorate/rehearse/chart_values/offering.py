@@ -1,29 +1,28 @@
-"""Offers fixes as values of the charts that made the StatefulSets. The chart is rendered and drilled again."""
+"""Offers fixes as values of the charts that made the StatefulSets. A chart that is at hand is rendered and drilled again."""
 
-import re
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import partial
-from pathlib import Path
 
 from quorate.drills.deploy import check_fields
 from quorate.drills.errors import RehearsalError
 from quorate.drills.preparation import PreparedManifests
 from quorate.drills.verdict import Outcome, Outcomes, by_drill, improvement, severity, verdict_texts
-from quorate.kube import Obj, go_yaml
-from quorate.kube.objects import labels_of
+from quorate.kube import Obj
 from quorate.model.application import Application
 from quorate.model.finding import Finding
-from quorate.model.fix import ChartValues, Edit, Fix, ObjectRef, item_name, merged, nested
+from quorate.model.fix import ChartValues, Edit, Fix, ObjectRef, item_name, merged
 from quorate.model.manifests import Chart, Manifest
 from quorate.model.operators.fixes import as_resource_fix
 from quorate.model.workload import title_of
+from quorate.rehearse.chart_values.known_charts import known_values_for, release_of, replicating_values
 from quorate.rehearse.engine import Report
 from quorate.rehearse.fix_evaluation import EvaluatedFix, FixId, VerdictChange
 from quorate.rehearse.fixes import PROPOSERS, REPLICATE, Proposal, combine, with_fixes
 from quorate.sources.chart_values.search import ValuesSearch
 from quorate.sources.manifests.programs import RenderError
+from quorate.sources.manifests.rendering import release_name
 
 Prepare = Callable[[Sequence[Manifest]], PreparedManifests]
 Play = Callable[[PreparedManifests], Report]
@@ -44,16 +43,37 @@ def offer_values(report: Report, documents: Sequence[Manifest], prepare: Prepare
     for translation in report.translations:
         if resource := by_name.get((translation.resource.source, translation.ref.kind, translation.ref.name)):
             sets |= {title_of(m.obj): resource for m in translation.made if m.obj["kind"] == "StatefulSet"}
-    by_chart: dict[Chart, list[EvaluatedFix]] = defaultdict(list)
+    by_chart: dict[Chart | None, list[EvaluatedFix]] = defaultdict(list)
     for fix in evaluation.fixes:
-        if fix.proposal.workload in sets and (chart := sets[fix.proposal.workload].chart):
-            by_chart[chart].append(fix)
-    offers: dict[int, ChartValues] = {}
+        if fix.proposal.workload in sets:
+            by_chart[sets[fix.proposal.workload].chart].append(fix)
+    offers = _from_known_keys(by_chart.pop(None, ()), sets)
     for chart, fixes in by_chart.items():
+        assert chart is not None
         zones = prepare(documents).factory.zones
         offers |= _RenderedChart(ValuesSearch(chart), report, documents, sets, prepare, play, zones).offers(fixes)
     offered = tuple(replace(f, values=offers.get(id(f))) for f in evaluation.fixes)
     return replace(report, fix_evaluation=replace(evaluation, fixes=offered))
+
+
+def _from_known_keys(fixes: Sequence[EvaluatedFix], sets: Mapping[str, Manifest]) -> dict[int, ChartValues]:
+    """Return the values of well-known charts that are not at hand, by the identity of the fix."""
+    found = {}
+    for fix in fixes:
+        document = sets[fix.proposal.workload]
+        release = release_of(document.obj, document.template) if document.obj["kind"] == "StatefulSet" else None
+        if release is not None and (values := known_values_for(fix.proposal, document.obj, release)):
+            found[id(fix)] = values
+    # Several shards may share their values: what fits only one of them is no fix.
+    return {
+        key: own
+        for key, own in found.items()
+        if all(
+            merged(own.values, o.values) == merged(o.values, own.values)
+            for o in found.values()
+            if o.release == own.release
+        )
+    }
 
 
 @dataclass(frozen=True, slots=True)
@@ -166,11 +186,14 @@ def _with_offer(
     kind, evaluation = application.workloads[0].kind, report.fix_evaluation
     own = (d for d in documents if d.obj.get("kind") == kind and title_of(d.obj) == application.title)
     document = next((d for d in own if d.chart is not None), None)
-    if document is None or document.chart is None or evaluation is None or not (values := _replicating(document)):
+    release = release_of(document.obj, document.template) if document is not None else None
+    if document is None or document.chart is None or release is None or evaluation is None:
         return report
-    search = ValuesSearch(document.chart)
+    values = replicating_values(document.obj, release)
+    if not values:
+        return report
     try:
-        played = play(prepare(search.with_values(documents, values)))
+        played = play(prepare(ValuesSearch(document.chart).with_values(documents, values)))
     except (RenderError, RehearsalError):
         return report
     others = {w.title for w in report.workloads} - {application.title}
@@ -183,19 +206,11 @@ def _with_offer(
     title, why = _texts(application, keeps_volumes)
     finding = Finding(check=REPLICATE, subject=ObjectRef.of(document.obj), message=why, fix=Fix(title))
     fix = Proposal(application.title, (finding,), finding.fix)
-    offer = replace(search.offer(document, values, ()), ids=fix.ids)
+    offer = ChartValues(release.whole, release_name(document.chart), values, fix.ids)
     better, worse = (tuple(c for effect, c in changes if effect * sign > 0) for sign in (1, -1))
     remaining = [o for o in evaluation.remaining if o.workload != application.title] + [o for o in after if severity(o)]
     fixes = (EvaluatedFix(fix, effect, better, worse, offer), *evaluation.fixes)
     return replace(report, fix_evaluation=replace(evaluation, fixes=fixes, remaining=tuple(remaining)))
-
-
-def _replicating(workload: Manifest) -> Obj:
-    """Return what replication.yaml has for its chart; {} if nothing."""
-    charts = workload.template.partition("/templates/")[0].split("/charts/")
-    name = re.sub(r"-v?\d+\.\d.*$", "", labels_of(workload.obj).get("helm.sh/chart") or charts[-1])
-    known = go_yaml.load(Path(__file__).with_name("replication.yaml").read_bytes()).get(name)
-    return nested(charts[1:], known["values"]) if known and known["sign"] in str(workload.obj["spec"]).lower() else {}
 
 
 def _changes(before: Iterable[Outcome], after: Sequence[Outcome]) -> Iterable[tuple[int, VerdictChange]]:

@@ -216,7 +216,7 @@ def snippets(evaluated: EvaluatedFix, report: Report) -> Iterator[tuple[str, Obj
     values, link = evaluated.values, ""
     if values is not None:
         yield values.heading, values.values
-        link = "and " if values.values else ""
+        link = "" if not values.values else "or " if values.untested else "and "
     for change in evaluated.patches:
         place = "a new object" if change.old is None else f"in {change.place}"
         yield link + place, snippet(change)

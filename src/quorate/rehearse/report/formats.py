@@ -152,7 +152,7 @@ def _values(evaluated: EvaluatedFix) -> dict[str, Any] | None:
         "release": values.release,
         "yaml": values.values,
         "replaces": sorted(values.ids),
-        "tested": True,
+        "tested": not values.untested,
     }
 
 

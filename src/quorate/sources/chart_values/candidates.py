@@ -318,7 +318,7 @@ def _size(value: Any) -> int:
     return 1 + str(value).count("\n")
 
 
-# What charts usually call a field, for templates that compute their objects.
+# What charts usually call a field, for templates that compute their objects, and for charts that are not at hand.
 
 MAX_DEPTH = 4
 """How deep a chart's values for one component are nested at most, e.g. server.ha."""

@@ -1,4 +1,4 @@
-# What charts usually call the fields that a fix changes. These are for templates that
+# What charts usually call the fields that a fix changes. These are for charts that are not at hand, and for templates that
 # compute their objects. A field without an entry is called as in Kubernetes. Of the values with keys that a chart has, the
 # ones that fit it best are tried first, then in this order.
 # "$" is the field's new value, and "$.a" a part of it.
