@@ -315,7 +315,7 @@ def fix_title(finding: Finding) -> str:
 def fix_steps(finding: Finding, report: Report) -> list[Step]:
     """Return the steps. The risk comes first: it is read before anything is pasted."""
     fix = finding.fix
-    steps = [Step(f"Mind: {fix.risk}")] if fix.risk else []
+    steps = [Step(f"Note: {fix.risk}")] if fix.risk else []
     if (offer := fix.values) is not None:
         hint = " (null: remove the value)" if ": null" in (text := compact_yaml(offer.values)) else ""
         heading = offer.heading[0].upper() + offer.heading[1:]
@@ -806,7 +806,7 @@ def _run(report: Report, folder: PurePath, root: PurePath) -> Run:
 
 
 def _result(finding: Finding, report: Report, accepted: str = "", is_annotated: bool = False) -> Result:
-    caveat = f" Mind: {finding.fix.risk}" if finding.fix.risk else ""
+    caveat = f" Note: {finding.fix.risk}" if finding.fix.risk else ""
     name = object_name(finding.subject) + _in_brackets(finding.environments)
     text = f"{name}: {statement(finding, report.result)}. Fix: {fix_title(finding)}.{caveat}"
     return Result(finding, text, shown_place(finding.place), finding.key, accepted, is_annotated, finding.environments)

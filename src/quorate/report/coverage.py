@@ -1,6 +1,7 @@
 """What a run has judged and what not, in every format. All commands that read repositories say it in this way."""
 
 import glob
+import re
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from itertools import takewhile
@@ -31,12 +32,14 @@ from quorate.report.document import (
 NOT_JUDGED = "not judged"
 MAX_LISTED, MAX_COMMANDS, LOG_WIDTH = 8, 3, 120
 """Unless it is verbose: with more names a paragraph leaves out their places; further commands are left out."""
+MAX_ENVIRONMENTS = 2
+"""Further ones are only counted in the line of a workload."""
 MAX_DETAIL = 60
 """Characters in which reasons may differ and still be folded: the name and version of a chart."""
 WHAT = {
     "yes": ("stateful workload", "stateful workloads"),
-    "maybe": ("that may be stateful", "that may be stateful"),
-    "no": ("that is not stateful", "that are not stateful"),
+    "maybe": ("item that may be stateful", "items that may be stateful"),
+    "no": ("item without stateful workloads", "items without stateful workloads"),
 }
 
 
@@ -51,7 +54,7 @@ def in_environments(environments: Iterable[str]) -> str:
 
 @dataclass(frozen=True, slots=True)
 class Observation:
-    """What was found about an object. `label`: the check or the drill. `link`: the id of the Section with the details."""
+    """What was found about an object. `label`: the check or drill, if any. `link`: the id of the Section with the details."""
 
     ref: ObjectRef
     verdict: str
@@ -76,21 +79,30 @@ def workload_table(
     """Return a row for each workload. `verdicts`: the worst first, NOT_JUDGED among them; the last is that without observations."""
     missing = (n for n in blocking(not_judged) if n.stateful == "yes")
     lines = _lines(
-        judged, [*observations, *(Observation(n.ref, NOT_JUDGED, "", n.environments, n.place) for n in missing)]
+        judged, [*observations, *(Observation(n.ref, NOT_JUDGED, n.reason, n.environments, n.place) for n in missing)]
     )
     namespaces = {w.ref.namespace for line in lines for w in line.workloads} - {""}
-    has_places = any(w.place for line in lines for w in line.workloads)
-    headings = ("Result", "Namespace" * (len(namespaces) > 1), "Workload", "File" * has_places, "Findings")
+    environments = {name for line in lines for w in line.workloads for name in w.environments}
+    headings = (
+        "Result",
+        "Namespace" * (len(namespaces) > 1),
+        "Workload",
+        "Environment" * bool(environments),
+        "File" * any(w.place for line in lines for w in line.workloads),
+        "Findings",
+    )
     rows = []
     for line in lines:
         line.observations.sort(key=lambda one: verdicts.index(one.verdict))
         first, verdict = line.workloads[0], line.observations[0].verdict if line.observations else verdicts[-1]
+        names = list(dict.fromkeys(name for w in line.workloads for name in w.environments))
         cells: Sequence[Text] = (
             status(verdict),
             _first_of(w.ref.namespace for w in line.workloads),
             shown_name(first.ref) if first.release in first.ref.name else first.title,
+            ", ".join(names) if len(names) <= MAX_ENVIRONMENTS else _first_of(names),
             Span(_first_of(w.place for w in line.workloads), "dim"),
-            list(_findings(line)),
+            list(_findings(line.observations, set(names))),
         )
         row = Row([cell for cell, heading in zip(cells, headings, strict=True) if heading])
         rows.append(((verdicts.index(verdict), first.ref.namespace, first.ref.name), row))
@@ -99,7 +111,7 @@ def workload_table(
         shown,
         [row for _, row in sorted(rows, key=lambda pair: pair[0])],
         prose=24,
-        spare=shown.index("File") if has_places else len(shown),
+        spare=shown.index("File") if "File" in shown else len(shown),
     )
 
 
@@ -119,10 +131,13 @@ def _lines(judged: Sequence[Judged], observations: Sequence[Observation]) -> lis
         by_key |= dict.fromkeys((workload.ref, origin), line)
     for one in observations:
         # Objects that belong to no workload, such as released volumes, may be hundreds.
-        key = one.ref if one.ref in by_key or not one.label else (one.ref.kind, one.label, one.place)
+        is_workload = one.ref in by_key or one.verdict == NOT_JUDGED
+        key = one.ref if is_workload else (one.ref.kind, one.label, one.place)
         if key not in by_key:
             by_key[key] = _Line([Judged(one.ref, one.place, environments=one.environments)])
             lines.append(by_key[key])
+        elif one.verdict == NOT_JUDGED:
+            by_key[key].workloads.append(Judged(one.ref, one.place, environments=one.environments))
         by_key[key].observations.append(one)
     return lines
 
@@ -132,20 +147,18 @@ def _first_of(texts: Iterable[str]) -> str:
     return f"{first} +{len(others)}" if others else first
 
 
-def _findings(line: _Line) -> Iterator[Span]:
-    """Yield the parts of "budget-missing, spread-missing in prod; passes in test"."""
+def _findings(found: Sequence[Observation], environments: set[str]) -> Iterator[Span]:
+    """Yield the parts of "budget-missing; spread-missing in prod". What holds in all `environments` names none."""
     labels: dict[str, list[Observation]] = {}
-    for one in line.observations:
+    for one in (one for one in found if one.label):
         labels.setdefault(one.label, []).append(one)
     by_environments: dict[str, list[Span]] = {}
     for label, observations in labels.items():
         count = len({one.ref for one in observations if not one.environments})
-        text = (label or "see below") + (f" ({count} objects)" if count > 1 else "")
-        where = in_environments(name for one in observations for name in one.environments)
+        text = label + (f" ({count} objects)" if count > 1 else "")
+        names = [name for one in observations for name in one.environments]
+        where = "" if set(names) == environments else in_environments(names)
         by_environments.setdefault(where, []).append(Span(text, link=observations[0].link))
-    observed = {name for one in line.observations for name in one.environments}
-    if rest := in_environments(name for w in line.workloads for name in w.environments if name not in observed):
-        by_environments[rest] = [Span("none", "dim")]
     for number, (where, parts) in enumerate(by_environments.items()):
         for position, part in enumerate(parts):
             yield from (Span(", " if position else "; " if number else ""), part)
@@ -199,20 +212,28 @@ def _item(group: Sequence[NotJudged], verbose: bool) -> Item:
     reason, difference = _shared_reason([entry.reason for entry in group])
     blocks: list[Block] = []
     if verbose or len(group) <= MAX_LISTED or difference > MAX_DETAIL:
-        heading = _counts(group) + ("" if difference else f": {reason}")
+        heading = _counts(group) if difference else _heading(reason, group)
         for entry in group:
             own = f": {entry.reason}" if difference else ""
             blocks.append(Paragraph((entry.name, Span(_where(entry), "dim"), own), hang=2))
     else:
-        heading, is_mixed = f"{_counts(group)}: {reason}", group[0].stateful != group[-1].stateful
+        heading, is_mixed = _heading(reason, group), group[0].stateful != group[-1].stateful
         for stateful, label in (("yes", "Stateful: "), ("maybe", "May be stateful: "), ("no", "")):
             names = ", ".join(dict.fromkeys(entry.name for entry in group if entry.stateful == stateful))
             blocks += [Paragraph((Span(label * is_mixed, "strong"), names), hang=2, limit=LOG_WIDTH)] if names else []
     commands = list(dict.fromkeys(command for entry in group for command in _commands(entry)))
     shown = commands if verbose else commands[:MAX_COMMANDS]
     blocks += [*labelled("Next", group[0].next_step.title), *code(shown)]
-    blocks += [Paragraph(f"and {len(commands) - len(shown)} more: add -v", "dim")] if shown != commands else []
+    blocks += [Paragraph(f"and {plural(len(commands) - len(shown), 'more command')}: add -v", "dim")] * (
+        shown != commands
+    )
     return Item(Span(heading, "dim" if group[0].stateful == "no" else "warning"), blocks)
+
+
+def _heading(reason: str, group: Sequence[NotJudged]) -> str:
+    """Return "3 stateful workloads: encrypted with SOPS", or "...: each has replicas and storage"."""
+    reason = reason.removeprefix("it is ")
+    return f"{_counts(group)}: " + (re.sub("^it ", "each ", reason) if group[1:] else reason)
 
 
 def _counts(entries: Sequence[NotJudged]) -> str:

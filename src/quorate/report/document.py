@@ -86,7 +86,7 @@ class Table:
     right    the columns that are aligned to the right
     prose    the last column is wrapped if it has at least this many columns beside the others, and else moves below them
     keys     columns that do not fit go to a further table, which repeats this many first columns
-    spare    with prose, the column that is left out if there is little room. The others shrink, so that most rows keep one line
+    spare    with prose, each row is one line: this column is cut or left out to make that much room, and the last is cut
     """
 
     headings: Sequence[str]

@@ -17,7 +17,7 @@ from quorate.report.document import Block, Document, Paragraph, Span, Style
 if TYPE_CHECKING:
     from rich.console import Console
 
-MAX_WARNINGS = 12
+MAX_WARNINGS, MAX_ALIKE = 12, 2
 
 
 def echo(text: str = "", *, err: bool = False, end: str = "\n", style: Style = "", redact: bool = True) -> None:
@@ -36,9 +36,13 @@ def warn(*warnings: str) -> None:
 
 
 def warn_of_some(warnings: Sequence[str], verbose: bool) -> None:
-    """A repository may have hundreds, which would bury the report."""
-    more = 0 if verbose else max(0, len(warnings) - MAX_WARNINGS)
-    warn(*warnings[: len(warnings) - more], *[f"and {more} more: add -v"] * bool(more))
+    """A repository may have hundreds, which would bury the report: of those that end alike, one is printed."""
+    alike: dict[object, list[str]] = {}
+    for text in warnings:
+        alike.setdefault(text if verbose else tuple(text.split()[-5:]), []).append(text)
+    shown = [text for own in alike.values() for text in (own[:1] if own[MAX_ALIKE:] else own)]
+    shown = shown if verbose else shown[:MAX_WARNINGS]
+    warn(*shown, *[f"and {len(warnings) - len(shown)} more: add -v"] * (len(shown) < len(warnings) and not verbose))
 
 
 def say(*text: str | Span, err: bool = False) -> None:

@@ -39,6 +39,8 @@ GAP = "  "
 MIN_WIDTH, UNLIMITED = 40, 1_000_000
 MAX_COLUMN = 44
 """In a table with prose, a longer cell moves the rest of its own row, not of all."""
+MIN_PATH = 18
+"""With fewer columns the end of a path says too little."""
 
 
 def render(document: Document, width: int | None = None) -> str:
@@ -134,11 +136,9 @@ def _table(table: Table, width: int) -> Iterator[Line]:
     rows = [*heading, *table.rows] if table.rows else []
     cells = [[spans(cell) for cell in row.cells] for row in rows]
     widths = _widths(cells, MAX_COLUMN if table.prose else UNLIMITED)
-    if table.spare is not None and _room(_widths(cells, 2 * MAX_COLUMN), width) < 2 * table.prose:
-        cells = [[*own[: table.spare], *own[table.spare + 1 :]] for own in cells]
-    if table.spare is not None:
-        choices = [_widths(cells, limit) for limit in (2 * MAX_COLUMN, *range(MAX_COLUMN, MAX_COLUMN // 2, -2))]
-        widths = next((own for own in choices if _room(own, width) >= table.prose), choices[-1])
+    if table.spare is not None and rows:
+        yield from _line_for_each_row(cells, table.spare, table.prose, width)
+        return
     if table.prose and rows:
         yield from _prose_table(table, rows, cells, widths[:-1], width)
         return
@@ -149,6 +149,28 @@ def _table(table: Table, width: int) -> Iterator[Line]:
             indent = widths[0] + len(GAP)
             for note in row.notes:
                 yield from _wrapped([Span(" " * indent)], spans(note), indent, width)
+
+
+def _line_for_each_row(cells: Sequence[Sequence[Line]], spare: int, prose: int, width: int) -> Iterator[Line]:
+    """What does not fit is cut: the start of the spare column, which is a path, then the end of the last column."""
+    prose = min(prose, max(_length(own[-1]) for own in cells))
+    widths = _widths(cells, 2 * MAX_COLUMN)
+    if spare < len(widths):
+        room = min(widths[spare], widths[spare] + _room(widths, width) - prose)
+        room = room if room >= min(MIN_PATH, widths[spare]) else 0
+        cells = [[*own[:spare], _end_of(own[spare], room), *own[spare + 1 :]] for own in cells]
+    choices = [_widths(cells, limit) for limit in (2 * MAX_COLUMN, *range(MAX_COLUMN, MAX_COLUMN // 2, -2))]
+    widths = next((own for own in choices if _room(own, width) >= prose), choices[-1])
+    for own in cells:
+        head = _padded(own, widths, range(len(widths) - 1), ())
+        if _length(head) + len(_plain(own[-1]).partition(" ")[0]) > width:  # rather out of line than cut to nothing
+            head = _padded(own, [widths[0], *[0] * len(widths)], range(len(widths) - 1), ())
+        yield fitted(head + own[-1], max(width, _length(head) + MIN_PATH // 2)) if own[-1] else head
+
+
+def _end_of(line: Line, width: int) -> Line:
+    length = _length(line)
+    return line if length <= width else [Span("…", "dim"), *_slice(line, length - width + 1, length)] * bool(width)
 
 
 def _widths(cells: Sequence[Sequence[Line]], limit: int) -> list[int]:

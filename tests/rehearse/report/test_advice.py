@@ -58,7 +58,7 @@ def test_what_no_fix_changes(given: Report, sentence: str, is_there: bool) -> No
 
 
 @pytest.mark.parametrize(
-    ("image", "text"), [("postgres", "change the architecture, as said below"), ("patroni", "see WHY")]
+    ("image", "text"), [("postgres", "change the architecture, as said below"), ("patroni", "read the reasons above")]
 )
 def test_what_to_do_if_no_fix_helps(image: str, text: str) -> None:
     assert text in what_to_do(replace(report(image), fix_evaluation=FixEvaluation())).splitlines()[0]

@@ -74,7 +74,7 @@ def test_the_last_line_says_when_there_is_nothing_to_do(etcd, rehearse) -> None:
 def test_no_effective_fix(etcd, rehearse) -> None:
     etcd.set["metadata"]["annotations"] = {"quorate.dev/failover": "10m"}
     text = shown(rehearse(etcd, "node-crash", prove=True), 120)
-    assert text.endswith("To do: see WHY; no known fix improves a verdict.\n")
+    assert text.endswith("To do: read the reasons above; no known fix improves a verdict.\n")
 
 
 def test_what_else_helps(etcd, rehearse) -> None:

@@ -173,7 +173,7 @@ class Selection:
         if fix.written == "never":
             return f"a person has to make this change: {fix.risk}"
         if fix.written == "if named" and not self.are_named:
-            return f"only on request, {request}. Mind: {fix.risk}"
+            return f"only on request, {request}. Note: {fix.risk}"
         return f"it is only a note: {request}" if finding.severity == "note" and not self.with_notes else ""
 
 
@@ -417,7 +417,7 @@ def _fixed(finding: Finding, verb: str) -> Iterator[str]:
     fix = finding.fix
     yield f"{verb}: {_named(finding)}: {fix.title}"
     if fix.risk:
-        yield f"Mind: {fix.risk}"
+        yield f"Note: {fix.risk}"
     if fix.immutable:
         yield f"{fix.immutable} is immutable: a cluster that has the object refuses this manifest."
         if any(change.new["kind"] == "StatefulSet" for change in fix.edits):

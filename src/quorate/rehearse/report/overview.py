@@ -38,6 +38,8 @@ from quorate.report.junit import Suites
 from quorate.report.sarif import Run
 
 VERDICTS = ("fail", NOT_JUDGED, "degraded", "pass", "skipped")
+MAX_DRILLS = 2
+"""Further drills are only counted in the line of a workload."""
 MAX_DETAILS = 3
 """So many parts have their drills and fixes printed, the worst first."""
 
@@ -118,8 +120,11 @@ def _observations(part: Part, link: str) -> Iterator[Observation]:
         own = [o for o in part.report.outcomes if o.workload in part.applications[workload.ref]]
         worst = min((o.verdict for o in own), key=WORST_FIRST.index, default="skipped")
         drills = [o.drill for o in own if o.verdict == worst] if worst in ("fail", "degraded") else []
-        label = some(drills, 2) or ("none" if worst == "pass" else "no drill applies")
-        label += " (degraded)" if worst == "degraded" and part.environments else ""  # it may fail in another
+        label = "no drill applies" if worst == "skipped" else ", ".join(drills)
+        if drills[MAX_DRILLS:]:
+            label = f"{len(drills)} drills {'fail' if worst == 'fail' else worst}"
+        elif worst == "degraded":  # the same workload may fail in another environment
+            label += " degraded"
         yield Observation(workload.ref, worst, label, workload.environments, workload.place, link)
 
 

@@ -92,8 +92,10 @@ def checkout_of(repository: Repository, manifest: Manifest, url: str, path: str 
             f"this repository has no {path}", Fix("Correct the path, or audit the repository that has it")
         )
     url = re.sub(r"(?<=://)(?!git@)[^/@]*@", "", url)
-    title = "Audit a checkout of that repository. If it is this one, add its URL as a Git remote"
-    step = Fix(title, (Command(("git", "remote", "add", "--", _project(url), url)),) * bool(remotes))
+    step = Fix("Audit a checkout of that repository")
+    if remotes and repository.resolve(root, path).exists() and (Path(path).parts or not _names_itself(repository)):
+        title = f"{step.title}. If it is this one, add its URL as a Git remote"
+        step = Fix(title, (Command(("git", "remote", "add", "--", _project(url), url)),))
     raise RenderError(f"it comes from another repository, {url}", step)
 
 
