@@ -21,7 +21,7 @@ from quorate.model.not_judged import REPORT_IT, NotJudged, unexpected, with_acce
 from quorate.system.cache import cache_key, load_as, store_value
 from quorate.system.workers import workers
 
-__all__ = ["AuditResult", "Configuration", "read_cluster", "read_configuration", "run_audit"]
+__all__ = ["AuditResult", "Configuration", "read_cluster", "read_configuration", "run_audit", "with_lines"]
 
 
 def run_audit(

@@ -170,7 +170,7 @@ def audit(
     )
     refuse_links_out(baseline, write_baseline)
     _check_files(reports, [*source.paths, *source.dump, config, baseline, write_baseline])
-    configuration, known = read_configuration(config), _read_baseline(baseline, write_baseline)
+    configuration, known = read_configuration(config, source.paths), _read_baseline(baseline, write_baseline)
     with exit_on_signals(), progress() as tell, suggesting_this_command(), ExitStack() as opened:
         baseline_file = opened.enter_context(OutputFile(write_baseline, "baseline"))
         report_files = {file: opened.enter_context(OutputFile(file, "report")) for file in reports}

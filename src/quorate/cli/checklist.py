@@ -45,7 +45,7 @@ def checklist(list_name: str, source: Source, config: Path | None, output: str) 
     from quorate.audit.report import subject_of
     from quorate.system.signals import exit_on_signals
 
-    configuration = read_configuration(config)
+    configuration = read_configuration(config, source.paths)
     with exit_on_signals(), progress() as tell:
         given = _read_incident(source, tell) if list_name == "incident" else source.read(tell)
         filled = fill_in(list_name, given, configuration, on_progress=tell)

@@ -32,7 +32,7 @@ def inventory(source: Source, config: Path | None, output: str) -> int:
 
     with progress() as tell:
         given = source.read(tell)
-        found = inventory_of(given, read_configuration(config).acceptances)
+        found = inventory_of(given, read_configuration(config, source.paths).acceptances)
     warn(*given.remarks)
     days = further_days(found.entries, source.kubeconfig_options)
     inventory_formats(InventoryReport(found, days, subject_of(given.source, given.namespaces))).print(output, UNLIMITED)

@@ -268,7 +268,8 @@ def rehearse(
             result = replace(result, parts=tuple(replace(p, report=judge_alerts(p.report)) for p in result.parts))
         if result.not_judged or config:  # the configuration loads all checks
             result = replace(
-                result, not_judged=with_acceptances(result.not_judged, read_configuration(config).acceptances)
+                result,
+                not_judged=with_acceptances(result.not_judged, read_configuration(config, given.paths).acceptances),
             )
         result = replace(result, warnings=(*known.warnings, *result.warnings))
         formats = rehearsal_formats(result, selected, failing, (Path.cwd(), folders_up_to_root()[-1]), verbose)

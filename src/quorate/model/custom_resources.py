@@ -1,11 +1,12 @@
 """Custom resources that look stateful. If no data file translates one, it is not judged, and that is no pass."""
 
+import re
 from collections.abc import Container, Iterator
 from itertools import islice
 from typing import Any
 
 from quorate.kube import Obj
-from quorate.kube.objects import owners_of
+from quorate.kube.objects import field_at, owners_of
 from quorate.kube.regexes import lazy_regex
 from quorate.model.evidence import Evidence
 from quorate.model.manifests import group_and_kind, is_custom, name_of
@@ -31,6 +32,7 @@ REPLICAS = lazy_regex(
 )
 STORAGE = lazy_regex(
     r"(?i)^storage(?:Class|Size|Spec|Capacity|Volume|$)|^persistence$|^pvc$|^(?:disk|volume)Size|^dataDir"
+    r"|^persistentVolume$|^persistenceEnabled$|^data(?:Volume|Store)|^volume$"
 )
 CLAIM_TEMPLATE = lazy_regex(r"(?i)(?:VolumeClaim|pvc)(?:Template|Spec)s?$|^accessModes$")
 WHOLE = lazy_regex(
@@ -72,12 +74,16 @@ def looks_stateful(obj: Obj) -> str:
         return "has replicas and storage"
     images = [image_name({"image": v}) for key, v in fields if key.lower().endswith("image") and isinstance(v, str)]
     has_members = has_replicas or has_storage
+    sections = {key for key, value in fields if isinstance(value, dict)}.intersection(field_at(obj, "spec"))
+    words = [word.lower() for word in re.findall("[A-Z][a-z]+[A-Z]*$|[A-Z][a-z]+", kind)]
     for product in images_where(lambda entry: entry.storage.holds_data and not entry.storage.only_in_volumes):
         rest = kind.lower().removeprefix(product.removesuffix("db"))
         # A kind that is only the product's name may be a logical database in a server that runs elsewhere.
         is_named = rest != kind.lower() and WHOLE.fullmatch(rest) and (rest or has_members)
         is_mentioned = any(names_server(name, product) for name in (group, *images))
-        if is_named or (is_mentioned and has_members and WHOLE.fullmatch(kind.lower())):
+        # A cluster of a product may be called after its operator or its edition.
+        is_cluster = re.search("Cluster$|Server(?=[A-Z])", kind) and (is_mentioned or product in (*sections, *words))
+        if is_named or (has_members and (is_cluster or (is_mentioned and WHOLE.fullmatch(kind.lower())))):
             return f"runs {product}"
     return ""
 

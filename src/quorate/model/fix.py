@@ -225,6 +225,7 @@ class ChartValues:
     otherwise  what to do if the chart has none
     lacks      the fields for which it has none, if it has some for the others
     key        for a fix that only a person can write: the value that becomes its field, "prometheus.storageSpec"
+    elsewhere  the keys of those values that a parameter or a patch overrides, each with the place where it does
     """
 
     chart: str
@@ -236,6 +237,7 @@ class ChartValues:
     otherwise: str = ""
     lacks: str = ""
     key: str = ""
+    elsewhere: tuple[tuple[tuple[str, ...], ValuesPlace], ...] = ()
 
     @property
     def heading(self) -> str:
@@ -247,7 +249,8 @@ class ChartValues:
         if not self.values:
             part = f"{self.lacks}, which is a part of this" if self.lacks else "this"
             return f"chart {self.chart} has no known value for {part}" + f": {self.otherwise}" * bool(self.otherwise)
-        return f"as values of chart {self.chart}{where}{under}" + (f" ({self.untested})" if self.untested else "")
+        notes = [self.untested, *(f"change {'.'.join(keys)} where {at.file} sets it" for keys, at in self.elsewhere)]
+        return f"as values of chart {self.chart}{where}{under}" + "".join(f" ({note})" for note in notes if note)
 
 
 @dataclass(frozen=True, slots=True)

@@ -109,7 +109,9 @@ def with_acceptances(not_judged: Iterable[NotJudged], acceptances: Sequence[Acce
 
     def reason(entry: NotJudged) -> str:
         here = (a for a in acceptances if matches_any("".join(entry.environments), a.environments))
-        return next((a.reason for a in here if matches_any(entry.name, a.names)), "")
+        return next(
+            (a.reason for a in here if any(matches_any(name, a.names) for name in (entry.name, entry.ref.name))), ""
+        )
 
     return merge_environments(replace(entry, accepted=reason(entry)) for entry in split_environments(not_judged))
 

@@ -14,6 +14,7 @@ from quorate.drills.nothing_to_rehearse import NothingToRehearseError, nothing_t
 from quorate.model.application import START, TAKEOVER
 from quorate.model.discovery import judged_workload, not_judged_in, not_judged_workload
 from quorate.model.evidence import Evidence
+from quorate.model.finding import Finding
 from quorate.model.fix import Fix, ObjectRef
 from quorate.model.manifests import Manifest
 from quorate.model.not_judged import NOT_DEPLOYED, REPORT_IT, NotJudged, merge_environments, unexpected
@@ -77,7 +78,7 @@ class Rehearser:
             given, group = alike[0]
             try:
                 report = self._rehearse(given, group, f"{group.refs[0].name} ({number} of {len(equal)}): ")
-                parts.append(_part(report, [(own, g.refs) for own, g in alike]))
+                parts.append(_part(_with_places(report, given, group), [(own, g.refs) for own, g in alike]))
             except WorkerError:
                 raise
             except Exception as error:  # one application must not end the run
@@ -138,6 +139,21 @@ def _with_charts(given: Evidence, group: Group) -> tuple[Sequence[Manifest], Cal
     manifests = [*(m for m in group.manifests if m.chart is None), *(m for m in given.manifests if m.chart in charts)]
     others = {w.ref.label for w in group.workloads[0].scope.workloads} | {ref.label for ref in given.places}
     return manifests, partial(without_others, others=others - {ref.label for ref in group.refs})
+
+
+def _with_places(report: Report, given: Evidence, group: Group) -> Report:
+    """A fix belongs where a patch or a parameter sets its field, as an edit of the base would do nothing."""
+    if report.fix_evaluation is None or not any(m.patches or m.chart for m in group.manifests):
+        return report
+    from quorate.audit.api import with_lines
+
+    about = partial(Finding, check="", subject=group.refs[0], message="")
+    own = [about(fix=replace(f.proposal.fix, values=f.values)) for f in report.fixes]
+    fixes = (
+        replace(f, proposal=replace(f.proposal, fix=replace(placed.fix, values=None)), values=placed.fix.values)
+        for f, placed in zip(report.fixes, with_lines(own, given), strict=True)
+    )
+    return replace(report, fix_evaluation=replace(report.fix_evaluation, fixes=tuple(fixes)))
 
 
 def _failed(given: Evidence, ref: ObjectRef, error: Exception) -> NotJudged:

@@ -110,7 +110,7 @@ def workload_table(
     return Table(
         shown,
         [row for _, row in sorted(rows, key=lambda pair: pair[0])],
-        prose=24,
+        prose=28,
         spare=shown.index("File") if "File" in shown else len(shown),
     )
 

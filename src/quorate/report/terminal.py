@@ -168,9 +168,13 @@ def _line_for_each_row(cells: Sequence[Sequence[Line]], spare: int, prose: int, 
         yield fitted(head + own[-1], max(width, _length(head) + MIN_PATH // 2)) if own[-1] else head
 
 
-def _end_of(line: Line, width: int) -> Line:
-    length = _length(line)
-    return line if length <= width else [Span("…", "dim"), *_slice(line, length - width + 1, length)] * bool(width)
+def _end_of(path: Line, width: int) -> Line:
+    """Return the last folders that fit, after an ellipsis."""
+    text = _plain(path)
+    if len(text) <= width or not width:
+        return path if width else []
+    start = max(cut := len(text) - width + 1, text.find("/", cut))
+    return [Span("…", "dim"), *_slice(path, start, len(text))]
 
 
 def _widths(cells: Sequence[Sequence[Line]], limit: int) -> list[int]:

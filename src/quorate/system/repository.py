@@ -1,14 +1,15 @@
 """The repository around the working directory, and the files that belong to all of it."""
 
 import os
+from collections.abc import Sequence
 from pathlib import Path
 
 from quorate.errors import UsageError
 
 
-def folders_up_to_root() -> list[Path]:
-    """Return the working directory and the folders above it, up to the root of its repository; outside of one, only itself."""
-    folders = [Path.cwd(), *Path.cwd().parents]
+def folders_up_to_root(start: Path = Path()) -> list[Path]:
+    """Return a folder and those above it, up to the root of its repository; outside of one, only itself."""
+    folders = [start.resolve(), *start.resolve().parents]
     root = next((number for number, folder in enumerate(folders) if (folder / ".git").exists()), 0)
     return folders[: root + 1]
 
@@ -21,7 +22,12 @@ def refuse_links_out(*paths: str | Path | None) -> None:
             raise UsageError(f"{path} is a link out of the repository: if you mean {real}, give that path")
 
 
-def find_upwards(name: str) -> Path | None:
-    """Return the nearest file of this name, relative to the working directory."""
-    found = (up for up, folder in enumerate(folders_up_to_root()) if (folder / name).is_file())
-    return next((Path(*[".."] * up, name) for up in found), None)
+def find_upwards(name: str, paths: Sequence[str] = ()) -> Path | None:
+    """Return the nearest file of this name from the working directory, else from the only one of `paths`.
+
+    The latter may be a stranger's, so a link does not count there.
+    """
+    own = [folder / name for folder in folders_up_to_root()]
+    if len(paths) == 1 and os.path.isdir(paths[0]):
+        own += (file for folder in folders_up_to_root(Path(paths[0])) if not (file := folder / name).is_symlink())
+    return next((Path(os.path.relpath(file)) for file in own if file.is_file()), None)

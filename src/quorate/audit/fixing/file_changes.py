@@ -243,7 +243,11 @@ def _changes(finding: Finding, given: Evidence, texts: Texts) -> Iterator[_Chang
         source = value_in(texts(at.file), at.line, at.path[:-2]) if at.path[:2] == ("spec", "template") else {}
         if any("{{" in str(value_at(source, [key])) for key in ("chart", "path")):
             raise EditError(f"{at.file} gives the same values to several charts: add these for {offer.release} by hand")
-        yield _Change(at, partial(_with_values, values=offer.values))
+        rest = offer.values
+        for keys, own in offer.elsewhere:
+            yield _Change(own, partial(_as_written, value=value_at(offer.values, keys)))
+            rest = _without(rest, keys)
+        yield from [_Change(at, partial(_with_values, values=rest))] if rest else ()
         return
     for change in finding.fix.edits:
         manifest = manifest_of(change, finding, given)
@@ -316,6 +320,16 @@ def _onto(written: Any, old: Any, new: Any, is_patch: bool = False) -> Any:
         elif old[number] != new[number]:
             items.append(_onto({"name": name}, old[number], new[number], is_patch))
     return items
+
+
+def _as_written(written: Any, value: Any) -> Any:
+    """The parameters of Argo CD are texts."""
+    return str(value).lower() if isinstance(written, str) and isinstance(value, int) else _with_values(written, value)
+
+
+def _without(values: Obj, keys: Sequence[str]) -> Obj:
+    inner = _without(values[keys[0]], keys[1:]) if keys[1:] else {}
+    return {key: value for key, value in values.items() if key != keys[0]} | ({keys[0]: inner} if inner else {})
 
 
 def _with_values(written: Any, values: Any) -> Any:

@@ -14,7 +14,7 @@ from quorate.model import discovery
 from quorate.model.evidence import Evidence
 from quorate.model.finding import Finding
 from quorate.model.fix import Edit, ObjectRef, item_name, value_at
-from quorate.model.manifests import Manifest, ValuesPlace, is_written, split_place
+from quorate.model.manifests import Chart, Manifest, ValuesPlace, is_written, split_place
 from quorate.model.operators.fixes import pointer_keys
 from quorate.sources.manifests.files import read_bytes
 from quorate.system.cache import content_key, load_as, store_value
@@ -109,12 +109,49 @@ def with_lines(findings: Sequence[Finding], given: Evidence) -> list[Finding]:
     return placed
 
 
+def _overriding(
+    paths: Sequence[tuple[Key, ...]], chart: Chart, given: Evidence, texts: Texts
+) -> Iterator[tuple[tuple[str, ...], ValuesPlace]]:
+    """Yield the keys of the values that a parameter of the release or a kustomize patch of it sets, each with that place."""
+    if (place := file_and_line(chart.place)) is None or (at := chart.values_at) is None:
+        return
+    release = next((m for m in given.documents if m.source == chart.place and m.chart != chart), None)
+    for keys in (tuple(map(str, path)) for path in paths):
+        name, line = ".".join(keys), at.line if at.file == place[0] else place[1]
+        if any(setting.startswith(f"{name}=") for setting in chart.settings):
+            named = list(_paths_of_named(value_in(texts(place[0]), line, ()), name))
+            yield from [(keys, ValuesPlace(place[0], line, (*named[0], "value")))] if len(named) == 1 else ()
+        elif release and at.file == place[0] and (patch := patch_with(release, [(*at.path, *keys)], texts)):
+            yield keys, replace(patch[0], path=(*patch[0].path, *(*at.path, *keys)[len(patch[1]) :]))
+
+
+def _paths_of_named(tree: Any, name: str) -> Iterator[tuple[Key, ...]]:
+    """Yield the paths of the maps that have this `name` and a `value`."""
+    if isinstance(tree, dict) and tree.get("name") == name and "value" in tree:
+        yield ()
+    for key, inner in tree.items() if isinstance(tree, dict) else enumerate(tree) if isinstance(tree, list) else ():
+        yield from ((key, *rest) for rest in _paths_of_named(inner, name))
+
+
+def _in_template(finding: Finding, texts: Texts) -> Finding:
+    """A template is no YAML, so its line is the first that names the kind, or a kind."""
+    text = "" if is_written(finding.place) else texts(finding.place)
+    found = re.search(rf"(?m)^kind: *{re.escape(finding.subject.kind)}\b", text) or re.search("(?m)^kind:", text)
+    return replace(finding, place=f"{finding.place}:{len(text[: found.end()].splitlines())}") if found else finding
+
+
 def _with_line(finding: Finding, given: Evidence, texts: Texts) -> Finding:
     offer, change = finding.fix.values, next((c for c in finding.fix.edits if c.old is not None), None)
     manifest = manifest_of(change, finding, given) if change else discovery.manifest_of(given, finding.subject)
     paths: list[tuple[Key, ...]] = []
     if offer is not None and (offer.values or offer.key):
         at, paths = offer.at, list(changed_paths(None, offer.values)) if offer.values else [tuple(offer.key.split("."))]
+        chart = owner.chart if (owner := manifest or manifest_of(None, finding, given)) else None
+        if chart and (elsewhere := tuple(_overriding(paths, chart, given, texts))):
+            finding = replace(finding, fix=replace(finding.fix, values=replace(offer, elsewhere=elsewhere)))
+            at, paths = elsewhere[0][1], []
+        elif chart and at is None:  # a template declares the release
+            finding = replace(finding, place=chart.place or finding.place)
     elif manifest is not None and manifest.chart is not None:
         at = manifest.chart.values_at if manifest.source == manifest.chart.place else None  # else it is a template
     elif manifest is None or (found := file_and_line(manifest.source)) is None:
@@ -131,7 +168,7 @@ def _with_line(finding: Finding, given: Evidence, texts: Texts) -> Finding:
             steps = (replace(s, place=f"{at.file}:{at.line}") if s is change else s for s in finding.fix.steps)
             finding = replace(finding, fix=replace(finding.fix, steps=tuple(steps)))
     if at is None or not texts(at.file):
-        return finding
+        return _in_template(finding, texts)
     # To parse each file again would take a fifth of an audit whose proofs are in the cache.
     if (line := load_as(int, key := content_key(line_of, texts(at.file), at.line, at.path, paths))) is None:
         _, line = max(

@@ -74,9 +74,10 @@ def _with_offer(finding: Finding, given: Evidence, search: ValuesSearch) -> Find
 
 
 def _with_key(finding: Finding, given: Evidence, search: ValuesSearch) -> Finding:
-    """Name the value for a field of an operator's resource that a person has to fill in, such as its storage."""
+    """Name the value for a field that a person has to fill in: the replicas, or the storage of an operator's resource."""
     manifest, path = manifest_of(None, finding, given), finding.field.split(".")
-    if manifest is None or not is_custom(manifest.obj) or len(path) < 2 or not (key := search.key_of(manifest, path)):
+    is_named = manifest and len(path) > 1 and (is_custom(manifest.obj) or finding.field == "spec.replicas")
+    if manifest is None or not is_named or not (key := search.key_of(manifest, path)):
         return finding
     return replace(finding, fix=replace(finding.fix, values=replace(search.offer(manifest, {}, ()), key=key)))
 

@@ -64,11 +64,12 @@ class ValuesSearch:
 
     def key_of(self, manifest: Manifest, path: Sequence[str]) -> str:
         """Return the value that becomes this field of an object, with dots; "" if a marker in no value arrives there."""
-        field = Field(*_name(manifest), tuple(path[:2]), new=nested(path[2:], MARKER))
+        marker = old + 1 if type(old := value_at(manifest.obj, path)) is int else MARKER
+        field = Field(*_name(manifest), tuple(path[:2]), new=nested(path[2:], marker))
         with suppress(RenderError):
             for values in self._candidates(field, manifest, [manifest], {}):
-                if value_at(self.with_values([manifest], values)[0].obj, path) == MARKER:
-                    return next(_keys_with_marker(values), "")
+                if value_at(self.with_values([manifest], values)[0].obj, path) == marker:
+                    return next(_keys_with(marker, values), "")
         return ""
 
     def _try(
@@ -83,7 +84,8 @@ class ValuesSearch:
 
     def _render(self, values: Obj) -> list[Manifest]:
         if (key := repr(values)) not in self._rendered:
-            self._rendered[key] = objects_of(render(self.chart, values))
+            rendered = objects_of(render(_without_settings_of(values, self.chart), values))
+            self._rendered[key] = [replace(manifest, chart=self.chart) for manifest in rendered]
         return self._rendered[key]
 
     def with_values(self, documents: Sequence[Manifest], values: Obj) -> list[Manifest]:
@@ -160,6 +162,8 @@ class ValuesSearch:
         members = spec_of(workload.obj).get("replicas")
         readers = [self._reader(text, values, words, members if isinstance(members, int) else 1) for text in texts]
         candidates = [*(own for reader in readers for own in reader.candidates(field)), *readers[-1].usual(field)]
+        if spread := _as_spread(field):
+            candidates += readers[-1].candidates(spread)
         distinct = {repr(own): own for own in candidates}.values()
         return [nested(subcharts, own) for own in distinct if merged(values, own) != values][:MAX_TRIES]
 
@@ -167,6 +171,12 @@ class ValuesSearch:
         if text not in self._readings:
             self._readings[text] = self._templates.read(text.decode(errors="replace"))
         return TemplateValues(*self._readings[text], values, words, members)
+
+
+def _without_settings_of(values: Obj, chart: Chart) -> Chart:
+    """A setting would win over these values. If a file has it, it is changed there."""
+    kept = (s for s in chart.settings if value_at(values, s.partition("=")[0].split(".")) is None)
+    return replace(chart, settings=tuple(kept)) if chart.place else chart
 
 
 def _values_place(chart: Chart) -> ValuesPlace | None:
@@ -177,12 +187,21 @@ def _values_place(chart: Chart) -> ValuesPlace | None:
     return ValuesPlace(file) if os.path.isfile(file) else None
 
 
-def _keys_with_marker(values: Obj) -> Iterator[str]:
+def _as_spread(field: Field) -> Field | None:
+    """Return the constraints that keep pods apart as a new anti-affinity does, for a chart that has only those."""
+    terms = value_at(field.new, ("podAntiAffinity", "requiredDuringSchedulingIgnoredDuringExecution"))
+    spread = [{"maxSkew": 1, "whenUnsatisfiable": "DoNotSchedule", **term} for term in terms or ()]
+    return (
+        replace(field, path=(*field.path[:-1], "topologySpreadConstraints"), old=None, new=spread) if spread else None
+    )
+
+
+def _keys_with(marker: object, values: Obj) -> Iterator[str]:
     for key, value in values.items():
-        if value == MARKER:
+        if value == marker:
             yield key
         elif isinstance(value, dict):
-            yield from (f"{key}.{rest}" for rest in _keys_with_marker(value))
+            yield from (f"{key}.{rest}" for rest in _keys_with(marker, value))
 
 
 def _name(manifest: Manifest) -> tuple[str, str]:

@@ -75,7 +75,7 @@ def render(chart: Chart, values: Obj | None = None) -> list[Manifest | NotJudged
     for template, obj, warnings in rendered["objects"]:
         if chart.namespace and not obj["metadata"].get("namespace") and is_namespaced(resource_of(obj)):
             obj["metadata"]["namespace"] = chart.namespace
-        file = f"{chart.path or chart.reference}/{template.partition('/')[2]}"
+        file = f"{chart.path or chart.reference}/{template.partition('/')[2]}".removeprefix("./")
         source = chart.place if chart.place and not os.path.isfile(file) else file
         own = [] if chart.reference else [f"{source}: {warning}" for warning in warnings]  # nobody edits a pulled one
         manifests.append(Manifest(source, obj, warnings=(*notes, *own), template=template, chart=chart))

@@ -171,6 +171,8 @@ class _Source:
 
     def _helm(self, root: Path | None, folder: Path | None) -> Part:
         helm, shown = field_at(self.spec, "helm"), self.repository.shown
+        own = chart_files(self.repository, folder) if folder else frozenset()
+        self.repository.claimed |= own  # also if its values fail: the chart's defaults are not what runs
         files, of_chart = self._value_files(root, folder)
         encrypted = (values for values in map(self.repository.mapping, files) if "sops" in values)
         if unknown := decisive_unknown(list(encrypted)).partition(".")[2]:
@@ -200,7 +202,7 @@ class _Source:
             default_values=("values.yaml", *of_chart) if of_chart else (),
             options=self.repository.options,
         )
-        return partial(render, chart), frozenset((*files, *(chart_files(self.repository, folder) if folder else ())))
+        return partial(render, chart), own.union(files)
 
     def _reference(self) -> ChartReference:
         """A URL without a scheme is that of an OCI registry. One with oci:// names the chart itself."""

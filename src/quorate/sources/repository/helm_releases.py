@@ -125,8 +125,13 @@ def _with_values(chart: Chart, obj: Obj, context: Context) -> tuple[Chart, str, 
         # Flux's manual and its code disagree about which wins if later values set the same key.
         keys = tuple(re.findall(r"[^.\[\]]+", ref["targetPath"]))
         if text is None or any(path == keys for layer in layers[position:] for path, _ in leaves(layer)):
+            twice = (
+                ""
+                if text is None
+                else f"{ref['targetPath']} is set by {ref['name']} and by other values: either may win"
+            )
             text = placeholder(ref["name"])
-            unknown.append(decisive_unknown(nested(keys, text)))
+            unknown.append((reason := decisive_unknown(nested(keys, text))) and (twice or reason))
         chart = _with_setting(chart, ref, text)
     unknown += map(decisive_unknown, layers)
     if chart.reference and PREFIX in repr(chart.reference):

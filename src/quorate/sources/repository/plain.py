@@ -2,7 +2,7 @@
 
 import os
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from functools import partial
 from pathlib import Path
 
@@ -13,7 +13,7 @@ from quorate.sources.manifests.documents import ManifestError, complete
 from quorate.sources.repository import unread
 from quorate.sources.repository.local_charts import is_of_chart
 from quorate.sources.repository.tree import CHART, KUSTOMIZATIONS, SUFFIXES, FileError, Repository
-from quorate.sources.repository.units import Rendered, Unit
+from quorate.sources.repository.units import Rendered, Unit, key_of
 
 TEMPLATES = (".j2", ".jinja", ".jinja2", ".tpl", ".tmpl", ".tftpl", ".gotmpl", ".template", ".erb", ".envsubst", ".in")
 PATCH = "(?<!dis)patch"
@@ -31,12 +31,26 @@ def folders(repository: Repository) -> Iterator[Unit]:
         if (file.name.lower().endswith(READ) or is_folder) and file.name not in KUSTOMIZATIONS:
             by_folder.setdefault(file.parent, []).append(file)
     for folder, own in by_folder.items():
-        above, name = (folder, *folder.parents), repository.shown(folder)
+        above = (folder, *folder.parents)
         if not any(is_of_chart(repository, chart, own[0]) for chart in charts.intersection(above)):
             is_stray = not built.isdisjoint(above)
-            read = partial(_without_patches if is_stray else read_files, repository, own)
-            reads = frozenset(file for file in own if repository.kinds(file))  # the others may be values of a chart
-            yield Unit(name, name, read, reads, origin="stray" if is_stray else "plain")
+            variants = [] if is_stray else _variants(repository, own)
+            rest = [file for file in own if file not in variants]
+            for name, files in ((repository.shown(folder), rest), *((repository.shown(v), [v]) for v in variants)):
+                read = partial(_without_patches if is_stray else read_files, repository, files)
+                reads = frozenset(
+                    file for file in files if repository.kinds(file)
+                )  # the others may be values of a chart
+                yield Unit(name, name, read, reads, origin="stray" if is_stray else "plain")
+
+
+def _variants(repository: Repository, files: Sequence[Path]) -> list[Path]:
+    """Return the files that define a workload which another defines too, as db-dev.yaml and db-prod.yaml do."""
+    by_key: dict[tuple[str, ...], set[Path]] = {}
+    for file in (file for file in files if file.name.endswith(SUFFIXES) and repository.kinds(file)):
+        for key in filter(None, (key_of(manifest.obj) for manifest in repository.manifests(file))):
+            by_key.setdefault(key, set()).add(file)
+    return sorted({file for defining in by_key.values() if len(defining) > 1 for file in defining})
 
 
 def read_files(repository: Repository, files: Iterable[Path]) -> list[Manifest | NotJudged]:
