@@ -54,7 +54,7 @@ def test_equal_applications_are_rehearsed_once_and_in_every_format() -> None:
         ("db", ("test",)),
     ]
     formats = rehearsal_formats(result, DRILLS, ("fail",), (PurePath(), PurePath()))
-    assert "fail    statefulset/db    db.yaml:1    node-drain in test; none in prod\n" in formats.render("table")
+    assert "fail    statefulset/db    prod, test   db.yaml:1    node-drain in test\n" in formats.render("table")
     data = json.loads(formats.render("json"))
     assert [(d["verdict"], d["environments"]) for d in data["drills"]][1:] == [
         ("pass", ["prod", "test"]),

@@ -55,11 +55,11 @@ def test_each_workload_has_one_line_the_worst_first() -> None:
     assert (
         text_of(table)
         == """\
-RESULT      NAMESPACE     WORKLOAD                        FILE               FINDINGS
-error       shop-prod +1  statefulset/db                  base/db.yaml:1     budget-missing in prod, test
-not judged  shop          HelmRelease/redis               apps/redis.yaml:3  see below
-warning     shop          statefulset/logs (release elk)  base/logs.yaml:1   zones-missing in prod; none in test
-passed      shop          Cluster/invoices                base/pg.yaml:4     none in prod
+RESULT      NAMESPACE     WORKLOAD                        ENVIRONMENT  FILE               FINDINGS
+error       shop-prod +1  statefulset/db                  prod, test   base/db.yaml:1     budget-missing
+not judged  shop          HelmRelease/redis                            apps/redis.yaml:3  the chart redis 1.0 is not in the cache
+warning     shop          statefulset/logs (release elk)  prod, test   base/logs.yaml:1   zones-missing in prod
+passed      shop          Cluster/invoices                prod         base/pg.yaml:4
 """
     )
 
@@ -69,6 +69,29 @@ def test_tenants_of_one_environment_keep_their_lines_also_in_80_columns() -> Non
     observations = [Observation(w.ref, "error", "budget-missing", w.environments) for w in tenants]
     lines = text_of(workload_table(tenants, observations, [], VERDICTS), width=80).splitlines()
     assert len(lines) == 201 and max(map(len, lines)) <= 80
+
+
+@pytest.mark.parametrize(("width", "file"), [(80, ""), (100, "…/app/release.yaml:1"), (160, "kubernetes/apps/")])
+def test_a_narrow_terminal_cuts_the_path_and_the_findings_but_wraps_no_line(width: int, file: str) -> None:
+    db = replace(workload("postgresql", "shop", "production"), place="kubernetes/apps/databases/app/release.yaml:1")
+    labels = ("budget-missing", "spread-missing", "readiness-probe-missing", "retention-deletes", "zones-missing")
+    observations = [Observation(db.ref, "error", label, db.environments) for label in labels]
+    heading, line = text_of(workload_table([db], observations, [], VERDICTS), width=width).splitlines()
+    assert file in line and ("FILE" in heading) == bool(file) and "budget-missing, " in line
+    assert len(line) == width and line.endswith("…")
+
+
+def test_a_heading_fits_one_entry_and_several() -> None:
+    unknown = [NotJudged(f"Db/{name}", "", "it has replicas", Fix("ask"), "yes") for name in "ab"]
+    text = text_of(*not_judged_sections([*unknown, SECRET]))
+    assert "- 2 stateful workloads: each has replicas\n" in text
+    assert "- 1 item without stateful workloads: encrypted\n" in text
+
+
+@pytest.mark.parametrize(("name", "is_accepted"), [("redis", True), ("red*", True), ("shop", False)])
+def test_an_object_is_accepted_by_its_name_alone(name: str, is_accepted: bool) -> None:
+    rules = parse_configuration(f"accept-not-judged: [{{name: {name}, reason: later}}]", "c.yaml").acceptances
+    assert bool(blocking(with_acceptances([release("redis")], rules))) != is_accepted
 
 
 def test_equal_reasons_are_one_paragraph_with_all_names() -> None:

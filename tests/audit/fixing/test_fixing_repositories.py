@@ -284,3 +284,55 @@ def test_a_shared_file_stays_if_the_edit_harms_another_environment(audit: Audit,
     write({"test/kustomization.yaml": "resources: [../base, budget.yaml]\n"})
     changed, output = changes(audit, *arguments, check="budget-missing,budgets-overlap")
     assert changed == {} and "with the fix the audit finds budgets-overlap" in output and "(test)" in output
+
+
+def test_a_value_that_a_parameter_overrides_is_changed_there(audit: Audit) -> None:
+    parameter = '      parameters:\n      - {name: podDisruptionBudget.enabled, value: "false"}\n'
+    write({"app.yaml": APPLICATION + parameter}, "charts")
+    assert places(audit(".", "-o", "json")) == ["app.yaml:14"]
+    text = changes(audit, ".")[0]["app.yaml"]
+    assert 'value: "true"' in text and "maxUnavailable: 1" in text and "enabled: true" not in text
+    assert places(audit(".", "-o", "json")) == []
+
+
+def test_values_go_into_the_patch_that_replaces_those_of_the_base(audit: Audit) -> None:
+    patch = "resources: [../base]\npatches:\n- target: {kind: HelmRelease}\n  patch: |\n"
+    patch += "    - op: add\n      path: /spec/values\n      value:\n        replicas: 3\n"
+    base = {
+        "base/kustomization.yaml": "resources: [r.yaml]",
+        "base/r.yaml": (EXAMPLE / "apps/base/locks.yaml").read_text(),
+    }
+    write({**base, "prod/kustomization.yaml": patch}, "charts")
+    assert changes(audit, ".")[0] == {"prod/kustomization.yaml": patch + " " * 8 + ON.format(" " * 8)}
+
+
+def test_a_finding_of_a_chart_points_at_the_value_or_at_a_line_of_the_template(audit: Audit) -> None:
+    templated = SET.replace("replicas: 3", "replicas: {{ .Values.size }}")
+    chart = {"Chart.yaml": "{apiVersion: v2, name: etcd, version: 1.0.0}", "values.yaml": "other: 1\nsize: 2\n"}
+    write({**chart, "templates/set.yaml": templated})
+    assert places(audit(".", "-o", "json", check="members-even")) == ["values.yaml:2"]
+    assert places(audit(".", "-o", "json", check="spread-missing")) == ["templates/set.yaml:2"]
+
+
+def test_a_chart_without_affinity_keeps_its_pods_apart_by_spread_constraints(audit: Audit) -> None:
+    spread = "      topologySpreadConstraints: {{ toJson .Values.spread }}\n      containers:"
+    chart = {"Chart.yaml": "{apiVersion: v2, name: etcd, version: 1.0.0}", "values.yaml": "spread: []\n"}
+    write({**chart, "templates/set.yaml": SET.replace("      containers:", spread)})
+    assert "topologyKey: kubernetes.io/hostname" in changes(audit, ".", check="spread-missing")[0]["values.yaml"]
+
+
+def test_a_rehearsal_gives_its_fix_for_the_patch_that_sets_the_field(
+    audit: Audit, capsys: pytest.CaptureFixture[str]
+) -> None:
+    write({}, "apps", "charts", "clusters")
+    with pytest.raises(SystemExit):
+        main(["rehearse", "apps/staging", "--only", "invoices", "--drill", "node-drain", "--jobs", "1"])
+    assert "in apps/staging/invoices.yaml:" in capsys.readouterr().out
+
+
+def test_the_configuration_of_the_audited_folder_counts_unless_there_is_one_here(audit: Audit) -> None:
+    unknown = "{apiVersion: example.org/v1, kind: MongoDB, metadata: {name: m}, spec: {replicas: 3}}"
+    write({"k8s/m.yaml": unknown, "k8s/.quorate.yaml": "accept-not-judged: [{name: m, reason: later}]"})
+    assert json.loads(audit("k8s", "-o", "json"))["exitCode"] == 0
+    write({".quorate.yaml": "audit: {}"})
+    assert json.loads(audit("k8s", "-o", "json"))["exitCode"] == 2

@@ -111,3 +111,9 @@ def test_copies_of_a_fixed_primary_belong_on_other_nodes(etcd, rehearse, apart: 
     assert [(f.proposal.id, c.before, c.after) for f in report.fix_evaluation.fixes for c in f.improvements] == (
         [] if apart else [("spread", "fail (no copy left to promote)", "fail (a copy left to promote)")]
     )
+
+
+def test_two_voters_need_a_third_also_if_replicas_do_not_add_one(etcd, rehearse) -> None:
+    etcd.spec["replicas"] = 2
+    etcd.container.update({"command": ["etcd"], "args": [], "env": []})
+    assert "etcd needs both of its members. Add a third" in what_to_do(rehearse(etcd, "pod-delete"))

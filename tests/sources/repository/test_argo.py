@@ -159,3 +159,23 @@ def test_environments_are_named_among_those_that_are_most_alike() -> None:
     apps = tuple(application(name, path="db") for name in "abc")
     files: Obj = {"roots/dev/apps.yaml": apps[1:], "roots/qa/apps.yaml": apps, "bootstrap/apps.yaml": apps[0]}
     assert set(read(files | {"db/db.yaml": stateful_set()})) == {"bootstrap", "dev", "qa"}
+
+
+def test_a_chart_whose_values_are_missing_is_not_judged_by_its_defaults() -> None:
+    given = read(chart() | {"app.yaml": application("shop", path="charts/db", helm={"valueFiles": ["gone.yaml"]})})[""]
+    assert (replicas(given), list(reasons(given))) == ({}, ["Application/argocd/shop"])
+
+
+@pytest.mark.parametrize(("path", "is_suggested"), [("charts/db", True), ("deploy/crds", False), (".", False)])
+def test_a_remote_is_suggested_only_for_what_may_be_this_repository(path: str, is_suggested: bool) -> None:
+    other = application("other", path=path, repoURL="https://example.org/b")
+    given = read(chart() | {"apps.yaml": (application("shop", path="charts/db"), other)})[""]
+    assert [bool(entry.next_step.steps) for entry in given.not_judged] == [is_suggested]
+
+
+def test_the_root_application_is_found_in_a_folder_that_is_not_the_root() -> None:
+    apps = {"Chart.yaml": {"apiVersion": "v2", "name": "apps", "version": "1.0.0"}}
+    apps["templates/db.yaml"] = application("shop", path="charts/db", repoURL="https://example.org/b")
+    files = {f"copy/apps/{name}": content for name, content in apps.items()} | chart("copy/charts/db")
+    found = read(files | {"copy/root.yaml": application("root", path="apps", repoURL="https://example.org/b")}, "copy")
+    assert {name: replicas(given) for name, given in found.items()} == {"": {"shop/shop": 1}}

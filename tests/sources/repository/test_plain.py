@@ -26,9 +26,9 @@ def test_environments_of_the_same_name_are_one() -> None:
     assert replicas(read()) == {"dev": {"db": 0, "mq": 0}, "prod": {"db": 1, "mq": 1}}
 
 
-def test_of_files_side_by_side_the_last_one_counts_as_for_kubectl() -> None:
-    write({"a.yaml": SET, "b.yaml": stateful_set("db", 3)})
-    assert replicas(read()) == {"": {"db": 3}}
+def test_files_side_by_side_that_define_the_same_workload_are_both_judged() -> None:
+    write({"dev.yaml": SET, "prod.yaml": stateful_set("db", 3), "mq.yaml": stateful_set("mq")})
+    assert replicas(read()) == {"dev": {"db": 1, "mq": 1}, "prod": {"db": 3, "mq": 1}}
 
 
 def test_a_named_file_belongs_to_each_environment() -> None:

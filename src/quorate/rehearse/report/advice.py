@@ -131,6 +131,15 @@ def _second_member(application: Application) -> Iterator[str]:
         name, has_volumes = application.name, application.has_volumes
         data = "is judged as if its volumes had no data that matters" if has_volumes else "has no data to lose"
         yield f"{name} {data}: if it may run twice, a second member goes on. Try --replicas {name}=2."
+    elif (
+        application.replicas == application.needed_for_writes == 2
+        and application.can_take_over
+        and not application.grows
+    ):
+        yield (
+            f"{application.name} needs both of its members. Add a third as the manual of {application.software.name} says: "
+            "a higher number of replicas alone does not do it."
+        )
 
 
 def _manual_step(application: Application) -> Iterator[str]:

@@ -39,4 +39,4 @@ def outermost(repository: Repository, kinds: set[str], marker: str) -> list[Unit
 def _paths_in(repository: Repository, unit: Unit) -> set[Path]:
     found = repository.findall(PATH, (file for file in unit.reads if file.name.endswith(SUFFIXES)))
     starts = (repository.root, *repository.scope)  # without Git, the root is a guess
-    return {start / path for start in starts for path in found if path.strip("./")}
+    return {start / path for path in found if path.strip("./") for start in starts}
