@@ -76,7 +76,8 @@ def looks_stateful(obj: Obj) -> str:
     has_members = has_replicas or has_storage
     sections = {key for key, value in fields if isinstance(value, dict)}.intersection(field_at(obj, "spec"))
     words = [word.lower() for word in re.findall("[A-Z][a-z]+[A-Z]*$|[A-Z][a-z]+", kind)]
-    for product in images_where(lambda entry: entry.storage.holds_data and not entry.storage.only_in_volumes):
+    products = images_where(lambda entry: entry.storage.holds_data and not entry.storage.only_in_volumes)
+    for product in sorted(products, key=lambda name: not group.startswith(name)):  # the vendor's name comes later
         rest = kind.lower().removeprefix(product.removesuffix("db"))
         # A kind that is only the product's name may be a logical database in a server that runs elsewhere.
         is_named = rest != kind.lower() and WHOLE.fullmatch(rest) and (rest or has_members)

@@ -39,8 +39,8 @@ GAP = "  "
 MIN_WIDTH, UNLIMITED = 40, 1_000_000
 MAX_COLUMN = 44
 """In a table with prose, a longer cell moves the rest of its own row, not of all."""
-MIN_PATH = 18
-"""With fewer columns the end of a path says too little."""
+MIN_PATH, SHORT_PATH = 18, 22
+"""Columns for the end of a path: with fewer it says too little; up to the latter it goes before the last column."""
 
 
 def render(document: Document, width: int | None = None) -> str:
@@ -153,10 +153,11 @@ def _table(table: Table, width: int) -> Iterator[Line]:
 
 def _line_for_each_row(cells: Sequence[Sequence[Line]], spare: int, prose: int, width: int) -> Iterator[Line]:
     """What does not fit is cut: the start of the spare column, which is a path, then the end of the last column."""
-    prose = min(prose, max(_length(own[-1]) for own in cells))
-    widths = _widths(cells, 2 * MAX_COLUMN)
+    longest = min(2 * prose, max(_length(own[-1]) for own in cells))
+    prose, widths = min(prose, longest), _widths(cells, 2 * MAX_COLUMN)
     if spare < len(widths):
-        room = min(widths[spare], widths[spare] + _room(widths, width) - prose)
+        shared = widths[spare] + _room(widths, width)
+        room = min(widths[spare], shared - prose, max(shared - longest, SHORT_PATH))
         room = room if room >= min(MIN_PATH, widths[spare]) else 0
         cells = [[*own[:spare], _end_of(own[spare], room), *own[spare + 1 :]] for own in cells]
     choices = [_widths(cells, limit) for limit in (2 * MAX_COLUMN, *range(MAX_COLUMN, MAX_COLUMN // 2, -2))]

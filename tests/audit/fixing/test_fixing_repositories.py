@@ -311,6 +311,7 @@ def test_a_finding_of_a_chart_points_at_the_value_or_at_a_line_of_the_template(a
     chart = {"Chart.yaml": "{apiVersion: v2, name: etcd, version: 1.0.0}", "values.yaml": "other: 1\nsize: 2\n"}
     write({**chart, "templates/set.yaml": templated})
     assert places(audit(".", "-o", "json", check="members-even")) == ["values.yaml:2"]
+    write({"values.yaml": "size: 3"})
     assert places(audit(".", "-o", "json", check="spread-missing")) == ["templates/set.yaml:2"]
 
 
@@ -321,12 +322,13 @@ def test_a_chart_without_affinity_keeps_its_pods_apart_by_spread_constraints(aud
     assert "topologyKey: kubernetes.io/hostname" in changes(audit, ".", check="spread-missing")[0]["values.yaml"]
 
 
+@needs_flux
 def test_a_rehearsal_gives_its_fix_for_the_patch_that_sets_the_field(
     audit: Audit, capsys: pytest.CaptureFixture[str]
 ) -> None:
     write({}, "apps", "charts", "clusters")
     with pytest.raises(SystemExit):
-        main(["rehearse", "apps/staging", "--only", "invoices", "--drill", "node-drain", "--jobs", "1"])
+        main(["rehearse", ".", "--only", "invoices", "--drill", "node-drain", "--jobs", "1"])
     assert "in apps/staging/invoices.yaml:" in capsys.readouterr().out
 
 

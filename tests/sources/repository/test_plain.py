@@ -31,6 +31,12 @@ def test_files_side_by_side_that_define_the_same_workload_are_both_judged() -> N
     assert replicas(read()) == {"dev": {"db": 1, "mq": 1}, "prod": {"db": 3, "mq": 1}}
 
 
+def test_the_resource_of_an_operator_with_a_placeholder_is_a_stateful_workload() -> None:
+    spec = "spec: {instances: 3, storage: {size: '${SIZE}'}}"
+    write({"db.yaml": f"apiVersion: postgresql.cnpg.io/v1\nkind: Cluster\nmetadata: {{name: db}}\n{spec}"})
+    assert [(entry.name, entry.stateful) for entry in read()[0].not_judged] == [("Cluster/db", "yes")]
+
+
 def test_a_named_file_belongs_to_each_environment() -> None:
     write({"k8s/dev/db.yaml": SET, "k8s/prod/db.yaml": SET, "mq.yaml": stateful_set("mq")})
     assert replicas(read("k8s", "mq.yaml")) == {"dev": {"db": 1, "mq": 1}, "prod": {"db": 1, "mq": 1}}

@@ -24,6 +24,7 @@ from quorate.sources.repository.plain import folders
 from quorate.sources.repository.selection import Selection
 from quorate.sources.repository.tree import Repository, root_of
 from quorate.sources.repository.units import Tool, Unit, is_workload
+from quorate.sources.repository.unknown_values import is_stateful
 from quorate.sources.repository.walk import Visit, Walk
 
 VARIABLE = (
@@ -132,7 +133,8 @@ def _unknown(manifest: Manifest, may_have_variables: bool) -> NotJudged | None:
         return unread.template(full_name(obj), manifest.source, json.dumps(obj), "of OpenShift")
     is_judged = may_have_variables and not manifest.chart and (is_workload(obj) or obj["kind"] == "PodDisruptionBudget")
     if is_judged and (variable := re.search(VARIABLE, text := json.dumps(obj))):
-        return unread.template(full_name(obj), manifest.source, text, f"with {variable[1]}, which nothing sets")
+        found = unread.template(full_name(obj), manifest.source, text, f"with {variable[1]}, which nothing sets")
+        return replace(found, stateful="yes") if is_stateful(obj) else found
     return None
 
 
