@@ -16,7 +16,7 @@ def folders_up_to_root(start: Path = Path()) -> list[Path]:
 
 def refuse_links_out(*paths: str | Path | None) -> None:
     """Raise UsageError if a path in a repository leads out of it: a pull request can make a link of any path that CI names."""
-    for path in filter(None, paths):
+    for path in (path for path in paths if path):
         root = next((folder for folder in Path(os.path.abspath(path)).parents if os.path.exists(folder / ".git")), None)
         if root and not (real := Path(os.path.realpath(path))).is_relative_to(root.resolve()):
             raise UsageError(f"{path} is a link out of the repository: if you mean {real}, give that path")
