@@ -7,7 +7,6 @@ from pathlib import Path
 from quorate.audit.baseline import Baseline, with_baseline
 from quorate.audit.configuration import Configuration, configured, read_configuration
 from quorate.audit.engine import AuditResult, audit, combined, ignore_progress
-from quorate.audit.fixing.places import with_lines
 from quorate.audit.fixing.values import with_values
 from quorate.audit.reading import read_cluster
 from quorate.audit.simulations import CachingSimulator
@@ -18,10 +17,11 @@ from quorate.errors import QuorateError
 from quorate.model.evidence import Evidence
 from quorate.model.fix import Fix
 from quorate.model.not_judged import REPORT_IT, NotJudged, unexpected, with_acceptances
+from quorate.sources.manifests.places import with_lines
 from quorate.system.cache import cache_key, load_as, store_value
 from quorate.system.workers import workers
 
-__all__ = ["AuditResult", "Configuration", "read_cluster", "read_configuration", "run_audit", "with_lines"]
+__all__ = ["AuditResult", "Configuration", "read_cluster", "read_configuration", "run_audit"]
 
 
 def run_audit(

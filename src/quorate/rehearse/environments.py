@@ -145,7 +145,7 @@ def _with_places(report: Report, given: Evidence, group: Group) -> Report:
     """A fix belongs where a patch or a parameter sets its field, as an edit of the base would do nothing."""
     if report.fix_evaluation is None or not any(m.patches or m.chart for m in group.manifests):
         return report
-    from quorate.audit.api import with_lines
+    from quorate.sources.manifests.places import with_lines
 
     about = partial(Finding, check="", subject=group.refs[0], message="")
     own = [about(fix=replace(f.proposal.fix, values=f.values)) for f in report.fixes]

@@ -10,10 +10,10 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from quorate.audit.fixing.file_changes import ObjectEdit, edited_text
-from quorate.audit.fixing.yaml_edits import EditError
 from quorate.kube import Obj, go_yaml
 from quorate.kube.patch.json_patch import apply_merge_patch
 from quorate.sources.manifests.reader import manifests_in
+from quorate.sources.manifests.yaml_edits import EditError
 
 HEAD = "apiVersion: v1\nkind: Set\nmetadata: {name: db}\n"
 BUDGET = {"apiVersion": "policy/v1", "kind": "Budget", "metadata": {"name": "db"}, "spec": {"of": ["db"]}}

@@ -11,8 +11,6 @@ from pathlib import Path
 from quorate.audit.baseline import Baseline, with_baseline
 from quorate.audit.engine import AuditResult
 from quorate.audit.fixing.file_changes import why_not_edited, why_without_file, with_fixes
-from quorate.audit.fixing.places import Texts
-from quorate.audit.fixing.yaml_edits import EditError
 from quorate.audit.simulations import CachingSimulator
 from quorate.checks.scope import scopes_of
 from quorate.checks.trial import Simulator, built_in_drill, trial_objects
@@ -36,7 +34,9 @@ from quorate.sources.manifests.files import (
     read_for_writing,
     replace_texts,
 )
+from quorate.sources.manifests.places import Texts
 from quorate.sources.manifests.reader import ManifestError
+from quorate.sources.manifests.yaml_edits import EditError
 from quorate.system.workers import workers
 
 # What fixes make worse together: findings that appear, and drills that end worse.

@@ -8,8 +8,16 @@ from functools import partial
 from pathlib import Path
 from typing import Any
 
-from quorate.audit.fixing.places import Texts, changed_paths, file_and_line, manifest_of, patch_with
-from quorate.audit.fixing.yaml_edits import (
+from quorate.kube import Obj
+from quorate.kube.go_yaml import YamlError, documents
+from quorate.kube.regexes import lazy_regex
+from quorate.model.evidence import Evidence
+from quorate.model.finding import Finding
+from quorate.model.fix import ObjectRef, item_name, merge_three, value_at
+from quorate.model.manifests import STDIN, ValuesPlace
+from quorate.sources.manifests.documents import ManifestError, manifests_in
+from quorate.sources.manifests.places import Texts, changed_paths, file_and_line, manifest_of, patch_with
+from quorate.sources.manifests.yaml_edits import (
     EditError,
     Editor,
     Key,
@@ -20,14 +28,6 @@ from quorate.audit.fixing.yaml_edits import (
     style_of,
     value_in,
 )
-from quorate.kube import Obj
-from quorate.kube.go_yaml import YamlError, documents
-from quorate.kube.regexes import lazy_regex
-from quorate.model.evidence import Evidence
-from quorate.model.finding import Finding
-from quorate.model.fix import ObjectRef, item_name, merge_three, value_at
-from quorate.model.manifests import STDIN, ValuesPlace
-from quorate.sources.manifests.documents import ManifestError, manifests_in
 from quorate.sources.repository.kustomize import built_from
 from quorate.sources.repository.tree import CHART, FOREIGN, KUSTOMIZATIONS
 from quorate.sources.repository.unknown_values import PREFIX as UNKNOWN

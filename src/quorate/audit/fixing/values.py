@@ -6,7 +6,6 @@ from dataclasses import replace
 from functools import partial
 from typing import Any
 
-from quorate.audit.fixing.places import manifest_of
 from quorate.checks.check import Check
 from quorate.checks.registry import check_named, load
 from quorate.checks.scope import Scope
@@ -18,6 +17,7 @@ from quorate.model.manifests import Chart, Manifest, is_custom
 from quorate.model.operators.fixes import for_resource
 from quorate.software.entry import added
 from quorate.sources.chart_values.search import ValuesSearch
+from quorate.sources.manifests.places import manifest_of
 from quorate.sources.manifests.programs import RenderError, side_by_side
 from quorate.sources.manifests.reader import evidence_of
 from quorate.system.cache import content_key, load_as, store_value

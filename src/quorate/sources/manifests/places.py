@@ -8,7 +8,6 @@ from functools import cache
 from pathlib import Path
 from typing import Any
 
-from quorate.audit.fixing.yaml_edits import EditError, Key, line_of, value_in
 from quorate.kube.go_yaml import YamlError, decode
 from quorate.model import discovery
 from quorate.model.evidence import Evidence
@@ -17,6 +16,7 @@ from quorate.model.fix import Edit, ObjectRef, item_name, value_at
 from quorate.model.manifests import Chart, Manifest, ValuesPlace, is_written, split_place
 from quorate.model.operators.fixes import pointer_keys
 from quorate.sources.manifests.files import read_bytes
+from quorate.sources.manifests.yaml_edits import EditError, Key, line_of, value_in
 from quorate.system.cache import content_key, load_as, store_value
 
 Texts = Callable[[str], str]
