@@ -81,6 +81,13 @@ def test_a_narrow_terminal_cuts_the_path_and_the_findings_but_wraps_no_line(widt
     assert len(line) == width and line.endswith("…")
 
 
+def test_long_names_are_cut_so_that_the_columns_stay_in_line() -> None:
+    sets = [workload(name, "shop", "prod") for name in ("db", *(f"{'long-' * 12}{end}" for end in ("main", "copy")))]
+    observations = [Observation(w.ref, "error", "budget-missing", w.environments) for w in sets]
+    lines = text_of(workload_table(sets, observations, [], VERDICTS), width=80).splitlines()[1:]
+    assert len({line.index("budget-missing") for line in lines}) == 1 and len(set(lines)) == 3
+
+
 def test_a_heading_fits_one_entry_and_several() -> None:
     unknown = [NotJudged(f"Db/{name}", "", "it has replicas", Fix("ask"), "yes") for name in "ab"]
     text = text_of(*not_judged_sections([*unknown, SECRET]))

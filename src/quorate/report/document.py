@@ -86,7 +86,7 @@ class Table:
     right    the columns that are aligned to the right
     prose    the last column is wrapped if it has at least this many columns beside the others, and else moves below them
     keys     columns that do not fit go to a further table, which repeats this many first columns
-    spare    with prose, each row is one line: this column is cut or left out to make that much room, and the last is cut
+    spare    with prose, each row is one line: to make that much room this column is cut or left out, then the others are cut
     """
 
     headings: Sequence[str]

@@ -39,6 +39,7 @@ GAP = "  "
 MIN_WIDTH, UNLIMITED = 40, 1_000_000
 MAX_COLUMN = 44
 """In a table with prose, a longer cell moves the rest of its own row, not of all."""
+MIN_COLUMN = 12
 MIN_PATH, SHORT_PATH = 18, 22
 """Columns for the end of a path: with fewer it says too little; up to the latter it goes before the last column."""
 
@@ -152,21 +153,27 @@ def _table(table: Table, width: int) -> Iterator[Line]:
 
 
 def _line_for_each_row(cells: Sequence[Sequence[Line]], spare: int, prose: int, width: int) -> Iterator[Line]:
-    """What does not fit is cut: the start of the spare column, which is a path, then the end of the last column."""
-    longest = min(2 * prose, max(_length(own[-1]) for own in cells))
-    prose, widths = min(prose, longest), _widths(cells, 2 * MAX_COLUMN)
+    """What does not fit is cut: first the spare column, which is a path, then all but the first in proportion."""
+    full = _widths(cells, UNLIMITED)
+    widths, longest = list(full), min(2 * prose, full[-1])
     if spare < len(widths):
-        shared = widths[spare] + _room(widths, width)
-        room = min(widths[spare], shared - prose, max(shared - longest, SHORT_PATH))
-        room = room if room >= min(MIN_PATH, widths[spare]) else 0
-        cells = [[*own[:spare], _end_of(own[spare], room), *own[spare + 1 :]] for own in cells]
-    choices = [_widths(cells, limit) for limit in (2 * MAX_COLUMN, *range(MAX_COLUMN, MAX_COLUMN // 2, -2))]
-    widths = next((own for own in choices if _room(own, width) >= prose), choices[-1])
+        shared = full[spare] + _room(full, width)
+        room = min(full[spare], shared - min(prose, longest), max(shared - longest, SHORT_PATH))
+        widths[spare] = room if room >= min(MIN_PATH, full[spare]) else 0
+        cells = [[*own[:spare], _end_of(own[spare], widths[spare]), *own[spare + 1 :]] for own in cells]
+    while _room(widths, width) < min(prose, longest, width // 4):
+        if not (wide := [column for column in range(1, len(widths) - 1) if widths[column] > MIN_COLUMN]):
+            break
+        widths[max(wide, key=lambda column: widths[column] / full[column])] -= 1
     for own in cells:
-        head = _padded(own, widths, range(len(widths) - 1), ())
-        if _length(head) + len(_plain(own[-1]).partition(" ")[0]) > width:  # rather out of line than cut to nothing
-            head = _padded(own, [widths[0], *[0] * len(widths)], range(len(widths) - 1), ())
-        yield fitted(head + own[-1], max(width, _length(head) + MIN_PATH // 2)) if own[-1] else head
+        head = _padded(list(map(_shortened, own, widths)), widths, range(len(widths) - 1), ())
+        yield fitted(head + own[-1], width) if own[-1] else head
+
+
+def _shortened(cell: Line, width: int) -> Line:
+    """A long name keeps its end, in which those of one release differ."""
+    length, end = _length(cell), width // 4 * (width > SHORT_PATH)
+    return cell if length <= width else fitted(cell, width - end) + _slice(cell, length - end, length)
 
 
 def _end_of(path: Line, width: int) -> Line:

@@ -6,10 +6,22 @@ from typing import Any
 
 import pytest
 from tests.sources.repository.folders import needs
-from tests.sources.repository.gitops import URL, chart, read, reasons, replicas, resource, sets, stateful_set, values
+from tests.sources.repository.gitops import (
+    URL,
+    chart,
+    read,
+    reasons,
+    replicas,
+    resource,
+    sets,
+    stateful_set,
+    values,
+    write,
+)
 
 from quorate.kube import Obj
 from quorate.model.manifests import ValuesPlace
+from quorate.sources.repository.reader import read_environments
 
 pytestmark = [needs("helm", "kustomize"), pytest.mark.usefixtures("repository")]
 
@@ -179,3 +191,11 @@ def test_the_root_application_is_found_in_a_folder_that_is_not_the_root() -> Non
     files = {f"copy/apps/{name}": content for name, content in apps.items()} | chart("copy/charts/db")
     found = read(files | {"copy/root.yaml": application("root", path="apps", repoURL="https://example.org/b")}, "copy")
     assert {name: replicas(given) for name, given in found.items()} == {"": {"shop/shop": 1}}
+
+
+@pytest.mark.parametrize(("start", "path"), [(".", "copy"), ("copy", ".")])
+def test_a_chart_at_the_root_of_a_copy_without_git(monkeypatch: pytest.MonkeyPatch, start: str, path: str) -> None:
+    Path(".git").rmdir()
+    write(chart("copy") | {"copy/deploy/a.yaml": application("shop", path=".", helm={"values": "replicas: 2"})})
+    monkeypatch.chdir(start)
+    assert [(replicas(given), given.not_judged) for given in read_environments([path])] == [({"shop/shop": 2}, ())]

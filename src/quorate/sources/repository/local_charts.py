@@ -33,7 +33,7 @@ def chart_files(repository: Repository, folder: Path) -> frozenset[Path]:
 
 def is_of_chart(repository: Repository, chart: Path, file: Path) -> bool:
     """Whether a file below a chart is a part of it. Below a chart at the root lies all the rest, too."""
-    return chart != repository.root or bool(re.match(OWN, file.relative_to(chart).as_posix()))
+    return chart not in repository.possible_roots or bool(re.match(OWN, file.relative_to(chart).as_posix()))
 
 
 def local_charts(repository: Repository) -> Iterator[Unit]:

@@ -13,7 +13,7 @@ from quorate.model.command import Command
 from quorate.model.fix import Fix
 from quorate.model.manifests import Manifest, ValuesPlace, split_place
 from quorate.sources.manifests.programs import RenderError
-from quorate.sources.repository.tree import SUFFIXES, Repository
+from quorate.sources.repository.tree import CHART, SUFFIXES, Repository
 from quorate.sources.repository.units import Context
 
 ENCRYPTED = ("ENC[", "**SOPS**")
@@ -83,8 +83,10 @@ def checkout_of(repository: Repository, manifest: Manifest, url: str, path: str 
     if url:  # what the user has pointed at may be the copy of a repository within another
         given = [folder for folder in above if folder != root and folder in (*repository.scope, Path.cwd())]
         own = [] if _names_itself(repository) else [root]
-        above = [*own, *given] if Path(path).parts else []  # every repository has a root
-    for folder in above if url else (root, *above):
+        # Every repository has a root, but few have a chart there.
+        above = [f for f in (*own, *given) if Path(path).parts or (not remotes and (f / CHART).is_file())]
+    first = [folder for folder in repository.possible_roots if folder in above]
+    for folder in (*first, *above) if url else (*first, root, *above):
         if repository.resolve(folder, path).exists():
             return folder
     if not url:

@@ -66,6 +66,11 @@ class Repository:
         return list(dict.fromkeys(f for path in self.scope for f in (self.below(path) if path.is_dir() else [path])))
 
     @cached_property
+    def possible_roots(self) -> Sequence[Path]:
+        """Without Git, a folder that the user has given is more likely the root than the working directory is."""
+        return [self.root] if (self.root / ".git").exists() else [*self.scope, self.root]
+
+    @cached_property
     def all_files(self) -> list[Path]:
         """Those of the whole repository. Without Git its extent is a guess, so these are the files in the scope."""
         return self.below(self.root) if (self.root / ".git").exists() else self.files
