@@ -13,7 +13,7 @@ from quorate.sources.manifests.documents import ManifestError, complete
 from quorate.sources.repository import unread
 from quorate.sources.repository.local_charts import is_of_chart
 from quorate.sources.repository.tree import CHART, KUSTOMIZATIONS, SUFFIXES, FileError, Repository
-from quorate.sources.repository.units import Rendered, Unit, key_of
+from quorate.sources.repository.units import PARENT_KINDS, Rendered, Unit, key_of
 
 TEMPLATES = (".j2", ".jinja", ".jinja2", ".tpl", ".tmpl", ".tftpl", ".gotmpl", ".template", ".erb", ".envsubst", ".in")
 PATCH = "(?<!dis)patch"
@@ -48,7 +48,8 @@ def _variants(repository: Repository, files: Sequence[Path]) -> list[Path]:
     """Return the files that define a workload which another defines too, as db-dev.yaml and db-prod.yaml do."""
     by_key: dict[tuple[str, ...], set[Path]] = {}
     for file in (file for file in files if file.name.endswith(SUFFIXES) and repository.kinds(file)):
-        for key in filter(None, (key_of(manifest.obj) for manifest in repository.manifests(file))):
+        own = (manifest.obj for manifest in repository.manifests(file) if manifest.obj["kind"] not in PARENT_KINDS)
+        for key in filter(None, map(key_of, own)):
             by_key.setdefault(key, set()).add(file)
     return sorted({file for defining in by_key.values() if len(defining) > 1 for file in defining})
 
