@@ -44,7 +44,7 @@ def test_defaults_and_the_place_of_the_resource() -> None:
         (cluster(instances=1, **WINDOW), 1, []),
         (cluster(**WINDOW), 3, [2]),
         (zalando(numberOfInstances=3), 3, [2]),
-        (zalando(numberOfInstances=1), 1, []),
+        (zalando(numberOfInstances=1), 1, [0]),
         (crunchy({}), 1, []),
         (crunchy({"replicas": 3}), 3, [2]),
         (crunchy({"replicas": 4, "minAvailable": "75%"}), 4, [1]),

@@ -61,6 +61,9 @@ assumed:
 - if: ${!is_configured}
   text: the operator has its default configuration, without anti-affinity; these manifests do not have exactly one
   checks: [spread-missing, zones-missing]
+- if: ${instances == 1 && config.enable_pod_disruption_budget == "true"}
+  text: the operator does not end the drain. If it notices the cordon, it deletes the only instance in spite of the budget
+  checks: [budget-blocks]
 
 sets:
 - name: ${name}
@@ -111,8 +114,8 @@ sets:
 
 objects:
 # It selects the primary, which the operator moves away from a cordoned node. Nothing limits evictions of the replicas.
-# A single instance blocks no drain either: the operator deletes its pod. A budget of the user decides on the replicas.
-- if: ${config.enable_pod_disruption_budget == "true" && instances > 1 && size(own_budgets) == 0}
+# A budget of the user decides on the replicas.
+- if: ${config.enable_pod_disruption_budget == "true" && (instances == 1 || instances > 1 && size(own_budgets) == 0)}
   object:
     apiVersion: policy/v1
     kind: PodDisruptionBudget
@@ -142,5 +145,4 @@ behaviour:
   updates: the replicas one at a time, then a switchover, then the former primary
   waits-for: {httpGet: {path: /readiness, port: 8008}}
   not-applicable:
-    budget-blocks: the operator moves the primary, also a single one
     readiness-probe-missing: the operator asks Patroni before it replaces the next pod
