@@ -15,7 +15,6 @@ from quorate.audit.description import BUDGET, Describer, as_manifests, fewest_no
 from quorate.checks.check import MALFORMED, MALFORMED_ERRORS
 from quorate.checks.scope import Scope
 from quorate.checks.trial import Simulation, Simulator, Trial, trial_objects
-from quorate.drills.alerts.evaluation import judge_alerts, sort_rules
 from quorate.drills.alerts.report import Alert
 from quorate.drills.deploy import Deployed, DeployedWorld, create_manifest, deploy
 from quorate.drills.drill import Drill
@@ -32,7 +31,6 @@ from quorate.model.evidence import Evidence
 from quorate.model.finding import Finding, Observed, Proof, Simulated, Unknown
 from quorate.model.fix import Edit, ObjectRef
 from quorate.model.manifests import Manifest
-from quorate.monitoring.promtool import Promtool, PromtoolError
 from quorate.simulator.cluster_copy import copy_cluster
 from quorate.simulator.world import World, WorldConfig, create_world
 from quorate.software.entry import added
@@ -188,6 +186,9 @@ class WorldSimulator:
         return self.deploy(objects).workloads
 
     def alerts(self, objects: Sequence[Obj], workload: str, drill: Drill, groups: Sequence[Obj]) -> Sequence[Alert]:
+        from quorate.drills.alerts.evaluation import judge_alerts, sort_rules  # they load all metrics
+        from quorate.monitoring.promtool import Promtool, PromtoolError
+
         self.used_promtool = True
         try:
             engine, rules, deployed = Promtool(), sort_rules(groups), self.deploy(objects)

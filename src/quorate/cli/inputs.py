@@ -172,15 +172,16 @@ class Source(ManifestOptions):
 
     def read_environments(self, on_progress: Callable[[str], None]) -> list[Evidence]:
         """Check the options, and read. Raises QuorateError."""
-        from quorate.audit.reading import read_cluster
-        from quorate.sources.dump import reader as dump
-
         self.check()
         on_progress("reading")
         version = self.kubernetes_version.removeprefix("v")
         if self.dump:
+            from quorate.sources.dump import reader as dump
+
             found = [replace(dump.read(self.dump, self.namespace or "", as_lists=True), version=version)]
         elif self.is_cluster:
+            from quorate.audit.reading import read_cluster
+
             namespace = None if self.everywhere else self.current_namespace
             found = [read_cluster(self.cluster, namespace, version=version, on_progress=on_progress)]
         else:

@@ -18,17 +18,22 @@ def selector_of_members(objects: Sequence[Obj], spec: Application, stateful_set:
     own = sets_of_members(objects, spec, stateful_set)
     titles = {title_of(o) for o in own}
     namespace = namespace_of(stateful_set)
-    strangers = [
-        t for o in objects if title_of(o) not in titles and (t := pod_labels(o)) and namespace_of(o) == namespace
-    ]
+
+    def strangers(selector: Obj) -> list[dict[str, str]]:
+        """Of other workloads only those count whose pods it selects."""
+        wanted = (selector.get("matchLabels") or {}).items()
+        alike = ((o, labels) for o in objects if (labels := pod_labels(o)) and wanted <= labels.items())
+        return [labels for o, labels in alike if title_of(o) not in titles and namespace_of(o) == namespace]
+
     if len(own) == 1:
         selector = own[0]["spec"]["selector"]
-        return _without(strangers, dict(selector), pod_labels(own[0])) or dict(selector)
+        return _without(strangers(selector), dict(selector), pod_labels(own[0])) or dict(selector)
     # The labels of selectors never change; others may contain a version, and pods of two revisions would not see each other.
     constant = set.intersection(*(set(o["spec"]["selector"].get("matchLabels") or {}) for o in own))
     labels = {k: v for o in own for k, v in pod_labels(o).items()}
     common = {k: v for k, v in labels.items() if k in constant and all(pod_labels(o).get(k) == v for o in own)}
-    return _without(strangers, {"matchLabels": common}, labels) if common else None
+    selector = {"matchLabels": common}
+    return _without(strangers(selector), selector, labels) if common else None
 
 
 def _without(strangers: Sequence[dict[str, str]], selector: Obj, labels: dict[str, str]) -> Obj | None:

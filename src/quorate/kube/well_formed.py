@@ -3,7 +3,7 @@
 Values of a type that the API does not have at their place are left out, as are items of lists that lack what they require.
 """
 
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable
 from typing import Any
 
 from quorate.kube import Obj, api_resources
@@ -50,39 +50,27 @@ def well_formed(obj: Obj, note: Note) -> Obj:
 
 
 def _checked(shape: Type, value: Any, path: str, note: Note) -> Any:
-    """Return the value without its wrong parts; _WRONG if it is wrong itself."""
-    match shape.kind:
-        case "any":
-            return value
-        case "scalar":
-            types = SCALARS.get(shape.scalar, (str,))
-            return value if isinstance(value, types) and (bool in types or not isinstance(value, bool)) else _WRONG
-        case "list" if isinstance(value, list) and shape.element is not None:
-            parts = ((f"{path}[{i}]", shape.element, v) for i, v in enumerate(value))
-            return [v for _, v in _right(parts, note) if not _lacks(shape.element, v)]
-        case "map" if isinstance(value, dict) and shape.element is not None:
-            element = shape.element
-            return {
-                p[len(path) + 1 :]: v for p, v in _right(((f"{path}.{k}", element, v) for k, v in value.items()), note)
-            }
-        case "object" if isinstance(value, dict):
-            out = {k: v for k, v in value.items() if k not in shape.fields}
-            prefix = f"{path}." if path else ""
-            known = ((prefix + k, shape.fields[k].type, v) for k, v in value.items() if k in shape.fields)
-            return out | {p[len(prefix) :]: v for p, v in _right(known, note)}
-    return _WRONG
-
-
-def _right(parts: Iterable[tuple[str, Type, Any]], note: Note) -> Iterator[tuple[str, Any]]:
-    """Yield the path and the checked value of each part that is right. Null counts as absent."""
-    for path, shape, value in parts:
-        if value is None:
-            continue
-        found = _checked(shape, value, path, note)
-        if found is _WRONG:
-            note(path)
-        else:
-            yield path, found
+    """Return the value without its wrong parts; _WRONG if it is wrong itself. Null counts as absent."""
+    kind, element = shape.kind, shape.element
+    types = SCALARS.get(shape.scalar, (str,)) if kind == "scalar" else ()
+    if kind == "any" or (isinstance(value, types) and (bool in types or not isinstance(value, bool))):
+        return value
+    if kind == "list" and isinstance(value, list) and element is not None:
+        items = (_checked(element, item, f"{path}[{i}]", note) for i, item in enumerate(value) if item is not None)
+        return [item for item in items if item is not _WRONG and not _lacks(element, item)]
+    if kind not in ("map", "object") or not isinstance(value, dict):
+        note(path)
+        return _WRONG
+    out, prefix = (
+        {key: item for key, item in value.items() if element is None and key not in shape.fields},
+        path and f"{path}.",
+    )
+    for key, item in value.items():
+        if item is not None and key not in out:
+            found = _checked(element or shape.fields[key].type, item, f"{prefix}{key}", note)
+            if found is not _WRONG:
+                out[key] = found
+    return out
 
 
 def _lacks(shape: Type, value: Any) -> bool:

@@ -121,9 +121,9 @@ def merge_environments(items: Iterable[T], key: Callable[[T], Hashable] = lambda
     merged: dict[Hashable, tuple[Any, dict[str, None]]] = {}
     item: Any
     for item in items:
-        _, names = merged.setdefault(key(replace(item, environments=())), (item, {}))
+        _, names = merged.setdefault(key(replace(item, environments=()) if item.environments else item), (item, {}))
         names.update(dict.fromkeys(item.environments))
-    return tuple(replace(item, environments=tuple(names)) for item, names in merged.values())
+    return tuple(replace(item, environments=tuple(names)) if names else item for item, names in merged.values())
 
 
 def split_environments(items: Iterable[T]) -> list[T]:

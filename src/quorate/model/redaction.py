@@ -184,7 +184,7 @@ def sanitize(text: str) -> str:
 
 def printable(text: str) -> str:
     """Remove escape sequences, and replace other control characters but tab and newline with U+FFFD."""
-    return text if text.isprintable() else _CONTROL.sub("\ufffd", _ESCAPE_SEQUENCE.sub("", text))
+    return text if text.replace("\n", "").isprintable() else _CONTROL.sub("\ufffd", _ESCAPE_SEQUENCE.sub("", text))
 
 
 def redact(text: str) -> str:
@@ -204,7 +204,9 @@ def sanitize_data(value: Any, name: str = "") -> Any:
     """Return dicts, dataclasses, lists and scalars as plain data, with every key and string sanitized. `name`: the value's key."""
     if isinstance(value, str):
         return MASK if is_secret(name, value) else sanitize_code(value) if name == "commands" else sanitize(value)
-    if is_dataclass(value):
+    if value is None or isinstance(value, int):
+        return value
+    if not isinstance(value, dict | list) and is_dataclass(value):
         value = {field.name: getattr(value, field.name) for field in fields(value)}
     if isinstance(value, Mapping):
         variable = value.get("name")  # as in the env of a container

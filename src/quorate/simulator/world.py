@@ -21,7 +21,6 @@ from quorate.simulator.apiserver.server import ApiServer
 from quorate.simulator.apiserver.store import Change, Store
 from quorate.simulator.bootstrap import create_bootstrap_objects, create_snapshot_class, create_snapshot_crds
 from quorate.simulator.checkpoint import Checkpoint
-from quorate.simulator.controllers.registry import all_controllers
 from quorate.simulator.faults.fault import ActiveFault
 from quorate.simulator.faults.injector import FaultInjector
 from quorate.simulator.loop import RandomStreams, SimulationLoop
@@ -61,6 +60,8 @@ class World:
         lag = self.rng.stream("lag") if config.lag else None
         self.informer = SharedInformer(self.loop, self.store.objects, config.lag, lag)
         self.store.subscribe(self.informer.on_commit)
+        from quorate.simulator.controllers.registry import all_controllers  # an audit from the cache needs none
+
         controllers = all_controllers(
             config.node_monitor_grace_period,
             config.leader_election,

@@ -63,14 +63,19 @@ def cache_folder() -> Path:
 
 @cache
 def code_version() -> str:
-    """Return a hash of this package's code and data files, and of Python's version."""
-    digest, package = sha256(sys.version.encode()), os.path.dirname(os.path.dirname(__file__))
+    """Return a hash of this package's code and data files, and of Python's version. They are read only if one was touched."""
+    package, paths, stamps = os.path.dirname(os.path.dirname(__file__)), list[str](), list[object]()
     for folder, folders, files in os.walk(package):
         folders[:] = sorted(set(folders) - {"__pycache__"})
         for name in sorted(name for name in files if not name.endswith(".pickle")):  # compiled from the others
-            with suppress(OSError), open(path := os.path.join(folder, name), "rb") as file:
-                digest.update(os.fsencode(path.removeprefix(package)) + sha256(file.read()).digest())
-    return digest.hexdigest()
+            with suppress(OSError):
+                status = os.stat(path := f"{folder}/{name}")
+                stamps.append((path, status.st_size, status.st_ctime_ns))
+                paths.append(path)
+    if (version := load(key := cache_key(sys.version, repr(stamps), versioned=False))) is None:
+        contents = (part for path in paths for part in (path.removeprefix(package), Path(path).read_bytes()))
+        store(key, version := cache_key(sys.version, *contents, versioned=False).encode())
+    return version.decode()
 
 
 def cache_key(*parts: str | bytes, versioned: bool = True) -> str:

@@ -343,7 +343,7 @@ def _not_spread(group: MemberGroup) -> Finding | None:
         message = f"its rules let most of {group.text} share a zone"
     elif rules:
         message, severity = f"spreading {group.text} over zones is only preferred", "note"
-    elif not scope.is_live and not _names_zones(scope):
+    elif not scope.is_live and not scope.cached(f"{scope.namespace} names zones", lambda: _names_zones(scope)):
         if application.rules.votes < 2:
             return None
         message, severity = f"if the cluster has zones, nothing spreads {group.text} over them", "note"

@@ -5,6 +5,7 @@ from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from functools import cache
+from operator import itemgetter
 from pathlib import Path
 from typing import Any
 
@@ -17,7 +18,7 @@ from quorate.model.manifests import Chart, Manifest, ValuesPlace, is_written, sp
 from quorate.model.operators.fixes import pointer_keys
 from quorate.sources.manifests.files import read_bytes
 from quorate.sources.manifests.yaml_edits import EditError, Key, line_of, value_in
-from quorate.system.cache import content_key, load_as, store_value
+from quorate.system.cache import cache_key, load_as, store_value
 
 Texts = Callable[[str], str]
 """Returns the text of a file."""
@@ -102,10 +103,21 @@ def _leads_to(keys: Sequence[str], path: Sequence[Key], tree: Any) -> bool:
 def with_lines(findings: Sequence[Finding], given: Evidence) -> list[Finding]:
     """Return the findings, each with the line that its fix changes as its place, or the nearest that is written yet."""
     texts = cache(lambda file: decode(read_bytes(Path(file))) if Path(file).is_file() else "")
+    # To parse each file again would take a fifth of an audit whose proofs are in the cache.
+    entry = cache_key("lines", str(Path.cwd()), given.source, given.environment)
+    known, used = load_as(dict[str, int], entry) or {}, dict[str, int]()
+
+    def line_in(at: ValuesPlace, paths: Sequence[tuple[Key, ...]]) -> int:
+        text = texts(at.file)
+        if (key := cache_key(text, repr((at, paths)))) not in known:
+            known[key] = max((line_of(text, at.line, (*at.path, *p)) for p in paths or [()]), key=itemgetter(0))[1]
+        return used.setdefault(key, known[key])
+
     placed = list(findings)
-    for number, finding in enumerate(findings if not given.is_live else ()):
+    for number, finding in sorted(enumerate(() if given.is_live else findings), key=lambda pair: pair[1].place):
         with suppress(OSError, EditError, YamlError):
-            placed[number] = _with_line(finding, given, texts)
+            placed[number] = _with_line(finding, given, texts, line_in)
+    store_value(entry if used else None, used)
     return placed
 
 
@@ -140,7 +152,9 @@ def _in_template(finding: Finding, texts: Texts) -> Finding:
     return replace(finding, place=f"{finding.place}:{len(text[: found.end()].splitlines())}") if found else finding
 
 
-def _with_line(finding: Finding, given: Evidence, texts: Texts) -> Finding:
+def _with_line(
+    finding: Finding, given: Evidence, texts: Texts, line_in: Callable[[ValuesPlace, Sequence[tuple[Key, ...]]], int]
+) -> Finding:
     offer, change = finding.fix.values, next((c for c in finding.fix.edits if c.old is not None), None)
     manifest = manifest_of(change, finding, given) if change else discovery.manifest_of(given, finding.subject)
     paths: list[tuple[Key, ...]] = []
@@ -169,10 +183,4 @@ def _with_line(finding: Finding, given: Evidence, texts: Texts) -> Finding:
             finding = replace(finding, fix=replace(finding.fix, steps=tuple(steps)))
     if at is None or not texts(at.file):
         return _in_template(finding, texts)
-    # To parse each file again would take a fifth of an audit whose proofs are in the cache.
-    if (line := load_as(int, key := content_key(line_of, texts(at.file), at.line, at.path, paths))) is None:
-        _, line = max(
-            (line_of(texts(at.file), at.line, (*at.path, *p)) for p in paths or [()]), key=lambda pair: pair[0]
-        )
-        store_value(key, line)
-    return replace(finding, place=f"{at.file}:{line}")
+    return replace(finding, place=f"{at.file}:{line_in(at, paths)}")

@@ -116,6 +116,7 @@ Key = str | int
 """A key of a map; the position or the name of an item of a list."""
 
 
+@lru_cache(maxsize=8)
 def _document_at(text: str, line: int) -> tuple[Node, str, int] | None:
     """Return the document that has this line or follows it: (its root, its text, the line on which that begins)."""
     parts = _documents(text)

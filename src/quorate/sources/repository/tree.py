@@ -30,6 +30,8 @@ VISIBLE = (".k8s", ".kubernetes", ".helm", ".kustomize", ".manifests", ".deploy"
 MAX_FILE = 32 << 20
 """Bytes. The largest bundles of CustomResourceDefinitions have about 10 MB."""
 MAX_DEPTH = 100
+SMALL_FILE = 16 << 10
+"""Characters. Several tools look at each file, so these are kept."""
 KIND = r"""kind["']? *[:=] *["']?(\w+)"""
 
 Ignores = tuple[tuple[str, "GitIgnoreSpec"], ...]
@@ -55,6 +57,7 @@ class Repository:
         self._start = "" if absolute else os.getcwd()
         self._resolved: dict[tuple[Path, str], Path] = {}
         self._real_folder = cache(os.path.realpath)
+        self._texts: dict[Path, str] = {}
         self._kinds: dict[Path, frozenset[str]] = {}
         self._documents: dict[Path, tuple[list[Manifest], list[NotAnObjectError]]] = {}
         self._objects: dict[tuple[str, bool], list[Manifest]] = {}
@@ -117,7 +120,9 @@ class Repository:
 
     def text(self, file: Path) -> str:
         """Raises FileError."""
-        return decode(self.read(file))
+        if (text := self._texts.get(file)) is None and len(text := decode(self.read(file))) <= SMALL_FILE:
+            self._texts[file] = text
+        return text
 
     def findall(self, pattern: str, files: Iterable[Path]) -> Iterator[str]:
         """Yield the matches of a regular expression with at most one group. Files that cannot be read have none."""
