@@ -103,6 +103,14 @@ def test_errors_have_the_line_of_the_file(text: str, line: int, problem: str) ->
     assert error.value.line == line
 
 
+@pytest.mark.parametrize(
+    "text", ['{"a": [1, "2", null, true]}', '{"a": 1, "a": 2}', '{"a": 1.0}', '{"a": NaN}', "{a: 1}"]
+)
+def test_json_between_separators_is_read_as_yaml(text: str) -> None:
+    quick, slow = (list(documents(f"a: 1\n---\n{start}{text}\n"))[1] for start in ("", " "))
+    assert repr((quick.value, quick.line, quick.duplicates)) == repr((slow.value, slow.line, slow.duplicates))
+
+
 def test_a_big_document_may_have_an_alias() -> None:
     read = load("a: &a [1]\nb: *a\nc: [" + "1," * 5000 + "]\n")
     assert read["b"] == [1] and len(read["c"]) == 5000

@@ -70,6 +70,7 @@ NO_SERVERS = frozenset(
         "operator",
         "pgadmin",
         "pgbouncer",
+        "pixy",
         "plane",
         "plugin",
         "producer",

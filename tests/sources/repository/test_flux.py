@@ -123,6 +123,21 @@ def test_a_cluster_patches_its_own_kustomization() -> None:
     assert replicas(read(files)["one"]) == {"/db": 3}
 
 
+def test_clusters_get_their_paths_and_variables_from_patches_of_one_base() -> None:
+    files: dict[str, Any] = {
+        "base/kustomization.yaml": {"resources": ["sync.yaml", "apps.yaml"]},
+        "base/sync.yaml": kustomization("flux-system", ""),
+        "base/apps.yaml": kustomization("apps", "./apps/${NAME}"),
+    }
+    for name, count in (("one", 1), ("two", 2)):
+        patch = kustomization("flux-system", f"./clusters/{name}", postBuild={"substitute": {"NAME": name}})
+        del patch["spec"]["sourceRef"]
+        own = {"resources": ["../../base"], "patches": [{"path": f"../../patches/{name}.yaml"}]}
+        files |= {f"patches/{name}.yaml": patch, f"clusters/{name}/kustomization.yaml": own}
+        files[f"apps/{name}/db.yaml"] = stateful_set(replicas=count)
+    assert {name: replicas(given) for name, given in read(files).items()} == {"one": {"/db": 1}, "two": {"/db": 2}}
+
+
 def test_only_a_decisive_unknown_keeps_a_workload_from_being_judged() -> None:
     secret = settings("Secret", "secrets", N=SOPS, PASSWORD=SOPS, PORT=SOPS, IP=SOPS) | {"sops": {"mac": SOPS}}
     apps = kustomization("apps", "apps", postBuild={"substituteFrom": [{"kind": "Secret", "name": "secrets"}]})
@@ -131,6 +146,7 @@ def test_only_a_decisive_unknown_keeps_a_workload_from_being_judged() -> None:
     budget = {"minAvailable": "${N}", "selector": {"matchLabels": {"app": "budget"}}}
     objects = (
         stateful_set("harmless", "${OTHER:=2}", "${IP}/postgres:16", env=env, ports=[{"containerPort": "${PORT}"}]),
+        stateful_set("memory", resources={"requests": {"memory": "2Gi"}, "limits": {"memory": "${N}"}}),
         resource("v1", "Service", "db", "", spec=service),
         resource("v1", "Secret", "db", "", data={"password": "${PASSWORD}"}),
         stateful_set("count", "${N:=1}"),
@@ -139,7 +155,7 @@ def test_only_a_decisive_unknown_keeps_a_workload_from_being_judged() -> None:
         resource("policy/v1", "PodDisruptionBudget", "db", "", spec=budget),
     )
     given = read(cluster("one", apps, secret) | {"apps/all.yaml": objects})["one"]
-    assert replicas(given) == {"/harmless": 2}
+    assert replicas(given) == {"/harmless": 2, "/memory": 1}
     assert [n.name for n in given.not_judged if n.stateful == "yes"] == [
         f"StatefulSet/{n}" for n in ("count", "image", "budget")
     ]

@@ -26,12 +26,24 @@ from quorate.sources.repository.unknown_values import placeholder, without_unkno
 
 KUSTOMIZATION = ("kustomize.toolkit.fluxcd.io", "Kustomization")
 RESOURCE_SET = ("fluxcd.controlplane.io", "ResourceSet")
+OWN_SOURCE = {"kind": "GitRepository", "name": BOOTSTRAP}
 INSTANCE = (("spec",), ("spec", "values", "instance"), ("instance",))
 """Where flux-operator is configured: in a FluxInstance, in a HelmRelease of its chart, in a file of values."""
 VARIABLE = r"\$\{([A-Za-z_]\w*)(:?[-=])?"
 """A variable's name, and whether it has a default."""
 MASKED = r"\*\*SOPS\*\*|KipTT1BTKio="
-GENERIC_FOLDERS = ("clusters", "cluster", "kubernetes", "k8s", "flux", "flux-system", "gitops", "config", "setup")
+GENERIC_FOLDERS = (
+    "clusters",
+    "cluster",
+    "kubernetes",
+    "k8s",
+    "flux",
+    "flux-system",
+    "gotk",
+    "gitops",
+    "config",
+    "setup",
+)
 """They are no part of the name of a cluster."""
 BUILD_FIELDS = ("targetNamespace", "namePrefix", "nameSuffix", "commonMetadata", "images", "patches")
 
@@ -54,21 +66,23 @@ def find(repository: Repository) -> Declared:
 def _bootstrapped(repository: Repository) -> Iterator[tuple[Path, Manifest]]:
     """Yield the folders of clusters, each with its Kustomization: that of flux bootstrap, or the one that flux-operator makes."""
     roots = []
-    for file in (
-        f for f in repository.files if f.suffix == ".yaml" and repository.mentions([f], ["  sync:", '"sync"'])
-    ):
+    for file in (f for f in repository.files if f.suffix == ".yaml" and any(repository.findall('sync[:"]', [f]))):
         documents = [m.obj for m in repository.manifests(file)]
         with suppress(RenderError):
             for document in documents or [repository.mapping(file)]:
                 path = next(filter(None, (mapping_at(document, *keys, "sync").get("path") for keys in INSTANCE)), "")
-                spec = {"path": path, "sourceRef": {"kind": "GitRepository", "name": BOOTSTRAP}}
+                spec = {"path": path, "sourceRef": OWN_SOURCE}
                 is_flux = "fluxcd" in str(document.get("apiVersion", "fluxcd"))
                 roots += [Manifest(f"{repository.shown(file)}:1", _object(BOOTSTRAP, spec))] if path and is_flux else []
-    for root in (*roots, *(m for m in repository.objects(*KUSTOMIZATION) if name_of(m.obj) == BOOTSTRAP)):
+    roots += [m for m in repository.objects(*KUSTOMIZATION) if name_of(m.obj) == BOOTSTRAP]
+    specs = [(root, mapping_at(root.obj, "spec")) for root in roots]
+    # Patches may give each cluster its path, and their base none. Of two for one folder the later counts, so patches come first.
+    specs = [pair for pair in specs if pair[1].get("path")] or [pair for pair in specs if "sourceRef" in pair[1]]
+    for root, spec in sorted(specs, key=lambda pair: "sourceRef" in pair[1]):
         with suppress(RenderError):
-            path = str(mapping_at(root.obj, "spec").get("path") or "")
+            path = str(spec.get("path") or "")
             folder = folder_in(repository, checkout_of(repository, root, "", path), path)
-            if "sourceRef" in mapping_at(root.obj, "spec") and any(map(folder.is_relative_to, repository.scope)):
+            if any(map(folder.is_relative_to, repository.scope)):
                 yield folder, root
 
 
@@ -113,7 +127,7 @@ def _cluster_name(repository: Repository, folder: Path) -> str:
 def kustomization(manifest: Manifest, context: Context) -> Iterator[Unit]:
     """Declare what a Kustomization applies. One that is suspended counts: it will be applied when it is resumed."""
     repository, spec = context.repository, spec_of(manifest.obj)
-    folder = folder_of(context, manifest, spec["sourceRef"], spec.get("path") or ".")
+    folder = folder_of(context, manifest, spec.get("sourceRef") or OWN_SOURCE, spec.get("path") or ".")
     components = components_of(repository, folder, spec)
     overlay = Overlay(repository, folder, components)
     built = {field: spec[field] for field in BUILD_FIELDS if spec.get(field)} | {"components": components}

@@ -33,7 +33,7 @@ from quorate.sources.repository.units import Rendered, Tool, Unit
 from quorate.sources.repository.unknown_values import PREFIX, decisive_unknown, without_unknown
 
 SUFFIXES = (".yaml", ".yml", ".gotmpl")
-STATE = lazy_regex(r"(?m)^(helmfiles|bases|releases):")
+STATE = lazy_regex(r"\n(helmfiles|bases|releases):")
 RELEASE = lazy_regex(r"""(?m)^[ -]*\{? *name: *["']?([\w.-]+)["']? *(?:$|[,#])""")
 NOT_APPLIED = ("postRenderer", "transformers", "dependencies")
 """Fields that change the output of a chart in ways that only helmfile knows."""
@@ -61,7 +61,7 @@ def _keys_of_state(repository: Repository, file: Path) -> set[str]:
     if not file.name.endswith(SUFFIXES) or file.name.lower().startswith(("values", "kustomization")):
         return set()
     with suppress(FileError):
-        if (keys := set(STATE.findall(text := repository.text(file)))) and not re.search("(?m)^kind:", text):
+        if (keys := set(STATE.findall("\n" + (text := repository.text(file))))) and not re.search("(?m)^kind:", text):
             is_named = file.name.startswith("helmfile") or file.parent.name == "helmfile.d"
             return keys if is_named or "helmfiles" in keys or re.search(r"\bchart:", text) else set()
     return set()

@@ -3,6 +3,7 @@
 import os
 import re
 from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
 from functools import partial
 from pathlib import Path
 
@@ -97,7 +98,7 @@ def _objects(repository: Repository, file: Path, text: str) -> Rendered:
         stateful: Stateful = "yes" if unread.stateful_in(text) == "yes" else "maybe"  # kubectl would fail, too
         return [NotJudged(name, name + line, problem, Fix("Repair the manifest"), stateful)]
     if not objects and "StatefulSet" in repository.kinds(file) and "containers" in text:  # as in a task of Ansible
-        return [unread.template(name, name, text, "with a StatefulSet inside")]
+        return [replace(unread.template(name, name, text, "with a StatefulSet inside"), stateful="maybe")]
     return objects
 
 

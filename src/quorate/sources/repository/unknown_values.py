@@ -25,7 +25,7 @@ UNKNOWN = lazy_regex(rf"(?:{PREFIX}|\$\{{)([\w-]+)[^/]*$|^ENC\[")
 """A placeholder, a variable that nothing has substituted, or what SOPS has encrypted. A registry does not say what runs."""
 DECISIVE = lazy_regex(
     r"(?i)(replicas?|count|instances|members|size|storage|storageClass(Name)?|accessModes?|available|topologyKey"
-    r"|policy|seconds|cpu|memory|schedule|enabled|mode|architecture|image(Name)?|repository)$"
+    r"|policy|seconds|schedule|enabled|mode|architecture|image(Name)?|repository)$"
 )
 """Keys of objects, and of the values of charts, on which a verdict may rest."""
 HARMLESS = lazy_regex(r"(?i)(annotations|labels|env|ingress|routes?|service|secrets?|auth|oidc|smtp|ldap)$")
@@ -54,9 +54,10 @@ def leaves(value: Any, path: tuple[str, ...] = ()) -> Iterator[tuple[tuple[str, 
 
 
 def typed(value: Any, key: str = "") -> Any:
-    """Return it with numbers and addresses for the placeholders that stand for such."""
+    """Return it with numbers and addresses for the placeholders that stand for such, and without unknown requests and limits."""
     if isinstance(value, dict):
-        return {own: typed(item, own) for own, item in value.items()}
+        known = (own for own in value if own not in ("cpu", "memory") or not UNKNOWN.search(str(value[own])))
+        return {own: typed(value[own], own) for own in known}
     if isinstance(value, list):
         return [typed(item, key) for item in value]
     if isinstance(value, str) and PREFIX in value:
