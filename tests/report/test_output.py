@@ -39,8 +39,8 @@ def test_a_masked_diff_says_that_it_is_no_patch(capsys: pytest.CaptureFixture[st
     assert "may not apply" in capsys.readouterr().err
 
 
-@pytest.mark.parametrize(("verbose", "count", "last"), [(False, 3, "and 2 more: add -v"), (True, 4, "other")])
+@pytest.mark.parametrize(("verbose", "count", "last"), [(False, 3, "and 12 more: add -v"), (True, 14, "other")])
 def test_warnings_that_end_alike(capsys: pytest.CaptureFixture[str], verbose: bool, count: int, last: str) -> None:
-    output.warn_of_some([*(f"Secret {name}: it is assumed to exist" for name in "abc"), "other"], verbose)
+    output.warn_of_some([*(f"Secret {name}: it is assumed to exist" for name in range(13)), "other"], verbose)
     lines = capsys.readouterr().err.splitlines()
     assert (len(lines), lines[-1]) == (count, f"warning: {last}")

@@ -17,7 +17,7 @@ from quorate.report.document import Block, Document, Paragraph, Span, Style
 if TYPE_CHECKING:
     from rich.console import Console
 
-MAX_WARNINGS, MAX_ALIKE = 12, 2
+MAX_WARNINGS = 12
 
 
 def echo(text: str = "", *, err: bool = False, end: str = "\n", style: Style = "", redact: bool = True) -> None:
@@ -36,13 +36,11 @@ def warn(*warnings: str) -> None:
 
 
 def warn_of_some(warnings: Sequence[str], verbose: bool) -> None:
-    """A repository may have hundreds, which would bury the report: of those that end alike, one is printed."""
-    alike: dict[object, list[str]] = {}
-    for text in warnings:
-        alike.setdefault(text if verbose else tuple(text.split()[-5:]), []).append(text)
-    shown = [text for own in alike.values() for text in (own[:1] if own[MAX_ALIKE:] else own)]
-    shown = shown if verbose else shown[:MAX_WARNINGS]
-    warn(*shown, *[f"and {len(warnings) - len(shown)} more: add -v"] * (len(shown) < len(warnings) and not verbose))
+    """A repository may have hundreds, which would bury the report: then of those that end alike, one is printed."""
+    shown = warnings
+    if len(warnings) > MAX_WARNINGS and not verbose:
+        shown = [*{tuple(text.split()[-5:]): text for text in warnings}.values()][:MAX_WARNINGS]
+    warn(*shown, *[f"and {len(warnings) - len(shown)} more: add -v"] * (len(shown) < len(warnings)))
 
 
 def say(*text: str | Span, err: bool = False) -> None:

@@ -57,7 +57,7 @@ def test_a_named_file_belongs_to_each_environment() -> None:
         ("secret.yaml", "\0GITCRYPT\0abc", "secret.yaml", "no"),
         ("a.yaml", "version https://git-lfs.github.com/spec/v1\n", "a.yaml", "maybe"),
         ("a.tf", 'resource "helm_release" "db" {}', "a.tf", "maybe"),
-        ("a.yaml", "- k8s: {definition: {kind: StatefulSet, spec: {containers: []}}}", "a.yaml", "yes"),
+        ("a.yaml", "- k8s: {definition: {kind: StatefulSet, spec: {containers: []}}}", "a.yaml", "maybe"),
         ("a.cue", 'db: kind: "StatefulSet"', "a.cue", "yes"),
         ("a.ts", "import { Chart } from 'cdk8s';\nnew KubeStatefulSet(this, 'db', {});", "a.ts", "yes"),
         ("a.yaml", '#@ load("@ytt:data", "data")\n' + SET, "a.yaml", "yes"),

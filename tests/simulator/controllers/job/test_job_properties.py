@@ -71,6 +71,8 @@ def test_every_pod_is_counted_exactly_once(
     for what, n in moves:
         running = [p for p in on.pods() if p["status"]["phase"] in ("Running", "Pending")]
         pod = running[n % len(running)] if running else None
+        if pod and "succeed" in what and pod["metadata"].get("deletionTimestamp") and replacement != "Failed":
+            continue  # by this policy a terminating pod has failed, however it ends
         match what:
             case "go":
                 on.go(n * MILLISECOND)
