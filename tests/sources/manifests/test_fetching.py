@@ -14,6 +14,7 @@ from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 
 import pytest
+from tests.sources.repository.gitops import resource
 
 from quorate.model.manifests import Chart, ChartReference, RenderOptions
 from quorate.sources.manifests import fetching
@@ -21,6 +22,7 @@ from quorate.sources.manifests.chart_files import unpacked
 from quorate.sources.manifests.fetching import fetch_chart
 from quorate.sources.manifests.programs import RenderError
 from quorate.sources.manifests.rendering import render
+from quorate.sources.repository.reader import read_environments
 from quorate.system.cache import cache_folder
 
 pytestmark = pytest.mark.skipif(not shutil.which("helm"), reason="helm is not installed")
@@ -295,3 +297,48 @@ def test_dependencies_are_added_in_a_copy(server: str, tmp_path: Path) -> None:
     assert sorted((tmp_path / "repo").rglob("*")) == before
     with pytest.raises(RenderError, match=r"the chart mq ~3\.1 cannot be pulled"):
         render(Chart(str(shop)))
+
+
+def test_releases_of_flux_and_argo_are_pulled_and_then_read_offline(
+    server: str, registry: tuple[str, str], tmp_path: Path
+) -> None:
+    host, flux = registry[0], "source.toolkit.fluxcd.io/v1"
+    helm("registry", "login", host, "--plain-http", "--username=ann", "--password=open-sesame")
+    by_http = {
+        "chart": {"spec": {"chart": "db", "version": "1.10.0", "sourceRef": {"kind": "HelmRepository", "name": "a"}}}
+    }
+    application = {
+        "source": {"repoURL": f"{server}/public", "chart": "db", "targetRevision": "1.9.0"},
+        "destination": {"server": "https://kubernetes.default.svc", "namespace": "c"},
+    }
+    objects = (
+        resource(flux, "HelmRepository", "a", "a", spec={"url": f"{server}/public"}),
+        resource(
+            flux,
+            "OCIRepository",
+            "b",
+            "b",
+            spec={"url": f"oci://{host}/charts/db", "insecure": True, "ref": {"tag": "1.0.0"}},
+        ),
+        resource("helm.toolkit.fluxcd.io/v2", "HelmRelease", "a", "a", spec=by_http),
+        resource(
+            "helm.toolkit.fluxcd.io/v2",
+            "HelmRelease",
+            "b",
+            "b",
+            spec={"chartRef": {"kind": "OCIRepository", "name": "b"}},
+        ),
+        resource("argoproj.io/v1alpha1", "Application", "c", "argocd", spec=application),
+    )
+    (folder := tmp_path / "apps").mkdir()
+    (folder / "all.yaml").write_text("\n---\n".join(map(json.dumps, objects)))
+
+    def versions(options: RenderOptions) -> dict[str, str]:
+        next_run()
+        services = (
+            s["metadata"] for e in read_environments([str(folder)], options=options) for s in e.list("services")
+        )
+        return {meta["namespace"]: meta["labels"]["v"] for meta in services}
+
+    assert versions(OFFLINE) == {}
+    assert versions(ONLINE) == versions(OFFLINE) == {"a": "1.10.0", "b": "1.0.0", "c": "v1.9.0"}
