@@ -130,7 +130,10 @@ _FORMS = (
     ),
     ("auth", rf"\b(?:masterauth|AUTH(?= \S+$|[\"'] ))(?:[\"'],?)? +(?!(?:is|in|and|or|of|to|failed)\b){_ARGUMENT}"),
     ("auth", rf"""\bAUTH"? "?[\w-]+"? "?{_NO_WORD}"""),
-    ("", rf"(?i)(?:password|bindpw|(?<!revision )identified by|unseal key \d+:)[ \t]+{_NO_WORD}"),
+    *(
+        (hint, rf"(?i)(?:password|bindpw|(?<!revision )identified by|unseal key \d+:)[ \t]+{_NO_WORD}")
+        for hint in ("password", "bindpw", "identified by", "unseal key")
+    ),
     ("password", rf"(?i)password (?:is generated )?for [^\n:]{{1,60}}?(?: is:?|:) {_NO_WORD}"),
     ("password", r"(?i)password: [|>]-?\n +(?P<bare>\S+)"),
     (":5432:", r"(?m):5432:[\w*-]+:[\w*-]+:(?P<bare>\S+)$"),
@@ -263,8 +266,8 @@ _redact_cached = lru_cache(maxsize=4096)(_redact)
 def _secrets(text: str) -> Iterator[tuple[int, int]]:
     """Yield the start and the end of each secret. They may overlap."""
     lower = text.lower()
-    for hint, pattern in _PATTERNS:
-        for match in pattern.finditer(text) if hint in lower else ():
+    for pattern in [pattern for hint, pattern in _PATTERNS if hint in lower]:
+        for match in pattern.finditer(text):
             yield from _value_span(match)
     position = 0
     for name in _NAME.finditer(text) if _NAME_HINT.search(lower) else ():

@@ -29,6 +29,8 @@ def short_lived_world() -> Iterator[None]:
     """Collect once, when the world that is made here is garbage. Before, the collector would visit it several times in vain."""
     was_enabled = gc.isenabled()
     gc.disable()
+    gc.freeze()
+    gc.unfreeze()  # what exists already counts as old, and is not visited
     try:
         yield
     finally:

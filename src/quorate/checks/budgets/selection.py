@@ -80,7 +80,11 @@ class Budget:
 
 def budgets_of(scope: Scope, *, at_minimum: bool = False) -> list[Budget]:
     """Return the valid budgets. `at_minimum`: with as few pods as autoscalers may leave."""
-    return counted(scope, at_minimum=at_minimum) if scope.workloads and scope.list(BUDGETS) else []
+    if not (scope.workloads and scope.list(BUDGETS)):
+        return []
+    return [
+        *scope.cached(f"budgets in {scope.namespace}, {at_minimum=}", lambda: counted(scope, at_minimum=at_minimum))
+    ]
 
 
 def counted(scope: Scope, *, at_minimum: bool = False) -> list[Budget]:
