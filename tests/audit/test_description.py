@@ -180,7 +180,7 @@ def test_a_readiness_probe_stays_if_something_waits_for_it(
         container["readinessProbe"] = {"tcpSocket": {"port": 2181}, "initialDelaySeconds": delay}
 
     description = Describer().describe(release(change=probed))
-    assert description is not None and ("readinessProbe" in str(description.for_steps(steps))) == is_kept
+    assert description is not None and ("readinessProbe" in str(description.for_steps(steps)[-1])) == is_kept
 
 
 def test_only_pods_with_zonal_volumes_and_no_other_rule_stay_in_one_zone() -> None:

@@ -4,16 +4,17 @@ from collections.abc import Iterator
 
 import pytest
 from msgspec import structs
-from tests.audit.auditing import manifests
+from tests.audit.auditing import example, manifests
 from tests.audit.test_description import release, requests
 
 from quorate.audit import simulations
 from quorate.audit.api import run_audit
 from quorate.audit.engine import AuditResult
-from quorate.checks.registry import check_named
+from quorate.checks.registry import check_named, load
+from quorate.checks.scope import scopes_of
 from quorate.kube import Obj
 from quorate.software.entry import adding, catalogue
-from quorate.system.cache import cache_disabled, cache_folder
+from quorate.system.cache import cache_disabled, cache_folder, content_key
 
 
 @pytest.fixture
@@ -48,6 +49,13 @@ def test_a_later_audit_simulates_only_what_is_new(drills: list[str]) -> None:
     ]
     audited(release(change=lambda obj, *_: obj["spec"].update(replicas=5)))
     assert drills
+
+
+def test_the_simulations_of_all_checks_have_a_key() -> None:
+    """One that holds a model or a closure would be simulated in every audit."""
+    for check in (check for check in load() if not check.live):
+        findings = (f for scope in scopes_of(manifests(example(check.id))) for f in check.run(scope))
+        assert all(content_key(f.simulation) for f in findings), check.id
 
 
 def test_a_damaged_cache_changes_no_finding(drills: list[str]) -> None:

@@ -42,6 +42,9 @@ def test_in_a_folder_only_the_refusal_of_what_a_stateful_workload_needs_is_an_er
     assert severities(tmp_path) == {"db": "error", "web": "warning", "old": "warning"}
     for environment, severity in (("unreferenced", "warning"), ("minikube", "warning"), ("production", "error")):
         assert severities(tmp_path, environment)["db"] == severity
+    (tmp_path / "testdata").mkdir()
+    file.rename(tmp_path / "testdata/all.yaml")
+    assert (severities(tmp_path)["db"], severities(tmp_path / "testdata")["db"]) == ("warning", "error")
 
 
 @pytest.mark.parametrize(("application", "severity"), [("Application/db", "warning"), ("Kustomization/db", "error")])

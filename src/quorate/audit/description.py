@@ -82,15 +82,19 @@ class Description:
     names: Mapping[str, str]
     probes_are_idle: bool = False
 
-    def for_steps(self, steps: Set[str]) -> list[Obj]:
-        """Return the objects without the budgets and readiness probes that have no say in these steps of a drill."""
+    def for_steps(self, steps: Set[str]) -> list[list[Obj]]:
+        """Return the objects without the budgets and readiness probes that have no say in these steps of a drill.
+
+        If there are two variants, the last one counts unless the first passes: a probe only makes a budget wait longer.
+        """
         objects = [o for o in self.objects if o["kind"] != BUDGET or steps & EVICTING]
-        if not (self.probes_are_idle and steps <= NODE_STEPS) or any(o["kind"] == BUDGET for o in objects):
-            return objects
-        return [
+        if not (self.probes_are_idle and steps <= NODE_STEPS):
+            return [objects]
+        unprobed = [
             _with_containers(o, lambda c: without(c, "readinessProbe")) if o["kind"] in RESOURCES else o
             for o in objects
         ]
+        return [unprobed, objects] if any(o["kind"] == BUDGET for o in objects) else [unprobed]
 
     def renamed(self, text: str) -> str:
         return _renamed(text, self.names)

@@ -1,5 +1,6 @@
 """The main path of an audit: detect, simulate, judge."""
 
+import re
 from collections.abc import Callable, Hashable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from itertools import chain
@@ -183,6 +184,8 @@ NEEDS_CLUSTER = "needs a cluster or a dump"
 NEEDS_MANIFESTS = "needs manifests"
 ON_ONE_MACHINE = frozenset({"local", "minikube", "kind", "k3d", "docker-desktop"})
 """The usual names of an environment that a developer runs on one node."""
+NOT_APPLIED = frozenset({"fixtures", "testdata", "tests"})
+"""The usual names of folders whose manifests run nowhere. One that the user gives is meant."""
 MOST_PLAYED = 100
 """Members of an application. The time of a drill grows faster than their number."""
 
@@ -303,7 +306,7 @@ def _judged(suspicion: Suspicion, proof: Proof) -> Finding | None:
         proof = replace(proof, fix_helps=False) if isinstance(proof, Simulated) and not finding.fix.edits else proof
     severity = mildest(finding.severity, check_named(finding.check).severity, supported)
     place = given.places.get(finding.subject) or given.places.get(finding.workload or finding.subject, "")
-    if severity == "error" and place in given.discovered and (doubt := _not_in_service(given.environment)):
+    if severity == "error" and place in given.discovered and (doubt := _not_in_service(given, place)):
         severity, finding = "warning", replace(finding, evidence=(*finding.evidence, f"only a warning, as {doubt}"))
     edits = {id(change): _as_written(change, finding, place, given) for change in finding.fix.edits}
     fix = replace(finding.fix, steps=tuple(edits.get(id(step), step) for step in finding.fix.steps))
@@ -318,11 +321,13 @@ def _judged(suspicion: Suspicion, proof: Proof) -> Finding | None:
     return replace(finding, proof=proof, simulation=None, severity=severity, fix=fix, place=place)
 
 
-def _not_in_service(environment: str) -> str:
-    """Return why nobody seems to depend on the objects of an environment; else ""."""
-    if UNREFERENCED in environment:
+def _not_in_service(given: Evidence, place: str) -> str:
+    """Return why nobody seems to depend on an object that was found in a folder; else ""."""
+    if UNREFERENCED in given.environment:
         return "nothing in the repository applies it"
-    return f"{environment} is taken for a developer's cluster" if environment in ON_ONE_MACHINE else ""
+    if folders := NOT_APPLIED.intersection(place.split("/")).difference(re.split("[/ ]", given.source)):
+        return f"it is written below {min(folders)}/"
+    return f"{given.environment} is taken for a developer's cluster" if given.environment in ON_ONE_MACHINE else ""
 
 
 def _gated(fix: Fix, scope: Scope) -> Fix:

@@ -278,8 +278,10 @@ class CachingSimulator(WorldSimulator):
         """Raises RehearsalError if the result must come from the true objects: so an error has their names and sizes."""
         if (description := self._describer.describe(objects, mentioned)) is None:
             raise RehearsalError("there is no description")
-        reduced = description.for_steps(steps)
-        result = self._once(self._described, experiment, kind, reduced, description.renamed(workload))
+        for reduced in description.for_steps(steps):
+            result = self._once(self._described, experiment, kind, reduced, description.renamed(workload))
+            if isinstance(result, Outcome) and result.verdict == "pass":
+                break
         if "Insufficient " in (text := msgspec.json.encode(result).decode()):
             raise RehearsalError("the scheduler names a resource")
         return msgspec.json.decode(description.restored(text), type=kind)

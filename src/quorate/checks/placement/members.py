@@ -339,7 +339,7 @@ def members_even(scope: Scope) -> Iterator[Finding]:
             "spec.replicas",
             f"{count} {'voters' if votes else 'members'} survive {survives}, no more than {count - 1}",
             f"{application.software.name} {why}",
-            simulation=partial(_lose_half_of_the_voters, application),
+            simulation=_lose_half_of_the_voters,
             fix=_odd_number_fix(workload, application, count),
         )
 
@@ -380,8 +380,9 @@ def _odd_number_fix(workload: AuditedWorkload, application: Application, count: 
     return Fix(title, risk=f"add or remove the member as the manual of {application.software.name} says{joins}")
 
 
-def _lose_half_of_the_voters(application: Application, trial: Trial) -> Simulated:
+def _lose_half_of_the_voters(trial: Trial) -> Simulated:
     """Each member has its own node, and the nodes of half of the voters lose power."""
+    application = trial.application(trial.objects)
     count = len(voters_of(application))
     as_it_is = _outcome(trial, 0, count // 2)
     larger = _outcome(trial, 1, count // 2)
