@@ -7,7 +7,6 @@ from pathlib import Path
 from quorate.audit.baseline import Baseline, with_baseline
 from quorate.audit.configuration import Configuration, configured, read_configuration
 from quorate.audit.engine import AuditResult, audit, combined, ignore_progress
-from quorate.audit.fixing.values import with_values
 from quorate.audit.reading import read_cluster
 from quorate.audit.simulations import CachingSimulator
 from quorate.checks.check import Check
@@ -15,6 +14,7 @@ from quorate.checks.manifests import ACCEPTED
 from quorate.checks.registry import load
 from quorate.errors import QuorateError
 from quorate.model.evidence import Evidence
+from quorate.model.finding import Finding
 from quorate.model.fix import Fix
 from quorate.model.not_judged import REPORT_IT, NotJudged, unexpected, with_acceptances
 from quorate.sources.manifests.places import with_lines
@@ -66,8 +66,12 @@ def audit_each(
                 result = audit(given, checks, CachingSimulator, mapper, tell)
                 store_value(key, given.cache[ACCEPTED])
                 result = result if configuration is None else configured(result, given, configuration)
-                shown = {f.key for f in with_baseline(result, baseline or {}, None).findings}
-                findings = with_values(result.findings, given, shown, tell)
+                findings: Sequence[Finding] = result.findings
+                if any(manifest.chart for manifest in given.manifests):
+                    from quorate.audit.fixing.values import with_values
+
+                    shown = {f.key for f in with_baseline(result, baseline or {}, None).findings}
+                    findings = with_values(findings, given, shown, tell)
                 results.append(replace(result, findings=tuple(with_lines(findings, given))))
             except Exception as error:
                 if isinstance(error, QuorateError) or not given.environment:

@@ -176,7 +176,8 @@ def configured(result: AuditResult, given: Evidence, configuration: Configuratio
 
 def _with_severity(finding: Finding, severities: Mapping[str, Severity]) -> Finding:
     """What was played and does no harm never becomes worse."""
-    wanted = severities.get(finding.check, finding.severity)
+    if (wanted := severities.get(finding.check)) is None:
+        return finding
     return replace(finding, severity=mildest(wanted, finding.severity) if finding.proof.kind == "refuted" else wanted)
 
 

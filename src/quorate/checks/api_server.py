@@ -10,7 +10,6 @@ from quorate.kube.clock import EPOCH, Clock
 from quorate.kube.errors import StatusError
 from quorate.simulator.apiserver.access.user import ADMIN, User
 from quorate.simulator.apiserver.admission import PLUGIN_NAMES
-from quorate.simulator.apiserver.handler import RequestHandler
 from quorate.simulator.apiserver.http import JSON, HttpRequest, HttpResponse
 from quorate.simulator.apiserver.negotiate import Body
 from quorate.simulator.apiserver.request import Options
@@ -61,6 +60,8 @@ class BareServer:
         self, method: str, path: str, body: Obj | None = None, user: User = ADMIN, **query: str
     ) -> tuple[int, Any]:
         """Send an HTTP request, and return the code and the body of the response."""
+        from quorate.simulator.apiserver.handler import RequestHandler  # few checks need it
+
         raw = orjson.dumps(body) if body is not None else b""
         response = RequestHandler(self._server).handle(
             HttpRequest(method, path, query, {"content-type": JSON}, raw, user)

@@ -17,7 +17,7 @@ from quorate.model.custom_resources import unknown_stateful
 from quorate.model.evidence import Evidence
 from quorate.model.fix import Fix, ObjectRef
 from quorate.model.leaders import leaders_of, lock_holders
-from quorate.model.manifests import Manifest
+from quorate.model.manifests import Manifest, is_custom
 from quorate.model.not_judged import Judged, NotJudged, Stateful
 from quorate.model.operators.equivalent_sets import SETS_OF_OPERATORS, equivalent_sets
 from quorate.model.operators.fixes import origin_of
@@ -84,10 +84,9 @@ def not_judged_workload(evidence: Evidence, ref: ObjectRef, reason: str, next_st
 
 def not_judged_in(evidence: Evidence) -> list[NotJudged]:
     """Return what no command can judge, as it was not read or is not understood."""
-    return [
-        replace(entry, environments=evidence.environments)
-        for entry in (*evidence.not_judged, *unknown_stateful(evidence, described_kinds()))
-    ]
+    has_custom = any(is_custom(manifest.obj) for manifest in evidence.manifests)
+    unknown = unknown_stateful(evidence, described_kinds()) if has_custom else ()
+    return [replace(entry, environments=evidence.environments) for entry in (*evidence.not_judged, *unknown)]
 
 
 def manifest_of(evidence: Evidence, ref: ObjectRef) -> Manifest | None:

@@ -164,7 +164,7 @@ _FORMS = (
     ),
     (
         "",
-        r"(?<![\w+/=.-])(?=[\w+]{0,40}[A-Z][\w+/]{0,40}[a-z])(?P<bare>[A-Za-z\d+/]{64}(?:[A-Za-z\d+/]{6})?)(?![\w+/=.-])",
+        r"(?<![\w+/=.-])(?=\S{64})(?=[\w+]{0,40}[A-Z][\w+/]{0,40}[a-z])(?P<bare>[A-Za-z\d+/]{64}(?:[A-Za-z\d+/]{6})?)(?![\w+/=.-])",
     ),
     # JWTs, hashes of passwords, and tokens with the prefix of their issuer
     ("eyj", r"(?<![\w-])(?P<bare>eyJ[\w-]{8,}+\.[\w.-]*)"),
@@ -206,7 +206,7 @@ def sanitize_code(code: str, *, is_command: bool = True) -> str:
 def sanitize_data(value: Any, name: str = "") -> Any:
     """Return dicts, dataclasses, lists and scalars as plain data, with every key and string sanitized. `name`: the value's key."""
     if isinstance(value, str):
-        return MASK if is_secret(name, value) else sanitize_code(value) if name == "commands" else sanitize(value)
+        return _sanitized_cached(value, name) if len(value) <= 2000 else _sanitized(value, name)
     if value is None or isinstance(value, int):
         return value
     if not isinstance(value, dict | list) and is_dataclass(value):
@@ -229,6 +229,11 @@ def sanitize_data(value: Any, name: str = "") -> Any:
     return value
 
 
+def _sanitized(text: str, name: str) -> str:
+    return MASK if is_secret(name, text) else sanitize_code(text) if name == "commands" else sanitize(text)
+
+
+_sanitized_cached = lru_cache(maxsize=4096)(_sanitized)
 _sanitized_key = lru_cache(maxsize=1024, typed=True)(sanitize_data)
 
 

@@ -3,7 +3,6 @@
 import re
 from bisect import bisect
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
 from operator import itemgetter
 from typing import Any
 
@@ -52,7 +51,11 @@ def documents_in(text: str, file: str) -> tuple[list[Manifest], list[NotAnObject
             unseparated = f"{file}:{min(map(twice.__getitem__, HEAD))}" if twice.keys() >= HEAD else ""
             try:
                 for manifest in _objects(f"{file}:{document.line}", document.value):
-                    objects.append(replace(manifest, warnings=warnings, template=template, unseparated=unseparated))
+                    objects.append(
+                        Manifest(
+                            manifest.source, manifest.obj, warnings=warnings, template=template, unseparated=unseparated
+                        )
+                    )
                     warnings = ()
             except NotAnObjectError as error:
                 error.is_meant = _is_meant(document.value)

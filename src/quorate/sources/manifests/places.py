@@ -35,7 +35,9 @@ def manifest_of(change: Edit | None, finding: Finding, given: Evidence) -> Manif
     refs = [own, finding.subject] if change is None else [finding.subject, own]
     if change is not None and change.old is not None:
         ref = ObjectRef.of(change.old)
-        refs = [ref, *(replace(ref, namespace=name) for name in (own.namespace, ""))]
+        if found := discovery.manifest_of(given, ref):
+            return found
+        refs = [replace(ref, namespace=name) for name in (own.namespace, "")]
     return next(filter(None, (discovery.manifest_of(given, ref) for ref in refs)), None)
 
 

@@ -132,7 +132,7 @@ def _unknown(manifest: Manifest, may_have_variables: bool) -> NotJudged | None:
     if obj["kind"] == "Template" and "objects" in obj:
         return unread.template(full_name(obj), manifest.source, json.dumps(obj), "of OpenShift")
     is_judged = may_have_variables and not manifest.chart and (is_workload(obj) or obj["kind"] == "PodDisruptionBudget")
-    if is_judged and (variable := re.search(VARIABLE, text := json.dumps(obj))):
+    if is_judged and "$" in (text := json.dumps(obj)) and (variable := re.search(VARIABLE, text)):
         found = unread.template(full_name(obj), manifest.source, text, f"with {variable[1]}, which nothing sets")
         return replace(found, stateful="yes") if is_stateful(obj) else found
     return None

@@ -120,7 +120,8 @@ class Repository:
 
     def text(self, file: Path) -> str:
         """Raises FileError."""
-        if (text := self._texts.get(file)) is None and len(text := decode(self.read(file))) <= SMALL_FILE:
+        text = self._texts.get(file) or decode(self.read(file))
+        if len(text) <= SMALL_FILE:
             self._texts[file] = text
         return text
 

@@ -61,7 +61,7 @@ def opaque(name: str, text: str) -> NotJudged | None:
         return absent(name, name, "it is encrypted with git-crypt", unlock)
     if text.startswith("version https://git-lfs"):
         return absent(name, name, "it is a pointer of Git LFS", Fix("Fetch it", (Command(("git", "lfs", "pull")),)))
-    if re.search(r"""^\s{0,4}"?kind"?: "?ENC\[""", text, re.MULTILINE):
+    if "ENC[" in text and re.search(r"""^\s{0,4}"?kind"?: "?ENC\[""", text, re.MULTILINE):
         return absent(name, name, "it is encrypted with SOPS", decrypt())
     return None
 
@@ -73,7 +73,8 @@ def decrypt() -> Fix:
 def of_another_tool(name: str, text: str) -> NotJudged | None:
     """Return a file from which a tool that we do not run makes a workload; else None."""
     for other in OTHER_TOOLS:
-        if name.endswith(tuple(other["suffixes"])) and re.search(other["pattern"], text, re.MULTILINE):
+        may_be = name.endswith(tuple(other["suffixes"])) and other.get("has", "") in text
+        if may_be and re.search(other["pattern"], text, re.MULTILINE):
             reason = f"it is written for {other['tool']}, which is not run"
             return NotJudged(name, name, reason, render_elsewhere(), other["stateful"])
     return None
