@@ -1,6 +1,6 @@
 """Replays alerts and silences into a real Alertmanager in fast motion, and returns what it sends.
 
-No route and no inhibition joins the alerts of two StatefulSets. So all sets are played at once, each on a clock of its own that skips
+No route and no inhibition joins the alerts of two StatefulSets. So all sets are simulated at once, each on a clock of its own that skips
 the time in which Alertmanager has nothing to do for it.
 """
 

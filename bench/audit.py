@@ -66,7 +66,7 @@ def equal() -> Iterator[tuple[str, list[Obj]]]:
 
 
 def different() -> Iterator[tuple[str, list[Obj]]]:
-    """Only members, of applications that all differ: each is played."""
+    """Only members, of applications that all differ: each is simulated."""
     for number in range(PODS):
         objects = application(EXAMPLES[number % 5], f"db{number}", number % 16)
         for obj in (o for o in objects if o["kind"] == "StatefulSet"):

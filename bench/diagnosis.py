@@ -43,7 +43,7 @@ TRANSIENT = ("grace-period-running", "rollout-in-progress", "volume-resize-pendi
 class Score:
     """Results for one cause.
 
-    played   number of scenarios
+    simulated   number of scenarios
     first    how often the cause was named first
     third    how often it was among the first three
     instead  what was named first in the other cases

@@ -52,7 +52,7 @@ def detail(tab: Tab, name: str, first: str, last: str) -> None:
 def what_if(tab: Tab) -> None:
     tab.emulate(720)
     tab.evaluate("document.querySelector('#what-if button').click()")
-    tab.wait_for("document.querySelector('.answer').textContent.includes('Played for')")
+    tab.wait_for("document.querySelector('.answer').textContent.includes('Simulated for')")
     tab.evaluate("document.querySelector('.effects details')?.setAttribute('open', ''), scrollTo(0, 0)")
     detail(tab, "watch-what-if", "#what-if", "#what-if")
 

@@ -1,4 +1,4 @@
-"""Findings and results that are made by hand, so that nothing has to be played."""
+"""Findings and results that are made by hand, so that nothing has to be simulated."""
 
 from dataclasses import replace
 from typing import Any

@@ -1,4 +1,4 @@
-"""How findings get their severity, and what is played only once."""
+"""How findings get their severity, and what is simulated only once."""
 
 from collections.abc import Iterator
 from dataclasses import replace

@@ -56,7 +56,11 @@ def test_it_reads_everything_within_the_limit_and_plays_what_it_finds(cluster: C
     given = read_cluster(client, namespace)
     assert client.requests <= MAX_REQUESTS and not given.unread
     (finding,) = audited(given, "budget-missing").findings
-    assert (finding.severity, finding.proof.kind, str(finding.subject)) == ("error", "played", "StatefulSet prod/etcd")
+    assert (finding.severity, finding.proof.kind, str(finding.subject)) == (
+        "error",
+        "simulated",
+        "StatefulSet prod/etcd",
+    )
 
 
 def test_all_but_the_admission_policies_fit_the_limit_with_the_discovery() -> None:

@@ -84,7 +84,7 @@ def test_a_simulation_that_crashes_is_no_proof_and_is_not_kept(monkeypatch: pyte
     with monkeypatch.context() as patch:
         patch.setattr(simulations, "run_drill", lambda task: (_ for _ in ()).throw(MemoryError("full")))
         assert audited(release()).findings[0].proof.text == "the simulation has failed (MemoryError: full)"
-    assert audited(release()).findings[0].proof.kind == "played"
+    assert audited(release()).findings[0].proof.kind == "simulated"
 
 
 def test_an_object_that_was_accepted_is_refused_when_it_has_changed() -> None:

@@ -79,7 +79,7 @@ def pod(ordinal: int, *, ready: bool = True, **labels: str) -> Obj:
 
 
 def suspected(given: Evidence | list[Obj]) -> list[Finding]:
-    """What the checks of budgets find before anything is played."""
+    """What the checks of budgets find before anything is simulated."""
     scopes = scopes_of(manifests(given) if isinstance(given, list) else given)
     found = (f for scope in scopes for check in load() if check.id.startswith("budget") for f in check.detect(scope))
     return [f for f in found if not f.is_undecided]
@@ -190,7 +190,7 @@ def test_one_mistake_is_one_finding_and_its_fix_makes_no_other(case: str) -> Non
 def test_it_is_played(case: str) -> None:
     check, objects = FOUND[case]
     (finding,) = audited(manifests(objects), check).findings
-    assert finding.proof.kind == "played" and finding.has_simulated_fix
+    assert finding.proof.kind == "simulated" and finding.has_simulated_fix
 
 
 def test_members_on_nodes_of_their_own_are_drained_from_as_many_as_it_takes() -> None:

@@ -50,7 +50,7 @@ def test_recreate_is_not_advised_while_another_workload_has_the_volume() -> None
     worker["metadata"]["name"] = "worker"
     worker["spec"]["selector"]["matchLabels"] = worker["spec"]["template"]["metadata"]["labels"] = {"app": "worker"}
     (finding,) = audited(manifests([claim, web, worker]), "shared-claim", "set-as-deployment").findings
-    assert (finding.check, finding.proof.kind, finding.fix.edits) == ("shared-claim", "played", ())
+    assert (finding.check, finding.proof.kind, finding.fix.edits) == ("shared-claim", "simulated", ())
     term = {"topologyKey": "kubernetes.io/hostname", "labelSelector": web["spec"]["selector"]}
     affinity = {"podAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": [term]}}
     worker["spec"]["template"]["spec"]["affinity"] = affinity

@@ -55,7 +55,7 @@ def test_argo_cd_drops_an_unknown_field_and_flux_refuses_it(application: str, se
     result = audited(replace(given, discovered=frozenset({"db.yaml:1"})), "schema", "budget-missing")
     found = {f.check: f for f in result.findings}
     assert found["schema"].severity == severity
-    assert (found["budget-missing"].proof.kind == "played") == (severity == "warning")
+    assert (found["budget-missing"].proof.kind == "simulated") == (severity == "warning")
 
 
 def test_a_null_limit_is_refused_only_in_a_new_object() -> None:
@@ -90,4 +90,4 @@ def test_deleted_volumes_are_an_error_only_with_data_of_record(image: str, setti
 def test_the_simulated_nodes_offer_extended_resources() -> None:
     resources = {"limits": {"nvidia.com/gpu": 1}}
     given = manifests([stateful_set("acme/model:1", 2, {"resources": resources}, volumeClaimTemplates=[CLAIM])])
-    assert [f.proof.kind for f in audited(given, "spread-missing").findings] == ["played"]
+    assert [f.proof.kind for f in audited(given, "spread-missing").findings] == ["simulated"]

@@ -52,7 +52,7 @@ def test_an_error_of_the_schema_says_enough() -> None:
 
 
 def test_very_many_members_are_not_played() -> None:
-    assert only("budget-missing", etcd(replicas=101)).proof.kind == "not played"
+    assert only("budget-missing", etcd(replicas=101)).proof.kind == "not simulated"
 
 
 def test_an_autoscaler_and_a_placeholder_for_the_image_hide_nothing() -> None:

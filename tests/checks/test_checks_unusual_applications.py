@@ -89,7 +89,7 @@ def test_a_liveness_probe_of_the_colour_of_a_search_cluster_asks_the_group() -> 
 
 
 @pytest.mark.parametrize(("seconds", "is_found"), [(64, True), (35, False)])
-def test_a_budget_that_leaves_only_a_slow_takeover_helps(seconds: int, is_found: bool) -> None:
+def test_a_budget_that_leaves_only_a_slow_failover_helps(seconds: int, is_found: bool) -> None:
     before, after = (Outcome("db", "node-drain", "fail", 0.5, s * SECOND, SECOND, 0, 0, "") for s in (seconds, 31))
     assert (_shorter_outage(drill_with("node-drain", "drain"), before, after) is not None) == is_found
 

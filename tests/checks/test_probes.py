@@ -200,7 +200,7 @@ def test_a_liveness_probe_of_the_leader_kills_a_follower() -> None:
 
 def test_a_sleep_that_takes_the_whole_grace_period() -> None:
     finding = played(GRACE, variant(GRACE, pre_stop("/bin/sh", "-c", "sleep 30 && pg_ctl stop"), notes={}))
-    assert finding.proof.kind == "played" and finding.has_simulated_fix and "preStop" in finding.message
+    assert finding.proof.kind == "simulated" and finding.has_simulated_fix and "preStop" in finding.message
 
 
 def test_the_sleep_counts_within_the_grace_period_but_not_that_of_a_sidecar() -> None:

@@ -162,7 +162,7 @@ def test_the_cluster_s_size(rehearse) -> None:
         ([ETCD, "--report", "a", "--trace", "a"], None, "--report and --trace are the same file: a"),
         ([ETCD, "--trace", ETCD], None, "--trace examples/etcd.yaml: it exists already and is no earlier output"),
         ([ETCD, "--report", "examples/kafka.yaml"], None, "--report examples/kafka.yaml: it exists already"),
-        ([ETCD, "--set", "takeover=soon"], None, 'takeover="soon": expected a duration such as 30s'),
+        ([ETCD, "--set", "failover=soon"], None, 'failover="soon": expected a duration such as 30s'),
         (
             [ETCD, "--replicas", "2000000000"],
             None,
@@ -354,7 +354,7 @@ def test_signals_end_it_at_once(long_one: str, tmp_path: Path, sent: int, code: 
         start_new_session=True,
     ) as process:
         try:
-            while not list(tmp_path.iterdir()):  # the trace is opened before anything is played
+            while not list(tmp_path.iterdir()):  # the trace is opened before anything is simulated
                 time.sleep(0.01)
             time.sleep(wait)
             # Ctrl-C reaches the whole group of the terminal, a termination the process alone.

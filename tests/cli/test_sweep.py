@@ -1,4 +1,4 @@
-"""quorate sweep as people run it: the same report however it is played, interrupted and replayed."""
+"""quorate sweep as people run it: the same report however it is simulated, interrupted and replayed."""
 
 import csv
 import io
@@ -51,10 +51,10 @@ def test_a_custom_resource_leads_to_what_its_operator_made() -> None:
 
 
 def test_the_command_of_a_bad_seed_gives_the_same_row() -> None:
-    sweep = report_of(ETCD, "--drill", "leader-hangs", "--seeds", "5", "--set", "takeover=4s,9s", "--zones", "1")
+    sweep = report_of(ETCD, "--drill", "leader-hangs", "--seeds", "5", "--set", "failover=4s,9s", "--zones", "1")
     assert [row["parameters"] for row in sweep["rows"]] == [
-        {"takeover": "4s", "zones": "1"},
-        {"takeover": "9s", "zones": "1"},
+        {"failover": "4s", "zones": "1"},
+        {"failover": "9s", "zones": "1"},
     ]
     worst = sweep["rows"][1]["worst"][0]
     _, *words = shlex.split(worst["command"])

@@ -66,7 +66,7 @@ def test_how_long_an_outage_may_last(outage: int, planned: bool, verdict: str) -
         (spec("postgres", 1), 2 * MINUTE, "fail"),
     ],
 )
-def test_planned_work_on_software_without_a_takeover_costs_a_restart(of, outage: int, verdict: str) -> None:
+def test_planned_work_on_software_without_a_failover_costs_a_restart(of, outage: int, verdict: str) -> None:
     assert judged(outage, of=of).verdict == verdict
 
 
@@ -143,7 +143,7 @@ A, B, C = (UnavailableMember(f"db-{i}", "evicted") for i in range(3))
         (
             judged(2 * MINUTE, of=sentinel(), away=(A, B)),
             "fail",
-            "no writes for 2m: db-0 and db-1 down (evicted); a takeover needs 2 of 3",
+            "no writes for 2m: db-0 and db-1 down (evicted); a failover needs 2 of 3",
         ),
         (
             judged(31 * SECOND, of=sentinel(), away=(A,)),

@@ -55,13 +55,13 @@ RS = "mongod --replSet rs0"
     [
         (
             [stateful_set("a", "etcd")],
-            "etcd; 2 of 3 must serve, takeover after 1s to 1.9s (election timeout 1s by default)",
+            "etcd; 2 of 3 must serve, failover after 1s to 1.9s (election timeout 1s by default)",
         ),
         ([stateful_set("a", "etcd", 1)], "etcd; a single server: nobody takes over"),
-        ([stateful_set("a", "patroni", 2, env={"PATRONI_TTL": "20"})], "Patroni; one of 2 is enough, takeover after "),
+        ([stateful_set("a", "patroni", 2, env={"PATRONI_TTL": "20"})], "Patroni; one of 2 is enough, failover after "),
         (
             [stateful_set("a", "redis", command="redis-server --sentinel"), CONFIG],
-            "Redis with Sentinel; one of 3 is enough (2 for a takeover), takeover after 1m to 1m1s (down after 1m from ConfigMap c)",
+            "Redis with Sentinel; one of 3 is enough (2 for a failover), failover after 1m to 1m1s (down after 1m from ConfigMap c)",
         ),
         (
             [stateful_set("a", "redis", 1, "redis-server --save --appendonly no")],
@@ -73,7 +73,7 @@ RS = "mongod --replSet rs0"
         ),
         (
             [stateful_set("a", "redis", 6, command="redis-server --cluster-enabled yes")],
-            "Redis Cluster; 3 shards, each with a primary and one copy: one of them is enough, and 2 of 3 primaries for a takeover, ",
+            "Redis Cluster; 3 shards, each with a primary and one copy: one of them is enough, and 2 of 3 primaries for a failover, ",
         ),
         (
             [stateful_set("a", "redis", 1, "redis-server --save --appendonly yes")],
@@ -81,19 +81,19 @@ RS = "mongod --replSet rs0"
         ),
         (
             [stateful_set("a", "rabbitmq")],
-            "RabbitMQ; 2 of 3 must serve, takeover after 200ms to 500ms, 5.5s to 9.6s if its machine is lost "
+            "RabbitMQ; 2 of 3 must serve, failover after 200ms to 500ms, 5.5s to 9.6s if its machine is lost "
             "(copies 3 by default). Assumed: quorum queues; classic ones live on one member and are away with it (--set copies=1)",
         ),
         (
             [stateful_set("a", "aerospike-server")],
-            "Aerospike; 2 of 3 must serve for all data (each piece has 2 copies), takeover after 1.5s to 2.8s (heartbeat "
+            "Aerospike; 2 of 3 must serve for all data (each piece has 2 copies), failover after 1.5s to 2.8s (heartbeat "
             "interval 150ms",
         ),
         ([stateful_set("a", "apache/nifi")], "NiFi or NSQ; one of 3 is enough for new data (each piece has one copy)"),
         ([stateful_set("a", "bookkeeper", 4)], "BookKeeper; 2 of 4 must serve for new data (each piece has 2 copies)"),
         (
             [stateful_set("a", "kafka:4", env={"KAFKA_DEFAULT_REPLICATION_FACTOR": "3"})],
-            "Kafka; one of 3 is enough (2 for a takeover), ",
+            "Kafka; one of 3 is enough (2 for a failover), ",
         ),
         ([stateful_set("a", "weaviate", env={"REPLICATION_MINIMUM_FACTOR": "3"})], "Weaviate; 2 of 3 must serve "),
         ([stateful_set("a", "nginx")], "a web server or gateway; one of 3 is enough, without data"),
@@ -142,9 +142,9 @@ def test_redis_and_the_sentinels_that_watch_it_are_one_application(data: Obj, wa
     (spec,) = specs(sentinels, data)
     assert (spec.title, len(spec.members), spec.needed_for_writes) == ("redis", 6, 1)
     assert spec.judged_as.startswith(
-        "Redis, watched by Sentinels beside it; one of 3 is enough (2 of 3 in sentinel for a takeover)"
+        "Redis, watched by Sentinels beside it; one of 3 is enough (2 of 3 in sentinel for a failover)"
     )
-    assert spec.rules.takeover["killed"][0] == 5.4 * SECOND
+    assert spec.rules.failover["killed"][0] == 5.4 * SECOND
     assert spec.are_enough_without(["redis-0", "redis-1", "sentinel-0"])
     assert not spec.can_decide_without(["sentinel-0", "sentinel-1"])
 
@@ -255,7 +255,7 @@ def test_settings_stand_where_the_sentinels_do() -> None:
     master = stateful_set("r", "redis", command="redis-cli -h s get-master-addr-by-name m")
     sentinels = stateful_set("s", "redis-sentinel", command="sentinel down-after-milliseconds m 5000")
     (redis,) = specs(master, sentinels)
-    assert redis.rules.takeover["killed"] == (5.4 * SECOND, 6 * SECOND)
+    assert redis.rules.failover["killed"] == (5.4 * SECOND, 6 * SECOND)
 
 
 @pytest.mark.parametrize(("image", "needs_peers"), [("patroni", False), ("cassandra", False), ("cockroachdb", True)])
@@ -288,8 +288,8 @@ def test_the_user_knows_better() -> None:
     )
     (spec,) = specs(redis)
     assert spec.software.id == "patroni" and spec.recognised.settings["ttl"].number == 40
-    (spec,) = specs(redis, software="etcd", settings={"takeover": "7s", "start": "1m"})
-    assert spec.rules.takeover["killed"] == (7 * SECOND, 7 * SECOND) and spec.start == 60 * SECOND
+    (spec,) = specs(redis, software="etcd", settings={"failover": "7s", "start": "1m"})
+    assert spec.rules.failover["killed"] == (7 * SECOND, 7 * SECOND) and spec.start == 60 * SECOND
     (spec,) = specs(stateful_set("a", "example.org/x:1"), quorum=2)
     assert spec.judged_as.startswith("a consensus group; 2 of 3 must serve")
     (spec,) = specs(stateful_set("a", "example.org/x:1"), quorum=1)
@@ -302,7 +302,7 @@ def test_the_user_knows_better() -> None:
         ({"software": "oracle"}, 'software "oracle" is not known'),
         ({"settings": {"tll": "10s"}}, "no such setting: tll .there are .*ttl"),
         ({"settings": {"ttl": "soon"}}, 'ttl="soon": expected a duration such as 30s'),
-        ({"settings": {"takeover": "soon"}}, "expected a duration"),
+        ({"settings": {"failover": "soon"}}, "expected a duration"),
     ],
 )
 def test_mistakes(judgement: dict[str, Any], message: str) -> None:

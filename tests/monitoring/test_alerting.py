@@ -95,7 +95,7 @@ def test_each_fires_when_it_should(tmp_path: Path, alert: str) -> None:
             del rule["annotations"]  # promtool compares them word for word
     (tmp_path / "rules.yaml").write_text(to_yaml(bare))
     given = [case for case in CASES if case[0] == alert]
-    if alert.startswith("Quorate"):  # those of a day take too long to be played in both ways
+    if alert.startswith("Quorate"):  # those of a day take too long to be simulated in both ways
         given = [*(case for case in given if case[2] <= 30), *map(with_two_exporters, given)]
     cases = [{"name": case[1], **promtool_test(case)} for case in given]
     file = tmp_path / "test.yaml"

@@ -140,7 +140,7 @@ def test_the_hook_has_time_to_end(etcd) -> None:
     ] == ["timeout", "20"]
 
 
-def test_a_planned_stop_costs_no_takeover_with_the_hook(etcd, rehearse) -> None:
+def test_a_planned_stop_costs_no_failover_with_the_hook(etcd, rehearse) -> None:
     sentinel(etcd)
     report = rehearse(etcd, "rolling-update", prove=True)
     assert [(f.proposal.id, [i.after for i in f.improvements]) for f in report.fix_evaluation.fixes] == [

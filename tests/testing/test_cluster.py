@@ -88,7 +88,7 @@ def test_advance_and_within(cluster: Cluster) -> None:
     cluster.wait_for("pod/slow", "condition=Ready", within="20m")
     after = cluster.now
     time.sleep(0.05)
-    assert cluster.now > after  # its clock goes on from where it was played to
+    assert cluster.now > after  # its clock goes on from where it was simulated to
 
 
 def test_waiting_reacts_to_changes_and_times_out(cluster: Cluster) -> None:

@@ -123,7 +123,7 @@ def in_order(entries: list[ItemEntry]) -> tuple[ItemEntry, ...]:
 class ItemRule:
     """An item of a checklist.
 
-    evidence   what the objects show about one application; the simulator is for what has to be played
+    evidence   what the objects show about one application; the simulator is for what has to be simulated
     also       ids of checks that bear on it, although their SOURCES do not name it
     """
 
@@ -597,10 +597,10 @@ def alerts(workload: AuditedWorkload, simulator: Simulator) -> Iterator[ItemEntr
         trial = Trial(simulator, trial_objects(workload), workload.title, ())
         fired = [a for a in firing_alerts(trial, rules.groups) if a.name in {c.name for c in covering}]
     except RehearsalError as error:
-        yield needs_a_person(f"test its alerts; they were not played: {error}", replay_command(scope))
+        yield needs_a_person(f"test its alerts; they were not simulated: {error}", replay_command(scope))
     else:
         if fired:
-            yield done(f"played: {SITUATION}, and {fires(fired[0])}")
+            yield done(f"simulated: {SITUATION}, and {fires(fired[0])}")
             covering = [c for c in covering if c.name in {a.name for a in fired}]
         else:
             text = (

@@ -175,7 +175,7 @@ def configured(result: AuditResult, given: Evidence, configuration: Configuratio
 
 
 def _with_severity(finding: Finding, severities: Mapping[str, Severity]) -> Finding:
-    """What was played and does no harm never becomes worse."""
+    """What was simulated and does no harm never becomes worse."""
     if (wanted := severities.get(finding.check)) is None:
         return finding
     return replace(finding, severity=mildest(wanted, finding.severity) if finding.proof.kind == "refuted" else wanted)

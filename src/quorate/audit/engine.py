@@ -150,8 +150,8 @@ Obstacle = tuple[ObjectRef, str, str]
 
 def _unjudged(scopes: Sequence[Scope], findings: Sequence[Finding]) -> Iterator[Obstacle]:
     """Leave out the objects of which an error already says that the API server refuses them."""
-    refusals = {f.subject: f for f in findings if f.check == "schema" and f.proof.kind == "played"}
-    unplayed = {f.workload for f in findings if f.proof.kind == "not played"}
+    refusals = {f.subject: f for f in findings if f.check == "schema" and f.proof.kind == "simulated"}
+    unplayed = {f.workload for f in findings if f.proof.kind == "not simulated"}
     refused = {ref for ref in unplayed if ref is not None and (ref in refusals or _has_invalid_name(ref))}
     for scope in (s for s in scopes if s.namespace):
         yield from (o for o in _obstacles(scope, refused) if o[0] not in refusals or refusals[o[0]].severity != "error")
@@ -217,7 +217,7 @@ def audit(
                 suspicions.setdefault(found.key, Suspicion(_playable(found, scope), scope))
     proofs = play_all(list(suspicions.values()), new_simulator, mapper, on_progress)
     proven = {key: f for key, s in suspicions.items() if (f := _judged(s, proofs[key])) is not None}
-    explained = {(check, f.workload) for f in proven.values() if f.proof.kind == "played" for check in f.explains}
+    explained = {(check, f.workload) for f in proven.values() if f.proof.kind == "simulated" for check in f.explains}
     proven = {key: f for key, f in proven.items() if (f.check, f.workload) not in explained}
     findings = list(proven.values())
     obstacles += _unjudged(scopes, findings)
@@ -379,4 +379,4 @@ def _without_additions(obj: Obj, without_namespace: bool) -> Obj:
 
 def _worst_first(finding: Finding) -> tuple[int, bool, str, str, str]:
     ref = finding.workload or finding.subject
-    return SEVERITIES.index(finding.severity), finding.proof.kind != "played", ref.namespace, ref.name, finding.key
+    return SEVERITIES.index(finding.severity), finding.proof.kind != "simulated", ref.namespace, ref.name, finding.key

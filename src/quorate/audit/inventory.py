@@ -24,7 +24,7 @@ from quorate.report.coverage import not_judged_data, not_judged_sections
 from quorate.report.document import Document, Gap, Paragraph, Section, Span, code, optional, table
 from quorate.report.formats import Formats
 
-# What the objects say about each stateful workload. Nothing is played.
+# What the objects say about each stateful workload. Nothing is simulated.
 
 Known = tuple[str, ...] | None
 """The different values that the members have; empty if there are none, None if they are not known."""

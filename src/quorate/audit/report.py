@@ -308,8 +308,8 @@ class Step:
 
 
 def fix_title(finding: Finding) -> str:
-    """Return what to do, and whether that was played."""
-    return finding.fix.title + (" (played: it helps)" if finding.fix_helps else "")
+    """Return what to do, and whether that was simulated."""
+    return finding.fix.title + (" (simulated: it helps)" if finding.fix_helps else "")
 
 
 def fix_steps(finding: Finding, report: Report) -> list[Step]:
@@ -688,7 +688,7 @@ def _finding(finding: Finding, report: Report) -> Data:
         },
         "fix": {
             "title": fix.title,
-            "played": simulated.fix_helps,
+            "simulated": simulated.fix_helps,
             "caveat": fix.risk,
             "immutable": fix.immutable,
             "changes": [_change(c) for c in fix.edits],

@@ -57,7 +57,7 @@ class Task:
     """The findings of one application. Plain data, as another process may play them.
 
     changes   those of each finding's fix
-    plays     (position in `changes`, what plays the finding, the title of its workload) for those that are to be played
+    plays     (position in `changes`, what plays the finding, the title of its workload) for those that are to be simulated
     """
 
     new_simulator: Callable[[], Simulator]

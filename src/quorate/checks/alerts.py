@@ -313,7 +313,7 @@ def fires(alert: Alert) -> str:
 
 
 def _replay_alerts(groups: tuple[Obj, ...], observed: Observed, trial: Trial) -> Proof:
-    """The finding matters if none of these rules fires. `observed` is the proof if that cannot be played."""
+    """The finding matters if none of these rules fires. `observed` is the proof if that cannot be simulated."""
     try:
         if before := firing_alerts(trial, groups):
             return refuted(f"{SITUATION}, and {fires(before[0])}", DRILL)

@@ -532,7 +532,7 @@ HOOK = "pre.hook.backup.velero.io/command"
     severity="note",
     sources=("a8",),
     reads="how Velero or VolumeSnapshots copy the volumes; hooks in Velero's objects and in the annotations of the pods",
-    proof="it cannot be played: only a restore shows whether the data fits together",
+    proof="it cannot be simulated: only a restore shows whether the data fits together",
     fix="a hook before the backup that dumps the data or stops the writes",
     silent="one snapshot of known software, which survives a crash; a hook, an operator, or a dump beside it",
 )

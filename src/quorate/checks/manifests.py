@@ -143,7 +143,7 @@ def schema(scope: Scope) -> Iterator[Finding]:
             "metadata.annotations",
             _short(workload.problem.removeprefix(f"StatefulSet {workload.name}: ")),
             workload.problem,
-            proof=Observed("no drill can be played with it"),
+            proof=Observed("no drill can be simulated with it"),
             fix=Fix("correct the annotation of quorate.dev, or remove it"),
         )
     given = [(ref, obj) for ref, obj in documents(scope) if removed_in(obj) is None]

@@ -237,7 +237,7 @@ def _kills(workload: AuditedWorkload, container: Obj, field: str) -> Iterator[Sl
 
 UPDATES = (("rolling-update", "an ordinary update"), ("bad-update", "an update to a broken version"))
 ANY_PROBE = {"tcpSocket": {"port": 1}, "periodSeconds": 5}
-"""Is played in place of a probe that only the user can write."""
+"""Is simulated in place of a probe that only the user can write."""
 
 
 @check(
@@ -626,7 +626,7 @@ def _time_stop(trial: Trial, objects: Sequence[Obj]) -> tuple[str, Duration, boo
 
 
 def _seen(workload: AuditedWorkload) -> Finding | None:
-    """How much longer such a stop would have taken is not known, so that no fix can be played."""
+    """How much longer such a stop would have taken is not known, so that no fix can be simulated."""
     grace, name = _grace_of(workload), main_container(workload.obj)["name"]
     pods = (p for p in workload.pods if grace and grace_period(p) == grace)
     kill = next((text for p in pods if (text := _killed(p, name) or _predecessor_killed(workload, p, name))), "")

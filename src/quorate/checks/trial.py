@@ -229,7 +229,7 @@ def consequence(outcome: Outcome, application: Application) -> str:
     return f'ends in "{outcome.verdict}": {outcome.why}'
 
 
-# The objects with which a finding is played: its application, and no more, so that the effort does not grow with the namespace.
+# The objects with which a finding is simulated: its application, and no more, so that the effort does not grow with the namespace.
 
 
 def trial_objects(workload: AuditedWorkload, changes: Iterable[Edit] = ()) -> tuple[Obj, ...]:
@@ -289,7 +289,7 @@ def _with_settings_of_others(workload: AuditedWorkload) -> Obj:
 
 
 def _with_valid_images(obj: Obj) -> Obj:
-    """A pipeline fills in such images as ${REGISTRY}/postgres:${TAG}. As they are, no pod would start and nothing be played."""
+    """A pipeline fills in such images as ${REGISTRY}/postgres:${TAG}. As they are, no pod would start and nothing be simulated."""
     spec = obj["spec"]["template"]["spec"]
     fields = [f for f in ("containers", "initContainers") if any(map(_has_invalid_image, spec.get(f) or ()))]
     if not fields:
@@ -321,7 +321,7 @@ class Assuming:
 
     def __call__(self, trial: Trial) -> Proof:
         proof = self.play(trial)
-        is_said = self.condition and proof.kind == "played"
+        is_said = self.condition and proof.kind == "simulated"
         return replace(proof, text=f"{proof.text} ({self.condition})") if is_said else proof
 
 

@@ -36,8 +36,8 @@ if TYPE_CHECKING:
 SUFFIXES = {".html": "html", ".md": "markdown", ".sarif": "sarif", ".xml": "junit", ".json": "json"}
 """The format of a file of --report. No suffix of YAML is among them, so that no manifest is overwritten."""
 EPILOG = """\
-"Played" means tried in a simulated cluster, without and with the fix; your cluster is only read. A finding is an error
-only if its harm was played. To ignore one, annotate its object with
+"Simulated" means tried in a simulated cluster, without and with the fix; your cluster is only read. A finding is an error
+only if its harm was simulated. To ignore one, annotate its object with
 audit.quorate.dev/ignore.CHECK: REASON, or add a rule to .quorate.yaml.
 
 Examples:
@@ -50,7 +50,7 @@ Examples:
   quorate audit -A                              the whole cluster
   quorate audit --dump ./dump                   a dump: folder, archive or file
   quorate audit --explain budget-missing        what a check finds, and how it proves it
-  quorate audit k8s/ --fix --dry-run            the played fixes as a diff; without --dry-run they are written
+  quorate audit k8s/ --fix --dry-run            the simulated fixes as a diff; without --dry-run they are written
   quorate audit k8s/ -o sarif > audit.sarif     for code scanning; -o junit for a CI server
   quorate audit -A --report audit.html          also a page to show
   quorate audit k8s/ --write-baseline known.json
@@ -97,7 +97,7 @@ def _check_ids(_: Typed) -> list[str]:
 @option("--baseline", type=PATH, metavar="FILE", help="Count only findings that this baseline does not have.")
 @option("--write-baseline", type=PATH, metavar="FILE", help="Accept the present findings: write them to this baseline.")
 @flag("--show-ignored", help="List what is ignored or in the baseline, too.")
-@flag("--fix", help="Write the fixes that were played into the files, and show the diff.")
+@flag("--fix", help="Write the fixes that were simulated into the files, and show the diff.")
 @flag("--dry-run", help="With --fix: show the diff, and write nothing.")
 @flag("--policies", help="Print ValidatingAdmissionPolicies that warn of these mistakes, and exit.")
 @flag("--enforce", help="With --policies: those for errors deny the request.")

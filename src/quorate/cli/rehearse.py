@@ -110,7 +110,7 @@ def _replicas(text: str) -> tuple[str, int]:
 
 QUANTITY = Parsed("quantity", _quantity)
 REPLICAS = Parsed("[NAME=]N", _replicas)
-SETTING = pair("NAME=VALUE", "takeover=10s")
+SETTING = pair("NAME=VALUE", "failover=10s")
 judging_options = combined(
     repeatable(
         "--drills",
@@ -150,7 +150,7 @@ judging_options = combined(
 @flag("--drill-schema", "print_schema", help="Print the JSON schema of drills for editors and exit.")
 @flag("--list", "list_drills", help="List the drills and exit.")
 @judging_options
-@repeatable("--set", "settings", type=SETTING, help="A setting of the software, such as takeover=10s (repeatable).")
+@repeatable("--set", "settings", type=SETTING, help="A setting of the software, such as failover=10s (repeatable).")
 @option("--seed", default=0, help="Seed of the random numbers; the same seed gives the same result.")
 @option("--nodes", type=POSITIVE, help="Nodes of the cluster; by default as many as needed.")
 @option("--zones", type=POSITIVE, default=3, help="Zones of the cluster.")

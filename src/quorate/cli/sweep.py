@@ -32,7 +32,7 @@ Columns:
 Examples:
   quorate sweep examples/etcd.yaml --seeds 20                a day of accidents, twenty times
   quorate sweep k8s/ --drill node-drain --drill zone-loss
-  quorate sweep k8s/ --replicas 3,5 --set takeover=10s,30s   four combinations
+  quorate sweep k8s/ --replicas 3,5 --set failover=10s,30s   four combinations
   quorate sweep k8s/ --journal sweep.jsonl                   can be interrupted, and goes on
   quorate sweep k8s/ --plot outages.html
   quorate sweep k8s/ --scheduler tcp://dask:8786             on a Dask cluster
@@ -111,7 +111,7 @@ def _number(name: str, text: str) -> int:
     "--set",
     "settings",
     metavar="NAME=VALUE,...",
-    help="Values to try for a setting of the software, such as takeover=10s,30s (repeatable).",
+    help="Values to try for a setting of the software, such as failover=10s,30s (repeatable).",
 )
 @option("--nodes", metavar="N,...", help="Numbers of nodes to try.")
 @option("--zones", metavar="N,...", help="Numbers of zones to try.")

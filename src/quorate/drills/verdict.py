@@ -15,7 +15,7 @@ from quorate.model.wording import join_words, short_duration
 
 Verdict = Literal["pass", "degraded", "fail", "skipped"]
 
-MAX_TAKEOVER_OUTAGE: Duration = 5 * SECOND
+MAX_FAILOVER_OUTAGE: Duration = 5 * SECOND
 """The longest outage that clients which retry hardly notice. Planned work may cause a longer one only if nobody can take over."""
 MAX_UNPLANNED_OUTAGE: Duration = MINUTE - 1
 """The longest outage after an accident that is "degraded" rather than "fail"; after planned work, too, if nobody can take over.
@@ -112,7 +112,7 @@ def _verdict(
         return "skipped", log.skipped
     outage = report.longest_outage
     max_outage = _max_outage(spec, drill, unavailabilities)
-    unnoticed = MAX_UNPLANNED_OUTAGE if drill.restarts_all or spec.software.clients.without_it else MAX_TAKEOVER_OUTAGE
+    unnoticed = MAX_UNPLANNED_OUTAGE if drill.restarts_all or spec.software.clients.without_it else MAX_FAILOVER_OUTAGE
     outage_reason = _outage_reason(spec, report, unavailabilities) if outage > unnoticed else ""
     newest_lost = _newest_lost(spec, report)
     if report.lost_writes:
@@ -144,8 +144,8 @@ def _max_outage(spec: Application, drill: Drill, unavailabilities: list[Unavaila
         return MAX_UNPLANNED_OUTAGE if _are_all_down(spec, unavailabilities) else NO_LIMIT
     if drill.planned and spec.can_take_over:
         are_enough = all(spec.are_enough_without([m.name for m in u.members]) for u in unavailabilities)
-        takeover = spec.unavoidable_outage if are_enough else 0
-        return min(max(MAX_TAKEOVER_OUTAGE, takeover), MAX_UNPLANNED_OUTAGE)
+        failover = spec.unavoidable_outage if are_enough else 0
+        return min(max(MAX_FAILOVER_OUTAGE, failover), MAX_UNPLANNED_OUTAGE)
     return MAX_UNPLANNED_OUTAGE
 
 
@@ -226,7 +226,7 @@ def _outage_reason(spec: Application, report: GroupReport, unavailabilities: lis
         and spec.rules.votes > spec.needed_for_writes
         and not spec.can_decide_without([m.name for m in members])
     ):
-        return f"no writes for {duration}{down}; a takeover needs {voters_needed(spec)}"
+        return f"no writes for {duration}{down}; a failover needs {voters_needed(spec)}"
     if spec.can_take_over and members and are_enough:
         # Enough members were there, but none led yet.
         return f"no writes{extent} for {duration}, until {_end_of_outage(spec, report, 'another member')}{down}"
@@ -243,7 +243,7 @@ def _concerns_a_part(spec: Application, away: int, are_enough: bool) -> bool:
 
 def _end_of_outage(spec: Application, report: GroupReport, successor: str) -> str:
     """Say who ended the longest outage: a successor, or the leader that was back before one could take over."""
-    fastest = min((low for low, _ in spec.rules.takeover.values()), default=0)
+    fastest = min((low for low, _ in spec.rules.failover.values()), default=0)
     return "it was back" if spec.rules.resumes and report.longest_outage < fastest else f"{successor} took over"
 
 
@@ -263,7 +263,7 @@ def _shards_outage(spec: Application, report: GroupReport, are_enough: bool, dow
 def _pass_reason(spec: Application, drill: Drill, log: DrillLog, outage: Duration) -> str:
     if log.refused_evictions:
         return "the budget delayed evictions until they were safe"
-    if outage > MAX_TAKEOVER_OUTAGE and spec.software.clients.without_it:
+    if outage > MAX_FAILOVER_OUTAGE and spec.software.clients.without_it:
         return f"the others went on without it for {short_duration(outage)}: {spec.software.clients.without_it}"
     if outage and drill.restarts_all:
         kept = ", with all data" if spec.is_known and spec.holds_data else ""

@@ -28,7 +28,7 @@ from quorate.model.replication import (
     shards_of,
 )
 from quorate.model.wording import join_words, short_duration
-from quorate.model.workload import START, TAKEOVER, Workload
+from quorate.model.workload import FAILOVER, START, Workload
 from quorate.software.entry import Software, settings_in
 from quorate.software.recognition import Recognised, SettingError, Value
 
@@ -353,8 +353,8 @@ class Application:
 
     @property
     def unavoidable_outage(self) -> Duration:
-        """How long a takeover after a planned stop can take with any preStop hook."""
-        return 0 if self.software.failover.switchover_if else self.rules.takeover.get("stopped", (0, 0))[1]
+        """How long a failover after a planned stop can take with any preStop hook."""
+        return 0 if self.software.failover.switchover_if else self.rules.failover.get("stopped", (0, 0))[1]
 
     @property
     def grows(self) -> bool:
@@ -376,7 +376,7 @@ class Application:
 
     @cached_property
     def judged_as(self) -> str:
-        """Its rules as text: "Patroni; one of 3 is enough, takeover after 21s to 31s (ttl 30s, from ConfigMap patroni)"."""
+        """Its rules as text: "Patroni; one of 3 is enough, failover after 21s to 31s (ttl 30s, from ConfigMap patroni)"."""
         return _judged_as(self)
 
 
@@ -386,7 +386,7 @@ def applications_of(workloads: Sequence[Workload]) -> list[Application]:
     Raises SettingError if their judgement has a setting that none of them knows.
     """
     if given := {name for workload in workloads for name in workload.judgement.settings}:
-        known = {TAKEOVER, START}.union(*(workload.own.settings for workload in workloads))
+        known = {FAILOVER, START}.union(*(workload.own.settings for workload in workloads))
         if unknown := sorted(given - known):
             raise SettingError(f"no such setting: {', '.join(unknown)} (there are {', '.join(sorted(known))})")
     applications = [Application(group) for group in grouped(workloads)]
@@ -421,8 +421,8 @@ def _judged_as(application: Application) -> str:
         parts.append(f"depends on {join_words(application.stores)}")
     if application.restart_needs_a_person:
         parts.append("a restarted member waits for a person")
-    if takeover := _takeover(application):
-        parts.append(takeover)
+    if failover := _failover(application):
+        parts.append(failover)
     settings = _settings(application)
     by = application.recognised.by
     guess = f", as its {by} suggest" if by.startswith("ports ") else ""
@@ -459,7 +459,7 @@ def who_must_serve(application: Application) -> str:
     if rules.shrinks:
         return f"a majority of {total} must serve, without those that stopped cleanly"
     if rules.arbiters and application.software.failover.watchers:
-        return f"{_needed(rules.quorum, data)} ({voters_needed(application)} for a takeover)"
+        return f"{_needed(rules.quorum, data)} ({voters_needed(application)} for a failover)"
     if rules.arbiters and rules.has_leader:
         return _needed(rules.votes, total)
     text = _needed(rules.quorum, data)
@@ -468,8 +468,8 @@ def who_must_serve(application: Application) -> str:
         text = f"{_number(rules.quorum)} of the {data} with data and {rules.votes} of the {voters} that vote must serve"
     if application.software.replication.writes_anywhere:
         text += " for new data"
-    if (rules.has_leader or rules.takeover) and rules.votes > rules.quorum and not rules.arbiters:
-        text += f" ({rules.votes} for a takeover)"
+    if (rules.has_leader or rules.failover) and rules.votes > rules.quorum and not rules.arbiters:
+        text += f" ({rules.votes} for a failover)"
     if rules.copies:
         whole = "" if application.software.replication.writes_anywhere else " for all data"
         text += f"{whole} (each piece has {_copies(rules.copies)})"
@@ -488,14 +488,14 @@ def voters_needed(application: Application) -> str:
 
 
 def _shards(members: int, shards: int) -> str:
-    """Return e.g. "3 shards, each with a primary and one copy: one of them is enough, and 2 of 3 primaries for a takeover"."""
+    """Return e.g. "3 shards, each with a primary and one copy: one of them is enough, and 2 of 3 primaries for a failover"."""
     copies = members // shards - 1
     if not copies:
         alone = shards - members % shards
         which = "without copies" if alone == shards else f"{_number(alone)} of them without a copy"
         return f"{shards} shards, {which}: nobody takes over there"
     each = f"{shards} shards, each with a primary and {_copies(copies)}"
-    return f"{each}: one of them is enough, and {majority(shards)} of {shards} primaries for a takeover"
+    return f"{each}: one of them is enough, and {majority(shards)} of {shards} primaries for a failover"
 
 
 def _needed(needed: int, members: int) -> str:
@@ -510,11 +510,11 @@ def _copies(number: int) -> str:
     return "one copy" if number == 1 else f"{number} copies"
 
 
-def _takeover(application: Application) -> str:
-    killed, hung = (application.rules.takeover.get(loss) for loss in ("killed", "hung"))
+def _failover(application: Application) -> str:
+    killed, hung = (application.rules.failover.get(loss) for loss in ("killed", "hung"))
     if application.is_single or killed is None or not killed[1]:
         return ""
-    text = f"takeover after {_range(killed)}"
+    text = f"failover after {_range(killed)}"
     if hung is not None and hung[0] > 2 * killed[1]:
         text += f", {_range(hung)} if its machine is lost"
     return text

@@ -54,7 +54,7 @@ class Simulated:
 
     @property
     def kind(self) -> str:
-        return "refuted" if self.is_harmless else "played"
+        return "refuted" if self.is_harmless else "simulated"
 
 
 @dataclass(frozen=True, slots=True)
@@ -63,7 +63,7 @@ class Unknown:
 
     text: str
 
-    kind: ClassVar[str] = "not played"
+    kind: ClassVar[str] = "not simulated"
 
 
 Proof = Observed | Simulated | Unknown
@@ -139,7 +139,7 @@ class Finding:
 
     @property
     def proof_line(self) -> str:
-        """Its proof for people: "played: a drain stops writes for 32s"."""
+        """Its proof for people: "simulated: a drain stops writes for 32s"."""
         return f"{'played' if isinstance(self.proof, Simulated) else self.proof.kind}: {self.proof.text}"
 
 

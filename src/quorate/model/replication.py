@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 
 from quorate.kube import Obj
 from quorate.kube.clock import MILLISECOND, SECOND, Duration
-from quorate.model.workload import CHOSEN, TAKEOVER, Judgement, Workload, with_template
+from quorate.model.workload import CHOSEN, FAILOVER, Judgement, Workload, with_template
 from quorate.software.entry import Leadership, Loss, Software, Time, catalogue
 from quorate.software.recognition import Recognised
 
@@ -21,7 +21,7 @@ class GroupRules:
 
     leadership        how writes are led, see quorate.software.entry
     quorum            members with the data that a write needs
-    votes             voters that a takeover needs; 0: somebody else decides
+    votes             voters that a failover needs; 0: somebody else decides
     copies            members that hold each piece of data; 0: all
     risk_level        acknowledged writes are at risk while at most so many members have all of them
     synchronous       whether a write is acknowledged only when `acknowledging` members have it, if so many are there
@@ -31,11 +31,11 @@ class GroupRules:
     shards            into how many shards the members are divided, each with a primary and copies of it; 0: into none
     parts_go_on       whether the other shards accept writes while one is away as a whole
     watched           whether processes beside the members vote, which need no data
-    stops_without_votes   after how long writes stop while too few voters are there for a takeover, or the store that decides it
+    stops_without_votes   after how long writes stop while too few voters are there for a failover, or the store that decides it
                       accepts no writes; None: they go on until a leader is lost
-    takeover          time without writes after the leader is lost, by the kind of loss
+    failover          time without writes after the leader is lost, by the kind of loss
     form              time until a group that had too few members accepts writes again
-    resumes           whether a leader that is back before the takeover leads again, or leads its part again
+    resumes           whether a leader that is back before the failover leads again, or leads its part again
     by_address        whether the others know a leader by its address, so that its new pod is a stranger to them
     shrinks           whether a member that stops cleanly no longer counts, so that fewer must remain
     by_zone           whether the copies of each piece of data are in different zones: then a whole zone counts as one member
@@ -65,7 +65,7 @@ class GroupRules:
     parts_go_on: bool = False
     watched: bool = False
     stops_without_votes: Duration | None = None
-    takeover: Mapping[Loss, Range] = field(default_factory=dict)
+    failover: Mapping[Loss, Range] = field(default_factory=dict)
     form: Range = (1 * SECOND, 2 * SECOND)
     resumes: bool = False
     by_address: bool = False
@@ -201,7 +201,7 @@ def rules_of(main: Workload, members: Sequence[Member]) -> GroupRules:
         parts_go_on=bool(recognised.found(software.replication.partial_writes_if)),
         watched=software.failover.watched,
         stops_without_votes=stops,
-        takeover=_takeover(main),
+        failover=_failover(main),
         form=(0, 0) if software.leadership == "separate" else _range(recognised, software.failover.recovery_takes),
         resumes=software.failover.resumes,
         by_address=software.failover.by_address,
@@ -266,14 +266,14 @@ def _copies(recognised: Recognised, data: int) -> int:
     return max(1, min(data, round(recognised.settings[setting].number))) if setting else data
 
 
-def _takeover(main: Workload) -> dict[Loss, Range]:
+def _failover(main: Workload) -> dict[Loss, Range]:
     recognised, software = main.recognised, main.recognised.software
     out: dict[Loss, Range] = {loss: _range(recognised, wait) for loss, wait in software.failover.takes.items()}
     if recognised.hands_over:
         out["stopped"] = _range(recognised, software.failover.switchover_takes)
     if main.failover:
         out["hung"] = (main.failover + SECOND, main.failover + 2 * SECOND)
-    if (takes := main.stated_duration(TAKEOVER)) is not None:
+    if (takes := main.stated_duration(FAILOVER)) is not None:
         out |= {"killed": (takes, takes), "hung": (takes, takes)}
     return out
 

@@ -24,12 +24,12 @@ from quorate.software.recognition import UNKNOWN, Recognised, SettingError, as_s
 
 QUORUM = "quorate.dev/quorum"
 """Annotation on a workload: how many members must serve. Without it the software says so."""
-FAILOVER = "quorate.dev/failover"
+FAILOVER_ANNOTATION = "quorate.dev/failover"
 """Annotation on a workload: how long its members wait for a leader whose node has lost power, e.g. "30s"."""
 JUDGED_AS = "quorate.dev/judged-as"
 """Annotation on a workload: its software, an id of the catalogue."""
 SETTINGS = "quorate.dev/settings"
-"""Annotation on a workload: settings of its software, e.g. "takeover=10s,start=30s"."""
+"""Annotation on a workload: settings of its software, e.g. "failover=10s,start=30s"."""
 MADE_FROM = "quorate.dev/made-from"
 """Annotation on what an operator would create: its custom resource, e.g. "Cluster/invoices". Only a translation sets it."""
 NOT_APPLICABLE = "not-applicable.quorate.dev/"
@@ -37,7 +37,7 @@ NOT_APPLICABLE = "not-applicable.quorate.dev/"
 REHEARSED = "rehearsal.quorate.dev/rehearsed"
 """Annotation on a Deployment whose pods are members in a simulation."""
 
-TAKEOVER, START = "takeover", "start"
+FAILOVER, START = "failover", "start"
 """Settings that all software has."""
 CHOSEN = "your choice"
 CONSENSUS, INTERCHANGEABLE = "consensus", "interchangeable"
@@ -330,7 +330,7 @@ class Workload:
     def failover(self) -> Duration:
         """How long members wait for a leader whose node has lost power, as the user says; 0 if nobody has said so."""
         with suppress(ValueError):
-            return parse_duration(self._annotation(FAILOVER) or "0s")
+            return parse_duration(self._annotation(FAILOVER_ANNOTATION) or "0s")
         return 0
 
     @cached_property
@@ -340,7 +340,7 @@ class Workload:
         return {**{name.strip(): value.strip() for name, _, value in pairs}, **self.judgement.settings}
 
     def stated_duration(self, setting: str) -> Duration | None:
-        """Return the user's value of TAKEOVER or START; None if there is no valid one."""
+        """Return the user's value of FAILOVER or START; None if there is no valid one."""
         with suppress(KeyError, SettingError):
             return round(number_of(self.settings[setting], "s") * SECOND)
         return None
@@ -349,14 +349,14 @@ class Workload:
         """Raise AnnotationError or SettingError if the annotations or the judgement have an invalid value."""
         self._stated_quorum()
         try:
-            if (failover := self._annotation(FAILOVER)) is not None:
+            if (failover := self._annotation(FAILOVER_ANNOTATION)) is not None:
                 parse_duration(failover)
         except ValueError as error:
-            raise AnnotationError(f"StatefulSet {self.name}: annotation {FAILOVER}: {error}") from None
+            raise AnnotationError(f"StatefulSet {self.name}: annotation {FAILOVER_ANNOTATION}: {error}") from None
         if (chosen := self._chosen_software) and chosen not in catalogue():
             raise SettingError(f'software "{chosen}" is not known (there are {", ".join(sorted(catalogue()))})')
         self.own.with_settings(self.settings)
-        for name in sorted({TAKEOVER, START} & self.settings.keys()):
+        for name in sorted({FAILOVER, START} & self.settings.keys()):
             number_of(self.settings[name], "s", name)
 
     @cached_property

@@ -11,7 +11,7 @@ from quorate.checks.scope import scopes_of
 from quorate.drills.cluster import DEFAULT_CLUSTER, ClusterOptions, check_replicas
 from quorate.drills.errors import RehearsalError
 from quorate.drills.nothing_to_rehearse import NothingToRehearseError, nothing_to_rehearse
-from quorate.model.application import START, TAKEOVER
+from quorate.model.application import FAILOVER, START
 from quorate.model.discovery import judged_workload, not_judged_in, not_judged_workload
 from quorate.model.evidence import Evidence
 from quorate.model.finding import Finding
@@ -97,7 +97,7 @@ class Rehearser:
 
     def _settings(self, group: Group) -> dict[str, Any]:
         def is_known(name: str) -> bool:
-            return name in (TAKEOVER, START) or any(not w.problem and name in w.own.settings for w in group.workloads)
+            return name in (FAILOVER, START) or any(not w.problem and name in w.own.settings for w in group.workloads)
 
         return {
             name: value for name, value in self.judgement.settings.items() if self.judgement.software or is_known(name)

@@ -409,7 +409,7 @@ class FixEvaluator:
         return out
 
     def _with_effects_of_parts(self, fix: Proposal, after: Outcomes, improvements: Sequence[VerdictChange]) -> Proposal:
-        """Let each part say for which drills it alone is enough, as far as that was played."""
+        """Let each part say for which drills it alone is enough, as far as that was simulated."""
         parts = []
         for part in fix.parts if len(fix.parts) > 1 else ():
             alone = frozenset(((fix.workload, part.check),))

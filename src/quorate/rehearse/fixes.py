@@ -205,7 +205,7 @@ def _target(manifests: Manifests, title: str) -> Target | None:
 # -- members
 
 HOOK_SECONDS = 20
-"""The hook gives up after this time. A takeover takes less than a second, longer if no copy is ready for it."""
+"""The hook gives up after this time. A failover takes less than a second, longer if no copy is ready for it."""
 
 
 GRACE_PERIOD = 30

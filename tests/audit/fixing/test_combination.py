@@ -1,4 +1,4 @@
-"""Which fixes are written together. The audits here are rules on the numbers of one object, so that nothing is played."""
+"""Which fixes are written together. The audits here are rules on the numbers of one object, so that nothing is simulated."""
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import replace

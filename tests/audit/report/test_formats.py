@@ -59,11 +59,11 @@ def test_the_table() -> None:
 Audit of k8s/
 
 #  SEVERITY  CHECK           OBJECT          WHAT IS WRONG, AND THE PROOF
-1  error     budget-missing  statefulset/db  no budget covers it; played: a drain stops writes for 32s
+1  error     budget-missing  statefulset/db  no budget covers it; simulated: a drain stops writes for 32s
 
 How to fix it
 
-1. statefulset/db: add a budget (played: it helps)
+1. statefulset/db: add a budget (simulated: it helps)
    Add to k8s/db.yaml:
      apiVersion: policy/v1
      kind: PodDisruptionBudget

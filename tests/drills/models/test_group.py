@@ -16,18 +16,18 @@ from quorate.model.replication import GroupRules
 States = dict[int, MemberState]
 UP = 60 * SECOND
 """An instant at which the group has formed and has a leader."""
-TAKEOVER = {"stopped": (0, 100 * MILLISECOND), "killed": (SECOND, 2 * SECOND), "hung": (10 * SECOND, 11 * SECOND)}
+FAILOVER = {"stopped": (0, 100 * MILLISECOND), "killed": (SECOND, 2 * SECOND), "hung": (10 * SECOND, 11 * SECOND)}
 
 
 def consensus(size: int = 3) -> GroupRules:
     majority = size // 2 + 1
-    return GroupRules(quorum=majority, votes=majority, risk_level=majority, takeover=TAKEOVER)
+    return GroupRules(quorum=majority, votes=majority, risk_level=majority, failover=FAILOVER)
 
 
-ASYNCHRONOUS = GroupRules(quorum=1, votes=0, risk_level=1, synchronous=False, takeover=TAKEOVER, resumes=True)
+ASYNCHRONOUS = GroupRules(quorum=1, votes=0, risk_level=1, synchronous=False, failover=FAILOVER, resumes=True)
 FIXED = GroupRules("fixed", quorum=1, votes=0, risk_level=1, synchronous=False)
-SHARED = GroupRules("shared", quorum=4, votes=3, copies=3, risk_level=3, takeover=TAKEOVER, form=(0, 0))
-SHRINKING = GroupRules("shared", shrinks=True, needs_bootstrap=True, takeover=TAKEOVER, form=(0, 0))
+SHARED = GroupRules("shared", quorum=4, votes=3, copies=3, risk_level=3, failover=FAILOVER, form=(0, 0))
+SHRINKING = GroupRules("shared", shrinks=True, needs_bootstrap=True, failover=FAILOVER, form=(0, 0))
 SEPARATE = GroupRules("separate", quorum=1, votes=0, copies=1, risk_level=3, form=(0, 0))
 
 
@@ -93,14 +93,14 @@ def test_losing_a_follower_is_no_outage_but_a_risk() -> None:
     follower = others(group)[0]
     group.observe(UP, members(group, **{f"m{follower}": "killed"}))
     report = group.report(UP + MINUTE)
-    assert (report.availability, report.outages, report.takeovers, report.lost_writes) == (1.0, (), 0, 0)
+    assert (report.availability, report.outages, report.failovers, report.lost_writes) == (1.0, (), 0, 0)
     assert (report.at_risk, report.risky_ordinals) == (MINUTE, (follower,))
 
 
 @pytest.mark.parametrize("acknowledging", [2, 3])
 def test_more_lost_members_are_no_smaller_risk(acknowledging: int) -> None:
     """Whether a member that is left lacks the newest write does not depend on whether it runs."""
-    rules = GroupRules("shared", quorum=2, votes=2, acknowledging=acknowledging, takeover=TAKEOVER)
+    rules = GroupRules("shared", quorum=2, votes=2, acknowledging=acknowledging, failover=FAILOVER)
     at_risk = []
     for lost in ({"m0": "killed", "m1": "killed"}, {"m0": "killed", "m1": "killed", "m2": "killed"}):
         group = formed(rules)
@@ -110,15 +110,15 @@ def test_more_lost_members_are_no_smaller_risk(acknowledging: int) -> None:
 
 
 @pytest.mark.parametrize("loss", ["stopped", "killed", "hung"])
-def test_a_takeover_takes_as_long_as_the_kind_of_loss_says(loss: str) -> None:
+def test_a_failover_takes_as_long_as_the_kind_of_loss_says(loss: str) -> None:
     group = formed()
     old = leader_of(group)
     group.observe(UP, members(group, **{f"m{old}": loss}))
     report = group.report(UP + MINUTE)
     assert group.leader not in (None, old)
-    low, high = TAKEOVER[loss]
+    low, high = FAILOVER[loss]
     assert low <= report.longest_outage <= high
-    assert (report.takeovers, report.lost_writes, report.lost_newest) == (1, 0, 0)
+    assert (report.failovers, report.lost_writes, report.lost_newest) == (1, 0, 0)
 
 
 def test_a_leader_that_is_cut_off_is_replaced() -> None:
@@ -128,7 +128,7 @@ def test_a_leader_that_is_cut_off_is_replaced() -> None:
     report = group.report(UP + MINUTE)
     assert group.leader not in (None, old)
     assert not group.has_joined(old)
-    assert TAKEOVER["hung"][0] <= report.longest_outage <= TAKEOVER["hung"][1]
+    assert FAILOVER["hung"][0] <= report.longest_outage <= FAILOVER["hung"][1]
     group.observe(UP + MINUTE, members(group))
     assert group.report(UP + 2 * MINUTE).lost_newest == 0
 
@@ -240,7 +240,7 @@ def test_an_arbiter_votes_and_has_nothing_to_lose() -> None:
     assert group.leader == 1 - old
 
 
-# -- a takeover that others decide
+# -- a failover that others decide
 
 
 def test_one_of_two_is_enough_and_the_newest_writes_can_be_lost() -> None:
@@ -348,7 +348,7 @@ def test_members_that_have_always_run_lost_nothing_from_memory() -> None:
 
 
 def test_a_group_that_shrinks_goes_on_with_the_last_member_that_did_not_crash() -> None:
-    rules = GroupRules(shrinks=True, needs_bootstrap=True, stays_blocked=True, takeover=TAKEOVER, form=(0, 0))
+    rules = GroupRules(shrinks=True, needs_bootstrap=True, stays_blocked=True, failover=FAILOVER, form=(0, 0))
     group = formed(rules)
     first, second = others(group)
     group.observe(UP, members(group, **{f"m{first}": "stopped"}))
@@ -376,8 +376,8 @@ def test_the_loss_of_any_member_interrupts_its_part() -> None:
 
 
 @pytest.mark.parametrize(("resumes", "outage"), [(True, SECOND // 2), (False, SECOND)])
-def test_a_member_that_is_back_before_the_takeover_leads_its_part_again(resumes: bool, outage: int) -> None:
-    group = formed(replace(SHARED, resumes=resumes, takeover={"killed": (SECOND, SECOND)}), 5)
+def test_a_member_that_is_back_before_the_failover_leads_its_part_again(resumes: bool, outage: int) -> None:
+    group = formed(replace(SHARED, resumes=resumes, failover={"killed": (SECOND, SECOND)}), 5)
     group.observe(UP, members(group, m3="killed"))
     group.observe(UP + SECOND // 2, members(group))
     assert group.report(UP + MINUTE).longest_outage == outage
@@ -465,7 +465,7 @@ def test_separate_members_lose_their_own_data_only() -> None:
     assert commit / 3 < report.lost_writes < (commit + 6001) / 3
 
 
-# -- those who decide on a takeover
+# -- those who decide on a failover
 
 
 def with_managers(stops: int | None) -> GroupRules:

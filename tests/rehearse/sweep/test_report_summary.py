@@ -41,12 +41,12 @@ def test_seeds() -> None:
 
 
 def test_every_value_meets_every_other() -> None:
-    grid = combinations([choices("--set", "takeover=1s,2s"), choices("--zones", "1,3")])
+    grid = combinations([choices("--set", "failover=1s,2s"), choices("--zones", "1,3")])
     assert [[c.argument for c in combination] for combination in grid] == [
-        ["takeover=1s", "1"],
-        ["takeover=1s", "3"],
-        ["takeover=2s", "1"],
-        ["takeover=2s", "3"],
+        ["failover=1s", "1"],
+        ["failover=1s", "3"],
+        ["failover=2s", "1"],
+        ["failover=2s", "3"],
     ]
     assert combinations([]) == ((),)
     assert [choice.label for choice in GRID[0]] == ["kafka replicas", "zones"]

@@ -1,4 +1,4 @@
-"""Rules are played by Prometheus' engine in drills: their verdicts, the gaps, the formats, and the unit tests."""
+"""Rules are simulated by Prometheus' engine in drills: their verdicts, the gaps, the formats, and the unit tests."""
 
 import json
 import subprocess

@@ -133,7 +133,7 @@ def test_a_zone_takes_its_volumes_with_it() -> None:
     single, db = compared(world, "zone-dies", zone).effects
     assert (single.workload, single.verdict, db.verdict) == ("default/single", "down", "degraded")
     assert "no other node can use the volume of single-0" in single.remedy
-    # One pod is played for both.
+    # One pod is simulated for both.
     assert [at for at, _ in db.story] == [at for at, text in single.story if "single-0" in text]
     assert "stays Terminating" in db.story[-1][1] and 5 * MINUTE < db.story[-1][0] < 6 * MINUTE
 

@@ -1,1 +1,1 @@
-"""Writing played fixes into the text of manifests: which of them hold together, and the smallest edits that make them."""
+"""Writing simulated fixes into the text of manifests: which of them hold together, and the smallest edits that make them."""

@@ -82,7 +82,7 @@ def _applications(given: Evidence) -> dict[ObjectRef, tuple[str, tuple[Obj, ...]
 
 
 def compare_drills(changed: ChangedApplication) -> str:
-    """What passes with the fixes is not played without them. What did not start without them cannot become worse."""
+    """What passes with the fixes is not simulated without them. What did not start without them cannot become worse."""
     simulator, workload = changed.new_simulator(), changed.workload
     for drill in default_drills():
         try:
@@ -113,7 +113,7 @@ def _starts(simulator: Simulator, objects: Sequence[Obj]) -> bool:
         return False
 
 
-# Finds the fixes that can be written together. Each was played alone, so the edited texts are audited and played again.
+# Finds the fixes that can be written together. Each was simulated alone, so the edited texts are audited and simulated again.
 
 MOST_FOLLOWING_ROUNDS = 3
 """How often the fixes of findings that others have hidden are added to a combination."""
@@ -141,7 +141,7 @@ class Combination:
 
     original  returns the text of a file as it was
     fixed     the findings that they end, also those that only appear when others are fixed
-    refused   the findings in `after` whose played fix is left out, each with the reason
+    refused   the findings in `after` whose simulated fix is left out, each with the reason
     """
 
     original: Texts
@@ -156,7 +156,7 @@ class Combination:
 
 @dataclass(frozen=True, slots=True)
 class Selection:
-    """Which of the played fixes the user wants.
+    """Which of the simulated fixes the user wants.
 
     baseline     the findings that are accepted, and stay
     with_notes   whether notes are fixed. They often rest on what manifests do not tell, such as whether the cluster has zones
@@ -303,7 +303,7 @@ def _named(finding: Finding) -> str:
     return f"{finding.check} in {finding.subject.argument}{where}"
 
 
-# Write the played fixes of an audit into the files that it has read.
+# Write the simulated fixes of an audit into the files that it has read.
 
 
 @dataclass(frozen=True, slots=True)
@@ -378,7 +378,7 @@ def fix_files(
 
 
 def _check_unchanged(before: Sequence[Evidence], after: Sequence[Evidence]) -> None:
-    """The audit has read the files before it has played its findings. A chart may make new passwords each time."""
+    """The audit has read the files before it has simulated its findings. A chart may make new passwords each time."""
     old, new = ([m for given in own for m in given.manifests if m.chart is None] for own in (before, after))
     if changed := next((a or b for a, b in zip_longest(old, new) if a != b), None):
         raise ManifestFileError(f"{file_of(changed.source)} has changed since it was read; nothing was written")
@@ -431,4 +431,4 @@ def _conclusion(combination: Combination, is_written: bool) -> str:
         is_freed = any(f.check == "set-as-deployment" for f in combination.fixed)
         but = ", except that a bad update can now take effect, as any update can" if is_freed else ""
         return f"{done} With all these edits no default drill ends worse{but}."
-    return "Nothing was written." if combination.refused else "Nothing was written: there is no played fix to make."
+    return "Nothing was written." if combination.refused else "Nothing was written: there is no simulated fix to make."

@@ -196,7 +196,7 @@ def _count_pods(groups: tuple[PodGroup, ...], nodes: int, trial: Trial) -> Simul
     try:
         drained = Drains(nodes)(trial) if nodes else counted
     except RehearsalError as error:
-        return replace(counted, detail=f"no drain was played: {error}")
+        return replace(counted, detail=f"no drain was simulated: {error}")
     return drained if not drained.is_harmless else counted
 
 

@@ -138,7 +138,7 @@ def fewest_that_stop(application: Application) -> int:
 
 @dataclass(frozen=True, slots=True)
 class Drains:
-    """A Simulation: the drill node-drain. If two nodes at once do no harm, it is played with more.
+    """A Simulation: the drill node-drain. If two nodes at once do no harm, it is simulated with more.
 
     nodes           how many are drained then
     is_far_fetched  whether harm that needs so many is only a warning
@@ -181,7 +181,7 @@ def _lasting_outage(trial: Trial) -> Simulated | None:
 
 
 def _shorter_outage(drill: Drill, before: Outcome, after: Outcome) -> Simulated | None:
-    """A slow takeover fails the drill with any budget, too. But with a good one there is only that takeover."""
+    """A slow failover fails the drill with any budget, too. But with a good one there is only that failover."""
     if before.longest_outage < 1.5 * after.longest_outage or after.lost_writes or not after.longest_outage:
         return None
     without, with_it = (short_duration(o.longest_outage) for o in (before, after))
@@ -410,7 +410,7 @@ def _together(budgets: list[Budget], first: AuditedWorkload, application: Applic
 
 
 def _as_one(budgets: list[Budget], selector: Obj | None) -> tuple[Edit, ...]:
-    """A change cannot delete an object, so it is only played: the first budget selects all, the others nothing."""
+    """A change cannot delete an object, so it is only simulated: the first budget selects all, the others nothing."""
     first, *others = (b.obj for b in budgets)
     spec = {"maxUnavailable": 1, "selector": selector or {}}
     return (Patch.between(first, {**first, "spec": spec}), *(edit(b, {"spec": {"selector": None}}) for b in others))

@@ -138,7 +138,7 @@ class DomainLoss:
     """A Simulation: a drill with the worst placement that the rules allow, without and with a stricter rule.
 
     situation   what happens: "with all on one node, its loss"
-    rule        the changes that are played; the fix lacks them where the live cluster could not schedule them
+    rule        the changes that are simulated; the fix lacks them where the live cluster could not schedule them
     harmless    the text of the proof if the rule changes nothing
     """
 

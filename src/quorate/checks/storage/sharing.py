@@ -360,7 +360,7 @@ def _two_pods_in_update(workload: AuditedWorkload, claims: Sequence[Obj]) -> Ite
 def _needs_set(
     workload: AuditedWorkload, message: str, fact: str, claims: dict[str, Obj], play: Callable[[Edit, Trial], Simulated]
 ) -> Finding:
-    """The StatefulSet is only played: the owner has to write it, as it needs a Service, settings for each member, and the data."""
+    """The StatefulSet is only simulated: the owner has to write it, as it needs a Service, settings for each member, and the data."""
     assert workload.application is not None
     spec = {k: workload.spec[k] for k in ("replicas", "selector", "template")}
     meta = {"name": workload.name, "namespace": workload.namespace, "annotations": annotations_of(workload.obj)}

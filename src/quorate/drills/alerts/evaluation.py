@@ -164,7 +164,7 @@ class Evaluation:
 
 
 def evaluate(rules: Sequence[AlertRule], drills: Sequence[PlayedDrill], inputs: Inputs, engine: Engine) -> Evaluation:
-    """`drills` must have the healthy one of each workload. A rule that fires there is not played in others of that workload."""
+    """`drills` must have the healthy one of each workload. A rule that fires there is not simulated in others of that workload."""
     out = Evaluation()
     healthy = {(r.position, p.workload): inputs.case(r, p) for p in drills if p.drill.name == HEALTHY for r in rules}
     _fire(_that_hold(list(healthy.values()), engine, out), engine, out)
@@ -284,7 +284,7 @@ def _has_answer(result: EngineResult) -> bool:
 
 
 def _fire(cases: Sequence[Case], engine: Engine, out: Evaluation) -> None:
-    """Play the rules as Prometheus does. The engine stops at the first error, so the others are then played again."""
+    """Play the rules as Prometheus does. The engine stops at the first error, so the others are then simulated again."""
     while cases:
         own = {(id(c.played), c.rule.position): c for c in cases}
         groups = _together(cases)

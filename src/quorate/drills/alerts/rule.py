@@ -1,4 +1,4 @@
-"""An alerting rule with the recording rules that it needs, and at which step it is played."""
+"""An alerting rule with the recording rules that it needs, and at which step it is simulated."""
 
 import re
 from collections.abc import Iterator, Mapping, Sequence

@@ -1,7 +1,7 @@
 """A model of a group of members: who leads, whether it accepts writes, and which members have them.
 
 The model is a pure simulation. `observe` sets the states of the members, `advance` moves the time. States do not change between
-two observations. GroupRules says how the software works: a consensus group, a primary with copies whose takeover is decided by
+two observations. GroupRules says how the software works: a consensus group, a primary with copies whose failover is decided by
 others, or members that each lead a part of the data.
 
 What always holds: only a member that is connected and has data leads. With synchronous copies no acknowledged write is lost while
@@ -38,11 +38,11 @@ class Group(Copies):
         self._due: Instant = start
         """When the next leader accepts writes, or when the interruption of a shared group ends."""
         self._able_since: Instant | None = None
-        """Since when enough members are there for a takeover."""
+        """Since when enough members are there for a failover."""
         self._lost_at: Instant | None = None
         self._store_available = True
         self._undecided_since: Instant | None = None
-        """Since when nobody can decide on a takeover."""
+        """Since when nobody can decide on a failover."""
         self._is_partly_led = False
         """Whether a member of a shared group was lost, and nobody has taken over its part yet."""
         self._view = set(self._peers)
@@ -54,7 +54,7 @@ class Group(Copies):
     def observe(self, now: Instant, members: Mapping[int, MemberState], *, store_available: bool = True) -> None:
         """Set the states of the members from now on. Missing members are down and keep their disk.
 
-        store_available   whether the application that decides on takeovers accepts writes, if it is another one
+        store_available   whether the application that decides on failovers accepts writes, if it is another one
         """
         self.advance(now)
         self._store_available = store_available
@@ -150,7 +150,7 @@ class Group(Copies):
             self._lose_leader(loss)
         elif not self.rules.has_leader and not peer.arbiter:
             self._is_partly_led = True
-            self._due = max(self._due, self._at + self._draw(self.rules.takeover.get(loss, (0, 0))))
+            self._due = max(self._due, self._at + self._draw(self.rules.failover.get(loss, (0, 0))))
 
     def _connect(self, ordinal: int, peer: Peer, state: MemberState) -> None:
         peer.connected, peer.restarted, peer.moved = True, state.process != peer.process, state.address != peer.address
@@ -184,11 +184,11 @@ class Group(Copies):
         return voters
 
     def _can_decide(self) -> bool:
-        """Whether those are there who decide on a takeover."""
+        """Whether those are there who decide on a failover."""
         return self._store_available and self._voters() >= self.rules.votes
 
     def _stops_at(self) -> Instant | None:
-        """When writes stop because nobody can decide on a takeover."""
+        """When writes stop because nobody can decide on a failover."""
         if self._undecided_since is None or self.rules.stops_without_votes is None:
             return None
         return self._undecided_since + self.rules.stops_without_votes
@@ -230,10 +230,10 @@ class Group(Copies):
     def _lose_leader(self, loss: Loss) -> None:
         self._former, self.leader = self.leader, None
         self._lost_at, self._able_since = self._at, None
-        self._due = self._at + self._draw(self.rules.takeover.get(loss, (0, 0)))
+        self._due = self._at + self._draw(self.rules.failover.get(loss, (0, 0)))
 
     def _update(self) -> None:
-        """Update the leader, the pending takeover and the history after a change."""
+        """Update the leader, the pending failover and the history after a change."""
         if self._can_decide():
             self._undecided_since = None
         elif self._undecided_since is None:
@@ -244,7 +244,7 @@ class Group(Copies):
         is_decided = self.rules.leadership != "elected" or self._can_decide()
         self._history.undecided.set(self._at, available and not is_decided)
         if available and not self._history.has_leader.open:
-            self._history.takeovers.append(self._at)
+            self._history.failovers.append(self._at)
         self._history.has_leader.set(self._at, available)
         complete = {o for o, peer in self._peers.items() if self._is_complete(peer)}
         self._history.set_complete_members(self._at, complete, self.rules.risk_level, any_writes=self.commit > 0)
@@ -274,7 +274,7 @@ class Group(Copies):
         return self.leader is not None and len(self._synced()) >= needed
 
     def _resumes(self, candidates: list[int]) -> bool:
-        """Whether the last leader, or the only member, leads again without a takeover."""
+        """Whether the last leader, or the only member, leads again without a failover."""
         if len(self._peers) == 1 or self.rules.leadership == "fixed":
             return True
         former = self._peers[self._former] if self._former is not None else None
@@ -327,7 +327,7 @@ class Group(Copies):
         return self._due <= self._at
 
     def _are_all_parts_led(self) -> bool:
-        """Whether each part has a leader, or gets one as soon as the takeover is due."""
+        """Whether each part has a leader, or gets one as soon as the failover is due."""
         if self._can_decide():
             self._is_partly_led = self._is_partly_led and self._due > self._at
             return True

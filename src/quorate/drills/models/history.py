@@ -68,7 +68,7 @@ class GroupReport:
 
     availability     share of the time in which the group accepted writes, 0 to 1
     outages          when it did not, or some of the data took none
-    takeovers        how often it began to accept writes again
+    failovers        how often it began to accept writes again
     lost_writes      number of acknowledged writes that were lost with disks
     lost_newest      number of the newest writes that were lost in other ways
     newest_lost_by   how most of these were lost
@@ -82,7 +82,7 @@ class GroupReport:
     availability: float
     outages: tuple[Interval, ...]
     longest_outage: Duration
-    takeovers: int
+    failovers: int
     lost_writes: int
     at_risk: Duration
     risky_ordinals: tuple[int, ...]
@@ -103,7 +103,7 @@ class GroupHistory:
     def __init__(self, members: int) -> None:
         self.available, self.has_leader, self.at_risk = Intervals(), Intervals(), Intervals()
         self.undecided = Intervals()
-        self.takeovers: list[Instant] = []
+        self.failovers: list[Instant] = []
         self._losses: list[tuple[Instant, int, LossCause]] = []
         self._lacks_writes = {ordinal: Intervals() for ordinal in range(members)}
 
@@ -129,7 +129,7 @@ class GroupHistory:
             self.available.total(start, end) / duration if duration else float(self.available.open),
             tuple(outages),
             max(map(length, outages), default=0),
-            sum(start <= at <= end for at in self.takeovers),
+            sum(start <= at <= end for at in self.failovers),
             disk_losses,
             sum(b - a for a, b in risks),
             tuple(o for o, lacks in self._lacks_writes.items() if any(lacks.within(a, b) for a, b in risks)),

@@ -1,6 +1,6 @@
 """A model of a group in shards, such as Redis Cluster: each shard has a primary and copies of it, and fails over by itself.
 
-A majority of the primaries decides on every takeover. Without one, and while one shard is away as a whole, all shards stop.
+A majority of the primaries decides on every failover. Without one, and while one shard is away as a whole, all shards stop.
 Otherwise the loss of a member interrupts only its shard's part of the data. Members know each other by address: if all were away at
 once and have new ones, nobody finds the others.
 """
@@ -130,7 +130,7 @@ class ShardedGroup:
             1 - total / (end - start) if end > start else float(self.available),
             tuple(self._all_writable.gaps(start, end)),
             length(longest),
-            sum(report.takeovers for report in reports),
+            sum(report.failovers for report in reports),
             sum(report.lost_writes for report in reports),
             self._at_risk.total(start, end),
             tuple(sorted(o[i] for o, r in zip(self._ordinals, reports, strict=True) for i in r.risky_ordinals)),

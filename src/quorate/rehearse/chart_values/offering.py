@@ -167,7 +167,7 @@ def _values_for(fix: EvaluatedFix, found: Found) -> Found:
 
 # Offer values of a chart with which another member takes over, or has a copy of the data, where its usual values do not say so.
 #
-# The chart is rendered with them, and the drills are played on what helm made of it: the members may be in other StatefulSets
+# The chart is rendered with them, and the drills are simulated on what helm made of it: the members may be in other StatefulSets
 # then.
 
 

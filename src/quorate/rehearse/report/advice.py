@@ -104,7 +104,7 @@ def _other_software(report: Report) -> Iterator[str]:
         if application.title in _failing(report):
             yield from _other_architecture(application, report)
             yield from _second_member(application)
-            yield from _slow_takeover(application)
+            yield from _slow_failover(application)
             yield from _no_ready_hook(application)
             yield from _manual_step(application)
         yield from _copies_on_one_node(application, report)
@@ -191,15 +191,15 @@ def _no_ready_hook(application: Application) -> Iterator[str]:
         and (obstacle := recognised.found(hook.unless))
     ):
         yield (
-            f"Each planned stop of {application.name}'s leader costs a takeover. To avoid that: a preStop hook that lets another "
+            f"Each planned stop of {application.name}'s leader costs a failover. To avoid that: a preStop hook that lets another "
             f"member lead first; the usual script does not work with {obstacle}."
         )
 
 
-def _slow_takeover(application: Application) -> Iterator[str]:
-    """Say which settings make each takeover after a crash so long that it counts as a failure, although the usual ones do not."""
+def _slow_failover(application: Application) -> Iterator[str]:
+    """Say which settings make each failover after a crash so long that it counts as a failure, although the usual ones do not."""
     software, wait = application.software, application.software.failover.takes.get("killed")
-    if wait is None or not application.can_take_over or application.rules.takeover["killed"][1] <= MAX_UNPLANNED_OUTAGE:
+    if wait is None or not application.can_take_over or application.rules.failover["killed"][1] <= MAX_UNPLANNED_OUTAGE:
         return
     for name in settings_in(wait):
         value, default = application.recognised.settings[name], software.settings[name].default

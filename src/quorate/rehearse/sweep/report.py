@@ -106,9 +106,9 @@ class CaseErrors:
 
 @dataclass(frozen=True, slots=True)
 class SweepReport:
-    """The result of a sweep, the same in whatever order the cases were played.
+    """The result of a sweep, the same in whatever order the cases were simulated.
 
-    played, total   cases that were played, and those that the sweep has. They differ if it was interrupted
+    simulated, total   cases that were simulated, and those that the sweep has. They differ if it was interrupted
     """
 
     seeds: range
@@ -177,7 +177,7 @@ def sweep_data(report: SweepReport, replay: ReplayCommand) -> dict[str, Any]:
         "kind": "SweepReport",
         "verdict": _verdict(report),
         "seeds": {"first": report.seeds[0], "last": report.seeds[-1]},
-        "played": report.played,
+        "simulated": report.played,
         "total": report.total,
         "warnings": list(report.warnings),
         "rows": [_row_data(row, replay) for row in report.rows],
@@ -277,7 +277,7 @@ def _figures(row: Row) -> Iterator[str]:
 
 
 def combination_text(combination: Combination) -> str:
-    """Return e.g. "replicas 5, takeover 10s"."""
+    """Return e.g. "replicas 5, failover 10s"."""
     return ", ".join(f"{choice.label} {choice.value}" for choice in combination)
 
 
@@ -302,7 +302,7 @@ def sweep_document(report: SweepReport, replay: ReplayCommand, figures: Sequence
         )
     blocks.append(Paragraph(replay.note))
     if report.played < report.total:
-        blocks.append(Paragraph(f"interrupted: {report.played} of {report.total} rehearsals were played"))
+        blocks.append(Paragraph(f"interrupted: {report.played} of {report.total} rehearsals were simulated"))
     return Document("Sweep" if figures else "", blocks, _verdict(report))
 
 

@@ -42,7 +42,7 @@ class Choice:
 
     @property
     def label(self) -> str:
-        """The heading of its column, e.g. "takeover", "zones" or "kafka replicas"."""
+        """The heading of its column, e.g. "failover", "zones" or "kafka replicas"."""
         word = self.option.removeprefix("--")
         return word if not self.name else self.name if self.option == SETTING else f"{self.name} {word}"
 
@@ -63,11 +63,11 @@ class Case:
 
 
 def choices(option: str, text: str) -> tuple[Choice, ...]:
-    """Read the values of an option: "3,5", or "takeover=10s,30s" with a name. Raises GridError."""
+    """Read the values of an option: "3,5", or "failover=10s,30s" with a name. Raises GridError."""
     name, _, values = text.rpartition("=")
     found = tuple(dict.fromkeys(v.strip() for v in values.split(",")))
     if not all(found) or (option == SETTING and not name):
-        example = "takeover=10s,30s" if option == SETTING else "1,3"
+        example = "failover=10s,30s" if option == SETTING else "1,3"
         raise GridError(f"{option} {text}: expected values with commas between them, e.g. {option} {example}")
     return tuple(Choice(option, name, value) for value in found)
 

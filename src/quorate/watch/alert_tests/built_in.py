@@ -1,6 +1,6 @@
 """The workload for rules that come without manifests, and the names that it takes for each rule.
 
-The drills are played once. A rule that selects a namespace or a set then sees their series under the names that it selects.
+The drills are simulated once. A rule that selects a namespace or a set then sees their series under the names that it selects.
 """
 
 import re

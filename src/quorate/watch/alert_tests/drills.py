@@ -223,7 +223,7 @@ def _object(version: str, kind: str, name: str, namespace: str, spec: Obj) -> Ob
     return {"apiVersion": version, "kind": kind, "metadata": meta, "spec": spec}
 
 
-# The drills in which alerts are played: good changes, in which none should fire, and troubles that last until they can.
+# The drills in which alerts are simulated: good changes, in which none should fire, and troubles that last until they can.
 
 ROLLOUT, ONE_UNREADY = "rolling-update", "member-unready"
 

@@ -1,4 +1,4 @@
-"""Why a rule cannot be played, and why it may fire in no drill."""
+"""Why a rule cannot be simulated, and why it may fire in no drill."""
 
 import re
 from collections import Counter
@@ -94,7 +94,7 @@ def misspelling(metrics: Iterable[str], recorded: Iterable[str]) -> str:
 def too_long(rule: AlertRule) -> str:
     days = max(rule.history(rule.step()), rule.hold) / 86400
     return (
-        f"it needs {days:.0f} days of samples; at most {MAX_LOOKBACK_DAYS} are played"
+        f"it needs {days:.0f} days of samples; at most {MAX_LOOKBACK_DAYS} are simulated"
         if days > MAX_LOOKBACK_DAYS
         else ""
     )

@@ -39,7 +39,7 @@ def summary(result: Result) -> str:
         (statuses["error"], "cannot be evaluated", "cannot be evaluated"),
         (statuses["always"], "always fires", "always fire"),
         (statuses["silent"], "fires in no drill", "fire in no drill"),
-        (statuses["unplayable"], "cannot be played", "cannot be played"),
+        (statuses["unplayable"], "cannot be simulated", "cannot be simulated"),
         (len(result.gaps), "outage pages nobody", "outages page nobody"),
     ):
         parts += [plural(number, one, several)] * bool(number)
@@ -51,7 +51,7 @@ def summary(result: Result) -> str:
 def gap_text(outage: Outage, result: Result) -> str:
     text = f"{outage.workload} takes no writes for {seconds_text(outage.length)}, and nothing pages"
     unknown = sum(v.status == "unplayable" and v.rule.severity == "critical" for v in result.verdicts)
-    return text + f" ({plural(unknown, 'critical alert')} could not be played)" * bool(unknown)
+    return text + f" ({plural(unknown, 'critical alert')} could not be simulated)" * bool(unknown)
 
 
 def expected_text(verdict: Verdict) -> str:
@@ -161,7 +161,7 @@ def _sections(result: Result) -> list[tuple[str, list[str]]]:
     """Return what the table does not say. What fails and what helps come last, where a terminal shows it."""
     quiet = [verdict for verdict in result.verdicts if not verdict.faults]
     sections = [
-        ("Played on", [_setting(result), *skipped_drills(result)]),
+        ("Simulated on", [_setting(result), *skipped_drills(result)]),
         (
             "Outages",
             [
@@ -172,7 +172,7 @@ def _sections(result: Result) -> list[tuple[str, list[str]]]:
             ],
         ),
         ("Always fire, as they should", [v.rule.title for v in quiet if v.status == "always"]),
-        ("Cannot be played", list(_unplayable([v for v in quiet if v.status == "unplayable"]))),
+        ("Cannot be simulated", list(_unplayable([v for v in quiet if v.status == "unplayable"]))),
         ("Fire in no drill", [f"{v.rule.title}: {v.why}" for v in quiet if v.status == "silent"]),
         (
             "Failed",

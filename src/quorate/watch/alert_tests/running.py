@@ -39,7 +39,7 @@ from quorate.watch.alert_tests.verdicts import (
     unplayable,
 )
 
-# A test of rules from start to end: what can be played, the drills, the engine, the verdicts.
+# A test of rules from start to end: what can be simulated, the drills, the engine, the verdicts.
 
 
 @dataclass(frozen=True, slots=True)
@@ -66,7 +66,7 @@ class Suite:
 
 @dataclass(frozen=True, slots=True)
 class Result:
-    """`outages` is empty if only some rules were played. `drills` includes the skipped ones."""
+    """`outages` is empty if only some rules were simulated. `drills` includes the skipped ones."""
 
     suite: Suite
     is_built_in: bool
@@ -240,7 +240,7 @@ class Selection:
     """Which rules to play in which drills.
 
     rules       files and folders; none: Quorate's own
-    with_ours   whether Quorate's own are played beside them
+    with_ours   whether Quorate's own are simulated beside them
     objectives  files of objectives, whose rules are among Quorate's own
     expect      a file of expectations
     only        patterns for the names of alerts; none: all

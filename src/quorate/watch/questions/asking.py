@@ -1,4 +1,4 @@
-"""Questions about a failure, for a program that has to stay responsive: each is played in a child process."""
+"""Questions about a failure, for a program that has to stay responsive: each is simulated in a child process."""
 
 import pickle
 from collections.abc import Callable, Sequence
@@ -47,14 +47,14 @@ class WhatIf:
         try:
             output = self._child.run(pickle.dumps((question, encoded, now, self._namespace, added())), self._seconds)
         except ChildError as error:
-            raise QuestionError(f"the question could not be played: {error}. Try quorate watch what-if") from None
+            raise QuestionError(f"the question could not be simulated: {error}. Try quorate watch what-if") from None
         result: Answer | QuestionError = pickle.loads(output)
         if isinstance(result, QuestionError):
             raise result
         return result
 
     def close(self) -> None:
-        """End the question that is being played."""
+        """End the question that is being simulated."""
         self._child.close()
 
 

@@ -533,7 +533,7 @@ class _PodsByLabel:
 
 
 def select(cluster: LiveCluster, target: Target, volumes: Volumes, preempting: int | None = None) -> Selection:
-    """`preempting`: a priority that finds no room, so that the owners of all pods with a lower one are played, too."""
+    """`preempting`: a priority that finds no room, so that the owners of all pods with a lower one are simulated, too."""
     victims = [key for key, pod in cluster.pods.items() if preempting is not None and priority_of(pod) < preempting]
     hit = sorted({*target.pods, *victims})
     owners = {o.id: o for key in hit if (o := cluster.owner_of[key]).kind not in WITH_THEIR_NODE}
@@ -588,7 +588,7 @@ def priority_of(pod: Obj) -> int:
 
 
 def _deciding(played: dict[PodKey, Obj], others: list[Obj]) -> Iterator[Obj]:
-    """Yield the other pods that attract or repel the played ones, or have their host ports or claims."""
+    """Yield the other pods that attract or repel the simulated ones, or have their host ports or claims."""
     own, foreign = _PodsByLabel(played.values()), _PodsByLabel(others)
     seen = set()
     for (namespace, _), pod in played.items():

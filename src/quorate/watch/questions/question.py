@@ -29,7 +29,7 @@ class Effect:
 
     verdict    down: it does not serve for a while or for good. degraded: it serves, with fewer members. blocks: it stops a drain
     lowest     the fewest members that are ready
-    outage     how long it does not serve, within the time that was played
+    outage     how long it does not serve, within the time that was simulated
     recovers   after how long all members are ready again; None if they are not by the end
     story      (time after the event, sentence)
     before     the members that are ready without the event
@@ -88,7 +88,7 @@ def answer_document(answer: Answer, stories: bool = False) -> Document:
     if hidden := len(answer.effects) - len(shown):
         blocks.append(Paragraph(f"{hidden} more lose members; --story lists all."))
     assuming = (
-        f"Unaffected workloads: {answer.unaffected}. Played for {short_duration(answer.played)} in a copy, assuming:"
+        f"Unaffected workloads: {answer.unaffected}. Simulated for {short_duration(answer.played)} in a copy, assuming:"
     )
     return Document("", [*blocks, Paragraph(assuming), *map(Item, answer.assumed)])
 
