@@ -54,7 +54,7 @@ class _Stamped(list[Any]):
 
 
 def replay(folder: Path, alerts: Sequence[Firing], silences: Silences) -> list[Message]:
-    """Play them against the configuration of `quorate watch routes`."""
+    """Play them against the configuration of `quorate alerts routes`."""
     hook = receiver(posted := _Stamped())
     url = f"http://127.0.0.1:{hook.server_address[1]}/"
     configuration = routes("--page", url, "--ticket", url)

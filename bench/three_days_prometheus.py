@@ -1,7 +1,7 @@
 """The three days with ten incidents as Prometheus and Alertmanager see them, with Quorate's rules, routes and silences.
 
-The world runs on virtual time and is scraped every 30 s. A real Prometheus evaluates all rules of `quorate watch rules`, once without a
-file of objectives and once with that of `quorate watch init`. The messages come from a real Alertmanager in fast motion: on a busy
+The world runs on virtual time and is scraped every 30 s. A real Prometheus evaluates all rules of `quorate alerts rules`, once without a
+file of objectives and once with that of `quorate alerts slos`. The messages come from a real Alertmanager in fast motion: on a busy
 machine their times are some seconds late.
 """
 
@@ -69,8 +69,8 @@ def quorate(*words: str) -> str:
 def setups_of(world: World, folder: Path) -> list[Setup]:
     manifests, file = folder / "sets.yaml", folder / "slos.yaml"
     manifests.write_text("\n---\n".join(map(json.dumps, world.reader.list(SETS))))
-    quorate("watch", "init", str(manifests), "--output-file", str(file))
-    plain, with_file = (yaml.safe_load(quorate("watch", "rules", *o))["groups"] for o in ((), ("--slo", str(file))))
+    quorate("alerts", "slos", str(manifests), "--output-file", str(file))
+    plain, with_file = (yaml.safe_load(quorate("alerts", "rules", *o))["groups"] for o in ((), ("--slo", str(file))))
     return [Setup("without a file", (), plain), Setup("with the file of init", read_objectives([file]), with_file)]
 
 

@@ -1,4 +1,4 @@
-# Alerts as they are often written. `quorate watch test --rules examples/rules/alerts.yaml` finds what is wrong with three of them.
+# Alerts as they are often written. `quorate alerts test --rules examples/rules/alerts.yaml` finds what is wrong with three of them.
 groups:
 - name: kafka
   rules:

@@ -1,4 +1,4 @@
-# Objectives in OpenSLO: quorate watch rules --slo examples/slos/openslo.yaml
+# Objectives in OpenSLO: quorate alerts rules --slo examples/slos/openslo.yaml
 apiVersion: openslo/v1
 kind: SLI
 metadata: {name: etcd-fsync}

@@ -1,4 +1,4 @@
-# Objectives in Sloth's format: quorate watch rules --slo examples/slos/sloth.yaml
+# Objectives in Sloth's format: quorate alerts rules --slo examples/slos/sloth.yaml
 version: prometheus/v1
 service: default
 labels: {team: storage}

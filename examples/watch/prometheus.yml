@@ -1,6 +1,6 @@
 # The least that Prometheus needs for the files of docs/watch.md. It goes beside quorate.rules.yaml.
 global:
-  scrape_interval: 30s          # as --interval of `quorate watch rules`
+  scrape_interval: 30s          # as --interval of `quorate alerts rules`
 rule_files: [quorate.rules.yaml]
 alerting:
   alertmanagers:

@@ -227,7 +227,7 @@ def test_only_the_lost_nodes_kubelet_is_unreachable(watched: MonitoredCluster) -
 
 
 def test_indicators_are_measured_or_missing(watched: MonitoredCluster) -> None:
-    words = ["watch", "indicators", "--prometheus", watched.prometheus.url, "-n", "no-room", "-o", "json"]
+    words = ["alerts", "indicators", "--prometheus", watched.prometheus.url, "-n", "no-room", "-o", "json"]
     done = CliRunner().invoke(app, [*words, "--query", "M3=max by (namespace) (kube_statefulset_replicas) / 100"])
     found = {row["id"]: row for row in json.loads(done.stdout)["indicators"]}
     assert done.exit_code == 1

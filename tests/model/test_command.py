@@ -67,7 +67,7 @@ def test_a_template_is_split_before_it_is_filled_in() -> None:
             "until true ; do kubectl --context prod get pv",
         ),
         (command("quorate", "rules") | kubectl("apply", f="-"), "quorate rules | kubectl --context prod apply -f -"),
-        (command("quorate", "watch", "rules"), "quorate watch rules"),
+        (command("quorate", "alerts", "rules"), "quorate alerts rules"),
     ],
 )
 def test_each_program_that_reads_a_cluster_gets_the_context(given: Command, expected: str) -> None:

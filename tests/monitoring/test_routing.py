@@ -1,4 +1,4 @@
-"""The output of quorate watch routes in a real Alertmanager, with the alerts that drills raise. Only the waits are shorter."""
+"""The output of quorate alerts routes in a real Alertmanager, with the alerts that drills raise. Only the waits are shorter."""
 
 import json
 from collections.abc import Iterable, Iterator
@@ -41,7 +41,7 @@ def names(alerts: Iterable[Labels]) -> set[str]:
 
 
 def routes(*words: str) -> Any:
-    done = CliRunner().invoke(app, ["watch", "routes", *words], catch_exceptions=False)
+    done = CliRunner().invoke(app, ["alerts", "routes", *words], catch_exceptions=False)
     return yaml.safe_load(done.stdout)
 
 

@@ -126,7 +126,7 @@ class Terminal:
             fine = code != 0
         else:  # 1: a problem was found; 141: the reader of a pipe had read enough
             found = code == 1 and re.search(
-                "quorate (audit|checklist|diagnose|rehearse|watch --once|sweep|watch (test|what-if))", command
+                "quorate (audit|checklist|diagnose|rehearse|watch --once|sweep|alerts test|watch what-if)", command
             )
             fine = code == 0 or found or (code == 141 and "| head" in command)
         assert fine and "Traceback" not in output, f"$ {command}\n{output}\nexit code {code}"
@@ -234,7 +234,9 @@ def test_the_commands_of_a_page_run_in_its_order(page: Path, cluster: Cluster, t
         for command, shown in commands:
             called = command.replace("--chart", "helm ").replace(" -k ", " kubectl ").replace("gitops", " flux helm ")
             missing = [p for p in OTHER_PROGRAMS if re.search(rf"\b{p} ", called) and not shutil.which(p)]
-            missing += ["promtool"] if re.search("--alerts|watch test", command) and program("promtool") is None else []
+            missing += (
+                ["promtool"] if re.search("--alerts|alerts test", command) and program("promtool") is None else []
+            )
             if command.startswith(left_out) or missing:
                 print(f"not run: {command}", f"(no {missing[0]} here)" if missing else "")
             elif ENDLESS.search(command):

@@ -37,7 +37,7 @@ from quorate.watch.indicators import (
     number_text,
 )
 
-# `quorate watch indicators` on a simulated cluster: the values are what happened there.
+# `quorate alerts indicators` on a simulated cluster: the values are what happened there.
 
 
 def stateful_set(cluster: Cluster, namespace: str, storage_class: str, replicas: int, **annotations: str) -> None:
@@ -76,7 +76,7 @@ def cluster() -> Iterator[Cluster]:
 
 def run(cluster: Cluster, *words: str) -> Any:
     return CliRunner().invoke(
-        app, ["watch", "indicators", "--kubeconfig", str(cluster.kubeconfig), *words], env={"COLUMNS": None}
+        app, ["alerts", "indicators", "--kubeconfig", str(cluster.kubeconfig), *words], env={"COLUMNS": None}
     )
 
 
@@ -133,7 +133,7 @@ def test_what_was_not_read_is_a_gap(cluster: Cluster) -> None:
     ],
 )
 def test_bad_input_is_one_line(words: tuple[str, ...], message: str) -> None:
-    error = str(CliRunner().invoke(app, ["watch", "indicators", *words]).exception)
+    error = str(CliRunner().invoke(app, ["alerts", "indicators", *words]).exception)
     assert message in error and "secret" not in error and "\n" not in error
 
 

@@ -56,7 +56,7 @@ def test_the_config_map_tells_that_the_members_vote(tmp_path: Path, capsys: pyte
     objects = [{"apiVersion": "v1", "kind": "ConfigMap", "metadata": meta, "data": data}, vault]
     (tmp_path / "vault.yaml").write_text("\n---\n".join(map(json.dumps, objects)))
     with suppress(SystemExit):
-        main(["watch", "init", str(tmp_path / "vault.yaml")])
+        main(["alerts", "slos", str(tmp_path / "vault.yaml")])
     assert "it needs 2" in capsys.readouterr().out
     with Cluster(tls=False) as served:
         served.apply(objects)
@@ -195,7 +195,7 @@ def test_once_prints_the_state_and_tells_by_its_exit_code(cluster: Cluster, caps
         (["--keep", "5m"], "between 1h and 90d"),
         (["--notify", "ftp://x"], "--notify"),
         (["--token-file", "/dev/null"], "at least 16"),
-        (["--tested", __file__], "quorate watch test -o json"),
+        (["--tested", __file__], "quorate alerts test -o json"),
         (["-n", "prod", "rules"], "after the command"),
         (["--once", "--notify", "-"], "only prints"),
         (["--page-url", "http://[::1"], "--page-url"),

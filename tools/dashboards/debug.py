@@ -23,7 +23,7 @@ ETCD = "For etcd; other software has its own metrics"
 SOURCES = {
     "kube-state-metrics": "kube_statefulset_replicas",
     "quorate metrics": "quorate_statefulset_info",
-    "quorate watch rules": "quorate:members_wanted:min15m",
+    "quorate alerts rules": "quorate:members_wanted:min15m",
     "kubelet volume stats": "kubelet_volume_stats_capacity_bytes",
     "kube-controller-manager": "workqueue_retries_total",
     "kube-scheduler": "scheduler_pending_pods",

@@ -180,8 +180,8 @@ def _members() -> list[Panel]:
 
 
 def _replication() -> list[Panel]:
-    lag = "Needs the application's exporter: quorate watch dashboards --lag-query EXPR"
-    leader = "Needs etcd's metrics, or another exporter: quorate watch dashboards --leader-query EXPR"
+    lag = "Needs the application's exporter: quorate alerts dashboards --lag-query EXPR"
+    leader = "Needs etcd's metrics, or another exporter: quorate alerts dashboards --leader-query EXPR"
     return [
         graph(
             LAG,

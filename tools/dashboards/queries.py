@@ -19,7 +19,7 @@ NODES = f'max_over_time(kube_pod_info{{{MEMBERS}, node!=""}}[1h])'
 """The nodes that have had a member in the last hour."""
 
 KSM = "Needs kube-state-metrics"
-RULES = "Needs the rules of: quorate watch rules"
+RULES = "Needs the rules of: quorate alerts rules"
 QUORATE = "Needs the exporter: quorate metrics"
 
 BUDGET_STEPS = ("red", 0, "orange", 0.25, "green")

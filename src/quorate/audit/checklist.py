@@ -489,7 +489,7 @@ def metrics(workload: AuditedWorkload, _: Simulator) -> Iterator[ItemEntry]:
     """No object shows that a dashboard has the right figures."""
     names = sorted({alert.name for alert in covering_alerts(workload)})
     seen = f"{names[0]} reads its metrics; " if names else ""
-    command = quorate("watch", "indicators", n=workload.namespace)
+    command = quorate("alerts", "indicators", n=workload.namespace)
     yield needs_a_person(f"{seen}see that a dashboard shows ready members, replication lag and latency", command)
 
 

@@ -135,15 +135,15 @@ def further_days(entries: Sequence[InventoryEntry], kubeconfig: KubeconfigOption
         ),
         (
             "Instrument readiness and replication lag; create dashboards",
-            (quorate("watch", "indicators", n=namespace), quorate("watch", "dashboards", "grafana/")),
+            (quorate("alerts", "indicators", n=namespace), quorate("alerts", "dashboards", "grafana/")),
             "replication lag comes from the software's exporter",
         ),
         (
             "Define SLOs and set alerts",
             (
-                quorate("watch", "init", n=namespace).followed_by(TO_FILE, "slos.yaml"),
-                quorate("watch", "test", from_cluster=True, n=namespace).followed_by("--slo", "slos.yaml"),
-                quorate("watch", "rules").followed_by("--slo", "slos.yaml", TO_FILE, "quorate.rules.yaml"),
+                quorate("alerts", "slos", n=namespace).followed_by(TO_FILE, "slos.yaml"),
+                quorate("alerts", "test", from_cluster=True, n=namespace).followed_by("--slo", "slos.yaml"),
+                quorate("alerts", "rules").followed_by("--slo", "slos.yaml", TO_FILE, "quorate.rules.yaml"),
             ),
             "the outages in the drills tell which SLO can be kept",
         ),

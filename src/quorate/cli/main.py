@@ -47,6 +47,7 @@ GROUPS = {
     },
     "Monitor clusters": {
         "watch": "A live page, error budgets, and alerts that were tested.",
+        "alerts": "Generate and test alerting rules, SLOs and dashboards.",
         "metrics": "Serve a live cluster's metrics for Prometheus.",
         "rules": "Print alerting rules for Prometheus.",
     },

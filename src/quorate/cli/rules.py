@@ -1,4 +1,4 @@
-"""quorate rules: print alerting rules for Prometheus. `quorate watch rules` shares its options."""
+"""quorate rules: print alerting rules for Prometheus. `quorate alerts rules` shares its options."""
 
 from __future__ import annotations
 

@@ -95,7 +95,7 @@ aliases:
   quoratedeploymentpausedforgotten: KubeDeploymentRolloutStuck
   quoratebudgetneverallows: KubePdbNotEnoughHealthyPods
   quorateheadlessservicemissing: peers-unreachable
-  # Those of `quorate watch rules`.
+  # Those of `quorate alerts rules`.
   quorateerrorbudgetburn: KubeStatefulSetReplicasMismatch
   quoratemetricsmissing:
   quoratemetricsmislabeled:

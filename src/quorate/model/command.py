@@ -19,8 +19,19 @@ _ESCAPES = {"\n": r"\n", "\t": r"\t", "\\": r"\\", "'": r"\047"}
 """Not \\': in a shell that does not know $'...', such as an older dash, that would end the quotes."""
 
 _CONTEXT_OPTIONS = {"kubectl": "--context", "helm": "--kube-context", "velero": "--kubecontext"}
-_READ_A_CLUSTER = ("audit", "checklist", "claims", "diagnose", "drill", "metrics", "resize", "rollout", "watch")
-_READ_FILES = (("watch", "dashboards"), ("watch", "routes"), ("watch", "rules"))
+_READ_A_CLUSTER = (
+    "alerts",
+    "audit",
+    "checklist",
+    "claims",
+    "diagnose",
+    "drill",
+    "metrics",
+    "resize",
+    "rollout",
+    "watch",
+)
+_READ_FILES = (("alerts", "dashboards"), ("alerts", "routes"), ("alerts", "rules"))
 
 Option = str | int | bool | None
 

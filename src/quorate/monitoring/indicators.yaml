@@ -8,7 +8,7 @@
   expr: |-
     1 - max by (cluster, namespace, statefulset) (avg_over_time(quorate:without_quorum:bool[30d]))
   needs: ['quorate:without_quorum:bool']
-  source: the rules of `quorate watch rules`
+  source: the rules of `quorate alerts rules`
   target: 99.9% a month
   measures: share of the last 30 days with a ready majority
   unit: ratio
@@ -206,7 +206,7 @@
   expr: |-
     max by (cluster, namespace, statefulset, slo) (quorate:slo_burn:rate_1h)
   needs: ['quorate:slo_burn:rate_1h']
-  source: the rules of `quorate watch rules`
+  source: the rules of `quorate alerts rules`
   target: by policy; here <= 3x
   measures: burn rate of the last hour; at 1x the budget lasts exactly its period
   unit: factor

@@ -1,4 +1,4 @@
-"""Find the StatefulSets that `quorate watch init` writes objectives for."""
+"""Find the StatefulSets that `quorate alerts slos` writes objectives for."""
 
 from collections.abc import Iterable
 

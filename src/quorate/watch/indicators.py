@@ -1,4 +1,4 @@
-"""Measures the indicators of `quorate watch indicators`: from the objects of a cluster, or from the series of Prometheus."""
+"""Measures the indicators of `quorate alerts indicators`: from the objects of a cluster, or from the series of Prometheus."""
 
 import math
 from collections import Counter
@@ -338,7 +338,7 @@ def _subject(labels: Mapping[str, str]) -> str:
     return ": ".join(filter(None, (labels.get("cluster"), text or others))) or "the cluster"
 
 
-# Measure the indicators of a live cluster, or in Prometheus: `quorate watch indicators`. Nothing is written.
+# Measure the indicators of a live cluster, or in Prometheus: `quorate alerts indicators`. Nothing is written.
 
 MAX_REQUESTS = 200
 """About 25 lists; the rest is for kubelets."""

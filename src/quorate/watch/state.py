@@ -163,7 +163,7 @@ class Cluster:
     kept_since    how far back the timeline reaches
     stale_since   since when the workloads cannot be read, so that what is shown is old; None while they can
     warnings      what cannot be read or sent, a line each
-    tested        the result of `quorate watch test` in one line; "" if none was given
+    tested        the result of `quorate alerts test` in one line; "" if none was given
     test_failed   whether that test has failed
     """
 

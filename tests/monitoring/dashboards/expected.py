@@ -111,7 +111,7 @@ IN_THE_WORLD: dict[tuple[str, str], dict[int, Series]] = {
     },
     ("debug", "Exporters"): {
         END: {
-            **dict.fromkeys(("kube-state-metrics", "quorate metrics", "quorate watch rules"), "there"),
+            **dict.fromkeys(("kube-state-metrics", "quorate metrics", "quorate alerts rules"), "there"),
             **dict.fromkeys(
                 ("kubelet volume stats", "kube-controller-manager", "kube-scheduler", "CSI sidecars"), "missing"
             ),

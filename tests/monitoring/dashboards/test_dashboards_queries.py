@@ -1,4 +1,4 @@
-"""Prometheus' own engine evaluates every query of the dashboards, with the rules of `quorate watch rules`."""
+"""Prometheus' own engine evaluates every query of the dashboards, with the rules of `quorate alerts rules`."""
 
 import re
 from collections.abc import Callable

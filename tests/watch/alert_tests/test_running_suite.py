@@ -156,5 +156,5 @@ def test_manifests_keep_their_names_and_their_faults() -> None:
 )
 def test_unusable_input(words: list[str], message: str, tmp_path: Path) -> None:
     (tmp_path / "rules.yaml").write_text("QuorateQuorumLost: fire\n")
-    done = CliRunner().invoke(app, ["watch", "test", *(word.replace("{}", str(tmp_path)) for word in words)])
+    done = CliRunner().invoke(app, ["alerts", "test", *(word.replace("{}", str(tmp_path)) for word in words)])
     assert done.exit_code != 0 and message in f"{done.output} {done.exception}"

@@ -320,7 +320,7 @@ def test_the_command_tries_a_mail_server(
 ) -> None:
     mails = mail_server(stack, tmp_path, monkeypatch, scheme)
     monkeypatch.setenv("QUORATE_SMTP_URL", os.environ["QUORATE_SMTP_URL"].replace(old, new))
-    result = CliRunner().invoke(app, ["watch", "notify", "page=mailto:oncall@example.com"])
+    result = CliRunner().invoke(app, ["alerts", "notify", "page=mailto:oncall@example.com"])
     assert expected in result.output and "s3cret" not in result.output
     words = [mail["Subject"].split()[0] for _, mail in mails]
     assert (result.exit_code, words) == ((0, ["PAGE", "RESOLVED"]) if expected == "sent" else (1, []))

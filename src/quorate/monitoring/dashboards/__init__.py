@@ -26,7 +26,7 @@ def dashboard(name: str, schema: str = "classic", queries: Mapping[str, str] | N
             query["expr"] = member_query(expr)
             query["legendFormat"] = "__auto" if _VARIABLE.search(expr) else "{{pod}}"
             panel["description"] = (
-                f"{panel['description'].partition('. ')[0]}. The query was given to quorate watch dashboards."
+                f"{panel['description'].partition('. ')[0]}. The query was given to quorate alerts dashboards."
             )
             defaults["noValue"] = "The query has no result for this set: is the application's exporter scraped?"
     return document

@@ -34,7 +34,7 @@ def objectives_in(files: Iterable[tuple[str, str]], period: Duration | None = No
 def _documents(name: str, text: str) -> Iterator[Field]:
     read = documents(text, name)
     if not read:
-        raise ConfigError(f"{name}: it is empty; `quorate watch init` writes a file of objectives")
+        raise ConfigError(f"{name}: it is empty; `quorate alerts slos` writes a file of objectives")
     for field in read:
         if isinstance(field.value, dict) and field.value.get("kind") == "List":
             yield from field["items"].items()
@@ -49,7 +49,7 @@ def _read(document: Field, every: list[Field], period: Duration) -> Iterator[tup
         return read_sloth(document, period)
     if api_version.startswith("openslo"):
         return read_openslo(document, every, period)
-    raise document.error("is neither Sloth's prometheus/v1 nor OpenSLO; `quorate watch init` writes such a file")
+    raise document.error("is neither Sloth's prometheus/v1 nor OpenSLO; `quorate alerts slos` writes such a file")
 
 
 def _check_labels(place: Field, objective: Objective) -> None:

@@ -93,7 +93,7 @@ def openslo_file(candidates: Iterable[Candidate], target: float | None, period: 
 
 def _file(form: str, option: str, documents: Sequence[list[str]]) -> str:
     head = (
-        f"# Service level objectives in {form}. Rules for Prometheus: quorate watch rules --slo FILE{option}\n"
+        f"# Service level objectives in {form}. Rules for Prometheus: quorate alerts rules --slo FILE{option}\n"
         "# without_quorum counts the time without a majority of ready members, without_member the time without any.\n"
     )
     return head + "---\n".join("".join(f"{line}\n" for line in lines) for lines in documents)

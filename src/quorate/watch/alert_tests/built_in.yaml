@@ -1,4 +1,4 @@
-# The workload on which `quorate watch test` plays rules that come without manifests: three members in three zones, and a Deployment.
+# The workload on which `quorate alerts test` plays rules that come without manifests: three members in three zones, and a Deployment.
 apiVersion: v1
 kind: Service
 metadata: {name: db, namespace: shop}

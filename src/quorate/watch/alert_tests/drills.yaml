@@ -1,4 +1,4 @@
-# The drills of `quorate watch test`, the good changes first. `AlertDrill` describes the fields. A step is a function of drills.py or
+# The drills of `quorate alerts test`, the good changes first. `AlertDrill` describes the fields. A step is a function of drills.py or
 # of the steps of a rehearsal, with its arguments. A drill without `about` is the rehearsal's of its name, followed by its steps.
 
 - name: healthy

@@ -220,7 +220,7 @@ def _suites(result: Result) -> Suites:
         rules.append(replace(case, result="failure", message="; ".join(v.faults)) if v.faults else case)
     for o in result.outages:
         outages.append(Case(o.workload, o.played.drill.name, "passed" if o.page else "failure", gap_text(o, result)))
-    return Suites("quorate watch test", [Suite("alerts", rules), Suite("outages", outages)])
+    return Suites("quorate alerts test", [Suite("alerts", rules), Suite("outages", outages)])
 
 
 def result_formats(result: Result) -> Formats:

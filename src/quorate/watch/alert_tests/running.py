@@ -1,4 +1,4 @@
-"""`quorate watch test`: reads rules and expectations, deploys the workload, plays the drills on all cores, writes unit tests."""
+"""`quorate alerts test`: reads rules and expectations, deploys the workload, plays the drills on all cores, writes unit tests."""
 
 import json
 import re
@@ -129,7 +129,7 @@ def run_suite(
 
 # Unit tests for promtool, from the drills: a rule does not fire just before its time, fires then, and is silent in a rollout.
 
-HEADER = "# Written by quorate watch test."
+HEADER = "# Written by quorate alerts test."
 RULES = "rules.yaml"
 SUFFIX = ".test.yaml"
 
@@ -232,7 +232,7 @@ def _stays_silent(fired: Case, result: Result) -> Iterator[Obj]:
         }
 
 
-OURS = "quorate watch rules"
+OURS = "quorate alerts rules"
 
 
 @dataclass(frozen=True, slots=True)
@@ -273,7 +273,7 @@ def untested_rules(manifests: Sequence[Manifest], selection: Selection) -> str:
         return ""
     return (
         f"these were Quorate's rules, not PrometheusRule {own['metadata'].get('name')} of the manifests: "
-        "give it with --rules, e.g. helm template ... | quorate watch test --rules - --chart ..."
+        "give it with --rules, e.g. helm template ... | quorate alerts test --rules - --chart ..."
     )
 
 

@@ -41,7 +41,7 @@ def check_drill(name: str, source: str) -> None:
     known = [drill.name for drill in alert_drills()]
     if name not in known:
         similar = get_close_matches(name, known, n=1)
-        hint = f"did you mean {similar[0]}?" if similar else "quorate watch test --list shows them"
+        hint = f"did you mean {similar[0]}?" if similar else "quorate alerts test --list shows them"
         raise AlertTestError(f"{source}: there is no drill {name}: {hint}")
 
 
@@ -81,7 +81,7 @@ def _expectation(entry: Field) -> Expectation:
     )
     drills = " ".join(listed(entry["drill"].read(Texts | None) or ())).replace(",", " ").split()
     if not drills:
-        raise entry.error("name the drill in which it must fire; quorate watch test --list shows them")
+        raise entry.error("name the drill in which it must fire; quorate alerts test --list shows them")
     for name in drills:
         check_drill(name, entry.place)
     return Expectation(tuple(drills), entry["within"].duration(0) // SECOND if entry["within"].is_set else None)

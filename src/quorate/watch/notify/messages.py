@@ -301,7 +301,7 @@ NAME = "QuorateTestNotification"
 def trial_notifications(is_page: bool, now: Instant) -> list[Obj]:
     """Return its first message and its last, so that nothing stays open at the receiver."""
     alert = FiringAlert(
-        NAME, "critical" if is_page else "info", now, "Nothing is wrong. `quorate watch notify` has sent this."
+        NAME, "critical" if is_page else "info", now, "Nothing is wrong. `quorate alerts notify` has sent this."
     )
     first, last = (
         Thread(

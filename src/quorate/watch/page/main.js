@@ -18,7 +18,7 @@ const SECTIONS = { workloads: "Workloads", "what-if": "What if", timeline: "Time
 function testResult({ tested, test_failed }) {
   if (test_failed) return h("p", { class: "tested failed" }, badge("problem", "The test of the alerts failed"), " ", tested);
   return h("p", { class: "tested soft" },
-    tested || ["Alerts: not tested. Give ", h("code", null, "--tested"), " the result of ", h("code", null, "quorate watch test -o json"), "."]);
+    tested || ["Alerts: not tested. Give ", h("code", null, "--tested"), " the result of ", h("code", null, "quorate alerts test -o json"), "."]);
 }
 
 function header(cluster) {

@@ -1,4 +1,4 @@
-"""quorate watch dashboards: files, ConfigMaps, the user's queries, and what it refuses."""
+"""quorate alerts dashboards: files, ConfigMaps, the user's queries, and what it refuses."""
 
 import json
 import stat
@@ -27,7 +27,7 @@ def _in_a_folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 def run(*words: str) -> str:
-    return CliRunner().invoke(app, ["watch", "dashboards", *words], catch_exceptions=False).stdout
+    return CliRunner().invoke(app, ["alerts", "dashboards", *words], catch_exceptions=False).stdout
 
 
 def test_a_folder_gets_the_dashboards_and_their_provider(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:

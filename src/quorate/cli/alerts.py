@@ -1,6 +1,7 @@
-"""The commands of `quorate watch` that write and test objectives, rules, routes and dashboards for a monitoring stack."""
+"""quorate alerts: rules, SLOs, routes and dashboards for Prometheus, Alertmanager and Grafana."""
 
 import re
+import shutil
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import replace
@@ -8,8 +9,31 @@ from pathlib import Path
 from typing import Any
 
 from quorate.cli.inputs import RehearsalInput, Source, rehearsal_input, source_options
-from quorate.cli.options import Typed, all_namespaces, output_option, software_option
-from quorate.cli.parsing import PATH, OneOf, Parsed, argument, command, flag, option, refuse_if, repeatable
+from quorate.cli.options import (
+    KubeOptions,
+    Typed,
+    all_namespaces,
+    kube_options,
+    output_option,
+    prometheus_option,
+    silence_options,
+    silencer_for,
+    software_option,
+    target_argument,
+)
+from quorate.cli.parsing import (
+    DURATION,
+    PATH,
+    OneOf,
+    Parsed,
+    argument,
+    command,
+    flag,
+    group,
+    option,
+    refuse_if,
+    repeatable,
+)
 from quorate.cli.rules import LABEL, RuleOptions, rule_options
 from quorate.errors import UsageError
 from quorate.model.command import Command
@@ -22,48 +46,48 @@ A rule can say what it must do, in its annotations:
   quorate_within: 10m
 
 Examples:
-  quorate watch test                          Quorate's own rules
-  quorate watch test --rules alerts.yaml      yours, on a built-in set of three members
-  quorate watch test k8s/ --rules alerts/     yours, on your manifests
-  quorate watch test --slo slo.yaml           with the burn alerts of your objectives
-  quorate watch test --rules alerts.yaml --unit-tests tests/
-  quorate watch test --list                   the drills
+  quorate alerts test                          Quorate's own rules
+  quorate alerts test --rules alerts.yaml      yours, on a built-in set of three members
+  quorate alerts test k8s/ --rules alerts/     yours, on your manifests
+  quorate alerts test --slo slo.yaml           with the burn alerts of your objectives
+  quorate alerts test --rules alerts.yaml --unit-tests tests/
+  quorate alerts test --list                   the drills
 
 Exit code: 0 passed; 1 a rule fires in a good change, always, or not as expected,
 or a long outage pages nobody; 2 the test could not run.
 """
-INIT = """\
+SLOS = """\
 Each StatefulSet gets one objective: enough of its members are ready, a majority or one, as its software needs. The
 cluster is only read.
 
 Examples:
-  quorate watch init -n prod --output-file slos.yaml   from a namespace of kubectl's current cluster
-  quorate watch init -A --format openslo               the whole cluster, as OpenSLO
-  quorate watch init k8s/ -n prod --objective 99.5     from manifests
-  quorate watch init --dump ./dump                     from a dump
+  quorate alerts slos -n prod --output-file slos.yaml   from a namespace of kubectl's current cluster
+  quorate alerts slos -A --format openslo               the whole cluster, as OpenSLO
+  quorate alerts slos k8s/ -n prod --objective 99.5     from manifests
+  quorate alerts slos --dump ./dump                     from a dump
 
-Then: quorate watch rules --slo slos.yaml. docs/slos.md explains the files.
+Then: quorate alerts rules --slo slos.yaml. docs/slos.md explains the files.
 """
 RULES = """\
 A StatefulSet that no file names has the default objective: a majority of its members is ready for 99.9 % of the period.
 
 Examples:
-  quorate watch rules > quorate.rules.yaml                   a rule file for Prometheus
-  quorate watch rules --slo slos.yaml --period 28d           with your objectives
-  quorate watch rules --slo slos.yaml --select quorate       if you have the kubernetes-mixin's alerts
-  quorate watch rules --slo slos.yaml --objectives-only      if you have those of `quorate rules`
-  quorate watch rules --slo slos.yaml -o operator -n monitoring \\
+  quorate alerts rules > quorate.rules.yaml                   a rule file for Prometheus
+  quorate alerts rules --slo slos.yaml --period 28d           with your objectives
+  quorate alerts rules --slo slos.yaml --select quorate       if you have the kubernetes-mixin's alerts
+  quorate alerts rules --slo slos.yaml --objectives-only      if you have those of `quorate rules`
+  quorate alerts rules --slo slos.yaml -o operator -n monitoring \\
     --label release=prometheus | kubectl apply -f -          for the Prometheus operator
 
 docs/slos.md explains the files and the rules.
 """
 ROUTES = """\
 Examples:
-  quorate watch routes --page pagerduty:/etc/alertmanager/key \\
+  quorate alerts routes --page pagerduty:/etc/alertmanager/key \\
     --ticket slack:/etc/alertmanager/hook > alertmanager.yml          pages apart from tickets
-  quorate watch routes --page https://example.com/page \\
+  quorate alerts routes --page https://example.com/page \\
     --mute 'sat 02:00-04:00 Europe/Berlin'                            with a maintenance window
-  quorate watch routes --page https://example.com/page -o operator    for the Prometheus operator
+  quorate alerts routes --page https://example.com/page -o operator    for the Prometheus operator
 
 DEST is https://HOST/PATH or webhook:/FILE for a webhook, slack:/FILE[#CHANNEL], pagerduty:/FILE or mailto:ADDRESS. A FILE has the
 secret address or key; Alertmanager reads it, not this command.
@@ -73,14 +97,41 @@ at any time. docs/routing.md explains the routes.
 """
 DASHBOARDS = """\
 Examples:
-  quorate watch dashboards grafana/                 all three, and a provisioning file
-  quorate watch dashboards on-call > on-call.json   one, to import by hand
-  quorate watch dashboards -o configmap -n monitoring \\
+  quorate alerts dashboards grafana/                 all three, and a provisioning file
+  quorate alerts dashboards on-call > on-call.json   one, to import by hand
+  quorate alerts dashboards -o configmap -n monitoring \\
     | kubectl apply -f -                            for the sidecar of Grafana's chart
-  quorate watch dashboards grafana/ \\
+  quorate alerts dashboards grafana/ \\
     --lag-query pg_replication_lag_seconds          with the lag from your exporter
 
-The dashboards read kube-state-metrics, the rules of quorate watch rules, and quorate metrics. See docs/dashboards.md.
+The dashboards read kube-state-metrics, the rules of quorate alerts rules, and quorate metrics. See docs/dashboards.md.
+"""
+SILENCE = """\
+Examples:
+  quorate alerts silence --node node-2 --alertmanager http://localhost:9093 \\
+    -- kubectl drain node-2 --ignore-daemonsets                     the sets with a member on that node
+  quorate alerts silence statefulset/db -n prod -- ./upgrade.sh      one set; the address is in $ALERTMANAGER_URL
+
+A lost quorum, claim or node and a volume that does not attach are never silenced. If the command fails, the silences end at once;
+if this process is killed, within 10 minutes. If Alertmanager does not respond, the command runs all the same.
+
+Exit code: that of the command; 2 if it was not started.
+"""
+INDICATORS = """\
+Examples:
+  quorate alerts indicators                                     what the Kubernetes API tells now
+  quorate alerts indicators -n prod -o json                     one namespace, with all values
+  quorate alerts indicators --prometheus http://localhost:9090  with their history
+  quorate alerts indicators --prometheus http://localhost:9090 --query M3=pg_replication_lag_seconds
+
+It only reads. Exit code: 0 no target is missed, 1 one is, 2 nothing could be read. docs/indicators.md has more.
+"""
+NOTIFY = """\
+Examples:
+  quorate alerts notify env:SLACK_URL                       a test ticket, and its end
+  quorate alerts notify page=mailto:oncall@example.com      a test page, through $QUORATE_SMTP_URL
+
+Exit code: 0 sent, 1 a destination did not take it, 2 one is written wrongly. docs/notify.md has more.
 """
 APPLY_LIMIT = 256 * 1024
 """The size of all annotations of an object, in one of which `kubectl apply` keeps a copy."""
@@ -114,7 +165,7 @@ slo_option = repeatable(
     "--slo",
     type=PATH,
     metavar="FILE",
-    help="Objectives, in Sloth's format or OpenSLO; `quorate watch init` writes such a file. Also a folder. Repeatable.",
+    help="Objectives, in Sloth's format or OpenSLO; `quorate alerts slos` writes such a file. Also a folder. Repeatable.",
 )
 period_option = option(
     "--period",
@@ -198,7 +249,7 @@ def test(
     return int(result.has_failed)
 
 
-@command(INIT)
+@command(SLOS)
 @source_options
 @all_namespaces
 @option("--format", "form", type=OneOf("format", "sloth", "openslo"), default="sloth", help="sloth or openslo.")
@@ -212,7 +263,7 @@ def test(
 @option("--output-file", type=PATH, metavar="FILE", help="Write this file instead of standard output.")
 @flag("--overwrite", help="Replace the file if it exists.")
 @software_option
-def init(
+def slos(
     source: Source, form: str, objective: float | None, period: int, output_file: Path | None, overwrite: bool
 ) -> None:
     """Write a file of objectives for the StatefulSets of a cluster, of manifests or of a dump."""
@@ -504,4 +555,162 @@ def _write(folder: Path, files: dict[str, str]) -> None:
         raise UsageError(f"cannot write to {error.filename or folder}: {reason}. Name another folder") from None
 
 
-COMMANDS = (test, init, rules, routes, dashboards)
+@command(SILENCE)
+@target_argument("[statefulset/NAME]... -- COMMAND", "The StatefulSets, if any; after -- the command.", required=True)
+@repeatable("--node", help="Silence the sets that have a member on this node. Repeatable.")
+@silence_options
+@option(
+    "--tail",
+    type=DURATION,
+    default="10m",
+    help="How long the silences outlast a command that succeeds: evicted members still have to start.",
+)
+@option("--at-most", type=DURATION, default="1h", help="When the silences end although the command still runs.")
+@kube_options("Namespace of the sets; by default the context's, for --node all.")
+def silence(
+    target: Sequence[str],
+    node: Sequence[str],
+    alertmanager: str | None,
+    cluster_label: str | None,
+    tail: int,
+    at_most: int,
+    kube: KubeOptions,
+) -> int:
+    """Silence the alerts of StatefulSets while a command runs, such as a drain."""
+    import asyncio
+
+    from quorate.kube.times import human_duration
+    from quorate.sources.silences import silenced
+    from quorate.system.processes import run_command
+    from quorate.system.signals import interrupted_by_signals
+
+    names, command = _split(list(target))
+    nodes = [name.removeprefix("node/") for name in node]
+    refuse_if(not names and not nodes, "say what to silence: statefulset/NAME or --node NODE")
+    refuse_if(not command, "name the command after --, e.g. -- kubectl drain node-2")
+    refuse_if(not alertmanager, "add --alertmanager URL, or set ALERTMANAGER_URL")
+    refuse_if(shutil.which(command[0]) is None, f"no such command: {command[0]}")
+    # The drains of two nodes may disturb the same set: each has a silence of its own.
+    author = " ".join(["quorate alerts silence", *(f"--node {name}" for name in nodes)])
+    silencer, sets = silencer_for(alertmanager or "", cluster_label, author), _sets(kube, names, nodes)
+    # Only the program is named: its arguments may be secrets.
+    comment = f"Planned work{' on ' if nodes else ''}{', '.join(nodes)}: {Path(command[0]).name} runs."
+    with interrupted_by_signals(), silenced(silencer, dict.fromkeys(sets, comment), at_most) as ending:
+        if not sets:
+            echo(f"quorate: no StatefulSet has a member on {', '.join(nodes)}: nothing is silenced", err=True)
+        elif not silencer.failure:
+            echo(f"quorate: silenced {', '.join(map('/'.join, sets))}", err=True)
+        try:
+            code = asyncio.run(run_command(command, {}))
+        except OSError as error:
+            raise UsageError(f"cannot run {command[0]}: {error.strerror}") from None
+        ending.tail = 0 if code else tail
+    if ending.tail and sets and not silencer.failure:
+        echo(f"quorate: the silence ends in {human_duration(tail)}", err=True)
+    return code
+
+
+def _split(words: list[str]) -> tuple[list[str], list[str]]:
+    """Return the names of the StatefulSets at the start, and the command after them."""
+    names = []
+    for word in words:
+        kind, _, name = word.partition("/")
+        if kind.lower().removesuffix(".apps") not in ("sts", "statefulset", "statefulsets") or not name:
+            break
+        names.append(name)
+    return names, words[len(names) :]
+
+
+def _sets(kube: KubeOptions, names: list[str], nodes: list[str]) -> list[tuple[str, str]]:
+    """Raises UsageError for a set or a node that does not exist, and RequestError."""
+    from quorate.change.view import statefulset_ref
+    from quorate.model.fix import ObjectRef
+    from quorate.sources.cluster.writer import live_writer
+    from quorate.sources.silences import sets_on
+
+    reader, where = live_writer(kube.cluster), kube.current_namespace
+    for name in names:
+        if reader.read(statefulset_ref(where, name)) is None:
+            raise UsageError(f"there is no statefulset/{name} in {where}: see kubectl get statefulsets -A")
+    for name in nodes:
+        if reader.read(ObjectRef("Node", "", name)) is None:
+            raise UsageError(f"there is no node {name}: see kubectl get nodes")
+    on_nodes = sets_on(nodes, reader.list("pods", kube.namespace or "")) if nodes else set()
+    return sorted({*((where, name) for name in names), *on_nodes})
+
+
+def _own_query(text: str) -> tuple[str, str]:
+    from quorate.monitoring import indicators as known
+
+    id, _, expr = text.partition("=")
+    if id.upper() not in {indicator.id for indicator in known.INDICATORS} or not expr.strip():
+        raise ValueError("write one of M1 to M15 and its PromQL, e.g. M3=pg_replication_lag_seconds")
+    return id.upper(), expr
+
+
+@command(INDICATORS)
+@kube_options("Only this namespace; by default all.")
+@prometheus_option("to ask instead of the cluster")
+@repeatable(
+    "--query",
+    type=Parsed("ID=EXPR", _own_query),
+    help="Your own PromQL for an indicator; times in seconds. Repeatable.",
+)
+@output_option("table", "json", "yaml")
+def indicators(kube: KubeOptions, prometheus: str | None, query: Sequence[tuple[str, str]], output: str) -> int:
+    """Measure the indicators M1 to M15 against their targets."""
+    from quorate.watch.indicators import measure_cluster, measure_prometheus, measurements_formats
+
+    kube.check_namespace()
+    namespace, ids = kube.namespace or "", [id for id, _ in query]
+    for id in ids:
+        refuse_if(ids.count(id) > 1, f"--query {id} is given twice: join the expressions with `or`")
+    if prometheus is None:
+        refuse_if(query, "--query is PromQL: say where to run it, with --prometheus URL")
+        source, found = kube.cluster.source, measure_cluster(kube.cluster, namespace)
+    else:
+        refuse_if(
+            kube.kubeconfig or kube.context,
+            "--context and --kubeconfig are for a cluster; with --prometheus only Prometheus is asked",
+        )
+        refuse_if(
+            re.match(r"[^/]*(//)?[^/]*@", prometheus),
+            "--prometheus: give the login in PROMETHEUS_USER and PROMETHEUS_PASSWORD, not in the address",
+        )
+        source, found = prometheus, measure_prometheus(prometheus, namespace, dict(query))
+    source += f", namespace {namespace}" if namespace else ""
+    measurements_formats(found, source).print(output)
+    return int(any(measurement.missed for measurement in found))
+
+
+@command(NOTIFY, "notify")
+@argument(
+    "destinations",
+    nargs=-1,
+    required=True,
+    metavar="DESTINATION...",
+    help="As for --notify: a URL, slack:URL, mailto:ADDRESS, env:NAME, file:PATH or -.",
+)
+def send_test_message(destinations: Sequence[str]) -> int:
+    """Send a test message to destinations of --notify. It needs no cluster."""
+    from quorate.watch.notify.delivery import DeliveryError, PartlyDeliveredError, send_trial
+    from quorate.watch.notify.destinations import parse_destination
+
+    try:
+        parsed = [parse_destination(text) for text in destinations]
+    except ValueError as error:
+        raise UsageError(str(error)) from None
+    has_failed = False
+    for destination in parsed:
+        try:
+            send_trial(destination)
+            echo(f"{destination.label}: sent")
+        except (DeliveryError, PartlyDeliveredError) as error:
+            echo(f"{destination.label}: {error}", err=True)
+            has_failed = True
+    return int(has_failed)
+
+
+@group("", commands=(rules, test, slos, routes, dashboards, silence, send_test_message, indicators))
+def alerts() -> None:
+    """Generate and test alerting rules, SLOs, routes and dashboards."""

@@ -1,4 +1,4 @@
-"""Planned changes silence their set in a real Alertmanager: quorate rollout, resize and watch silence against a served cluster."""
+"""Planned changes silence their set in a real Alertmanager: quorate rollout, resize and alerts silence against a served cluster."""
 
 import os
 import shutil
@@ -110,7 +110,7 @@ def test_a_change_goes_on_without_its_alertmanager(run: Run) -> None:
     down = ("--alertmanager", f"http://127.0.0.1:{free_port()}", "-n", NAMESPACE)
     code, out = run("resize", "sts/db", "--set", "serviceName=other", "--yes", *down)
     assert (code, out.count("no response"), "silenced meanwhile" in out) == (0, 1, False), out
-    code, out = run("watch", "silence", "sts/db", *down, "--", "sh", "-c", "exit 7")
+    code, out = run("alerts", "silence", "sts/db", *down, "--", "sh", "-c", "exit 7")
     assert (code, out.count("\n")) == (7, 1) and "alerts are not silenced" in out
 
 
@@ -118,7 +118,7 @@ def test_a_change_goes_on_without_its_alertmanager(run: Run) -> None:
 def test_a_drain_silences_the_sets_on_its_node(run: Run, cluster: Cluster, server: RunningAlertmanager) -> None:
     nodes = {name: cluster.get(f"pod/{name}", namespace=NAMESPACE)["spec"]["nodeName"] for name in PODS}
     node = next(node for node in nodes.values() if node != nodes["single-0"])
-    code, out = run("watch", "silence", "--node", node, "--", "kubectl", "drain", node, "--ignore-daemonsets")
+    code, out = run("alerts", "silence", "--node", node, "--", "kubectl", "drain", node, "--ignore-daemonsets")
     assert (code, silences(server)) == (0, [("db", 10)]), out
     assert out == "quorate: silenced shop/db\nquorate: the silence ends in 10m\n"
     assert cluster.get(f"node/{node}")["spec"]["unschedulable"]
@@ -138,7 +138,7 @@ def test_a_signal_goes_to_the_command_and_its_failure_ends_the_silence(
     thread = threading.Thread(target=send)
     thread.start()
     script = f"trap 'exit 9' TERM; touch {started}; while :; do sleep 0.05; done"
-    code, out = run("watch", "silence", "sts/db", "sts/single", "-n", NAMESPACE, "--", "sh", "-c", script)
+    code, out = run("alerts", "silence", "sts/db", "sts/single", "-n", NAMESPACE, "--", "sh", "-c", script)
     thread.join()
     assert (code, during, silences(server)) == (9, [("db", 10), ("single", 10)], [("db", 0), ("single", 0)]), out
 
@@ -153,6 +153,6 @@ def test_nothing_is_silenced_or_run_on_bad_input(run: Run, server: RunningAlertm
         ("--node node-0 --tail long -- true", "--tail: "),
         ("--node node-0 --alertmanager localhost:9093 -- true", "write the address with http://"),
     ):
-        code, out = run("watch", "silence", *words.split())
+        code, out = run("alerts", "silence", *words.split())
         assert (code, out.count("\n")) == (2, 1) and message in out, out
     assert silences(server) == []

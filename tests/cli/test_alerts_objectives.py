@@ -1,4 +1,4 @@
-"""quorate watch init and quorate watch rules, up to a real Prometheus that loads what they write."""
+"""quorate alerts slos and quorate alerts rules, up to a real Prometheus that loads what they write."""
 
 import json
 from collections.abc import Callable
@@ -43,7 +43,7 @@ def run(capsys: pytest.CaptureFixture[str], tmp_path: Path, monkeypatch: pytest.
 
     def run(*words: str) -> tuple[int, str, str]:
         with pytest.raises(SystemExit) as ended:
-            main(["watch", *words])
+            main(["alerts", *words])
         out, err = capsys.readouterr()
         return int(ended.value.code or 0), out, err
 
@@ -62,7 +62,7 @@ def stateful_set(namespace: str, name: str, image: str, replicas: int) -> dict[s
 
 @pytest.mark.parametrize("form", ["sloth", "openslo"])
 def test_what_init_writes_is_read_back(run: Run, form: str) -> None:
-    code, text, _ = run("init", "sets.json", "--format", form, "--period", "14d")
+    code, text, _ = run("slos", "sets.json", "--format", form, "--period", "14d")
     assert code == 0 and text.count("# Each restart is an outage.") == 2
     Path("slos.yaml").write_text(text)
     Path("rewritten.json").write_text(json.dumps(list(yaml.safe_load_all(text))))
@@ -75,10 +75,10 @@ def test_what_init_writes_is_read_back(run: Run, form: str) -> None:
 
 
 def test_init_overwrites_only_if_asked(run: Run) -> None:
-    assert run("init", "sets.json", "--output-file", "slos.yaml") == (0, "", "Wrote 6 objectives to slos.yaml.\n")
-    again = ("init", "sets.json", "--output-file", "slos.yaml", "--objective", "99.99")
+    assert run("slos", "sets.json", "--output-file", "slos.yaml") == (0, "", "Wrote 6 objectives to slos.yaml.\n")
+    again = ("slos", "sets.json", "--output-file", "slos.yaml", "--objective", "99.99")
     assert run(*again)[::2] == (2, "quorate: slos.yaml exists: name another file, or add --overwrite\n")
-    assert run("init", "service.yaml", "--output-file", "slos.yaml", "--overwrite")[0] == 2
+    assert run("slos", "service.yaml", "--output-file", "slos.yaml", "--overwrite")[0] == 2
     assert {o.target for o in read_objectives(["slos.yaml"])} == {99.5, 99.9}
     assert "a single sample" in run(*again, "--overwrite")[2]
     assert {o.target for o in read_objectives(["slos.yaml"])} == {99.99}
@@ -86,8 +86,8 @@ def test_init_overwrites_only_if_asked(run: Run) -> None:
 
 def test_init_says_when_it_guesses_the_namespace(run: Run) -> None:
     etcd = str(ROOT / "examples" / "etcd.yaml")
-    assert "default is assumed: give the real one with -n" in run("init", etcd)[2]
-    _, text, warnings = run("init", etcd, "-n", "prod")
+    assert "default is assumed: give the real one with -n" in run("slos", etcd)[2]
+    _, text, warnings = run("slos", etcd, "-n", "prod")
     assert 'namespace="prod"' in text and not warnings
 
 
@@ -124,7 +124,7 @@ def test_promtool_checks_the_queries_of_a_file(run: Run) -> None:
 
 @needs_promtool
 def test_the_options_reach_every_rule(run: Run) -> None:
-    run("init", "sets.json", "--output-file", "slos.yaml")
+    run("slos", "sets.json", "--output-file", "slos.yaml")
     options = "--period 7d --interval 1m --runbooks https://wiki -o operator -n monitoring --objectives-only"
     code, text, warnings = run("rules", "--slo", "slos.yaml", "--job", 'odd"one', *options.split())
     groups = yaml.safe_load(text)["spec"]["groups"]
@@ -139,7 +139,7 @@ def test_the_options_reach_every_rule(run: Run) -> None:
 
 @pytest.mark.skipif(PROMETHEUS is None, reason="no Prometheus here")
 def test_prometheus_loads_and_evaluates_the_rules(run: Run, tmp_path: Path) -> None:
-    run("init", "sets.json", "--output-file", "slos.yaml")
+    run("slos", "sets.json", "--output-file", "slos.yaml")
     code, text, _ = run("rules", "--slo", "slos.yaml", "--slo", EXAMPLES)
     groups = yaml.safe_load(text)["groups"]
     assert code == 0 and {r.alert for r in rules()} < {r.get("alert") for group in groups for r in group["rules"]}

@@ -1,4 +1,4 @@
-"""The options of quorate watch routes. tests/monitoring/routing runs its output."""
+"""The options of quorate alerts routes. tests/monitoring/routing runs its output."""
 
 import shlex
 import subprocess
@@ -34,7 +34,7 @@ VARIANTS = (
 def run(capsys: pytest.CaptureFixture[str]) -> Run:
     def run(words: str) -> tuple[int, str, str]:
         with pytest.raises(SystemExit) as ended:
-            main(["watch", "routes", *shlex.split(words)])
+            main(["alerts", "routes", *shlex.split(words)])
         return int(ended.value.code or 0), *capsys.readouterr()
 
     return run
