@@ -1,4 +1,4 @@
-"""`quorate up` beside a real kube-apiserver with etcd: creates, gets, lists, latency, fan-out to 1,000 watchers.
+"""`quorate sim up` beside a real kube-apiserver with etcd: creates, gets, lists, latency, fan-out to 1,000 watchers.
 
     tools/kubernetes.sh; python -m bench beside_kubernetes      RUNS=7 by default; SHORT=1: one run of a quarter, for trying
 

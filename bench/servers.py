@@ -1,4 +1,4 @@
-"""The servers of the HTTP benchmarks, each in processes of its own: `quorate up`, and kube-apiserver with etcd."""
+"""The servers of the HTTP benchmarks, each in processes of its own: `quorate sim up`, and kube-apiserver with etcd."""
 
 import base64
 import os
@@ -38,7 +38,7 @@ class Server:
 
 @contextmanager
 def quorate(*, tls: bool, data: bool) -> Iterator[Server]:
-    """`quorate up` as a user starts it. `data`: with --data-dir."""
+    """`quorate sim up` as a user starts it. `data`: with --data-dir."""
     with tempfile.TemporaryDirectory() as name:
         folder, port = Path(name), _free_port()
         options = [f"--port={port}", f"--token={TOKEN}", f"--kubeconfig={folder}/kubeconfig"]

@@ -1,6 +1,6 @@
 """Process start to API ready, and memory when idle.
 
-It starts `quorate up` like a user (with TLS, in memory) and requests /readyz until it returns 200. The time is the median of several starts.
+It starts `quorate sim up` like a user (with TLS, in memory) and requests /readyz until it returns 200. The time is the median of several starts.
 The memory is the resident set of the server process after ten idle seconds. The bytecode is compiled before, as after an installation.
 """
 

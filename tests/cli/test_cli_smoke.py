@@ -20,10 +20,10 @@ DUMP = "--dump examples/broken-rollback.tar.xz"
 IN_A_CLUSTER = """
 set -e
 "$PYTHON" -c "$DEPLOY"
-quorate clock advance 5m
-quorate fault inject node-down node-0 --for 1s
-quorate clock advance 5m
-quorate snapshot save "$FOLDER/saved.snap"
+quorate sim clock advance 5m
+quorate sim fault inject node-down node-0 --for 1s
+quorate sim clock advance 5m
+quorate sim snapshot save "$FOLDER/saved.snap"
 quorate diagnose sts/etcd
 quorate audit -n default --check budget-missing
 quorate metrics --once

@@ -95,11 +95,11 @@ def test_names_of_a_cluster(cluster: Cluster, complete: Complete) -> None:
 
 def test_parameters_of_faults(cluster: Cluster, complete: Complete) -> None:
     there = cluster.kubeconfig
-    assert complete("fault", "inject", "node-d") == ["node-down"]
-    assert complete("fault", "inject", "node-down", "--zone", "", kubeconfig=there) == ["zone-a"]
-    assert complete("fault", "inject", "spec-fought", "", kubeconfig=there) == ["kafka"]
-    assert complete("fault", "inject", "node-down", "") == [], "no world"
-    assert complete("fault", "inject", "lease-lost", "kube-s") == ["kube-scheduler"]
+    assert complete("sim", "fault", "inject", "node-d") == ["node-down"]
+    assert complete("sim", "fault", "inject", "node-down", "--zone", "", kubeconfig=there) == ["zone-a"]
+    assert complete("sim", "fault", "inject", "spec-fought", "", kubeconfig=there) == ["kafka"]
+    assert complete("sim", "fault", "inject", "node-down", "") == [], "no world"
+    assert complete("sim", "fault", "inject", "lease-lost", "kube-s") == ["kube-scheduler"]
 
 
 def test_output_formats(complete: Complete) -> None:

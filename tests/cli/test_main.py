@@ -25,7 +25,7 @@ RUNNER = CliRunner()
 
 def every(command: Any, path: tuple[str, ...] = ()) -> list[tuple[tuple[str, ...], Any]]:
     found = [(path, command)]
-    if isinstance(command, click.Group) and path != ("fault", "inject"):
+    if isinstance(command, click.Group) and path != ("sim", "fault", "inject"):
         context = click.Context(command)
         for name in command.list_commands(context):
             found += every(command.get_command(context, name), (*path, name))
@@ -102,7 +102,7 @@ def test_the_listed_commands_import_nothing_that_help_does_not_need() -> None:
     )
     done = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, check=True)
     assert "rehearse" in done.stdout
-    heavy = {"yaml", "cryptography", "urllib3", "asyncio", "pydantic", "rich", "quorate.cli.up", "quorate.kube"}
+    heavy = {"yaml", "cryptography", "urllib3", "asyncio", "pydantic", "rich", "quorate.cli.sim", "quorate.kube"}
     assert not heavy & set(done.stderr.split())
 
 

@@ -5,7 +5,6 @@ from dataclasses import dataclass
 import pytest
 from click.testing import CliRunner
 
-from quorate.cli.options import WITH_OLD_NAMES
 from quorate.cli.parsing import DURATION, OneOf, argument, candidates, command, gathered, option, pair, repeatable
 from quorate.errors import UsageError
 
@@ -17,7 +16,7 @@ class Options:
     not_declared: str = "default"
 
 
-@command("Example: show", context_settings=WITH_OLD_NAMES)
+@command("Example: show")
 @argument("words", nargs=-1)
 @option("--every", type=DURATION, default="2s")
 @repeatable("--label", type=pair("KEY=VALUE", "a=b"))
@@ -34,8 +33,8 @@ def test_options_are_converted_and_gathered() -> None:
     assert done.output.strip() == str(Options(2_000_000, (("a", "b=c"),))) and done.exit_code == 0
 
 
-def test_an_old_name_is_accepted_but_the_words_of_a_command_stay_as_they_are() -> None:
-    done = CliRunner().invoke(show, "--data=here -- curl --data x")
+def test_the_words_of_a_command_stay_as_they_are() -> None:
+    done = CliRunner().invoke(show, "--data-dir=here -- curl --data x")
     assert done.output.endswith(" here curl --data x\n") and done.exit_code == 3
 
 

@@ -21,7 +21,7 @@ READY_WITHIN = 300.0
 
 
 class Server:
-    """`quorate up` on one port and one folder, started again and again."""
+    """`quorate sim up` on one port and one folder, started again and again."""
 
     def __init__(self, folder: Path) -> None:
         with socket.socket() as free:

@@ -1,4 +1,4 @@
-"""`quorate up` as a user starts it: a process of its own, TLS, a kubeconfig."""
+"""`quorate sim up` as a user starts it: a process of its own, TLS, a kubeconfig."""
 
 import os
 import signal

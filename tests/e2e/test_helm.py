@@ -1,4 +1,4 @@
-"""Helm against `quorate up`: a chart is installed, upgraded, rolled back and uninstalled."""
+"""Helm against `quorate sim up`: a chart is installed, upgraded, rolled back and uninstalled."""
 
 import json
 import os

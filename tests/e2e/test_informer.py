@@ -1,4 +1,4 @@
-"""An informer written with lightkube runs unchanged against `quorate up`, for a custom resource."""
+"""An informer written with lightkube runs unchanged against `quorate sim up`, for a custom resource."""
 
 import json
 import subprocess

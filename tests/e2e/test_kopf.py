@@ -1,4 +1,4 @@
-"""An operator written with kopf runs unchanged against `quorate up`."""
+"""An operator written with kopf runs unchanged against `quorate sim up`."""
 
 import os
 import signal

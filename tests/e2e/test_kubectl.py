@@ -1,4 +1,4 @@
-"""Everyday commands of kubectl against `quorate up`, with all installed versions."""
+"""Everyday commands of kubectl against `quorate sim up`, with all installed versions."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""Kubernetes' own client for Node runs unchanged against `quorate up`."""
+"""Kubernetes' own client for Node runs unchanged against `quorate sim up`."""
 
 import json
 import shutil

@@ -1,4 +1,4 @@
-"""The official Python client against `quorate up`: create, watch and resume, patch, evict, logs, refusals."""
+"""The official Python client against `quorate sim up`: create, watch and resume, patch, evict, logs, refusals."""
 
 import json
 import subprocess

@@ -1,4 +1,4 @@
-"""How `quorate up` stops, and its errors if it cannot start."""
+"""How `quorate sim up` stops, and its errors if it cannot start."""
 
 import asyncio
 import resource

@@ -20,7 +20,7 @@ CLAIM = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage":
 
 
 class ScrapedWorld:
-    """A world that is scraped as `quorate up` is, with the set prod/db. Its volumes take 42 s to attach."""
+    """A world that is scraped as `quorate sim up` is, with the set prod/db. Its volumes take 42 s to attach."""
 
     def __init__(self, **spec: Any) -> None:
         self.world = create_world(1, WorldConfig(nodes=2, heartbeats=False, volume_snapshots=True))

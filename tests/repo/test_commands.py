@@ -31,7 +31,7 @@ OTHER_PROGRAMS = ("curl", "dig", "flux", "helm", "jq", "kubectl", "zcat")
 """Not every machine has them. Commands that use a missing one are skipped."""
 PATIENCE = 180.0
 """Seconds after which a command hangs; on an idle machine each takes a second."""
-ENDLESS = re.compile(r"^quorate up\b(?!.* (--detach|--wait|--) )|^quorate metrics (?!--once)|--watch\b")
+ENDLESS = re.compile(r"^quorate (sim )?up\b(?!.* (--detach|--wait|--) )|^quorate metrics (?!--once)|--watch\b")
 """Commands that run until Ctrl-C."""
 READING = re.compile(r"^(kubectl get|curl -sk|dig) ")
 """Commands that can be repeated until the cluster has reacted to the one before."""

@@ -26,7 +26,7 @@ def test_each_has_a_description(name: str) -> None:
     assert fault.about and fault.story and fault.parameters
     assert len(fault.about) < 120
     for example in fault.examples:
-        assert example.startswith(f"quorate fault inject {name}")
+        assert example.startswith(f"quorate sim fault inject {name}")
     for parameter in fault.parameters:
         assert parameter.about
         if parameter.kind == "duration" and parameter.default is not None:

@@ -59,12 +59,6 @@ def test_replaced_phrases_do_not_come_back() -> None:
     assert not messages, "\n".join(messages)
 
 
-def test_aliases_for_users_stay_in_one_place() -> None:
-    for name, home in WORDS["aliases"].items():
-        users = [p for p in (ROOT / "src").rglob("*.py") if name in read(p) and re.search(rf"\b{name}\b", read(p))]
-        assert [str(p.relative_to(ROOT)) for p in users] == [home], name
-
-
 def test_the_search_finds_each_kind_of_name() -> None:
     source = "class Pump: pass\ndef f(Pump): pass\nx.Pump\nf(Pump=1)\nPump = 1\nPumps = 'Pump'\n"
     words = {"Pump": "SimulationLoop"}

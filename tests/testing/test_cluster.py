@@ -166,7 +166,7 @@ def test_faults_end_with_the_with(cluster: Cluster) -> None:
         cluster.wait_for("node/node-0", "condition=Ready=Unknown", within="5m")
     assert cluster.faults.active() == ()
     cluster.wait_for("node/node-0", "condition=Ready", within="5m")
-    gone = cluster.faults.inject("node-down", node="node-1", lasting="1m")
+    gone = cluster.faults.inject("node-down", node="node-1", duration="1m")
     cluster.advance("2m")
     gone.end()  # it has ended already
     cluster.faults.inject("node-down", node="node-2")
@@ -349,14 +349,6 @@ def test_calls_during_the_shutdown_do_not_hang() -> None:
         for thread in threads:
             thread.join(300)
         assert outcomes == ["error"] * 4
-
-
-def test_old_names_are_aliases() -> None:
-    import quorate.testing as testing
-
-    assert testing.NotYet is testing.WaitTimeoutError
-    assert testing.KubectlFailed is testing.KubectlError
-    assert testing.ClientMissing is testing.ClientMissingError
 
 
 def test_an_applied_object_may_be_changed_for_another_world() -> None:

@@ -28,13 +28,7 @@ GROUPS = {
         "sweep": "Rehearse with many seeds and several parameters.",
         "replay": "Step through the drills of a rehearsal.",
     },
-    "Run a simulated cluster, a world": {
-        "up": "Serve a Kubernetes control plane for kubectl and other clients.",
-        "down": "Stop a running world, and wait until it has ended.",
-        "clock": "Read or advance the clock of a running world.",
-        "fault": "Inject faults into a running world.",
-        "snapshot": "Save a running world to a file, and restore it.",
-    },
+    "Run a simulated cluster, a world": {"sim": "Run a simulated Kubernetes cluster for kubectl and tests."},
     "Find out what is wrong, and fix it": {
         "diagnose": "Find the cause of a problem, and what to do.",
         "playbooks": "List the playbooks of quorate diagnose.",
@@ -58,6 +52,7 @@ GROUPS = {
 }
 """The commands by what one wants to do. Each is the object `name` of the module `name`."""
 SUMMARIES = {name: summary for commands in GROUPS.values() for name, summary in commands.items()}
+SHORTCUTS = ("up", "down", "clock")
 EPILOG = """\
 Examples:
   quorate rehearse examples/etcd.yaml      run drills against a manifest
@@ -78,10 +73,12 @@ class Program(Group):
         return list(SUMMARIES)
 
     def get_command(self, ctx: click.Context, cmd_name: str) -> click.Command | None:
+        if cmd_name in SHORTCUTS:
+            return getattr(import_module("quorate.cli.sim"), cmd_name)
         return getattr(import_module(f"quorate.cli.{cmd_name}"), cmd_name) if cmd_name in SUMMARIES else None
 
     def resolve_command(self, ctx: click.Context, args: list[str]) -> Any:
-        if args[0] not in SUMMARIES and not args[0].startswith("-") and not ctx.resilient_parsing:
+        if args[0] not in (*SUMMARIES, *SHORTCUTS) and not args[0].startswith("-") and not ctx.resilient_parsing:
             raise click.NoSuchCommand(args[0], possibilities=SUMMARIES, ctx=ctx)
         return super().resolve_command(ctx, args)
 

@@ -59,9 +59,6 @@ KINDS = (
 )
 COMPLETION_TIMEOUTS = (2.0, 5.0)
 """Seconds that a completion waits for a connection, and for a response."""
-RENAMED = {"authorization": "authorization-mode", "data": "data-dir", "node-monitor-grace": "node-monitor-grace-period"}
-WITH_OLD_NAMES = {"token_normalize_func": lambda name: RENAMED.get(name, name)}
-"""The context settings of a command that accepts the old names of renamed options."""
 
 
 @dataclass(frozen=True)
@@ -286,8 +283,11 @@ dump_option = repeatable(
     type=PATH,
     help="Read this folder, archive or file instead of a cluster (repeatable); - is standard input.",
 )
-world_kubeconfig = option(
-    "--kubeconfig", type=FILE, help="Kubeconfig of the world; by default $KUBECONFIG, else the only world that runs."
+sim_options = combined(
+    option(
+        "--kubeconfig", type=FILE, help="Kubeconfig; by default $KUBECONFIG, else that of the only running cluster."
+    ),
+    option("--context", help="Context of the simulated cluster, as quorate sim up names it.", complete=_contexts),
 )
 change_options = combined(
     kube_options(), flag("-y", "--yes", help="Do not ask."), flag("--dry-run", help="Only show the plan."), text_output

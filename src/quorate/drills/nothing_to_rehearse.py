@@ -45,8 +45,8 @@ def _play_by_hand(manifest: Manifest) -> str:
         )
     elif claims:
         text += f": its pods share the claim {claims[0]}, and none has a name or a volume of its own"
-    start = quorate("up", d=True) & Command((Syntax("export KUBECONFIG=$PWD/quorate.kubeconfig"),))
-    commands = start & _apply(manifest) & quorate("fault", "inject", "node-down", "node-0")
+    start = quorate("sim", "up", d=True) & Command((Syntax("export KUBECONFIG=$PWD/quorate.kubeconfig"),))
+    commands = start & _apply(manifest) & quorate("sim", "fault", "inject", "node-down", "node-0")
     return f"{text}. To see how it fares when a node fails: {commands}"
 
 

@@ -107,14 +107,9 @@ class World:
         lifecycle = self.manager.runners[KUBELET.name].memory_of(key_of(pod))
         return log_lines(pod, container, query, now, lifecycle if isinstance(lifecycle, PodLifecycle) else None)
 
-    def inject(
-        self, fault: str, *, duration: Duration | None = None, lasting: Duration | None = None, **arguments: Any
-    ) -> ActiveFault:
-        """Inject a fault, e.g. inject("node-down", node="node-0"). Raises FaultError.
-
-        `duration` None: until it is undone. `lasting` is its old name.
-        """
-        return self.faults.inject(fault, arguments, lasting if duration is None else duration)
+    def inject(self, fault: str, *, duration: Duration | None = None, **arguments: Any) -> ActiveFault:
+        """Inject a fault, e.g. inject("node-down", node="node-0"). `duration` None: until undone. Raises FaultError."""
+        return self.faults.inject(fault, arguments, duration)
 
     def undo(self, injected: ActiveFault) -> None:
         """End a fault that was injected here, or in the world of which this is a fork. Raises FaultNotFoundError."""

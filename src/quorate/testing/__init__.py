@@ -17,8 +17,6 @@ if TYPE_CHECKING:
     from quorate.testing.conditions import WaitTimeoutError
     from quorate.testing.world import apply
 
-    ClientMissing, KubectlFailed, NotYet = ClientMissingError, KubectlError, WaitTimeoutError
-
 _MODULES = {
     "Cluster": "cluster",
     "KubectlError": "cluster",
@@ -26,26 +24,15 @@ _MODULES = {
     "WaitTimeoutError": "conditions",
     "apply": "world",
 }
-_OLD_NAMES = {"ClientMissing": "ClientMissingError", "KubectlFailed": "KubectlError", "NotYet": "WaitTimeoutError"}
 
 
 def __getattr__(name: str) -> Any:
     """Import names at their first use, because every run of pytest imports this package, but few tests need a cluster."""
     from importlib import import_module
 
-    current = _OLD_NAMES.get(name, name)
-    if current not in _MODULES:
+    if name not in _MODULES:
         raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
-    return getattr(import_module(f"{__name__}.{_MODULES[current]}"), current)
+    return getattr(import_module(f"{__name__}.{_MODULES[name]}"), name)
 
 
-__all__ = [
-    "ClientMissing",
-    "ClientMissingError",
-    "Cluster",
-    "KubectlError",
-    "KubectlFailed",
-    "NotYet",
-    "WaitTimeoutError",
-    "apply",
-]
+__all__ = ["ClientMissingError", "Cluster", "KubectlError", "WaitTimeoutError", "apply"]

@@ -73,7 +73,7 @@ class Cluster:
     start           its time at the start, RFC 3339; by default the present
     node_grace      time without a heartbeat after which a node is unreachable
     authorization   "always": authenticated users may do everything; "rbac": what roles and bindings grant
-    snapshot        a file to start from (of `save` or `quorate snapshot save`), with its nodes, seed and time
+    snapshot        a file to start from (of `save` or `quorate sim snapshot save`), with its nodes, seed and time
     tls             False: plain HTTP, for clients that cannot be configured with a CA certificate
     """
 

@@ -152,15 +152,12 @@ class Faults:
     def __init__(self, do: Do, world: World) -> None:
         self._do, self._world = do, world
 
-    def inject(
-        self, fault: str, *, duration: str | None = None, lasting: str | None = None, **arguments: Any
-    ) -> "Injected":
-        """Inject a fault. `quorate fault list --known` lists all. Raises FaultError.
+    def inject(self, fault: str, *, duration: str | None = None, **arguments: Any) -> "Injected":
+        """Inject a fault. `quorate sim fault list --known` lists all. Raises FaultError.
 
-        `duration` is in the cluster's time ("10m"); None: until it is ended. `lasting` is its old name.
+        `duration` is in the cluster's time ("10m"); None: until it is ended.
         """
-        text = lasting if duration is None else duration
-        parsed = None if text is None else parse_duration(text)
+        parsed = None if duration is None else parse_duration(duration)
         return Injected(self, self._do(lambda: self._world.faults.inject(fault, arguments, parsed)))
 
     def active(self) -> tuple[ActiveFault, ...]:

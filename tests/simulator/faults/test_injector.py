@@ -28,7 +28,7 @@ def down(it: World) -> list[str]:
 
 
 def test_an_active_fault_as_dict(it: World) -> None:
-    made = it.inject("node-down", node="node-0", lasting=MINUTE)
+    made = it.inject("node-down", node="node-0", duration=MINUTE)
     assert made.to_dict() == {
         "id": "node-down-1",
         "fault": "node-down",
@@ -41,7 +41,7 @@ def test_an_active_fault_as_dict(it: World) -> None:
 
 
 def test_a_fault_ends_after_its_duration(it: World) -> None:
-    it.inject("node-down", node="node-0", lasting=MINUTE)
+    it.inject("node-down", node="node-0", duration=MINUTE)
     it.run_for(MINUTE - 1)
     assert down(it) == ["node-0"]
     it.run_for(1)
@@ -50,14 +50,14 @@ def test_a_fault_ends_after_its_duration(it: World) -> None:
 
 
 def test_a_fault_that_was_cleared_does_not_end_again(it: World) -> None:
-    it.undo(it.inject("node-down", node="node-0", lasting=MINUTE))
+    it.undo(it.inject("node-down", node="node-0", duration=MINUTE))
     it.inject("node-down", node="node-0")
     it.run_for(2 * MINUTE)
     assert down(it) == ["node-0"]
 
 
 def test_a_fork_has_its_own_active_faults(it: World) -> None:
-    made = it.inject("node-down", node="node-0", lasting=MINUTE)
+    made = it.inject("node-down", node="node-0", duration=MINUTE)
     fork = it.fork()
     it.undo(made)
     assert (down(it), down(fork)) == ([], ["node-0"])
@@ -108,7 +108,7 @@ def test_invalid_arguments_change_nothing(it: World, name: str, arguments: dict[
 
 def test_the_duration_must_be_positive(it: World) -> None:
     with pytest.raises(FaultError, match="greater than 0"):
-        it.inject("node-down", node="node-0", lasting=0)
+        it.inject("node-down", node="node-0", duration=0)
 
 
 def test_durations_may_be_microseconds(it: World) -> None:
@@ -132,7 +132,7 @@ def test_ending_a_fault_is_retried(it: World, monkeypatch: pytest.MonkeyPatch) -
     """If the API server refuses to restore an object, the fault stays active and the injector tries again."""
 
     real = fault_named("node-down").undo
-    it.inject("node-down", node="node-0", lasting=MINUTE)
+    it.inject("node-down", node="node-0", duration=MINUTE)
 
     def refused(*_: object) -> None:
         raise StatusError("Forbidden", "not now")

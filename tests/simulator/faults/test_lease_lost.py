@@ -93,7 +93,7 @@ def test_a_new_process_leads_after_the_old_lease_expires(db: World) -> None:
         return str(found["spec"]["holderIdentity"])
 
     before = holder()
-    db.inject("lease-lost", lasting=MINUTE)
+    db.inject("lease-lost", duration=MINUTE)
     db.run_for(MINUTE + 14 * SECOND)
     assert holder() == before
     db.run_for(3 * SECOND)

@@ -105,21 +105,16 @@ def test_what_a_killed_world_left_is_replaced(file: Path) -> None:
     assert content(file) == yaml.safe_load(MINE)
 
 
-def test_a_file_of_an_earlier_version_is_replaced(tmp_path: Path) -> None:
-    path = tmp_path / "config"
-    entry = {"cluster": "quorate", "user": "quorate-admin"}
-    old = {
-        "current-context": "quorate",
-        "clusters": [{"name": "quorate", "cluster": {"server": "https://127.0.0.1:2"}}],
-        "users": [{"name": "quorate-admin", "user": {"token": "old"}}],
-        "contexts": [{"name": "quorate", "context": entry}],
+def test_the_token_of_another_cluster_is_not_read(tmp_path: Path) -> None:
+    config = {
+        "current-context": "prod",
+        "clusters": [{"name": "prod", "cluster": {"server": "https://prod.example.com"}}],
+        "users": [{"name": "me", "user": {"token": "secret"}}],
+        "contexts": [{"name": "prod", "context": {"cluster": "prod", "user": "me"}}],
     }
-    path.write_text(yaml.safe_dump(old))
-    assert not foreign_names(path)
-    merged = MergedKubeconfig(path, world())
-    assert read_endpoint(path)[1] == "token of quorate" and "quorate-admin" not in path.read_text()
-    merged.remove()
-    assert not path.exists()
+    (path := tmp_path / "config").write_text(yaml.safe_dump(config))
+    with pytest.raises(KubeconfigError, match="is not a context that quorate sim up wrote"):
+        read_endpoint(path)
 
 
 @pytest.mark.parametrize("text", ["precious", "[1]", "clusters: [a]", "a: {", "a: 1\n---\nb: 2\n"])

@@ -45,7 +45,7 @@ def test_a_world_that_has_ended_is_not_replaced_by_another(
     monkeypatch.setenv("KUBECONFIG", variable)
     if exists:  # the world was killed, or started with --keep-context
         write_kubeconfig(Path(own), kubeconfig("https://127.0.0.1:2", "t", None))
-    with pytest.raises(RunningWorldError, match=f"no world of {own} is running.*{theirs}"):
+    with pytest.raises(RunningWorldError, match=f"cluster of {own} is not running.*{theirs}"):
         choose_world(running_worlds(), None)
     if variable and exists:
         assert find_world(None) == (Path(own), None), "it may run on another machine"

@@ -1,4 +1,4 @@
-# Rules for problems that the others miss. Rules with "needs: quorate" use metrics that only `quorate up` and `quorate metrics`
+# Rules for problems that the others miss. Rules with "needs: quorate" use metrics that only `quorate sim up` and `quorate metrics`
 # export; the others need kube-state-metrics, and the last three an exporter of their own.
 # Each `by` and `on` keeps the cluster, and no join fails while two kube-state-metrics are scraped. `with_set_of_pod` and its like
 # are not PromQL: see set_label.py.

@@ -29,7 +29,7 @@ def _undo_controller_slow(world: World, undo_data: tuple[str, ...]) -> None:
 @fault(
     subject("controller", "its name, with or without -controller, or a process: kube-scheduler"),
     duration("by", "delay of each sync", "30s"),
-    examples=("quorate fault inject controller-slow statefulset --by 2m",),
+    examples=("quorate sim fault inject controller-slow statefulset --by 2m",),
     undo=_undo_controller_slow,
 )
 def controller_slow(world: World, *, controller: str, by: Duration) -> tuple[str, ...]:
@@ -58,8 +58,8 @@ def _undo_controller_stopped(world: World, undo_data: tuple[str, ...]) -> None:
 @fault(
     subject("controller", "its name, with or without -controller, or a process: kube-scheduler"),
     examples=(
-        "quorate fault inject controller-stopped statefulset-controller",
-        "quorate fault inject controller-stopped deployment --for 10m",
+        "quorate sim fault inject controller-stopped statefulset-controller",
+        "quorate sim fault inject controller-stopped deployment --for 10m",
     ),
     undo=_undo_controller_stopped,
 )
@@ -82,7 +82,7 @@ def _undo_informer_lag(world: World, undo_data: Duration) -> None:
 
 @fault(
     duration("by", "how late a change arrives", "5s"),
-    examples=("quorate fault inject informer-lag --by 10s --for 5m",),
+    examples=("quorate sim fault inject informer-lag --by 10s --for 5m",),
     undo=_undo_informer_lag,
 )
 def informer_lag(world: World, *, by: Duration) -> Duration:
@@ -127,8 +127,8 @@ def _undo_lease_lost(world: World, undo_data: LostLease) -> None:
 @fault(
     subject("component", "kube-controller-manager or kube-scheduler", "kube-controller-manager"),
     examples=(
-        "quorate fault inject lease-lost kube-controller-manager --for 5m",
-        "quorate fault inject lease-lost kube-scheduler",
+        "quorate sim fault inject lease-lost kube-controller-manager --for 5m",
+        "quorate sim fault inject lease-lost kube-scheduler",
     ),
     undo=_undo_lease_lost,
 )
@@ -157,7 +157,7 @@ FAULT = "sim.quorate.dev/fault"
 
 @fault(
     subject("api_service", "name of the APIService, e.g. v1beta1.metrics.k8s.io"),
-    examples=("quorate fault inject api-service-down v1beta1.metrics.k8s.io --for 1h",),
+    examples=("quorate sim fault inject api-service-down v1beta1.metrics.k8s.io --for 1h",),
     undo=restore_all,
 )
 def api_service_down(world: World, *, api_service: str) -> OldValues:
@@ -183,8 +183,8 @@ OPERATIONS = ("create", "update", "delete")
     Parameter("webhook", "name of the webhook", "policy.example.com"),
     Parameter("message", "message of the webhook", "not allowed by policy"),
     examples=(
-        "quorate fault inject write-denied controllerrevisions --namespace default",
-        "quorate fault inject write-denied pods --message 'image is not signed' --for 5m",
+        "quorate sim fault inject write-denied controllerrevisions --namespace default",
+        "quorate sim fault inject write-denied pods --message 'image is not signed' --for 5m",
     ),
     undo=remove_webhook_rule,
 )
@@ -223,7 +223,7 @@ def scope_of(world: World, resource: str, namespace: str, names: str, operations
     Parameter("operations", "create, update or delete; several separated by commas", "create,update"),
     Parameter("webhook", "name of the webhook", "policy.example.com"),
     Parameter("service", "the Service behind it, as namespace/name", "policy-system/policy"),
-    examples=("quorate fault inject webhook-down pods --for 10m",),
+    examples=("quorate sim fault inject webhook-down pods --for 10m",),
     undo=remove_webhook_rule,
 )
 def webhook_down(

@@ -33,8 +33,8 @@ from quorate.simulator.nodes.simulated.annotations import DOWN, REGISTRY_DOWN
     Parameter("exit_code", "exit code of the containers", 1, "number"),
     duration("after", "how long the containers run before each crash", "0s"),
     examples=(
-        "quorate fault inject pod-crashing db-0",
-        "quorate fault inject pod-crashing 'db-*' --namespace prod --exit-code 137 --after 20s --for 10m",
+        "quorate sim fault inject pod-crashing db-0",
+        "quorate sim fault inject pod-crashing 'db-*' --namespace prod --exit-code 137 --after 20s --for 10m",
     ),
     undo=restore_pods,
 )
@@ -62,8 +62,8 @@ ANNOTATIONS = {"readiness": "sim.quorate.dev/ready", "liveness": "sim.quorate.de
     subject("namespace", "namespace of the pod", "default"),
     Parameter("probe", "readiness or liveness; liveness requires a pod with a liveness probe", "readiness"),
     examples=(
-        "quorate fault inject probe-failing db-0 --for 2m",
-        "quorate fault inject probe-failing 'db-*' --probe liveness",
+        "quorate sim fault inject probe-failing db-0 --for 2m",
+        "quorate sim fault inject probe-failing 'db-*' --probe liveness",
     ),
     undo=restore_pods,
 )
@@ -119,8 +119,8 @@ def _undo_spec_fought(world: World, undo_data: Rewriter) -> None:
     duration("every", "time between two changes", "5s"),
     Parameter("manager", "field manager of the changes", "legacy-operator"),
     examples=(
-        "quorate fault inject spec-fought db --every 2s --for 5m",
-        "quorate fault inject spec-fought web --resource deployments --manager argocd-controller",
+        "quorate sim fault inject spec-fought db --every 2s --for 5m",
+        "quorate sim fault inject spec-fought web --resource deployments --manager argocd-controller",
     ),
     undo=_undo_spec_fought,
 )
@@ -151,7 +151,10 @@ def _undo_node_down(world: World, undo_data: tuple[str, ...]) -> None:
 @fault(
     subject("node", "name of the node", ""),
     subject("zone", "all nodes in this zone instead", ""),
-    examples=("quorate fault inject node-down node-0", "quorate fault inject node-down --zone zone-a --for 10m"),
+    examples=(
+        "quorate sim fault inject node-down node-0",
+        "quorate sim fault inject node-down --zone zone-a --for 10m",
+    ),
     undo=_undo_node_down,
 )
 def node_down(world: World, *, node: str, zone: str) -> tuple[str, ...]:
@@ -183,8 +186,8 @@ def node_down(world: World, *, node: str, zone: str) -> tuple[str, ...]:
     subject("registry", "host of the registry, e.g. docker.io or quay.io; default: all registries", "*"),
     subject("node", "only for this node; default: all existing nodes", ""),
     examples=(
-        "quorate fault inject registry-down docker.io --for 15m",
-        "quorate fault inject registry-down --node node-1",
+        "quorate sim fault inject registry-down docker.io --for 15m",
+        "quorate sim fault inject registry-down --node node-1",
     ),
     undo=restore_all,
 )
@@ -206,7 +209,7 @@ def registry_down(world: World, *, registry: str, node: str) -> OldValues:
 
 @fault(
     subject("storage_class", "only this StorageClass; default: all", ""),
-    examples=("quorate fault inject provisioner-failing topology-aware --for 30m",),
+    examples=("quorate sim fault inject provisioner-failing topology-aware --for 30m",),
     undo=restore_all,
 )
 def provisioner_failing(world: World, *, storage_class: str) -> OldValues:
@@ -220,7 +223,7 @@ def provisioner_failing(world: World, *, storage_class: str) -> OldValues:
 @fault(
     subject("storage_class", "only this StorageClass; default: all", ""),
     duration("by", "how long the creation of a volume takes", "5m"),
-    examples=("quorate fault inject provisioner-slow standard --by 10m",),
+    examples=("quorate sim fault inject provisioner-slow standard --by 10m",),
     undo=restore_all,
 )
 def provisioner_slow(world: World, *, storage_class: str, by: Duration) -> OldValues:
@@ -233,7 +236,7 @@ def provisioner_slow(world: World, *, storage_class: str, by: Duration) -> OldVa
 
 @fault(
     subject("storage_class", "only this StorageClass; default: all", ""),
-    examples=("quorate fault inject expansion-failing standard --for 30m",),
+    examples=("quorate sim fault inject expansion-failing standard --for 30m",),
     undo=restore_all,
 )
 def expansion_failing(world: World, *, storage_class: str) -> OldValues:
@@ -259,7 +262,7 @@ def _undo_volume_lost(world: World, undo_data: Obj) -> None:
 @fault(
     subject("claim", "name of the PersistentVolumeClaim, e.g. data-db-0"),
     subject("namespace", "namespace of the claim", "default"),
-    examples=("quorate fault inject volume-lost data-db-0 --for 5m",),
+    examples=("quorate sim fault inject volume-lost data-db-0 --for 5m",),
     undo=_undo_volume_lost,
 )
 def volume_lost(world: World, *, claim: str, namespace: str) -> Obj:

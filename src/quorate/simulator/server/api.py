@@ -245,8 +245,7 @@ class ControlApi:
     async def _snapshot(self, method: str) -> HttpResponse:
         if method != "GET":
             raise StatusError(
-                "MethodNotAllowed",
-                "a running world cannot be restored, because its clients have seen later changes: start one with quorate up --from",
+                "MethodNotAllowed", "a running cluster cannot be restored: start a new one with quorate sim up --from"
             )
         snapshot = take_snapshot(self.world)  # at one moment; packing takes longer
         return HttpResponse(200, await asyncio.to_thread(pack, snapshot), MEDIA)

@@ -17,7 +17,7 @@ from quorate.kube import go_yaml
 from quorate.system.files import replace_file
 
 EXTENSION = "quorate"
-"""Name of the extension that marks the contexts that `quorate up` has written."""
+"""Name of the extension that marks the contexts that `quorate sim up` has written."""
 CERTIFICATE = "-certificate"
 """Suffix of the context that uses a client certificate instead of the token."""
 
@@ -76,13 +76,14 @@ def write_file(path: Path, content: bytes) -> None:
 
 
 def read_endpoint(path: Path, name: str | None = None) -> tuple[str, str, bytes | None]:
-    """Return (server, token, CA certificate) of a context that `quorate up` wrote, by default the current one.
+    """Return (server, token, CA certificate) of a context that `quorate sim up` wrote, by default the current one.
 
     Raises KubeconfigError.
     """
     try:
         content = go_yaml.load(path.read_bytes())
         context = _named(content["contexts"], name or content["current-context"])["context"]
+        _named(context["extensions"], EXTENSION)  # never send the token of a real cluster
         cluster = _named(content["clusters"], context["cluster"])["cluster"]
         # A client certificate is for kubectl: the world's own clients use the token of the same cluster.
         users = {c["context"]["user"] for c in content["contexts"] if c["context"]["cluster"] == context["cluster"]}
@@ -93,7 +94,7 @@ def read_endpoint(path: Path, name: str | None = None) -> tuple[str, str, bytes 
         raise KubeconfigError(f"cannot read the kubeconfig {path}: {error.strerror or error}") from None
     except (LookupError, TypeError, AttributeError, ValueError):
         raise KubeconfigError(
-            f"{path}: {name or 'the current context'} is not a context that quorate up wrote"
+            f"{path}: {name or 'the current context'} is not a context that quorate sim up wrote"
         ) from None
 
 
@@ -173,13 +174,15 @@ def foreign_names(path: Path) -> set[str]:
     return {_name(entry) for section in SECTIONS for entry in _entries(root, section)} - _own_names(root)
 
 
-def current_world(path: Path) -> str | None:
-    """Return the name of the world that the current context is for; None if it is for another cluster. Raises KubeconfigError."""
+def current_world(path: Path, context: str | None = None) -> str | None:
+    """Return the name of the simulated cluster of a context, by default the current one; None for any other cluster.
+
+    Raises KubeconfigError.
+    """
     root = _parse(path, _read(path))
-    current = _get(root, "current-context")
-    if not isinstance(current, ScalarNode):
-        return None
-    extensions = [_extension(c) for c in _entries(root, "contexts") if _name(c) == current.value]
+    if context is None and isinstance(current := _get(root, "current-context"), ScalarNode):
+        context = current.value
+    extensions = [_extension(c) for c in _entries(root, "contexts") if _name(c) == context]
     names = [_get(e, "world") for e in extensions if isinstance(e, MappingNode)]
     return next((str(name.value) for name in names if name is not None), None)
 
@@ -261,7 +264,7 @@ def _add(root: MappingNode, config: dict[str, Any]) -> None:
 
 def _remove(root: MappingNode, name: str) -> bool:
     """Remove the entries of a world. Return whether there were any."""
-    names = {name, f"{name}{CERTIFICATE}", f"{name}-admin"} & _own_names(root)
+    names = {name, f"{name}{CERTIFICATE}"} & _own_names(root)
     if not names:
         return False
     previous = next((_previous(c) for c in _entries(root, "contexts") if _name(c) == name), None)
@@ -278,11 +281,8 @@ def _remove(root: MappingNode, name: str) -> bool:
 
 
 def _own_names(root: MappingNode) -> set[str]:
-    """Return the names of the entries that `quorate up` has written."""
-    own = {_name(c) for c in _entries(root, "contexts") if _extension(c) is not None}
-    # Earlier versions wrote a file of their own, without the extension and with this user.
-    legacy = any(_name(user) == "quorate-admin" for user in _entries(root, "users"))
-    return own | ({"quorate", "quorate-admin", "quorate-certificate"} if legacy else set())
+    """Return the names of the entries that `quorate sim up` has written."""
+    return {_name(c) for c in _entries(root, "contexts") if _extension(c) is not None}
 
 
 def _extension(context: MappingNode) -> Node | None:

@@ -1,4 +1,4 @@
-"""The worlds of this user that `quorate up` serves now: NAME.json for each, in a folder for state.
+"""The worlds of this user that `quorate sim up` serves now: NAME.json for each, in a folder for state.
 
 A process holds the lock of its NAME.lock as long as it lives: without a lock, the file is one that a killed process has left.
 """
@@ -97,22 +97,25 @@ def registered(kubeconfig: Path | None) -> Iterator[RunningWorld]:
                 file.unlink(missing_ok=True)
 
 
-def choose_world(worlds: list[RunningWorld], name: str | None) -> RunningWorld:
-    """Return the world of this name; by default that of $KUBECONFIG, of ./quorate.kubeconfig, or the only one.
+def choose_world(worlds: list[RunningWorld], name: str | None, kubeconfig: Path | None = None) -> RunningWorld:
+    """Return the cluster with this name or kubeconfig; by default that of $KUBECONFIG, ./quorate.kubeconfig, or the only one.
 
-    It is never another one than that of a kubeconfig whose world has ended. Raises RunningWorldError, KubeconfigError.
+    If the cluster of a kubeconfig has stopped, no other one is chosen. Raises RunningWorldError, KubeconfigError.
     """
     if not worlds:
-        raise RunningWorldError("no world is running: start one with quorate up")
+        raise RunningWorldError("no simulated cluster is running: start one with quorate sim up")
     names = ", ".join(f"{world.name} ({world.kubeconfig})" for world in worlds)
-    if name is not None:
-        found = next((world for world in worlds if world.name == name), None)
-        if found is None:
-            raise RunningWorldError(f"no world {name} is running; there are {names}")
-        return found
     by_context = {(world.kubeconfig, world.name): world for world in worlds}
+    if name is not None or kubeconfig is not None:
+        if kubeconfig is not None:
+            found = by_context.get((str(kubeconfig.resolve()), current_world(kubeconfig, name) or ""))
+        else:
+            found = next((world for world in worlds if world.name == name), None)
+        if found is None:
+            raise RunningWorldError(f"{name or kubeconfig} is not a running simulated cluster. Running: {names}")
+        return found
     configured = kubeconfig_variable()
-    ended = [path for path in configured if not path.exists()]  # a world removes its file when it stops
+    ended = [path for path in configured if not path.exists()]  # a cluster removes its file when it stops
     for path in (*configured, Path(f"{DEFAULT_NAME}.kubeconfig")):
         if path.exists() and (context := current_world(path)) is not None:
             if (found := by_context.get((str(path.resolve()), context))) is not None:
@@ -120,11 +123,9 @@ def choose_world(worlds: list[RunningWorld], name: str | None) -> RunningWorld:
             ended.append(path)
             break
     if ended:
-        raise RunningWorldError(
-            f"no world of {ended[0]} is running; set KUBECONFIG to the file of one of these: {names}"
-        )
+        raise RunningWorldError(f"the simulated cluster of {ended[0]} is not running. Running: {names}")
     if len(worlds) > 1:
-        raise RunningWorldError(f"several worlds are running: choose one with KUBECONFIG or its name: {names}")
+        raise RunningWorldError(f"several simulated clusters are running; choose one with --context: {names}")
     return worlds[0]
 
 

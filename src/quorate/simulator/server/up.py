@@ -1,4 +1,4 @@
-"""Serve a world as `quorate up` does: registered, in a kubeconfig, until it is interrupted or its command ends."""
+"""Serve a world as `quorate sim up` does: registered, in a kubeconfig, until it is interrupted or its command ends."""
 
 import asyncio
 import signal
@@ -49,7 +49,7 @@ class NodesNotReadyError(QuorateError):
 
 @dataclass(frozen=True, slots=True)
 class UpOptions:
-    """The options of `quorate up`."""
+    """The options of `quorate sim up`."""
 
     port: int
     bind_address: str

@@ -22,28 +22,28 @@ class WorldError(QuorateError):
     """The world does not respond, or rejects the request. The message gives the reason."""
 
 
-def find_world(kubeconfig: Path | None) -> tuple[Path, str | None]:
-    """Return the kubeconfig and context (None: the current one) of the world that a command means.
+def find_world(kubeconfig: Path | None, context: str | None = None) -> tuple[Path, str | None]:
+    """Return the kubeconfig and context (None: the current one) of the simulated cluster that the options select.
 
-    It is that of `kubeconfig`, else the one that `choose_world` returns. Raises WorldError.
+    Without `kubeconfig`, $KUBECONFIG is tried first, then `choose_world`. Raises WorldError.
     """
     if kubeconfig is not None:
-        return kubeconfig, None
+        return kubeconfig, context
     try:
         for path in kubeconfig_variable():
-            if current_world(path) is not None:  # it may run on another machine
-                return path, None
-        world = choose_world(running_worlds(), None)
+            if current_world(path, context) is not None:  # it may run on another machine
+                return path, context
+        world = choose_world(running_worlds(), context)
     except (RunningWorldError, KubeconfigError) as error:
         raise WorldError(str(error)) from None
     return Path(world.kubeconfig), world.name
 
 
 class WorldClient:
-    """Client for a world that `quorate up` serves, see `find_world`. Every method raises WorldError."""
+    """Client for a cluster that `quorate sim up` serves, see `find_world`. Every method raises WorldError."""
 
-    def __init__(self, kubeconfig: Path | None = None, wait: float = MAX_WAIT) -> None:
-        self.kubeconfig, self.wait = kubeconfig, wait
+    def __init__(self, kubeconfig: Path | None = None, context: str | None = None, wait: float = MAX_WAIT) -> None:
+        self.kubeconfig, self.context, self.wait = kubeconfig, context, wait
 
     def clock(self) -> Json:
         """Return {"now": RFC 3339, "speed": factor}."""
@@ -78,7 +78,7 @@ class WorldClient:
 
     @cached_property
     def _endpoint(self) -> tuple[str, str, bytes | None]:
-        self.kubeconfig, context_name = find_world(self.kubeconfig)
+        self.kubeconfig, context_name = find_world(self.kubeconfig, self.context)
         try:
             return read_endpoint(self.kubeconfig, context_name)
         except KubeconfigError as error:

@@ -27,7 +27,7 @@ def connect(kubeconfig: Path | None = None, context: str | None = None) -> Clust
     namespace = chosen.text("namespace") or "default"
     source = _server(cluster).partition("/token/")[
         0
-    ]  # quorate up --http writes a secret there; reports name the source
+    ]  # quorate sim up --http writes a secret there; reports name the source
     client = ClusterClient(_connection(cluster, user), source, namespace, chosen.name)
     client.kubeconfigs = tuple(file.absolute() for file in files)
     client.context_fields = {"cluster": chosen.text("cluster"), "user": chosen.text("user")}

@@ -38,7 +38,7 @@ FAULT = "sim.quorate.dev/fault"
 
 
 def inject(run: DrillRunner, fault: str, **arguments: Any) -> None:
-    """Inject a fault of `quorate fault` for the rest of the drill."""
+    """Inject a fault of `quorate sim fault` for the rest of the drill."""
     run.world.inject(fault, **arguments)
 
 

@@ -86,7 +86,7 @@ def test_a_new_process_waits_until_the_lease_expires(play: World) -> None:
 
 def test_a_short_fault_does_not_change_the_leader(play: World) -> None:
     before = spec(play)
-    play.inject("lease-lost", component=MANAGER, lasting=9 * SECOND)
+    play.inject("lease-lost", component=MANAGER, duration=9 * SECOND)
     play.run_for(MINUTE)
     assert spec(play) == {**before, "renewTime": spec(play)["renewTime"]}
     assert play.now - renewed(play) < 2 * SECOND

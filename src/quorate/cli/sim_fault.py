@@ -1,4 +1,4 @@
-"""quorate fault: inject faults into a running world, and clear them."""
+"""quorate sim fault: inject faults into a running world, and clear them."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any
 
 import click
 
-from quorate.cli.options import Typed, listed, object_names, text_output, world_kubeconfig, zones
+from quorate.cli.options import Typed, listed, object_names, sim_options, text_output, zones
 from quorate.cli.parsing import Decorator, Group, argument, combined, command, flag, group, option, refuse_if
 from quorate.model.command import quorate
 from quorate.report import terminal
@@ -23,35 +23,35 @@ if TYPE_CHECKING:
 
 EPILOG = """\
 Examples:
-  quorate fault list --known                                     list all faults
-  quorate fault show lease-lost                                  what it does, and its parameters
-  quorate fault inject controller-stopped statefulset            a true generation mismatch
-  quorate fault inject node-down node-0 --for 10m                ends after ten minutes of the world's time
-  quorate fault list                                             list the active faults
-  quorate fault clear node-down-2                                end it
-  quorate fault clear --all
+  quorate sim fault list --known                                     list all faults
+  quorate sim fault show lease-lost                                  what it does, and its parameters
+  quorate sim fault inject controller-stopped statefulset            a true generation mismatch
+  quorate sim fault inject node-down node-0 --for 10m                ends after ten minutes of the world's time
+  quorate sim fault list                                             list the active faults
+  quorate sim fault clear node-down-2                                end it
+  quorate sim fault clear --all
 """
 LIST = """\
 Examples:
-  quorate fault list
-  quorate fault list -o json
-  quorate fault list --known         all faults; needs no running world
+  quorate sim fault list
+  quorate sim fault list -o json
+  quorate sim fault list --known         all faults; needs no running world
 """
 SHOW = """\
 Examples:
-  quorate fault show node-down       what it does, and its parameters
-  quorate fault show node-down-2     an active fault
+  quorate sim fault show node-down       what it does, and its parameters
+  quorate sim fault show node-down-2     an active fault
 """
 CLEAR = """\
 Examples:
-  quorate fault clear node-down-2
-  quorate fault clear --all
+  quorate sim fault clear node-down-2
+  quorate sim fault clear --all
 """
 INJECT = """\
 Examples:
-  quorate fault inject controller-stopped statefulset
-  quorate fault inject node-down --zone zone-a --for 10m
-  quorate fault inject write-denied pods --message 'image is not signed'
+  quorate sim fault inject controller-stopped statefulset
+  quorate sim fault inject node-down --zone zone-a --for 10m
+  quorate sim fault inject write-denied pods --message 'image is not signed'
 """
 UNTIL_CLEARED = "you clear it"
 COMPLETION_WAIT = 1.0
@@ -71,13 +71,13 @@ WORDS = {
     "operations": ("create", "update", "delete"),
     "resource": ("pods", "persistentvolumeclaims", *WORKLOADS),
 }
-world_options = combined(text_output, world_kubeconfig)
+world_options = combined(text_output, sim_options)
 
 
-def _world(kubeconfig: Path | None, **settings: Any) -> WorldClient:
+def _world(kubeconfig: Path | None, context: str | None, **settings: Any) -> WorldClient:
     from quorate.simulator.server.world_client import WorldClient
 
-    return WorldClient(kubeconfig, **settings)
+    return WorldClient(kubeconfig, context, **settings)
 
 
 def _print(output: str, data: Any, text: str) -> None:
@@ -99,7 +99,9 @@ def _active_ids(typed: Typed) -> list[str]:
     from quorate.simulator.server.world_client import WorldError
 
     try:
-        return [item["id"] for item in _world(typed.get("kubeconfig"), wait=COMPLETION_WAIT).faults()]
+        return [
+            item["id"] for item in _world(typed.get("kubeconfig"), typed.get("context"), wait=COMPLETION_WAIT).faults()
+        ]
     except WorldError:
         return []
 
@@ -112,14 +114,14 @@ def fault() -> None:
 @fault.command("list", epilog=LIST)
 @flag("--known", help="List all faults that can be injected.")
 @world_options
-def list_faults(known: bool, output: str, kubeconfig: Path | None) -> None:
+def list_faults(known: bool, output: str, kubeconfig: Path | None, context: str | None) -> None:
     """List the active faults."""
     if known:
         faults = [fault_named(name) for name in names()]
         items = [f.to_dict() for f in faults]
         text = _table(("FAULT", "WHAT HAPPENS"), *((f.name, f.about) for f in faults))
     else:
-        items = _world(kubeconfig).faults()
+        items = _world(kubeconfig, context).faults()
         rows = [(i["id"], _arguments_of(i), i["since"], i["until"] or UNTIL_CLEARED) for i in items]
         text = _table(("ID", "ARGUMENTS", "SINCE", "UNTIL"), *rows) if rows else "No active faults."
     _print(output, {"items": items}, text)
@@ -128,18 +130,18 @@ def list_faults(known: bool, output: str, kubeconfig: Path | None) -> None:
 @fault.command(epilog=SHOW)
 @argument("name", complete=lambda typed: (*names(), *_active_ids(typed)), help="A fault, or the id of an active one.")
 @world_options
-def show(name: str, output: str, kubeconfig: Path | None) -> None:
+def show(name: str, output: str, kubeconfig: Path | None, context: str | None) -> None:
     """Describe a fault, or an active one."""
     if name in names():
         _print(output, fault_named(name).to_dict(), _describe(fault_named(name)))
         return
-    active = _world(kubeconfig).fault(name)
+    active = _world(kubeconfig, context).fault(name)
     lines = (
         f"{active['id']}: {fault_named(active['fault']).about}",
         f"  since  {active['since']}",
         f"  until  {active['until'] or UNTIL_CLEARED}",
         f"  with  {_arguments_of(active)}",
-        f"\nClear it with: {quorate('fault', 'clear', active['id'])}",
+        f"\nClear it with: {quorate('sim', 'fault', 'clear', active['id'])}",
     )
     _print(output, active, "\n".join(lines))
 
@@ -161,13 +163,13 @@ def _format_option(parameter: Parameter) -> str:
 
 
 @fault.command(epilog=CLEAR)
-@argument("ids", nargs=-1, metavar="[ID]...", complete=_active_ids, help="Ids, as quorate fault list prints them.")
+@argument("ids", nargs=-1, metavar="[ID]...", complete=_active_ids, help="Ids, as quorate sim fault list prints them.")
 @flag("--all", help="Clear all active faults.")
 @world_options
-def clear(ids: Sequence[str], all: bool, output: str, kubeconfig: Path | None) -> None:
+def clear(ids: Sequence[str], all: bool, output: str, kubeconfig: Path | None, context: str | None) -> None:
     """End faults and revert their changes."""
     refuse_if(bool(ids) == all, "give the ids of the faults to clear, or --all")
-    world = _world(kubeconfig)
+    world = _world(kubeconfig, context)
     done = world.clear_all() if all else [world.clear(id) for id in ids]
     _print(output, {"items": done}, "\n".join(f"{item['id']} cleared" for item in done) or "No active faults.")
 
@@ -192,15 +194,17 @@ class Inject(Group):
 
 @fault.group(cls=Inject, epilog=INJECT)
 def inject() -> None:
-    """Inject a fault; quorate fault inject FAULT --help lists its parameters."""
+    """Inject a fault; quorate sim fault inject FAULT --help lists its parameters."""
 
 
-def _inject(name: str, /, lasting: str | None, output: str, kubeconfig: Path | None, **arguments: Any) -> None:
-    injected = _world(kubeconfig).inject(name, arguments, lasting)
+def _inject(
+    name: str, /, lasting: str | None, output: str, kubeconfig: Path | None, context: str | None, **arguments: Any
+) -> None:
+    injected = _world(kubeconfig, context).inject(name, arguments, lasting)
     end = (
         f"until {injected['until']}"
         if injected["until"]
-        else f"clear it with: {quorate('fault', 'clear', injected['id'])}"
+        else f"clear it with: {quorate('sim', 'fault', 'clear', injected['id'])}"
     )
     _print(output, injected, f"{injected['id']} injected; {end}")
 
@@ -231,7 +235,7 @@ def _values_of(name: str, typed: Typed) -> Iterable[str]:
         return WORDS.get(name, ())
     from quorate.simulator.server.world_client import find_world
 
-    kubeconfig, context = find_world(typed.get("kubeconfig"))
+    kubeconfig, context = find_world(typed.get("kubeconfig"), typed.get("context"))
     typed = {**typed, "kubeconfig": kubeconfig, "context": context}
     if name == "zone":
         return zones(typed)

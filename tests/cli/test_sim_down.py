@@ -1,4 +1,4 @@
-"""Several worlds of one user, in the background and around a command: quorate up, down, clock."""
+"""Several worlds of one user, in the background and around a command: quorate sim up, down, clock."""
 
 import json
 import os
@@ -43,14 +43,18 @@ def test_a_second_world_has_a_name_of_its_own(quorate: Quorate, tmp_path: Path) 
     many = quorate("clock", "show", "--kubeconfig", "quorate-2.kubeconfig")
     assert many.returncode == 0 and many.stdout.startswith("20")
 
+    assert quorate("sim", "clock", "show", "--context", "quorate-2").stdout.startswith("20")
+    other = quorate("sim", "down", "--kubeconfig", "quorate.kubeconfig", "--context", "quorate-2")
+    assert other.returncode == 2 and "is not a running" in other.stderr
+
     stopped = f"quorate-2 ({tmp_path}/quorate-2.kubeconfig) stopped.\n"
     assert quorate("down", kubeconfig="quorate-2.kubeconfig").stdout == stopped
     assert not (tmp_path / "quorate-2.kubeconfig").exists()
     assert quorate("clock", "advance", "1h").returncode == 0, "there is only one"
-    unknown = quorate("down", "quorate-2")
-    assert unknown.returncode == 2 and "no world quorate-2" in unknown.stderr
+    unknown = quorate("sim", "down", "--context", "quorate-2")
+    assert unknown.returncode == 2 and "quorate-2 is not a running" in unknown.stderr
     assert quorate("down").stdout == f"quorate ({tmp_path}/quorate.kubeconfig) stopped.\n"
-    assert quorate("down").stdout == "No world is running.\n"
+    assert quorate("down").stdout == "No simulated cluster is running.\n"
 
 
 def test_a_killed_world_is_forgotten(quorate: Quorate, tmp_path: Path) -> None:
@@ -58,7 +62,7 @@ def test_a_killed_world_is_forgotten(quorate: Quorate, tmp_path: Path) -> None:
     quorate("up", "-d", "--nodes", "0", "--kubeconfig", str(config))
     os.kill(json.loads((tmp_path / "state/quorate/quorate.json").read_text())["pid"], signal.SIGKILL)
     time.sleep(0.2)
-    assert quorate("down").stdout == "No world is running.\n"
+    assert quorate("down").stdout == "No simulated cluster is running.\n"
     assert "because" not in quorate("up", "-d", "--nodes", "0").stdout
     assert not config.exists()
 

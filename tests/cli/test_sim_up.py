@@ -1,4 +1,4 @@
-"""quorate up as a process: output, files, errors."""
+"""quorate sim up as a process: output, files, errors."""
 
 import base64
 import json
@@ -65,7 +65,7 @@ def refused(*options: str, folder: Path) -> str:
 
 def test_it_prints_url_and_kubeconfig(up: Up) -> None:
     assert re.fullmatch(
-        r"Serving Kubernetes 1\.36 at https://127\.0\.0\.1:\d+ \(1 nodes? in 1 zones?\)\. Ctrl-C stops it\.\n",
+        r"Serving Kubernetes 1\.36 at https://127\.0\.0\.1:\d+ \(1 nodes? in 1 zones?\)\. Press Ctrl-C to stop\.\n",
         up.serving,
     )
     assert up.export == f"export KUBECONFIG={up.kubeconfig}\n"
@@ -169,9 +169,8 @@ def test_a_failed_start_does_not_overwrite_a_kubeconfig(tmp_path: Path) -> None:
     ("options", "word"),
     [
         (["--node-monitor-grace-period", "soon"], "--node-monitor-grace-period"),
-        (["--node-monitor-grace", "soon"], "--node-monitor-grace-period"),
-        (["--authorization-mode", "abac"], "--authorization-mode"),
-        (["--authorization", "abac"], "--authorization-mode"),
+        (["--node-monitor-grace-period", "soon"], "--node-monitor-grace-period"),
+        (["--authorization-mode", "abac"], "AlwaysAllow, RBAC"),
         (["--nodes", "-1"], "--nodes"),
         (["--port", "70000"], "--port"),
         (["--from", "nothing.snap"], "nothing.snap"),
@@ -199,7 +198,7 @@ def test_a_data_folder_of_another_program_is_not_changed(tmp_path: Path) -> None
 def _data_of_a_world(folder: Path) -> Path:
     """Return the data folder of a world that has run."""
     data = folder / "world"
-    made = Up(folder, "--data", str(data), "--nodes", "0")
+    made = Up(folder, "--data-dir", str(data), "--nodes", "0")
     made.stop()
     return data
 

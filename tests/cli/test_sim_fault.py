@@ -1,4 +1,4 @@
-"""quorate fault, against a world that another process serves."""
+"""quorate sim fault, against a world that another process serves."""
 
 import json
 import os
@@ -60,26 +60,29 @@ def quorate(served: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.Captur
 
 
 def test_inject_list_show_and_clear(quorate: Run) -> None:
-    made = quorate("fault", "inject", "node-down", "node-0", "--for", "10m")
+    made = quorate("sim", "fault", "inject", "node-down", "node-0", "--for", "10m")
     assert made.returncode == 0, made.stderr
     id = made.stdout.split()[0]
     assert made.stdout.startswith(f"{id} injected; until 20")
-    listed = quorate("fault", "list").stdout.splitlines()
+    listed = quorate("sim", "fault", "list").stdout.splitlines()
     assert listed[0].split() == ["ID", "ARGUMENTS", "SINCE", "UNTIL"]
     assert listed[1].split()[:2] == [id, "node=node-0"]
-    assert "A node loses power" in quorate("fault", "show", id).stdout
-    assert json.loads(quorate("fault", "show", id, "-o", "json").stdout)["arguments"] == {"node": "node-0", "zone": ""}
-    assert yaml.safe_load(quorate("fault", "list", "-o", "yaml").stdout)["items"][0]["id"] == id
-    assert quorate("fault", "clear", id).stdout == f"{id} cleared\n"
-    assert quorate("fault", "list").stdout == "No active faults.\n"
+    assert "A node loses power" in quorate("sim", "fault", "show", id).stdout
+    assert json.loads(quorate("sim", "fault", "show", id, "-o", "json").stdout)["arguments"] == {
+        "node": "node-0",
+        "zone": "",
+    }
+    assert yaml.safe_load(quorate("sim", "fault", "list", "-o", "yaml").stdout)["items"][0]["id"] == id
+    assert quorate("sim", "fault", "clear", id).stdout == f"{id} cleared\n"
+    assert quorate("sim", "fault", "list").stdout == "No active faults.\n"
 
 
 def test_a_fault_ends_after_its_duration(quorate: Run) -> None:
-    quorate("fault", "inject", "controller-stopped", "statefulset", "--for", "5m")
-    assert "controller-stopped" in quorate("fault", "list").stdout
+    quorate("sim", "fault", "inject", "controller-stopped", "statefulset", "--for", "5m")
+    assert "controller-stopped" in quorate("sim", "fault", "list").stdout
     advanced = quorate("clock", "advance", "6m")
     assert advanced.stdout.count("\n") == 1 and advanced.stderr == "", "scripts read the time"
-    assert quorate("fault", "list").stdout == "No active faults.\n"
+    assert quorate("sim", "fault", "list").stdout == "No active faults.\n"
 
 
 @pytest.mark.skipif(not hasattr(os, "openpty"), reason="needs a terminal")
@@ -88,16 +91,16 @@ def test_a_terminal_shows_why_ages_are_invalid(served: Path) -> None:
     for words in (("show",), ("advance", "10m")):
         environment = {**os.environ, "KUBECONFIG": str(served)}
         subprocess.run([*QUORATE, "clock", *words], stdout=subprocess.PIPE, stderr=theirs, env=environment, timeout=300)
-    assert os.read(ours, 999).startswith(b"The cluster's clock is ahead of yours: ")
+    assert os.read(ours, 999).startswith(b"Note: the simulated clock is ahead of yours")
     os.close(ours)
     os.close(theirs)
 
 
 def test_all_are_cleared(quorate: Run) -> None:
-    quorate("fault", "inject", "controller-slow", "statefulset", "--by", "1m")
-    quorate("fault", "inject", "informer-lag")
-    assert all(line.endswith("  you clear it") for line in quorate("fault", "list").stdout.splitlines()[1:])
-    assert len(json.loads(quorate("fault", "clear", "--all", "-o", "json").stdout)["items"]) == 2
+    quorate("sim", "fault", "inject", "controller-slow", "statefulset", "--by", "1m")
+    quorate("sim", "fault", "inject", "informer-lag")
+    assert all(line.endswith("  you clear it") for line in quorate("sim", "fault", "list").stdout.splitlines()[1:])
+    assert len(json.loads(quorate("sim", "fault", "clear", "--all", "-o", "json").stdout)["items"]) == 2
 
 
 @pytest.mark.parametrize(
@@ -117,7 +120,7 @@ def test_all_are_cleared(quorate: Run) -> None:
     ],
 )
 def test_invalid_input_is_one_line_and_code_2(quorate: Run, words: tuple[str, ...], message: str) -> None:
-    done = quorate("fault", *words)
+    done = quorate("sim", "fault", *words)
     assert done.returncode == 2
     assert message in done.stderr
     assert "Traceback" not in done.stderr
@@ -125,25 +128,25 @@ def test_invalid_input_is_one_line_and_code_2(quorate: Run, words: tuple[str, ..
 
 
 def test_a_missing_kubeconfig_is_not_replaced_by_that_of_another_world(quorate: Run, tmp_path: Path) -> None:
-    done = quorate("fault", "list", kubeconfig=tmp_path / "none")
+    done = quorate("sim", "fault", "list", kubeconfig=tmp_path / "none")
     assert done.returncode == 2
-    assert f"no world of {tmp_path / 'none'} is running" in done.stderr
+    assert f"cluster of {tmp_path / 'none'} is not running" in done.stderr
 
 
 def test_the_catalogue_needs_no_running_world(quorate: Run, tmp_path: Path) -> None:
     nowhere = tmp_path / "none"
-    assert "lease-lost" in quorate("fault", "list", "--known", kubeconfig=nowhere).stdout
-    assert "--component COMPONENT" in quorate("fault", "show", "lease-lost", kubeconfig=nowhere).stdout
-    output = quorate("fault", "inject", "pod-crashing", "--help", kubeconfig=nowhere).stdout
-    assert "--exit-code" in output and "quorate fault inject pod-crashing db-0" in output
+    assert "lease-lost" in quorate("sim", "fault", "list", "--known", kubeconfig=nowhere).stdout
+    assert "--component COMPONENT" in quorate("sim", "fault", "show", "lease-lost", kubeconfig=nowhere).stdout
+    output = quorate("sim", "fault", "inject", "pod-crashing", "--help", kubeconfig=nowhere).stdout
+    assert "--exit-code" in output and "quorate sim fault inject pod-crashing db-0" in output
 
 
 @pytest.mark.parametrize(
     ("words", "found"),
     [
-        ("quorate fault inject lease", ["lease-lost"]),
-        ("quorate fault inject controller-stopped state", ["statefulset-controller"]),
-        ("quorate fault show volume", ["volume-lost"]),
+        ("quorate sim fault inject lease", ["lease-lost"]),
+        ("quorate sim fault inject controller-stopped state", ["statefulset-controller"]),
+        ("quorate sim fault show volume", ["volume-lost"]),
     ],
 )
 def test_the_shell_completes_names(words: str, found: list[str]) -> None:
