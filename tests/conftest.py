@@ -6,13 +6,17 @@ import os
 import shutil
 import signal
 import tempfile
-from collections.abc import Generator
+from collections.abc import Generator, Iterator
 from types import FrameType
+from typing import Any
+from unittest.mock import patch
 from uuid import uuid4
 
 import pytest
 from hypothesis import HealthCheck, settings
+from tests.envelopes import validated
 
+from quorate.report.formats import Formats
 from quorate.system.memory import collect_seldom, loading_modules
 
 # Run in the background of a script, they would inherit that Ctrl-C is ignored, and so would all that they start.
@@ -38,6 +42,19 @@ settings.load_profile("any load")
 
 LIMIT = 0 if "QUORATE_EXAMPLES" in os.environ else 900
 """Seconds after which a test fails, so that one that hangs ends the run. The longest take half a minute on an idle machine."""
+
+
+@pytest.fixture(autouse=True, scope="session")
+def _validate_envelopes() -> Iterator[None]:
+    """Whatever a test renders as JSON or YAML in this process must match the schema of its kind, field by field."""
+    build = Formats.envelope
+
+    def envelope(formats: Formats) -> Any:
+        data = build(formats)
+        return validated(data) if formats.kind else data
+
+    with patch.object(Formats, "envelope", envelope):
+        yield
 
 
 def _expire(signum: int, frame: FrameType | None) -> None:

@@ -1,12 +1,19 @@
 """One document in the terminal, Markdown and HTML; data as JSON, YAML and CSV."""
 
+import json
 import subprocess
 import sys
+from dataclasses import replace
+from xml.etree import ElementTree
 
 import pytest
+import yaml
 
+from quorate import __version__
+from quorate.model.finding import Finding
+from quorate.model.fix import Fix, ObjectRef
 from quorate.report.document import Code, Document, Item, Paragraph, Row, Section, Span, Table, status, table
-from quorate.report.formats import Formats
+from quorate.report.formats import Formats, file_formats
 
 DOCUMENT = Document(
     "Audit",
@@ -83,13 +90,54 @@ def test_a_command_that_lost_a_secret_cannot_be_run_as_it_is() -> None:
     )
 
 
-def test_data() -> None:
-    rows = [{"name": "=1+1", "pods": ["a", "b\x1b[2J"], "password": "c"}]
-    formats = Formats(lambda: rows, lambda _: DOCUMENT, rows=lambda: rows)
-    assert formats.render("csv") == "name,pods,password\n'=1+1,a b,***\n"
-    assert '"password": "***"' in formats.render("json") and "password: '***'" in formats.render("yaml")
-    with pytest.raises(ValueError, match="format"):
-        formats.render("junit")
+FINDING = Finding(check="stuck", subject=ObjectRef("StatefulSet", "prod", "db"), message="It is stuck", fix=Fix("Wait"))
+
+
+def result(exit_code: int, *findings: Finding) -> Formats:
+    return replace(
+        file_formats({}, ["late"]), exit_code=exit_code, findings=findings, text=None, document=lambda _: DOCUMENT
+    )
+
+
+def test_generated_files_are_exact_in_text_and_in_the_envelope(capsys: pytest.CaptureFixture[str]) -> None:
+    files = {"a.yaml": f"password: {'long ' * 50}\n", "b.yaml": "b: 1\n"}
+    formats = file_formats(files, ["late"])
+    assert formats.print("text") == 0
+    assert capsys.readouterr() == (f"{files['a.yaml']}---\nb: 1\n", "warning: late\n")
+    assert (
+        json.loads(formats.render("json"))
+        == yaml.safe_load(formats.render("yaml"))
+        == {
+            "apiVersion": "quorate.dev/v1",
+            "kind": "GeneratedFiles",
+            "quorateVersion": __version__,
+            "exitCode": 0,
+            "warnings": ["late"],
+            "files": [{"name": name, "content": content} for name, content in files.items()],
+        }
+    )
+
+
+@pytest.mark.parametrize("data", [{}, {"files": [], "more": 1}, {"files": [{"name": 1, "content": ""}]}])
+def test_output_that_does_not_match_its_schema_fails_a_test(data: dict[str, object]) -> None:
+    with pytest.raises(pytest.fail.Exception, match="does not match"):
+        replace(result(0), data=lambda: data).render("json")
+
+
+@pytest.mark.parametrize(("exit_code", "failures", "errors"), [(0, "0", "0"), (1, "1", "0"), (2, "0", "1")])
+def test_general_sarif_and_junit_follow_the_exit_code(exit_code: int, failures: str, errors: str) -> None:
+    suites = ElementTree.fromstring(result(exit_code).render("junit"))
+    assert (suites.get("failures"), suites.get("errors")) == (failures, errors)
+    assert "kubectl delete pod a" in "".join(suites.itertext())
+    (run,) = json.loads(result(exit_code).render("sarif"))["runs"]
+    assert (len(run["results"]), run["invocations"][0]["executionSuccessful"]) == (bool(exit_code), exit_code < 2)
+
+
+def test_general_sarif_and_junit_have_each_finding() -> None:
+    case = ElementTree.fromstring(result(1, FINDING).render("junit")).find(".//testcase[failure]")
+    assert case is not None and (case.get("classname"), case.get("name")) == ("stuck", "statefulset/db in prod")
+    (found,) = json.loads(result(1, FINDING).render("sarif"))["runs"][0]["results"]
+    assert (found["ruleId"], found["message"]["text"]) == ("stuck", "It is stuck\nFix: Wait")
 
 
 def test_a_library_is_imported_only_for_its_format() -> None:

@@ -244,7 +244,7 @@ def _backup_cell(status: BackupStatus | None) -> str:
 
 def inventory_document(report: InventoryReport, format: str = "table") -> Document:
     """In a terminal the namespace has a column only if there are several."""
-    first = int(format == "table" and len({row[0] for row in report.rows}) == 1)
+    first = int(format in ("table", "text") and len({row[0] for row in report.rows}) == 1)
     workloads = table(HEADINGS[first:], (row[first:] for row in report.rows), keys=2 - first)
     blocks = [*optional(FIRST_DAY, [workloads] if report.rows else []), Gap(), *map(Paragraph, report.notes)]
     blocks += not_judged_sections(report.inventory.not_judged)

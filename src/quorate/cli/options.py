@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+import os
 import sys
 from collections.abc import Callable, Iterable, Sequence
+from contextlib import suppress
 from dataclasses import dataclass
 from functools import cached_property, partial, wraps
 from pathlib import Path
@@ -57,6 +59,7 @@ KINDS = (
     "resourcequota",
     "apiservice",
 )
+FORMATS = ("text", "json", "yaml", "markdown", "html", "sarif", "junit")
 COMPLETION_TIMEOUTS = (2.0, 5.0)
 """Seconds that a completion waits for a connection, and for a response."""
 
@@ -154,10 +157,63 @@ def target_argument(metavar: str, help: str, *, required: bool = False) -> Decor
     return argument("target", nargs=-1, metavar=metavar, help=help, required=required, shell_complete=_complete_target)
 
 
-def output_option(*formats: str, help: str = "") -> Decorator:
-    """-o, with the first format as its default."""
+def output_option(*formats: Any, help: str = "") -> Any:
+    """-o, as `output`. Use it without arguments: every command has all formats."""
+    if callable(formats[0]):
+        return _output_option(formats[0])
     help = help or f"{', '.join(formats[:-1])} or {formats[-1]}."
     return option("-o", "--output", type=OneOf("output format", *formats), default=formats[0], help=help)
+
+
+class _Format(OneOf):
+    def convert(self, value: str, param: click.Parameter | None, ctx: click.Context | None) -> str:
+        """kubectl's names for a table are accepted too."""
+        return super().convert("text" if value in ("table", "wide") else value, param, ctx)
+
+
+_output_option = option(
+    "-o",
+    "--output",
+    type=_Format("output format", *FORMATS),
+    default="text",
+    help=f"{', '.join(FORMATS[:-1])} or {FORMATS[-1]}.",
+)
+
+
+def report_option(function: Callable[..., Any]) -> Callable[..., Any]:
+    """--report, as `reports` for `Formats.print`. A file that cannot be written is an error before the work begins."""
+
+    @repeatable(
+        "--report",
+        "reports",
+        type=PATH,
+        metavar="FILE",
+        help="Also write the report to a .html, .md, .sarif, .xml or .json file (repeatable).",
+    )
+    @wraps(function)
+    def call(reports: Sequence[Path], **given: Any) -> Any:
+        for file in reports:
+            _check_report(file, click.get_current_context().params.values())
+        return function(reports=reports, **given)
+
+    return call
+
+
+def _check_report(file: Path, parameters: Iterable[Any]) -> None:
+    """Raise UsageError if its format is unknown, if it cannot be written, or if it would replace an input."""
+    from quorate.report.formats import SUFFIXES
+    from quorate.sources.manifests.reader import ManifestError, read_manifests
+    from quorate.system.files import OutputFile
+
+    values = (one for value in parameters for one in (value if isinstance(value, tuple) else (value,)))
+    paths = [os.path.realpath(value) for value in values if isinstance(value, str | Path)]
+    refuse_if(file.suffix not in SUFFIXES, f"--report {file}: its name must end in one of {', '.join(SUFFIXES)}")
+    refuse_if(paths.count(os.path.realpath(file)) > 1, f"--report {file}: the command has this file twice")
+    with suppress(ManifestError):
+        has_objects = file.suffix == ".json" and file.is_file() and read_manifests([str(file)])
+        refuse_if(has_objects, f"--report {file}: it holds Kubernetes objects, and is not overwritten")
+    with OutputFile(file, "report"):
+        pass
 
 
 def cluster_options(namespace_help: str) -> Decorator:

@@ -66,6 +66,11 @@ class ObjectRef:
         return f"{self.kind.lower()}{f'.{group}' if group else ''}/{self.name}"
 
     @property
+    def full_name(self) -> str:
+        """How every report names an object: "statefulset/db in prod". Beside a column of namespaces, use `argument`."""
+        return f"{self.argument} in {self.namespace}" if self.namespace else self.argument
+
+    @property
     def data(self) -> dict[str, str]:
         """As JSON reports have it."""
         return {"kind": self.kind, "namespace": self.namespace, "name": self.name}

@@ -9,8 +9,9 @@ import orjson
 from quorate.model.redaction import sanitize, sanitize_data
 
 
-def json_text(data: Any) -> str:
-    return orjson.dumps(sanitize_data(data), option=orjson.OPT_INDENT_2).decode() + "\n"
+def json_text(data: Any, *, exact: bool = False) -> str:
+    """`exact`: the data holds generated files, which are not sanitized."""
+    return orjson.dumps(data if exact else sanitize_data(data), option=orjson.OPT_INDENT_2).decode() + "\n"
 
 
 def json_bytes(data: Any) -> bytes:
@@ -18,10 +19,10 @@ def json_bytes(data: Any) -> bytes:
     return orjson.dumps(sanitize_data(data))
 
 
-def yaml_text(data: Any) -> str:
+def yaml_text(data: Any, *, exact: bool = False) -> str:
     from quorate.kube import go_yaml
 
-    return go_yaml.dump(sanitize_data(data))
+    return go_yaml.dump(data if exact else sanitize_data(data))
 
 
 def csv_text(rows: Sequence[Mapping[str, Any]]) -> str:

@@ -1,49 +1,67 @@
-"""The formats of `-o`: which description of a result each is rendered from. A new format is a branch of `Formats.render`."""
+"""The formats of `-o`. A command describes its result once, as `Formats`, and every format is rendered from that."""
 
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Any, NoReturn
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
 
+from quorate import __version__
 from quorate.report import data, output, terminal
-from quorate.report.document import Document
+from quorate.report.document import Code, Document, Section
+from quorate.system.files import OutputFile
 
 if TYPE_CHECKING:
+    from quorate.model.finding import Finding
     from quorate.report.junit import Suites
     from quorate.report.sarif import Run
 
-TERMINAL_FORMATS = ("text", "table")
-
-
-def _missing() -> NoReturn:
-    raise ValueError("the command does not have this format")
+API_VERSION = "quorate.dev/v1"
+SUFFIXES = {".html": "html", ".md": "markdown", ".sarif": "sarif", ".xml": "junit", ".json": "json"}
+"""The format of a file of --report. YAML is not among them, so that no manifest is overwritten."""
 
 
 @dataclass(frozen=True, slots=True)
 class Formats:
-    """The descriptions of one result. Only the one for the format that is asked for is made.
+    """The descriptions of one result. Only the one for the requested format is built.
 
-    data       for JSON and YAML
-    document   for the terminal, Markdown and HTML. It gets the format, in case they are to differ in content
-    rows       for CSV
+    data        the kind's own fields, for JSON and YAML; schemas/KIND.yaml describes them
+    document    for the terminal, Markdown and HTML. It gets the format, in case their content differs
+    suites      for JUnit; by default made from `findings`, else from the exit code and the text
+    run         for SARIF; likewise
+    kind        that of the envelope, e.g. "AuditReport"
+    warnings    printed on stderr, and part of the envelope
+    text        exact content for `-o text`, in place of the document: a generated file
     """
 
-    data: Callable[[], Any]
+    data: Callable[[], Mapping[str, Any]]
     document: Callable[[str], Document]
-    suites: "Callable[[], Suites]" = _missing
-    run: "Callable[[], Run]" = _missing
-    rows: Callable[[], Sequence[Mapping[str, Any]]] = _missing
+    suites: "Callable[[], Suites] | None" = None
+    run: "Callable[[], Run] | None" = None
+    kind: str = ""
+    exit_code: int = 0
+    warnings: Sequence[str] = ()
+    findings: "Sequence[Finding]" = ()
+    text: str | None = None
+    rows: Callable[[], Sequence[Mapping[str, Any]]] = list
+
+    def envelope(self) -> Any:
+        """Return the result as `-o json` prints it, but not yet sanitized."""
+        if not self.kind:
+            return self.data()
+        head = {"apiVersion": API_VERSION, "kind": self.kind, "quorateVersion": __version__, "exitCode": self.exit_code}
+        return {**head, "warnings": list(self.warnings), **self.data()}
 
     def render(self, format: str, width: int | None = None) -> str:
         """Return sanitized text. `width`: the columns of a terminal. Raises ValueError for an unknown format."""
         match format:
             case "json":
-                return data.json_text(self.data())
+                return data.json_text(self.envelope(), exact=self.text is not None)
             case "yaml":
-                return data.yaml_text(self.data())
+                return data.yaml_text(self.envelope(), exact=self.text is not None)
             case "csv":
                 return data.csv_text(self.rows())
             case "text" | "table":
-                return terminal.render(self.document(format), width)
+                return terminal.render(self.document("text"), width) if self.text is None else self.text
             case "markdown":
                 from quorate.report import markdown
 
@@ -55,16 +73,52 @@ class Formats:
             case "junit":
                 from quorate.report import junit
 
-                return junit.render(self.suites())
+                general = self.kind, self.exit_code, self.findings, self.warnings
+                return junit.render(self.suites() if self.suites else junit.general(*general, self.render("text")))
             case "sarif":
                 from quorate.report import sarif
 
-                return data.json_text(sarif.log(self.run()))
+                general = self.kind, self.exit_code, self.findings, self.warnings
+                return data.json_text(
+                    sarif.log(self.run() if self.run else sarif.general(*general, self.render("text")))
+                )
         raise ValueError(f"no such format: {format}")
 
-    def print(self, format: str, width: int | None = None) -> None:
-        """Print on stdout. `width`: where text is wrapped if that is no terminal; None: nowhere."""
-        if format in TERMINAL_FORMATS:
-            output.print_document(self.document(format), width)
+    def print(
+        self, format: str, width: int | None = None, *, reports: Sequence[Path] = (), verbose: bool = False
+    ) -> int:
+        """Print the warnings on stderr and the result on stdout, and return the exit code.
+
+        `reports`: files to write too, in the format of their suffix. Unless `verbose`, a long list of warnings is shortened.
+        Raises UsageError if a file cannot be written.
+        """
+        for path in reports:
+            with OutputFile(path, "report") as file:
+                file.write([self.render(SUFFIXES[path.suffix]).encode()])
+        output.warn_of_some(self.warnings, verbose)
+        if format in ("text", "table") and self.text is None:
+            output.print_document(self.document("text"))
         else:
             output.print_rendered(self.render(format))
+        return self.exit_code
+
+
+def file_formats(files: Mapping[str, str], warnings: Sequence[str] = (), text: str | None = None) -> Formats:
+    """Return the formats of files generated for another program, by name.
+
+    `-o text` prints `text`, by default their content, as one YAML stream if there are several.
+    Secrets are not masked in text, JSON and YAML, because that would change what the files do.
+    """
+
+    def document(_: str) -> Document:
+        blocks = [Section(name, [Code(content, name.rpartition(".")[2])]) for name, content in files.items()]
+        return Document("Generated files", blocks)
+
+    return Formats(
+        kind="GeneratedFiles",
+        exit_code=0,
+        data=lambda: {"files": [{"name": name, "content": content} for name, content in files.items()]},
+        document=document,
+        warnings=warnings,
+        text="---\n".join(files.values()) if text is None else text,
+    )

@@ -4,6 +4,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any, Literal
 
+from quorate.model.finding import Finding
 from quorate.model.redaction import sanitize
 
 Result = Literal["passed", "failure", "error", "skipped"]
@@ -66,3 +67,22 @@ def _case(case: Case) -> Any:
     elif details:
         element.system_out = details
     return element
+
+
+def general(kind: str, exit_code: int, findings: Sequence[Finding], warnings: Sequence[str], text: str) -> Suites:
+    """Return a case for each finding, and one for the whole result, whose details are the text report."""
+    result: Result = "passed" if exit_code == 0 else "failure" if exit_code == 1 else "error"
+    cases = [
+        Case(
+            f.check or kind,
+            f.subject.full_name,
+            "failure" if exit_code else "passed",
+            f.message,
+            f.evidence,
+            f.severity,
+        )
+        for f in findings
+    ]
+    details = [*text.splitlines(), *(f"warning: {warning}" for warning in warnings)]
+    cases.append(Case("quorate", kind, result, f"exit code {exit_code}", details))
+    return Suites("quorate", [Suite(kind, cases)])

@@ -4,7 +4,6 @@ import io
 import os
 import re
 import select
-import shutil
 import sys
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import ExitStack, contextmanager, suppress
@@ -18,6 +17,7 @@ if TYPE_CHECKING:
     from rich.console import Console
 
 MAX_WARNINGS = 12
+DEFAULT_WIDTH = 80
 
 
 def echo(text: str = "", *, err: bool = False, end: str = "\n", style: Style = "", redact: bool = True) -> None:
@@ -50,7 +50,7 @@ def say(*text: str | Span, err: bool = False) -> None:
 
 def show(*blocks: Block, err: bool = False, width: int | None = None) -> None:
     """Print blocks for a terminal. `width` None: that of the terminal."""
-    if lines := terminal.lines(Document("", blocks), width or _width(err, None)):
+    if lines := terminal.lines(Document("", blocks), width or _width(err)):
         _write(lines, err)
 
 
@@ -71,9 +71,9 @@ def print_data(data: Any, format: str) -> None:
     print_rendered({"json": json_text, "yaml": yaml_text, "csv": csv_text}[format](data))
 
 
-def print_document(document: Document, width: int | None = None) -> None:
-    """Print for a terminal. `width`: where lines are wrapped if stdout is none and $COLUMNS is not set; None: nowhere."""
-    _write(terminal.lines(document, _width(False, width)), err=False)
+def print_document(document: Document) -> None:
+    if lines := terminal.lines(document, _width(False)):
+        _write(lines, err=False)
 
 
 def print_rendered(text: str) -> None:
@@ -101,9 +101,13 @@ def is_terminal(err: bool = False) -> bool:
     return _stream(err).isatty()
 
 
-def _width(err: bool, default: int | None) -> int | None:
-    """Return the columns of the terminal, or those for a file, a pipe or the log of a CI server."""
-    return shutil.get_terminal_size().columns if is_terminal(err) or (default and "COLUMNS" in os.environ) else default
+def _width(err: bool) -> int | None:
+    """Return $COLUMNS, else the columns of the terminal. None for a file or a pipe, where lines are not wrapped."""
+    if (columns := os.environ.get("COLUMNS", "")).isdecimal() and int(columns):
+        return int(columns)
+    with suppress(OSError, ValueError):
+        return os.get_terminal_size(_stream(err).fileno()).columns or DEFAULT_WIDTH
+    return DEFAULT_WIDTH if is_terminal(err) else None
 
 
 def _stream(err: bool) -> TextIO:

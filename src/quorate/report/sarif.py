@@ -3,7 +3,7 @@
 import hashlib
 from collections import Counter
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from os.path import normpath
 from pathlib import PurePath
 from urllib.parse import quote
@@ -11,6 +11,7 @@ from urllib.parse import quote
 from quorate import __version__
 from quorate.kube import Obj
 from quorate.model.finding import Finding, Severity
+from quorate.model.fix import ObjectRef
 from quorate.model.manifests import split_place
 from quorate.model.redaction import redact
 from quorate.report.markdown import escape
@@ -71,6 +72,24 @@ class Run:
     notifications: Sequence[Notification] = ()
     is_successful: bool = True
     properties: Obj = field(default_factory=dict)
+
+
+def general(kind: str, exit_code: int, findings: Sequence[Finding], warnings: Sequence[str], text: str) -> Run:
+    """Return a result for each finding. Without findings the text report is one: a result if it fails, else a note."""
+    if exit_code and not findings:
+        title = f"Exit code {exit_code}"
+        findings = [Finding(check="failed", subject=ObjectRef("", "", kind), title=title, message=text or title)]
+    named = [replace(finding, check=finding.check or "unknown") for finding in findings]
+    rules = {f.check: Rule(f.check, f.title or f.check, f.title or f.check, {}, f.severity) for f in named}
+    results = [
+        Result(
+            f, f.message + (f"\nFix: {f.fix.title}" if f.fix.title else ""), f.place, f.key, environments=f.environments
+        )
+        for f in named
+    ]
+    notifications = [Notification("warning", warning) for warning in warnings]
+    notifications += [Notification("note", text)] if text and not findings else []
+    return Run(kind, list(rules.values()), results, PurePath(), PurePath(), notifications, exit_code < 2)
 
 
 def log(run: Run) -> Obj:

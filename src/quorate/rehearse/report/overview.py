@@ -133,9 +133,7 @@ def _details(part: Part, id: str, format: str) -> Section:
     places = some(list(dict.fromkeys(w.place for w in part.judged if w.place)))
     blocks: list[Block] = [Paragraph(places and f"In {places}", "dim")]
     blocks += rehearsal_document(replace(part.report, warnings=()), format).blocks
-    return Section(
-        (f"{title}: ", status(worst_verdict(part.report))), blocks, "closed", id, "== " * (format == "table")
-    )
+    return Section((f"{title}: ", status(worst_verdict(part.report))), blocks, "closed", id, "== " * (format == "text"))
 
 
 def _summary(rehearsal: Rehearsal) -> str:
