@@ -8,16 +8,17 @@ from contextlib import closing
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE
 from quorate.kube.names import ZONE
+from quorate.rehearse.what_if.process import WhatIfProcess
+from quorate.rehearse.what_if.reading import WHAT_IF_RESOURCES
+from quorate.rehearse.what_if.scenario import Scenario
 from quorate.simulator.world import World, WorldConfig, create_world
-from quorate.watch.questions.asking import RESOURCES, WhatIf
-from quorate.watch.questions.question import Question
 
 SETS, DEPLOYMENTS, NODES = 1000, 200, 100
 QUESTIONS = (
-    Question("pod-deleted", "default/db-7-0"),
-    Question("node-dies", "node-2"),
-    Question("node-drained", "node-2"),
-    Question("zone-dies", "zone-b"),
+    Scenario("pod-delete", "default/db-7-0"),
+    Scenario("node-fail", "node-2"),
+    Scenario("node-drain", "node-2"),
+    Scenario("zone-fail", "zone-b"),
 )
 
 
@@ -47,7 +48,7 @@ def live_objects() -> tuple[dict[str, list[Obj]], int]:
     for i in range(DEPLOYMENTS):
         client.create("deployments.apps", workload("Deployment", f"web-{i}", 10))
     world.run_for(5 * MINUTE)
-    objects = {r: list(world.reader.list(r)) for r in RESOURCES}
+    objects = {r: list(world.reader.list(r)) for r in WHAT_IF_RESOURCES}
     objects["persistentvolumes"] = [in_zone_of_its_pod(world, volume) for volume in objects["persistentvolumes"]]
     return objects, world.now
 
@@ -63,10 +64,10 @@ def in_zone_of_its_pod(world: World, volume: Obj) -> Obj:
 
 def main() -> None:
     live = live_objects()
-    with closing(WhatIf(lambda: live, seconds=600)) as what_if:
-        for question in QUESTIONS:
+    with closing(WhatIfProcess(lambda: live, seconds=600)) as what_if:
+        for scenario in QUESTIONS:
             before, start, pause = resource.getrusage(resource.RUSAGE_CHILDREN), time.perf_counter(), 0.0
-            asking = threading.Thread(target=lambda q=question: print(what_if(q).summary))
+            asking = threading.Thread(target=lambda q=scenario: print(what_if(q).summary))
             asking.start()
             while asking.is_alive():
                 tick = time.perf_counter()

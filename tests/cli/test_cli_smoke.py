@@ -75,7 +75,7 @@ def run(program: Sequence[str], line: str, code: int, **env: str) -> str:
         ("playbooks", 0, "pod-pending"),
         ("rules", 0, "QuorateQuorumLost"),
         ("alerts rules --slo examples/slos/sloth.yaml --no-check", 0, "record:"),
-        (f"watch what-if pod-deleted prod/db-0 {DUMP}", 1, "db"),
+        (f"watch what-if pod-delete prod/db-0 {DUMP}", 1, "db"),
     ],
 )
 def test_a_command(line: str, code: int, printed: str) -> None:

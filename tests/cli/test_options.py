@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 from tests.diagnose import small_cluster
-from tests.watch.live_cluster import budget, stateful_set
+from tests.rehearse.live_cluster import budget, stateful_set
 
 from quorate.cli.main import main
 from quorate.testing import Cluster
@@ -92,7 +92,7 @@ def test_an_entry_replaces_the_built_in_one(run: Run) -> None:
             "watch",
             "alerts test",
             "alerts slos",
-            "watch what-if node-dies a",
+            "watch what-if node-fail a",
         ),
     ],
 )

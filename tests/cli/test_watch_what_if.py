@@ -6,15 +6,15 @@ from typing import Any
 
 import orjson
 import pytest
-from tests.watch.live_cluster import cluster, objects_of, stateful_set
+from tests.rehearse.live_cluster import cluster, objects_of, stateful_set
 
 from quorate.cli.main import main
 from quorate.cli.parsing import candidates
 from quorate.cli.watch import EVENTS, what_if_targets
 from quorate.kube import Obj
+from quorate.rehearse.what_if import cluster as targets
+from quorate.rehearse.what_if.reading import read_cluster
 from quorate.sources.cluster.connection import ClusterError, RequestError
-from quorate.watch.questions import copies as targets
-from quorate.watch.questions.asking import read_cluster
 
 DUMP = [Path(__file__).parents[2] / "examples" / "broken-rollback.tar.xz"]
 
@@ -24,7 +24,7 @@ def test_the_exit_code_tells_whether_something_goes_down(
     pod: str, code: int, verdicts: list[str], capsys: pytest.CaptureFixture[str]
 ) -> None:
     with pytest.raises(SystemExit) as ended:
-        main(["watch", "what-if", "pod-deleted", pod, "-n", "prod", "--dump", str(DUMP[0]), "-o", "json"])
+        main(["watch", "what-if", "pod-delete", pod, "-n", "prod", "--dump", str(DUMP[0]), "-o", "json"])
     data = orjson.loads(capsys.readouterr().out)
     assert (ended.value.code, data["target"]) == (code, f"prod/{pod}")
     assert [effect["verdict"] for effect in data["effects"]] == verdicts
@@ -32,7 +32,7 @@ def test_the_exit_code_tells_whether_something_goes_down(
 
 @pytest.mark.parametrize(
     ("event", "namespace", "message"),
-    [("node-dead", "", "choose from node-dies, "), ("node-dies", "prd", "did you mean prod")],
+    [("node-dead", "", "choose from node-fail, "), ("node-fail", "prd", "did you mean prod")],
 )
 def test_unusable_input_is_one_line(
     event: str, namespace: str, message: str, capsys: pytest.CaptureFixture[str]
@@ -44,7 +44,7 @@ def test_unusable_input_is_one_line(
 
 @pytest.mark.parametrize(
     ("event", "begun", "found"),
-    [("node-dies", "node-1", "node-1"), ("zone-dies", "zone-a", "zone-a"), ("pod-deleted", "prod/db-1", "prod/db-1")],
+    [("node-fail", "node-1", "node-1"), ("zone-fail", "zone-a", "zone-a"), ("pod-delete", "prod/db-1", "prod/db-1")],
 )
 def test_targets_are_completed_by_the_event(event: str, begun: str, found: str) -> None:
     assert candidates(what_if_targets, {"event": event, "dump": DUMP}, begun) == [found]

@@ -9,13 +9,11 @@ import yaml
 
 from quorate.drills.cluster import ClusterOptions
 from quorate.drills.deployments import with_rehearsed_deployments
-from quorate.drills.trial import Recording
 from quorate.kube.api_resources import by_kind
 from quorate.kube.patch.strategic import apply_strategic_patch, strategic_difference
 from quorate.model.manifests import Manifest
 from quorate.model.workload import REHEARSED, is_rehearsed
 from quorate.rehearse.fixes import combine, snippet
-from quorate.rehearse.replay import recorded_drills
 
 Obj = dict[str, Any]
 STORIES = Path(__file__).parents[2] / "examples" / "stories"
@@ -163,13 +161,6 @@ def test_a_new_volume_is_mounted_where_the_data_is(image: str, directory: str) -
 def test_a_lost_volume_is_made_again(rehearse: Any) -> None:
     (outcome,) = rehearse([CLAIM, POSTGRES], "volume-loss").outcomes
     assert outcome.recovery is not None and "acknowledged writes were lost with the volumes" in outcome.why
-
-
-def test_a_replay_shows_the_pods_of_a_member(rehearse: Any) -> None:
-    report = rehearse([CLAIM, POSTGRES], "pod-delete", recording=Recording(trace=True))
-    (drill,) = recorded_drills(report.trace)
-    states = [state for _, state in drill.pods["db"]]
-    assert states[0] == states[-1] == "Running 1/1" and "Terminating 1/1" in states and "Pending 0/1" in states
 
 
 def test_members_of_a_group_need_names(rehearse: Any) -> None:

@@ -13,7 +13,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from tests.watch.live_cluster import apart_from
+from tests.rehearse.live_cluster import apart_from
 
 from quorate.cli.main import main
 from quorate.software.entry import catalogue
@@ -243,7 +243,7 @@ def test_an_application_of_several_stateful_sets() -> None:
         cluster.advance("16m")
         live = ("--kubeconfig", str(cluster.kubeconfig))
         diagnoses, workloads = ask("diagnose", "-A", *live)["diagnoses"], ask("watch", "--once", *live)["workloads"]
-        deleted = {space: ask("watch", "what-if", "pod-deleted", f"{space}/c-0", *live)["effects"] for space in needed}
+        deleted = {space: ask("watch", "what-if", "pod-delete", f"{space}/c-0", *live)["effects"] for space in needed}
     quorums = {(d["object"]["namespace"], d["object"]["name"]): d["blast"]["quorum"] or 0 for d in diagnoses}
     assert quorums == right
     assert {(w["namespace"], w["name"]): w["needed"] for w in workloads} == right

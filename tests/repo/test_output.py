@@ -14,7 +14,7 @@ HARMLESS = {"isatty", "flush", "fileno"}
 EXCEPTIONS = {
     "cli/main.py": "it discards the streams when their reader has ended",
     "simulator/server/api.py": "the traceback of a bug in the simulator, which lies below quorate.report",
-    "watch/questions/child.py": "stdout is a pipe to the parent process",
+    "rehearse/what_if/child.py": "stdout is a pipe to the parent process",
     "sources/cluster/kubeconfig.py": "a login plugin may talk to its user",
 }
 

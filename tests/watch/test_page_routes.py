@@ -11,20 +11,20 @@ import orjson
 import pytest
 from tests.watch.page.scripted import NOW, ScriptedOverview, workload
 
+from quorate.rehearse.what_if.scenario import Scenario, WhatIfError, WhatIfResult
 from quorate.system import http_server
 from quorate.system.listening import ListenError
 from quorate.watch.page_routes import MAX_QUESTION_BYTES, PageServer
-from quorate.watch.questions.question import Answer, Question, QuestionError
 from quorate.watch.state import Entry
 
 TOKEN = "a b+c"
 BEARER = {"Authorization": f"Bearer {TOKEN}"}
 
 
-def answer(question: Question) -> Answer:
-    if question.target != "node-1":
-        raise QuestionError(f"no node {question.target}")
-    return Answer(question, "All serve.", 60, (), 2)
+def answer(scenario: Scenario) -> WhatIfResult:
+    if scenario.target != "node-1":
+        raise WhatIfError(f"no node {scenario.target}")
+    return WhatIfResult(scenario, "All serve.", 60, (), 2)
 
 
 def receive(body: bytes) -> None:
@@ -126,9 +126,9 @@ def test_history_and_compression(server: PageServer, overview: ScriptedOverview)
 
 
 def test_questions(server: PageServer) -> None:
-    code, body = call(server, "/api/what-if", b'{"event": "node-dies", "target": "node-1"}')
+    code, body = call(server, "/api/what-if", b'{"event": "node-fail", "target": "node-1"}')
     assert (code, orjson.loads(body)["summary"]) == (200, "All serve.")
-    assert call(server, "/api/what-if", b'{"event": "node-dies", "target": "x"}') == (422, b"no node x\n")
+    assert call(server, "/api/what-if", b'{"event": "node-fail", "target": "x"}') == (422, b"no node x\n")
     assert {call(server, "/api/what-if", body)[0] for body in (b"", b"[]", b'{"event": [], "target": "x"}')} == {400}
     assert call(server, "/api/what-if", b"", BEARER | {"Content-Length": str(MAX_QUESTION_BYTES + 1)})[0] == 413
     assert call(server, "/api/what-if")[0] == 405

@@ -9,21 +9,21 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from tests.watch.live_cluster import stateful_set
+from tests.rehearse.live_cluster import stateful_set
 
 from quorate.cli.main import main
 from quorate.cli.watch import tested_of as summary_of_test
 from quorate.kube.clock import HOUR, MINUTE
 from quorate.model.evidence import Evidence
 from quorate.monitoring.slo.objective import Availability, Objective
+from quorate.rehearse.what_if.effects import what_if
+from quorate.rehearse.what_if.reading import read_cluster
+from quorate.rehearse.what_if.scenario import Scenario
 from quorate.report.output import LossyOutput
 from quorate.sources.cluster.connect import connect
 from quorate.testing.cluster import Cluster
 from quorate.watch import diagnoser, watching
 from quorate.watch.history import History, HistoryError
-from quorate.watch.questions.answer import answer as ask
-from quorate.watch.questions.asking import read_cluster
-from quorate.watch.questions.question import Question
 from quorate.watch.state import Workload
 from quorate.watch.watching import Watcher, WatchOptions
 
@@ -64,7 +64,7 @@ def test_the_config_map_tells_that_the_members_vote(tmp_path: Path, capsys: pyte
         with watcher(served, tmp_path) as found:
             assert until(found, bool).needed == 2
             for read in (Evidence.of_lists(*found.objects()), read_cluster(connect(served.kubeconfig))):
-                assert ask(Question("pod-deleted", "default/vault-0"), read).effects[0].needed == 2
+                assert what_if(Scenario("pod-delete", "default/vault-0"), read).effects[0].needed == 2
 
 
 def test_an_outage_is_explained_and_remembered(cluster: Cluster, tmp_path: Path) -> None:

@@ -26,7 +26,6 @@ GROUPS = {
         "inventory": "List every stateful workload with volumes, budget and backup.",
         "rehearse": "Run drills against manifests.",
         "sweep": "Rehearse with many seeds and several parameters.",
-        "replay": "Step through the drills of a rehearsal.",
     },
     "Run a simulated cluster, a world": {"sim": "Run a simulated Kubernetes cluster for kubectl and tests."},
     "Find out what is wrong, and fix it": {

@@ -33,7 +33,7 @@ from quorate.cli.parsing import (
     repeatable,
 )
 from quorate.errors import UsageError
-from quorate.model.command import kubectl, quorate
+from quorate.model.command import kubectl
 from quorate.report.output import echo, print_data, progress, warn_of_some
 from quorate.system.memory import loading_modules
 
@@ -67,7 +67,6 @@ Examples:
   quorate rehearse k8s/ -o json > report.json
   quorate rehearse k8s/ --report report.html         a page to show, with a picture of each drill
   quorate rehearse k8s/ -o junit > rehearsal.xml     for a CI server; -o sarif for code scanning
-  quorate rehearse k8s/ --alerts rules.yaml          which of your alerts would fire
 
 Exit code: 0 no drill fails, 1 a drill fails (see --fail-on), 2 the drills could not run, or a stateful workload was not
 judged. What may hide one, such as a chart that was not rendered, makes it 2 unless a drill fails. The report says how to
@@ -164,13 +163,6 @@ judging_options = combined(
 @option(
     "--report", "page", type=PATH, metavar="FILE", help="Write a page with a picture of each drill to this file (HTML)."
 )
-@repeatable(
-    "--alerts",
-    is_flag=False,
-    flag_value="",
-    metavar="[PATH]",
-    help="Say which alerts of these Prometheus rules would fire; without a value, those of quorate rules. Repeatable.",
-)
 @flag("-v", "--verbose", help="Of a repository, show the drills and fixes of every workload.")
 @config_option
 @flag("--no-fixes", help="Do not look for fixes.")
@@ -202,7 +194,6 @@ def rehearse(
     output: str,
     trace: Path | None,
     page: Path | None,
-    alerts: Sequence[str],
     verbose: bool,
     config: Path | None,
     no_fixes: bool,
@@ -228,11 +219,7 @@ def rehearse(
         print_data(drill_schema(), "json")
         return 0
     if not list_drills:
-        taken = alerts[-1] if alerts else ""
-        given.check(
-            taken
-            and f"{taken} is the value of --alerts; for the default rules write: {quorate('rehearse', taken, alerts=True)}"
-        )
+        given.check()
     _check_outputs(given, page, trace, write_fixes, no_fixes)
     with exit_on_signals(), progress() as tell:
         environments = given.read_environments(tell)
@@ -244,18 +231,14 @@ def rehearse(
     if list_drills:
         drill_formats(known.drills).print(output if output in ("json", "yaml") else "table")
         return 0
-    selected, judge_alerts = known.chosen(drill), None
-    if alerts:
-        from quorate.rehearse.alerting import AlertJudge
-
-        judge_alerts = AlertJudge([path for path in alerts if path])
+    selected = known.chosen(drill)
     with (
         exit_on_signals(),
         progress() as tell,
         OutputFile(trace, "trace") as trace_file,
         OutputFile(page, "report") as page_file,
     ):
-        recording = Recording(trace is not None, page is not None, judge_alerts.scrape if judge_alerts else None)
+        recording = Recording(trace is not None, page is not None)
         rehearser = Rehearser(
             partial(rehearse_manifests, drills=selected, seed=seed, prove=not no_fixes, recording=recording),
             Judgement(quorum, software, dict(settings)),
@@ -263,9 +246,6 @@ def rehearse(
             tell,
         )
         result = rehearser(environments, given.paths)
-        if judge_alerts is not None:
-            tell("evaluating alerts")
-            result = replace(result, parts=tuple(replace(p, report=judge_alerts(p.report)) for p in result.parts))
         if result.not_judged or config:  # the configuration loads all checks
             result = replace(
                 result,

@@ -50,11 +50,11 @@ Exit code of --once: 0 nothing is wrong, 1 something is, 2 it cannot tell.
 """
 WHAT_IF = """\
 Examples:
-  quorate watch what-if node-dies node-2             the cluster is only read
-  quorate watch what-if node-drained node-2          would a budget block it?
-  quorate watch what-if zone-dies zone-b -n prod     only tell about this namespace
-  quorate watch what-if pod-deleted prod/db-0 --story
-  quorate watch what-if node-dies node-2 --dump ./dump -o json
+  quorate watch what-if node-fail node-2             the cluster is only read
+  quorate watch what-if node-drain node-2          would a budget block it?
+  quorate watch what-if zone-fail zone-b -n prod     only tell about this namespace
+  quorate watch what-if pod-delete prod/db-0 --story
+  quorate watch what-if node-fail node-2 --dump ./dump -o json
 
 Exit code: 0 everything serves, 1 a workload goes down or blocks the drain, 2 the question cannot be answered.
 """
@@ -62,7 +62,7 @@ TOKEN_VARIABLE = "QUORATE_WATCH_TOKEN"
 MIN_TOKEN_LENGTH = 16
 DIAGNOSES_OF_ONCE = 60.0
 """Seconds for which --once waits for diagnoses."""
-EVENTS = ("node-dies", "node-drained", "zone-dies", "pod-deleted")
+EVENTS = ("node-fail", "node-drain", "zone-fail", "pod-delete")
 
 
 def _kept_for(text: str) -> int:
@@ -255,9 +255,9 @@ def _read(option: str, file: Path) -> bytes:
 
 
 def what_if_targets(typed: Typed) -> Iterable[str]:
-    if typed.get("event") == "zone-dies":
+    if typed.get("event") == "zone-fail":
         return zones(typed)
-    if typed.get("event") != "pod-deleted":
+    if typed.get("event") != "pod-delete":
         return object_names(listed(typed, "nodes"))
     pods = listed(typed, "pods")
     if typed.get("namespace"):
@@ -266,7 +266,7 @@ def what_if_targets(typed: Typed) -> Iterable[str]:
 
 
 @watch.command("what-if", epilog=WHAT_IF)
-@argument("event", complete=lambda _: EVENTS, help="node-dies, node-drained, zone-dies or pod-deleted.")
+@argument("event", complete=lambda _: EVENTS, help="node-fail, node-drain, zone-fail or pod-deleted.")
 @argument("target", complete=what_if_targets, help="The node, the zone, or NAMESPACE/POD.")
 @cluster_options("Tell only about this namespace; by default about all.")
 @flag("--story", help="List every affected workload, with what happens when.")
@@ -276,17 +276,18 @@ def what_if_targets(typed: Typed) -> Iterable[str]:
 @software_option
 def what_if(event: str, target: str, source: Source, story: bool, output: str) -> int:
     """Play a failure in a copy of the cluster. It tells which workloads would go down now."""
-    from quorate.watch.questions.answer import answer as ask
-    from quorate.watch.questions.asking import read_cluster, read_dump
-    from quorate.watch.questions.copies import event_named
-    from quorate.watch.questions.question import Question, answer_formats
+    from quorate.rehearse.what_if.cluster import event_named
+    from quorate.rehearse.what_if.effects import what_if as simulate
+    from quorate.rehearse.what_if.reading import read_cluster, read_dump
+    from quorate.rehearse.what_if.report import what_if_formats
+    from quorate.rehearse.what_if.scenario import Scenario
 
     source.check()
-    question, namespace = Question(event_named(event), target), source.namespace or ""
+    question, namespace = Scenario(event_named(event), target), source.namespace or ""
     with progress() as tell:
         tell("reading")
         read = read_dump(source.dump) if source.dump else read_cluster(source.cluster, namespace)
         tell("playing")
-        answer = ask(question, read, namespace)
-    answer_formats(answer, story).print(output, width=120)
+        answer = simulate(question, read, namespace)
+    what_if_formats(answer, story).print(output, width=120)
     return int(any(effect.verdict != "degraded" for effect in answer.effects))

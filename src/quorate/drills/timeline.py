@@ -56,7 +56,7 @@ class Timeline:
 
 
 def timeline_data(timeline: Timeline) -> dict[str, Any]:
-    """Return it as plain data with times in seconds, for `timeline_from`."""
+    """Return it as plain data with times in seconds."""
     return {
         "length": timeline.length / SECOND,
         "members": {
@@ -66,18 +66,6 @@ def timeline_data(timeline: Timeline) -> dict[str, Any]:
         "outages": [[start / SECOND, end / SECOND] for start, end in timeline.outages],
         "steps": [[at / SECOND, text] for at, text in timeline.steps],
     }
-
-
-def timeline_from(data: dict[str, Any]) -> Timeline:
-    """Raises KeyError, TypeError or ValueError if the data is not that of a timeline."""
-    length = round(data["length"] * SECOND)
-    members: dict[str, tuple[Span, ...]] = {}
-    for name, spans in data["members"].items():
-        starts = [round(span["start"] * SECOND) for span in spans]
-        situations = [MemberSituation(**{k: v for k, v in span.items() if k != "start"}) for span in spans]
-        members[name] = tuple(map(Span, starts, [*starts[1:], length], situations))
-    outages = tuple((round(start * SECOND), round(end * SECOND)) for start, end in data["outages"])
-    return Timeline(length, members, outages, tuple((round(at * SECOND), text) for at, text in data["steps"]))
 
 
 class TimelineRecorder:

@@ -1,4 +1,4 @@
-"""The workload that a pod belongs to, by the pod alone. The page and the answers to what-if name it alike."""
+"""The workload that a pod belongs to, by the pod alone."""
 
 from dataclasses import dataclass
 
@@ -44,3 +44,8 @@ def owner_of(pod: Obj) -> PodOwner:
 def ordinal_of(pod: str) -> int | None:
     suffix = pod.rpartition("-")[2]
     return int(suffix) if suffix.isdecimal() and str(int(suffix)) == suffix else None
+
+
+def workload_id(kind: str, namespace: str, name: str) -> str:
+    """Return "prod/db" for a StatefulSet, else e.g. "prod/Deployment/wiki"."""
+    return f"{namespace}/{name}" if kind == "StatefulSet" else f"{namespace}/{kind}/{name}"

@@ -14,9 +14,30 @@ from quorate.rehearse.chart_values.offering import offer_replication, offer_valu
 from quorate.rehearse.drill_sources import known_drills
 from quorate.rehearse.engine import Rehearsal, Report, rehearse_prepared
 from quorate.rehearse.environments import Rehearser
+from quorate.rehearse.what_if.effects import what_if
+from quorate.rehearse.what_if.process import WhatIfProcess
+from quorate.rehearse.what_if.reading import WHAT_IF_RESOURCES
+from quorate.rehearse.what_if.report import what_if_formats
+from quorate.rehearse.what_if.scenario import Effect, Event, Scenario, WhatIfError, WhatIfResult
 from quorate.system.workers import workers
 
-__all__ = ["Rehearsal", "Rehearser", "Report", "given_objects", "known_drills", "rehearse_manifests"]
+__all__ = [
+    "WHAT_IF_RESOURCES",
+    "Effect",
+    "Event",
+    "Rehearsal",
+    "Rehearser",
+    "Report",
+    "Scenario",
+    "WhatIfError",
+    "WhatIfProcess",
+    "WhatIfResult",
+    "given_objects",
+    "known_drills",
+    "rehearse_manifests",
+    "what_if",
+    "what_if_formats",
+]
 
 
 def given_objects(manifests: Sequence[Manifest]) -> list[Manifest]:

@@ -22,7 +22,7 @@ from quorate.rehearse.fix_evaluation import EvaluatedFix, FixEvaluation, evaluat
 from quorate.rehearse.operator_fixes import for_resources
 
 if TYPE_CHECKING:
-    from quorate.drills.alerts.report import AlertReport, DrillKey
+    from quorate.drills.alerts.report import DrillKey
     from quorate.drills.sampling import Samples
 
 
@@ -36,7 +36,6 @@ class Report:
     timelines        one for each outcome, if they were requested
     places           title of a StatefulSet or Deployment -> its place
     samples          metrics of the drills that ran, if they were requested
-    alerts           the alerts that would fire; None if no rules were given
     cautions         findings about the manifests that no drill shows; `warnings` has them as text
     translations     of the resources from which operators make workloads
     """
@@ -51,7 +50,6 @@ class Report:
     timelines: tuple[Timeline, ...] = ()
     places: Mapping[str, str] = field(default_factory=dict)
     samples: "Mapping[DrillKey, Samples]" = field(default_factory=dict)
-    alerts: "AlertReport | None" = None
     cautions: tuple[Finding, ...] = ()
     translations: tuple[Translation, ...] = ()
 

@@ -170,19 +170,6 @@ def progress_bar(total: int, unit: str) -> Iterator[Callable[[int], None]]:
         yield lambda count: bar.advance(task, count)
 
 
-@contextmanager
-def full_screen() -> Iterator[Callable[[Sequence[terminal.Line]], None]]:
-    """Yield a function that replaces what the terminal shows with these lines, which `document.spans` has sanitized."""
-    with _console().screen() as screen:
-
-        def update(lines: Sequence[terminal.Line]) -> None:
-            text = rich_text(lines)
-            text.no_wrap, text.overflow = True, "ellipsis"
-            screen.update(text)
-
-        yield update
-
-
 class LossyOutput:
     """Lines for a terminal or a log, from a process whose work matters more than its output.
 

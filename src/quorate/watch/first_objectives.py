@@ -6,10 +6,11 @@ from quorate.checks.resources import SETS
 from quorate.errors import ConfigError
 from quorate.kube import Obj
 from quorate.model.evidence import Evidence
+from quorate.model.parts import part_alone
 from quorate.monitoring.slo.first_file import Candidate
 from quorate.monitoring.slo.objective import Availability
 from quorate.software.recognition import UNKNOWN
-from quorate.watch.groups import needs_of, part_alone
+from quorate.watch.groups import needs_of
 
 
 def candidates_in(given: Evidence, *, is_namespace_given: bool) -> tuple[list[Candidate], list[str]]:

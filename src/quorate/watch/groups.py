@@ -1,6 +1,6 @@
 """Which pods form a stateful workload: those of a StatefulSet, and those with claims of a Deployment or an operator."""
 
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from itertools import takewhile
 
@@ -14,22 +14,17 @@ from quorate.kube.objects import field_at, finalizers_of, has_condition, labels_
 from quorate.kube.pod import condition, container_statuses, is_finished, is_ready, is_terminating, phase
 from quorate.kube.stateful_sets import ordinals, partition_of
 from quorate.model.application import Application
-from quorate.model.discovery import Namespace
 from quorate.model.events import instant
-from quorate.model.evidence import Evidence
-from quorate.model.pod_owner import ordinal_of, owner_of
+from quorate.model.pod_owner import ordinal_of, owner_of, workload_id
 from quorate.model.replication import members_needed
-from quorate.model.workload import RESOURCES, Workload, claims_of, namespace_of, with_template
+from quorate.model.workload import RESOURCES, claims_of
 from quorate.monitoring.slo.objective import Needs
-from quorate.watch.state import Member, MemberState, Node, Revisions, Volume, workload_id
+from quorate.watch.state import Member, MemberState, Node, Revisions, Volume
 
 SETS, DEPLOYMENTS = "statefulsets.apps", "deployments.apps"
 INDEX = "workload"
 REMEMBERED = 15 * MINUTE
 """How long a pod of an operator counts as missing. Only the operator knows whether it is to come back."""
-
-MOST_JOINED = 32
-"""In an application of more StatefulSets each counts for itself: every change of a pod would concern them all."""
 
 Gone = Mapping[str, tuple[Obj, Instant]]
 """Deleted pods of an operator by name: the pod, and when it went."""
@@ -149,58 +144,6 @@ def _may_be_removed(pod: Obj, is_present: bool, now: Instant) -> bool:
 def _has_claims(objects: Indexer, pod: Obj) -> bool:
     claims = (objects.get(CLAIMS, pod["metadata"]["namespace"], name) for name in claims_of(pod))
     return any(claim is not None and not claim["metadata"].get("deletionTimestamp") for claim in claims)
-
-
-# The application to which a watched workload belongs. Secrets are not looked at.
-
-
-@dataclass(frozen=True, slots=True)
-class Part:
-    """A workload in its application, by their specs alone: whoever follows the pods over time tells which members are up."""
-
-    application: Application
-    workload: Workload
-
-    @property
-    def others(self) -> list[Workload]:
-        """The StatefulSets whose members can stand in for its own. None can for a primary from which nobody takes over."""
-        application, is_first = self.application, self.workload is self.application.workloads[0]
-        return [] if is_first and application.leader else [w for w in application.workloads if w is not self.workload]
-
-    def needed(self, members: int, up: Collection[str] | None = None) -> int:
-        """Return how many of so many members must be ready, beside these pods of the others. None: it counts for itself."""
-        if up is None or not self.others:
-            return members_needed(self.workload, members)
-        return min(members, self.application.needed_in(self.workload, up))
-
-
-def parts_in(namespace: str, lists: Mapping[str, Iterable[Obj]]) -> dict[str, Part]:
-    """Return the StatefulSets that have members, by name. `lists` has them, their Services and their ConfigMaps by resource."""
-    applications = Namespace(Evidence.of_lists(lists, 0, kind="manifests"), namespace).applications
-    return {
-        w.name: Part(one if len(one.workloads) <= MOST_JOINED else Application([w]), w)
-        for one in applications
-        for w in one.workloads
-    }
-
-
-def part_alone(obj: Obj, config_maps: Iterable[Obj] = (), pods: Iterable[Obj] = ()) -> Part:
-    """Return a StatefulSet or Deployment as an application of its own. One of the pods stands for a template that was not read."""
-    obj = with_template(obj, pods)
-    workload = Workload(obj, config_maps_of(obj, config_maps))
-    return Part(Application([workload]), workload)
-
-
-def stand_in(kind: str, namespace: str, name: str, replicas: int) -> Obj:
-    """Return an object for an owner that was not read, such as an operator. Only a Deployment's pods have no stable names."""
-    kind = "Deployment" if kind == "Deployment" else "StatefulSet"
-    return {"kind": kind, "metadata": {"name": name, "namespace": namespace}, "spec": {"replicas": replicas}}
-
-
-def config_maps_of(obj: Obj, config_maps: Iterable[Obj]) -> tuple[Obj, ...]:
-    """Return those that the workload's pods use."""
-    used = {(namespace_of(obj), name) for name in Workload(obj).config_map_names}
-    return tuple(c for c in config_maps if (namespace_of(c), c["metadata"].get("name")) in used)
 
 
 def needs_of(application: Application) -> Needs:

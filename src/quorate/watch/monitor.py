@@ -19,12 +19,14 @@ from quorate.kube.selectors import SelectorIndex, selector
 from quorate.kube.stateful_sets import RECORD_LABEL, RECORD_PREFIX
 from quorate.kube.times import human_duration
 from quorate.model.events import instant
+from quorate.model.parts import Part, parts_in
+from quorate.model.pod_owner import workload_id
 from quorate.model.workload import RESOURCES as OWNERS
 from quorate.monitoring.slo.objective import DEFAULT_PERIOD, LONGEST, Objective
 from quorate.watch import groups
-from quorate.watch.groups import DEPLOYMENTS, SETS, Group, Part, node_of, parts_in, parts_of, workloads_of_pod
+from quorate.watch.groups import DEPLOYMENTS, SETS, Group, node_of, parts_of, workloads_of_pod
 from quorate.watch.service import Outage, Outages, Service, ready_changed_at
-from quorate.watch.state import Alert, DisruptionBudget, Entry, Node, Workload, workload_id
+from quorate.watch.state import Alert, DisruptionBudget, Entry, Node, Workload
 from quorate.watch.tracker import SLOW_TICK, Tracker, entries_between
 
 RESOURCES = (

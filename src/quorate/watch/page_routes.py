@@ -16,9 +16,9 @@ from urllib.parse import quote, urlsplit
 import orjson
 from aiohttp import web
 
+from quorate.rehearse.api import Event, Scenario, WhatIfError, WhatIfResult
 from quorate.report.data import json_bytes
 from quorate.system.http_server import TEXT, RequestError, Route, RouteRequest, RouteServer
-from quorate.watch.questions.question import Answer, Event, Question, QuestionError
 from quorate.watch.state import Overview, Update, for_json
 
 HEARTBEAT = 1.0
@@ -41,7 +41,7 @@ HEADERS = {
 class PageServer(RouteServer):
     """Listens from construction, responds from `start` on. `port` 0 takes a free one. Raises ListenError.
 
-    what_if   may raise QuestionError
+    what_if   may raise WhatIfError
     receive   takes the body of Alertmanager's webhook. ValueError: it is malformed; after other errors Alertmanager retries
 
     `login_url` holds the token in its fragment, which a browser sends to no server.
@@ -54,7 +54,7 @@ class PageServer(RouteServer):
         port: int,
         token: str,
         *,
-        what_if: Callable[[Question], Answer] | None = None,
+        what_if: Callable[[Scenario], WhatIfResult] | None = None,
         receive: Callable[[bytes], None] | None = None,
     ) -> None:
         if not token:
@@ -140,7 +140,7 @@ def _number(request: RouteRequest, name: str) -> int:
     return int(text)
 
 
-def _answer(what_if: Callable[[Question], Answer] | None, request: RouteRequest) -> bytes:
+def _answer(what_if: Callable[[Scenario], WhatIfResult] | None, request: RouteRequest) -> bytes:
     if what_if is None:
         raise RequestError(404, "This server answers no what-if questions.")
     try:
@@ -150,8 +150,8 @@ def _answer(what_if: Callable[[Question], Answer] | None, request: RouteRequest)
     match body:
         case {"event": event, "target": str(target)} if event in get_args(Event):
             try:
-                return json_bytes(what_if(Question(event, target)))
-            except QuestionError as error:
+                return json_bytes(what_if(Scenario(event, target)))
+            except WhatIfError as error:
                 raise RequestError(422, str(error)) from None
     raise RequestError(400, f'Send JSON with "target", and with "event": one of {", ".join(get_args(Event))}.')
 

@@ -7,6 +7,7 @@ from collections.abc import Callable, Sequence
 from contextlib import ExitStack, closing
 from dataclasses import dataclass
 
+from quorate.rehearse.api import WhatIfProcess
 from quorate.sources.alertmanager import Alertmanager
 from quorate.sources.silences import Silencer
 from quorate.watch.history import HistoryError
@@ -14,7 +15,6 @@ from quorate.watch.monitor import Step
 from quorate.watch.notify.destinations import Destination
 from quorate.watch.notify.notifying import Notifier
 from quorate.watch.page_routes import PageServer
-from quorate.watch.questions.asking import WhatIf
 from quorate.watch.state import Entry
 from quorate.watch.tracker import BLIND_AFTER, PlannedSilences, blind_cluster
 from quorate.watch.watching import INTERVAL, Watcher
@@ -46,7 +46,7 @@ class WatchService:
         self._is_blind, self._log, self._failure = False, log, ""
         watcher.more_warnings.append(lambda: [self._failure])
         with ExitStack() as stack:
-            what_if = stack.enter_context(closing(WhatIf(watcher.objects, watcher.namespace)))
+            what_if = stack.enter_context(closing(WhatIfProcess(watcher.objects, watcher.namespace)))
             self.page = PageServer(
                 watcher.overview,
                 options.listen,

@@ -127,10 +127,6 @@ class Workload:
     alerts: tuple[Alert, ...] = ()
 
 
-def workload_id(kind: str, namespace: str, name: str) -> str:
-    return f"{namespace}/{name}" if kind == "StatefulSet" else f"{namespace}/{kind}/{name}"
-
-
 # What the page reads: the present state of a watched cluster, and its history.
 
 EntryKind = Literal["down", "problem", "member", "alert", "planned", "recovered", "watch"]

@@ -17,10 +17,11 @@ from quorate.model.events import instant
 from quorate.model.finding import Finding
 from quorate.model.fix import Fix, ObjectRef
 from quorate.model.kubectl import commands_for
+from quorate.model.parts import Part, part_alone, stand_in
 from quorate.monitoring.routing import NEVER_SILENCED
 from quorate.monitoring.slo.objective import Availability, Objective, windows
 from quorate.sources.silences import SetKey, tail_after_restarts
-from quorate.watch.groups import Group, Part, members_of, needs_of, part_alone, parts_of, revisions_of, stand_in
+from quorate.watch.groups import Group, members_of, needs_of, parts_of, revisions_of
 from quorate.watch.service import Service, ready_changed_at
 from quorate.watch.state import Alert, AlertSeverity, DisruptionBudget, Entry, EntryKind, Member, State, Workload
 

@@ -15,9 +15,12 @@ from quorate.kube import Obj
 from quorate.kube.clock import HOUR, MINUTE, SECOND, Duration, Instant
 from quorate.kube.indexer import key_of
 from quorate.kube.objects import name_of
+from quorate.model.parts import config_maps_of
+from quorate.model.pod_owner import workload_id
 from quorate.model.replication import depends_on_config_maps
 from quorate.model.wording import some
 from quorate.monitoring.slo.objective import DEFAULT_PERIOD, LONGEST, Objective
+from quorate.rehearse.api import WHAT_IF_RESOURCES, WhatIfError
 from quorate.simulator.server.running import state_folder
 from quorate.sources.cluster.client import ClusterClient
 from quorate.sources.cluster.connection import ClusterError, RequestError
@@ -25,13 +28,11 @@ from quorate.sources.cluster.reflector import Reflector
 from quorate.system.wall_clock import wall_microseconds
 from quorate.watch import monitor
 from quorate.watch.diagnoser import Diagnoser
-from quorate.watch.groups import DEPLOYMENTS, SETS, config_maps_of
+from quorate.watch.groups import DEPLOYMENTS, SETS
 from quorate.watch.history import History, HistoryError, LiveOverview, StateWriter
 from quorate.watch.monitor import Change, Monitor, Step
-from quorate.watch.questions.asking import RESOURCES as FOR_QUESTIONS
-from quorate.watch.questions.question import QuestionError
 from quorate.watch.service import Outage, ready_changed_at
-from quorate.watch.state import Cluster, Entry, workload_id
+from quorate.watch.state import Cluster, Entry
 
 # Reads the ConfigMaps that tell whether the members of a set vote. Of all others the watcher has the names only.
 
@@ -118,7 +119,7 @@ class Watcher:
         self._changes: deque[Change] = deque()
         self._results: deque[tuple[str, Diagnosis]] = deque()
         self._stop, self._history_error, self._unreachable = threading.Event(), "", ""
-        self._resources = tuple(dict.fromkeys((*monitor.RESOURCES, *FOR_DIAGNOSES, *FOR_QUESTIONS)))
+        self._resources = tuple(dict.fromkeys((*monitor.RESOURCES, *FOR_DIAGNOSES, *WHAT_IF_RESOURCES)))
         self._config_maps = ConfigMapReader(cluster)
         self.reflector = Reflector(
             cluster, self._resources, lambda _: None, options.namespace, self._on_change, (SETS, DEPLOYMENTS)
@@ -242,10 +243,10 @@ class Watcher:
         return f"there is no namespace {self.namespace}: see kubectl get namespaces" if is_absent else ""
 
     def objects(self) -> tuple[dict[str, list[Obj]], Instant]:
-        """Return the objects for a copy by resource, and the cluster's time. Every thread may call it. Raises QuestionError."""
+        """Return the objects for a copy by resource, and the cluster's time. Every thread may call it. Raises WhatIfError."""
         if problem := self.problem():
-            raise QuestionError(f"there is no present state to copy: {problem}")
-        readable = [resource for resource in FOR_QUESTIONS if resource not in self.reflector.unread]
+            raise WhatIfError(f"there is no present state to copy: {problem}")
+        readable = [resource for resource in WHAT_IF_RESOURCES if resource not in self.reflector.unread]
         found = self.reflector.read(lambda objects: {r: [*objects.list(r)] for r in readable})
         return {
             **found,

@@ -9,16 +9,13 @@ import pytest
 from tests.browser import CHROMIUM, Tab, browser
 from tests.rehearse.formats import rehearsal_formats
 
-from quorate.drills.alerts.report import Alert, AlertReport
-from quorate.kube.clock import SECOND
 from quorate.rehearse.engine import Report
 
-ALERTS = {("etcd", "node-crash"): (Alert(40 * SECOND, "KubePodNotReady"),)}
 in_a_browser = pytest.mark.skipif(CHROMIUM is None, reason="no Chromium")
 
 
-def html(report: Report, alerts: dict[tuple[str, str], tuple[Alert, ...]] | None = None) -> str:
-    return rehearsal_formats(replace(report, alerts=alerts and AlertReport(alerts))).render("html")
+def html(report: Report) -> str:
+    return rehearsal_formats(report).render("html")
 
 
 @pytest.fixture(scope="module")
@@ -30,18 +27,16 @@ def tab(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Tab]:
 @pytest.fixture
 def page(recorded: Report, tmp_path: Path) -> str:
     path = tmp_path / "report.html"
-    path.write_text(html(recorded, ALERTS))
+    path.write_text(html(recorded))
     return path.as_uri()
 
 
 def test_the_page_says_what_happened_and_what_to_do(recorded: Report) -> None:
-    text = html(recorded, ALERTS)
+    text = html(recorded)
     assert (
         text.index("To do: apply this fix. Then every drill passes.") < text.index("judged as") < text.index("<figure>")
     )
-    assert "KubePodNotReady fires" in text and text.count("No alert fires during this drill.") == 1
-    assert "alert" not in html(recorded).partition("<main>")[2].lower()
-    assert text == html(recorded, ALERTS)
+    assert text == html(recorded)
 
 
 def test_text_from_manifests_is_no_markup(recorded: Report) -> None:
@@ -62,8 +57,7 @@ def test_text_from_manifests_is_no_markup(recorded: Report) -> None:
             timelines=timelines,
             sources=sources,
             warnings=(evil,),
-        ),
-        {(evil, "node-crash"): (Alert(0, evil),)},
+        )
     )
     assert "<img" not in text and text.count("&lt;img src=x onerror=alert(1)&gt;&#34;&#39;&amp;") > 20
 
@@ -126,5 +120,5 @@ def test_a_screen_reader_has_a_name_for_each_picture_and_a_table_behind_it(tab: 
     roles = [(n["role"]["value"], n.get("name", {}).get("value", "")) for n in nodes if not n["ignored"]]
     pictures = [name for role, name in roles if role in ("image", "img")]
     assert [p.split(":")[0] for p in pictures] == ["node-drain", "node-crash"]
-    assert sum(role == "table" for role, _ in roles) == 4
+    assert sum(role == "table" for role, _ in roles) == 3
     assert all(name for role, name in roles if role in ("button", "link", "heading"))

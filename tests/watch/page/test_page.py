@@ -15,9 +15,9 @@ from quorate.kube.clock import HOUR, MINUTE, SECOND
 from quorate.model.command import Command, Syntax, quorate
 from quorate.model.finding import Finding
 from quorate.model.fix import Fix, ObjectRef
+from quorate.rehearse.what_if.scenario import Effect, Scenario, WhatIfError, WhatIfResult
 from quorate.testing.cluster import Cluster
 from quorate.watch.page_routes import PageServer
-from quorate.watch.questions.question import Answer, Effect, Question, QuestionError
 from quorate.watch.state import Alert, Entry
 
 pytestmark = pytest.mark.skipif(CHROMIUM is None, reason="no Chromium")
@@ -35,11 +35,11 @@ def tab(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Tab]:
         yield tab
 
 
-def answer(question: Question) -> Answer:
-    if question.event == "node-dies":
-        raise QuestionError("the copy is too large")
+def answer(scenario: Scenario) -> WhatIfResult:
+    if scenario.event == "node-fail":
+        raise WhatIfError("the copy is too large")
     effect = Effect("prod/db", "down", HOSTILE, 3, 1, 0, None, remedy="If need be: `kubectl uncordon node-1`.")
-    return Answer(question, f"Without {question.target}", MINUTE, (effect,), 0)
+    return WhatIfResult(scenario, f"Without {scenario.target}", MINUTE, (effect,), 0)
 
 
 @contextmanager

@@ -1,9 +1,9 @@
 """The rehearsal of one simulated cluster as a document, as data, for JUnit and SARIF. overview.py joins those of an input."""
 
 from collections import Counter
-from collections.abc import Collection, Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from itertools import zip_longest
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from quorate.drills.drill import Drill
 from quorate.drills.timeline import Timeline
@@ -19,8 +19,8 @@ from quorate.model.wording import plural, short_duration
 from quorate.rehearse.engine import Report
 from quorate.rehearse.fix_evaluation import EvaluatedFix, VerdictChange
 from quorate.rehearse.fixes import snippet
-from quorate.rehearse.replay import story
 from quorate.rehearse.report.advice import drill_name, fixes_of, snippets, what_to_do
+from quorate.rehearse.report.events import events
 from quorate.rehearse.report.picture import picture, short_time
 from quorate.report.document import (
     Block,
@@ -75,32 +75,7 @@ def report_data(report: Report) -> dict[str, Any]:
         "warnings": list(report.warnings),
         "drills": [_drill(o) for o in report.outcomes],
         "fixes": None if evaluation is None else [_fix(f, report) for f in evaluation.fixes],
-        "alerts": _alerts(report),
         "left": None if evaluation is None else [_remaining(o) for o in evaluation.remaining],
-    }
-
-
-def _alerts(report: Report) -> dict[str, Any] | None:
-    """Return the field `alerts` of `-o json`; None if no rules were given."""
-    alerts = report.alerts
-    if alerts is None:
-        return None
-    return {
-        "drills": [
-            {
-                "workload": o.workload,
-                "drill": o.drill,
-                "unnoticed": alerts.is_unnoticed(o),
-                "firing": [
-                    {"alert": a.name, "severity": a.severity, "afterSeconds": a.after // SECOND}
-                    for a in alerts.firing[o.workload, o.drill]
-                ],
-            }
-            for o in report.outcomes
-            if (o.workload, o.drill) in alerts.firing
-        ],
-        "always": list(alerts.always),
-        "notJudged": [{"alert": alert, "why": why} for alert, why in alerts.unjudged.items()],
     }
 
 
@@ -170,14 +145,9 @@ def in_seconds(duration: Duration | None) -> float | None:
 
 # A rehearsal as a document: a table of drills for each application, the alerts, the fixes, and what to do.
 
-if TYPE_CHECKING:
-    from quorate.drills.alerts.report import AlertReport  # few runs need all that it loads
-
 HEADINGS = ("Drill", "Verdict", "No writes", "Outage", "Recovery", "At risk", "Why")
 MIN_REASON_WIDTH = 40
 """If fewer columns remain beside the figures, the reasons are printed below their rows."""
-MAX_REASONS = 5
-"""With more alerts that cannot be judged only their names are printed: kube-prometheus has dozens for other software."""
 
 
 def rehearsal_document(report: Report, format: str = "table") -> Document:
@@ -189,12 +159,9 @@ def rehearsal_document(report: Report, format: str = "table") -> Document:
         (_fix_section(fix, report, f"{n}. ") for n, fix in enumerate(evaluation.fixes if evaluation else (), 1)),
         fold="closed",
     )
-    alerts = optional(
-        "Alerts that would fire in each drill", _alert_blocks(report, report.alerts) if report.alerts else ()
-    )
     applications = [_application(application, report, format) for application in report.workloads]
     if format not in ("markdown", "html"):
-        return Document("", [*applications, *alerts, *fixes, Gap(), *map(Paragraph, (to_do, *more))])
+        return Document("", [*applications, *fixes, Gap(), *map(Paragraph, (to_do, *more))])
     blocks = [
         Paragraph(to_do, "strong"),
         *map(Paragraph, more),
@@ -202,9 +169,7 @@ def rehearsal_document(report: Report, format: str = "table") -> Document:
     ]
     warnings = optional(plural(len(report.warnings), "warning"), map(Item, report.warnings), fold="closed")
     title = f"Rehearsal of {join_words(application.title for application in report.workloads)}"
-    return Document(
-        title, [*blocks, *warnings, *applications, *alerts, *fixes * (format != "html")], worst_verdict(report)
-    )
+    return Document(title, [*blocks, *warnings, *applications, *fixes * (format != "html")], worst_verdict(report))
 
 
 def verdict_counts(outcomes: Iterable[Outcome]) -> str:
@@ -268,32 +233,11 @@ def duration_cell(duration: Duration) -> str:
 def _drill_section(outcome: Outcome, timeline: Timeline | None, report: Report) -> Section:
     blocks: list[Block] = [Paragraph(outcome.why), *(Item(fact) for fact in outcome.facts if fact != outcome.why)]
     if timeline is not None and outcome.verdict != "skipped":
-        alerts = report.alerts.marks().get((outcome.workload, outcome.drill), ()) if report.alerts else ()
-        events = table(("Time", "What happened"), ((short_time(e.at), e.text) for e in story(timeline, alerts)))
-        blocks += [picture(outcome.drill, timeline, alerts), Section("Table: what happened when", [events], "closed")]
-        blocks += [Paragraph("No alert fires during this drill.")] if report.alerts and not alerts else []
+        rows = table(("Time", "Event"), ((short_time(at), text) for at, text in events(timeline)))
+        blocks += [picture(outcome.drill, timeline), Section("Timeline", [rows], "closed")]
     blocks += (_fix_section(evaluated, report, "Fix: ") for evaluated in fixes_of(outcome, report))
     fold: Fold = "open" if outcome.verdict in ("fail", "degraded") else "closed"
     return Section((f"{outcome.drill} ", status(outcome.verdict)), blocks, fold, f"{outcome.workload}/{outcome.drill}")
-
-
-def _alert_blocks(report: Report, alerts: "AlertReport") -> Iterator[Block]:
-    rows: list[tuple[str, Text]] = []
-    for outcome in (o for o in report.outcomes if (o.workload, o.drill) in alerts.firing):
-        firing = alerts.firing[outcome.workload, outcome.drill]
-        text = ", ".join(f"{a.name} after {short_duration(a.after // SECOND * SECOND)}" for a in firing) or "none"
-        lost = "acknowledged writes were lost" if outcome.lost_writes else ""
-        missed = f"nobody would hear that {lost or f'nothing was written for {short_duration(outcome.longest_outage)}'}"
-        rows.append(
-            (drill_name(outcome, report), (f"{text}: ", Span(missed, "bad")) if alerts.is_unnoticed(outcome) else text)
-        )
-    yield table((), rows, prose=20)
-    if alerts.always:
-        yield Paragraph(f"Fires before anything happens: {', '.join(alerts.always)}.")
-    if len(alerts.unjudged) > MAX_REASONS:
-        yield Paragraph(f"Cannot be judged here: {', '.join(alerts.unjudged)} (-o json says why).")
-    elif alerts.unjudged:
-        yield Paragraph(f"Cannot be judged here: {', '.join(f'{a} ({why})' for a, why in alerts.unjudged.items())}.")
 
 
 def _fix_section(evaluated: EvaluatedFix, report: Report, mark: str) -> Section:

@@ -70,12 +70,10 @@ def _data(rehearsal: Rehearsal, failing: Collection[str]) -> dict[str, Any]:
     seed = next((part.report.seed for part in rehearsal.parts), None)
     data: dict[str, Any] = {"apiVersion": "quorate.dev/v1", "kind": "RehearsalReport", "seed": seed}
     data |= {"verdict": _verdict(rehearsal), "workloads": [], "warnings": list(rehearsal.warnings), "drills": []}
-    data |= {"fixes": None, "alerts": None, "left": None}
+    data |= {"fixes": None, "left": None}
     for part in rehearsal.parts:
         own = report_data(part.report)
         _extend(data, {key: own[key] for key in ("workloads", "drills", "fixes", "left")}, part)
-        if own["alerts"] is not None:
-            data["alerts"] = _extend(data["alerts"] or {}, own["alerts"], part)
     return {**data, "exitCode": rehearsal.exit_code(failing), **coverage_data(rehearsal.judged, rehearsal.not_judged)}
 
 

@@ -1,7 +1,7 @@
-"""The picture of a drill: a lane for each member over time, the outages as bands over all lanes, steps and alerts as marks."""
+"""The picture of a drill: a lane for each member over time, the outages as bands over all lanes, steps as marks."""
 
 from bisect import bisect_right
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from itertools import pairwise
 from typing import Any
@@ -10,7 +10,7 @@ from quorate.drills.models.history import Interval
 from quorate.drills.timeline import MemberSituation, Span, Timeline
 from quorate.kube.clock import SECOND, Duration
 from quorate.model.wording import short_duration
-from quorate.rehearse.replay import Alert, is_waiting, reason_text
+from quorate.rehearse.report.events import reason_text
 from quorate.report.document import Figure
 
 # The time axis of a drill's picture: quiet stretches are drawn shorter, so that what happens in seconds shows beside hours.
@@ -47,9 +47,9 @@ class TimeAxis:
         return round(self.times[index] + (self.times[index + 1] - self.times[index]) * share)
 
 
-def time_axis(timeline: Timeline, alerts: Iterable[Duration] = ()) -> TimeAxis:
+def time_axis(timeline: Timeline) -> TimeAxis:
     """Return an axis on which whatever changed at any time can be seen."""
-    moments = {0, max(1, timeline.length), *alerts, *(at for at, _ in timeline.steps)}
+    moments = {0, max(1, timeline.length), *(at for at, _ in timeline.steps)}
     moments.update(at for outage in timeline.outages for at in outage)
     moments.update(span.start for spans in timeline.members.values() for span in spans)
     times = sorted(at for at in moments if 0 <= at <= max(1, timeline.length))
@@ -62,12 +62,14 @@ def time_axis(timeline: Timeline, alerts: Iterable[Duration] = ()) -> TimeAxis:
     return TimeAxis(tuple(times), tuple(d / drawn[-1] for d in drawn), shortened)
 
 
-# The picture of a drill: a lane for each member over time, the outages as bands over all lanes, steps and alerts as marks.
+# The picture of a drill: a lane for each member over time, the outages as bands over all lanes, steps as marks.
 #
 # report/templates/timeline.html draws it. Places across are shares of the width, so the picture fits every width while its text
 # keeps its size. What needs more room than a phone has appears only in wider pictures: see WIDTHS.
 
 Shape = dict[str, Any]
+WAITING_STEPS = ("sleep", "wait")
+"""The first words of steps that change nothing."""
 WIDTHS = (300, 420, 560, 700, 860)
 """Pixels. A text of class "w420" appears in pictures that are at least 420 pixels wide: page.css."""
 CHARACTER, PADDING = 6.6, 10
@@ -76,10 +78,9 @@ MARK_DISTANCE, TIME_DISTANCE, END_DISTANCE = 0.07, 0.16, 0.21
 """Marks that are closer become one; times that are closer to others, or to the end, have no label. Shares of the width."""
 
 
-def picture(drill: str, timeline: Timeline, alerts: Sequence[Alert]) -> Figure:
-    axis = time_axis(timeline, [at for at, _ in alerts])
-    marks = {"step": _marks(axis, [step for step in timeline.steps if not is_waiting(step[1])], "")}
-    marks |= {"alert": _marks(axis, sorted(alerts), "A")} if alerts else {}
+def picture(drill: str, timeline: Timeline) -> Figure:
+    axis = time_axis(timeline)
+    marks = _marks(axis, [step for step in timeline.steps if not step[1].startswith(WAITING_STEPS)])
     variables = {
         "drill": drill,
         "length": short_time(timeline.length),
@@ -102,11 +103,11 @@ def _bar(axis: TimeAxis, start: Duration, end: Duration) -> Shape:
     return {"x": x, "width": axis.place(end) - x, "duration": length, **times}
 
 
-def _marks(axis: TimeAxis, events: Sequence[tuple[Duration, str]], prefix: str) -> list[list[Shape]]:
+def _marks(axis: TimeAxis, events: Sequence[tuple[Duration, str]]) -> list[list[Shape]]:
     """Number the events, and group those whose labels would overlap."""
     groups: list[list[Shape]] = []
     for number, (at, text) in enumerate(events, 1):
-        mark: Shape = {"x": axis.place(at), "label": f"{prefix}{number}", "text": f"{short_time(at)} {text}"}
+        mark: Shape = {"x": axis.place(at), "label": str(number), "text": f"{short_time(at)} {text}"}
         if groups and mark["x"] - groups[-1][0]["x"] < MARK_DISTANCE:
             groups[-1].append(mark)
         else:

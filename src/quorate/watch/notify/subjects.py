@@ -15,7 +15,8 @@ from quorate.diagnose.api import (
 )
 from quorate.kube.clock import Instant
 from quorate.model.finding import Finding
-from quorate.watch.state import Workload, workload_id
+from quorate.model.pod_owner import workload_id
+from quorate.watch.state import Workload
 from quorate.watch.tracker import problem_of
 
 FOREIGN = "::"

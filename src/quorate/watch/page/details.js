@@ -40,7 +40,7 @@ function memberRow(workload, member, index) {
     cell("Node", member.node || "–", member.zone && h("span", { class: "note" }, ` ${member.zone}`)),
     cell("Revision", member.revision ? h("code", { title: member.revision }, shortRevision(member.revision)) : "–"),
     cell("Volumes", member.volumes.length ? member.volumes.map(volume) : "none"),
-    cell("What if", question("pod-deleted", `${workload.namespace}/${member.pod}`, "pod is deleted"), " ", question("node-dies", member.node, "node dies")));
+    cell("What if", question("pod-delete", `${workload.namespace}/${member.pod}`, "pod is deleted"), " ", question("node-fail", member.node, "node dies")));
 }
 
 function errorBudget({ slo, objective, period, outage, allowed, left, burn_1h, burn_6h }) {

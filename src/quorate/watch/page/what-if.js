@@ -8,13 +8,13 @@ import { change, keepIn, sortedNames, state } from "./state.js";
 import { clock, exactDuration } from "./time.js";
 
 const EVENTS = {
-  "node-dies": { label: "a node dies", target: "Node", verb: "dies" },
-  "node-drained": { label: "a node is drained", target: "Node", verb: "is drained" },
-  "zone-dies": { label: "a zone dies", target: "Zone", verb: "dies" },
-  "pod-deleted": { label: "a pod is deleted", target: "Pod", verb: "is deleted" },
+  "node-fail": { label: "a node dies", target: "Node", verb: "dies" },
+  "node-drain": { label: "a node is drained", target: "Node", verb: "is drained" },
+  "zone-fail": { label: "a zone dies", target: "Zone", verb: "dies" },
+  "pod-delete": { label: "a pod is deleted", target: "Pod", verb: "is deleted" },
 };
 const [FIRST_EFFECTS, MAX_SUGGESTIONS] = [8, 50];
-const form = { event: "node-dies", Node: "", Zone: "", Pod: "" };
+const form = { event: "node-fail", Node: "", Zone: "", Pod: "" };
 let result = null; // {event, target, at, answer, failure}
 
 /** Ask, and move the focus to where the answer will be. */
@@ -54,7 +54,7 @@ function remedyView(remedy) {
 }
 
 function effectView(effect) {
-  const story = effect.story.map(([after, text]) => h("li", null, h("span", { class: "soft" }, `+${exactDuration(after)}`), h("span", null, text)));
+  const story = effect.timeline.map(([after, text]) => h("li", null, h("span", { class: "soft" }, `+${exactDuration(after)}`), h("span", null, text)));
   return h("li", { key: effect.workload },
     h("p", null, h("b", null, linkTo(effect.workload)), " ", badge(effect.verdict), " ", effect.summary),
     effect.remedy.length > 0 && remedyView(effect.remedy),
@@ -70,9 +70,9 @@ function answerView({ event, target, at, answer, failure }) {
     answer && [
       effects(answer.effects.slice(0, FIRST_EFFECTS)),
       rest.length > 0 && h("details", null, h("summary", null, count(rest.length, "more workload")), effects(rest)),
-      h("p", { class: "soft" }, `Played for ${exactDuration(answer.played)} in a copy that was made at `, clock(at, true), ". ",
+      h("p", { class: "soft" }, `Played for ${exactDuration(answer.simulated)} in a copy that was made at `, clock(at, true), ". ",
         answer.unaffected > 0 && `Not affected: ${count(answer.unaffected, "workload")}.`),
-      answer.assumed.length > 0 && h("details", null, h("summary", null, "What the copy assumes"), list(answer.assumed)),
+      answer.assumptions.length > 0 && h("details", null, h("summary", null, "What the copy assumes"), list(answer.assumptions)),
     ]);
 }
 

@@ -1,4 +1,4 @@
-"""Questions in a child process."""
+"""Scenarios in a child process."""
 
 import os
 from concurrent.futures import ThreadPoolExecutor
@@ -7,31 +7,31 @@ from pathlib import Path
 
 import pytest
 from msgspec import structs
-from tests.watch.live_cluster import answer_to, cluster, node_of, objects_of, stateful_set
+from tests.rehearse.live_cluster import cluster, node_of, objects_of, result_of, stateful_set
 
+from quorate.rehearse.what_if.process import WhatIfProcess
+from quorate.rehearse.what_if.scenario import Scenario, WhatIfError
 from quorate.software.entry import adding, catalogue
 from quorate.system.processes import ChildError, ChildProcess
-from quorate.watch.questions.asking import WhatIf
-from quorate.watch.questions.question import Question, QuestionError
 
 
 def test_the_child_answers_as_this_process_does() -> None:
     world = cluster(stateful_set())
     node = node_of(world, "db-0")
-    with closing(WhatIf(lambda: (objects_of(world), world.now), seconds=600)) as what_if:
-        assert what_if(Question("node-dies", node)) == answer_to(world, "node-dies", node)
-        with pytest.raises(QuestionError, match="did you mean"):
-            what_if(Question("node-dies", "node"))
-    with pytest.raises(QuestionError, match="it was stopped"):
-        what_if(Question("node-dies", node))
+    with closing(WhatIfProcess(lambda: (objects_of(world), world.now), seconds=600)) as process:
+        assert process(Scenario("node-fail", node)) == result_of(world, "node-fail", node)
+        with pytest.raises(WhatIfError, match="did you mean"):
+            process(Scenario("node-fail", "node"))
+    with pytest.raises(WhatIfError, match="it was stopped"):
+        process(Scenario("node-fail", node))
 
 
 def test_the_child_has_the_entries_of_the_user() -> None:
     world = cluster(stateful_set())
-    question = Question("node-dies", node_of(world, "db-0"))
+    scenario = Scenario("node-fail", node_of(world, "db-0"))
     own = structs.replace(catalogue()["etcd"], name="Example DB")
-    with adding([own]), closing(WhatIf(lambda: (objects_of(world), world.now), seconds=600)) as what_if:
-        assert "Example DB" in repr(what_if(question))
+    with adding([own]), closing(WhatIfProcess(lambda: (objects_of(world), world.now), seconds=600)) as process:
+        assert "Example DB" in repr(process(scenario))
 
 
 def test_a_child_is_killed_at_its_time_limit_and_by_close(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -1,4 +1,4 @@
-"""The child process of `asking.WhatIf`, which answers one question."""
+"""The child process of `WhatIfProcess`, which simulates one scenario."""
 
 import gc
 import pickle
@@ -7,20 +7,20 @@ import sys
 import orjson
 
 from quorate.model.evidence import Evidence
+from quorate.rehearse.what_if.effects import what_if
+from quorate.rehearse.what_if.scenario import WhatIfError, WhatIfResult
 from quorate.software.entry import adding
-from quorate.watch.questions.answer import answer
-from quorate.watch.questions.question import Answer, QuestionError
 
 
 def main() -> None:
     gc.disable()  # the process is short-lived, and nearly all that it allocates stays in use
-    question, encoded, now, namespace, entries = pickle.load(sys.stdin.buffer)
+    scenario, encoded, now, namespace, entries = pickle.load(sys.stdin.buffer)
     objects = {resource: [orjson.loads(raw) for raw in encoded.pop(resource)] for resource in list(encoded)}
-    result: Answer | QuestionError
+    result: WhatIfResult | WhatIfError
     try:
         with adding(entries):
-            result = answer(question, Evidence.of_lists(objects, now, namespaces=(namespace,) if namespace else None))
-    except QuestionError as error:
+            result = what_if(scenario, Evidence.of_lists(objects, now, namespaces=(namespace,) if namespace else None))
+    except WhatIfError as error:
         result = error
     pickle.dump(result, sys.stdout.buffer)
 

@@ -1,4 +1,4 @@
-"""Plays the event in the copy, and records what happens to the pods of each owner."""
+"""Runs the event in the simulated cluster, and records what happens to the pods of each owner."""
 
 from dataclasses import dataclass, field
 from typing import Any
@@ -10,27 +10,23 @@ from quorate.kube.clock import MINUTE, SECOND, Duration
 from quorate.kube.objects import labels_of, uid_of
 from quorate.kube.pod import condition, is_ready, is_terminating, node_of
 from quorate.model.manifests import name_of
-from quorate.model.pod_owner import REPLICATED
-from quorate.simulator.nodes.simulated.annotations import DOWN
-from quorate.simulator.world import World
-from quorate.watch.groups import Part
-from quorate.watch.questions.copies import (
+from quorate.model.parts import Part
+from quorate.model.pod_owner import REPLICATED, workload_id
+from quorate.rehearse.what_if.cluster import LiveCluster, Owner, Target, key_of
+from quorate.rehearse.what_if.reduction import (
     NEVER_READY,
     OWNER,
-    LiveCluster,
-    Owner,
     Selection,
-    Target,
-    key_of,
     label_of,
     priority_of,
     start_of,
     template_of,
     uid_for,
 )
-from quorate.watch.state import workload_id
+from quorate.simulator.nodes.simulated.annotations import DOWN
+from quorate.simulator.world import World
 
-PLAYED: Duration = 20 * MINUTE
+SIMULATED: Duration = 20 * MINUTE
 """Enough for pods to leave a dead zone: its nodes are tainted one every 10 s, and their pods evicted 5 minutes later."""
 NO_ROOM = ("Insufficient ", "Too many pods")
 
@@ -46,7 +42,7 @@ class Record:
     history    (time, members that serve from then on); the first entry is that before the event
     lost       the members that served until the event stopped them
     refusals   pod -> why its eviction is still refused
-    unplaced   pod -> why the scheduler finds no node for it
+    unschedulable   pod -> why the scheduler finds no node for it
     broken     new pods that do not become ready
     """
 
@@ -54,16 +50,16 @@ class Record:
     part: Part
     serving: set[str]
     history: History
-    story: list[tuple[Duration, str]] = field(default_factory=list)
+    timeline: list[tuple[Duration, str]] = field(default_factory=list)
     lost: list[str] = field(default_factory=list)
     refusals: dict[str, str] = field(default_factory=dict)
-    unplaced: dict[str, str] = field(default_factory=dict)
+    unschedulable: dict[str, str] = field(default_factory=dict)
     broken: set[str] = field(default_factory=set)
     pods: dict[str, Obj] = field(default_factory=dict)
 
 
-class Play:
-    """One event in one copy.
+class Simulation:
+    """One event in one simulated cluster.
 
     drained      after how long the drained node was empty; None if it never was
     preempting   the highest priority of a pod that found no room; None if all did
@@ -83,34 +79,36 @@ class Play:
         for pod in list(world.reader.list("pods")):
             if record := self._record_of(pod):
                 record.pods[name_of(pod)] = pod
-                if key_of(pod) not in cluster.pods:  # it was missing, and the copy's controller has made it at once
+                if (
+                    key_of(pod) not in cluster.pods
+                ):  # it was missing, and the simulated controller has created it at once
                     self._admit(record, pod)
         world.subscribe(self._on_change)
 
     def run(self) -> None:
-        if self._target.loses_power:
+        if self._target.is_failure:
             self._turn_off()
-        elif self._target.question.event == "node-drained":
+        elif self._target.scenario.event == "node-drain":
             self._drain()
         else:
             for key in self._target.pods:
                 if self._world.reader.get("pods", *key) is not None:
                     self._client.delete("pods", *key)
-        self._world.run_for(max(0, self._start + PLAYED - self._world.now))
+        self._world.run_for(max(0, self._start + SIMULATED - self._world.now))
 
     def release(self, pods: list[Obj]) -> None:
-        """Go on after these pods of dead nodes are removed, as the out-of-service taint does it."""
+        """Remove these pods of failed nodes as the out-of-service taint does, and continue."""
         for pod in pods:
             self._client.delete("pods", *key_of(pod), grace_seconds=0)
-        self._world.run_for(PLAYED if pods else 0)
+        self._world.run_for(SIMULATED if pods else 0)
 
     def history_with_others(self, record: Record) -> History:
         """Return its history with the members of the other StatefulSets of its application."""
         histories = [record.history]
         for workload in record.part.others:
             owner = self._cluster.owners[workload_id(workload.kind, workload.namespace, workload.name)]
-            played = self.records.get(label_of(owner))
-            histories.append(played.history if played else [(0, frozenset(self._cluster.serving(owner)))])
+            simulated = self.records.get(label_of(owner))
+            histories.append(simulated.history if simulated else [(0, frozenset(self._cluster.serving(owner)))])
         present = [history[0][1] for history in histories]
         merged = [(0, frozenset[str]().union(*present))]
         changes = ((at, i, members) for i, history in enumerate(histories) for at, members in history[1:])
@@ -132,14 +130,14 @@ class Play:
 
     def _stop(self, record: Record, pod: Obj) -> None:
         record.pods[name_of(pod)] = pod
-        self._tell(record, f"{name_of(pod)} stops: {node_of(pod)} is without power")
+        self._log(record, f"{name_of(pod)} stops: {node_of(pod)} is down")
         self._count(record, pod, serves=False)
 
     def _stranded_record(self, pod: Obj) -> Record:
         return self.records[label_of(self._cluster.owner_of[key_of(pod)])]
 
     def _drain(self) -> None:
-        node = self._target.question.target
+        node = self._target.scenario.target
         self._client.patch("nodes", "", node, {"spec": {"unschedulable": True}})
 
         def left() -> list[Obj]:  # Pods that come to the node later stay there.
@@ -147,7 +145,7 @@ class Play:
             return [pod for pod in pods if self._record_of(pod) and self._is_original(pod)]
 
         if not evict_until_gone(
-            self._world, self._client, left, self._start + PLAYED - EVICTION_RETRY, self._on_eviction
+            self._world, self._client, left, self._start + SIMULATED - EVICTION_RETRY, self._on_eviction
         ):
             self.drained = self._world.now - self._start
 
@@ -160,7 +158,7 @@ class Play:
             record.refusals.pop(name, None)
             return
         if name not in record.refusals:
-            self._tell(record, f"{name} cannot be evicted: {refusal}")
+            self._log(record, f"{name} cannot be evicted: {refusal}")
         record.refusals[name] = refusal
 
     def _record_of(self, pod: Obj) -> Record | None:
@@ -170,51 +168,52 @@ class Play:
         if change.resource != "pods":
             return
         for other in self._alike.get(key_of(change.new), ()):
-            self._tell_change(self._stranded_record(other), name_of(other), change.old, change.new)
+            self._log_change(self._stranded_record(other), name_of(other), change.old, change.new)
         record = self._record_of(change.new)
         if record is None:
             return
         pod, name = change.new, name_of(change.new)
         if change.type == "DELETED":
             del record.pods[name]
-            record.unplaced.pop(name, None)
+            record.unschedulable.pop(name, None)
             record.refusals.pop(name, None)
             self._count(record, pod, serves=False)
             if record.owner.is_operator:
-                self._world.loop.call_later(SECOND, self._create_again, record.owner, name)
+                self._world.loop.call_later(SECOND, self._recreate, record.owner, name)
             return
         record.pods[name] = pod
         if change.old is None:
             self._admit(record, pod)
         else:
-            self._tell_change(record, name, change.old, pod)
+            self._log_change(record, name, change.old, pod)
         self._count(record, pod, is_ready(pod) and not is_terminating(pod) and node_of(pod) not in self.dead)
 
-    def _tell_change(self, record: Record, name: str, old: Obj, pod: Obj) -> None:
+    def _log_change(self, record: Record, name: str, old: Obj, pod: Obj) -> None:
         node, scheduled = node_of(pod), condition(pod, "PodScheduled") or {}
         if is_terminating(pod) and not is_terminating(old):
             reason = (condition(pod, "DisruptionTarget") or {}).get("reason")
             how = "deleted" if not reason else "preempted" if reason == "PreemptionByScheduler" else "evicted"
             stays = f", but stays Terminating: {node} cannot confirm that it has stopped" if node in self.dead else ""
-            self._tell(record, f"{name} is {how}{stays}")
+            self._log(record, f"{name} is {how}{stays}")
         elif node and not node_of(old):
-            record.unplaced.pop(name, None)
-            self._tell(
-                record, f"{name} is placed on {node}" + (", and does not become ready" if name in record.broken else "")
+            record.unschedulable.pop(name, None)
+            self._log(
+                record,
+                f"{name} is scheduled on {node}" + (", and does not become ready" if name in record.broken else ""),
             )
         elif not node and scheduled.get("status") == "False":
             message = shorten(scheduled.get("message") or "")
-            if name not in record.unplaced:
-                self._tell(record, f"{name} finds no node: {message}")
-            record.unplaced[name] = message
+            if name not in record.unschedulable:
+                self._log(record, f"{name} is unschedulable: {message}")
+            record.unschedulable[name] = message
             if any(text in message for text in NO_ROOM):
                 self.preempting = max(
                     priority_of(pod), priority_of(pod) if self.preempting is None else self.preempting
                 )
         elif is_ready(pod) and not is_ready(old):
-            self._tell(record, f"{name} is ready")
+            self._log(record, f"{name} is ready")
         elif is_ready(old) and not is_ready(pod) and node in self.dead:
-            self._tell(record, f"Kubernetes notices it: {name} is not ready")
+            self._log(record, f"{name} is marked not ready")
 
     def _admit(self, record: Record, pod: Obj) -> None:
         """Keep a new pod from becoming ready if it takes the place of a broken or missing one."""
@@ -233,8 +232,8 @@ class Play:
         if self._world.reader.get("pods", *key_of(pod)) is not None:
             self._client.patch("pods", *key_of(pod), {"metadata": {"annotations": NEVER_READY}})
 
-    def _create_again(self, owner: Owner, name: str) -> None:
-        """Do the least that an operator does: create a pod again, with the same name and claims, once it is gone."""
+    def _recreate(self, owner: Owner, name: str) -> None:
+        """Do the least that an operator does: create a pod again, with the same name and PVCs, once it is gone."""
         template = template_of(
             self._cluster.pods[owner.namespace, name], label_of(owner), start_of(self._cluster, owner)
         )
@@ -251,5 +250,5 @@ class Play:
         if not serves and name not in record.lost and (key_of(pod) in self._target.pods or is_preempted):
             record.lost.append(name)
 
-    def _tell(self, record: Record, text: str) -> None:
-        record.story.append((self._world.now - self._start, text))
+    def _log(self, record: Record, text: str) -> None:
+        record.timeline.append((self._world.now - self._start, text))

@@ -1,18 +1,18 @@
-"""A question is asked about a simulated cluster, then the event really happens there, and both must agree."""
+"""A scenario is simulated for a cluster, then the event really happens there, and both must agree."""
 
 from contextlib import suppress
 from copy import deepcopy
 
 import pytest
-from tests.watch.live_cluster import (
+from tests.rehearse.live_cluster import (
     CLAIM,
     add,
-    answer_to,
     apart_from,
     budget,
     cluster,
     node_of,
     objects_of,
+    result_of,
     stateful_set,
     workload,
 )
@@ -23,11 +23,11 @@ from quorate.kube.errors import StatusError
 from quorate.kube.pod import is_ready, is_terminating
 from quorate.kube.taints import OUT_OF_SERVICE
 from quorate.model.evidence import Evidence
+from quorate.rehearse.what_if.effects import what_if
+from quorate.rehearse.what_if.scenario import Effect, Event, Scenario, WhatIfError, WhatIfResult
 from quorate.simulator.nodes.csi.driver import DISK_DRIVER, DRIVER
 from quorate.simulator.nodes.simulated.annotations import is_down
 from quorate.simulator.world import World
-from quorate.watch.questions.answer import answer as ask
-from quorate.watch.questions.question import Answer, Effect, Event, Question, QuestionError
 
 STEP = 5 * SECOND
 CRASH = {"sim.quorate.dev/fault": "CrashLoopBackOff"}
@@ -39,21 +39,21 @@ def serving(world: World, app: str) -> int:
     return sum(is_ready(p) and not is_terminating(p) and p["spec"]["nodeName"] not in down for p in pods)
 
 
-def compared(world: World, event: Event, target: str) -> Answer:
+def compared(world: World, event: Event, target: str) -> WhatIfResult:
     """Ask, let it happen, and check what was said of every workload that is named, and of every StatefulSet."""
-    answer = answer_to(world, event, target)
+    answer = result_of(world, event, target)
     effects = {effect.workload.rpartition("/")[2]: effect for effect in answer.effects}
     apps = {*effects, *(obj["metadata"]["name"] for obj in world.reader.list("statefulsets.apps"))}
     before, counts = {app: serving(world, app) for app in apps}, {app: list[int]() for app in apps}
     client = world.client()
-    if event == "pod-deleted":
+    if event == "pod-delete":
         client.delete("pods", *target.split("/"))
-    elif event == "node-drained":
+    elif event == "node-drain":
         client.patch("nodes", "", target, {"spec": {"unschedulable": True}})
     else:
         world.inject("node-down", **{event.partition("-")[0]: target})
-    for _ in range(answer.played // STEP):
-        for pod in list(world.reader.indexed("pods", "node", target)) if event == "node-drained" else ():
+    for _ in range(answer.simulated // STEP):
+        for pod in list(world.reader.indexed("pods", "node", target)) if event == "node-drain" else ():
             with suppress(StatusError):
                 client.evict("default", pod["metadata"]["name"])
         world.settle()
@@ -66,14 +66,14 @@ def compared(world: World, event: Event, target: str) -> Answer:
         assert (effect.before, effect.lowest) == (before[app], min(counts[app])), app
         outage = STEP * sum(count < effect.needed <= before[app] for count in counts[app])
         assert effect.outage == pytest.approx(outage, abs=2 * STEP), app
-        recovers = STEP * sum(count < effect.wanted for count in counts[app])
-        assert effect.recovers == (pytest.approx(recovers, abs=2 * STEP) if counts[app][-1] == effect.wanted else None)
-    if event == "node-drained":
+        recovers = STEP * sum(count < effect.desired for count in counts[app])
+        assert effect.recovers == (pytest.approx(recovers, abs=2 * STEP) if counts[app][-1] == effect.desired else None)
+    if event == "node-drain":
         assert bool(world.reader.indexed("pods", "node", target)) == any(e.verdict == "blocks" for e in answer.effects)
     return answer
 
 
-def only(answer: Answer) -> Effect:
+def only(answer: WhatIfResult) -> Effect:
     (effect,) = answer.effects
     return effect
 
@@ -86,10 +86,10 @@ def crash(world: World, pod: str) -> None:
 def test_a_member_stays_on_its_dead_node_until_the_remedy_is_applied() -> None:
     world = cluster(stateful_set())
     node = node_of(world, "db-1")
-    effect = only(compared(world, "node-dies", node))
+    effect = only(compared(world, "node-fail", node))
     assert (effect.workload, effect.verdict, effect.lowest, effect.recovers) == ("default/db", "degraded", 2, None)
-    assert "db-1 stays on its dead node until somebody acts" in effect.summary
-    assert "If db-1 leads, writes pause for up to 1.9s (etcd)" in effect.summary
+    assert "db-1 stays on the failed node: needs manual intervention" in effect.summary
+    assert "If db-1 is the leader, writes pause for up to 1.9s (etcd)" in effect.summary
     assert f"`kubectl taint nodes {node} {OUT_OF_SERVICE}=nodeshutdown:NoExecute`" in effect.remedy
     taint = {"key": OUT_OF_SERVICE, "value": "nodeshutdown", "effect": "NoExecute"}
     world.client().patch("nodes", "", node, {"spec": {"taints": [taint]}})
@@ -98,17 +98,17 @@ def test_a_member_stays_on_its_dead_node_until_the_remedy_is_applied() -> None:
 
 
 def test_the_taint_is_not_advised_where_it_does_not_help() -> None:
-    remedy = only(answer_to(cluster(stateful_set(), nodes=3), "node-dies", "node-0")).remedy
+    remedy = only(result_of(cluster(stateful_set(), nodes=3), "node-fail", "node-0")).remedy
     assert "would not help" in remedy and "anti-affinity" in remedy and "kubectl" not in remedy
 
 
 def test_a_degraded_set_goes_down_from_the_moment_the_node_dies() -> None:
     world = cluster(stateful_set())
     crash(world, "db-2")
-    assert answer_to(world, "node-dies", node_of(world, "db-2")).effects == ()
-    answer = compared(world, "node-dies", node_of(world, "db-0"))
-    assert (only(answer).verdict, only(answer).outage) == ("down", answer.played)
-    assert any("db-2" in text for text in answer.assumed)
+    assert result_of(world, "node-fail", node_of(world, "db-2")).effects == ()
+    answer = compared(world, "node-fail", node_of(world, "db-0"))
+    assert (only(answer).verdict, only(answer).outage) == ("down", answer.simulated)
+    assert any("db-2" in text for text in answer.assumptions)
 
 
 def test_a_dead_node_stays_dead_and_an_old_outage_is_not_blamed_on_the_event() -> None:
@@ -119,23 +119,23 @@ def test_a_dead_node_stays_dead_and_an_old_outage_is_not_blamed_on_the_event() -
     objects = deepcopy(objects_of(world))
     for node in objects["nodes"]:  # as a real cluster has them
         node["metadata"].pop("annotations", None)
-    assert only(ask(Question("node-dies", second), Evidence.of_lists(objects, world.now))).verdict == "down"
-    assert answer_to(world, "node-dies", first).summary == f"{first} is down already: nothing changes."
-    assert "is not ready" in only(answer_to(world, "node-drained", first)).summary
-    assert only(compared(world, "node-dies", second)).verdict == "down"
-    last = only(compared(world, "node-dies", third))
-    assert (last.verdict, last.outage) == ("degraded", 0) and "down already" in last.summary
+    assert only(what_if(Scenario("node-fail", second), Evidence.of_lists(objects, world.now))).verdict == "down"
+    assert result_of(world, "node-fail", first).summary == f"{first} is already down: nothing changes."
+    assert "is not ready" in only(result_of(world, "node-drain", first)).summary
+    assert only(compared(world, "node-fail", second)).verdict == "down"
+    last = only(compared(world, "node-fail", third))
+    assert (last.verdict, last.outage) == ("degraded", 0) and "Already down" in last.summary
 
 
 def test_a_zone_takes_its_volumes_with_it() -> None:
     world = cluster(stateful_set(), stateful_set("single", 1, "postgres:17"), nodes=3, zones=3)
     zone = f"zone-{'abc'[int(node_of(world, 'single-0')[-1])]}"
-    single, db = compared(world, "zone-dies", zone).effects
+    single, db = compared(world, "zone-fail", zone).effects
     assert (single.workload, single.verdict, db.verdict) == ("default/single", "down", "degraded")
-    assert "no other node can use the volume of single-0" in single.remedy
+    assert "no other node can mount the volume of single-0" in single.remedy
     # One pod is simulated for both.
-    assert [at for at, _ in db.story] == [at for at, text in single.story if "single-0" in text]
-    assert "stays Terminating" in db.story[-1][1] and 5 * MINUTE < db.story[-1][0] < 6 * MINUTE
+    assert [at for at, _ in db.timeline] == [at for at, text in single.timeline if "single-0" in text]
+    assert "stays Terminating" in db.timeline[-1][1] and 5 * MINUTE < db.timeline[-1][0] < 6 * MINUTE
 
 
 @pytest.mark.parametrize(("driver", "is_stuck"), [(DISK_DRIVER, True), (DRIVER, False)])
@@ -156,26 +156,26 @@ def test_a_deployment_leaves_a_dead_node_unless_its_disk_is_attached(driver: str
     volumes = [{"name": "data", "persistentVolumeClaim": {"claimName": "disk"}}]
     world = cluster(disks, claim, workload("Deployment", "wiki", 1, "mysql:8", volumes=volumes))
     (pod,) = world.reader.list("pods")
-    effect = only(compared(world, "node-dies", pod["spec"]["nodeName"]))
+    effect = only(compared(world, "node-fail", pod["spec"]["nodeName"]))
     assert (effect.workload, effect.verdict) == ("default/Deployment/wiki", "down")
     assert (
         (effect.recovers is None)
-        == ("waits for the disk" in effect.summary)
+        == ("waits for the volume" in effect.summary)
         == ("kubectl taint" in effect.remedy)
         == is_stuck
     )
 
 
 def test_a_deleted_pod_takes_as_long_as_it_did_before() -> None:
-    effect = only(compared(cluster(stateful_set(replicas=1)), "pod-deleted", "default/db-0"))
+    effect = only(compared(cluster(stateful_set(replicas=1)), "pod-delete", "default/db-0"))
     assert (effect.verdict, effect.outage, effect.recovers) == ("down", 20 * SECOND, 20 * SECOND)
 
 
 def test_a_deleted_pod_is_not_created_behind_a_broken_one() -> None:
     world = cluster(stateful_set())
     crash(world, "db-0")
-    effect = only(compared(world, "pod-deleted", "default/db-2"))
-    assert effect.verdict == "down" and "db-2 is not created again while db-0 is not ready" in effect.summary
+    effect = only(compared(world, "pod-delete", "default/db-2"))
+    assert effect.verdict == "down" and "db-2 is not recreated while db-0 is not ready" in effect.summary
 
 
 def test_a_deleted_pod_comes_back_on_the_revision_of_a_stuck_update() -> None:
@@ -184,22 +184,22 @@ def test_a_deleted_pod_comes_back_on_the_revision_of_a_stuck_update() -> None:
         "statefulsets.apps", "default", "db", {"spec": {"template": {"metadata": {"annotations": CRASH}}}}
     )
     world.run_for(2 * MINUTE)
-    effect = only(compared(world, "pod-deleted", "default/db-0"))
+    effect = only(compared(world, "pod-delete", "default/db-0"))
     assert (effect.verdict, effect.recovers) == ("down", None) and "revision" in effect.summary
 
 
 def test_a_drain_moves_a_member() -> None:
     world = cluster(stateful_set(), budget("db", maxUnavailable=1))
-    answer = compared(world, "node-drained", node_of(world, "db-1"))
+    answer = compared(world, "node-drain", node_of(world, "db-1"))
     assert (only(answer).verdict, only(answer).recovers) == ("degraded", 20 * SECOND)
-    assert "the drain ends" in answer.summary
+    assert "the drain completes" in answer.summary
 
 
 def test_budgets_block_a_drain_also_those_of_stateless_pods() -> None:
     web = workload("Deployment", "web", 4, "nginx", affinity=apart_from("web"))
     world = cluster(stateful_set(), budget("db", maxUnavailable=1), web, budget("web", minAvailable="100%"))
     crash(world, "db-2")
-    effects = compared(world, "node-drained", node_of(world, "db-0")).effects
+    effects = compared(world, "node-drain", node_of(world, "db-0")).effects
     assert [(e.workload, e.verdict) for e in effects] == [
         ("default/db", "blocks"),
         ("default/Deployment/web", "blocks"),
@@ -213,7 +213,7 @@ def test_budgets_block_a_drain_also_those_of_stateless_pods() -> None:
 def test_other_pods_keep_a_member_from_the_free_node(other: Obj, reason: str) -> None:
     world = cluster(stateful_set())
     add(world, workload("Deployment", "other", 1, "nginx", **other))
-    effect = only(compared(world, "node-drained", node_of(world, "db-1")))
+    effect = only(compared(world, "node-drain", node_of(world, "db-1")))
     assert effect.recovers is None and reason in effect.summary
 
 
@@ -221,9 +221,9 @@ def test_a_moved_member_preempts_another_workload() -> None:
     high = {"apiVersion": "scheduling.k8s.io/v1", "kind": "PriorityClass", "metadata": {"name": "high"}, "value": 10}
     world = cluster(high, stateful_set(priorityClassName="high"))
     add(world, stateful_set("big", 1, cpu="3950m"))
-    big, db = compared(world, "node-drained", node_of(world, "db-1")).effects
+    big, db = compared(world, "node-drain", node_of(world, "db-1")).effects
     assert (big.workload, big.verdict, db.verdict) == ("default/big", "down", "degraded")
-    assert (0, "big-0 is preempted") in big.story
+    assert (0, "big-0 is preempted") in big.timeline
 
 
 def test_a_pod_without_volumes_preempts_a_member_when_its_node_dies() -> None:
@@ -231,26 +231,26 @@ def test_a_pod_without_volumes_preempts_a_member_when_its_node_dies() -> None:
     world = cluster(high, stateful_set(replicas=1, cpu="3"), nodes=2)
     add(world, workload("Deployment", "web", 1, "nginx", cpu="3", priorityClassName="high"))
     (other,) = {"node-0", "node-1"} - {node_of(world, "db-0")}
-    effect = only(compared(world, "node-dies", other))
+    effect = only(compared(world, "node-fail", other))
     assert (effect.workload, effect.verdict) == ("default/db", "down") and "Insufficient cpu" in effect.summary
 
 
 @pytest.mark.parametrize(
     ("image", "mode", "pod", "verdict", "text"),
     [
-        ("postgres", "master", "db-0", "down", "db-0 is the primary, and no other member takes over"),
-        ("postgres", "master", "db-1", "degraded", "Serves with 2 of 3"),
-        ("postgres", "slave", "db-0", "degraded", "Serves with 2 of 3"),
-        ("postgres", "", "db-1", "degraded", "has its own data: that of db-1 is unavailable"),
-        ("kafka", "", "db-1", "degraded", "in 1 copy (the default) may take no writes"),
-        ("ours", "", "db-1", "degraded", "Its software is not known"),
+        ("postgres", "master", "db-0", "down", "db-0 is the primary, and there is no automatic failover"),
+        ("postgres", "master", "db-1", "degraded", "Available with 2 of 3"),
+        ("postgres", "slave", "db-0", "degraded", "Available with 2 of 3"),
+        ("postgres", "", "db-1", "degraded", "does not replicate: the data of db-1 is unavailable"),
+        ("kafka", "", "db-1", "degraded", "replication factor 1 (the default) may reject writes"),
+        ("ours", "", "db-1", "degraded", "Unknown software"),
     ],
 )
 def test_the_catalogue_tells_more_than_the_number(image: str, mode: str, pod: str, verdict: str, text: str) -> None:
     obj = stateful_set(image=image)
     if mode:
         obj["spec"]["template"]["spec"]["containers"][0]["env"] = [{"name": "POSTGRES_REPLICATION_MODE", "value": mode}]
-    effect = only(answer_to(cluster(obj), "pod-deleted", pod))
+    effect = only(result_of(cluster(obj), "pod-delete", pod))
     assert effect.verdict == verdict and text in effect.summary
 
 
@@ -271,27 +271,27 @@ def test_pods_of_an_operator_come_back_without_what_they_refer_to() -> None:
     for volume in objects["persistentvolumes"]:
         volume["spec"]["csi"]["driver"] = "ebs.csi.aws.com"
     objects["poddisruptionbudgets.policy"][0]["spec"]["selector"]["matchLabels"]["role"] = "primary"
-    answer = ask(Question("node-drained", node_of(world, "db-0")), Evidence.of_lists(objects, world.now))
+    answer = what_if(Scenario("node-drain", node_of(world, "db-0")), Evidence.of_lists(objects, world.now))
     effect = only(answer)
     assert (effect.workload, effect.verdict, effect.needed) == ("default/Cluster/db", "degraded", 1)
     assert effect.recovers == 21 * SECOND
-    assert any(text.startswith("No operator runs") for text in answer.assumed)
+    assert any(text.startswith("Operators are not simulated") for text in answer.assumptions)
 
 
 def test_a_target_may_be_written_as_kubectl_prints_it() -> None:
     world = cluster(stateful_set(replicas=1))
-    assert answer_to(world, "node-dies", "node/node-2").question.target == "node-2"
-    assert answer_to(world, "pod-deleted", "pod/db-0").question.target == "default/db-0"
+    assert result_of(world, "node-fail", "node/node-2").scenario.target == "node-2"
+    assert result_of(world, "pod-delete", "pod/db-0").scenario.target == "default/db-0"
 
 
 @pytest.mark.parametrize(
     ("event", "target", "message"),
     [
-        ("node-dies", "node2", 'there is no node "node2": did you mean node-2 or'),
-        ("zone-dies", "europe", 'there is no zone "europe": choose from zone-a$'),
-        ("pod-deleted", "default/db0", "did you mean default/db-0"),
+        ("node-fail", "node2", 'there is no node "node2": did you mean node-2 or'),
+        ("zone-fail", "europe", 'there is no zone "europe": choose from zone-a$'),
+        ("pod-delete", "default/db0", "did you mean default/db-0"),
     ],
 )
 def test_an_unknown_target_gets_suggestions(event: Event, target: str, message: str) -> None:
-    with pytest.raises(QuestionError, match=message):
-        answer_to(cluster(stateful_set(replicas=1)), event, target)
+    with pytest.raises(WhatIfError, match=message):
+        result_of(cluster(stateful_set(replicas=1)), event, target)

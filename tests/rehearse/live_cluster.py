@@ -1,14 +1,14 @@
-"""A simulated cluster that plays the live one of a question."""
+"""A simulated cluster that stands in for the live one of a what-if scenario."""
 
 from typing import Any
 
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE
 from quorate.model.evidence import Evidence
+from quorate.rehearse.what_if.effects import what_if
+from quorate.rehearse.what_if.reading import WHAT_IF_RESOURCES
+from quorate.rehearse.what_if.scenario import Event, Scenario, WhatIfResult
 from quorate.simulator.world import World, WorldConfig, create_world
-from quorate.watch.questions.answer import answer as ask
-from quorate.watch.questions.asking import RESOURCES
-from quorate.watch.questions.question import Answer, Event, Question
 
 CLAIM = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
 
@@ -58,11 +58,11 @@ def budget(app: str, **spec: Any) -> Obj:
 
 
 def objects_of(world: World) -> dict[str, list[Obj]]:
-    return {resource: list(world.reader.list(resource)) for resource in RESOURCES}
+    return {resource: list(world.reader.list(resource)) for resource in WHAT_IF_RESOURCES}
 
 
-def answer_to(world: World, event: Event, target: str) -> Answer:
-    return ask(Question(event, target), Evidence.of_lists(objects_of(world), world.now))
+def result_of(world: World, event: Event, target: str) -> WhatIfResult:
+    return what_if(Scenario(event, target), Evidence.of_lists(objects_of(world), world.now))
 
 
 def node_of(world: World, pod: str) -> str:

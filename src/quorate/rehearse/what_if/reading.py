@@ -1,0 +1,46 @@
+"""Reads the objects that a scenario needs from a cluster or a dump."""
+
+from collections.abc import Sequence
+from pathlib import Path
+
+from quorate.model.evidence import Evidence, ListRequest
+from quorate.model.replication import depends_on_config_maps
+from quorate.rehearse.what_if.scenario import WhatIfError
+from quorate.sources.cluster.client import ClusterClient
+from quorate.sources.cluster.reader import ClusterReader
+from quorate.sources.dump import reader as dump
+
+WHAT_IF_RESOURCES = (
+    *("pods", "statefulsets.apps", "deployments.apps", "persistentvolumeclaims", "poddisruptionbudgets.policy"),
+    *("services", "nodes", "persistentvolumes", "csidrivers.storage.k8s.io"),
+)
+"""What a scenario needs. Only pods and nodes are required. Leave out the key of a resource that could not be read."""
+
+
+def read_cluster(cluster: ClusterClient, namespace: str = "") -> Evidence:
+    """Read all namespaces, as all pods compete for the nodes; if that is forbidden, this one or the context's.
+
+    Raises ClusterError, also if pods or nodes cannot be read.
+    """
+    cluster.begin()
+    reader = ClusterReader(cluster)
+    if reader.read([ListRequest("pods")]).unread:
+        reader = ClusterReader(cluster, namespace or cluster.namespace)
+    evidence = reader.read(ListRequest(r, required=r in ("pods", "nodes")) for r in WHAT_IF_RESOURCES)
+    for name in sorted(
+        {s["metadata"]["namespace"] for s in evidence.list("statefulsets.apps") if depends_on_config_maps(s)}
+    ):
+        cluster.begin()
+        evidence = reader.read([ListRequest("configmaps", namespace=name)])
+    return evidence
+
+
+def read_dump(paths: Sequence[Path]) -> Evidence:
+    """Raises WhatIfError if the dump has no nodes or no pods, and DumpError."""
+    evidence = dump.read(paths)
+    for resource in ("nodes", "pods"):
+        if not evidence.list(resource):
+            raise WhatIfError(
+                f"the dump has no {resource}: make one with kubectl get nodes,pv,pvc,pods,sts,deploy,pdb -A -o json"
+            )
+    return evidence

@@ -1,1 +1,0 @@
-"""Answers a question about a failure (`quorate watch what-if`) by simulating it in a copy of the cluster."""
