@@ -50,7 +50,7 @@ def test_a_world_that_has_ended_is_not_replaced_by_another(
     if variable and exists:
         assert find_world(None) == (Path(own), None), "it may run on another machine"
     else:
-        with pytest.raises(WorldError, match="no world of"):
+        with pytest.raises(WorldError, match="the simulated cluster of"):
             find_world(None)
 
 
