@@ -12,8 +12,8 @@ from quorate.audit.report import Report, audit_document
 from quorate.diagnose.diagnosing import diagnose_dump
 from quorate.diagnose.report.document import diagnosis_formats
 from quorate.diagnose.request import DiagnosisRequest
-from quorate.diagnose.target import Target
 from quorate.drills.drill_file import default_drills
+from quorate.model.target import Target
 from quorate.rehearse.api import rehearse_manifests
 from quorate.rehearse.report.formats import rehearsal_document
 from quorate.report import terminal

@@ -12,8 +12,8 @@ from tests.programs import program
 
 from quorate.cli.main import main
 from quorate.diagnose.alerts import targets_of_alerts
-from quorate.diagnose.target import Target
 from quorate.diagnose.telemetry import Alert
+from quorate.model.target import Target
 from quorate.monitoring.alerting import rules
 from quorate.monitoring.objectives import read_objectives
 from quorate.monitoring.promtool import Promtool

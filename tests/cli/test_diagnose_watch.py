@@ -15,9 +15,10 @@ from quorate.diagnose.diagnosing import changes, follow, main_cause_changed
 from quorate.diagnose.diagnosis import Diagnosis
 from quorate.diagnose.engine import diagnose
 from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult, diagnose_evidence
-from quorate.diagnose.target import Target, parse_target, resolve
+from quorate.diagnose.target import parse_target, resolve
 from quorate.kube.clock import MINUTE
 from quorate.model.evidence import Evidence, UnreadResource, collect
+from quorate.model.target import Target
 from quorate.testing import Cluster
 
 SET = """

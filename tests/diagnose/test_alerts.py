@@ -22,7 +22,7 @@ from quorate.diagnose.alerts import (
     targets_of_alerts,
 )
 from quorate.diagnose.playbook import built_in_names, parse
-from quorate.diagnose.target import Target, TargetError
+from quorate.model.target import Target, TargetError
 
 NAMES = """
 KubeStatefulSetGenerationMismatch    KubeStatefulSetGenerationMismatch KubernetesStatefulsetGenerationMismatch

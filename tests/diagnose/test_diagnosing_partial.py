@@ -20,10 +20,11 @@ from scenarios.views import VIEWS
 
 from quorate.diagnose.diagnosis import Diagnosis
 from quorate.diagnose.engine import diagnose
-from quorate.diagnose.target import TargetError, parse_target, resolve, workloads
+from quorate.diagnose.target import parse_target, resolve, workloads
 from quorate.kube.clock import Instant
 from quorate.model.evidence import Evidence
 from quorate.model.kubectl import shell_lines
+from quorate.model.target import TargetError
 from quorate.sources.dump.reader import Dump
 
 Obj = dict[str, Any]

@@ -12,12 +12,13 @@ from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.report.data import report
 from quorate.diagnose.report.document import diagnosis_formats
 from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult, diagnose_evidence
-from quorate.diagnose.target import AmbiguousTargetError, Target, TargetError, parse_target, resolve
+from quorate.diagnose.target import AmbiguousTargetError, parse_target, resolve
 from quorate.diagnose.workload import ALONE, OTHERS
 from quorate.kube import api_resources
 from quorate.kube.objects import WORKLOADS
 from quorate.model.evidence import Evidence, collect
 from quorate.model.fix import ObjectRef
+from quorate.model.target import Target, TargetError
 
 Obj = dict[str, Any]
 LABELS = {"app": "web"}

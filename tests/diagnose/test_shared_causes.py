@@ -11,10 +11,11 @@ from quorate.diagnose.playbook import built_in
 from quorate.diagnose.report.data import report
 from quorate.diagnose.report.document import diagnosis_formats
 from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult, diagnose_evidence
-from quorate.diagnose.target import AmbiguousTargetError, Target, TargetError
+from quorate.diagnose.target import AmbiguousTargetError
 from quorate.kube.clock import MINUTE
 from quorate.kube.times import parse_time
 from quorate.model.evidence import Evidence, collect
+from quorate.model.target import Target, TargetError
 from quorate.simulator.world import World, create_world
 
 CASES = Path(__file__).parent / "cases"

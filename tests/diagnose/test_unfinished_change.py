@@ -7,10 +7,10 @@ from tests.diagnose.test_diagnosing_readers import diagnose_live
 from quorate.diagnose.diagnosis import Diagnosis
 from quorate.diagnose.engine import diagnose
 from quorate.diagnose.request import DiagnosisRequest
-from quorate.diagnose.target import Target, TargetError
 from quorate.diagnose.unfinished_change import LABEL
 from quorate.kube.clock import MINUTE
 from quorate.model.kubectl import shell_lines
+from quorate.model.target import Target, TargetError
 
 
 def begun(kind: str, **annotations: str) -> Diagnosis:

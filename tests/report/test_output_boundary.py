@@ -25,11 +25,11 @@ from quorate.audit.inventory import InventoryReport, inventory_formats, inventor
 from quorate.audit.report import Report, audit_formats
 from quorate.diagnose.report.document import diagnosis_formats
 from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult, diagnose_evidence
-from quorate.diagnose.target import TargetError
 from quorate.drills.drill_file import default_drills
 from quorate.kube.times import parse_time
 from quorate.model.command import KubeconfigOptions
 from quorate.model.evidence import Evidence, LogKey
+from quorate.model.target import TargetError
 from quorate.rehearse.api import rehearse_manifests
 from quorate.report.data import json_bytes
 from quorate.report.formats import Formats

@@ -13,8 +13,8 @@ from click.testing import CliRunner
 from tests.e2e import troubles
 from tests.programs import program
 
-from quorate.audit.reading import read_cluster
 from quorate.cli.main import app
+from quorate.inputs.cluster import read_cluster
 from quorate.kube.claims import VOLUME_ATTACHMENTS
 from quorate.model.evidence import UnreadResource
 from quorate.model.measurements import VolumeStats

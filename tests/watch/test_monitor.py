@@ -8,8 +8,8 @@ from scenarios.cluster import NAMESPACE, ScenarioCluster
 from tests.watch.monitored import Monitored
 
 from quorate.diagnose.request import DiagnosisRequest, diagnose_evidence
-from quorate.diagnose.target import Target
 from quorate.kube.clock import HOUR, MINUTE, SECOND
+from quorate.model.target import Target
 from quorate.monitoring.alerting import rules
 from quorate.monitoring.promql import duration
 from quorate.monitoring.slo.objective import DAY, Availability, Objective

@@ -7,12 +7,12 @@ from pathlib import Path
 from quorate.audit.baseline import Baseline, with_baseline
 from quorate.audit.configuration import Configuration, configured, read_configuration
 from quorate.audit.engine import AuditResult, audit, combined, ignore_progress
-from quorate.audit.reading import read_cluster
 from quorate.audit.simulations import CachingSimulator
 from quorate.checks.check import Check
 from quorate.checks.manifests import ACCEPTED
 from quorate.checks.registry import load
 from quorate.errors import QuorateError
+from quorate.inputs.cluster import read_cluster
 from quorate.model.evidence import Evidence
 from quorate.model.finding import Finding
 from quorate.model.fix import Fix

@@ -31,7 +31,8 @@ if TYPE_CHECKING:
     from quorate.diagnose.fixing.session import FixRequest
     from quorate.diagnose.playbook import Playbook
     from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult
-    from quorate.diagnose.target import AmbiguousTargetError, Target
+    from quorate.diagnose.target import AmbiguousTargetError
+    from quorate.model.target import Target
     from quorate.sources.cluster.client import ClusterClient
 
 EPILOG = """\

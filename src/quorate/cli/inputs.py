@@ -6,15 +6,25 @@ import re
 import sys
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, fields, replace
+from functools import partial, wraps
 from pathlib import Path
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 import click
 
-from quorate.cli.options import KubeOptions, cluster_options, dump_option, prometheus_option
-from quorate.cli.parsing import Decorator, argument, combined, flag, gathered, option, refuse_if, repeatable
-from quorate.errors import UsageError
+from quorate.cli.options import (
+    KubeOptions,
+    all_namespaces,
+    cluster_options,
+    complete_target,
+    dump_option,
+    prometheus_option,
+    software_option,
+)
+from quorate.cli.parsing import Decorator, argument, combined, flag, gathered, option, refuse_if, repeatable, section
+from quorate.errors import QuorateError, UsageError
+from quorate.inputs.given import Input
 from quorate.model.command import Command, KubeconfigOptions
 from quorate.model.wording import some
 from quorate.report.output import warn
@@ -180,7 +190,7 @@ class Source(ManifestOptions):
 
             found = [replace(dump.read(self.dump, self.namespace or "", as_lists=True), version=version)]
         elif self.is_cluster:
-            from quorate.audit.reading import read_cluster
+            from quorate.inputs.cluster import read_cluster
 
             namespace = None if self.everywhere else self.current_namespace
             found = [read_cluster(self.cluster, namespace, version=version, on_progress=on_progress)]
@@ -252,11 +262,11 @@ def _this_command() -> Command:
 @contextmanager
 def suggesting_this_command() -> Iterator[None]:
     """Let the commands that errors in manifests suggest be the one that runs."""
-    from quorate.sources.manifests.reader import ManifestError
-
     try:
         yield
-    except ManifestError as error:
+    except QuorateError as error:
+        if "quorate rehearse " not in str(error) or type(error).__name__ != "ManifestError":
+            raise
         raise UsageError(str(error).replace("quorate rehearse ", f"{_this_command()} ")) from None
 
 
@@ -313,5 +323,63 @@ monitoring_options = combined(
         "--alertmanager",
         metavar="URL",
         help="Address of an Alertmanager, for its routes. Its login is ALERTMANAGER_TOKEN, likewise.",
+    ),
+)
+
+
+def input_options(function: Callable[..., Any] | None = None, /, *, prefer_paths: bool = False) -> Any:
+    """All options that say what to read, as `given`. It also gets --kubernetes-version, --prometheus and --alertmanager.
+
+    `@input_options(prefer_paths=True)` is for commands that mostly read files: to them "deploy/web" is a folder if there is
+    one, and a single word is always a path.
+    """
+    if function is None:
+        return partial(input_options, prefer_paths=prefer_paths)
+
+    @wraps(function)
+    def call(words: tuple[str, ...], **given: Any) -> Any:
+        chosen = {field.name: given.pop(field.name) for field in fields(Input) if field.name in given}
+        if chosen["chart"] and chosen["paths"]:
+            raise UsageError(f"-f is a manifest, as in kubectl. For Helm values use: --values {chosen['paths'][0]}")
+        chosen["selector"] = chosen["selector"] or ""
+        with suggesting_this_command():
+            return function(given=Input.of(words, prefer_paths=prefer_paths, **chosen), **given)
+
+    return _INPUT(software_option(call))
+
+
+_INPUT = combined(
+    argument(
+        "words",
+        nargs=-1,
+        metavar="[PATH | KIND/NAME]...",
+        shell_complete=complete_target,
+        help="Manifests (a file, a folder, a repository, or - for stdin), and objects such as statefulset/db. "
+        "Without a path or --dump, kubectl's current cluster is read.",
+    ),
+    section(
+        "Input",
+        cluster_options("Namespace; by default the context's. For manifests: that of objects without one."),
+        all_namespaces,
+        option("-l", "--selector", help="Only workloads with these labels, e.g. app=db."),
+        dump_option,
+        repeatable("-f", "--filename", "paths", type=click.Path(readable=False), help="Manifests, the same as PATH."),
+        flag("-R", "--recursive", hidden=True, expose_value=False),  # folders are always read recursively
+        repeatable("-k", "--kustomize", metavar="DIR", help="Build this kustomization."),
+        option("--chart", help="Render this Helm chart."),
+        repeatable("--values", metavar="FILE", help="Helm values for --chart."),
+        repeatable("--set", "set_values", metavar="KEY=VALUE", help="A Helm value for --chart."),
+        option("--release", metavar="NAME", help="Release name for --chart."),
+        repeatable(
+            "--only", "patterns", metavar="PATTERN", help="Only applications of this name, path or environment."
+        ),
+        flag("--offline", help="Pull no charts: use the cache and --charts-dir."),
+        repeatable(
+            "--charts-dir",
+            type=click.Path(exists=True, file_okay=False),
+            metavar="DIR",
+            help="Folder of chart archives, NAME-VERSION.tgz.",
+        ),
+        flag("--allow-exec", help="Let helmfile, Tanka and SSH run the repository's code. Only if you trust it."),
     ),
 )

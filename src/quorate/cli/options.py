@@ -133,14 +133,14 @@ def _contexts(typed: Typed) -> Iterable[str]:
     return context_names(_kubeconfig(typed))
 
 
-def _complete_target(ctx: click.Context, _: click.Parameter, prefix: str) -> list[str]:
+def complete_target(ctx: click.Context, _: click.Parameter, prefix: str) -> list[str]:
     """Complete KIND/, and then the names of that kind."""
     word, slash, _name = prefix.partition("/")
 
     def find(typed: Typed) -> list[str]:
         if not slash and (kinds := [f"{kind}/" for kind in KINDS if kind.startswith(word)]):
             return kinds
-        from quorate.diagnose.target import Target, parse_kind
+        from quorate.model.target import Target, parse_kind
 
         resource = Target(parse_kind(word), "").resource
         if not slash:
@@ -154,7 +154,7 @@ def _complete_target(ctx: click.Context, _: click.Parameter, prefix: str) -> lis
 
 def target_argument(metavar: str, help: str, *, required: bool = False) -> Decorator:
     """The words that name objects, as `target`."""
-    return argument("target", nargs=-1, metavar=metavar, help=help, required=required, shell_complete=_complete_target)
+    return argument("target", nargs=-1, metavar=metavar, help=help, required=required, shell_complete=complete_target)
 
 
 def output_option(*formats: Any, help: str = "") -> Any:
@@ -224,13 +224,8 @@ def cluster_options(namespace_help: str) -> Decorator:
             help=namespace_help,
             complete=lambda typed: object_names(listed({**typed, "namespace": None}, "namespaces")),
         ),
-        option(
-            "--kubeconfig",
-            type=PATH,
-            metavar="FILE",
-            help="Kubeconfig; by default $KUBECONFIG, ~/.kube/config or the pod's ServiceAccount.",
-        ),
-        option("--context", help="Context of the kubeconfig.", complete=_contexts),
+        option("--kubeconfig", type=PATH, metavar="FILE", help="Kubeconfig; by default $KUBECONFIG or ~/.kube/config."),
+        option("--context", help="Kubeconfig context.", complete=_contexts),
     )
 
 
@@ -258,8 +253,8 @@ def software_option(function: Callable[..., Any]) -> Callable[..., Any]:
         "--software-dir",
         type=FOLDER,
         envvar="QUORATE_SOFTWARE_DIR",
-        help="Add the catalogue entries ID.yaml and operators/ID.yaml in this folder, or replace built-in ones "
-        "(repeatable); by default $QUORATE_SOFTWARE_DIR.",
+        section="Input",
+        help="Folder with your own entries for the software catalogue.",
     )
     @wraps(function)
     def call(software_dir: Sequence[Path], **given: Any) -> Any:
@@ -334,11 +329,7 @@ config_option = option(
 )
 text_output = output_option("text", "json", "yaml")
 all_namespaces = flag("-A", "--all-namespaces", "everywhere", help="All namespaces.")
-dump_option = repeatable(
-    "--dump",
-    type=PATH,
-    help="Read this folder, archive or file instead of a cluster (repeatable); - is standard input.",
-)
+dump_option = repeatable("--dump", type=PATH, help="Read a cluster dump: a folder, an archive, a file, or - for stdin.")
 sim_options = combined(
     option(
         "--kubeconfig", type=FILE, help="Kubeconfig; by default $KUBECONFIG, else that of the only running cluster."

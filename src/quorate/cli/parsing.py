@@ -18,6 +18,7 @@ Candidates = Callable[[dict[str, Any]], Iterable[str]]
 """Returns the words that may complete a parameter, given the values of those that were typed before it."""
 ARGUMENTS = "quorate.arguments"
 """The key of `Context.meta` for the words after the command's name."""
+_FLAG_VALUES = {"true": True, "false": False, "client": True, "server": True, "none": False}
 _METAVARS = {"integer": "N", "integer range": "N", "directory": "DIR"}
 
 
@@ -25,8 +26,38 @@ class Command(click.Command):
     """A command whose function returns the exit code, and whose epilog keeps the layout of its examples."""
 
     def parse_args(self, ctx: click.Context, args: list[str]) -> list[str]:
+        args = self._with_kubectl_spellings(ctx, args)
         ctx.meta[ARGUMENTS] = tuple(args)
         return super().parse_args(ctx, args)
+
+    def _with_kubectl_spellings(self, ctx: click.Context, args: list[str]) -> list[str]:
+        """Accept -n=shop, --all-namespaces=true and --dry-run=client, as kubectl does."""
+        flags = {name for param in self.params if getattr(param, "is_flag", False) for name in param.opts}
+        valued = {name for param in self.params if isinstance(param, click.Option) for name in param.opts} - flags
+        words: list[str] = []
+        for number, word in enumerate(args):
+            name, sign, value = word.partition("=")
+            if word == "--":
+                return words + args[number:]
+            if not sign or (number and args[number - 1] in valued):
+                words.append(word)
+            elif name in flags and value in _FLAG_VALUES:
+                words += [name] * _FLAG_VALUES[value]
+            else:
+                words += [name, value] if name in valued and len(name) == 2 else [word]
+        return words
+
+    def format_options(self, ctx: click.Context, formatter: click.HelpFormatter) -> None:
+        """List the command's own options first, then those that it shares with others."""
+        sections: dict[str, list[tuple[str, str]]] = {"Options": []}
+        for param in self.get_params(ctx):
+            if isinstance(param, click.Option) and (record := param.get_help_record(ctx)):
+                sections.setdefault(getattr(param, "section", "Options"), []).append(record)
+        for title, records in sections.items():
+            with formatter.section(title):
+                formatter.write_dl(records, col_max=26)
+        if isinstance(self, click.Group):
+            self.format_commands(ctx, formatter)
 
     def invoke(self, ctx: click.Context) -> None:
         if exit_code := super().invoke(ctx):
@@ -64,6 +95,11 @@ def _wrap(line: str, width: int) -> list[str]:
 
 
 class _Option(click.Option):
+    def __init__(self, *names: Any, section: str = "Options", **settings: Any) -> None:
+        super().__init__(*names, **settings)
+        self.section = section
+        """Its heading in the help."""
+
     def make_metavar(self, ctx: click.Context) -> str:
         """Name a value after its type, and a text after the last word of its option."""
         name = self.opts[-1].rpartition("-")[2] if self.type is click.STRING else self.type.name
@@ -117,6 +153,19 @@ def combined(*decorators: Decorator) -> Decorator:
     def decorate(function: Callable[..., Any]) -> Callable[..., Any]:
         for decorator in reversed(decorators):
             function = decorator(function)
+        return function
+
+    return decorate
+
+
+def section(title: str, *decorators: Decorator) -> Decorator:
+    """As `combined`, for options that the help lists under a heading of their own."""
+
+    def decorate(function: Callable[..., Any]) -> Callable[..., Any]:
+        count = len(getattr(function, "__click_params__", ()))
+        function = combined(*decorators)(function)
+        for param in function.__click_params__[count:]:  # type: ignore[attr-defined]
+            param.section = title
         return function
 
     return decorate

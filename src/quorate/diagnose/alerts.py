@@ -10,12 +10,12 @@ from typing import TYPE_CHECKING, Any
 
 from quorate.diagnose.detection import MALFORMED
 from quorate.diagnose.playbook import Playbook, built_in, built_in_names
-from quorate.diagnose.target import Target, TargetError
 from quorate.diagnose.telemetry import Alert, Telemetry, kind_of, kinds, query_for, sign_of_metric, signs_of_alerts
 from quorate.kube.clock import HOUR, MINUTE, SECOND, Instant
 from quorate.kube.suggestions import nearest
 from quorate.model.events import instant
 from quorate.model.measurements import Sign
+from quorate.model.target import Target, TargetError
 from quorate.system.http_client import NoResponseError
 
 if TYPE_CHECKING:

@@ -11,8 +11,9 @@ from quorate.diagnose.engine import diagnose_case
 from quorate.diagnose.playbook import Playbook
 from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult
 from quorate.diagnose.storage import ATTACHMENTS
-from quorate.diagnose.target import Target, TargetError, parse_target
+from quorate.diagnose.target import parse_target
 from quorate.diagnose.telemetry import Alert, signs_of_alerts
+from quorate.model.target import Target, TargetError
 
 __all__ = [
     "ATTACHMENTS",

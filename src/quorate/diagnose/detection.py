@@ -9,13 +9,14 @@ from quorate.diagnose.advice.steps import corrects_template
 from quorate.diagnose.case import Case, per_case
 from quorate.diagnose.causes import explanations, load
 from quorate.diagnose.hypothesis import MIN_PROBLEM_CONFIDENCE, Hypothesis, calibrated, in_order, rank_findings
-from quorate.diagnose.kind_names import built_in_resource, find_custom
+from quorate.diagnose.kind_names import find_custom
 from quorate.diagnose.workload import KINDS
 from quorate.kube import Obj
 from quorate.kube.objects import uid_of
 from quorate.kube.pod import is_terminating
 from quorate.model.evidence import Evidence
 from quorate.model.fix import ObjectRef
+from quorate.model.target import built_in_resource
 
 MALFORMED = (KeyError, TypeError, ValueError, AttributeError, IndexError)
 """Errors that malformed objects (a dump edited by hand) raise in a cause."""

@@ -10,14 +10,14 @@ from quorate.diagnose import reading
 from quorate.diagnose.detection import MALFORMED
 from quorate.diagnose.diagnosis import Diagnosis
 from quorate.diagnose.hypothesis import Hypothesis
-from quorate.diagnose.kind_names import unknown_kind
 from quorate.diagnose.report.document import diagnosis_formats
 from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult, ShowProgress, cases_of, diagnose_evidence
-from quorate.diagnose.target import TargetError, UnreadTargetError
+from quorate.diagnose.target import UnreadTargetError
 from quorate.diagnose.workload import KINDS
 from quorate.kube.clock import SECOND, Duration, Instant
 from quorate.kube.times import human_duration, time_text
 from quorate.model.evidence import Evidence, ListRequest
+from quorate.model.target import TargetError, unknown_kind
 from quorate.report.output import echo
 from quorate.sources.cluster.connection import ClusterError
 from quorate.sources.dump.reader import Dump

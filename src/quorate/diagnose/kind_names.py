@@ -1,29 +1,9 @@
-"""The names of kinds as kubectl accepts them: "sts", "statefulsets.apps", "StatefulSet", also of custom resources."""
-
-from functools import lru_cache
+"""Find custom resources by the names that kubectl accepts."""
 
 from quorate.kube import Obj, api_resources
-from quorate.kube.suggestions import nearest
 from quorate.model.evidence import Evidence, remembered
 
 CRDS = "customresourcedefinitions.apiextensions.k8s.io"
-
-
-@lru_cache(maxsize=1)
-def built_in_names() -> dict[str, str]:
-    """Return the built-in kinds by every name that kubectl accepts."""
-    known: dict[str, str] = {}
-    for kind in api_resources.built_in_resources():
-        if kind.stored:
-            for name in (kind.plural, kind.singular, kind.kind.lower(), kind.group_resource, *kind.short_names):
-                known.setdefault(name, kind.kind)
-    return known
-
-
-@lru_cache(maxsize=256)
-def built_in_resource(kind: str) -> str:
-    """Return the resource of a built-in kind: "statefulsets.apps"; "" if there is none."""
-    return next((k.group_resource for k in api_resources.built_in_resources() if k.kind == kind and k.stored), "")
 
 
 def custom_resource(evidence: Evidence, word: str) -> tuple[str, str] | None:
@@ -75,10 +55,3 @@ def find_custom(evidence: Evidence, kind: str, namespace: str, name: str, group:
         if found is not None:
             return found
     return None
-
-
-def unknown_kind(word: str) -> str:
-    """Say that no kind has this name, with suggestions."""
-    suggestions = nearest(word.lower(), built_in_names(), 3)
-    hint = f"did you mean {', '.join(suggestions)}?" if suggestions else "neither built in nor among what was read"
-    return f"no such kind: {word} ({hint})"

@@ -16,7 +16,7 @@ from quorate.diagnose.pods.configuration import config_references
 from quorate.diagnose.related import services_selecting
 from quorate.diagnose.request import DiagnosisRequest, cases_of
 from quorate.diagnose.symptoms import symptoms_of
-from quorate.diagnose.target import AmbiguousTargetError, TargetError
+from quorate.diagnose.target import AmbiguousTargetError
 from quorate.diagnose.workload import CERTIFICATE_REQUESTS, KINDS
 from quorate.kube import Obj, api_resources
 from quorate.kube.api_resources import resource_of
@@ -27,6 +27,7 @@ from quorate.model.components import matches
 from quorate.model.events import about_of
 from quorate.model.evidence import Evidence, ListRequest, LogKey
 from quorate.model.pod_state import PodState
+from quorate.model.target import TargetError
 
 # Which lists to request: first those that every diagnosis needs, then those that the first results call for.
 #

@@ -12,21 +12,13 @@ from quorate.diagnose.nodes.states import NodeSummary, summarize_node
 from quorate.diagnose.playbook import Playbook
 from quorate.diagnose.related import unique
 from quorate.diagnose.shared_causes import SharedCause, by_importance, shared_causes
-from quorate.diagnose.target import (
-    Target,
-    TargetError,
-    UnreadTargetError,
-    check_namespace,
-    everything,
-    hint_for,
-    identify,
-    resolve,
-)
+from quorate.diagnose.target import UnreadTargetError, check_namespace, everything, hint_for, identify, resolve
 from quorate.diagnose.workload import ALONE, KINDS
 from quorate.kube.objects import WORKLOADS, name_of, uid_of
 from quorate.model.evidence import Evidence
 from quorate.model.finding import Finding
 from quorate.model.measurements import Sign
+from quorate.model.target import Target, TargetError
 from quorate.software.log_phrases import Phrase
 
 # The objects beside a workload that can be wrong while its pods are well: its Services and autoscalers, and the Services that it

@@ -1,29 +1,19 @@
 """Find the objects to diagnose for "sts/kafka", "pod kafka-0", "svc/web", a node or a custom resource."""
 
 from collections.abc import Iterable
-from dataclasses import dataclass, replace
+from dataclasses import replace
 
-from quorate.diagnose.kind_names import (
-    built_in_names,
-    built_in_resource,
-    custom_resource,
-    custom_resources,
-    unknown_kind,
-)
+from quorate.diagnose.kind_names import custom_resource, custom_resources
 from quorate.diagnose.network.calls import callers_of
 from quorate.diagnose.related import concerned_objects, unique
 from quorate.diagnose.unfinished_change import change_of_set
 from quorate.diagnose.workload import ALONE, KINDS, OTHERS, claim_owner, has_succeeded_since, workload_of
-from quorate.errors import QuorateError
-from quorate.kube import Obj, api_resources
+from quorate.kube import Obj
 from quorate.kube.objects import WORKLOADS, name_of, namespace_of, status_of, uid_of
 from quorate.kube.pod import is_terminating
 from quorate.kube.suggestions import nearest
 from quorate.model.evidence import Evidence, remembered
-
-
-class TargetError(QuorateError):
-    """The target cannot be found or diagnosed. The message is one line, with a suggestion if there is one."""
+from quorate.model.target import Target, TargetError, built_in_names, parse_kind, unknown_kind
 
 
 class UnreadTargetError(TargetError):
@@ -39,33 +29,6 @@ class AmbiguousTargetError(TargetError):
         self.name, self.choices = name, choices
 
 
-@dataclass(frozen=True, slots=True)
-class Target:
-    """An object to diagnose. `kind` "": whatever has the name. `namespace` None: any namespace.
-
-    custom  the resource of a custom kind: "kafkas.kafka.strimzi.io"; "" if the kind is built in, or as yet only a word
-    """
-
-    kind: str
-    name: str
-    namespace: str | None = None
-    custom: str = ""
-
-    @property
-    def label(self) -> str:
-        return f"{self.kind.lower()}/{self.name}" if self.kind else self.name
-
-    @property
-    def resource(self) -> str:
-        """The resource of its kind; "" if that is not known yet."""
-        return self.custom or built_in_resource(self.kind)
-
-    @property
-    def is_cluster_scoped(self) -> bool:
-        known = api_resources.by_resource(self.resource)
-        return known is not None and not known.namespaced
-
-
 def parse_target(words: Iterable[str], namespace: str | None = None) -> Target | None:
     """Parse "statefulset/kafka", "statefulset", "kafka" or only "kafka"; None for no words. Raises TargetError."""
     parts = [p for word in words for p in word.split("/", 1) if p]
@@ -76,11 +39,6 @@ def parse_target(words: Iterable[str], namespace: str | None = None) -> Target |
     if len(parts) != 2:
         raise TargetError(f"say what to diagnose as KIND/NAME, e.g. statefulset/kafka, not {' '.join(parts)!r}")
     return Target(parse_kind(parts[0]), parts[1], namespace)
-
-
-def parse_kind(word: str) -> str:
-    """Return the kind for "sts", "statefulsets.apps" or "StatefulSet"; the word itself if only a custom resource can have it."""
-    return built_in_names().get(word.lower(), word)
 
 
 def resolve(evidence: Evidence, target: Target) -> list[Obj]:

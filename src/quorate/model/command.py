@@ -19,19 +19,8 @@ _ESCAPES = {"\n": r"\n", "\t": r"\t", "\\": r"\\", "'": r"\047"}
 """Not \\': in a shell that does not know $'...', such as an older dash, that would end the quotes."""
 
 _CONTEXT_OPTIONS = {"kubectl": "--context", "helm": "--kube-context", "velero": "--kubecontext"}
-_READ_A_CLUSTER = (
-    "alerts",
-    "audit",
-    "checklist",
-    "claims",
-    "diagnose",
-    "drill",
-    "metrics",
-    "resize",
-    "rollout",
-    "watch",
-)
-_READ_FILES = (("alerts", "dashboards"), ("alerts", "routes"), ("alerts", "rules"))
+_READ_A_CLUSTER = ("alerts", "audit", "claims", "diagnose", "rehearse", "resize", "rollout", "watch")
+_READ_NOTHING = (("alerts", "dashboards"), ("alerts", "notify"), ("alerts", "routes"), ("alerts", "rules"))
 
 Option = str | int | bool | None
 
@@ -222,10 +211,9 @@ def _with_context(words: tuple[str, ...], options: KubeconfigOptions) -> tuple[s
     match words:
         case (program, *rest) if program in _CONTEXT_OPTIONS:
             return (program, *options.words(_CONTEXT_OPTIONS[program]), *rest)
-        case ("quorate", name, *rest) if (name in _READ_A_CLUSTER or "--from-cluster" in rest) and (
-            words[1:3] not in _READ_FILES
-        ):
-            return (*words, *options.words())
+        case ("quorate", name, *_) if name in _READ_A_CLUSTER and words[1:3] not in _READ_NOTHING:
+            end = words.index("--") if "--" in words else len(words)
+            return (*words[:end], *options.words(), *words[end:])
         case _:
             return words
 

@@ -22,10 +22,10 @@ from tests.watch.notify.made_up import posted, webhook, workload
 
 from quorate.cli.main import app
 from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult, diagnose_evidence
-from quorate.diagnose.target import TargetError
 from quorate.kube.clock import EPOCH, HOUR, MINUTE, SECOND
 from quorate.kube.indexer import Indexer
 from quorate.model.evidence import Evidence
+from quorate.model.target import TargetError
 from quorate.simulator.server.credentials import CertificateAuthority
 from quorate.watch.notify import delivery, notifying
 from quorate.watch.notify.delivery import DeliveryError, Outbox, post

@@ -6,7 +6,7 @@ from typing import Any
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
-from quorate.diagnose.kind_names import built_in_resource, custom_objects, find_custom, kinds_of_custom_resources
+from quorate.diagnose.kind_names import custom_objects, find_custom, kinds_of_custom_resources
 from quorate.diagnose.network.calls import pods_behind, service_named
 from quorate.diagnose.workload import workload_of
 from quorate.kube import Obj
@@ -18,6 +18,7 @@ from quorate.model.command import get
 from quorate.model.evidence import Evidence
 from quorate.model.fix import Fix, Patch, set_labels
 from quorate.model.operator_status import complaints, is_custom
+from quorate.model.target import built_in_resource
 from quorate.model.unseen import is_from_text
 
 # The objects that another one refers to: in its spec, in what its conditions and events say, and those made from it.

@@ -24,7 +24,7 @@ from quorate.diagnose.fixing.remedies import REMEDIES, RemedyContext, RemedyKind
 from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult
 from quorate.diagnose.shared_causes import independent
-from quorate.diagnose.target import Target, TargetError, identify
+from quorate.diagnose.target import identify
 from quorate.diagnose.workload import ALONE, KINDS
 from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
 from quorate.kube.objects import WORKLOADS, controller_of, namespace_of
@@ -34,6 +34,7 @@ from quorate.model.evidence import Evidence, ListRequest
 from quorate.model.external_owners import Owner, helm_release, owner_of_object
 from quorate.model.fix import Evict, Remedy, Wait
 from quorate.model.kubectl import shell_lines
+from quorate.model.target import Target, TargetError
 from quorate.simulator.world import World
 from quorate.sources.cluster.client import ClusterClient
 from quorate.sources.cluster.connection import ClusterError, RequestError

@@ -24,8 +24,7 @@ if TYPE_CHECKING:
 
 CONNECT_TIMEOUT, READ_TIMEOUT = 5.0, 30.0
 """Seconds to wait for a connection, and for a response."""
-
-
+NOT_IN_DUMP = "not in the dump"
 UNAUTHORIZED = (
     "the server does not accept your credentials (401): they are missing, wrong or expired; log in again, or choose another "
     "--context or --kubeconfig"
@@ -62,6 +61,8 @@ def status_message(body: bytes) -> str:
 
 def read_error(code: int, body: bytes) -> RequestError:
     """Return the error for a refused GET request, in the few words that reports give beside the resource."""
+    if status_message(body) == NOT_IN_DUMP:
+        return RequestError(NOT_IN_DUMP, code)
     known = {401: UNAUTHORIZED, 403: FORBIDDEN, 404: NOT_SERVED}
     return RequestError(known.get(code) or f"{code} {status_message(body)[:200]}".strip(), code)
 

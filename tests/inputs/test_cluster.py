@@ -11,9 +11,9 @@ from tests.audit.auditing import audited, dumped, example
 from tests.audit.backup_objects import NOW, database, obj
 from tests.checks.storage_examples import Example
 
-from quorate.audit.reading import NEEDS, read_cluster
 from quorate.audit.report import advice_text
 from quorate.checks.resources import BUDGETS, DUMP_COMMAND, POLICIES, POLICY_BINDINGS, RESOURCES, SERVICES, SETS
+from quorate.inputs.cluster import NEEDS, read_cluster
 from quorate.kube import go_yaml
 from quorate.model.evidence import LISTED, Evidence, UnreadResource, collect
 from quorate.model.measurements import VolumeStats

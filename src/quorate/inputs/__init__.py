@@ -1,0 +1,1 @@
+"""What a command reads, whichever way it is called: manifests, a dump or a live cluster."""
