@@ -11,7 +11,6 @@ import pytest
 from scenarios.record import FOLDER
 from tests.forks import forked_quorate
 
-from quorate.cli.completion import SHELLS
 from quorate.cli.main import main
 from quorate.testing import Cluster
 
@@ -55,7 +54,9 @@ def complete(tmp_path_factory: pytest.TempPathFactory) -> Complete:
     program = tmp_path_factory.mktemp("bin") / "quorate"
     program.write_text(f'#!/bin/sh\nexec {shlex.join(forked_quorate())} "$@"\n')
     program.chmod(0o755)
-    script_of_shell = subprocess.run([program, "completion", "bash"], capture_output=True, text=True, check=True).stdout
+    script_of_shell = subprocess.run(
+        [program, "--completion", "bash"], capture_output=True, text=True, check=True
+    ).stdout
 
     def complete(*words: str, kubeconfig: Path | str = "/nowhere") -> list[str]:
         script = (
@@ -116,7 +117,7 @@ def test_playbooks_and_remedies(complete: Complete) -> None:
     assert complete("diag") == ["diagnose"]
     assert complete("diagnose", "--playbook", "pod-p") == ["pod-pending"]
     assert complete("diagnose", "--fix", "--remedy", "und") == ["undo"]
-    assert complete("completion", "z") == ["zsh"]
+    assert complete("--completion", "z") == ["zsh"]
 
 
 @pytest.mark.parametrize(
@@ -128,10 +129,10 @@ def test_errors_complete_nothing(complete: Complete, tmp_path: Path, words: tupl
     assert complete("diagnose", *words, kubeconfig=tmp_path / "kubeconfig") == []
 
 
-@pytest.mark.parametrize("shell", SHELLS)
+@pytest.mark.parametrize("shell", ["bash", "zsh", "fish"])
 def test_scripts(shell: str, capsys: pytest.CaptureFixture[str]) -> None:
     with pytest.raises(SystemExit) as ended:
-        main(["completion", shell])
+        main(["--completion", shell])
     script = capsys.readouterr().out
     assert ended.value.code == 0 and f"{shell}_complete" in script
     if shutil.which(shell) is not None:
@@ -140,5 +141,5 @@ def test_scripts(shell: str, capsys: pytest.CaptureFixture[str]) -> None:
 
 def test_an_unknown_shell(capsys: pytest.CaptureFixture[str]) -> None:
     with pytest.raises(SystemExit) as ended:
-        main(["completion", "tcsh"])
+        main(["--completion", "tcsh"])
     assert (ended.value.code, capsys.readouterr().err) == (2, "quorate: no such shell: tcsh (bash, zsh, fish)\n")

@@ -1,7 +1,5 @@
 """The program: each command has a complete --help, and imports only what it uses."""
 
-import json
-import platform
 import re
 import subprocess
 import sys
@@ -10,10 +8,8 @@ from typing import Any
 
 import click
 import pytest
-import yaml
 from click.testing import CliRunner
 
-from quorate import __version__
 from quorate.cli.main import app
 
 # Each command has a complete --help.
@@ -85,12 +81,6 @@ def test_an_unknown_command_is_exit_code_2() -> None:
 def test_the_version_says_which_kubernetes() -> None:
     done = RUNNER.invoke(app, ["--version"])
     assert done.exit_code == 0 and "Kubernetes 1.36" in done.output
-
-
-def test_the_versions_as_data() -> None:
-    for output, read in (("json", json.loads), ("yaml", yaml.safe_load)):
-        done = RUNNER.invoke(app, ["version", "-o", output])
-        assert read(done.output) == {"quorate": __version__, "kubernetes": "1.36", "python": platform.python_version()}
 
 
 def test_the_listed_commands_import_nothing_that_help_does_not_need() -> None:

@@ -7,60 +7,62 @@ import io
 import os
 import sys
 import warnings
+from collections.abc import Callable, Iterator
 from contextlib import suppress
 from glob import glob
 from importlib import import_module
-from typing import Any, NoReturn, TextIO
+from importlib.util import find_spec
+from typing import Any, NoReturn, TextIO, cast
 
 import click
 from click.shell_completion import CompletionItem, shell_complete
 
-from quorate.cli.parsing import Group, flag
-from quorate.errors import QuorateError
+from quorate import __version__
+from quorate.cli.parsing import Group, OneOf, flag, option
+from quorate.errors import QuorateError, UsageError
 from quorate.system.memory import collect_seldom
 
 GROUPS = {
-    "Try changes and failures on your manifests": {
-        "audit": "Find the known mistakes, each proven by playing it.",
-        "checklist": "Tick a checklist by evidence: for production, or an incident.",
-        "inventory": "List every stateful workload with volumes, budget and backup.",
-        "rehearse": "Run drills against manifests.",
-        "sweep": "Rehearse with many seeds and several parameters.",
+    "Before a failure": {
+        "audit": "Find mistakes that cost quorum or data, with tested fixes.",
+        "rehearse": "Simulate drains, crashes and bad updates of your workloads.",
     },
-    "Run a simulated cluster, a world": {"sim": "Run a simulated Kubernetes cluster for kubectl and tests."},
-    "Find out what is wrong, and fix it": {
-        "diagnose": "Find the cause of a problem, and what to do.",
-        "playbooks": "List the playbooks of quorate diagnose.",
+    "During an incident": {
+        "diagnose": "Find the cause of a problem, and a safe fix.",
+        "watch": "Monitor a cluster: a live page, incidents and notifications.",
     },
-    "Change live workloads": {
-        "rollout": "Update a StatefulSet member by member, each judged.",
-        "resize": "Enlarge the volumes of a StatefulSet, without restarts.",
-        "drill": "Restore the newest backup apart, check it and time it.",
-        "claims": "Find volumes that nobody uses, and delete them safely.",
+    "Change live workloads, simulated first": {
+        "rollout": "Update a StatefulSet one pod at a time, with rollback.",
+        "resize": "Expand the volumes of a StatefulSet without a restart.",
+        "claims": "Find unused PVCs, back them up, and test restores.",
     },
-    "Monitor clusters": {
-        "watch": "A live page, error budgets, and alerts that were tested.",
+    "More": {
         "alerts": "Generate and test alerting rules, SLOs and dashboards.",
-        "metrics": "Serve a live cluster's metrics for Prometheus.",
-        "rules": "Print alerting rules for Prometheus.",
-    },
-    "About quorate": {
-        "completion": "Print the completion script of a shell.",
-        "version": "Print the versions of quorate, Kubernetes and Python.",
+        "sim": "Run a simulated Kubernetes cluster for kubectl and tests.",
+        "mcp": "Serve read-only tools to AI assistants (MCP).",
     },
 }
-"""The commands by what one wants to do. Each is the object `name` of the module `name`."""
+"""The commands in the order of need. Each is the object `name` of the module `name`."""
 SUMMARIES = {name: summary for commands in GROUPS.values() for name, summary in commands.items()}
-SHORTCUTS = ("up", "down", "clock")
+SHORTCUTS = {"up": "sim", "down": "sim", "clock": "sim", "rules": "alerts"}
+"""Subcommands that work without their group, too."""
 EPILOG = """\
 Examples:
-  quorate rehearse examples/etcd.yaml      run drills against a manifest
-  quorate up                               a Kubernetes control plane for kubectl, on loopback
-  quorate up -- make test                  run a command in a cluster of its own
-  quorate diagnose statefulset/kafka       what is wrong with it, and what to do
+  quorate audit .                          a repository
+  quorate audit -n prod                    a namespace; it is only read
+  quorate rehearse k8s/db.yaml             what do failures do to it?
+  quorate diagnose statefulset/db -n prod  what is wrong, and what helps?
+  quorate audit --help                     options and examples of a command
+
+Commands read manifests (PATH), a cluster (-n, -A, --context) or a dump (--dump), and print -o text, json, yaml, markdown,
+html, sarif or junit.
+
+Exit code: 0 no problem, 1 a problem was found or a change was refused, 2 an error, or the result is unknown.
 """
+KUBERNETES = "1.36"
+"""The version that simulated clusters behave as."""
 COMPLETION_VARIABLE = "_QUORATE_COMPLETE"
-"""Set by the scripts of `quorate completion`."""
+"""Set by the scripts of --completion."""
 BROKEN_PIPE = 141
 """Exit code if the reader of stdout has ended, as in `quorate ... | head`: that of a program that SIGPIPE ends."""
 
@@ -73,41 +75,104 @@ class Program(Group):
 
     def get_command(self, ctx: click.Context, cmd_name: str) -> click.Command | None:
         if cmd_name in SHORTCUTS:
-            return getattr(import_module("quorate.cli.sim"), cmd_name)
-        return getattr(import_module(f"quorate.cli.{cmd_name}"), cmd_name) if cmd_name in SUMMARIES else None
+            return cast(Group, self.get_command(ctx, SHORTCUTS[cmd_name])).get_command(ctx, cmd_name)
+        if find_spec(f"quorate.cli.{cmd_name}") if cmd_name.isalpha() else False:  # TRANSITION
+            return getattr(import_module(f"quorate.cli.{cmd_name}"), cmd_name, None)
+        return None
+
+    def parse_args(self, ctx: click.Context, args: list[str]) -> list[str]:
+        """As kubectl does, accept `help COMMAND`, and the options of a command before its name."""
+        if args[:1] == ["help"] or not (args or ctx.resilient_parsing):
+            args = [*args[1:], "--help"]
+        start = next((number for number, word in enumerate(args) if self._is_command(args, number)), 0)
+        if start and args[0].startswith("-"):
+            end = args.index("--", start) if "--" in args[start:] else len(args)
+            args = [*args[start:end], *args[:start], *args[end:]]
+        return super().parse_args(ctx, args)
+
+    @staticmethod
+    def _is_command(args: list[str], number: int) -> bool:
+        """A namespace or a context may have the name of a command."""
+        is_value = number and args[number - 1] in ("-n", "--namespace", "--context", "--kubeconfig", "--dump")
+        return not is_value and (args[number] in SUMMARIES or args[number] in SHORTCUTS)
 
     def resolve_command(self, ctx: click.Context, args: list[str]) -> Any:
-        if args[0] not in (*SUMMARIES, *SHORTCUTS) and not args[0].startswith("-") and not ctx.resilient_parsing:
+        if self.get_command(ctx, args[0]) is None and not args[0].startswith("-") and not ctx.resilient_parsing:
+            if places := [*_places_of(args[0], self, ctx, ("quorate",))]:
+                raise UsageError(f"no such command: {args[0]}. Did you mean: {' or '.join(places[:3])}")
             raise click.NoSuchCommand(args[0], possibilities=SUMMARIES, ctx=ctx)
         return super().resolve_command(ctx, args)
 
-    def format_commands(self, ctx: click.Context, formatter: click.HelpFormatter) -> None:
+    def format_options(self, ctx: click.Context, formatter: click.HelpFormatter) -> None:
         for title, commands in GROUPS.items():
             with formatter.section(title):
                 formatter.write_dl([(name.ljust(max(map(len, SUMMARIES))), text) for name, text in commands.items()])
+        click.Command.format_options(self, ctx, formatter)
 
     def shell_complete(self, ctx: click.Context, incomplete: str) -> list[CompletionItem]:
         names = [CompletionItem(name, help=text) for name, text in SUMMARIES.items() if name.startswith(incomplete)]
         return names + click.Command.shell_complete(self, ctx, incomplete)
 
 
-def _print_version(ctx: click.Context, _: click.Parameter, is_wanted: bool) -> None:
-    if is_wanted and not ctx.resilient_parsing:
-        from quorate.cli.version import version
+def _places_of(word: str, command: click.Command, ctx: click.Context, path: tuple[str, ...]) -> Iterator[str]:
+    """Yield the subcommands and options that have this name: `sim fault` for "fault", `audit --inventory` for "inventory"."""
+    if path[-1] == word:
+        yield " ".join(path)
+    if any(f"--{word}" in param.opts for param in command.params):
+        yield " ".join((*path, f"--{word}"))
+    if isinstance(command, click.Group) and len(path) < 3:
+        for name in command.list_commands(ctx):
+            if found := command.get_command(ctx, name):
+                yield from _places_of(word, found, ctx, (*path, name))
 
-        ctx.invoke(version)
-        ctx.exit()
+
+def _printing(text: Callable[[Any], str]) -> dict[str, Any]:
+    """Return the settings of an option that prints the text for its value, and exits."""
+
+    def callback(ctx: click.Context, _: click.Parameter, value: Any) -> None:
+        if value and not ctx.resilient_parsing:
+            from quorate.report.output import echo
+
+            echo(text(value).rstrip(), redact=False)
+            ctx.exit()
+
+    return {"callback": callback, "is_eager": True, "expose_value": False}
+
+
+def _version(_: bool) -> str:
+    return f"quorate {__version__} (Kubernetes {KUBERNETES}, Python {sys.version.split()[0]})"
+
+
+def _schema(_: bool) -> str:
+    import json
+
+    from quorate.report.schema import schema
+
+    return json.dumps(schema(), indent=2)
+
+
+def _completion_script(shell: str) -> str:
+    from quorate.cli.completion import script
+
+    return script(app, shell, COMPLETION_VARIABLE)
 
 
 @click.group(
     "quorate",
     cls=Program,
     epilog=EPILOG,
-    context_settings={"max_content_width": 120, "help_option_names": ["-h", "--help"]},
+    context_settings={"max_content_width": 100, "help_option_names": ["-h", "--help"]},
 )
-@flag("--version", help="Print the version and exit.", callback=_print_version, is_eager=True, expose_value=False)
+@flag("--version", help="Print the version.", **_printing(_version))
+@flag("--schema", help="Print the JSON Schema of -o json.", **_printing(_schema))
+@option(
+    "--completion",
+    type=OneOf("shell", "bash", "zsh", "fish"),
+    help="Print the completion script for bash, zsh or fish.",
+    **_printing(_completion_script),
+)
 def app() -> None:
-    """Run, rehearse, diagnose and repair stateful workloads on Kubernetes."""
+    """Keep databases and other stateful workloads on Kubernetes safe."""
 
 
 def main(argv: list[str] | None = None) -> NoReturn:
