@@ -1,6 +1,6 @@
 - id: quorate-audit
   name: quorate audit
-  description: Find the known mistakes of stateful workloads, each proven by playing it
+  description: Find the known mistakes of stateful workloads, each proven by simulation
   entry: quorate audit --changed
   language: python
   files: \.(ya?ml|json|tpl)$

@@ -2,12 +2,13 @@
 # make test   install the development tools, too, and run the tests
 # make lint   floors, style, types
 # make versions  run every main command on Python 3.11 and 3.14, with the oldest and the newest dependencies
+# make dist   build the wheel and the sdist into dist/, check them and run them
 # make bench  print every figure of docs/figures.md
 
 PYTHON ?= python3
 BIN := .venv/bin
 
-.PHONY: demo test lint versions bench install lock
+.PHONY: dist demo test lint versions bench install lock
 
 demo: .venv/quorate
 	$(BIN)/quorate rehearse --fail-on never examples/spoiled/etcd-no-budget.yaml
@@ -30,6 +31,13 @@ versions: .tools/nox/bin/nox
 .tools/nox/bin/nox:
 	@$(PYTHON) -m venv .tools/nox
 	@.tools/nox/bin/pip install --quiet --disable-pip-version-check nox
+
+dist: .tools/uv/bin/uv
+	PATH="$(CURDIR)/$(<D):$$PATH" tools/dist.sh
+
+.tools/uv/bin/uv:
+	@$(PYTHON) -m venv .tools/uv
+	@.tools/uv/bin/pip install --quiet --disable-pip-version-check uv
 
 bench: install
 	$(BIN)/python -m bench

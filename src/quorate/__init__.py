@@ -1,3 +1,3 @@
 """Run, rehearse, diagnose and repair stateful workloads on Kubernetes."""
 
-__version__ = "0.1.0"
+__version__ = "0.2.0"
