@@ -7,9 +7,9 @@ import time
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
+from quorate.alerts.rule_tests.report import summary
+from quorate.alerts.rule_tests.suite import Selection, play_suite, read_suite, write_unit_tests
 from quorate.monitoring.promtool import FOLDERS
-from quorate.watch.alert_tests.report import summary
-from quorate.watch.alert_tests.running import Selection, play_suite, read_suite, write_unit_tests
 
 
 def main() -> None:

@@ -177,7 +177,7 @@ period_option = option(
 
 
 def _drill_names(_: Typed) -> list[str]:
-    from quorate.watch.alert_tests.drills import alert_drills
+    from quorate.alerts.rule_tests.drills import alert_drills
 
     return [drill.name for drill in alert_drills()]
 
@@ -215,11 +215,11 @@ def test(
     output: str,
 ) -> int:
     """Test alerts: each must fire in its drill, and stay silent in good changes."""
+    from quorate.alerts.rule_tests import suite as running
+    from quorate.alerts.rule_tests.drills import alert_drills
+    from quorate.alerts.rule_tests.report import drill_formats, result_formats
     from quorate.model.wording import plural
     from quorate.system.signals import exit_on_signals
-    from quorate.watch.alert_tests import running
-    from quorate.watch.alert_tests.drills import alert_drills
-    from quorate.watch.alert_tests.report import drill_formats, result_formats
 
     if list_drills:
         drill_formats(alert_drills()).print(output if output in ("json", "yaml") else "table")
@@ -267,12 +267,12 @@ def slos(
     source: Source, form: str, objective: float | None, period: int, output_file: Path | None, overwrite: bool
 ) -> None:
     """Write a file of objectives for the StatefulSets of a cluster, of manifests or of a dump."""
-    from quorate.monitoring.slo.first_file import openslo_file, sloth_file
+    from quorate.alerts.slos import candidates_in
     from quorate.monitoring.slo.limits import target_problem, warnings_about
     from quorate.monitoring.slo.objective import Objective
+    from quorate.monitoring.slo.starter import openslo_file, sloth_file
     from quorate.system.files import OutputFile
     from quorate.system.signals import exit_on_signals
-    from quorate.watch.first_objectives import candidates_in
 
     requested = [] if objective is None else [Objective("--objective", objective, period)]
     if requested and (problem := target_problem(requested[0], "", "")):
@@ -659,7 +659,7 @@ def _own_query(text: str) -> tuple[str, str]:
 @output_option("table", "json", "yaml")
 def indicators(kube: KubeOptions, prometheus: str | None, query: Sequence[tuple[str, str]], output: str) -> int:
     """Measure the indicators M1 to M15 against their targets."""
-    from quorate.watch.indicators import measure_cluster, measure_prometheus, measurements_formats
+    from quorate.alerts.indicators import measure_cluster, measure_prometheus, measurements_formats
 
     kube.check_namespace()
     namespace, ids = kube.namespace or "", [id for id, _ in query]

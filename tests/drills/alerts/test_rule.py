@@ -4,12 +4,12 @@ from typing import Any
 
 import pytest
 
+from quorate.alerts.rule_tests import reasons
+from quorate.alerts.rule_tests.built_in import Names, names_for, renamed
+from quorate.alerts.rule_tests.verdicts import our_expectations
 from quorate.drills.alerts.rule import AlertRule, alert_rules, definitions_of
 from quorate.drills.alerts.series import Piece, notation
 from quorate.monitoring.slo.rules import all_groups
-from quorate.watch.alert_tests import reasons
-from quorate.watch.alert_tests.built_in import Names, names_for, renamed
-from quorate.watch.alert_tests.verdicts import our_expectations
 
 
 def rule_of(expr: str, *recordings: dict[str, Any], hold: str = "0s") -> AlertRule:

@@ -6,6 +6,7 @@ from functools import lru_cache
 from pathlib import Path
 from typing import Any
 
+from quorate.alerts.rule_tests import built_in, synthetic
 from quorate.drills import steps
 from quorate.drills.alerts.evaluation import AlertDrill, PlayedDrill
 from quorate.drills.alerts.series import SCRAPE, Piece, metric_of, pieces_of
@@ -29,7 +30,6 @@ from quorate.model.workload import REHEARSED, claims_of
 from quorate.simulator.checkpoint import Checkpoint
 from quorate.simulator.faults.fault import FaultError
 from quorate.simulator.world import World
-from quorate.watch.alert_tests import built_in, made_up
 
 # What the drills for alerts do beyond the steps of a rehearsal. A step that does not apply raises NotApplicableError.
 
@@ -238,7 +238,7 @@ def _drill(name: str, about: str = "", make_up: str = "", **fields: Any) -> Aler
     fields |= {key: tuple(map(_step, fields.get(key, ()))) for key in ("before", "steps")}
     if not about and (rehearsed := drill_named(name)):
         about, fields["steps"] = rehearsed.about, (*rehearsed.steps, *fields["steps"])
-    return AlertDrill(name, about, make_up=getattr(made_up, make_up) if make_up else None, **fields)
+    return AlertDrill(name, about, make_up=getattr(synthetic, make_up) if make_up else None, **fields)
 
 
 def _step(written: Obj) -> Step:
@@ -288,7 +288,7 @@ def play(task: PlayTask) -> PlayedDrill:
     drill, title = task.drill, application.spec.title
     run = DrillRunner(world, application)
     pods = list(run.member_pods().values())
-    invented = made_up.steady(
+    invented = synthetic.steady(
         run.workload.namespace,
         [name_of(pod) for pod in pods],
         list(dict.fromkeys(claim for pod in pods for claim in claims_of(pod))),

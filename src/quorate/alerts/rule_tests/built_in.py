@@ -41,7 +41,7 @@ class Names:
 
 def objects() -> list[Obj]:
     """Return a well-made set of three members with its Service and budget, and last a Deployment."""
-    text = resources.files("quorate.watch.alert_tests").joinpath("built_in.yaml").read_text("utf-8")
+    text = resources.files("quorate.alerts.rule_tests").joinpath("built_in.yaml").read_text("utf-8")
     return [document.value for document in go_yaml.documents(text)]
 
 

@@ -5,14 +5,14 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from functools import partial
 
+from quorate.alerts.rule_tests.suite import Result
+from quorate.alerts.rule_tests.verdicts import Outage, Verdict, seconds_text
 from quorate.drills.alerts.evaluation import HEALTHY, AlertDrill, Firing
 from quorate.kube import Obj
 from quorate.model.wording import plural
 from quorate.report.document import Document, Gap, Item, Paragraph, Section, table
 from quorate.report.formats import Formats
 from quorate.report.junit import Case, Suite, Suites
-from quorate.watch.alert_tests.running import Result
-from quorate.watch.alert_tests.verdicts import Outage, Verdict, seconds_text
 
 HEADER = ("Drill", "Alert", "After", "Expected", "Also in")
 NOISE_ADVICE = "In a good change: a longer `for`, or leave out sets that start. docs/watch-test.md shows how."

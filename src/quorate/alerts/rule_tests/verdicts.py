@@ -8,15 +8,15 @@ from typing import Annotated, Literal
 
 from msgspec import Meta
 
+from quorate.alerts.rule_tests import reasons, synthetic
+from quorate.alerts.rule_tests.built_in import NAMESPACE, Names
+from quorate.alerts.rule_tests.drills import alert_drills
 from quorate.drills.alerts.evaluation import HEALTHY, Evaluation, Firing, Inputs, PlayedDrill
 from quorate.drills.alerts.rule import AlertRule, pages
 from quorate.drills.alerts.series import accepts
 from quorate.errors import ConfigError
 from quorate.kube.clock import SECOND
 from quorate.kube.config import Field, Texts, document, listed
-from quorate.watch.alert_tests import made_up, reasons
-from quorate.watch.alert_tests.built_in import NAMESPACE, Names
-from quorate.watch.alert_tests.drills import alert_drills
 
 # In which drills a rule must fire, and how soon: from its annotations, or from a file.
 
@@ -63,7 +63,7 @@ def parse_expectations(text: str, source: str) -> dict[str, Expectation]:
 
 def our_expectations() -> dict[str, Expectation]:
     """Return those of Quorate's own rules, for the built-in workload and the default objective."""
-    file = resources.files("quorate.watch.alert_tests").joinpath("expected.yaml")
+    file = resources.files("quorate.alerts.rule_tests").joinpath("expected.yaml")
     return parse_expectations(file.read_text("utf-8"), file.name)
 
 
@@ -222,7 +222,7 @@ def _why_silent(rule: AlertRule, evaluation: Evaluation, drills: Sequence[Played
         return f"its condition holds for {longest} (in {played.drill.name}), and its `for` is {seconds_text(rule.hold)}"
     if why := _unmatched(rule, drills, inputs):
         return why
-    invented = any(selector.metric in made_up.METRICS for selector in rule.inputs)
+    invented = any(selector.metric in synthetic.METRICS for selector in rule.inputs)
     return f"its series exist{', some made up' * invented}, but no drill meets its condition{' for long enough' * bool(rule.hold)}"
 
 

@@ -5,13 +5,13 @@ from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from difflib import get_close_matches
 
+from quorate.alerts.rule_tests import synthetic
 from quorate.drills.alerts.evaluation import has_job
 from quorate.drills.alerts.rule import AlertRule
 from quorate.drills.alerts.series import accepts, series_labels
 from quorate.drills.sampling import JOB, KUBELET_JOB, UP, known_metrics
 from quorate.monitoring.promql import Selector, selector_text
 from quorate.software.entry import catalogue
-from quorate.watch.alert_tests import made_up
 
 MAX_LOOKBACK_DAYS = 8
 EXPORTERS = {
@@ -43,7 +43,7 @@ EXPORTERS = {
 
 def available() -> frozenset[str]:
     """Return the metrics that drills have."""
-    return known_metrics() | made_up.METRICS
+    return known_metrics() | synthetic.METRICS
 
 
 def exporter_of(metric: str) -> str:

@@ -13,6 +13,16 @@ from click.testing import CliRunner
 from tests.e2e import troubles
 from tests.programs import program
 
+from quorate.alerts.indicators import (
+    METHODS,
+    QueryError,
+    Series,
+    Value,
+    measure_objects,
+    measure_series,
+    measurements_data,
+    number_text,
+)
 from quorate.cli.main import app
 from quorate.inputs.cluster import read_cluster
 from quorate.kube.claims import VOLUME_ATTACHMENTS
@@ -26,16 +36,6 @@ from quorate.monitoring.rule_engine import EngineResult, EngineTask
 from quorate.monitoring.slo.rules import all_groups
 from quorate.sources.cluster.connect import connect
 from quorate.testing.cluster import Cluster
-from quorate.watch.indicators import (
-    METHODS,
-    QueryError,
-    Series,
-    Value,
-    measure_objects,
-    measure_series,
-    measurements_data,
-    number_text,
-)
 
 # `quorate alerts indicators` on a simulated cluster: the values are what happened there.
 

@@ -8,6 +8,19 @@ from dataclasses import dataclass, replace
 from fnmatch import fnmatchcase
 from pathlib import Path
 
+from quorate.alerts.rule_tests import built_in, reasons, verdicts
+from quorate.alerts.rule_tests.built_in import names_for
+from quorate.alerts.rule_tests.drills import ONE_UNREADY, ROLLOUT, PlayTask, alert_drills, play, with_deployments
+from quorate.alerts.rule_tests.verdicts import (
+    AlertTestError,
+    Expectation,
+    Outage,
+    Verdict,
+    judge,
+    outages,
+    seconds_text,
+    unplayable,
+)
 from quorate.drills.alerts.evaluation import HEALTHY, AlertDrill, Case, Inputs, PlayedDrill, engine_task, evaluate
 from quorate.drills.alerts.rule import AlertRule, Definition, alert_rules, definitions_of, groups_of
 from quorate.drills.alerts.series import last_change, notation
@@ -25,19 +38,6 @@ from quorate.monitoring.rule_engine import Engine, EngineTask, FiringAlert
 from quorate.monitoring.slo.rules import all_groups
 from quorate.sources.rule_files import RuleFileError, read_rules
 from quorate.system.parallel import ParallelMap, WorkerError
-from quorate.watch.alert_tests import built_in, reasons, verdicts
-from quorate.watch.alert_tests.built_in import names_for
-from quorate.watch.alert_tests.drills import ONE_UNREADY, ROLLOUT, PlayTask, alert_drills, play, with_deployments
-from quorate.watch.alert_tests.verdicts import (
-    AlertTestError,
-    Expectation,
-    Outage,
-    Verdict,
-    judge,
-    outages,
-    seconds_text,
-    unplayable,
-)
 
 # A test of rules from start to end: what can be simulated, the drills, the engine, the verdicts.
 

@@ -12,11 +12,11 @@ import pytest
 from click.testing import CliRunner
 from tests.programs import program
 
+from quorate.alerts.rule_tests.report import report_data, result_formats
+from quorate.alerts.rule_tests.suite import Result, Selection, check_folder, play_suite, read_suite, write_unit_tests
+from quorate.alerts.rule_tests.verdicts import outages
 from quorate.cli.main import app
 from quorate.sources.manifests.reader import read_manifests
-from quorate.watch.alert_tests.report import report_data, result_formats
-from quorate.watch.alert_tests.running import Result, Selection, check_folder, play_suite, read_suite, write_unit_tests
-from quorate.watch.alert_tests.verdicts import outages
 
 PROMTOOL = program("promtool") or ""
 pytestmark = pytest.mark.skipif(not PROMTOOL, reason="no promtool here: tools/prometheus.sh fetches it")

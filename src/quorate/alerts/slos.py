@@ -7,8 +7,8 @@ from quorate.errors import ConfigError
 from quorate.kube import Obj
 from quorate.model.evidence import Evidence
 from quorate.model.parts import part_alone
-from quorate.monitoring.slo.first_file import Candidate
 from quorate.monitoring.slo.objective import Availability
+from quorate.monitoring.slo.starter import Candidate
 from quorate.software.recognition import UNKNOWN
 from quorate.watch.groups import needs_of
 
