@@ -70,7 +70,7 @@ def test_a_truncated_file(run: Run, folder: Path) -> None:
     biggest.write_bytes(biggest.read_bytes()[:-2000])
     code, out, err = run("-A", "--dump", str(biggest))
     assert (code, out) == (2, "") and err.count("\n") == 1
-    assert f"{biggest}: the JSON ends in the middle, at line " in err and err.endswith(": the file is cut off\n")
+    assert f"{biggest}: unexpected end of JSON at line " in err and err.endswith(": the file is cut off\n")
 
 
 def test_a_partly_damaged_dump(run: Run, folder: Path) -> None:
@@ -79,7 +79,7 @@ def test_a_partly_damaged_dump(run: Run, folder: Path) -> None:
     events.write_text(events.read_text()[:-20])
     code, out, _ = run("sts/db", "--dump", str(folder))
     assert code == 1 and "crash-application" in out
-    assert f"{events}: the JSON ends in the middle" in out
+    assert f"{events}: unexpected end of JSON" in out
     report = json.loads(run("sts/db", "--dump", str(folder), "-o", "json")[1])
     assert any("events.json" in r for r in report["diagnoses"][0]["remarks"])
     assert "events: not among the data that was read" in report["diagnoses"][0]["notRead"]

@@ -410,8 +410,8 @@ UNREACHABLE: list[tuple[str, Change, str]] = [
         lambda c, u: c.update({"proxy-url": f"http://127.0.0.1:{free_port()}"}),
         "the proxy does not connect: check proxy-url and HTTPS_PROXY (Failed to establish a new connection: [Errno ",
     ),
-    ("no credentials", lambda c, u: u.clear(), "your request had no credentials that the server knows: log in again"),
-    ("a wrong token", lambda c, u: u.update(token="x"), "the server does not accept your credentials (401)"),
+    ("no credentials", lambda c, u: u.clear(), "authentication failed (the request was anonymous): log in again"),
+    ("a wrong token", lambda c, u: u.update(token="x"), "authentication failed (401)"),
     (
         "no plugin",
         lambda c, u: (u.clear(), u.update(exec={**EXEC, "command": "no-such-plugin"})),

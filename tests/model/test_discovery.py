@@ -80,7 +80,15 @@ TABLE = [
     ("its budget allows none", pod(0), ALL, [budget(0)], owner(3), False, "allows no disruption"),
     ("its budget is not counted yet", pod(0), ALL, [budget(1, observed=0)], owner(3), False, "not up to date yet"),
     ("two budgets and an eviction", pod(0), ALL, [budget(1), budget(1, "other")], owner(3), True, "both cover"),
-    ("two budgets and a deletion", pod(0), ALL, [budget(1), budget(0, "other")], owner(3), False, "budget other"),
+    (
+        "two budgets and a deletion",
+        pod(0),
+        ALL,
+        [budget(1), budget(0, "other")],
+        owner(3),
+        False,
+        "PodDisruptionBudget other",
+    ),
     ("deleting an unready one asks no budget", ILL, [pod(0), pod(1)], [budget(0)], owner(3), False, None),
     (
         "evicting an unready one while enough are well",

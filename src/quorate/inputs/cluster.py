@@ -76,7 +76,7 @@ def read_cluster(
     if namespace is not None:
         check_namespace(cluster, evidence, namespace)
     if on_progress is not None:
-        on_progress("reading how full the volumes are")
+        on_progress("reading volume usage")
     return with_volume_stats(replace(evidence, version=version), cluster)
 
 

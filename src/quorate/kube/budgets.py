@@ -154,10 +154,10 @@ def refusal(pods: Sequence[Obj], budgets: Sequence[Obj], *, evict: bool = False)
             disruptions[name] = disruptions.get(name, 0) + 1
             allowed = int(status.get("disruptionsAllowed") or 0)
             if not is_observed(budget):
-                return f"budget {name} has just changed, and its status is not up to date yet"
+                return f"PodDisruptionBudget {name} has just changed, and its status is not up to date yet"
             if disruptions[name] > allowed:
                 return (
-                    f"budget {name} allows {f'only {allowed} at a time' if allowed else 'no disruption'} now: "
+                    f"PodDisruptionBudget {name} allows {f'only {allowed} at a time' if allowed else 'no disruption'} now: "
                     f"{status.get('currentHealthy', 0)} of {status.get('desiredHealthy', 0)} required pods are healthy"
                 )
     return ""

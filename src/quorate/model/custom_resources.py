@@ -52,7 +52,7 @@ def unknown_stateful(evidence: Evidence, translated: Container[tuple[str, str]] 
     made = (obj for resource in evidence.objects.resources() for obj in evidence.list(resource))
     owners = {(ref.get("kind"), namespace_of(obj), ref.get("name")) for obj in made for ref in owners_of(obj)}
     return [
-        not_translated(manifest, f"it {sign}, and no data file describes its operator")
+        not_translated(manifest, f"it {sign}, and Quorate has no model of its operator")
         for manifest in evidence.manifests
         if group_and_kind(manifest.obj) not in translated
         and (sign := looks_stateful(manifest.obj))

@@ -72,7 +72,7 @@ def _decisions(evidence: Evidence, disruption: Disruption, groups: Iterable[Sequ
         if is_scaled and policy == "Delete" and obj["spec"].get("volumeClaimTemplates"):
             yield Decision(
                 False,
-                f"{ref.label} deletes the PVCs of pods that are scaled away "
+                f"{ref.label} deletes the PVCs of pods removed by a scale-down "
                 "(persistentVolumeClaimRetentionPolicy.whenScaled is Delete): their data would be lost",
             )
         if _replicas(obj) > 1 and not evidence.was_read("pods", ref.namespace):

@@ -25,7 +25,7 @@ BYPASSED = "AnsweredByPod"
 """Not of a cluster: names are resolved at the address of a DNS pod, and not at that of its Service, as a pasted text shows."""
 ONE_NODE = "AnsweredOnOneNode"
 """Not of a cluster: the same server answers some lookups of a pasted text and not others."""
-UNHEARD = "the pods of the DNS run"
+UNHEARD = "the DNS pods are running"
 """How a message of that reason begins if the text shows no answer at all."""
 
 

@@ -10,7 +10,7 @@ from quorate.model.fix import Fix, ObjectRef
 
 CONFIGURATION, ACCEPT = ".quorate.yaml", "accept-not-judged"
 """The file, and its key under which users accept what is not judged."""
-NOT_DEPLOYED = "correct what keeps it from starting; if it does start in your cluster, report this as a bug of Quorate"
+NOT_DEPLOYED = "fix what prevents it from starting; if it does start in your cluster, report this as a bug of Quorate"
 REPORT_IT = "check that the manifests are valid; if they are, report this as a bug of Quorate"
 T = TypeVar("T")
 Stateful = Literal["yes", "maybe", "no"]

@@ -51,7 +51,7 @@ class MonitoringServer:
             raise NoResponseError(f"{self.label}: no response: {reason}") from None
         if response.status in (401, 403):
             raise InputError(
-                f"{self.label}: it refuses the login ({response.status}): set {self.prefix}_TOKEN, or {self.prefix}_USER and "
+                f"{self.label}: authentication failed ({response.status}): set {self.prefix}_TOKEN, or {self.prefix}_USER and "
                 f"{self.prefix}_PASSWORD"
             )
         return response

@@ -83,7 +83,7 @@ class DaskCluster:
             try:
                 result = future.result()
             except (Exception, CancelledError) as error:
-                raise WorkerError(f"the Dask cluster {self._address} gave up a task: {error}") from None
+                raise WorkerError(f"the Dask cluster {self._address} failed a task: {error}") from None
             yield positions.pop(future.key), result
 
     def __exit__(self, *_: object) -> None:

@@ -381,7 +381,7 @@ class RouteServer:
     def _admit(self, request: web.BaseRequest) -> Route:
         route = self._routes.get(request.path)
         if route is None:
-            raise RequestError(404, "Nothing is here. Begin at /.")
+            raise RequestError(404, "Not found. The page is at /.")
         if route.method != request.method.replace("HEAD", "GET"):
             raise RequestError(405, f"Use {route.method}.")
         if route.admit is not None:

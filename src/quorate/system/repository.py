@@ -19,7 +19,7 @@ def refuse_links_out(*paths: str | Path | None) -> None:
     for path in (path for path in paths if path):
         root = next((folder for folder in Path(os.path.abspath(path)).parents if os.path.exists(folder / ".git")), None)
         if root and not (real := Path(os.path.realpath(path))).is_relative_to(root.resolve()):
-            raise UsageError(f"{path} is a link out of the repository: if you mean {real}, give that path")
+            raise UsageError(f"{path} is a symlink to outside the repository: if you mean {real}, give that path")
 
 
 def find_upwards(name: str, paths: Sequence[str] = ()) -> Path | None:

@@ -430,7 +430,9 @@ def test_the_budget(play: ScenarioCluster) -> None:
     )
     play.run(5 * SECOND)
     for remedy in ("delete-pod", "evict-pod"):
-        stopped(repair(play, f"sts/{name}", remedy, pod=f"{name}-0"), f"budget {name} allows no disruption now")
+        stopped(
+            repair(play, f"sts/{name}", remedy, pod=f"{name}-0"), f"PodDisruptionBudget {name} allows no disruption now"
+        )
     node = play.pods(name)[0]["spec"]["nodeName"]
     stopped(repair(play, f"node/{node}", "drain"), "never allows")
 
@@ -546,7 +548,7 @@ class DeletesThen(ClusterWriter):
 
 
 @pytest.mark.parametrize(
-    "error", [KeyboardInterrupt(), RequestError("it does not respond in time")], ids=["Ctrl-C", "lost"]
+    "error", [KeyboardInterrupt(), RequestError("it connection timed out")], ids=["Ctrl-C", "lost"]
 )
 def test_the_manifest_of_a_deleted_set_is_never_lost(
     play: ScenarioCluster, capsys: pytest.CaptureFixture[str], error: BaseException

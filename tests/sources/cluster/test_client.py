@@ -82,7 +82,7 @@ def test_a_server_that_never_responds_ends_the_diagnosis(
     cluster: ClusterClient, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(Server, "slow", ("*",))
-    with pytest.raises(ClusterError, match="does not respond in time"):
+    with pytest.raises(ClusterError, match="connection timed out"):
         diagnose_cluster(cluster, DiagnosisRequest())
 
 

@@ -306,7 +306,7 @@ def test_wrong_credentials_fail_at_once(cluster: Cluster, tmp_path: Path) -> Non
     file = tmp_path / "kubeconfig"
     text = cluster.kubeconfig.read_text().replace(cluster.token, "wrong")
     file.write_text("\n".join(line for line in text.splitlines() if "client-" not in line))
-    with pytest.raises(ClusterError, match="does not accept your credentials"):
+    with pytest.raises(ClusterError, match="authentication failed"):
         ClusterMetrics(ExportOptions(kubeconfig=file), print)
 
 

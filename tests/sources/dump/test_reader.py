@@ -116,7 +116,7 @@ def damaged(text: bytes) -> bytes:
 def test_a_truncated_file(tmp_path: Path, objects: list[Obj]) -> None:
     path = get_json(tmp_path, objects, {})
     path.write_bytes(damaged(path.read_bytes()))
-    with pytest.raises(DumpError, match=r"all\.json: the JSON ends in the middle, at line \d+: the file is cut off"):
+    with pytest.raises(DumpError, match=r"all\.json: unexpected end of JSON at line \d+: the file is cut off"):
         Dump([path])
 
 
@@ -173,7 +173,7 @@ def test_damaged_files_are_named(tmp_path: Path, objects: list[Obj]) -> None:
     dump = Dump([folder])
     assert not any(o["kind"] == "Pod" and o["metadata"]["namespace"] == "prod" for o in dump.objects)
     (remark,) = dump.remarks
-    assert "pods/prod.json: the JSON ends in the middle" in remark
+    assert "pods/prod.json: unexpected end of JSON" in remark
 
 
 @pytest.mark.parametrize(
@@ -272,7 +272,7 @@ def test_an_archive_that_expands_too_much(
 
 def test_what_is_not_unpacked_is_named(tmp_path: Path) -> None:
     inner = packed(tmp_path / "inner.zip", {"pod.json": POD}, zipfile.ZIP_BZIP2)
-    with pytest.raises(DumpError, match="json: cannot be unpacked: only the method deflate is read"):
+    with pytest.raises(DumpError, match="json: cannot be unpacked: only deflate compression is supported"):
         Dump([inner])
     outer = packed(tmp_path / "outer.zip", {"pod.json": POD, "inner.zip": inner.read_bytes()})
     assert Dump([outer]).remarks == [f"archives within the dump are not opened: {outer}/inner.zip"]

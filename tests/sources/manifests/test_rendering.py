@@ -223,7 +223,7 @@ def test_nothing_outside_the_repository_is_read(tmp_path: Path, way: str) -> Non
             if way == "values"
             else replace(chart, default_values=(str(outside),))
         )
-    with pytest.raises(RenderError, match="leads out of the repository"):
+    with pytest.raises(RenderError, match="points outside the repository"):
         render(chart)
 
 

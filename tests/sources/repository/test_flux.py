@@ -200,8 +200,8 @@ def test_sources() -> None:
 @pytest.mark.parametrize(
     ("spec", "reason"),
     [
-        ({"path": "../outside"}, "leads out of the repository"),
-        ({"components": ["../../outside"]}, "leads out of the repository"),
+        ({"path": "../outside"}, "points outside the repository"),
+        ({"components": ["../../outside"]}, "points outside the repository"),
         ({"path": "absent"}, "this repository has no absent"),
         ({"sourceRef": "text"}, "a field is missing or has a wrong type"),
     ],

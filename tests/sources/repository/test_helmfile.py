@@ -233,7 +233,7 @@ releases:
         ('{{ tpl (readFile "text" | lower) . }}', "calls tpl"),
         ('{{ tpl (readFile "text") . }}', "calls EXEC"),
         ('{{ readFile (print ".." "/outside.yaml") }}', "calls readFile"),
-        ('{{ readFile "../outside.yaml" }}', "leads out of the repository"),
+        ('{{ readFile "../outside.yaml" }}', "points outside the repository"),
         ('{{ tpl (requiredEnv "text") . }}', "calls requiredEnv"),
         ('{{ expandenv "$HOME" }}', "calls expandenv"),
         ("{{ '\"' }}", "not understood"),
@@ -272,7 +272,7 @@ def test_what_only_helmfile_can_read_needs_allow_exec() -> None:
         ("set: [{name: replicas, value: 'ref+vault://db#/n'}]", "replicas is unknown", "yes"),
         ("postRenderer: ./patch.sh", "only helmfile itself can apply its postRenderer", "yes"),
         ("hooks: [{events: [prepare], command: touch, args: [MARK]}]", "prepare hook", "yes"),
-        ("values: [../outside.yaml]", "leads out of the repository", "maybe"),
+        ("values: [../outside.yaml]", "points outside the repository", "maybe"),
         ("values: [absent.yaml]", "absent.yaml does not exist", "maybe"),
         ("values: ['https://a.test/v.yaml']", "only helmfile itself can read", "maybe"),
         (

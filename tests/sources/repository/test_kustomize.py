@@ -107,7 +107,7 @@ def test_nothing_outside_the_repository_is_read(text: str, repository: Path) -> 
     write({"kustomization.yaml": text.replace("OUTSIDE", outside)})
     Path("link.yaml").symlink_to(outside)
     found = read()
-    assert any("leads out of the repository" in item.reason for item in found[0].not_judged)
+    assert any("points outside the repository" in item.reason for item in found[0].not_judged)
     assert "private" not in repr([given.documents for given in found])
 
 

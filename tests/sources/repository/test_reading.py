@@ -145,7 +145,7 @@ def test_a_remote_base_uses_ssh_only_if_allowed(monkeypatch: pytest.MonkeyPatch,
 def test_no_part_of_a_variable_of_jsonnet_imports(variable: Obj) -> None:
     directory = {"jsonnet": {"extVars": [variable | {"code": True}]}}
     write({"app.yaml": application(namespace="importstr 'a'", path="a", directory=directory), "a/a.jsonnet": "{}"})
-    assert [item.reason for item in read()[0].not_judged] == ["a variable of Jsonnet imports a file"]
+    assert [item.reason for item in read()[0].not_judged] == ["a Jsonnet variable imports a file"]
 
 
 def test_a_link_in_a_chart_of_the_repository_stays_in_it_wherever_the_chart_is_named() -> None:
@@ -163,7 +163,7 @@ def test_what_the_command_line_names_is_no_link_out(words: str, capsys: pytest.C
     Path("link" if "link" in words else ".quorate.yaml").symlink_to("../outside")
     with pytest.raises(SystemExit, match="2"):
         main(words.split())
-    assert "is a link out of the repository" in capsys.readouterr().err
+    assert "is a symlink to outside the repository" in capsys.readouterr().err
 
 
 def test_the_names_in_an_archive_are_checked_as_they_will_be_written() -> None:
@@ -175,7 +175,7 @@ def test_the_names_in_an_archive_are_checked_as_they_will_be_written() -> None:
 def test_a_pipe_is_no_file_of_values() -> None:
     write(chart() | {K: {"helmCharts": [{"name": "db", "valuesFile": "pipe"}]}})
     os.mkfifo("pipe")
-    assert "pipe is no regular file" in [item.reason for given in read() for item in given.not_judged]
+    assert "pipe is not a regular file" in [item.reason for given in read() for item in given.not_judged]
 
 
 def test_links_do_not_multiply_the_matches_of_a_helmfile() -> None:

@@ -156,7 +156,7 @@ def silent_dns(message: str) -> Clue | None:
     return Clue(
         "The cluster's DNS does not answer",
         f"the DNS server {found['server']} does not answer, so this is not about the name",
-        "See whether the pods of the DNS run. If they do, ask them from a pod on their own node: if only pods on other nodes get no answer, the nodes keep "
+        "See whether the DNS pods are running. If they do, ask them from a pod on their own node: if only pods on other nodes get no answer, the nodes keep "
         "each other's packets out. Let the traffic of the pod network through their firewalls (VXLAN: UDP 8472 with flannel, 4789 with Calico)",
         (get("pods", n="kube-system", l="k8s-app=kube-dns", o="wide"),),
         0.5,

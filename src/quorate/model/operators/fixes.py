@@ -35,7 +35,7 @@ def as_resource_fix(fix: Fix, translations: Sequence[Translation]) -> Fix:
     for action in (a for a in fix.actions if a not in fix.edits):
         if made := origin_of(action.ref, translations):
             return Fix(
-                fix.title, risk=f"the operator of {made[0].ref.label} makes {made[1].key}, and reverts changes of it"
+                fix.title, risk=f"the operator of {made[0].ref.label} makes {made[1].key}, and reverts changes to it"
             )
     edits: list[Edit] = []
     notes: dict[str, None] = {}

@@ -107,7 +107,9 @@ def translate(manifests: Sequence[Manifest]) -> tuple[list[Translation], list[No
             taken |= {_identity(m.obj) for m in translations[-1].made}
         except UNTRANSLATABLE as error:
             if not is_running:
-                problem = error if isinstance(error, ValueError) else f"what it makes is malformed: {error!r}"
+                problem = (
+                    error if isinstance(error, ValueError) else f"an object that it creates is malformed: {error!r}"
+                )
                 reason = f"{problem} (by the rules of {operator.name} {operator.version})"
                 not_judged.append(not_translated(manifest, reason))
     return translations, [*not_judged, *_orphans(custom, [m for m, _ in known])]
@@ -263,7 +265,7 @@ def _finished(obj: Obj, resource: Obj) -> Obj:
     obj, wrong = apply_merge_patch(obj, {"metadata": {**mark, **namespace_field(resource)}}), list[str]()
     well_formed(obj, wrong.append)
     if obj["kind"] == "StatefulSet" and not wrong and obj["spec"].get("replicas", 1) < 0:
-        raise TranslationError("its number of replicas is negative")
+        raise TranslationError("its replica count is negative")
     if wrong:
         raise TranslationError(f"{wrong[0]} of the {obj['kind']} {name_of(obj)} that it makes has a wrong type")
     return obj
@@ -292,5 +294,5 @@ def not_translated(manifest: Manifest, reason: str) -> NotJudged:
     namespace = str(manifest.obj["metadata"].get("namespace") or "")
     export = get("sts,deploy,pod,pvc,pdb,svc,cm", n=namespace, o="yaml")
     steps = (quorate("audit", n=namespace), export | quorate("audit").followed_by("-"))
-    title = "Audit what the operator made, in the cluster or in an export; or write a data file (docs/operators.md)"
+    title = "Audit the operator's StatefulSets in the cluster or a dump, or describe the operator in --software-dir"
     return NotJudged(full_name(manifest.obj), manifest.source, reason, Fix(title, steps), "yes")

@@ -44,7 +44,7 @@ AGGREGATED_DISCOVERY = ",".join(
 
 
 ANONYMOUS = (
-    "your request had no credentials that the server knows: log in again, or choose another --context or --kubeconfig"
+    "authentication failed (the request was anonymous): log in again, or choose another --context or --kubeconfig"
 )
 NOT_KUBERNETES = "the response is not from a Kubernetes API server: is it the login page of a proxy, or the wrong port?"
 
@@ -99,7 +99,7 @@ class ClusterClient:
         """Return the server's version of Kubernetes, e.g. "1.35.2". Raises RequestError."""
         found = re.search(rb'"gitVersion":\s*"v(\d+\.\d+\.\d+)', self._request("/version"))
         if found is None:
-            raise RequestError("the server does not name its version")
+            raise RequestError("the server does not report its version")
         return found[1].decode()
 
     def kubelet_summary(self, node: str) -> Any:
@@ -151,7 +151,7 @@ class ClusterClient:
         if self.requests_left <= 0:
             raise RequestError(f"skipped: at most {self.max_requests} requests are made")
         if self._failed >= MAX_FAILED:
-            raise RequestError("skipped: the server did not respond to others")
+            raise RequestError("skipped: earlier requests timed out")
         self.requests += 1
         response = self._response(path, headers, max_bytes)
         if response.status == 200:

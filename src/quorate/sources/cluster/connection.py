@@ -26,7 +26,7 @@ CONNECT_TIMEOUT, READ_TIMEOUT = 5.0, 30.0
 """Seconds to wait for a connection, and for a response."""
 NOT_IN_DUMP = "not in the dump"
 UNAUTHORIZED = (
-    "the server does not accept your credentials (401): they are missing, wrong or expired; log in again, or choose another "
+    "authentication failed (401 Unauthorized): your credentials are missing, wrong or expired; log in again, or choose another "
     "--context or --kubeconfig"
 )
 
@@ -203,22 +203,22 @@ EXPLANATIONS = (
     ("CERTIFICATE_EXPIRED", "your client certificate has expired: fetch a new kubeconfig"),
     ("CERTIFICATE_REQUIRED", "it requires a client certificate, and the kubeconfig has none"),
     ("alert unknown ca", "it does not trust your client certificate: fetch a new kubeconfig"),
-    ("WRONG_VERSION_NUMBER", "it does not speak TLS: does the kubeconfig need http://, or another port?"),
-    ("Name or service not known", "its name cannot be resolved: is the VPN up, and is it the right context?"),
-    ("nodename nor servname", "its name cannot be resolved: is the VPN up, and is it the right context?"),
-    ("Failed to resolve", "its name cannot be resolved: is the VPN up, and is it the right context?"),
+    ("WRONG_VERSION_NUMBER", "TLS handshake failed: does the kubeconfig need http://, or another port?"),
+    ("Name or service not known", "DNS lookup failed: is the VPN up, and is it the right --context?"),
+    ("nodename nor servname", "DNS lookup failed: is the VPN up, and is it the right --context?"),
+    ("Failed to resolve", "DNS lookup failed: is the VPN up, and is it the right --context?"),
     (
         "Proxy URL had",
         "the proxy has no usable address: correct proxy-url or HTTPS_PROXY (http://, https:// or socks5://)",
     ),
     ("Connection refused", "connection refused: is the cluster up, and is it the right --context?"),
-    ("timed out", "it does not respond in time: is the VPN up, and is it the right --context?"),
-    ("unreachable", "it cannot be reached: is the VPN up, and is it the right --context?"),
+    ("timed out", "connection timed out: is the VPN up, and is it the right --context?"),
+    ("unreachable", "network unreachable: is the VPN up, and is it the right --context?"),
     (
         "closed connection without response",
-        "it closes the connection: is it restarting, or does it speak TLS (https://)?",
+        "connection closed by the server: is it restarting, or does it use TLS (https://)?",
     ),
-    ("Connection aborted", "it closes the connection: is it restarting, or does it speak TLS (https://)?"),
+    ("Connection aborted", "connection closed by the server: is it restarting, or does it use TLS (https://)?"),
 )
 """(text of an error, explanation), the more specific first."""
 

@@ -141,9 +141,7 @@ class ExecPlugin:
         mode = settings.text("interactiveMode") or "IfAvailable"
         self._interactive = mode != "Never" and sys.stdin is not None and sys.stdin.isatty()
         if mode == "Always" and not self._interactive:
-            raise user.error(
-                f"its exec plugin {command} asks for input, and there is no terminal: log in by hand first"
-            )
+            raise user.error(f"its exec plugin {command} asks for input, and there is no terminal: log in first")
         spec: Obj = {"interactive": self._interactive}
         if settings.fields.get("provideClusterInfo"):
             spec["cluster"] = _cluster_info(cluster)

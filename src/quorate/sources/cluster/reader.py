@@ -171,7 +171,7 @@ def with_volume_stats(evidence: Evidence, cluster: ClusterClient) -> Evidence:
     stats, unread, refusal = dict(evidence.volume_stats), {}, ""
     for node in nodes_with_claims(evidence):
         if refusal or cluster.requests_left <= 0:
-            unread[node] = refusal or "no requests were left for their nodes; --prometheus URL tells all"
+            unread[node] = refusal or "request limit reached before their nodes were asked; use --prometheus URL"
             continue
         try:
             stats.update(stats_of_summary(cluster.kubelet_summary(node)))

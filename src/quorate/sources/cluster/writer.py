@@ -165,7 +165,7 @@ def _decode(code: int, body: bytes) -> Obj:
     except ValueError:
         content = {}
     if not isinstance(content, dict):
-        raise RequestError("the server's answer is no object")
+        raise RequestError("the server's response is not a JSON object")
     return content
 
 

@@ -75,7 +75,7 @@ def _json_error(error: json.JSONDecodeError, text: str) -> ParseError:
         or "EOF" in message
         or "Unterminated" in message
     ):
-        out = ParseError(f"the JSON ends in the middle, at line {error.lineno}: the file is cut off")
+        out = ParseError(f"unexpected end of JSON at line {error.lineno}: the file is cut off")
         out.is_cut_off = '"items"' in text[:4096]
         return out
     return ParseError(f"not JSON at line {error.lineno}, column {error.colno}: {message}")

@@ -160,7 +160,7 @@ class _Unpacker:
                 try:
                     # zipfile expands a block of the other methods without any limit.
                     if info.compress_type not in (zipfile.ZIP_STORED, zipfile.ZIP_DEFLATED):
-                        raise RuntimeError("only the method deflate is read")
+                        raise RuntimeError("only deflate compression is supported")
                     with archive.open(info) as content:
                         yield self._file(path, self.packed.modified, content)
                 except (*DAMAGED, RuntimeError) as error:  # the last also if it is encrypted

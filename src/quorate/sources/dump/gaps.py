@@ -153,5 +153,5 @@ def partial_pod_lists(objects: Indexer) -> Iterator[UnreadResource]:
             found = len(objects.indexed("pods", "owner", uid_of(obj)))
             if isinstance(total, int) and found < total:
                 name = f"{kind}/{name_of(obj)}"
-                message = f"{found} of the {total} pods of {name} are among the data that was read"
+                message = f"{found} of the {total} pods of {name} are in the dump"
                 yield UnreadResource("pods", namespace_of(obj), message)

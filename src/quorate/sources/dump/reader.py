@@ -37,7 +37,7 @@ NO_OBJECTS = (
     "no file in it holds Kubernetes objects; create one with: "
     "kubectl get all,events,pvc,pv,nodes,pdb,quota -A -o json > dump.json"
 )
-NOT_TOLD = "the text does not tell the state of an object; send the output of"
+NOT_TOLD = "the text does not show the state of an object; send the output of"
 PASTED_LINES = 1000
 """Lines of a pasted log that are read: people choose what they paste, and the error need not be at its end."""
 MIN_WORDS = 4

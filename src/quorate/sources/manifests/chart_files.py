@@ -28,9 +28,9 @@ def within(path: Path, root: Path) -> Path:
     """Return the path without symbolic links. Raises RenderError if that is outside of the root."""
     real = Path(os.path.realpath(path))
     if not real.is_relative_to(os.path.realpath(root)) or ".git" in map(str.lower, real.parts[len(root.parts) :]):
-        raise RenderError(f"{path} leads out of the repository", Fix("Copy the file into the repository"))
+        raise RenderError(f"{path} points outside the repository", Fix("Copy the file into the repository"))
     if os.path.exists(real) and not (real.is_file() or real.is_dir()):
-        raise RenderError(f"{path} is no regular file")
+        raise RenderError(f"{path} is not a regular file")
     return real
 
 

@@ -67,7 +67,7 @@ def read_for_writing(path: Path) -> ManifestFile:
     try:
         status = path.stat()
         if not stat.S_ISREG(status.st_mode):
-            raise ManifestFileError(f"{path} is no regular file")
+            raise ManifestFileError(f"{path} is not a regular file")
         if not (status.st_mode & 0o222 and os.access(path, os.W_OK) and os.access(path.resolve().parent, os.W_OK)):
             raise ManifestFileError(f"{path} or its folder is read-only")
         raw = path.read_bytes()

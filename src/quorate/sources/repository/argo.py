@@ -276,7 +276,7 @@ class _Source:
                 form = "code" if variable.get("code") else "str"
                 arguments += [f"--{option}-{form}={variable['name']}={self._expanded(variable.get('value', ''))}"]
                 if form == "code" and "import" in arguments[-1]:  # it could read any file of the machine
-                    raise RenderError("a variable of Jsonnet imports a file", Fix("Import it in the Jsonnet file"))
+                    raise RenderError("a Jsonnet variable imports a file", Fix("Import it in the Jsonnet file"))
 
         def rendered() -> Rendered:
             yield from read_files(self.repository, (file for file in files if file.suffix != ".jsonnet"))

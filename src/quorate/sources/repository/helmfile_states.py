@@ -121,7 +121,7 @@ class StateReader:
         except RenderError as error:
             yield FailedState(file, error)
         except (AttributeError, KeyError, TypeError, RecursionError, OSError):
-            reason = "it is no valid helmfile: a field has the wrong type, or files include each other"
+            reason = "it is not a valid helmfile: a field has the wrong type, or files include each other"
             yield FailedState(file, RenderError(reason))
 
     def _read(self, state: State, file: Path, given: Obj) -> State:

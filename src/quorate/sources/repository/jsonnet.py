@@ -74,7 +74,7 @@ class Program:
         except RenderError as error:
             self._error = error
         except TimeoutError:
-            self._error = RenderError("its imports cannot be told")
+            self._error = RenderError("its imports cannot be determined")
         self.reads = frozenset(found)
 
     def _imports(self, file: Path) -> Iterator[tuple[Path, bool]]:

@@ -133,7 +133,7 @@ class Overlay:
         if folder in self._kustomizations:
             return
         if len(self._kustomizations) > MAX_FOLDERS or not folder.is_dir():
-            raise FileError(f"{self._repository.shown(folder)} is no folder, or has too many bases")
+            raise FileError(f"{self._repository.shown(folder)} is not a folder, or has too many bases")
         file = kustomization_in(folder)
         self._reads.update([file] if file else ())
         written = self._repository.mapping(file) if file else {"resources": list(self._manifests_below(folder))}

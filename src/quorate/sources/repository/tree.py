@@ -102,7 +102,7 @@ class Repository:
             root = os.path.join(self.root, "")
             if not (path + os.sep).startswith(root) or ".git" in path[len(root) :].lower().split(os.sep):
                 shown = self.shown(Path(os.path.normpath(folder / name)))
-                raise FileError(f"{shown} leads out of the repository", Fix("Move it into the repository"))
+                raise FileError(f"{shown} points outside the repository", Fix("Move it into the repository"))
             self._resolved[folder, name] = Path(path)
         return self._resolved[folder, name]
 
@@ -113,7 +113,7 @@ class Repository:
             if path.stat().st_size > MAX_FILE:
                 raise FileError(f"{self.shown(file)} is larger than {MAX_FILE >> 20} MB", Fix("Split the file"))
             if not path.is_file():
-                raise FileError(f"{self.shown(file)} is no regular file", step)
+                raise FileError(f"{self.shown(file)} is not a regular file", step)
             return read_bytes(path)
         except OSError as error:
             raise FileError(f"{self.shown(file)}: {error.strerror}", step) from None

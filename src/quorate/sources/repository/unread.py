@@ -24,7 +24,7 @@ OTHER_TOOLS = load(Path(__file__).with_suffix(".yaml").read_bytes())
 
 
 def render_elsewhere() -> Fix:
-    return Fix("Render it, and give the output on standard input", (quorate("audit").followed_by("-"),))
+    return Fix("Render it, and pipe the output to quorate audit -", (quorate("audit").followed_by("-"),))
 
 
 def stateful_in(*texts: str) -> Stateful:
@@ -60,7 +60,7 @@ def opaque(name: str, text: str) -> NotJudged | None:
         unlock = Fix("Unlock the repository", (Command(("git-crypt", "unlock")),))
         return absent(name, name, "it is encrypted with git-crypt", unlock)
     if text.startswith("version https://git-lfs"):
-        return absent(name, name, "it is a pointer of Git LFS", Fix("Fetch it", (Command(("git", "lfs", "pull")),)))
+        return absent(name, name, "it is a Git LFS pointer", Fix("Fetch it", (Command(("git", "lfs", "pull")),)))
     if "ENC[" in text and re.search(r"""^\s{0,4}"?kind"?: "?ENC\[""", text, re.MULTILINE):
         return absent(name, name, "it is encrypted with SOPS", decrypt())
     return None
