@@ -111,5 +111,5 @@ def test_a_dump_is_read_only_and_what_it_lacks_is_not_empty() -> None:
     with pytest.raises(RequestError, match="not in the dump"):
         cluster.list("cronjobs.batch")
     with pytest.raises(RequestError, match="cannot be changed"):
-        live_writer(cluster).send(Delete(ObjectRef("pods", "Pod", "prod", "db-2")), "", "", False)
+        live_writer(cluster).send(Delete(ObjectRef("Pod", "prod", "db-2", "pods")), "", "", False)
     assert len(cluster.list("pods", "prod")) == 3
