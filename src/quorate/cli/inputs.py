@@ -256,7 +256,7 @@ def _the_only(environments: list[Evidence]) -> Evidence:
 def _this_command() -> Command:
     """Return the command that runs, such as "quorate alerts slos" or "quorate checklist production"."""
     ctx = click.get_current_context()
-    return Command((*ctx.command_path.split(), *ctx.params.get("list_name", "").split()))
+    return Command((*ctx.command_path.removeprefix("kubectl ").split(), *ctx.params.get("list_name", "").split()))
 
 
 @contextmanager

@@ -21,6 +21,7 @@ from quorate import __version__
 from quorate.cli.parsing import Group, OneOf, flag, option
 from quorate.errors import QuorateError, UsageError
 from quorate.system.memory import collect_seldom
+from quorate.system.program import program_name
 
 GROUPS = {
     "Before a failure": {
@@ -215,7 +216,7 @@ def _run(words: list[str]) -> int:
     if os.name == "nt":  # its shells do not expand patterns
         words = [match for word in words for match in glob(word) or [word]]
     try:
-        with app.make_context("quorate", words) as ctx:
+        with app.make_context(program_name(), words) as ctx:
             app.invoke(ctx)
     except click.exceptions.Exit as end:
         return end.exit_code

@@ -12,6 +12,7 @@ import click
 from click.shell_completion import CompletionItem
 
 from quorate.errors import UsageError
+from quorate.system.program import as_called
 
 Decorator = Callable[[Callable[..., Any]], Callable[..., Any]]
 Candidates = Callable[[dict[str, Any]], Iterable[str]]
@@ -52,7 +53,7 @@ class Command(click.Command):
         sections: dict[str, list[tuple[str, str]]] = {"Options": []}
         for param in self.get_params(ctx):
             if isinstance(param, click.Option) and (record := param.get_help_record(ctx)):
-                sections.setdefault(getattr(param, "section", "Options"), []).append(record)
+                sections.setdefault(getattr(param, "section", "Options"), []).append((record[0], as_called(record[1])))
         for title, records in sections.items():
             with formatter.section(title):
                 formatter.write_dl(records, col_max=26)
@@ -65,7 +66,7 @@ class Command(click.Command):
 
     def format_epilog(self, ctx: click.Context, formatter: click.HelpFormatter) -> None:
         """Lay out examples, which are indented, and paragraphs, which are not."""
-        for line in ("", *re.sub(r"^(\S.*)\n(?=\S)", r"\1 ", self.epilog or "", flags=re.M).splitlines()):
+        for line in ("", *re.sub(r"^(\S.*)\n(?=\S)", r"\1 ", as_called(self.epilog or ""), flags=re.M).splitlines()):
             formatter.write(textwrap.indent("\n".join(_wrap(line, formatter.width - 2)), "  ") + "\n")
 
 

@@ -9,6 +9,7 @@ from dataclasses import dataclass, field
 from typing import Any, Literal, TypeAlias
 
 from quorate.model.redaction import sanitize, sanitize_code
+from quorate.system.program import as_called
 
 Style = Literal["", "strong", "dim", "code", "good", "warning", "bad", "info"]
 Fold = Literal["", "open", "closed"]
@@ -68,7 +69,7 @@ class Code:
 
     @property
     def lines(self) -> list[str]:
-        return sanitize_code(self.text.rstrip("\n"), is_command=self.language == "sh").split("\n")
+        return sanitize_code(as_called(self.text.rstrip("\n")), is_command=self.language == "sh").split("\n")
 
 
 @dataclass(frozen=True, slots=True)
@@ -186,7 +187,7 @@ def plain(text: Text) -> str:
 
 def _one_line(text: str) -> str:
     """A line break could forge a line of the report."""
-    lines = sanitize(text).replace("\t", " ").split("\n")
+    lines = as_called(sanitize(text)).replace("\t", " ").split("\n")
     return lines[0] if len(lines) == 1 else " ".join(filter(None, map(str.strip, lines)))
 
 

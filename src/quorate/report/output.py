@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING, Any, TextIO
 from quorate.model.redaction import printable, redact, sanitize
 from quorate.report import terminal
 from quorate.report.document import Block, Document, Paragraph, Span, Style
+from quorate.system.program import as_called
 
 if TYPE_CHECKING:
     from rich.console import Console
@@ -25,7 +26,7 @@ def echo(text: str = "", *, err: bool = False, end: str = "\n", style: Style = "
 
     `redact` False is for text that has no untrusted part and must stay exact: a generated rule file, the login URL of the page.
     """
-    _write([[Span(sanitize(text) if redact else printable(text), style)]], err, end)
+    _write([[Span(as_called(sanitize(text)) if redact else printable(text), style)]], err, end)
 
 
 def warn(*warnings: str) -> None:
@@ -187,7 +188,7 @@ class LossyOutput:
 
     def __call__(self, line: str, *, redact: bool = True) -> None:
         """`redact`: as for `echo`."""
-        line = sanitize(line) if redact else printable(line)
+        line = as_called(sanitize(line)) if redact else printable(line)
         text = f"({self._dropped} lines could not be written)\n" * bool(self._dropped) + f"{line}\n"
         try:
             for start in range(0, len(text), self.PIECE):
