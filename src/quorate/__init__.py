@@ -1,3 +1,3 @@
-"""Run, rehearse, diagnose and repair stateful workloads on Kubernetes."""
+"""Audit, rehearse, diagnose and safely change stateful workloads on Kubernetes."""
 
-__version__ = "0.2.0"
+from quorate.version import __version__ as __version__

@@ -1,6 +1,7 @@
 """The program `quorate`, also as `python -m quorate`."""
 
 import signal
+import sys
 from importlib import import_module
 
 
@@ -23,6 +24,15 @@ def main() -> None:
     finally:
         if handler is signal.default_int_handler:
             signal.signal(signal.SIGINT, signal.SIG_DFL)
+
+
+def complete() -> None:
+    """Print the completions of `kubectl quorate`. kubectl runs this as kubectl_complete-quorate."""
+    from quorate.cli.completion import for_kubectl
+    from quorate.cli.main import app
+    from quorate.report.output import echo
+
+    echo(for_kubectl(app, sys.argv[1:]), redact=False)
 
 
 if __name__ == "__main__":

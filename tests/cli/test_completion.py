@@ -4,6 +4,8 @@ import os
 import shlex
 import shutil
 import subprocess
+import sys
+import tomllib
 from collections.abc import Callable, Iterator
 from pathlib import Path
 
@@ -143,3 +145,24 @@ def test_an_unknown_shell(capsys: pytest.CaptureFixture[str]) -> None:
     with pytest.raises(SystemExit) as ended:
         main(["--completion", "tcsh"])
     assert (ended.value.code, capsys.readouterr().err) == (2, "quorate: no such shell: tcsh (bash, zsh, fish)\n")
+
+
+@pytest.mark.kubectl
+@pytest.mark.skipif(shutil.which("kubectl") is None, reason="needs kubectl")
+@pytest.mark.parametrize(
+    ("words", "lines"),
+    [
+        (["diagnose", "statef"], ["statefulset/", ":6"]),
+        (["audit", "./"], [":0"]),
+        (["--completion", "z"], ["zsh", ":4"]),
+    ],
+)
+def test_kubectl_completes_the_plugin(words: list[str], lines: list[str], tmp_path: Path) -> None:
+    """Cobra's directives: 2 adds no space, and 4 offers no files."""
+    scripts = tomllib.loads((Path(__file__).parents[2] / "pyproject.toml").read_text())["project"]["scripts"]
+    for name, entry in scripts.items():
+        (tmp_path / name).write_text(f"#!{sys.executable}\nimport pkgutil\npkgutil.resolve_name({entry!r})()\n")
+        (tmp_path / name).chmod(0o755)
+    env = {**os.environ, "PATH": f"{tmp_path}{os.pathsep}{os.environ['PATH']}"}
+    done = subprocess.run(["kubectl", "__complete", "quorate", *words], capture_output=True, text=True, env=env)
+    assert done.stdout.splitlines() == lines, done.stderr

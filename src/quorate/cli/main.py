@@ -17,11 +17,11 @@ from typing import Any, NoReturn, TextIO, cast
 import click
 from click.shell_completion import CompletionItem, shell_complete
 
-from quorate import __version__
 from quorate.cli.parsing import Group, OneOf, flag, option
 from quorate.errors import QuorateError, UsageError
 from quorate.system.memory import collect_seldom
 from quorate.system.program import program_name
+from quorate.version import __version__
 
 GROUPS = {
     "Before a failure": {

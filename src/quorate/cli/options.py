@@ -7,7 +7,7 @@ import sys
 from collections.abc import Callable, Iterable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
-from functools import cached_property, partial, wraps
+from functools import cached_property, wraps
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -260,15 +260,9 @@ def software_option(function: Callable[..., Any]) -> Callable[..., Any]:
     def call(software_dir: Sequence[Path], **given: Any) -> Any:
         if not software_dir:
             return function(**given)
-        from quorate.software import entry, operator_entry
-        from quorate.sources.software_dir import read, read_operators
-        from quorate.system.parallel import around_tasks
+        from quorate.sources.software_dir import using
 
-        with (
-            entry.adding(read(software_dir)),
-            operator_entry.adding(read_operators(software_dir)),
-            around_tasks(partial(entry.call_with, entry.added())),
-        ):
+        with using(software_dir):
             return function(**given)
 
     return call

@@ -10,7 +10,6 @@ from typing import TYPE_CHECKING
 
 import click
 
-from quorate import __version__
 from quorate.cli.inputs import RehearsalInput, rehearsal_input
 from quorate.cli.options import jobs_options, output_option, software_option
 from quorate.cli.parsing import ARGUMENTS, PATH, command, gathered, option, refuse_if, repeatable
@@ -18,6 +17,7 @@ from quorate.cli.rehearse import QUANTITY, REPLICAS, SETTING, drill_names, judgi
 from quorate.errors import UsageError
 from quorate.model.command import Syntax, quorate
 from quorate.report.output import echo, progress_bar, warn
+from quorate.version import __version__
 
 if TYPE_CHECKING:
     from quorate.rehearse.sweep.report import SweepReport

@@ -46,6 +46,7 @@ class Input:
     selector     a label selector for the workloads, as of kubectl
     patterns     of the applications and environments of a repository that are read
     everywhere   all namespaces of a cluster
+    root         a folder, with links resolved, that no reference in the manifests may leave; "": their repository
     """
 
     paths: tuple[str, ...] = ()
@@ -68,6 +69,7 @@ class Input:
     kubernetes_version: str = ""
     prometheus: str | None = None
     alertmanager: str | None = None
+    root: str = ""
 
     @classmethod
     def of(cls, words: Sequence[str | Path] = (), *, prefer_paths: bool = True, **fields: Any) -> Input:
@@ -319,7 +321,7 @@ class Input:
         from quorate.model.manifests import RenderOptions
 
         folders = tuple(str(Path(folder).resolve()) for folder in self.charts_dir)
-        return RenderOptions(self.offline, folders, self.allow_exec, self._version)
+        return RenderOptions(self.offline, folders, self.allow_exec, self._version, self.root)
 
     @property
     def roots(self) -> list[Path]:

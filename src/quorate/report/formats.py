@@ -5,10 +5,10 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from quorate import __version__
 from quorate.report import data, output, terminal
 from quorate.report.document import Code, Document, Section
 from quorate.system.files import OutputFile
+from quorate.version import __version__
 
 if TYPE_CHECKING:
     from quorate.model.finding import Finding

@@ -8,13 +8,13 @@ from os.path import normpath
 from pathlib import PurePath
 from urllib.parse import quote
 
-from quorate import __version__
 from quorate.kube import Obj
 from quorate.model.finding import Finding, Severity
 from quorate.model.fix import ObjectRef
 from quorate.model.manifests import split_place
 from quorate.model.redaction import redact
 from quorate.report.markdown import escape
+from quorate.version import __version__
 
 SCHEMA = "https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json"
 MAX_DESCRIPTION = 1024

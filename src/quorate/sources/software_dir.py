@@ -2,7 +2,9 @@
 
 import os
 import re
-from collections.abc import Collection, Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator, Sequence
+from contextlib import contextmanager
+from functools import partial
 from pathlib import Path
 from typing import Any, get_args, get_origin
 
@@ -10,14 +12,26 @@ from msgspec import Struct, structs
 
 from quorate.errors import ConfigError
 from quorate.kube.config import Field, document
-from quorate.software import entry
+from quorate.software import entry, operator_entry
 from quorate.software.entry import Entry, Software
 from quorate.software.operator_entry import Operator, check_expressions, whole_documents
 from quorate.software.recognition import SettingError, number_of
+from quorate.system.parallel import around_tasks
 
 OPERATORS = "operators"
 MAX_NUMBER = 10**9
 """Of seconds, settings and factors. More is a mistake, and overflows the simulated clock."""
+
+
+@contextmanager
+def using(folders: Sequence[Path]) -> Iterator[None]:
+    """Use their entries and operators meanwhile, also in worker processes. Raises ConfigError."""
+    with (
+        entry.adding(read(folders)),
+        operator_entry.adding(read_operators(folders)),
+        around_tasks(partial(entry.call_with, entry.added())),
+    ):
+        yield
 
 
 def read(folders: Iterable[Path]) -> tuple[Software, ...]:

@@ -4,9 +4,9 @@ from collections.abc import Callable, Iterator, Sequence
 from pkgutil import resolve_name
 from typing import Any, TypeVar
 
-from quorate import __version__
 from quorate.errors import QuorateError
 from quorate.system.parallel import WorkerError, for_worker, in_order
+from quorate.version import __version__
 
 T = TypeVar("T")
 R = TypeVar("R")

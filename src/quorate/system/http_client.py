@@ -10,7 +10,7 @@ from urllib.parse import unquote, urlsplit
 
 import orjson
 
-from quorate import __version__
+from quorate.version import __version__
 
 if TYPE_CHECKING:
     import urllib3

@@ -8,7 +8,6 @@ from typing import Any
 
 import orjson
 
-from quorate import __version__
 from quorate.kube import Obj
 from quorate.kube.errors import StatusError, not_found
 from quorate.kube.objects import metadata_of
@@ -40,6 +39,7 @@ from quorate.simulator.apiserver.subresources.reviews import reviewed
 from quorate.simulator.apiserver.subresources.streams import LogRequest, ReadLog, ReadPage, read_log
 from quorate.simulator.apiserver.warnings import DEPRECATION_WARNINGS
 from quorate.simulator.apiserver.watching import Watcher, WatchRequest
+from quorate.version import __version__
 
 # Non-resource paths: health, version, discovery, OpenAPI.
 

@@ -9,12 +9,12 @@ from typing import Any
 
 import orjson
 
-from quorate import __version__
 from quorate.errors import QuorateError
 from quorate.simulator.apiserver.store import Store
 from quorate.simulator.world import World, create_world
 from quorate.simulator.world_config import WorldConfig
 from quorate.system.files import replace_file
+from quorate.version import __version__
 
 # The file format of a world snapshot: a line with the format's version, then gzipped JSON lines: a header and every object.
 #

@@ -83,7 +83,7 @@ def files_in(path: Path) -> Iterator[DumpFile]:
     name = "<stdin>" if str(path) == "-" else str(path)
     try:
         if path.is_dir() and str(path) != "-":
-            yield from (_on_disk(file) for file in sorted(path.rglob("*")) if file.is_file())
+            yield from (_in_folder(file, path) for file in sorted(path.rglob("*")) if file.is_file())
         elif path.is_file() and str(path) != "-":
             with path.open("rb") as stream:
                 yield from _Unpacker(_on_disk(path)).files(stream)
@@ -96,6 +96,12 @@ def files_in(path: Path) -> Iterator[DumpFile]:
         raise DumpError(f"{name}: the archive is damaged or cut off: {error}") from None
     except OSError as error:
         raise DumpError(f"{name}: {error.strerror or error}") from None
+
+
+def _in_folder(file: Path, folder: Path) -> DumpFile:
+    if file.is_symlink() and not file.resolve().is_relative_to(folder.resolve()):
+        return DumpFile(str(file), 0.0, 0, partial(_refuse, "it is a link out of the dump"))
+    return _on_disk(file)
 
 
 def _on_disk(path: Path) -> DumpFile:
@@ -114,7 +120,7 @@ def _end_of(data: bytes, size: int) -> bytes:
 
 
 def _refuse(message: str, size: int) -> bytes:
-    raise OSError(f"cannot be unpacked: {message}")
+    raise OSError(message)
 
 
 class _BlockReader(io.BufferedReader):
@@ -164,7 +170,9 @@ class _Unpacker:
                     with archive.open(info) as content:
                         yield self._file(path, self.packed.modified, content)
                 except (*DAMAGED, RuntimeError) as error:  # the last also if it is encrypted
-                    yield DumpFile(path, self.packed.modified, info.file_size, partial(_refuse, str(error)))
+                    yield DumpFile(
+                        path, self.packed.modified, info.file_size, partial(_refuse, f"cannot be unpacked: {error}")
+                    )
 
     def _tar(self, stream: IO[bytes]) -> Iterator[DumpFile]:
         with tarfile.open(fileobj=stream, mode="r:") as archive:

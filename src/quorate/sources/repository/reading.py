@@ -59,6 +59,8 @@ class Reading:
         on_progress: Callable[[str], None],
     ) -> None:
         root = root_of([Path(path).resolve() for path in paths if path != "-"] or [Path.cwd()])
+        if options.root and not root.is_relative_to(options.root):
+            root = Path(options.root)
         scope, absolute = [Path(folder).resolve() for folder in folders], any(map(os.path.isabs, paths))
         self._repository = Repository(root, scope, replace(options, root=str(root)), namespace, absolute=absolute)
         self._source, self._on_progress = source, on_progress
