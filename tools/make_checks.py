@@ -32,8 +32,8 @@ def _section(check: Check, causes: set[str]) -> Iterator[str]:
     examples = sorted((ROOT / "examples" / "audit" / check.id).iterdir())
     yield f"## {check.id}\n\n{check.description}\n"
     yield f"- **Reads:** {check.reads}.\n- **Proof:** {check.proof}.\n- **Fix:** {check.fix}."
-    if check.silent:
-        yield f"- **Silent for:** {check.silent}."
+    if check.not_reported:
+        yield f"- **Not reported:** {check.not_reported}."
     yield f"- **Examples:** {', '.join(f'[{e.name}](../{e.relative_to(ROOT)})' for e in examples)}."
     if check.id in causes:
         yield "- When it has happened, `quorate diagnose` names it by the same id: [causes.md](causes.md)."
@@ -42,7 +42,7 @@ def _section(check: Check, causes: set[str]) -> Iterator[str]:
 
 def page() -> str:
     checks = sorted(load(), key=lambda check: (SEVERITIES.index(check.severity), check.id))
-    rows = (f"| [{c.id}](#{c.id}) | {c.title} | {c.severity} | {_input(c)} | {' '.join(c.sources)} |" for c in checks)
+    rows = (f"| [{c.id}](#{c.id}) | {c.title} | {c.severity} | {_input(c)} |" for c in checks)
     causes = {cause.id for cause in load_causes()}
     sections = (line for check in load() for line in _section(check, causes))
     head = "| check | what is wrong | at worst | input | from |\n| --- | --- | --- | --- | --- |"

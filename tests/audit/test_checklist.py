@@ -40,7 +40,7 @@ ETCD = str(Path(__file__).parents[2] / "examples" / "etcd.yaml")
 
 def without_findings(id: str, given: Evidence) -> ChecklistItem:
     """The item if no check has found anything."""
-    return tick("", [ITEMS[id]], given, AuditResult(given.kind, "", ()), WorldSimulator()).items[0]
+    return evaluate("", [ITEMS[id]], given, AuditResult(given.kind, "", ()), WorldSimulator()).items[0]
 
 
 def item(checklist: Checklist, id: str) -> ChecklistItem:
@@ -70,27 +70,27 @@ STATES = [
     ("p1", volumes(), "done"),
     ("p1", [], "not done"),
     ("p2", [*grown(), GROWS, snapshot_class(), SNAPSHOT], "done"),
-    ("p2", [*volumes(), GROWS, snapshot_class(), SNAPSHOT], "needs a person"),
-    ("p2", [*grown(), GROWS, snapshot_class()], "needs a person"),
+    ("p2", [*volumes(), GROWS, snapshot_class(), SNAPSHOT], "check manually"),
+    ("p2", [*grown(), GROWS, snapshot_class()], "check manually"),
     ("p2", [*grown(), GROWS], "not done"),
     ("p3", member(True), "done"),
     ("p3", member(False), "not done"),
     ("p3", [], "not done"),
-    ("p4", [prometheus_rule(alert())], "needs a person"),
+    ("p4", [prometheus_rule(alert())], "check manually"),
     ("p5", [DUMP, drilled("restorable", DAY)], "done"),
     ("p5", [DUMP, drilled("restorable", 40 * DAY)], "not done"),
     ("p5", [DUMP, drilled("failed", DAY)], "not done"),
-    ("p5", [DUMP, drilled("starts", DAY)], "needs a person"),
-    ("p5", [DUMP], "needs a person"),
+    ("p5", [DUMP, drilled("starts", DAY)], "check manually"),
+    ("p5", [DUMP], "check manually"),
     ("p5", [SNAPSHOT], "not done"),
-    ("p5", [SNAPSHOT, drilled("restorable", DAY)], "needs a person"),
-    ("r1", [], "does not apply"),
+    ("p5", [SNAPSHOT, drilled("restorable", DAY)], "check manually"),
+    ("r1", [], "not applicable"),
     ("r2", volumes(reclaim="Retain"), "done"),
-    ("r2", volumes(), "needs a person"),
-    ("r2", [], "could not tell"),
-    ("r3", [], "does not apply"),
-    ("r4", [], "could not tell"),
-    ("r5", [prometheus_rule(alert(runbook_url="https://wiki.example.org"))], "needs a person"),
+    ("r2", volumes(), "check manually"),
+    ("r2", [], "unknown"),
+    ("r3", [], "not applicable"),
+    ("r4", [], "unknown"),
+    ("r5", [prometheus_rule(alert(runbook_url="https://wiki.example.org"))], "check manually"),
     ("r5", [prometheus_rule(alert())], "not done"),
 ]
 
@@ -104,7 +104,7 @@ def test_the_evidence_of_an_item(id: str, objects: list[Obj], state: str) -> Non
 def test_nothing_is_ticked_because_nothing_was_found(id: str) -> None:
     blind = Evidence(collect([database("etcd:3", 3)]), NOW, read=frozenset(), kind="dump")
     for given in (blind, manifests([database("etcd:3", 3)])):
-        assert without_findings(id, given).state in ("not done", "could not tell", "needs a person")
+        assert without_findings(id, given).state in ("not done", "unknown", "check manually")
 
 
 def test_each_item_has_checks() -> None:
@@ -131,7 +131,7 @@ def test_a_finding_is_not_done_and_an_ignored_one_is_no_tick() -> None:
     assert "- [x] **StorageClass validated**: done\n" in checklist_formats(report).render("markdown")
     objects[0]["metadata"]["annotations"] = {"audit.quorate.dev/ignore.backup-missing": "test data"}
     checklist = fill_in("pre-production", cluster(objects, NOW), Configuration())
-    assert item(checklist, "p5").state == "does not apply" and checklist.exit_code == 2
+    assert item(checklist, "p5").state == "not applicable" and checklist.exit_code == 2
 
 
 def test_an_incident_names_ordinals_events_quorum_and_what_to_do() -> None:
@@ -141,11 +141,11 @@ def test_an_incident_names_ordinals_events_quorum_and_what_to_do() -> None:
     def checklist() -> Checklist:
         return fill_in("incident", world.evidence(), Configuration())
 
-    assert checklist().exit_code == 0 and item(checklist(), "i5").state == "does not apply"
+    assert checklist().exit_code == 0 and item(checklist(), "i5").state == "not applicable"
     world.annotate_template("statefulsets.apps", name, fault="CrashLoopBackOff")
     world.run(5 * MINUTE)
     found = checklist()
-    assert [i.state for i in found.items] == ["done", "done", "done", "needs a person", "needs a person"]
+    assert [i.state for i in found.items] == ["done", "done", "done", "check manually", "check manually"]
     assert f"affected: {name}-2" in found.items[0].entries[0].text and "BackOff" in found.items[1].entries[0].text
     assert found.exit_code == 1 and found.items[4].entries[0].commands
 
@@ -163,7 +163,7 @@ def test_the_command(capsys: pytest.CaptureFixture[str]) -> None:
     with pytest.raises(SystemExit, match="2"):
         main(["checklist", "production", ETCD, "-o", "json"])
     states = [i["state"] for i in json.loads(capsys.readouterr().out)["items"]]
-    assert states == ["done", "could not tell", "done", "could not tell", "could not tell"]
+    assert states == ["done", "unknown", "done", "unknown", "unknown"]
     with pytest.raises(SystemExit, match="2"):
         main(["checklist", "incident", ETCD])
     assert "manifests show no incident" in capsys.readouterr().err

@@ -1,4 +1,4 @@
-"""Which applications have the same description, and that it behaves as they do."""
+"""Which applications have the same normalized, and that it behaves as they do."""
 
 import base64
 import random
@@ -9,8 +9,8 @@ from pathlib import Path
 import pytest
 from scenarios.random_sets import application
 
-from quorate.audit.description import KINDS, Describer, stays_in_one_zone
-from quorate.audit.simulations import DESCRIBED_STEPS, CachingSimulator, WorldSimulator
+from quorate.audit.description import KINDS, Normalizer, stays_in_one_zone
+from quorate.audit.simulations import NORMALIZABLE_STEPS, CachingSimulator, WorldSimulator
 from quorate.checks.trial import built_in_drill
 from quorate.drills.errors import RehearsalError
 from quorate.drills.steps import definitions
@@ -62,8 +62,8 @@ def release(
 
 
 def described(objects: list[Obj]) -> tuple[Obj, ...] | None:
-    description = Describer().describe(objects)
-    return description and description.objects
+    normalized = Normalizer().normalize(objects)
+    return normalized and normalized.objects
 
 
 def requests(**amounts: str) -> Change:
@@ -179,8 +179,8 @@ def test_a_readiness_probe_stays_if_something_waits_for_it(
         obj["spec"]["podManagementPolicy"] = policy
         container["readinessProbe"] = {"tcpSocket": {"port": 2181}, "initialDelaySeconds": delay}
 
-    description = Describer().describe(release(change=probed))
-    assert description is not None and ("readinessProbe" in str(description.for_steps(steps)[-1])) == is_kept
+    normalized = Normalizer().normalize(release(change=probed))
+    assert normalized is not None and ("readinessProbe" in str(normalized.for_steps(steps)[-1])) == is_kept
 
 
 def test_only_pods_with_zonal_volumes_and_no_other_rule_stay_in_one_zone() -> None:
@@ -194,7 +194,7 @@ def test_only_pods_with_zonal_volumes_and_no_other_rule_stay_in_one_zone() -> No
 
 
 def test_the_steps_of_descriptions_exist() -> None:
-    assert definitions().keys() > DESCRIBED_STEPS
+    assert definitions().keys() > NORMALIZABLE_STEPS
 
 
 def example(name: str) -> list[Obj]:
@@ -211,7 +211,7 @@ APPLICATIONS = [
 
 @pytest.mark.parametrize("number", range(len(APPLICATIONS)))
 def test_a_description_has_the_outcomes_of_its_application(number: int, monkeypatch: pytest.MonkeyPatch) -> None:
-    """Names only seed the random numbers of a group. And no simulation asks the configuration what a description has not kept."""
+    """Names only seed the random numbers of a group. And no simulation asks the configuration what a normalized has not kept."""
     stream, find, patterns = RandomStreams.stream, Configuration.find, set()
     monkeypatch.setattr(RandomStreams, "stream", lambda self, name: stream(self, re.sub("^group/.*", "group", name)))
     objects, exact, caching = APPLICATIONS[number], WorldSimulator(), CachingSimulator()

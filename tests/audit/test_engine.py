@@ -103,7 +103,7 @@ def test_a_check_that_fails_could_not_tell() -> None:
         yield from (w.obj["no such field"] for w in scope.workloads)
 
     result = audit(manifests([etcd("db")]), [replace(CHECK, function=detect)], WorldSimulator)
-    assert result.status(CHECK.id) == "could not tell" and result.exit_code("error") == 2
+    assert result.status(CHECK.id) == "unknown" and result.exit_code("error") == 2
     assert [entry.name for entry in result.not_judged] == ["StatefulSet/default/db"] and not result.judged
 
 

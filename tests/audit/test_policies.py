@@ -85,7 +85,7 @@ def found_in_one_object(check: str) -> list[Obj]:
 @pytest.mark.parametrize("check", policies.load())
 def test_a_policy_finds_the_example_of_its_check_and_lets_the_other_pass(api: Api, check: str) -> None:
     assert check in warned(api, found_in_one_object(check))
-    assert check not in warned(api, example(check, "silent"))
+    assert check not in warned(api, example(check, "clean"))
     policy = api("GET", f"/apis/admissionregistration.k8s.io/v1/validatingadmissionpolicies/quorate-{check}")
     assert policy["status"]["typeChecking"] == {}
     assert f"| `{check}` |" in (Path(__file__).parents[2] / "docs" / "audit-policies.md").read_text()
@@ -160,7 +160,7 @@ def test_a_set_that_has_the_mistake_can_be_scaled_and_changed(api: Api) -> None:
 
 
 def test_an_update_that_makes_the_mistake_passes_only_as_a_repair(api: Api, monkeypatch: pytest.MonkeyPatch) -> None:
-    spread = apply_merge_patch(example("spread-missing", "silent")[0], {"metadata": {"name": "new"}})
+    spread = apply_merge_patch(example("spread-missing", "clean")[0], {"metadata": {"name": "new"}})
     path, undo = f"{path_of(spread, 'prod')}/new", {"spec": {"template": {"spec": {"affinity": None}}}}
     monkeypatch.setattr(type(api.world), "settle", lambda world: None)  # no controller overwrites the status
     assert api("POST", path_of(spread, "prod"), spread)["_code"] == 201

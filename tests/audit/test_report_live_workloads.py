@@ -8,7 +8,7 @@ from tests.audit.auditing import cluster
 from tests.audit.results import budget, finding, result, stateful_set
 from tests.checks.test_placement import SPREAD, TOGETHER, apart, detected, members, nodes, running
 
-from quorate.audit.engine import Suspicion, _judged
+from quorate.audit.engine import Candidate, _judged
 from quorate.audit.report import Report, as_text, writers_of
 from quorate.checks.scope import scopes_of
 from quorate.kube import Obj
@@ -23,7 +23,7 @@ CNPG = {"apiVersion": "postgresql.cnpg.io/v1", "kind": "Cluster", "name": "etcd"
 def printed_fix(objects: list[Obj], check: str = SPREAD) -> str:
     given = cluster(objects)
     (suspected,) = detected(given, check)
-    found = _judged(Suspicion(suspected, scopes_of(given)[0]), Simulated("it stops"))
+    found = _judged(Candidate(suspected, scopes_of(given)[0]), Simulated("it stops"))
     assert found is not None
     return as_text(found, Report(result(found, kind="cluster"), writers=writers_of([found], given)))
 

@@ -34,7 +34,7 @@ def detected(check: str, *objects: Obj) -> list[Finding]:
 
 
 def blog() -> tuple[Obj, Obj]:
-    claim, web = example("set-as-deployment", "silent")
+    claim, web = example("set-as-deployment", "clean")
     del web["spec"]["strategy"]
     web["spec"]["template"]["spec"]["containers"][0] |= {"image": "ghost:6", "ports": [{"containerPort": 2368}]}
     return claim, web

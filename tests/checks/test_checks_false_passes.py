@@ -1,4 +1,4 @@
-"""Manifests whose mistakes are easily passed over: each gives a finding, or "could not tell"."""
+"""Manifests whose mistakes are easily passed over: each gives a finding, or "unknown"."""
 
 from pathlib import Path
 from typing import Any

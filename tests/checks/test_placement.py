@@ -8,7 +8,7 @@ import pytest
 from scenarios.cluster import NAMESPACE, ScenarioCluster
 from tests.audit.auditing import audited, cluster, commands, example, example_file, input_of_file, manifests
 
-from quorate.checks.placement.members import bare_node
+from quorate.checks.placement.members import empty_node
 from quorate.checks.placement.rules import CONSTRAINTS, PREFERRED, REQUIRED
 from quorate.checks.registry import check_named
 from quorate.checks.scope import scopes_of
@@ -50,7 +50,7 @@ def spread(key: str = ZONE, app: str = "etcd", **fields: Any) -> Obj:
 def nodes(zones: str, reserved: int = 0) -> list[Obj]:
     """A node for each letter, in the zone of that name. The last `reserved` ones have a taint."""
     return [
-        bare_node(f"n{i}", {HOSTNAME: f"n{i}", ZONE: zone}, RESERVED if i >= len(zones) - reserved else ())
+        empty_node(f"n{i}", {HOSTNAME: f"n{i}", ZONE: zone}, RESERVED if i >= len(zones) - reserved else ())
         for i, zone in enumerate(zones)
     ]
 

@@ -164,7 +164,7 @@ def test_a_short_startup_probe_is_prolonged_and_sidecars_do_not_count() -> None:
 
 
 @pytest.mark.parametrize(
-    ("last", "is_told", "is_ready", "is_found"),
+    ("last", "is_stated", "is_ready", "is_found"),
     [
         (ended(143, 25), False, True, True),
         (ended(0, 25, "Completed"), True, True, True),
@@ -174,9 +174,9 @@ def test_a_short_startup_probe_is_prolonged_and_sidecars_do_not_count() -> None:
         (ended(143, 25), True, False, False),  # the probe has never passed: no matter of time
     ],
 )
-def test_a_start_that_the_probe_has_cut_short(last: Obj, is_told: bool, is_ready: bool, is_found: bool) -> None:
+def test_a_start_that_the_probe_has_cut_short(last: Obj, is_stated: bool, is_ready: bool, is_found: bool) -> None:
     objects = running(variant(LIVENESS, notes={}), {"lastState": last}, is_ready)
-    objects += [killing("pod", "Container db failed liveness probe, will be restarted", 24)] * is_told
+    objects += [killing("pod", "Container db failed liveness probe, will be restarted", 24)] * is_stated
     assert bool(detected(LIVENESS, cluster(objects, EPOCH + HOUR))) == is_found
 
 

@@ -27,7 +27,7 @@ def test_its_example_is_found_with_a_proof_and_the_played_fix_ends_it(check: Che
 
 @CHECKS
 def test_its_other_example_passes(check: Check) -> None:
-    result = audited(input_of_file(example_file(check.id, "silent")), check.id)
+    result = audited(input_of_file(example_file(check.id, "clean")), check.id)
     assert result.status(check.id) == "passed"
 
 

@@ -94,7 +94,7 @@ def test_the_partition_counts_from_the_first_ordinal() -> None:
 
 @pytest.mark.parametrize("partition", [1, 3])
 def test_a_partition_in_a_manifest_is_played(partition: int) -> None:
-    (obj,) = example(PARTITION, "silent")
+    (obj,) = example(PARTITION, "clean")
     obj["spec"]["updateStrategy"]["rollingUpdate"]["partition"] = partition
     (finding,) = audited(manifests([obj]), PARTITION).findings
     assert (finding.severity, finding.proof.before, finding.has_simulated_fix) == ("note", f"{partition} old", True)

@@ -31,7 +31,7 @@ def audit(tmp_path: Path, capsys: pytest.CaptureFixture[str], monkeypatch: pytes
     monkeypatch.chdir(tmp_path)
     for name in ("COLUMNS", "FORCE_COLOR"):
         monkeypatch.delenv(name, raising=False)
-    monkeypatch.setattr(engine, "play_all", lambda found, *_: {s.finding.key: Simulated("harm") for s in found})
+    monkeypatch.setattr(engine, "simulate_all", lambda found, *_: {s.finding.key: Simulated("harm") for s in found})
     Path(".git").mkdir()
     write("k8s/db.yaml", stateful_set())
 

@@ -1,4 +1,4 @@
-# Since Kubernetes 1.25 a budget is policy/v1.
+# Since Kubernetes 1.25 a PDB is policy/v1.
 apiVersion: apps/v1
 kind: StatefulSet
 metadata: {name: etcd}

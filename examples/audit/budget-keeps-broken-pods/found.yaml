@@ -1,4 +1,4 @@
-# If one of two members is broken, the other is not ready either, and the budget lets neither go.
+# If one of two members is broken, the other is not ready either, and the PDB lets neither go.
 apiVersion: apps/v1
 kind: StatefulSet
 metadata: {name: etcd}

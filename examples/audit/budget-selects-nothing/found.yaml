@@ -1,4 +1,4 @@
-# The label of the budget is misspelt.
+# The label of the PDB is misspelt.
 apiVersion: apps/v1
 kind: StatefulSet
 metadata: {name: etcd}

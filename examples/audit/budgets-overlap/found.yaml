@@ -1,4 +1,4 @@
-# The budget for the whole namespace also selects the members, which have one of their own.
+# The PDB for the whole namespace also selects the members, which have one of their own.
 apiVersion: apps/v1
 kind: StatefulSet
 metadata: {name: etcd}

@@ -1,4 +1,4 @@
-# The set was scaled from two members to one a month ago, and the second claim is still there.
+# The StatefulSet was scaled from two members to one a month ago, and the second PVC is still there.
 apiVersion: v1
 kind: List
 items:

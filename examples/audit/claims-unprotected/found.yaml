@@ -1,4 +1,4 @@
-# The nightly cleanup may delete any claim, also those of running members.
+# The nightly cleanup may delete any PVC, also those of running members.
 apiVersion: apps/v1
 kind: StatefulSet
 metadata: {name: etcd}

@@ -1,4 +1,4 @@
-# The class of the database's disk lacks allowVolumeExpansion.
+# The StorageClass of the database's disk lacks allowVolumeExpansion.
 apiVersion: apps/v1
 kind: StatefulSet
 metadata: {name: db}

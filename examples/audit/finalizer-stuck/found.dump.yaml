@@ -1,4 +1,4 @@
-# A claim was deleted two days ago, and the controller of its finalizer is scaled to 0.
+# A PVC was deleted two days ago, and the controller of its finalizer is scaled to 0.
 apiVersion: v1
 kind: List
 items:

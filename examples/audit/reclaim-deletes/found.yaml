@@ -1,4 +1,4 @@
-# The class names no reclaim policy, which means Delete, and nothing backs the database up.
+# The StorageClass names no rePVC policy, which means Delete, and nothing backs the database up.
 apiVersion: apps/v1
 kind: StatefulSet
 metadata: {name: db}

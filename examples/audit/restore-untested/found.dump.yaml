@@ -1,4 +1,4 @@
-# There is a VolumeSnapshot of last night, but the last restore drill was in March.
+# There is a VolumeSnapshot of last night, but the last restore test was in March.
 apiVersion: v1
 kind: List
 items:

@@ -1,4 +1,4 @@
-# Each member has data of its own, and scaling down deletes the claim of the last one.
+# Each member has data of its own, and scaling down deletes the PVC of the last one.
 apiVersion: apps/v1
 kind: StatefulSet
 metadata: {name: clickhouse}

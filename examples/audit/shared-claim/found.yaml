@@ -1,4 +1,4 @@
-# The claim stands in volumes, not in volumeClaimTemplates: all three members want the same disk.
+# The PVC stands in volumes, not in volumeClaimTemplates: all three members want the same disk.
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata: {name: db}

@@ -1,4 +1,4 @@
-# The class is called fast-ssd here, so the claim of the first member waits for ever.
+# The StorageClass is called fast-ssd here, so the PVC of the first member waits forever.
 apiVersion: v1
 kind: List
 items:

@@ -1,4 +1,4 @@
-# The claim was enlarged by hand, and the template still has the old size.
+# The PVC was expanded manually, and the template still has the old size.
 apiVersion: v1
 kind: List
 items:

@@ -1,4 +1,4 @@
-# The claim of this retained volume was deleted seven weeks ago.
+# The PVC of this retained volume was deleted seven weeks ago.
 apiVersion: v1
 kind: List
 items:

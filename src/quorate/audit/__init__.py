@@ -1,4 +1,4 @@
-"""The audit: known mistakes of stateful workloads, each proven by playing it.
+"""The audit: find misconfigurations of stateful workloads, and verify each by simulation.
 
 manifests | cluster | dump -> Evidence -> a Scope per namespace -> checks -> findings -> trials -> AuditResult
 """

@@ -1,4 +1,4 @@
-"""What other commands may use of `audit`: to run one, and what it reads from a cluster."""
+"""The public functions of `audit`."""
 
 from collections.abc import Callable, Sequence
 from dataclasses import replace
@@ -50,7 +50,7 @@ def audit_each(
 ) -> list[AuditResult]:
     """Return a result for each environment. They share the workers, and through the cache their simulations.
 
-    For what a baseline accepts no values of charts are looked for.
+    Chart values are not searched for findings in the baseline.
     """
     results, step = [], ""
 
@@ -81,6 +81,6 @@ def audit_each(
 
 
 def _failed(given: Evidence, error: Exception, configuration: Configuration) -> AuditResult:
-    """One environment must not cost the results of the others."""
+    """A failure in one environment must not lose the results of the others."""
     entry = NotJudged(given.environment, "", unexpected(error), Fix(REPORT_IT), "yes", given.environments)
     return AuditResult(given.kind, given.source, (), not_judged=with_acceptances([entry], configuration.acceptances))

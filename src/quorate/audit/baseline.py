@@ -1,4 +1,4 @@
-"""The baseline: the findings that a team knows about, so that only new ones fail.
+"""The baseline: the findings that a team has accepted, so that only new ones fail.
 
 It has their keys and severities and no places, so it stays valid when manifests are edited or moved.
 """
@@ -26,7 +26,7 @@ def parse_baseline(text: str, source: str) -> Baseline:
     """Raises ConfigError."""
     file = document(text, source)
     if not isinstance(file.value, dict) or file["kind"].value != KIND:
-        raise file.error("not a baseline of quorate audit")
+        raise file.error("not a baseline file of quorate audit")
     file["apiVersion"].choice(API_VERSION)
     return file["findings"].read(dict[_Key, Severity])
 

@@ -1,4 +1,4 @@
-"""The checklists before production, for production and in an incident. An item is ticked only by evidence."""
+"""Checklists for pre-production, production and incidents. An item is done only if there is evidence for it."""
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
@@ -12,11 +12,17 @@ from quorate.audit.inventory import budget_text
 from quorate.audit.report import ref_data
 from quorate.audit.simulations import CachingSimulator
 from quorate.checks.alerts import SITUATION, covering_alerts, fires, firing_alerts, loaded_rules, replay_command
-from quorate.checks.backups import can_be_drilled, drill_command, list_command, newest_backup, newest_restore_test
+from quorate.checks.backups import (
+    can_test_restore,
+    newest_backup,
+    newest_restore_test,
+    restore_history_command,
+    restore_test_command,
+)
 from quorate.checks.check import Check
 from quorate.checks.mistakes import is_headless, retain_volume
 from quorate.checks.placement.rules import are_apart_by_volumes, member_groups
-from quorate.checks.registry import load
+from quorate.checks.registry import check_named
 from quorate.checks.resources import BUDGETS, CLAIMS, CLASSES, DUMP_AGAIN, PODS, SERVICES, VOLUMES
 from quorate.checks.scope import AuditedWorkload, Scope, diagnose_command, rehearse_command, scopes_of, sources_of
 from quorate.checks.storage.claims import MemberVolume, member_volumes, own_volumes
@@ -46,8 +52,8 @@ from quorate.sources.cluster.client import ClusterClient
 
 # A checklist, its items, and the entries from which the state of an item follows.
 
-ItemState = Literal["not done", "could not tell", "needs a person", "done", "does not apply"]
-STATES: tuple[ItemState, ...] = ("not done", "could not tell", "needs a person", "done", "does not apply")
+ItemState = Literal["not done", "unknown", "check manually", "done", "not applicable"]
+STATES: tuple[ItemState, ...] = ("not done", "unknown", "check manually", "done", "not applicable")
 """An item has the first of these that one of its entries has."""
 
 
@@ -56,7 +62,7 @@ class ItemEntry:
     """What is known about an item for one object.
 
     text       the evidence, or what is missing
-    commands   that do what is missing, or would tell
+    commands   that do what is missing, or check it
     subject    None: the whole namespace
     check      the id of the check that has found it; "" for other evidence
     """
@@ -72,25 +78,23 @@ def _entry_of(state: ItemState, text: str, *commands: Command) -> ItemEntry:
     return ItemEntry(state, text, commands)
 
 
-not_done, could_not_tell, needs_a_person, done, does_not_apply = (partial(_entry_of, state) for state in STATES)
+not_done, unknown_state, check_manually, done, not_applicable = (partial(_entry_of, state) for state in STATES)
 
 
 @dataclass(frozen=True, slots=True)
 class ChecklistItem:
-    """`id` is that in the SOURCES of checks, e.g. "p1"."""
-
     id: str
     title: str
     entries: tuple[ItemEntry, ...]
 
     @property
     def state(self) -> ItemState:
-        return min((entry.state for entry in self.entries), key=STATES.index, default="could not tell")
+        return min((entry.state for entry in self.entries), key=STATES.index, default="unknown")
 
 
 @dataclass(frozen=True, slots=True)
 class Checklist:
-    """`has_problem`: whether a workload is in trouble now; only the list for incidents knows."""
+    """`has_problem`: whether a workload has a problem now; only the list for incidents knows."""
 
     name: str
     items: tuple[ChecklistItem, ...]
@@ -100,13 +104,13 @@ class Checklist:
 
     @property
     def exit_code(self) -> int:
-        """1 if an item is not done or there is a problem, else 2 if one could not be told, else 0."""
+        """1 if an item is not done or there is a problem, else 2 if one is unknown, else 0."""
         states = {item.state for item in self.items}
-        return 1 if self.has_problem or "not done" in states else 2 if "could not tell" in states else 0
+        return 1 if self.has_problem or "not done" in states else 2 if "unknown" in states else 0
 
     @property
     def summary(self) -> str:
-        """Return e.g. "2 done, 1 needs a person, 2 not done"."""
+        """Return e.g. "2 done, 1 check manually, 2 not done"."""
         states = [item.state for item in self.items]
         return ", ".join(f"{states.count(state)} {state}" for state in STATES if state in states)
 
@@ -116,7 +120,7 @@ def in_order(entries: list[ItemEntry]) -> tuple[ItemEntry, ...]:
     return tuple(sorted(dict.fromkeys(entries), key=lambda entry: STATES.index(entry.state)))
 
 
-# Ticks an item by the findings of its checks, and by evidence of its own: that no check has found anything is no tick.
+# Evaluate an item by the findings of its checks and by its own evidence. The absence of findings is not enough.
 
 
 @dataclass(frozen=True, slots=True)
@@ -124,29 +128,31 @@ class ItemRule:
     """An item of a checklist.
 
     evidence   what the objects show about one application; the simulator is for what has to be simulated
-    also       ids of checks that bear on it, although their SOURCES do not name it
+    check_ids  the checks whose findings count against it
     """
 
     id: str
     title: str
     evidence: Callable[[AuditedWorkload, Simulator], Iterable[ItemEntry]]
-    also: tuple[str, ...] = ()
+    check_ids: tuple[str, ...] = ()
 
     @property
     def checks(self) -> list[Check]:
-        return [check for check in load() if self.id in check.sources or check.id in self.also]
+        return list(map(check_named, self.check_ids))
 
 
 def checks_of(rules: Sequence[ItemRule]) -> list[Check]:
     return list({check.id: check for rule in rules for check in rule.checks}.values())
 
 
-def tick(name: str, rules: Sequence[ItemRule], given: Evidence, result: AuditResult, simulator: Simulator) -> Checklist:
+def evaluate(
+    name: str, rules: Sequence[ItemRule], given: Evidence, result: AuditResult, simulator: Simulator
+) -> Checklist:
     """`result`: that of the checks of these rules."""
     scopes = scopes_of(given)
     workloads = [w for scope in scopes for w in scope.applications]
     count = len(blocking(result.not_judged))
-    unjudged = [could_not_tell(f"{count} {verb(count, 'is')} not judged, see below")] if count else []
+    unjudged = [unknown_state(f"{count} {verb(count, 'is')} not judged, see below")] if count else []
     items = (
         ChecklistItem(rule.id, rule.title, in_order([*_entries(rule, workloads, given, result, simulator), *unjudged]))
         for rule in rules
@@ -165,7 +171,7 @@ def _entries(
     ignored = [i for i in result.ignored if i.what.check in ids and not i.what.is_undecided]
     yield from (_of_finding(finding, given) for finding in findings)
     yield from map(unknown_entry, undecided)
-    yield from (ItemEntry("does not apply", f"ignored: {i.reason}", (), i.what.subject, i.what.check) for i in ignored)
+    yield from (ItemEntry("not applicable", f"ignored: {i.reason}", (), i.what.subject, i.what.check) for i in ignored)
     concerned = {f.workload or f.subject for f in (*findings, *(i.what for i in ignored))}
     has_shared_finding = any(f.workload is None for f in findings)
     for workload in workloads:
@@ -177,10 +183,10 @@ def _entries(
             for u in undecided
         )
         for entry in rule.evidence(workload, simulator):
-            is_said = (entry.state == "not done" and has_shared_finding) or (
-                entry.state == "could not tell" and is_undecided
+            is_stated = (entry.state == "not done" and has_shared_finding) or (
+                entry.state == "unknown" and is_undecided
             )
-            if not is_said:
+            if not is_stated:
                 yield replace(entry, subject=workload.written)
 
 
@@ -194,20 +200,18 @@ def _of_finding(finding: Finding, given: Evidence) -> ItemEntry:
 
 
 def unknown_entry(unknown: Finding) -> ItemEntry:
-    """Return the entry for what a check could not tell."""
+    """Return the entry for an unknown result of a check."""
     reason, advice, about = unknown.proof.text, unknown.fix, unknown.subject if unknown.subject.kind else None
     if advice == DUMP_AGAIN:  # too long to stand under every item
-        reason, advice = f"{reason}; quorate audit of this dump prints the command that makes a complete one", NO_FIX
-    return ItemEntry(
-        "could not tell", ": ".join(filter(None, (reason, advice.title))), commands_for(advice.steps), about
-    )
+        reason, advice = f"{reason}; quorate audit --dump prints the command for a complete dump", NO_FIX
+    return ItemEntry("unknown", ": ".join(filter(None, (reason, advice.title))), commands_for(advice.steps), about)
 
 
 def unread(workload: AuditedWorkload, *resources: str) -> ItemEntry | None:
     """Return that one of these resources is not known; None if a cluster or a dump has shown all of them."""
     scope = workload.scope
     if not scope.is_live:
-        return could_not_tell("only a cluster shows it")
+        return unknown_state("needs a cluster or a dump")
     return next((unknown_entry(scope.unread(r)) for r in resources if not scope.was_read(r)), None)
 
 
@@ -236,16 +240,16 @@ class DiagnosedWorkload:
 
 
 def incident_checklist(given: Evidence) -> Checklist:
-    """Fill it in for the stateful workloads that are in trouble; for all if none is."""
-    everyone = [_diagnosed(w) for scope in scopes_of(given) for w in scope.workloads if w.replicas]
-    troubled = [p for p in everyone if p.problems]
+    """Fill it in for the stateful workloads that have a problem; for all if none has."""
+    diagnosed = [_diagnosed(w) for scope in scopes_of(given) for w in scope.workloads if w.replicas]
+    unhealthy = [p for p in diagnosed if p.problems]
     items = (
         ChecklistItem(
-            id, title, in_order([replace(e, subject=p.workload.ref) for p in troubled or everyone for e in fill(p)])
+            id, title, in_order([replace(e, subject=p.workload.ref) for p in unhealthy or diagnosed for e in fill(p)])
         )
         for id, title, fill in INCIDENT
     )
-    return Checklist("incident", tuple(items), tuple(p.workload.ref for p in everyone), bool(troubled))
+    return Checklist("incident", tuple(items), tuple(p.workload.ref for p in diagnosed), bool(unhealthy))
 
 
 def _diagnosed(workload: AuditedWorkload) -> DiagnosedWorkload:
@@ -259,7 +263,7 @@ def symptoms(diagnosed: DiagnosedWorkload) -> Iterator[ItemEntry]:
         yield unknown
     elif not diagnosed.problems:
         ready = sum(map(is_ready, diagnosed.workload.pods))
-        yield done(f"no problem is found; {ready} of {diagnosed.workload.replicas} members are ready")
+        yield done(f"no problem found; {ready} of {diagnosed.workload.replicas} pods are ready")
     for diagnosis in diagnosed.problems:
         found = [symptom.message for symptom in diagnosis.symptoms] or [diagnosis.headline]
         pods = ", ".join(diagnosis.blast_radius.pods)
@@ -277,7 +281,7 @@ def events(diagnosed: DiagnosedWorkload) -> Iterator[ItemEntry]:
     found = [e for e in found if not (e.reason == "FailedScheduling" and e.name in placed)]
     newest = {event.reason: event for event in sorted(found, key=lambda event: event.last)}
     if not newest:
-        text = "its pods and claims have no warnings; events are kept for about an hour"
+        text = "its pods and PVCs have no Warning events; events are kept for about an hour"
         yield unread(workload, "events", PODS) or done(text)
     for event in sorted(newest.values(), key=lambda event: -event.last)[:MAX_EVENTS]:
         age = human_duration(max(0, workload.scope.now - event.last))
@@ -300,7 +304,7 @@ def attachments(diagnosed: DiagnosedWorkload) -> Iterator[ItemEntry]:
             describe("pvc", *unbound, n=diagnosed.namespace),
             get("pods", A=True, o="wide") | grep("csi", i=True),
         )
-        yield needs_a_person(f"not bound: {', '.join(unbound)}; read the log of the driver's provisioner", *commands)
+        yield check_manually(f"unbound: {', '.join(unbound)}; check the log of the CSI provisioner", *commands)
     for pod in waiting:
         names = {field_at(own[n].claim, "spec").get("volumeName") for n in claim_names(pod.pod) if n in own}
         found = [
@@ -312,10 +316,10 @@ def attachments(diagnosed: DiagnosedWorkload) -> Iterator[ItemEntry]:
             get("pods", A=True, o="wide", field_selector=f"spec.nodeName={pod.node}") | grep("csi", i=True),
         )
         if any(names):
-            text = f"{pod.name} ({pod.stage}) may be held up by its volume on {pod.node}{facts}; read the logs of the driver"
-            yield needs_a_person(text, *commands)
+            text = f"{pod.name} ({pod.stage}) may be blocked by its volume on {pod.node}{facts}; check the logs of the CSI driver"
+            yield check_manually(text, *commands)
     if not waiting and not unbound:
-        yield done("its claims are bound, and no member waits for a volume to be attached or mounted")
+        yield done("its PVCs are bound, and no pod is waiting for a volume")
 
 
 def _attachment(attachment: dict[str, dict[str, object]]) -> str:
@@ -328,10 +332,10 @@ def _attachment(attachment: dict[str, dict[str, object]]) -> str:
 def leader_and_quorum(diagnosed: DiagnosedWorkload) -> Iterator[ItemEntry]:
     workload, application = diagnosed.workload, diagnosed.workload.application
     if application is None:
-        yield could_not_tell(workload.problem)
+        yield unknown_state(workload.problem)
         return
     if application.is_single or application.rules.leadership == "separate":
-        yield does_not_apply(who_must_serve(application))
+        yield not_applicable(who_must_serve(application))
         return
     if unknown := unread(workload, PODS):
         yield unknown
@@ -343,7 +347,7 @@ def leader_and_quorum(diagnosed: DiagnosedWorkload) -> Iterator[ItemEntry]:
         away = [member.name for member in application.members[len(serving) :]]  # their pods have other names
     count = f"{len(serving)} of {application.replicas} members are ready; {who_must_serve(application)}"
     if not application.is_known:
-        yield needs_a_person(f"{count}, if it needs a majority: its software is not known")
+        yield check_manually(f"{count}, if it needs a majority: the software was not recognized")
     elif application.are_enough_without(away):
         yield done(count)
     else:
@@ -358,45 +362,51 @@ def _leader(diagnosed: DiagnosedWorkload, serving: set[str]) -> ItemEntry:
         by = next((w.leaders.by for w in application.workloads if w.leaders.by), "")
         leaders = [name_of(application.pods[m]) if m in application.pods else m for m in application.leaders]
         if len(leaders) == 1 and leaders[0] in serving:
-            return done(f"{leaders[0]} leads, {by}")
+            return done(f"{leaders[0]} is the leader, {by}")
         if leaders:
             doubt = "which is not ready" if len(leaders) == 1 else "all at the same time"
-            return needs_a_person(f"{' and '.join(leaders)} should lead, {by}, {doubt}: ask the software")
+            return check_manually(
+                f"{' and '.join(leaders)} should be the leader, {by}, {doubt}: check with the software's own client"
+            )
     lines = kubectl("logs", n=diagnosed.namespace, l=selectors.text(workload.spec["selector"]), prefix=True, tail=500)
     command = lines | grep("leader|primary|master", i=True, E=True) | Command(("tail",))
-    return needs_a_person("no label or lock says who leads: ask the software, or its logs", command)
+    return check_manually(
+        "no label or lock names the leader: check with the software's own client, or in its logs", command
+    )
 
 
 def runbook(diagnosed: DiagnosedWorkload) -> Iterator[ItemEntry]:
     workload = diagnosed.workload
     if not diagnosed.problems:
-        yield does_not_apply("there is nothing to recover from")
+        yield not_applicable("there is nothing to recover from")
         return
     for diagnosis in diagnosed.problems:
         command, cause = quorate("diagnose", diagnosis.label.lower(), n=diagnosed.namespace, v=True), diagnosis.first
         if cause is None:
-            yield needs_a_person("no cause was found", *diagnosis.next_steps, command)
+            yield check_manually("no cause was found", *diagnosis.next_steps, command)
             continue
         risk = f". Risk: {cause.advice.risk}" if cause.advice.risk else ""
         text = f"{cause.sentence} ({cause.likelihood}). {cause.advice.title}{risk}"
-        yield needs_a_person(text, *commands_for(cause.advice.steps), command)
+        yield check_manually(text, *commands_for(cause.advice.steps), command)
     if workload.keeps_data and workload.is_stateful_set:
-        command = drill_command(workload).followed_by("--keep")
-        yield needs_a_person("if it does not recover: escalate, and restore the newest backup beside it first", command)
+        command = restore_test_command(workload).followed_by("--keep")
+        yield check_manually(
+            "if it does not recover: escalate, and first restore the newest backup alongside it", command
+        )
 
 
 INCIDENT = (
-    ("i1", "Symptoms and affected ordinals confirmed", symptoms),
-    ("i2", "Events of pods and claims checked", events),
-    ("i3", "CSI driver and attachments checked", attachments),
-    ("i4", "Leader and quorum verified", leader_and_quorum),
-    ("i5", "Runbook followed; else escalate and restore", runbook),
+    ("symptoms", "Symptoms and affected pods confirmed", symptoms),
+    ("events", "Events of pods and PVCs checked", events),
+    ("attachments", "CSI driver and volume attachments checked", attachments),
+    ("quorum", "Leader and quorum verified", leader_and_quorum),
+    ("recovery", "Runbook followed, or escalated and restored", runbook),
 )
 
 
-# The checklist before production: storage, names, metrics and backups work where the application was tried.
+# The pre-production checklist: storage, DNS, metrics and backups.
 
-NO_VOLUMES = does_not_apply("it has no claims")
+NO_VOLUMES = not_applicable("it has no PVCs")
 RESIZED = ("VolumeResizeSuccessful", "FileSystemResizeSuccessful")
 
 
@@ -407,10 +417,12 @@ def storage_class(workload: AuditedWorkload, _: Simulator) -> Iterator[ItemEntry
     elif unknown := unread(workload, CLAIMS):
         yield unknown
     elif unbound := [v.name for v in volumes if not v.is_bound]:
-        yield not_done(f"not bound: {', '.join(unbound)}", diagnose_command(workload.ref))
+        yield not_done(f"unbound: {', '.join(unbound)}", diagnose_command(workload.ref))
     else:
-        classes = " and ".join(sorted({f"class {v.class_name}" if v.class_name else "no class" for v in volumes}))
-        yield done(f"its claims are bound ({len(volumes)} of {len(volumes)}), with {classes}")
+        classes = " and ".join(
+            sorted({f"StorageClass {v.class_name}" if v.class_name else "no StorageClass" for v in volumes})
+        )
+        yield done(f"its PVCs are bound ({len(volumes)} of {len(volumes)}), with {classes}")
 
 
 def driver_support(workload: AuditedWorkload, _: Simulator) -> Iterator[ItemEntry]:
@@ -421,7 +433,7 @@ def driver_support(workload: AuditedWorkload, _: Simulator) -> Iterator[ItemEntr
     elif unknown := unread(workload, CLAIMS, VOLUMES, CLASSES, snapshots.CLASSES):
         yield unknown
     elif not (bound := {v.class_name: v for v in reversed(volumes) if v.volume is not None}):
-        yield could_not_tell("none of its claims has a volume yet")
+        yield unknown_state("none of its PVCs is bound yet")
     else:
         for volume in bound.values():
             yield _snapshots(workload.scope, volume)
@@ -430,7 +442,7 @@ def driver_support(workload: AuditedWorkload, _: Simulator) -> Iterator[ItemEntr
 
 def _snapshots(scope: Scope, volume: MemberVolume) -> ItemEntry:
     if not volume.driver:
-        return not_done(f"the volume of {volume.name} has no CSI driver, so it can have no VolumeSnapshot")
+        return not_done(f"the volume of {volume.name} has no CSI driver, so it does not support VolumeSnapshots")
     if not volume.snapshot_classes:
         return not_done(f"no VolumeSnapshotClass has the driver {volume.driver}")
     for ready in filter(snapshots.is_ready, scope.list(snapshots.SNAPSHOTS)):
@@ -438,27 +450,29 @@ def _snapshots(scope: Scope, volume: MemberVolume) -> ItemEntry:
         if claim is not None and storage_class_name(claim) == volume.class_name:
             return done(f"{volume.driver} has taken VolumeSnapshot {name_of(ready)}")
     command = quorate("claims", "backup", volume.name, n=scope.namespace)
-    return needs_a_person(f"{volume.driver} has a VolumeSnapshotClass; take a first VolumeSnapshot", command)
+    return check_manually(f"{volume.driver} has a VolumeSnapshotClass; take a first VolumeSnapshot", command)
 
 
 def _expansion(workload: AuditedWorkload, volume: MemberVolume) -> ItemEntry:
     scope, name = workload.scope, volume.class_name
     if not (volume.storage_class or {}).get("allowVolumeExpansion"):
         return not_done(
-            f"class {name} does not allow expansion" if name else f"{volume.name} has no class, so it cannot grow"
+            f"StorageClass {name} does not allow expansion"
+            if name
+            else f"{volume.name} has no StorageClass, so it cannot be expanded"
         )
     for claim in (c for c in scope.list(CLAIMS) if storage_class_name(c) == name and not is_growing(c)):
         if status_of(claim).get("allocatedResources") or scope.evidence.events_of(claim, *RESIZED):
-            return done(f"claim {name_of(claim)} of class {name} has grown")
+            return done(f"PVC {name_of(claim)} of StorageClass {name} has been expanded")
     command = quorate("resize", workload.ref.argument, n=scope.namespace).followed_by("--storage", Syntax('"$SIZE"'))
-    text = f"class {name} allows expansion; enlarge a volume once, to $SIZE (it cannot shrink again)"
-    return needs_a_person(text, *((command,) if workload.is_stateful_set and not workload.operator else ()))
+    text = f"StorageClass {name} allows expansion; test it by expanding a volume to $SIZE (it cannot be shrunk again)"
+    return check_manually(text, *((command,) if workload.is_stateful_set and not workload.operator else ()))
 
 
 def headless_service(workload: AuditedWorkload, _: Simulator) -> Iterator[ItemEntry]:
     sets = [w for w in workload.peers if w.is_stateful_set]
     if not sets:
-        yield does_not_apply("it has no StatefulSet")
+        yield not_applicable("it has no StatefulSet")
     elif workload.scope.is_live and (unknown := unread(workload, SERVICES, PODS)):
         yield unknown
     else:
@@ -474,15 +488,15 @@ def _names_of(workload: AuditedWorkload) -> ItemEntry:
     if service not in workload.services:
         return not_done(f"Service {name} does not select the pods of {workload.ref.argument}")
     if not workload.scope.is_live:
-        return could_not_tell(f"Service {name} is headless and selects its pods; only a cluster shows their names")
+        return unknown_state(f"Service {name} is headless and selects its pods; checking DNS needs a cluster")
     with_address = [p for p in workload.pods if status_of(p).get("podIP")]
     published = [p for p in with_address if is_ready(p) or service["spec"].get("publishNotReadyAddresses")]
     if len(published) < workload.replicas:
         command = diagnose_command(workload.ref)
         return not_done(
-            f"only {len(published)} of {workload.replicas} members have a name, as the others are not ready", command
+            f"only {len(published)} of {workload.replicas} pods have a DNS record, as the others are not ready", command
         )
-    return done(f"headless Service {name} publishes all members, such as {name_of(published[0])}.{name}")
+    return done(f"headless Service {name} publishes all pods, such as {name_of(published[0])}.{name}")
 
 
 def metrics(workload: AuditedWorkload, _: Simulator) -> Iterator[ItemEntry]:
@@ -490,55 +504,67 @@ def metrics(workload: AuditedWorkload, _: Simulator) -> Iterator[ItemEntry]:
     names = sorted({alert.name for alert in covering_alerts(workload)})
     seen = f"{names[0]} reads its metrics; " if names else ""
     command = quorate("alerts", "indicators", n=workload.namespace)
-    yield needs_a_person(f"{seen}see that a dashboard shows ready members, replication lag and latency", command)
+    yield check_manually(f"{seen}check that a dashboard shows ready pods, replication lag and latency", command)
 
 
 def backup_and_restore(workload: AuditedWorkload, _: Simulator) -> Iterator[ItemEntry]:
     if not workload.keeps_data:
-        yield does_not_apply("it keeps no data in volumes")
+        yield not_applicable("it keeps no data in volumes")
         return
     status = newest_backup(workload)
     schedule = next((s for s in status.schedules if not s.is_suspended), None)
     if status.state == "unknown":
-        yield could_not_tell(status.reason, *commands_for(status.advice.steps))
+        yield unknown_state(status.reason, *commands_for(status.advice.steps))
     elif schedule is not None and status.state in ("fresh", "scheduled"):
-        last = f"the newest is {status.text}" if status.state == "fresh" else "no run is seen yet"
+        last = f"the newest is {status.text}" if status.state == "fresh" else "it has not run yet"
         yield done(f"{schedule.label} backs it up ({schedule.cron}); {last}")
     elif status.state == "fresh":
-        yield needs_a_person(f"there is {status.text}, but no schedule is seen: make sure that one exists")
+        yield check_manually(f"there is {status.text}, but no schedule was found: check that one exists")
     else:
         yield not_done(status.text)
     yield unread(workload, "configmaps") or _restore_test(workload)
 
 
 def _restore_test(workload: AuditedWorkload) -> ItemEntry:
-    test, drill = newest_restore_test(workload), drill_command(workload)
+    test, drill = newest_restore_test(workload), restore_test_command(workload)
     if test is None:
-        if can_be_drilled(workload):
-            return not_done("no restore drill is on record", drill)
-        return needs_a_person(
-            "restore a backup apart and look at the data: a drill can do so only for the volumes of a StatefulSet"
+        if can_test_restore(workload):
+            return not_done("no restore test is recorded", drill)
+        return check_manually(
+            "restore a backup separately and check the data: quorate claims restore-test supports only the volumes of a StatefulSet"
         )
     if test.problem:
-        return not_done(test.problem, list_command(workload) if test.has_failed else drill)
+        return not_done(test.problem, restore_history_command(workload) if test.has_failed else drill)
     if test.verdict == "starts":
-        text = f"a restored member started {test.ago}, but its data was not checked: set $CHECK to a query of it"
-        return needs_a_person(text, drill.followed_by("--check-command", Syntax('"$CHECK"')))
-    return done(f"a restore drill passed {test.ago}, with a check of the data")
+        text = f"a restored pod started {test.ago}, but its data was not checked: set $CHECK to a query that checks it"
+        return check_manually(text, drill.followed_by("--check-command", Syntax('"$CHECK"')))
+    return done(f"a restore test with a data check passed {test.ago}")
 
 
 PRE_PRODUCTION = (
-    ItemRule("p1", "StorageClass validated", storage_class, ("volume-zone",)),
-    ItemRule("p2", "CSI driver supports snapshots and expansion", driver_support),
-    ItemRule("p3", "Headless Service created, and DNS resolves", headless_service, ("service-not-headless",)),
-    ItemRule("p4", "Metrics instrumented, and dashboards in place", metrics),
-    ItemRule("p5", "Backups scheduled, and a test restore passed", backup_and_restore),
+    ItemRule("storage-class", "StorageClass validated", storage_class, ("storage-class-missing", "volume-zone")),
+    ItemRule(
+        "csi-driver",
+        "CSI driver supports snapshots and expansion",
+        driver_support,
+        ("class-cannot-grow", "no-volume-snapshot-class"),
+    ),
+    ItemRule(
+        "dns",
+        "Headless Service created, and DNS resolves",
+        headless_service,
+        ("headless-service-missing", "service-not-headless", "service-selector-mismatch"),
+    ),
+    ItemRule("metrics", "Metrics and dashboards in place", metrics, ("alert-missing",)),
+    ItemRule(
+        "backups", "Backups scheduled, and a restore tested", backup_and_restore, ("backup-missing", "restore-untested")
+    ),
 )
 
 
-# The checklist for production: budgets, reclaim policies, placement, alerts and runbooks.
+# The production checklist: PDBs, reclaim policies, placement, alerts and runbooks.
 
-SINGLE = does_not_apply("it has one member")
+SINGLE = not_applicable("it has a single replica")
 MAX_LINKS = 3
 
 
@@ -560,18 +586,20 @@ def reclaim_policy(workload: AuditedWorkload, _: Simulator) -> Iterator[ItemEntr
     if not volumes:
         yield NO_VOLUMES
     elif "" in policies:
-        yield unread(workload, CLAIMS, VOLUMES) or could_not_tell("not all of its claims have a volume or a class")
+        yield unread(workload, CLAIMS, VOLUMES) or unknown_state(
+            "some of its PVCs have no volume or no known StorageClass"
+        )
     elif policies == {"Retain"}:
-        yield done("its volumes have the policy Retain")
+        yield done("its volumes have the reclaim policy Retain")
     else:
         commands = commands_for(retain_volume(v.volume) for v in volumes if v.volume and v.reclaim_policy != "Retain")
-        yield needs_a_person("deleting a claim deletes its data: confirm that, or retain the volumes", *commands)
+        yield check_manually("deleting a PVC deletes its data: accept that, or set the volumes to Retain", *commands)
 
 
 def spread(workload: AuditedWorkload, _: Simulator) -> Iterator[ItemEntry]:
     groups = [g for g in member_groups(workload.scope) if g.first in workload.peers]
     if not groups:
-        yield does_not_apply("no member stands in for another one")
+        yield not_applicable("it has no redundant pods")
     for group in groups:
         rules = ", ".join(dict.fromkeys(rule.text for rule in group.rules))
         nodes = {node for w in group.workloads for pod in w.pods if (node := pod["spec"].get("nodeName"))}
@@ -584,68 +612,76 @@ def spread(workload: AuditedWorkload, _: Simulator) -> Iterator[ItemEntry]:
             yield done(f"{rules}{now}, and their volumes keep them apart")
         else:
             command = rehearse_command(workload.scope, "--drill", "node-crash", "--drill", "zone-loss")
-            yield needs_a_person(f"{rules}, with which members may share a node{now}: see what that costs", command)
+            yield check_manually(f"{rules}, which lets pods share a node{now}: simulate the impact", command)
 
 
 def alerts(workload: AuditedWorkload, simulator: Simulator) -> Iterator[ItemEntry]:
     scope, covering = workload.scope, covering_alerts(workload)
     rules, configuration = loaded_rules(scope), scope.evidence.monitoring.configuration
     if not covering:
-        yield (could_not_tell(rules.unknown) if rules.unknown else not_done("no alert covers it"))
+        yield (unknown_state(rules.unknown) if rules.unknown else not_done("no alert covers it"))
         return
     try:
         trial = Trial(simulator, trial_objects(workload), workload.title, ())
         fired = [a for a in firing_alerts(trial, rules.groups) if a.name in {c.name for c in covering}]
     except RehearsalError as error:
-        yield needs_a_person(f"test its alerts; they were not simulated: {error}", replay_command(scope))
+        yield check_manually(f"test its alerts manually; they could not be simulated: {error}", replay_command(scope))
     else:
         if fired:
             yield done(f"simulated: {SITUATION}, and {fires(fired[0])}")
             covering = [c for c in covering if c.name in {a.name for a in fired}]
         else:
             text = (
-                f"{covering[0].name} does not fire when {SITUATION} in a simulation without exporters: test it by hand"
+                f"{covering[0].name} does not fire when {SITUATION} in a simulation without exporters: test it manually"
             )
-            yield needs_a_person(text, replay_command(scope))
+            yield check_manually(text, replay_command(scope))
     if configuration is None:
-        yield could_not_tell("where its alerts go is not known: add --alertmanager URL")
+        yield unknown_state("the routing of its alerts is unknown: add --alertmanager URL")
         return
     deliveries = [(alert, alert.delivery(configuration, scope.namespace)) for alert in covering]
     alert, best = min(deliveries, key=lambda pair: ("yes", "perhaps", "no").index(pair[1].sends))
     route = f"{alert.name} to {' or '.join(best.receivers)}"
     if best.sends == "perhaps":
-        yield needs_a_person(
-            f"Alertmanager routes {route}, by labels that only the firing alert has: send a test alert"
+        yield check_manually(
+            f"Alertmanager routes {route}, depending on labels that only the firing alert has: send a test alert"
         )
     else:
         is_sent = best.sends == "yes"
         yield ItemEntry(
             "done" if is_sent else "not done",
-            f"Alertmanager routes {route}{'' if is_sent else ', where nothing is sent'}",
+            f"Alertmanager routes {route}{'' if is_sent else ', which has no integration'}",
         )
 
 
 def runbooks(workload: AuditedWorkload, _: Simulator) -> Iterator[ItemEntry]:
-    """Links are not followed: whoever writes a rule would decide which addresses are called from here."""
+    """Links are not followed: the author of a rule must not choose which addresses Quorate requests."""
     covering, rules = covering_alerts(workload), loaded_rules(workload.scope)
     if not covering:
-        yield (could_not_tell(rules.unknown) if rules.unknown else not_done("it has no alert that names a runbook"))
+        yield (unknown_state(rules.unknown) if rules.unknown else not_done("it has no alert that names a runbook"))
     elif bare := sorted({alert.name for alert in covering if not alert.runbook}):
         yield not_done(f"without a runbook: {', '.join(bare)}")
     else:
         links = sorted({a.runbook for a in covering if a.runbook.startswith(("http://", "https://"))})[:MAX_LINKS]
         commands = tuple(Command(("curl", "-fsSL", "-o", "/dev/null", link)) for link in links)
-        yield needs_a_person("each of its alerts names a runbook: see that those on call can open them", *commands)
+        yield check_manually("each of its alerts has a runbook: check that the on-call team can open them", *commands)
 
 
 PRODUCTION = (
-    ItemRule("r1", "PodDisruptionBudget set", budget, ("budget-too-loose", "budget-blocks")),
-    ItemRule("r2", "Reclaim policy confirmed", reclaim_policy, ("retention-deletes",)),
     ItemRule(
-        "r3", "Anti-affinity and topology rules validated", spread, ("spread-impossible", "spread-selects-nothing")
+        "pdb",
+        "PodDisruptionBudget set",
+        budget,
+        ("budget-blocks", "budget-missing", "budget-selects-nothing", "budget-too-loose", "budgets-overlap"),
     ),
-    ItemRule("r4", "Alerts tested, and routing configured", alerts),
-    ItemRule("r5", "Runbooks available and accessible", runbooks),
+    ItemRule("reclaim-policy", "Reclaim policy confirmed", reclaim_policy, ("reclaim-deletes", "retention-deletes")),
+    ItemRule(
+        "placement",
+        "Anti-affinity and topology rules validated",
+        spread,
+        ("members-together-now", "spread-impossible", "spread-missing", "spread-selects-nothing", "zones-missing"),
+    ),
+    ItemRule("alerts", "Alerts tested, and routing configured", alerts, ("alert-missing",)),
+    ItemRule("runbooks", "Runbooks available and accessible", runbooks, ("runbook-missing",)),
 )
 
 
@@ -661,8 +697,8 @@ def fill_in(
     if name == "incident":
         return incident_checklist(given)
     result = run_audit(given, checks_of(RULES[name]), configuration, on_progress=on_progress)
-    on_progress("ticking the items")
-    return tick(name, RULES[name], given, result, CachingSimulator())
+    on_progress("evaluating the checklist")
+    return evaluate(name, RULES[name], given, result, CachingSimulator())
 
 
 def input_of_incident(
@@ -680,9 +716,9 @@ def input_of_incident(
 SIGNS: dict[ItemState, str] = {
     "done": "[x]",
     "not done": "[ ]",
-    "could not tell": "[?]",
-    "needs a person": "[!]",
-    "does not apply": "[-]",
+    "unknown": "[?]",
+    "check manually": "[!]",
+    "not applicable": "[-]",
 }
 
 

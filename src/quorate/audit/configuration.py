@@ -1,4 +1,4 @@
-"""What the user ignores, by annotation or in .quorate.yaml, and the severities of checks. docs/audit-ci.md describes both."""
+"""Ignore rules, from annotations and .quorate.yaml, and the configured severities of checks."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
@@ -20,7 +20,7 @@ from quorate.model.finding import Finding, Severity, by_severity, mildest
 from quorate.model.fix import ObjectRef, value_at
 from quorate.model.not_judged import ACCEPT, Acceptance, matches_any, with_acceptances
 
-# The file .quorate.yaml: what the audit ignores, and the severities of its checks. docs/audit-ci.md describes it.
+# The file .quorate.yaml.
 
 
 @dataclass(frozen=True, slots=True)
@@ -121,7 +121,7 @@ def _check_not_empty(entry: Field) -> None:
     """An empty condition would match everything."""
     for key, value in entry.value.items():
         if value in ([], "") or (isinstance(value, list) and "" in value):
-            raise entry[key].error("write a text or a list of texts, or remove the condition")
+            raise entry[key].error("expected a string or a list of strings; or remove the condition")
 
 
 def _ignore_rule(entry: Field) -> IgnoreRule:
@@ -168,14 +168,14 @@ def configured(result: AuditResult, given: Evidence, configuration: Configuratio
         findings=tuple(f for f, ignored in zip(findings, of_findings, strict=True) if ignored is None),
         undecided=tuple(u for u, ignored in zip(result.undecided, of_undecided, strict=True) if ignored is None),
         ignored=tuple(i for i in (*of_findings, *of_undecided) if i is not None),
-        warnings=(*result.warnings, *_faults_of_annotations(given, objects)),
+        warnings=(*result.warnings, *_annotation_warnings(given, objects)),
         not_judged=with_acceptances(result.not_judged, configuration.acceptances),
         severities=configuration.severities,
     )
 
 
 def _with_severity(finding: Finding, severities: Mapping[str, Severity]) -> Finding:
-    """What was simulated and does no harm never becomes worse."""
+    """A finding that the simulation refuted never gets a higher severity."""
     if (wanted := severities.get(finding.check)) is None:
         return finding
     return replace(finding, severity=mildest(wanted, finding.severity) if finding.proof.kind == "refuted" else wanted)
@@ -226,7 +226,7 @@ def _reason(value: Any) -> str:
     return "" if reason.lower() in NO_REASONS else reason
 
 
-def _faults_of_annotations(given: Evidence, objects: Mapping[ObjectRef, Obj]) -> Iterator[str]:
+def _annotation_warnings(given: Evidence, objects: Mapping[ObjectRef, Obj]) -> Iterator[str]:
     known, domain = {check.id for check in load()}, ANNOTATION.partition("/")[0]
     audited = (
         (str(ref), obj)
@@ -239,8 +239,8 @@ def _faults_of_annotations(given: Evidence, objects: Mapping[ObjectRef, Obj]) ->
         for key, value in _of_metadata(obj, "annotations").items():
             id = key.removeprefix(ANNOTATION)
             if key.startswith(f"{domain}/ignore") and id == key:
-                yield f"{where}: the annotation {key} ignores nothing: write {ANNOTATION}CHECK: REASON"
+                yield f"{where}: the annotation {key} has no effect: use {ANNOTATION}CHECK: REASON"
             elif id != key and id not in known:
-                yield f"{where}: the annotation {key} ignores nothing: {no_such_check(id)}"
+                yield f"{where}: the annotation {key} has no effect: {no_such_check(id)}"
             elif id != key and not _reason(value):
-                yield f"{where}: the annotation {key} is refused: its value must say why this may be ignored"
+                yield f"{where}: the annotation {key} has no effect: its value must be the reason for ignoring the finding"

@@ -1,6 +1,6 @@
-"""Reduces an application to a description: manifests without what no drill notices, under canonical names.
+"""Normalize the manifests of an application: remove what no drill depends on, and use canonical names.
 
-The description is what is simulated, so it is also the key of the result (docs/decisions/042-simulation-cache.md).
+The normalized manifests are what is simulated, so they are also the cache key of the result.
 Only what is listed here is changed. Any other field stays, and keeps the names that it mentions.
 """
 
@@ -71,7 +71,7 @@ UNRELATED = frozenset({"image", "mountPath", "subPath", "path"})
 
 
 @dataclass(frozen=True, slots=True)
-class Description:
+class Normalized:
     """Objects to simulate in place of others.
 
     names             true name -> canonical name, in the order of replacement
@@ -83,7 +83,7 @@ class Description:
     probes_are_idle: bool = False
 
     def for_steps(self, steps: Set[str]) -> list[list[Obj]]:
-        """Return the objects without the budgets and readiness probes that have no say in these steps of a drill.
+        """Return the objects without the budgets and readiness probes that do not affect these steps of a drill.
 
         If there are two variants, the last one counts unless the first passes: a probe only makes a budget wait longer.
         """
@@ -100,37 +100,37 @@ class Description:
         return _renamed(text, self.names)
 
     def restored(self, text: str) -> str:
-        """Return a text about the description with the true names."""
+        """Return a text about the normalized objects with the real names."""
         for name, canonical in self.names.items():
             text = text.replace(canonical, name)
         return text
 
 
-class Describer:
-    """Makes descriptions. It remembers what it has read, as the variants of an application have most objects in common."""
+class Normalizer:
+    """Normalizes applications. It caches its work, as the variants of an application share most objects."""
 
     def __init__(self) -> None:
         self._server = BareServer()
         self._valid: dict[bytes, bool] = {}
         self._models: dict[bytes, tuple[list[Application], str]] = {}
-        self._descriptions: dict[bytes, Description | None] = {}
+        self._normalized: dict[bytes, Normalized | None] = {}
 
-    def describe(self, objects: Sequence[Obj], mentioned: str = "") -> Description | None:
+    def normalize(self, objects: Sequence[Obj], mentioned: str = "") -> Normalized | None:
         """Return None if the objects must be simulated as they are. Names that the text `mentioned` has are kept."""
         with suppress(RehearsalError, *MALFORMED_ERRORS):
             if not all(map(self._is_valid, objects)):
                 return None
             applications, model = self._model(objects)
             patterns = [p for a in applications for w in a.workloads for p in patterns_of(w.recognised.software)]
-            # A name such as "primary" may tell a role.
+            # A name such as "primary" may indicate a role.
             words = {*_words(" ".join(patterns)), *(a.software.id for a in applications)}
             names = [n for n in _names(objects) if n not in words and not _mentions(mentioned, n)]
-            if (key := orjson.dumps((objects, names))) not in self._descriptions:
-                description = _with_canonical_names(_reduced(objects, patterns), names)
-                is_alike = description.restored(self._model(description.objects)[1]) == model
+            if (key := orjson.dumps((objects, names))) not in self._normalized:
+                normalized = _with_canonical_names(_reduced(objects, patterns), names)
+                is_alike = normalized.restored(self._model(normalized.objects)[1]) == model
                 are_idle = all(_has_idle_probes(w) for a in applications for w in a.workloads)
-                self._descriptions[key] = replace(description, probes_are_idle=are_idle) if is_alike else None
-            return self._descriptions[key]
+                self._normalized[key] = replace(normalized, probes_are_idle=are_idle) if is_alike else None
+            return self._normalized[key]
         return None
 
     def applications(self, objects: Sequence[Obj]) -> list[Application]:
@@ -140,7 +140,7 @@ class Describer:
         return self._model(objects)[0]
 
     def _is_valid(self, obj: Obj) -> bool:
-        """What the API server refuses could be in a part that is left out."""
+        """What the API server rejects could be in a part that is left out."""
         if (key := orjson.dumps(obj)) not in self._valid:
             self._valid[key] = False
             with suppress(StatusError):
@@ -161,7 +161,7 @@ def as_manifests(objects: Sequence[Obj]) -> list[Manifest]:
 
 
 def _facts(application: Application) -> Iterator[object]:
-    """Yield what names and configuration tell about the software: the answer to each pattern of its entry, and the roles."""
+    """Yield what names and configuration show about the software: the answer to each pattern of its entry, and the roles."""
     yield application.rules, application.start, application.stores, application.leader
     yield [(m.name, m.arbiter, m.votes) for m in application.members]
     for workload in application.workloads:
@@ -182,7 +182,7 @@ def _has_idle_probes(workload: Workload) -> bool:
     return is_parallel and is_plain and workload.probe_tells in ("process", None) and max(delays) <= 60
 
 
-# The nodes that a description uses.
+# The nodes that normalized objects use.
 
 
 def _only_set(objects: Sequence[Obj]) -> Obj | None:
@@ -203,14 +203,14 @@ def stays_in_one_zone(objects: Sequence[Obj]) -> bool:
     return bool(claims) and not any(map(has_class, claims)) and not re.search(r'"(?:topologyKey|node[A-Z]\w*)":', text)
 
 
-# What no drill notices.
+# Remove what no drill depends on.
 
 
 def _reduced(objects: Sequence[Obj], patterns: Sequence[str]) -> list[Obj]:
     hosts = [name_of(o) for o in objects if o["kind"] in (*RESOURCES, "Service")]
 
     def blank(key: str, text: str) -> str:
-        """Return "x" for a value that tells nothing about the software or its members, such as a password."""
+        """Return "x" for a value that says nothing about the software or its members, such as a password."""
         agree = (_groups(p, f"{key}={text}\n{text}") == _groups(p, f"{key}=x\nx") for p in patterns)
         return "x" if not any(_mentions(text, host) for host in hosts) and all(agree) else text
 
@@ -356,7 +356,7 @@ def _names(objects: Sequence[Obj]) -> list[str]:
     return [name for name in dict.fromkeys(names) if NAME.fullmatch(name)]
 
 
-def _with_canonical_names(objects: list[Obj], wanted: Sequence[str]) -> Description:
+def _with_canonical_names(objects: list[Obj], wanted: Sequence[str]) -> Normalized:
     names = {name: f"zq{letter}" for name, letter in zip(wanted, ascii_lowercase, strict=False)}
     kept: set[str] = set()
 
@@ -373,17 +373,17 @@ def _with_canonical_names(objects: list[Obj], wanted: Sequence[str]) -> Descript
         return value
 
     if CANONICAL.search(orjson.dumps(objects).decode()):
-        return Description(tuple(objects), {})
+        return Normalized(tuple(objects), {})
     renamed = walk(objects, "")
     return (
         _with_canonical_names(objects, [n for n in names if n not in kept])
         if kept
-        else Description(tuple(renamed), names)
+        else Normalized(tuple(renamed), names)
     )
 
 
 def _field(parent: str, key: str, value: Any) -> str:
-    """Return the field that a value counts as. The key of a map tells nothing, and the kubelet reads the command of a hook."""
+    """Return the field that a value counts as. The key of a map means nothing, and the kubelet reads the command of a hook."""
     is_entry = (
         isinstance(value, str) and key != MADE_FROM and (parent in MAPS or parent in ("annotations", "nodeSelector"))
     )

@@ -6,7 +6,7 @@ from dataclasses import dataclass, field, replace
 from itertools import chain
 from typing import Literal
 
-from quorate.audit.simulations import Suspicion, play_all
+from quorate.audit.simulations import Candidate, simulate_all
 from quorate.checks.check import Check
 from quorate.checks.registry import check_named
 from quorate.checks.resources import SETS
@@ -40,14 +40,14 @@ from quorate.model.workload import REHEARSED
 
 # The result of an audit, and the places of its findings.
 
-Status = Literal["found", "could not tell", "ignored", "passed", "skipped"]
+Status = Literal["found", "unknown", "ignored", "passed", "skipped"]
 
 
 @dataclass(frozen=True, slots=True)
 class Ignored:
-    """A finding that the user has accepted, or what a check could not tell and need not.
+    """A finding or an unknown result that the user ignores.
 
-    by   the annotated object, or the place of the rule in the configuration file
+    `by` is the annotated object, or the place of the rule in the configuration file.
     """
 
     what: Finding
@@ -64,7 +64,7 @@ class AuditResult:
     skipped      id -> why it does not apply to this input, e.g. "needs a cluster"
     judged       the stateful workloads that were audited
     warnings     what was left out or assumed
-    not_judged   what could not be read, rendered or simulated; no check can tell anything about it
+    not_judged   what could not be read, rendered or simulated; no check has a result for it
     severities   id -> the severity that the configuration gives to a check
     ignored      what is neither in `findings` nor in `undecided`, as the user ignores it
     baselined    the findings that the baseline has; they are not in `findings`
@@ -98,7 +98,7 @@ class AuditResult:
         if check not in self.checks:
             return "skipped"
         if blocking(self.not_judged) or any(u.check == check for u in self.undecided):
-            return "could not tell"
+            return "unknown"
         return "ignored" if any(i.what.check == check for i in self.ignored) else "passed"
 
     def could_fail(self, check: str, fail_on: Severity | None) -> bool:
@@ -135,13 +135,13 @@ def combined(results: Sequence[AuditResult], source: str = "") -> AuditResult:
 
 
 def _same_change(finding: Finding) -> Hashable:
-    """One mistake with one remedy is one finding, even if its simulations took a second more or less."""
+    """One problem with one fix is one finding, even if its simulated durations differ."""
     values = finding.fix.values
     fix = replace(finding.fix, values=values if values and values.values else None)
     return finding.key, finding.place, finding.severity, finding.message, finding.proof.kind, fix
 
 
-# Workloads that the checks cannot judge as they are written. Their silence about such a workload is no pass.
+# Workloads that the checks cannot judge as written. The absence of findings about them is not a pass.
 
 CORRECT_IT = "correct the manifest, or audit it with its placeholders filled in"
 Obstacle = tuple[ObjectRef, str, str]
@@ -149,10 +149,10 @@ Obstacle = tuple[ObjectRef, str, str]
 
 
 def _unjudged(scopes: Sequence[Scope], findings: Sequence[Finding]) -> Iterator[Obstacle]:
-    """Leave out the objects of which an error already says that the API server refuses them."""
+    """Leave out the objects of which an error already says that the API server rejects them."""
     refusals = {f.subject: f for f in findings if f.check == "schema" and f.proof.kind == "simulated"}
-    unplayed = {f.workload for f in findings if f.proof.kind == "not simulated"}
-    refused = {ref for ref in unplayed if ref is not None and (ref in refusals or _has_invalid_name(ref))}
+    unsimulated = {f.workload for f in findings if f.proof.kind == "not simulated"}
+    refused = {ref for ref in unsimulated if ref is not None and (ref in refusals or _has_invalid_name(ref))}
     for scope in (s for s in scopes if s.namespace):
         yield from (o for o in _obstacles(scope, refused) if o[0] not in refusals or refusals[o[0]].severity != "error")
 
@@ -166,19 +166,19 @@ def _obstacles(scope: Scope, refused: set[ObjectRef]) -> Iterator[Obstacle]:
     for obj in scope.list(SETS):
         ref = ObjectRef.of(obj)
         if (spec_of(obj).get("replicas") or 0) > MOST_MEMBERS:
-            yield ref, f"it has more than {MOST_MEMBERS} members", "correct spec.replicas"
+            yield ref, f"it has more than {MOST_MEMBERS} replicas", "correct spec.replicas"
         elif scope.workload(ref) is None:
-            yield ref, "it lacks a selector, containers or a part of a claim template", CORRECT_IT
+            yield ref, "it lacks a selector, containers or part of a volumeClaimTemplate", CORRECT_IT
     for workload in scope.workloads:
         if workload.problem:
-            yield workload.ref, workload.problem, "correct the annotation of quorate.dev, or remove it"
+            yield workload.ref, workload.problem, "correct or remove the quorate.dev annotation"
         elif path := scope.evidence.mistyped.get(workload.ref):
             yield workload.ref, f"{path} has a value of the wrong type", CORRECT_IT
         elif workload.ref in refused:
-            yield workload.ref, "the simulated API server refuses it, so nothing can be simulated", CORRECT_IT
+            yield workload.ref, "the simulated API server rejects it, so nothing can be simulated", CORRECT_IT
 
 
-# The main path of an audit: detect, play, judge.
+# The main path of an audit: detect, simulate, judge.
 
 NEEDS_CLUSTER = "needs a cluster or a dump"
 NEEDS_MANIFESTS = "needs manifests"
@@ -186,8 +186,8 @@ ON_ONE_MACHINE = frozenset({"local", "minikube", "kind", "k3d", "docker-desktop"
 """The usual names of an environment that a developer runs on one node."""
 NOT_APPLIED = frozenset({"fixtures", "testdata", "tests"})
 """The usual names of folders whose manifests run nowhere. One that the user gives is meant."""
-MOST_PLAYED = 100
-"""Members of an application. The time of a drill grows faster than their number."""
+MAX_SIMULATED_PODS = 100
+"""Pods per application. The time of a drill grows faster than their number."""
 
 
 def ignore_progress(message: str) -> None:
@@ -201,12 +201,12 @@ def audit(
     mapper: Mapper = map,
     on_progress: Callable[[str], None] = ignore_progress,
 ) -> AuditResult:
-    """Run the checks, and play what they find. `new_simulator` must be picklable."""
+    """Run the checks, and simulate what they find. `new_simulator` must be picklable."""
     skipped = {c.id: NEEDS_CLUSTER for c in checks if c.live and not given.is_live}
     skipped |= {c.id: NEEDS_MANIFESTS for c in checks if c.only_manifests and given.is_live}
     checks = [c for c in checks if c.id not in skipped]
     scopes, obstacles = _readable_scopes(given)
-    suspicions: dict[str, Suspicion] = {}
+    candidates: dict[str, Candidate] = {}
     unknown: list[Finding] = []
     for number, scope in enumerate(scopes):
         on_progress(f"{number} of {len(scopes) - 1} namespaces checked")
@@ -214,14 +214,14 @@ def audit(
             if found.is_undecided:
                 unknown.append(found)
             else:
-                suspicions.setdefault(found.key, Suspicion(_playable(found, scope), scope))
-    proofs = play_all(list(suspicions.values()), new_simulator, mapper, on_progress)
-    proven = {key: f for key, s in suspicions.items() if (f := _judged(s, proofs[key])) is not None}
+                candidates.setdefault(found.key, Candidate(_within_size_limit(found, scope), scope))
+    proofs = simulate_all(list(candidates.values()), new_simulator, mapper, on_progress)
+    proven = {key: f for key, s in candidates.items() if (f := _judged(s, proofs[key])) is not None}
     explained = {(check, f.workload) for f in proven.values() if f.proof.kind == "simulated" for check in f.explains}
     proven = {key: f for key, f in proven.items() if (f.check, f.workload) not in explained}
     findings = list(proven.values())
     obstacles += _unjudged(scopes, findings)
-    obstacles += filter(None, (_unproven(suspicions[key], f.proof) for key, f in proven.items()))
+    obstacles += filter(None, (_unproven(candidates[key], f.proof) for key, f in proven.items()))
     missing: dict[ObjectRef, NotJudged] = {}
     for ref, reason, advice in obstacles:
         missing.setdefault(written_ref(given, ref), not_judged_workload(given, ref, reason, Fix(advice)))
@@ -266,34 +266,40 @@ def _detected(scope: Scope, checks: Sequence[Check], obstacles: list[Obstacle]) 
             yield from check.run(scope)
         except Exception as error:  # one check must not end the audit
             refs = [w.ref for w in scope.workloads] or [ObjectRef("Namespace", "", scope.namespace)]
-            obstacles += ((ref, f"the check {check.id} ended with {unexpected(error)}", REPORT_IT) for ref in refs)
+            obstacles += ((ref, f"the check {check.id} failed with {unexpected(error)}", REPORT_IT) for ref in refs)
 
 
-def _unproven(suspicion: Suspicion, proof: Proof) -> Obstacle | None:
+def _unproven(candidate: Candidate, proof: Proof) -> Obstacle | None:
     """A finding whose simulation has failed is no error, but it may well be one."""
-    finding, workload = suspicion.finding, suspicion.scope.workload(suspicion.finding.workload)
+    finding, workload = candidate.finding, candidate.scope.workload(candidate.finding.workload)
     has_failed = isinstance(proof, Unknown) and finding.simulation is not None
     may_be_error = finding.severity == check_named(finding.check).severity == "error"
     if has_failed and workload is not None and workload.made_from:
         # No check of the schema sees a wrong value that the operator passes on.
-        return workload.ref, f"what its operator would make cannot be simulated: {proof.text}", NOT_DEPLOYED
+        return (
+            workload.ref,
+            f"the workload that its operator would create cannot be simulated: {proof.text}",
+            NOT_DEPLOYED,
+        )
     if not has_failed or not may_be_error or (workload is not None and workload.operator):
         return None
     reason = f"its finding {finding.check} may be an error, but cannot be simulated: {proof.text}"
     return finding.workload or finding.subject, reason, NOT_DEPLOYED
 
 
-def _playable(finding: Finding, scope: Scope) -> Finding:
+def _within_size_limit(finding: Finding, scope: Scope) -> Finding:
     workload = scope.workload(finding.workload)
     members = sum(peer.replicas for peer in workload.peers) if workload is not None else 0
-    if members <= MOST_PLAYED or finding.simulation is None:
+    if members <= MAX_SIMULATED_PODS or finding.simulation is None:
         return finding
-    return replace(finding, proof=Unknown(f"more than {MOST_PLAYED} members take too long"), simulation=None)
+    return replace(
+        finding, proof=Unknown(f"simulating more than {MAX_SIMULATED_PODS} pods would take too long"), simulation=None
+    )
 
 
-def _judged(suspicion: Suspicion, proof: Proof) -> Finding | None:
+def _judged(candidate: Candidate, proof: Proof) -> Finding | None:
     """Give a finding the severity that its proof supports; None if it does no harm."""
-    finding, scope = suspicion.finding, suspicion.scope
+    finding, scope = candidate.finding, candidate.scope
     supported: Severity = "warning"
     if isinstance(proof, Simulated):
         if proof.is_harmless and finding.if_refuted is None:
@@ -306,8 +312,11 @@ def _judged(suspicion: Suspicion, proof: Proof) -> Finding | None:
         proof = replace(proof, fix_helps=False) if isinstance(proof, Simulated) and not finding.fix.edits else proof
     severity = mildest(finding.severity, check_named(finding.check).severity, supported)
     place = given.places.get(finding.subject) or given.places.get(finding.workload or finding.subject, "")
-    if severity == "error" and place in given.discovered and (doubt := _not_in_service(given, place)):
-        severity, finding = "warning", replace(finding, evidence=(*finding.evidence, f"only a warning, as {doubt}"))
+    if severity == "error" and place in given.discovered and (doubt := _why_not_deployed(given, place)):
+        severity, finding = (
+            "warning",
+            replace(finding, evidence=(*finding.evidence, f"only a warning, because {doubt}")),
+        )
     edits = {id(change): _as_written(change, finding, place, given) for change in finding.fix.edits}
     fix = replace(finding.fix, steps=tuple(edits.get(id(step), step) for step in finding.fix.steps))
     fix = _gated(fix, scope) if scope.is_live and not (workload and workload.operator) else fix
@@ -315,19 +324,19 @@ def _judged(suspicion: Suspicion, proof: Proof) -> Finding | None:
         # What an unknown operator does in a failure is not simulated.
         severity = mildest(severity, "warning")
     if workload is not None and workload.operator and any(change.ref == workload.ref for change in finding.fix.edits):
-        risk = f"an operator writes this workload: make the change in {workload.operator}. {fix.risk}".rstrip()
+        risk = f"an operator manages this workload: make the change in {workload.operator}. {fix.risk}".rstrip()
         fix = replace(fix, steps=fix.edits, risk=risk)
         proof = replace(proof, fix_helps=False) if isinstance(proof, Simulated) else proof
     return replace(finding, proof=proof, simulation=None, severity=severity, fix=fix, place=place)
 
 
-def _not_in_service(given: Evidence, place: str) -> str:
-    """Return why nobody seems to depend on an object that was found in a folder; else ""."""
+def _why_not_deployed(given: Evidence, place: str) -> str:
+    """Return why an object that was found in a folder seems not to be deployed; else ""."""
     if UNREFERENCED in given.environment:
         return "nothing in the repository applies it"
     if folders := NOT_APPLIED.intersection(place.split("/")).difference(re.split("[/ ]", given.source)):
-        return f"it is written below {min(folders)}/"
-    return f"{given.environment} is taken for a developer's cluster" if given.environment in ON_ONE_MACHINE else ""
+        return f"it is in a {min(folders)}/ folder"
+    return f"{given.environment} looks like a local development cluster" if given.environment in ON_ONE_MACHINE else ""
 
 
 def _gated(fix: Fix, scope: Scope) -> Fix:
@@ -344,16 +353,16 @@ def _gated(fix: Fix, scope: Scope) -> Fix:
 
 
 def _restart_danger(workload: AuditedWorkload, fix: Fix) -> str:
-    """Return what makes a rolling update unsafe although each member alone may go; "" if nothing does."""
+    """Return what makes a rolling update unsafe although the loss of one pod is safe; "" if nothing does."""
     if workload.application is None or not workload.application.holds_data:
         return ""
     if not workload.application.has_volumes:
-        return "it has no volumes, so a member that restarts loses its data: save them first"
+        return "it has no volumes, so a restarted pod loses its data: back it up first"
     spec = apply_actions([workload.obj], fix.edits)[0]["spec"]
     has_probe = any(c.get("readinessProbe") or c.get("startupProbe") for c in spec["template"]["spec"]["containers"])
     if workload.kind != "StatefulSet" or workload.replicas < 2 or has_probe or spec.get("minReadySeconds"):
         return ""
-    return "add a readiness probe with it or before: else the update stops each member before the last one is back"
+    return "add a readiness probe first, or in the same change: otherwise the rollout stops each pod before the previous one is back"
 
 
 def _as_written(change: Edit, finding: Finding, place: str, given: Evidence) -> Edit:

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from functools import partial
 from typing import Any
 
-from quorate.checks.backups import BackupStatus, drill_command, newest_backup
+from quorate.checks.backups import BackupStatus, restore_test_command, newest_backup
 from quorate.checks.placement.rules import domain_word, rules_of
 from quorate.checks.resources import BUDGETS, DEPLOYMENTS, PODS, SETS
 from quorate.checks.scope import AuditedWorkload, scopes_of
@@ -152,7 +152,7 @@ def further_days(entries: Sequence[InventoryEntry], kubeconfig: KubeconfigOption
             (quorate("playbooks"), *(quorate("checklist", name, n=namespace) for name in ("production", "incident"))),
             "",
         ),
-        ("Test a restore in a namespace of its own", (drill_command(workload),) if is_set else (), only_sets),
+        ("Test a restore in a namespace of its own", (restore_test_command(workload),) if is_set else (), only_sets),
         (
             "Make a small update by partition",
             (

@@ -146,12 +146,12 @@ class Report:
 
     @property
     def verdict(self) -> str:
-        """The worst severity, else "could not tell", "nothing to audit" or "passed"."""
+        """The worst severity, else "unknown", "nothing to audit" or "passed"."""
         result = self.result
         if result.findings and not (result.findings[0].severity == "note" and blocking(result.not_judged)):
             return result.findings[0].severity
         if result.undecided or blocking(result.not_judged):
-            return "could not tell"
+            return "unknown"
         return "passed" if result.workloads or result.baselined or result.ignored else "nothing to audit"
 
 
@@ -568,7 +568,7 @@ def _observations(report: Report, rows: Sequence[FindingRow]) -> Iterator[Observ
         for undecided in (u for u in report.result.undecided if u.subject in about):
             here = tuple(name for name in undecided.environments if name in workload.environments)
             if here or not workload.environments:
-                yield Observation(workload.ref, "unknown", "could not tell", here)
+                yield Observation(workload.ref, "unknown", "unknown", here)
 
 
 def _name_of(row: FindingRow, with_namespace: bool) -> str:

@@ -1,4 +1,4 @@
-"""Simulates the findings of an audit: each description once, in several processes, with the results in the user's cache."""
+"""Simulate the findings of an audit: each normalized application once, in parallel, with cached results."""
 
 from collections.abc import Callable, Mapping, Sequence, Set
 from contextlib import suppress
@@ -11,7 +11,7 @@ from typing import Any, TypeVar
 import msgspec
 import orjson
 
-from quorate.audit.description import BUDGET, Describer, as_manifests, fewest_nodes, stays_in_one_zone
+from quorate.audit.description import BUDGET, Normalizer, as_manifests, fewest_nodes, stays_in_one_zone
 from quorate.checks.check import MALFORMED, MALFORMED_ERRORS
 from quorate.checks.scope import Scope
 from quorate.checks.trial import Simulation, Simulator, Trial, trial_objects
@@ -41,11 +41,11 @@ from quorate.system.parallel import cores
 T = TypeVar("T")
 PROOFS = {kind.__name__: kind for kind in (Observed, Simulated, Unknown)}
 BATCH = 64
-"""Applications that a worker gets at once. They share deployed worlds, which stay in its memory."""
+"""Applications that a worker gets at once. They share simulated clusters, which stay in its memory."""
 
 
 @dataclass(frozen=True, slots=True)
-class Suspicion:
+class Candidate:
     """A finding that has not been judged yet, and where it was found."""
 
     finding: Finding
@@ -54,28 +54,28 @@ class Suspicion:
 
 @dataclass(frozen=True, slots=True)
 class Task:
-    """The findings of one application. Plain data, as another process may play them.
+    """The findings of one application. Plain data, as another process may simulate them.
 
     changes   those of each finding's fix
-    plays     (position in `changes`, what plays the finding, the title of its workload) for those that are to be simulated
+    runs      (position in `changes`, the simulation, the title of its workload) for each finding to simulate
     """
 
     new_simulator: Callable[[], Simulator]
     objects: tuple[Obj, ...]
     changes: tuple[tuple[Edit, ...], ...]
-    plays: tuple[tuple[int, Simulation, str], ...]
+    runs: tuple[tuple[int, Simulation, str], ...]
 
 
-def play_all(
-    suspicions: Sequence[Suspicion],
+def simulate_all(
+    candidates: Sequence[Candidate],
     new_simulator: Callable[[], Simulator],
     mapper: Mapper,
     on_progress: Callable[[str], None],
 ) -> dict[str, Proof]:
     """Return the proof of each finding, by its key. Those of an application that has not changed are from the cache."""
-    proofs = {s.finding.key: s.finding.proof for s in suspicions if s.finding.simulation is None}
-    groups, catalogue = _by_application([s for s in suspicions if s.finding.key not in proofs]), repr(added())
-    waiting: list[tuple[list[Suspicion], Task, str | None]] = []
+    proofs = {s.finding.key: s.finding.proof for s in candidates if s.finding.simulation is None}
+    groups, catalogue = _by_application([s for s in candidates if s.finding.key not in proofs]), repr(added())
+    waiting: list[tuple[list[Candidate], Task, str | None]] = []
     for group in groups:
         task = _task(group, new_simulator)
         if known := load_as(list[tuple[str, Obj]], key := content_key(task, catalogue)):
@@ -90,7 +90,7 @@ def play_all(
     batches.sort(key=len, reverse=True)  # a long one at the end would leave the other processes idle
     cached = f" ({done} from the cache)" if done else ""
     on_progress(f"{done} of {len(groups)} workloads simulated{cached}")
-    for batch, results in zip(batches, mapper(play_tasks, [[task for _, task, _ in b] for b in batches]), strict=True):
+    for batch, results in zip(batches, mapper(run_tasks, [[task for _, task, _ in b] for b in batches]), strict=True):
         for (group, _, key), (own, is_repeatable) in zip(batch, results, strict=True):
             proofs.update((s.finding.key, proof) for s, proof in zip(group, own, strict=True))
             store_value(key if is_repeatable else None, [(type(proof).__name__, proof) for proof in own])
@@ -99,53 +99,53 @@ def play_all(
     return proofs
 
 
-def _family(group: Sequence[Suspicion]) -> tuple[str, int]:
-    """Only applications with the same software and number of members can have the same description."""
+def _family(group: Sequence[Candidate]) -> tuple[str, int]:
+    """Only applications with the same software and number of members can be equal when normalized."""
     workload = group[0].scope.workload(group[0].finding.workload)
     application = workload.application if workload is not None else None
     return (application.software.id, application.replicas) if application is not None else ("", 0)
 
 
-def _by_application(suspicions: Sequence[Suspicion]) -> list[list[Suspicion]]:
-    groups: dict[ObjectRef | str, list[Suspicion]] = {}
-    for suspicion in suspicions:
-        workload = suspicion.scope.workload(suspicion.finding.workload)
-        groups.setdefault(workload.peers[0].ref if workload else suspicion.finding.check, []).append(suspicion)
+def _by_application(candidates: Sequence[Candidate]) -> list[list[Candidate]]:
+    groups: dict[ObjectRef | str, list[Candidate]] = {}
+    for candidate in candidates:
+        workload = candidate.scope.workload(candidate.finding.workload)
+        groups.setdefault(workload.peers[0].ref if workload else candidate.finding.check, []).append(candidate)
     return sorted(groups.values(), key=lambda group: (_family(group), [s.finding.check for s in group]))
 
 
-def _task(group: Sequence[Suspicion], new_simulator: Callable[[], Simulator]) -> Task:
+def _task(group: Sequence[Candidate], new_simulator: Callable[[], Simulator]) -> Task:
     workloads = [s.scope.workload(s.finding.workload) for s in group]
     changes = tuple(s.finding.fix.edits for s in group)
-    plays = tuple(
+    runs = tuple(
         (position, s.finding.simulation, w.title if w is not None else "")
         for position, (s, w) in enumerate(zip(group, workloads, strict=True))
         if s.finding.simulation is not None
     )
     objects = trial_objects(workloads[0], (c for own in changes for c in own)) if workloads[0] is not None else ()
-    return Task(new_simulator, objects, changes, plays)
+    return Task(new_simulator, objects, changes, runs)
 
 
-def play_tasks(tasks: Sequence[Task]) -> list[tuple[list[Proof], bool]]:
+def run_tasks(tasks: Sequence[Task]) -> list[tuple[list[Proof], bool]]:
     """Return the proofs of each task, and whether they depend on nothing else."""
     simulator, results = tasks[0].new_simulator(), []
     for task in tasks:
         proofs, has_crashed, simulator.used_promtool = list[Proof](), False, False
-        for position, play, workload in task.plays:
+        for position, simulate, workload in task.runs:
             others = tuple(c for i, own in enumerate(task.changes) if i != position and workload for c in own)
             try:
-                proofs.append(play(Trial(simulator, task.objects, workload, task.changes[position], others)))
+                proofs.append(simulate(Trial(simulator, task.objects, workload, task.changes[position], others)))
             except (RehearsalError, StatusError) as error:
                 proofs.append(Unknown(str(error)))
             except Exception as error:  # one workload must not end the audit of the others
-                reason = MALFORMED if isinstance(error, MALFORMED_ERRORS) else "the simulation has failed"
+                reason = MALFORMED if isinstance(error, MALFORMED_ERRORS) else "the simulation failed"
                 proofs.append(Unknown(f"{reason} ({type(error).__name__}: {error})"))
                 has_crashed = True
         results.append((proofs, not has_crashed and not simulator.used_promtool))
     return results
 
 
-# The simulated clusters in which an audit plays its findings.
+# The simulated clusters of an audit.
 
 
 class WorldSimulator:
@@ -216,7 +216,7 @@ def _index_of(deployed: DeployedWorld, workload: str) -> int:
     titles = [[w.title for w in application.workloads] for application in deployed.workloads]
     index = next((i for i, own in enumerate(titles) if workload in own), None)
     if index is None:
-        raise RehearsalError(f"{workload} has no members")
+        raise RehearsalError(f"{workload} has no pods")
     return index
 
 
@@ -228,9 +228,9 @@ def _prepare(objects: Sequence[Obj]) -> PreparedManifests:
     return prepare(as_manifests(objects))
 
 
-# Simulates descriptions in place of the objects.
+# Simulate normalized objects in place of the real ones.
 
-DESCRIBED_STEPS = frozenset(
+NORMALIZABLE_STEPS = frozenset(
     {
         *("drain", "uncordon", "replace-nodes", "reclaim", "crash", "out-of-service", "power-on", "cut-network"),
         *("restore-network", "hang", "break", "go-on", "fill-disk", "free-disk", "slow-start", "delete-pod", "kill"),
@@ -238,53 +238,53 @@ DESCRIBED_STEPS = frozenset(
         *("sleep", "wait-until-healthy", "wait-for-rollout"),
     }
 )
-"""The steps for which a description is enough. Others may add pods, or pull images."""
+"""The steps for which normalized objects are enough. Others may add pods, or pull images."""
 
 
 class CachingSimulator(WorldSimulator):
-    """Simulates the description of an application if it has one, and keeps each result in the cache."""
+    """Simulates the normalized form of an application if it has one, and caches each result."""
 
     def __init__(self) -> None:
         super().__init__()
-        self._describer, self._described, self._exact = Describer(), _LeanSimulator(), WorldSimulator()
+        self._normalizer, self._lean, self._exact = Normalizer(), _LeanSimulator(), WorldSimulator()
         self._catalogue = repr(added())
         self._results: dict[str | None, tuple[Any, str]] = {}
 
     def applications(self, objects: Sequence[Obj]) -> Sequence[Application]:
-        return self._describer.applications(objects)
+        return self._normalizer.applications(objects)
 
     def outcome(self, objects: Sequence[Obj], workload: str, drill: Drill) -> Outcome:
         experiment, steps = partial(_outcome, drill), {step.name for step in drill.steps}
-        if steps <= DESCRIBED_STEPS:
+        if steps <= NORMALIZABLE_STEPS:
             arguments = " ".join(step.text.removeprefix(step.name.replace("-", " ")) for step in drill.steps)
             with suppress(RehearsalError):
-                return self._on_description(experiment, Outcome, objects, workload, arguments, steps)
+                return self._on_normalized(experiment, Outcome, objects, workload, arguments, steps)
         return self._once(self._exact, experiment, Outcome, objects, workload)
 
     def measure(self, experiment: Callable[[Trial], T], kind: type[T], objects: Sequence[Obj], workload: str) -> T:
         with suppress(RehearsalError):
-            return self._on_description(experiment, kind, objects, workload)
+            return self._on_normalized(experiment, kind, objects, workload)
         return self._once(self._exact, experiment, kind, objects, workload)
 
-    def _on_description(
+    def _on_normalized(
         self,
         experiment: Callable[[Trial], T],
         kind: type[T],
         objects: Sequence[Obj],
         workload: str,
         mentioned: str = "",
-        steps: Set[str] = DESCRIBED_STEPS,
+        steps: Set[str] = NORMALIZABLE_STEPS,
     ) -> T:
         """Raises RehearsalError if the result must come from the true objects: so an error has their names and sizes."""
-        if (description := self._describer.describe(objects, mentioned)) is None:
-            raise RehearsalError("there is no description")
-        for reduced in description.for_steps(steps):
-            result = self._once(self._described, experiment, kind, reduced, description.renamed(workload))
+        if (normalized := self._normalizer.normalize(objects, mentioned)) is None:
+            raise RehearsalError("the objects cannot be normalized")
+        for reduced in normalized.for_steps(steps):
+            result = self._once(self._lean, experiment, kind, reduced, normalized.renamed(workload))
             if isinstance(result, Outcome) and result.verdict == "pass":
                 break
         if "Insufficient " in (text := msgspec.json.encode(result).decode()):
             raise RehearsalError("the scheduler names a resource")
-        return msgspec.json.decode(description.restored(text), type=kind)
+        return msgspec.json.decode(normalized.restored(text), type=kind)
 
     def _once(
         self,
@@ -314,7 +314,7 @@ def _outcome(drill: Drill, trial: Trial) -> Outcome:
 
 
 class _LeanSimulator(WorldSimulator):
-    """Simulates descriptions, in a cluster without the controllers and nodes that they cannot use."""
+    """Simulates normalized objects, in a cluster without the controllers and nodes that they cannot use."""
 
     def _deploy(self, prepared: PreparedManifests) -> DeployedWorld:
         objects = [m.obj for m in prepared.manifests]

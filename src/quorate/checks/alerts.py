@@ -1,4 +1,4 @@
-"""Checks that an alert tells a person of an outage, and what to do."""
+"""Checks that an outage fires an alert, and that the alert has a runbook."""
 
 import re
 from collections.abc import Iterator, Mapping, Sequence
@@ -23,7 +23,7 @@ from quorate.monitoring.alerting import rule_groups, rules
 from quorate.monitoring.promql import Selector, selectors
 from quorate.software.entry import catalogue
 
-# What Prometheus and Alertmanager have loaded, and the receivers at which the route of an alert ends.
+# Alertmanager's routing tree: which receivers get an alert.
 
 MATCHER = lazy_regex(r'"?([^\s{},=!~"]+)"?\s*(=~|!~|!=|=)\s*(?:"((?:[^"\\]|\\.)*)"|([^,}]*))')
 """One of Alertmanager's matchers: severity=~"critical|warning", or without the quotes."""
@@ -31,7 +31,7 @@ MATCHER = lazy_regex(r'"?([^\s{},=!~"]+)"?\s*(=~|!~|!=|=)\s*(?:"((?:[^"\\]|\\.)*
 
 @dataclass(frozen=True, slots=True)
 class Delivery:
-    """Where an alert goes. `sends` is "perhaps" if that depends on labels that only the firing alert has."""
+    """Where an alert is routed. `sends` is "perhaps" if that depends on labels that only the firing alert has."""
 
     sends: Literal["yes", "no", "perhaps"]
     receivers: tuple[str, ...]
@@ -52,24 +52,24 @@ def delivery(configuration: Obj, labels: Mapping[str, str]) -> Delivery:
 
 
 def _ends(route: Obj, labels: Mapping[str, str], inherited: str) -> set[frozenset[str]]:
-    """Return each set of receivers that an alert can get which matches this route."""
+    """Return each possible set of receivers of an alert that matches this route."""
     receiver = str(route.get("receiver") or inherited)
     ended: set[frozenset[str]] = set()
-    going_on: set[frozenset[str]] = {frozenset()}
+    continuing: set[frozenset[str]] = {frozenset()}
     for child in route.get("routes") or ():
         results = [_holds(labels.get(name), operator, value) for name, operator, value in _matchers(child)]
         if False in results:
             continue
         below = _ends(child, labels, receiver)
-        matched = {before | own for before in going_on for own in below}
-        unmatched = going_on if None in results else set()
+        matched = {before | own for before in continuing for own in below}
+        unmatched = continuing if None in results else set()
         ended |= set() if child.get("continue") else matched
-        going_on = _fewer(unmatched | (matched if child.get("continue") else set()))
-    return ended | {receivers or frozenset({receiver}) for receivers in going_on}
+        continuing = _fewer(unmatched | (matched if child.get("continue") else set()))
+    return ended | {receivers or frozenset({receiver}) for receivers in continuing}
 
 
 def _fewer(possible: set[frozenset[str]]) -> set[frozenset[str]]:
-    """Leave out the sets that are unions of others, of which many routes with `continue` would make very many."""
+    """Drop the sets that are unions of others: many routes with `continue` would produce very many."""
     return {s for s in possible if not s or s != frozenset().union(*(other for other in possible if other < s))}
 
 
@@ -94,22 +94,22 @@ def matcher_holds(actual: str, operator: str, value: str) -> bool | None:
     return is_equal != operator.startswith("!")
 
 
-# The alerting rules of an audit, and which of them would tell that a workload is in trouble.
+# The alerting rules of an audit, and which of them cover a workload.
 
 RULES = "prometheusrules.monitoring.coreos.com"
 HEALTH = lazy_regex(
     r"kube_(?:statefulset|deployment)_status_(?:replicas_(?:ready|available|unavailable)|condition)"
     r"|kube_pod_(?:status_(?:ready|phase)|container_status_(?:ready|running))"
 )
-"""Metrics of kube-state-metrics that change whenever a member does not serve."""
+"""Metrics of kube-state-metrics that change when a pod is unavailable."""
 USAGE = lazy_regex(r"kube_pod_container_resource_|kube_node_status_(?:capacity|allocatable)|container_")
 """Metrics of alerts about capacity, which read the state of pods only to count those that run."""
 PLATFORM = lazy_regex(r"(?:kube|kubelet|node|container|apiserver|machine|quorate)_")
 """Metrics that the cluster has about itself."""
 TARGET_LABELS = ("job", "service", "pod", "app", "instance", "container", "statefulset", "release", "cluster")
-"""Labels by which a rule says whose metrics it means."""
+"""Labels by which a rule selects a scrape target."""
 RUNBOOK = lazy_regex(r"(?i)run_?book|play_?book|doc|wiki|remed|action|resolution|troubleshoot|sop")
-"""In the key of an annotation that says what to do."""
+"""Matches the key of an annotation that holds a runbook."""
 AGGREGATION = lazy_regex(r"(?i)\b(?:sum|min|max|avg|count|group|absent|vector)\b")
 KEEPS_NAMESPACE = lazy_regex(r"(?i)\bby\s*\([^)]*\bnamespace\b")
 
@@ -129,7 +129,7 @@ class AlertRule:
 
     @property
     def runbook(self) -> str:
-        """The link or the text that says what to do; "" if there is none."""
+        """The link or text of its runbook; "" if there is none."""
         notes = {key: str(value) for key, value in (self.rule.get("annotations") or {}).items() if value}
         named = (value for key, value in notes.items() if RUNBOOK.search(key))
         linked = (m[0] for key in ("description", "message") if (m := re.search(r"https?://\S+", notes.get(key, ""))))
@@ -147,8 +147,8 @@ class AlertRule:
 class LoadedRules:
     """All rules that an audit knows.
 
-    alerts    those that are meant to reach a person
-    where     "loaded in Prometheus", "of the PrometheusRules"
+    alerts    those whose severity notifies someone
+    where     "loaded in Prometheus", "in the PrometheusRules"
     unknown   why there may be others; "" if there are none
     """
 
@@ -179,7 +179,7 @@ def _load_rules(scope: Scope) -> LoadedRules:
         for ref, labels, rule in rules
         if rule.get("alert") and (rule.get("labels") or {}).get("severity") not in QUIET_SEVERITIES
     )
-    where = "of the PrometheusRules" if loaded is None else "loaded in Prometheus"
+    where = "in the PrometheusRules" if loaded is None else "loaded in Prometheus"
     return LoadedRules(tuple(group for _, _, group in sources), alerts, where, _unknown(scope))
 
 
@@ -191,11 +191,11 @@ def _unknown(scope: Scope) -> str:
         return "manifests do not show which alerting rules are loaded"
     if message := evidence.why_unread(RULES):
         return f"{RULES}: {message}"
-    return "" if evidence.list(RULES) else "no PrometheusRule was found, and no Prometheus was asked for its rules"
+    return "" if evidence.list(RULES) else "no PrometheusRule was found, and --prometheus was not given"
 
 
 def unread_rules(scope: Scope) -> Iterator[Finding]:
-    """Yield that the rules are not known, the same for all namespaces; for manifests only if Prometheus was asked."""
+    """Yield one unknown result for all namespaces if the rules were not read; for manifests only with --prometheus."""
     reason, was_asked = loaded_rules(scope).unknown, bool(scope.evidence.monitoring.rules_error)
     if reason and (scope.is_live or was_asked):
         yield undecided("", reason, Fix("" if was_asked else "add --prometheus URL"))
@@ -214,7 +214,7 @@ def _reads(rule: Obj, recorded: Mapping[str, Sequence[Obj]], seen: set[str]) -> 
 
 
 def covering_alerts(workload: AuditedWorkload) -> list[AlertRule]:
-    """Return the alerts that read the state of the application's members, or its own metrics."""
+    """Return the alerts that query the readiness of the application's pods, or its own metrics."""
     subjects = [_Subject(peer) for peer in workload.peers]
     alerts = (a for a in loaded_rules(workload.scope).alerts if not any(USAGE.match(s.metric) for s in a.reads))
     return [a for a in alerts if any(s.is_read_by(selector, a) for s in subjects for selector in a.reads)]
@@ -258,7 +258,7 @@ class _Subject:
         )
 
     def _is_named(self, operator: str, value: str) -> bool:
-        """A pattern that fits any name names nothing. Jobs are often called like the workload, with a suffix."""
+        """A pattern that matches everything selects no target. A job is often named after the workload, with a suffix."""
         if operator == "=":
             return any(value == name or value.startswith(f"{name}-") for name in self.names)
         return not matcher_holds("?", operator, value) and any(matcher_holds(n, operator, value) for n in self.names)
@@ -271,18 +271,18 @@ class _Subject:
         return is_beside and bool(keys) and all(own.get(key) == alert.source_labels[key] for key in keys)
 
 
-# Plays a drill in which a member is away for long, and asks Prometheus' engine which alerts fire.
+# Simulate a long outage of one pod, and evaluate the rules with promtool.
 
 DRILL = "registry-down"
 """It lasts longer than the 15 minutes that the usual rules wait, and no node fails in it."""
-SITUATION = "a member is away for 18m"
+SITUATION = "a pod is down for 18m"
 
 
 RULE_FILE = Syntax('"$RULE_FILE"')
 
 
 def firing_alerts(trial: Trial, groups: Sequence[Obj]) -> list[Alert]:
-    """Return the alerts that would reach a person, the first one first. Raises RehearsalError, also without promtool."""
+    """Return the alerts that would notify someone, earliest first. Raises RehearsalError, also without promtool."""
     drill = built_in_drill(DRILL)
     numbered = [
         {"name": str(number), "rules": [rule for rule in group.get("rules") or () if _is_replayed(rule)]}
@@ -313,7 +313,7 @@ def fires(alert: Alert) -> str:
 
 
 def _replay_alerts(groups: tuple[Obj, ...], observed: Observed, trial: Trial) -> Proof:
-    """The finding matters if none of these rules fires. `observed` is the proof if that cannot be simulated."""
+    """The finding stands if none of these rules fires. `observed` is the proof if they cannot be evaluated."""
     try:
         if before := firing_alerts(trial, groups):
             return refuted(f"{SITUATION}, and {fires(before[0])}", DRILL)
@@ -328,23 +328,23 @@ def _replay_alerts(groups: tuple[Obj, ...], observed: Observed, trial: Trial) ->
 # alert-missing
 
 MAX_REPLAYS = 2
-"""Of one audit. Each takes a second, and one fix ends all these findings."""
+"""Per audit. Each takes a second, and one fix resolves all these findings."""
 
 
 @check(
     "alert-missing",
-    "No alert tells of an outage",
+    "No alert for an outage",
     severity="warning",
-    sources=("p4", "r4", "a9", "a19"),
-    reads="the rules of --prometheus, else the PrometheusRules; the routes and receivers of --alertmanager",
-    proof=f"the drill {DRILL}, replayed against the rules if promtool is installed",
-    fix="load the rules of quorate rules; route them to a receiver that sends",
-    silent="manifests without --prometheus; monitoring out of reach is 'could not tell'",
+    reads="the rules of --prometheus, or else the PrometheusRules; the routes and receivers of --alertmanager",
+    proof=f"evaluates the rules against a simulated outage (drill {DRILL}), if promtool is installed",
+    fix="load the rules of `quorate alerts rules`, and route them to a receiver that notifies",
+    not_reported="manifests without --prometheus. If Prometheus is unreachable, the result is unknown",
+    reference="concepts/cluster-administration/kube-state-metrics/",
     passes_live=True,
 )
 def alert_missing(scope: Scope) -> Iterator[Finding]:
-    """No alerting rule reads the state of the members, or Alertmanager routes all that do to a receiver that sends
-    nothing. An outage is then noticed by the users.
+    """No alerting rule monitors the pods, or Alertmanager routes all such alerts to a receiver without integrations.
+    Users then notice an outage before you do.
     """
     monitoring = scope.evidence.monitoring
     for workload in scope.applications:
@@ -361,7 +361,7 @@ def alert_missing(scope: Scope) -> Iterator[Finding]:
 def _uncovered(workload: AuditedWorkload) -> Finding:
     scope = workload.scope
     rules = loaded_rules(scope)
-    observed = Observed(f"no rule {rules.where} reads its state")
+    observed = Observed(f"no rule {rules.where} queries its state")
     replayed = scope.evidence.cache.setdefault("replayed against the rules", [])
     replayed += [workload.ref] if len(replayed) < MAX_REPLAYS and workload.ref not in replayed else []
     has_operator = scope.is_live and bool(scope.evidence.list(RULES))
@@ -369,16 +369,16 @@ def _uncovered(workload: AuditedWorkload) -> Finding:
     if has_operator:
         load = quorate("rules", plain=True, o="operator", n=scope.namespace) | kubectl("apply", f="-")
     commands = (Manual(load), replay_command(scope, "quorate.rules.yaml"))
-    caveat = "the rules need kube-state-metrics, and cover all namespaces: load them once"
-    caveat += "; add the labels that your Prometheus selects rules by with --label" if has_operator else ""
+    caveat = "the rules need kube-state-metrics and cover all namespaces: load them once"
+    caveat += "; use --label to match the ruleSelector of your Prometheus" if has_operator else ""
     return workload.finding(
         "alerts",
-        "no alert covers it",
-        f"no rule {rules.where} reads whether its pods are ready, or metrics of its own",
-        "alerts in Grafana or another system are not seen",
+        "no alert covers this workload",
+        f"no rule {rules.where} queries the readiness of its pods or its own metrics",
+        "alerts in Grafana or other systems are not read",
         proof=observed,
         simulation=partial(_replay_alerts, rules.groups, observed) if workload.ref in replayed else None,
-        fix=Fix("load rules that cover it", commands, risk=caveat),
+        fix=Fix("load alerting rules for it", commands, risk=caveat),
     )
 
 
@@ -390,10 +390,10 @@ def _unrouted(workload: AuditedWorkload, alerts: Sequence[AlertRule]) -> Iterato
         receivers = " and ".join(sorted({f'"{name}"' for d in deliveries.values() for name in d.receivers}))
         yield workload.finding(
             "alerts.route",
-            "no alert about it reaches a person",
-            *(f"{name} goes to {', '.join(d.receivers)}" for name, d in list(deliveries.items())[:5]),
-            proof=Observed(f"Alertmanager routes them to {receivers}, where nothing is sent"),
-            fix=Fix(f"add a route for {next(iter(deliveries))} to a receiver that sends mail, pages or messages"),
+            "none of its alerts sends a notification",
+            *(f"{name} is routed to {', '.join(d.receivers)}" for name, d in list(deliveries.items())[:5]),
+            proof=Observed(f"Alertmanager routes them to {receivers}, which has no integration"),
+            fix=Fix(f"route {next(iter(deliveries))} to a receiver with email, paging or chat"),
         )
 
 
@@ -402,17 +402,16 @@ def _unrouted(workload: AuditedWorkload, alerts: Sequence[AlertRule]) -> Iterato
 
 @check(
     "runbook-missing",
-    "An alert says nothing about what to do",
+    "Alert without a runbook",
     severity="note",
-    sources=("r5",),
     reads="the annotations of the alerts that cover a stateful workload",
-    proof="the rules show it; links are not followed",
-    fix="the annotation runbook_url; docs/alerts has pages for the alerts of quorate rules",
-    silent="alerts about other things, and those of severity info; a link in the description counts",
+    proof="observed in the rules; links are not followed",
+    fix="add the annotation runbook_url",
+    not_reported="other alerts; severity info; alerts with a link in their description",
 )
 def runbook_missing(scope: Scope) -> Iterator[Finding]:
-    """An alert about a stateful workload has no annotation that says what to do, so the person whom it wakes has to
-    find out.
+    """An alert about a stateful workload has no runbook, so the on-call engineer has to work out what to do during the
+    incident.
     """
     bare: dict[ObjectRef, set[str]] = {}
     for workload in scope.applications:
@@ -427,6 +426,6 @@ def runbook_missing(scope: Scope) -> Iterator[Finding]:
             field="spec.groups",
             message=f"alert {subject} no runbook",
             evidence=(f"without a runbook: {', '.join(sorted(names))}",),
-            proof=Observed("no annotation links to one, or says what to do"),
-            fix=Fix("add the annotation runbook_url to each"),
+            proof=Observed("no annotation has a link or instructions"),
+            fix=Fix("add a runbook_url annotation to each alert"),
         )

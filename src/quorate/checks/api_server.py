@@ -41,7 +41,7 @@ class BareServer:
         return self._server.rest_mapper.by_kind(obj["apiVersion"], obj["kind"])
 
     def create(self, obj: Obj, *, dry_run: bool = False) -> None:
-        """Create an object as kubectl apply does, which refuses unknown fields. Raises StatusError."""
+        """Create an object as kubectl apply does, which rejects unknown fields. Raises StatusError."""
         resource = self.resource_of(obj)
         if resource is None:
             raise StatusError("NotFound", f'no matches for kind "{obj["kind"]}" in version "{obj["apiVersion"]}"')

@@ -42,13 +42,13 @@ from quorate.monitoring.restore_drills import HISTORY, newest_results
 from quorate.simulator.nodes.csi.driver import DRIVER
 from quorate.software.configuration import configuration_of, image_name
 
-# Backups and their schedules as objects show them, the newest one of a workload, and the newest test of a restore.
+# Find the backups, backup schedules and restore tests of a workload.
 
-# The CronJobs that back up a workload, and the signs of backup tools whose results cannot be seen.
+# The CronJobs that back up a workload, and signs of backup tools whose results are not read.
 
 TOOLS = r"wal-?[ge]\b|pgbackrest|barman|litestream|restic|kopia|borg|medusa|pbm-agent|duplicity"
 BACKS_UP = lazy_regex(rf"(?i)back-?up|dump|snapshot|\b(?:{TOOLS})|--rdb\b|\bbgsave\b")
-TIDIES_UP = lazy_regex(r"restore|clean|prune|purge|expire|verify|retention|rotate")
+CLEANS_UP = lazy_regex(r"restore|clean|prune|purge|expire|verify|retention|rotate")
 """In the name of a CronJob that handles backups without taking one."""
 SIDECAR = lazy_regex(rf"back-?up|dump|\b(?:{TOOLS})")
 ARCHIVES = r"^(?:WAL[GE]_|PGBACKREST_|BACKUP_SCHEDULE=)\S+|^\s*archive_command\b|--objstore\.config|\bs3\.client\."
@@ -83,13 +83,13 @@ def _find_backup_jobs(scope: Scope) -> Iterator[tuple[Obj, str]]:
         files = [o for resource in ("configmaps", "secrets") for o in scope.evidence.list(resource, meta["namespace"])]
         configuration = configuration_of({"metadata": meta, "spec": {"template": template}}, files)
         text = "\n".join((*(t.text for t in configuration.texts[:-1] if t.own), *claims_of(template)))
-        speaks_of_backups = BACKS_UP.search(" ".join((meta["name"], *configuration.images, text)))
-        if speaks_of_backups and not TIDIES_UP.search(meta["name"]):
+        mentions_backups = BACKS_UP.search(" ".join((meta["name"], *configuration.images, text)))
+        if mentions_backups and not CLEANS_UP.search(meta["name"]):
             yield job, text
 
 
 def other_tool(workload: AuditedWorkload) -> tuple[str, Fix] | None:
-    """Return (why a backup may exist that no object shows, the command that would tell); None if nothing suggests one."""
+    """Return (why an unlisted backup may exist, a command to check it); None if nothing suggests one."""
     return next((sign for peer in workload.peers for sign in _signs(peer)), None)
 
 
@@ -98,7 +98,7 @@ def _signs(workload: AuditedWorkload) -> Iterator[tuple[str, Fix]]:
     translation = workload.translation
     if translation is not None and translation.backups is not None:
         for text in translation.backups:
-            yield f"{workload.operator} has a backup of its operator: {text}", NO_FIX
+            yield f"the operator backs up {workload.operator}: {text}", NO_FIX
     elif workload.operator:
         yield (
             f"the operator of {workload.operator} may take backups",
@@ -109,19 +109,19 @@ def _signs(workload: AuditedWorkload) -> Iterator[tuple[str, Fix]]:
         if runs_beside and SIDECAR.search(f"{container.get('name')} {image_name(container)}"):
             name = container.get("name")
             yield (
-                f"its container {name} may take backups",
+                f"container {name} may take backups",
                 Fix("", (kubectl("logs", workload.ref.argument, c=name, n=scope.namespace),)),
             )
     application = workload.application
     if application is not None and (found := application.recognised.configuration.find(ARCHIVES, own=True)):
-        yield f"it may send its data elsewhere itself: see {found[1]}", NO_FIX
+        yield f"it may archive its data itself: see {found[1]}", NO_FIX
     claims = [c for names in member_claims(workload) for name in names if (c := scope.get(CLAIMS, name)) is not None]
     classes = [c for name in sorted(set(map(storage_class_name, claims))) if (c := scope.get(CLASSES, name))]
     for obj in (workload.obj, workload.spec["template"], *claims, *classes, *scope.list(snapshots.CLASSES)):
         meta = metadata_of(obj)
         keys = (*(meta.get("labels") or ()), *(meta.get("annotations") or ()), *(obj.get("parameters") or ()))
         for key in (k for k in keys if MARK.search(k.lower()) and "velero.io" not in k and "quorate.dev" not in k):
-            yield f"{key} is the mark of a backup tool whose backups are not read", NO_FIX
+            yield f"{key} belongs to a backup tool that Quorate does not read", NO_FIX
     yield from scope.cached(f"backup tools of {scope.namespace}", lambda: list(_signs_beside(scope)))
 
 
@@ -134,7 +134,7 @@ def _signs_beside(scope: Scope) -> Iterator[tuple[str, Fix]]:
     deployments = (d for d in scope.evidence.list(DEPLOYMENTS) if d["metadata"]["namespace"] != "velero")
     tools = [d for d in deployments if CONTROLLER.search(f"{d['metadata']['namespace']} {name_of(d)}")]
     for ref in map(ObjectRef.of, (*jobs, *tools)):
-        yield f"{ref} may take backups, but does not say of what", Fix("", (describe(ref.argument, n=ref.namespace),))
+        yield f"{ref} may take backups, but names no workload", Fix("", (describe(ref.argument, n=ref.namespace),))
 
 
 # Backups and their schedules as objects show them: VolumeSnapshots, Velero, CronJobs and the custom resources of operators.
@@ -150,7 +150,7 @@ COPIED_VOLUMES = ("volumeSnapshotsCompleted", "csiVolumeSnapshotsCompleted", "ba
 class Backup:
     """A complete backup. `obj` is the CronJob whose last success it is, or the backup's own object.
 
-    taken   what was written later is lost
+    taken   its recovery point
     """
 
     kind: BackupKind
@@ -226,7 +226,7 @@ def volume_snapshots_of(workload: AuditedWorkload) -> Iterator[Backup]:
 
 
 def is_sharded(workload: AuditedWorkload) -> bool:
-    """Whether no member of its application has all the data."""
+    """Whether no single pod of its application has all the data."""
     application = workload.application
     if application is None or application.rules.leadership != "shared":
         return False
@@ -279,11 +279,11 @@ def _backups_of_operator(workload: AuditedWorkload) -> Iterator[Backup]:
                 yield Backup("operator", backup, taken or 0)
 
 
-# The newest backup of a workload's data: there is one, there is none, or that is not known.
+# The status of a workload's backups.
 
 CRDS = "customresourcedefinitions.apiextensions.k8s.io"
 FRESH_WITHOUT_SCHEDULE: Duration = 8 * DAY
-"""A tool that is not seen may take backups once a week."""
+"""An unknown tool may take weekly backups."""
 ALWAYS_FRESH: Duration = 6 * HOUR
 """A backup may take longer than the interval of its schedule."""
 
@@ -293,10 +293,10 @@ class BackupStatus:
     """What is known about the backups of a workload.
 
     state       fresh       there is a recent backup
-                scheduled   there is no recent one, but a schedule has not yet had two turns; all that manifests can show
+                scheduled   there is no recent one, but a schedule has not yet missed two runs; the best that manifests can show
                 stale       the newest is too old
                 none        there is none, although all that could show one was read
-                unknown     there may be a recent one that cannot be seen: `reason` says why, `advice` what would tell
+                unknown     there may be a recent one that was not read: `reason` says why, `advice` how to check
     backup      the newest that was seen, also if the state is "unknown"; `age`: its age
     schedules   those that cover the workload, also suspended ones
     """
@@ -310,9 +310,9 @@ class BackupStatus:
 
     @property
     def text(self) -> str:
-        """Return e.g. "VolumeSnapshot/nightly, 3h old", "no backup", "not known: cronjobs.batch: forbidden"."""
+        """Return e.g. "VolumeSnapshot/nightly, 3h old", "no backup", "unknown: cronjobs.batch: forbidden"."""
         if self.state == "unknown":
-            return f"not known: {self.reason}"
+            return f"unknown: {self.reason}"
         if self.backup is not None and self.age is not None:
             return f"{self.backup.label}, {human_duration(self.age)} old"
         return f"scheduled by {self.schedules[0].label}" if self.state == "scheduled" else "no backup"
@@ -325,7 +325,7 @@ def newest_backup(workload: AuditedWorkload) -> BackupStatus:
 
 
 def unknown_backup(workload: AuditedWorkload) -> Finding:
-    """Return that a check could not tell: of the workload if another tool may back it up, else of its whole namespace."""
+    """Return an unknown result: for the workload if another tool may back it up, else for its namespace."""
     status = newest_backup(workload)
     is_its_own = (status.reason, status.advice) == other_tool(workload)
     return undecided(workload.ref if is_its_own else workload.namespace, status.reason, status.advice)
@@ -361,12 +361,12 @@ def _status(workload: AuditedWorkload) -> BackupStatus:
 
 
 def _deadlines(since: Instant, schedules: list[BackupSchedule]) -> Iterator[Instant]:
-    """Yield the times until which a backup is recent: one missed turn of a schedule is forgiven."""
+    """Yield the times until which a backup is recent. One missed run of a schedule is tolerated."""
     yield since + (ALWAYS_FRESH if schedules else FRESH_WITHOUT_SCHEDULE)
     for schedule in schedules:
         with suppress(cron.ScheduleError):
-            turns = cron.parse(schedule.cron, schedule.time_zone)
-            if (first := turns.next(since)) and (second := turns.next(first)):
+            runs = cron.parse(schedule.cron, schedule.time_zone)
+            if (first := runs.next(since)) and (second := runs.next(first)):
                 yield second + HOUR
 
 
@@ -389,15 +389,15 @@ def unread_sources(workload: AuditedWorkload) -> Iterator[tuple[str, Fix]]:
             yield f"{resource}: {message}", Fix("", (can_i,) if message == "forbidden" else ())
 
 
-# What the record of `quorate drill restore` says about the backups of an application.
+# The restore tests that `quorate claims restore-test` has recorded.
 
 RESTORE_TEST_LASTS: Duration = 31 * DAY
-"""A restore is to be tested every month."""
+"""A restore should be tested every month."""
 
 
 @dataclass(frozen=True, slots=True)
 class RestoreTest:
-    """The newest restore drill. `verdict`: "restorable", "starts" if the data was not checked, or "failed"."""
+    """The newest restore test. `verdict`: "restorable", "starts" if the data was not checked, or "failed"."""
 
     verdict: str
     age: Duration
@@ -414,12 +414,12 @@ class RestoreTest:
     def problem(self) -> str:
         """Why it does not count; "" if it does."""
         if self.has_failed:
-            return f"the last restore drill failed, {self.ago}"
-        return f"the last restore drill was {self.ago}, more than a month" if self.age > RESTORE_TEST_LASTS else ""
+            return f"the last restore test failed {self.ago}"
+        return f"the last restore test was {self.ago}, over a month" if self.age > RESTORE_TEST_LASTS else ""
 
 
 def newest_restore_test(workload: AuditedWorkload) -> RestoreTest | None:
-    """Return that of any set of its application; None if none is on record."""
+    """Return the newest of any StatefulSet of its application; None if none is recorded."""
     scope, names = workload.scope, {w.name for w in workload.peers}
     history = scope.get("configmaps", HISTORY)
     tests = (
@@ -430,17 +430,17 @@ def newest_restore_test(workload: AuditedWorkload) -> RestoreTest | None:
     return min(tests, key=lambda test: test.age, default=None)
 
 
-def can_be_drilled(workload: AuditedWorkload) -> bool:
-    """Whether a drill can restore its newest backup: it knows only the volumes of StatefulSets."""
+def can_test_restore(workload: AuditedWorkload) -> bool:
+    """Whether a restore test can use its newest backup: it supports only the volumes of StatefulSets."""
     backup = newest_backup(workload).backup
     return backup is not None and backup.kind in ("VolumeSnapshot", "Velero") and workload.is_stateful_set
 
 
-def drill_command(workload: AuditedWorkload) -> Command:
+def restore_test_command(workload: AuditedWorkload) -> Command:
     return quorate("drill", "restore", workload.ref.argument, n=workload.namespace)
 
 
-def list_command(workload: AuditedWorkload) -> Command:
+def restore_history_command(workload: AuditedWorkload) -> Command:
     return quorate("drill", "restore", list=True, n=workload.namespace)
 
 
@@ -448,23 +448,24 @@ def list_command(workload: AuditedWorkload) -> Command:
 
 # backup-missing
 
-UNSEEN_BACKUPS = "backups that are taken from outside the cluster, such as a cloud's snapshots of disks, are not seen"
+UNREAD_BACKUPS = "backups taken outside the cluster, such as cloud disk snapshots, are not read"
 
 
 @check(
     "backup-missing",
-    "The data has no recent backup",
+    "No recent backup",
     severity="warning",
-    sources=("a14", "p5"),
-    reads="VolumeSnapshots, Velero's Backups and Schedules, CronJobs that dump it, backups of operators",
-    proof="the objects show it: two turns of its schedule have passed, or eight days without a schedule",
+    reads="VolumeSnapshots, Velero Backups and Schedules, backup CronJobs, backups of operators",
+    proof="observed: two scheduled runs were missed, or eight days have passed without a schedule",
     fix="schedule a backup, or repair the schedule",
-    silent="caches; no volumes; manifests, unless their backup is suspended. Signs of another backup tool are 'could not tell'",
+    not_reported="caches; workloads without volumes; manifests, unless their backup is suspended. With signs of "
+    "another backup tool the result is unknown",
+    reference="concepts/storage/volume-snapshots/",
     passes_live=True,
 )
 def backup_missing(scope: Scope) -> Iterator[Finding]:
-    """No recent backup has the data of a workload. Replicas do not help against a wrong DELETE, a deleted claim or a
-    bad upgrade.
+    """The data of a workload has no recent backup. Replication does not protect against a wrong DELETE, a deleted PVC
+    or a bad upgrade.
     """
     for workload in scope.with_data:
         status = newest_backup(workload)
@@ -476,25 +477,28 @@ def backup_missing(scope: Scope) -> Iterator[Finding]:
             label = status.schedules[0].label
             yield workload.finding(
                 "backups",
-                "nothing in the manifests backs it up",
+                "the manifests have no active backup",
                 f"{label} is suspended",
-                proof=Observed(f"{label} would, but is suspended"),
+                proof=Observed(f"{label} is suspended"),
                 fix=Fix(f"resume {label}"),
                 severity="note",
             )
 
 
 def _no_recent_backup(workload: AuditedWorkload, status: BackupStatus) -> Finding:
-    message, proof = "its data has no backup", "no VolumeSnapshot, Velero backup or CronJob has it"
+    message, proof = "its data has no backup", "no VolumeSnapshot, Velero Backup or CronJob covers it"
     if status.backup is not None and status.age is not None:
-        message, proof = f"its newest backup is {human_duration(status.age)} old", f"{status.backup.label} is the last"
+        message, proof = (
+            f"its newest backup is {human_duration(status.age)} old",
+            f"the newest is {status.backup.label}",
+        )
     if status.schedules:
         schedule = status.schedules[0]
-        failure = "is suspended" if schedule.is_suspended else f"({schedule.cron}) has missed two turns or more"
+        failure = "is suspended" if schedule.is_suspended else f"({schedule.cron}) has missed at least two runs"
         proof = f"{schedule.label} {failure}"
     fix = _repair(status.schedules[0]) if status.schedules else _schedule(workload)
     return workload.finding(
-        "backups", message, f"the newest backup: {status.text}", UNSEEN_BACKUPS, proof=Observed(proof), fix=fix
+        "backups", message, f"newest backup: {status.text}", UNREAD_BACKUPS, proof=Observed(proof), fix=fix
     )
 
 
@@ -504,8 +508,8 @@ def _repair(schedule: BackupSchedule) -> Fix:
     backups = command("velero", "backup", "get", n=ref.namespace, selector=f"velero.io/schedule-name={ref.name}")
     inspect = diagnose_command(ref) if is_job else backups
     if schedule.is_suspended:
-        return Fix(f"resume {schedule.label}", (resume,), risk="find out first why it was suspended")
-    return Fix(f"find out why {schedule.label} saves no data", (inspect,))
+        return Fix(f"resume {schedule.label}", (resume,), risk="first check why it was suspended")
+    return Fix(f"check why {schedule.label} produces no backup", (inspect,))
 
 
 def _schedule(workload: AuditedWorkload) -> Fix:
@@ -515,9 +519,9 @@ def _schedule(workload: AuditedWorkload) -> Fix:
         create = command("velero", "schedule", "create", f"{namespace}-daily", n=others[0]["metadata"]["namespace"])
         commands.append(create.followed_by("--schedule", "0 2 * * *", "--include-namespaces", namespace))
     return Fix(
-        "take a backup now, and schedule one: Velero, VolumeSnapshots, or a CronJob with the software's own dump",
+        "take a backup now and schedule one: Velero, VolumeSnapshots, or a CronJob that dumps the database",
         tuple(Manual(step) for step in commands if step is not None),
-        risk="a backup counts once it was restored: quorate drill restore",
+        risk="test the backup with quorate claims restore-test",
     )
 
 
@@ -528,18 +532,18 @@ HOOK = "pre.hook.backup.velero.io/command"
 
 @check(
     "backup-not-quiesced",
-    "A backup copies the data while it is written",
+    "Backup may be inconsistent",
     severity="note",
-    sources=("a8",),
-    reads="how Velero or VolumeSnapshots copy the volumes; hooks in Velero's objects and in the annotations of the pods",
-    proof="it cannot be simulated: only a restore shows whether the data fits together",
-    fix="a hook before the backup that dumps the data or stops the writes",
-    silent="one snapshot of known software, which survives a crash; a hook, an operator, or a dump beside it",
+    reads="how Velero or VolumeSnapshots copy the volumes; backup hooks in Velero's objects and in pod annotations",
+    proof="not simulated: only a restore shows whether the data is consistent",
+    fix="add a pre-backup hook that dumps the data or pauses writes",
+    not_reported="one crash-consistent snapshot of known software; a hook, an operator or a dump",
+    reference="concepts/storage/volume-snapshots/",
 )
 def backup_not_quiesced(scope: Scope) -> Iterator[Finding]:
-    """Volumes are copied while the software writes, and no hook stops it. A VolumeSnapshot of a single volume is as
-    after a power cut, which databases survive. Files that are copied one by one, or volumes that are copied at
-    different moments, may not fit together.
+    """Volumes are copied while the software writes to them, without a pre-backup hook. A VolumeSnapshot of one volume
+    is crash-consistent, which databases can recover from. A file-level copy, or snapshots of several volumes, may not
+    be.
     """
     for workload in scope.with_data:
         status = newest_backup(workload)
@@ -553,22 +557,22 @@ def backup_not_quiesced(scope: Scope) -> Iterator[Finding]:
         risks = [_risk(workload, spec) for _, spec in copies]
         if all(risks):
             label, is_set = copies[0][0], workload.kind == "StatefulSet" and scope.is_live
-            drill = drill_command(workload)
+            drill = restore_test_command(workload)
             yield workload.finding(
                 "backups",
-                f"{label} copies {risks[0]} while it writes",
-                f"its pods have no annotation {HOOK}, and no hook of Velero selects them",
+                f"{label} copies {risks[0]} without pausing writes",
+                f"its pods have no annotation {HOOK}, and no Velero hook selects them",
                 proof=Unknown("only a restore shows whether the data is usable"),
                 fix=Fix(
-                    "dump the data or stop the writes in a hook before the backup, or use the software's own backup",
+                    "add a pre-backup hook that dumps the data or pauses writes, or use the software's own backup tool",
                     (drill,) if is_set and not copies_files(copies[0][1], workload) else (),
-                    risk="a hook that stops writes needs one after the backup that allows them again",
+                    risk="a hook that pauses writes needs a post-backup hook that resumes them",
                 ),
             )
 
 
 def _copies(status: BackupStatus) -> list[tuple[str, Obj]]:
-    """Return (label, what Velero is asked for) of all that copy the volumes; the latter is empty for VolumeSnapshots."""
+    """Return (label, Velero's spec) of each backup that copies the volumes. The spec is empty for VolumeSnapshots."""
     schedules = (s for s in status.schedules if s.kind == "Velero" and not s.is_suspended)
     copies = [(s.label, s.obj["spec"].get("template") or {}) for s in schedules]
     backup = status.backup
@@ -585,61 +589,64 @@ def _has_hook(workload: AuditedWorkload, specs: Sequence[Obj]) -> bool:
 
 
 def _risk(workload: AuditedWorkload, spec: Obj) -> str:
-    """Return what is copied in a way that a crash would not leave it; "" if nothing is."""
+    """Return what is copied in a way that is not crash-consistent; "" if nothing is."""
     volumes = max(map(len, member_claims(workload)), default=0)
     if spec and copies_files(spec, workload):
         return "its files one by one"
     if volumes > 1:
-        return f"the {volumes} volumes of a member at different moments"
+        return f"the {volumes} volumes of a pod at different times"
     if is_sharded(workload):
-        return "the shards of its members at different moments"
+        return "its shards at different times"
     return "" if workload.application is not None and workload.application.is_known else "its volume"
 
 
 # restore-untested
 
-UNSEEN_RESTORES = "restores that were tested in another way are not seen"
+UNREAD_RESTORES = "restores tested with other tools are not read"
 
 
 @check(
     "restore-untested",
-    "No restore of the backup has passed lately",
+    "No recent restore test",
     severity="warning",
-    sources=("p5",),
-    reads=f"the newest backup, and the record of quorate drill restore in the ConfigMap {HISTORY}",
-    proof="the record shows it: no drill, a failed one, or none for more than a month",
-    fix="run quorate drill restore, and repeat it every month",
-    silent="no recent backup, which backup-missing reports; dumps and operators' backups, which no drill can restore: quorate checklist "
-    "asks a person for those",
+    reads=f"the newest backup; the results of `quorate claims restore-test` in the ConfigMap {HISTORY}",
+    proof="observed: no test, a failed test, or none for over a month",
+    fix="run `quorate claims restore-test` every month",
+    not_reported="no recent backup (see backup-missing); dumps and backups of operators, which you must test manually",
     live=True,
 )
 def restore_untested(scope: Scope) -> Iterator[Finding]:
-    """There is a backup, but nothing shows that it can be restored. That is best found out before the data is lost."""
+    """A backup exists, but no restore of it has been tested in the last month. It may turn out to be unusable when you
+    need it.
+    """
     for workload in scope.with_data:
         status, test = newest_backup(workload), newest_restore_test(workload)
         if not workload.is_stateful_set or (test is not None and not test.problem):
             continue
         if status.state == "unknown":
             yield unknown_backup(workload)
-        elif status.state == "fresh" and status.backup is not None and (test is not None or can_be_drilled(workload)):
+        elif status.state == "fresh" and status.backup is not None and (test is not None or can_test_restore(workload)):
             is_known = test is not None or scope.was_read("configmaps")
             yield _untested(workload, status.backup, test) if is_known else scope.unread("configmaps")
 
 
 def _untested(workload: AuditedWorkload, backup: Backup, test: RestoreTest | None) -> Finding:
-    title, commands = "restore it apart from the running members, now and every month", [drill_command(workload)]
+    title, commands = "run a restore test now and every month", [restore_test_command(workload)]
     if test is not None and test.has_failed:
-        title, commands = "find out why the drill failed, then repeat it", [list_command(workload), *commands]
+        title, commands = (
+            "check why the restore test failed, then repeat it",
+            [restore_history_command(workload), *commands],
+        )
     return workload.finding(
         "backups",
-        "nothing shows that its backup can be restored",
+        "its backup has no recent successful restore test",
         f"the newest backup is {backup.label}",
-        UNSEEN_RESTORES,
-        proof=Observed("no restore drill is on record" if test is None else test.problem),
+        UNREAD_RESTORES,
+        proof=Observed("no restore test is recorded" if test is None else test.problem),
         fix=Fix(
             title,
             tuple(commands),
-            risk="the drill makes a copy of the volumes for its duration; --check-command also checks the data",
+            risk="the test creates temporary copies of the volumes; --check-command also verifies the data",
         ),
     )
 
@@ -651,19 +658,19 @@ CAVEAT = "the driver must support snapshots, and the cluster needs the CRDs and 
 
 @check(
     "no-volume-snapshot-class",
-    "No VolumeSnapshot can be taken",
+    "No VolumeSnapshotClass for the CSI driver",
     severity="warning",
-    sources=("p2", "a8"),
-    reads="the CSI drivers of the members' volumes, and those of the VolumeSnapshotClasses",
-    proof="a VolumeSnapshot in a simulated cluster with these classes",
-    fix="a VolumeSnapshotClass for the driver",
-    silent="backups by a dump, by Velero, an operator or a sidecar; caches; volumes without a CSI driver",
+    reads="the CSI drivers of the volumes and of the VolumeSnapshotClasses",
+    proof="takes a VolumeSnapshot in a simulated cluster with these classes",
+    fix="create a VolumeSnapshotClass for the driver",
+    not_reported="workloads backed up by a dump, Velero, an operator or a sidecar; caches; volumes without a CSI driver",
+    reference="concepts/storage/volume-snapshot-classes/",
     needs=(SETS, CLAIMS, VOLUMES),
     live=True,
 )
 def no_volume_snapshot_class(scope: Scope) -> Iterator[Finding]:
-    """No VolumeSnapshotClass has the CSI driver of the volumes, so no VolumeSnapshot of them can be taken: neither by a
-    backup tool nor by hand before a risky change.
+    """No VolumeSnapshotClass exists for the CSI driver of the volumes, so neither a backup tool nor you can take a
+    VolumeSnapshot.
     """
     classes = tuple(scope.list(SNAPSHOT_CLASSES))
     for workload in scope.with_data:
@@ -680,10 +687,10 @@ def no_volume_snapshot_class(scope: Scope) -> Iterator[Finding]:
             yield Finding(
                 subject=ObjectRef("CSIDriver", "", driver),
                 field="volumeSnapshotClasses",
-                message="no VolumeSnapshotClass has this driver",
+                message="no VolumeSnapshotClass exists for this driver",
                 evidence=(
-                    f"it provides claim {volume.name} of {workload.ref}",
-                    f"there are classes for {others}" if others else "the cluster has no VolumeSnapshotClass",
+                    f"it provisions PVC {volume.name} of {workload.ref}",
+                    f"VolumeSnapshotClasses exist for {others}" if others else "the cluster has no VolumeSnapshotClass",
                 ),
                 simulation=SnapshotAttempt(driver, classes),
                 fix=Fix("create a VolumeSnapshotClass for it", (Create.of(_class_for(driver)),), risk=CAVEAT),

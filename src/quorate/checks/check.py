@@ -1,4 +1,4 @@
-"""What a check is, and how one is declared."""
+"""What a check is, and how to declare one."""
 
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, replace
@@ -11,24 +11,24 @@ from quorate.model.finding import Finding, Severity
 
 Detect = Callable[[Scope], Iterable[Finding]]
 
-MALFORMED = "an object is not as the API defines it"
+MALFORMED = "an object does not match its API schema"
 MALFORMED_ERRORS = (AttributeError, IndexError, KeyError, TypeError, ValueError)
 """What an object with a wrong shape causes in a check. One such object must not end the audit of all others."""
 
 
 @dataclass(frozen=True, slots=True)
 class Check:
-    """One known mistake. Its texts are what `quorate audit --explain` and docs/checks.md say.
+    """One check. `quorate audit --explain` and the reference pages print its texts.
 
-    id              with hyphens; that of the diagnosis' cause if they are the same thing
-    title           the mistake in a few words; `description` says what is wrong, and why that matters
-    severity        the worst that its findings can have
-    reads           its evidence; `proof`: how a finding is proven; `fix`: the safe fix; `silent`: when it finds nothing
-    sources         the mistakes and checklist items of the guides that it covers (docs/audit.md): "b2", "r1"
-    needs           resources without which it cannot tell anything about a cluster
-    live            manifests cannot show the mistake
+    id              with hyphens; the same as the diagnosis cause of the same problem
+    title           the problem in a few words; `description` says what is wrong, and why that matters
+    severity        the highest that its findings can have
+    reads           its input; `proof`: how a finding is verified; `fix`: the safe fix; `not_reported`: the exceptions
+    reference       the URL of the Kubernetes documentation on the subject; "" if there is none
+    needs           resources without which its result for a cluster is unknown
+    live            manifests cannot show the problem
     only_manifests  only manifests can show it
-    passes_live     manifests can show the mistake, but not that it is absent
+    passes_live     manifests can show the problem, but not that it is absent
     """
 
     id: str
@@ -39,15 +39,15 @@ class Check:
     reads: str
     proof: str
     fix: str
-    silent: str
-    sources: tuple[str, ...] = ()
+    not_reported: str
+    reference: str = ""
     needs: tuple[str, ...] = (SETS,)
     live: bool = False
     only_manifests: bool = False
     passes_live: bool = False
 
     def detect(self, scope: Scope) -> Iterator[Finding]:
-        """Yield its findings in a namespace, also the undecided ones. Nothing is simulated."""
+        """Yield its findings and unknown results in a namespace. Nothing is simulated."""
         for finding in self.function(scope):
             workload = scope.workload(finding.workload or finding.subject)
             entry = workload.operator_entry if workload is not None else None
@@ -55,7 +55,7 @@ class Check:
                 yield replace(finding, check=self.id, title=self.title)
 
     def run(self, scope: Scope) -> Iterator[Finding]:
-        """Like `detect`, but it is undecided if what it needs was not read."""
+        """Like `detect`, but yield an unknown result if a resource that it needs was not read."""
         if scope.is_live and (unread := [r for r in self.needs if not scope.was_read(r)]):
             if scope.namespace and (scope.workloads or not scope.was_read(SETS)):
                 yield replace(scope.unread(unread[0]), check=self.id)
@@ -63,6 +63,10 @@ class Check:
         yield from self.detect(scope)
 
 
-def check(id: str, title: str, **declaration: Any) -> Callable[[Detect], Check]:
-    """Make a check of a function from a scope to findings. Its docstring is the description; the rest is as in `Check`."""
-    return lambda function: Check(id, title, getdoc(function) or "", function, **declaration)
+def check(id: str, title: str, reference: str = "", **declaration: Any) -> Callable[[Detect], Check]:
+    """Declare a function from a scope to findings as a check. Its docstring is the description.
+
+    `reference` is a path in the Kubernetes documentation; the other arguments are as in `Check`.
+    """
+    url = reference and f"https://kubernetes.io/docs/{reference}"
+    return lambda function: Check(id, title, getdoc(function) or "", function, reference=url, **declaration)

@@ -11,15 +11,15 @@ from quorate.model.evidence import Evidence
 from quorate.model.fix import Fix, ObjectRef, scale
 
 BUILT_IN = {
-    "kubernetes.io/pvc-protection": "Kubernetes removes it when no pod uses the claim any more",
-    "kubernetes.io/pv-protection": "Kubernetes removes it when no claim is bound to the volume any more",
+    "kubernetes.io/pvc-protection": "Kubernetes removes it when no pod uses the PVC",
+    "kubernetes.io/pv-protection": "Kubernetes removes it when no PVC is bound to the volume",
     "foregroundDeletion": "Kubernetes removes it when the objects that it owns are gone",
     "orphan": "the garbage collector removes it",
     "customresourcecleanup.apiextensions.k8s.io": "the API server removes it when all objects of this kind are gone",
     "batch.kubernetes.io/job-tracking": "the Job controller removes it",
 }
 """Finalizers that Kubernetes removes itself, and when."""
-RISK = "do not remove the finalizer by hand: that skips the clean-up, and leaves behind what it guards, such as a disk"
+RISK = "do not remove the finalizer manually: that skips the cleanup and orphans what it protects, such as a disk"
 ALIASES = {
     "cattle": ("rancher",),
     "fluxcd": ("kustomize-controller", "helm-controller", "source-controller"),
@@ -32,8 +32,8 @@ ALIASES = {
 
 
 @dataclass(frozen=True, slots=True)
-class Keeper:
-    """Who has to remove a finalizer. `controller` is its workload if one was read."""
+class FinalizerOwner:
+    """The controller that must remove a finalizer. `controller` is its workload, if one was read."""
 
     finalizer: str
     text: str
@@ -41,38 +41,38 @@ class Keeper:
 
     @property
     def fix(self) -> Fix:
-        """What lets the deletion end. It never removes the finalizer."""
+        """How to let the deletion finish. It never removes the finalizer."""
         if self.finalizer in BUILT_IN:
             return Fix(self.text, risk=RISK)
         if self.controller is None:
-            title = f"find the controller behind {self.finalizer}, and bring it back: it cleans up, and then lets the deletion end"
+            title = f"find the controller of {self.finalizer} and restore it, so that it cleans up and the deletion finishes"
             return Fix(title, (get("deployments,statefulsets", A=True),), RISK)
         at = self.controller.subject
         if self.controller.desired == 0:
-            return Fix(f"start {at.label} again: it cleans up, and removes the finalizer", (scale(at, 1),), RISK)
-        do = "Get it to run" if self.down else "See in its log why it does not: its clean-up may fail"
-        title = f"{at.label[0].lower()}{at.label[1:]} has to remove {self.finalizer}. {do}"
+            return Fix(f"scale {at.label} up again: it cleans up and removes the finalizer", (scale(at, 1),), RISK)
+        do = "Get it running" if self.down else "Check its log for a failing cleanup"
+        title = f"{at.label[0].lower()}{at.label[1:]} must remove {self.finalizer}. {do}"
         return Fix(title, (logs(at.argument, at.namespace, tail=100),), RISK)
 
     @property
     def down(self) -> ObjectRef | None:
-        """Its controller if that does not run."""
+        """Its controller, if that is not running."""
         return self.controller.subject if self.controller is not None and self.controller.is_down else None
 
 
-def keeper_of(evidence: Evidence, finalizer: str) -> Keeper:
-    """Return who has to remove the finalizer. Its controller is found by the words of the finalizer."""
+def finalizer_owner(evidence: Evidence, finalizer: str) -> FinalizerOwner:
+    """Return the owner of the finalizer. Its controller is found by the words in the finalizer's name."""
     if finalizer in BUILT_IN:
-        return Keeper(finalizer, BUILT_IN[finalizer])
+        return FinalizerOwner(finalizer, BUILT_IN[finalizer])
     aliases = {a for key, names in ALIASES.items() if key in finalizer for a in names}
     found = find_component(evidence, aliases or words_of(finalizer))
     if found is not None:
-        state = "does not run" if found.is_down else f"runs ({found.ready} of {found.desired} ready)"
+        state = "is not running" if found.is_down else f"is running ({found.ready} of {found.desired} ready)"
         at = f"{found.subject.label} in {found.subject.namespace}"
-        return Keeper(finalizer, f"{at}, which seems to be its controller, {state}", found)
+        return FinalizerOwner(finalizer, f"its likely controller, {at}, {state}", found)
     if evidence.was_read("deployments.apps"):
-        return Keeper(finalizer, "no workload in the cluster seems to be its controller: it may have been removed")
-    return Keeper(finalizer, "its controller is not among what was read")
+        return FinalizerOwner(finalizer, "no controller for it was found in the cluster: it may have been uninstalled")
+    return FinalizerOwner(finalizer, "its controller was not read")
 
 
 def remaining_resources(namespace: Obj) -> list[str]:

@@ -123,28 +123,30 @@ STATEFUL_KINDS = ("StatefulSet", "PodDisruptionBudget", "PersistentVolumeClaim",
 
 @check(
     "schema",
-    "The API server refuses a manifest",
+    "Invalid manifest",
     severity="error",
-    reads="the manifests as they are written, with their CustomResourceDefinitions; the annotations of quorate.dev",
-    proof="the simulated API server refuses it, as it would refuse kubectl apply",
-    fix="the corrected field, if it is misspelt or a number in quotes",
-    silent="custom resources without a definition or a schema; what depends on the cluster: namespaces, service accounts, classes, addresses and ports",
+    reads="the manifests as written, with their CustomResourceDefinitions; quorate.dev annotations",
+    proof="the simulated API server rejects it, as it would reject kubectl apply",
+    fix="correct the field",
+    not_reported="custom resources without a CRD or a schema; anything that depends on the cluster: namespaces, "
+    "service accounts, classes, addresses and ports",
+    reference="reference/using-api/api-concepts/#field-validation",
     needs=(),
 )
 def schema(scope: Scope) -> Iterator[Finding]:
-    """The API server refuses a manifest: it has an unknown field, a value of a wrong type or an invalid value.
+    """The API server rejects a manifest: it has an unknown field, a wrong type or an invalid value.
 
-    Custom resources are checked if their CustomResourceDefinition is among the manifests. Annotations of quorate.dev
-    are checked, too. In a repository it is a warning if no stateful workload depends on the object, or if
-    Helm or Argo CD drops the field.
+    Custom resources are validated if their CustomResourceDefinition is among the manifests, and so are quorate.dev
+    annotations. In a repository this is a warning if no stateful workload depends on the object, or if Helm or Argo CD
+    drops the field.
     """
     for workload in (w for w in scope.workloads if w.problem):
         yield workload.finding(
             "metadata.annotations",
             _short(workload.problem.removeprefix(f"StatefulSet {workload.name}: ")),
             workload.problem,
-            proof=Observed("no drill can be simulated with it"),
-            fix=Fix("correct the annotation of quorate.dev, or remove it"),
+            proof=Observed("the workload cannot be simulated with it"),
+            fix=Fix("correct or remove the quorate.dev annotation"),
         )
     given = [(ref, obj) for ref, obj in documents(scope) if removed_in(obj) is None]
     known, accepted = scope.evidence.cache.get(ACCEPTED, ()), set[str]()
@@ -167,7 +169,7 @@ def schema(scope: Scope) -> Iterator[Finding]:
 
 
 def _in_repository(scope: Scope, finding: Finding) -> Finding:
-    """In a repository, a refusal is an error only if a stateful workload depends on the object."""
+    """In a repository, a rejection is an error only if a stateful workload depends on the object."""
     ref, given = finding.subject, scope.evidence
     if given.places.get(ref) not in given.discovered:
         return finding
@@ -185,9 +187,9 @@ def _unless_dropped(scope: Scope, server: BareServer, finding: Finding) -> Findi
         return finding
     delivered = as_delivered(manifest).obj
     if _refusal(server, delivered) is None:
-        text = "Helm 3 and Argo CD drop the field; kubectl and server-side apply (Helm 4) refuse it"
+        text = "Helm 3 and Argo CD drop the field; kubectl and server-side apply (Helm 4) reject it"
     elif _refusal(server, without_nulls(delivered)) is None:
-        text = "an update drops a null value, but in a new object it counts as 0 or empty and is refused"
+        text = "an update drops a null value, but on creation it counts as 0 or empty and is rejected"
         finding = replace(finding, fix=Fix("remove the field whose value is null"))
     else:
         return finding
@@ -195,7 +197,7 @@ def _unless_dropped(scope: Scope, server: BareServer, finding: Finding) -> Findi
 
 
 def _digest(obj: Obj) -> str:
-    """Return "" for an object that has a part in the answer to another one, or depends on one."""
+    """Return "" for an object that affects the validation of another one, or depends on one."""
     if obj["kind"] == DEFINITION or by_kind(obj["apiVersion"], obj["kind"]) is None:
         return ""
     return sha256(repr(obj).encode(errors="backslashreplace")).hexdigest()
@@ -237,15 +239,15 @@ def _refused(server: BareServer, ref: ObjectRef, obj: Obj, refusal: StatusError,
         fix = Fix(f"write {'; '.join(corrections.values())}", (Patch.between(obj, new),))
     elif placeholder := _placeholder(obj, refusal):
         tool = "helm template" if "{{" in placeholder else "envsubst"
-        fix, severity = Fix(f"{placeholder} is a placeholder: audit what {tool} makes of the file"), "warning"
+        fix, severity = Fix(f"{placeholder} is a placeholder: audit the output of {tool} instead"), "warning"
     elif text.endswith("unknown field"):
-        fix = Fix(f"move {path.rpartition('.')[2]} to where it belongs, or remove it: check the indentation")
+        fix = Fix(f"move or remove {path.rpartition('.')[2]}: check the indentation")
         if is_newer:
             fix, severity = Fix(fix.title, risk="the field may be newer than the simulated API server"), "warning"
     elif "bool, where string" in text or "number, where string" in text:
-        fix = Fix(f"put the value of {path} in quotes")
+        fix = Fix(f"quote the value of {path}")
     proof = Simulated(
-        f"the API server refuses it ({refusal.code})",
+        f"the API server rejects it ({refusal.code})",
         "apply",
         str(refusal.code),
         "accepted" if helps else "",
@@ -294,7 +296,7 @@ def _unknown_kind(ref: ObjectRef, obj: Obj) -> Iterator[Finding]:
         evidence=(f"{right.api_version} has {right.kind}",),
         proof=proof,
         fix=Fix(
-            f"write apiVersion: {right.api_version} and kind: {right.kind}",
+            f"set apiVersion: {right.api_version} and kind: {right.kind}",
             (Patch.between(obj, new),) if field != "kind" else (),
         ),
     )
@@ -316,17 +318,20 @@ ON_DELETE_BY_DEFAULT = (("apps/v1beta1", "StatefulSet"), ("extensions/v1beta1", 
 
 @check(
     "api-removed",
-    "A manifest has an API version that is no longer served",
+    "Removed API version",
     severity="error",
-    reads="apiVersion and kind of the manifests; --kubernetes-version, else the version of the simulated API server",
-    proof="the simulated API server refuses it, and accepts the converted manifest; a warning in the output of helm template, which may differ from what helm installs",
-    fix="the converted manifest",
-    silent="a version that this and the next version of Kubernetes serve; objects of a cluster, which it converts itself",
+    reads="apiVersion and kind of the manifests; --kubernetes-version, or else the version of the simulated API server",
+    proof="the simulated API server rejects it and accepts the converted manifest. A warning for output of helm "
+    "template, which may differ from what helm installs",
+    fix="convert the manifest",
+    not_reported="versions that this and the next Kubernetes release serve; objects of a cluster, which the API "
+    "server converts",
+    reference="reference/using-api/deprecation-guide/",
     needs=(),
     only_manifests=True,
 )
 def api_removed(scope: Scope) -> Iterator[Finding]:
-    """A manifest has an apiVersion that this version of Kubernetes, or the next one, no longer serves."""
+    """A manifest uses an apiVersion that this Kubernetes release, or the next one, no longer serves."""
     target = minor_version(scope.evidence.version) or own_minor_version()
     for ref, obj in documents(scope):
         removed = removed_in(obj)
@@ -338,10 +343,9 @@ def api_removed(scope: Scope) -> Iterator[Finding]:
 
 def _as_rendered(finding: Finding) -> Finding:
     """Many charts ask .Capabilities.APIVersions for the kind. helm template knows no kinds, so they write the old version."""
-    fact = "helm template has rendered it; a chart that asks .Capabilities may write another version with helm install"
+    fact = "this is output of helm template; a chart that checks .Capabilities may render another version with helm install"
     fix = Fix(
-        "audit the chart itself, with quorate audit --chart CHART; if this output is what you apply, render it with "
-        "helm template --api-versions GROUP/VERSION/KIND, or correct the template"
+        "audit the chart itself: quorate audit --chart CHART. If you apply this output, render it with helm template --api-versions GROUP/VERSION/KIND, or correct the template"
     )
     message = f"{finding.message} (helm install may choose a newer one)"
     return replace(finding, message=message, evidence=(*finding.evidence, fact), fix=fix, severity="warning")
@@ -351,16 +355,16 @@ def _removed(ref: ObjectRef, obj: Obj, removed: str, *, is_next: bool) -> Findin
     server, new = BareServer(), _converted(obj)
     before, after = _answer(server, obj), _answer(server, new)
     if not after:
-        fix = Fix(f"write apiVersion: {new['apiVersion']}{_other_changes(obj, new)}", (Patch.between(obj, new),))
+        fix = Fix(f"set apiVersion: {new['apiVersion']}{_other_changes(obj, new)}", (Patch.between(obj, new),))
     elif obj["kind"] == "PodSecurityPolicy":
-        fix = Fix("remove it, and label the namespace for Pod Security admission, which has replaced it")
+        fix = Fix("remove it, and label the namespace for Pod Security Admission, its replacement")
     else:
         successor = next(r.api_version for r in built_in_resources() if r.kind == obj["kind"])
-        caveat = f"the new apiVersion alone is refused: {after}" if new is not obj else ""
-        fix = Fix(f"convert it to {successor}, as the deprecation guide of Kubernetes says", risk=caveat)
+        caveat = f"changing only the apiVersion is rejected: {after}" if new is not obj else ""
+        fix = Fix(f"convert it to {successor}: see the Kubernetes Deprecated API Migration Guide", risk=caveat)
     text = "the API server does not serve it (404)" if before else "it is accepted"
     proof = Simulated(text, "apply", "404", "" if after else "accepted", before, not after, is_harmless=not before)
-    when = f"ends with the next version, {removed}" if is_next else f"was removed in Kubernetes {removed}"
+    when = f"is removed in the next release, {removed}" if is_next else f"was removed in Kubernetes {removed}"
     evidence = f"{obj['kind']} is served as {obj['apiVersion']} only before {removed}"
     return Finding(
         subject=ref,
@@ -388,11 +392,11 @@ def _converted(obj: Obj) -> Obj:
 def _other_changes(old: Obj, new: Obj) -> str:
     before, after = spec_of(old), spec_of(new)
     changed = [f"spec.{key}" for key in {**before, **after} if before.get(key) != after.get(key)]
-    return f", and what has changed with it: {', '.join(changed)}" if changed else ""
+    return f", and update {', '.join(changed)}" if changed else ""
 
 
 def _answer(server: BareServer, obj: Obj) -> str:
-    """Return why the API server refuses the object; "" if it accepts it."""
+    """Return why the API server rejects the object; "" if it accepts it."""
     try:
         server.create(obj, dry_run=True)
     except StatusError as error:

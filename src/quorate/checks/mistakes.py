@@ -1,4 +1,4 @@
-"""The mistakes that are both a check of the audit and a cause of the diagnosis.
+"""Misconfigurations that are both a check of the audit and a cause of the diagnosis.
 
 The function with the name of an id decides whether the objects have the mistake, and builds its fix; None if they have not.
 The check calls it for every stateful workload and simulates the harm. The cause calls it where a symptom leads, and weighs that.
@@ -11,7 +11,7 @@ from dataclasses import dataclass, replace
 from functools import partial
 
 from quorate.checks.budgets.selection import Budget, counted, one_at_a_time
-from quorate.checks.finalizers import BUILT_IN, Keeper, keeper_of
+from quorate.checks.finalizers import BUILT_IN, FinalizerOwner, finalizer_owner
 from quorate.checks.network.names import selector_for, set_immutable
 from quorate.checks.resources import CLASSES, SERVICES, SETS, VOLUMES
 from quorate.checks.scope import Scope
@@ -39,15 +39,15 @@ ALWAYS_ALLOW = {"spec": {"unhealthyPodEvictionPolicy": "AlwaysAllow"}}
 
 
 def budget_blocks(budget: Obj, pods: int) -> Fix | None:
-    """A budget allows no eviction of so many pods, even while all are ready."""
+    """A PDB allows no eviction of this many pods, even when all are ready."""
     if not pods or allowed_evictions(budget, pods):
         return None
-    return Fix("allow one eviction at a time: maxUnavailable: 1", (one_at_a_time(budget),))
+    return Fix("set maxUnavailable: 1", (one_at_a_time(budget),))
 
 
 @dataclass(frozen=True, slots=True)
 class Overlap:
-    """Budgets that select the same pods. These stay with `kept`; `subject` is the first that has to let them go."""
+    """PDBs that select the same pods. `kept` keeps them; `subject` is the first that must exclude them."""
 
     budgets: Sequence[Budget]
     kept: Budget
@@ -71,13 +71,15 @@ def budgets_overlap(
     changes = [_narrowed(other, kept, is_partial) for other in others]
     narrowed = [change for change in changes if change is not None]
     deleted = [other.ref for other, change in zip(others, changes, strict=True) if change is None]
-    steps = [f"let budget {c.ref.name} leave out these pods" for c in narrowed]
-    steps += [f"delete budget {ref.name}" for ref in deleted]
+    steps = [f"exclude them from PDB {c.ref.name}" for c in narrowed]
+    steps += [f"delete PDB {ref.name}" for ref in deleted]
     is_written = not deleted and not any(other.is_of_operator for other in others)
     fix = Fix(
-        f"keep budget {kept.ref.name} for them, and {join_words(steps)}",
+        f"keep PDB {kept.ref.name} for these pods, and {join_words(steps)}",
         tuple(narrowed) if is_written else tuple(Delete(ref) for ref in deleted if scope.is_live),
-        risk="" if is_written else "do it where the budgets are written: a chart or an operator brings them back",
+        risk=""
+        if is_written
+        else "make the change at the source of the PDBs: a chart or an operator would recreate them",
     )
     return Overlap(budgets, kept, others[0].ref, narrowed, fix)
 
@@ -91,7 +93,7 @@ def _unsuitability(budget: Budget, peers: set[ObjectRef]) -> tuple[int, ...]:
 
 
 def _narrowed(wide: Budget, kept: Budget, is_partial: bool) -> Edit | None:
-    """Take the pods of `kept` out of `wide` by a label; None if it has no other pods, or no label tells them apart."""
+    """Take the pods of `kept` out of `wide` by a label; None if it has no other pods, or no label distinguishes them."""
     own, common = (field_at(budget.obj, "spec", "selector", "matchLabels") for budget in (kept, wide))
     if is_partial:
         # With several further labels, or expressions, pods that have only some of them would be left without any budget.
@@ -134,12 +136,12 @@ def _governing(scope: Scope, workload: Obj) -> tuple[str, Obj | None]:
 
 
 def bootstrap_deadlock(scope: Scope, stateful_set: Obj) -> Fix | None:
-    """Members that need each other to become ready are created, or get their names, only when one is ready."""
+    """Members need each other to become ready, but are created, or get DNS records, only after one is ready."""
     (name, service), changes, risk = _governing(scope, stateful_set), {}, ""
     if name and not (service and service["spec"].get("publishNotReadyAddresses")):
         change = edit(service, PUBLISH) if service else Patch(ObjectRef("Service", scope.namespace, name), PUBLISH)
         changes[f"publishNotReadyAddresses: true on Service {name}"] = change
-        risk = f"clients of Service {name} then reach unready members, too: give them a Service of their own"
+        risk = f"clients of Service {name} then also reach pods that are not ready: give them a separate Service"
     if is_ordered := stateful_set["spec"].get("podManagementPolicy") != "Parallel":
         changes["podManagementPolicy: Parallel"] = set_immutable(scope, stateful_set, "podManagementPolicy", "Parallel")
     immutable = "spec.podManagementPolicy" if is_ordered else ""
@@ -159,26 +161,23 @@ def headless_service_missing(scope: Scope, workload: Obj) -> Fix | None:
 
 
 def service_not_headless(scope: Scope, workload: Obj) -> Fix | None:
-    """The governing Service leads to one virtual address. Without a selector, something else writes its endpoints.
+    """The governing Service resolves to a cluster IP. Without a selector, something else writes its endpoints.
 
-    The fix keeps the names: members that come back under other ones would be strangers to their group.
+    The fix keeps the names: a cluster does not recognize members that return under other names.
     """
     name, service = _governing(scope, workload)
     spec = spec_of(service or {})
     if service is None or is_headless(service) or not spec.get("selector") or spec.get("type") == "ExternalName":
         return None
     if obstacle := _why_not_headless(service, field_at(workload, "spec", "template", "spec")):
-        return Fix(
-            f"move its clients to a second Service, then create {name} again with clusterIP: None", risk=obstacle
-        )
+        return Fix(f"move its clients to a second Service, then recreate {name} with clusterIP: None", risk=obstacle)
     patch = {"spec": {"clusterIP": "None", "clusterIPs": None}}
     change = replace(edit(service, patch), recreate="cascade")
     # A dump may lack clusterIPs. With them the new Service would be refused, after the old one is gone.
     return Fix(
         f"make Service {name} headless",
         (replace(change, body=patch) if scope.is_live else change,),
-        risk="the Service is deleted and created again: clients of its address lose their connections, and then connect to members "
-        "directly",
+        risk="the Service is deleted and recreated: its clients lose their connections, then connect to the pods directly",
         immutable="spec.clusterIP",
     )
 
@@ -192,7 +191,7 @@ def service_selector_mismatch(scope: Scope, service: Obj, workload: Obj, ignored
         return None
     right = selector_for(scope, workload) | {key: value for key, value in given.items() if key in ignored}
     change = Patch.between(service, {**service, "spec": {**service["spec"], "selector": right}})
-    return Fix(f"let it select {labels_text(right)}", (change,))
+    return Fix(f"set the selector to {labels_text(right)}", (change,))
 
 
 def _is_role(key: str, value: str, is_new: bool) -> bool:
@@ -211,7 +210,11 @@ def _why_not_headless(service: Obj, pod_spec: Obj) -> str:
         return f"a Service of type {kind} cannot be headless"
     numbers = {port.get("name"): port.get("containerPort") for port in _ports(pod_spec)}
     targets = ((port["port"], port.get("targetPort") or port["port"]) for port in service["spec"].get("ports") or ())
-    return "a headless Service maps no ports" if any(port != numbers.get(to, to) for port, to in targets) else ""
+    return (
+        "a headless Service does not map port to targetPort"
+        if any(port != numbers.get(to, to) for port, to in targets)
+        else ""
+    )
 
 
 def headless_service(namespace: str, name: str, selector: Mapping[str, str], pod_spec: Obj) -> Create:
@@ -250,7 +253,7 @@ def member_pods(workload: Obj, pods: Iterable[Obj]) -> list[Obj]:
 
 
 def outdated_pods(workload: Obj, pods: Iterable[Obj], newest: str) -> list[Obj]:
-    """Return the members without the revision `newest`. status.currentRevision cannot tell: it stays behind under OnDelete."""
+    """Return the members without the revision `newest`. status.currentRevision does not help: it stays behind under OnDelete."""
     label = hash_label(workload["kind"])
     return [p for p in member_pods(workload, pods) if newest and labels_of(p).get(label, "") not in ("", newest)]
 
@@ -266,9 +269,9 @@ def partition_forgotten(stateful_set: Obj, pods: Iterable[Obj], newest: str) -> 
         return None
     ref = ObjectRef.of(stateful_set)
     return held, Fix(
-        "finish the update if the new revision is good, else put the old template back first",
+        "finish the rollout if the new revision is good; otherwise revert the template first",
         (Patch(ref, NO_PARTITION), Wait(ref, "rolled-out")),
-        f"this restarts {pod_names(held)}, and budgets do not slow it down. Remove the partition from the manifest, too",
+        f"this restarts {pod_names(held)}, regardless of PDBs. Also remove the partition from the manifest",
     )
 
 
@@ -277,19 +280,19 @@ def on_delete_drift(
 ) -> tuple[list[Obj], Fix] | None:
     """OnDelete leaves pods without the revision with the hash `newest`. Return them, too.
 
-    The fix names one pod only: a list of deletions would go on after a bad member when it is pasted.
+    The fix names one pod only: a list of deletions would continue past a failed pod when pasted.
     """
     if not is_on_delete(workload) or not (old := outdated_pods(workload, pods, newest)):
         return None
-    risk = "a deletion ignores budgets: see first that the others are in sync"
+    risk = "deleting a pod bypasses PDBs: first check that the others are in sync"
     if application is not None and application.restart_needs_a_person:
         risk += f"; after each restart, {application.manual_step('restart')}"
-    title = "delete the old pods one by one, each when all are ready again, the leader last"
+    title = "delete the old pods one at a time, leader last, and wait until all are ready after each"
     return old, Fix(title, (Delete(ObjectRef.of(next_to_replace(old))),), risk)
 
 
 def next_to_replace(outdated: Sequence[Obj]) -> Obj:
-    """Return the pod to delete first under OnDelete: one that serves nobody, else the highest ordinal, and the leader last."""
+    """Return the pod to delete first under OnDelete: one that is not ready, else the highest ordinal, and the leader last."""
     return min(reversed(outdated), key=lambda pod: (is_ready(pod), has_leading_label(pod)))
 
 
@@ -298,8 +301,8 @@ def next_to_replace(outdated: Sequence[Obj]) -> Obj:
 EXPANDABLE = {"allowVolumeExpansion": True}
 
 
-def is_made_by_hand(volume: Obj) -> bool:
-    """Whether a person has created a PersistentVolume. Its class needs no object: the name only pairs it with PVCs."""
+def is_statically_provisioned(volume: Obj) -> bool:
+    """Whether a PersistentVolume is statically provisioned. Its class needs no object: the name only matches it to PVCs."""
     return not annotation(volume, PROVISIONED_BY)
 
 
@@ -315,12 +318,12 @@ def storage_class_missing(scope: Scope, claim: Obj, siblings: Iterable[Obj]) -> 
         # A PVC of another class would not get the data of a volume that is reserved for this one.
         ref = field_at(volume, "spec", "claimRef")
         is_reserved = (ref.get("namespace"), ref.get("name")) == (scope.namespace, name_of(claim))
-        if is_reserved or (not ref and is_made_by_hand(volume)):
+        if is_reserved or (not ref and is_statically_provisioned(volume)):
             return None
     is_in_use = any(c["spec"].get("volumeName") for c in siblings)
     meant = "" if is_in_use else "".join(nearest(name, [*map(name_of, scope.list(CLASSES))], 1))
-    risk = "the class of a claim and of a claim template is immutable; a claim that was never bound holds no data"
-    return meant, Fix(f"create the class {name}, or name {meant or 'one that exists'}", risk=risk)
+    risk = "storageClassName is immutable in PVCs and volumeClaimTemplates; a PVC that was never bound holds no data"
+    return meant, Fix(f"create StorageClass {name}, or use {meant or 'an existing one'}", risk=risk)
 
 
 def storage_class_unset(scope: Scope, claim: Obj, siblings: Iterable[Obj], in_doubt: str = "") -> Fix | None:
@@ -336,16 +339,16 @@ def storage_class_unset(scope: Scope, claim: Obj, siblings: Iterable[Obj], in_do
     mark = set_annotations(ObjectRef("StorageClass", "", name), {DEFAULT_CLASS: "true"})
     has_none = not known and scope.was_read(CLASSES)
     return Fix(
-        "install a CSI driver, and create a default class for it"
+        "install a CSI driver and create a default StorageClass for it"
         if has_none
-        else "mark a class as the default, or name one",
+        else "mark a StorageClass as the default, or set storageClassName",
         (mark if name else get("storageclass"),),
-        risk="all claims of the cluster that wait without a class then get the default (from Kubernetes 1.28 on)",
+        risk="all Pending PVCs without a class then get the default, in every namespace (Kubernetes 1.28 or later)",
     )
 
 
 MORE_ATTACHMENTS = Fix(
-    "add a node where its volumes are, or use types of nodes that attach more volumes",
+    "add a node in the zone of its volumes, or use a node type with a higher volume limit",
     (get("csinodes", o="custom-columns=NODE:.metadata.name,LIMIT:.spec.drivers[*].allocatable.count"),),
 )
 
@@ -371,8 +374,8 @@ def retain_volume(volume: Obj) -> Patch:
 # -- deletions
 
 
-def finalizer_stuck(evidence: Evidence, obj: Obj) -> Keeper | None:
-    """A finalizer keeps an object that is being deleted. Return who has to remove it; those of Kubernetes wait for the others."""
+def finalizer_stuck(evidence: Evidence, obj: Obj) -> FinalizerOwner | None:
+    """A finalizer blocks the deletion of an object. Return its owner; built-in finalizers wait for the others."""
     finalizers = finalizers_of(obj) if is_terminating(obj) else []
     first = min(finalizers, key=lambda f: (f in BUILT_IN, f in BUILT_IN and "pvc-protection" not in f), default="")
-    return keeper_of(evidence, first) if first else None
+    return finalizer_owner(evidence, first) if first else None

@@ -1,4 +1,4 @@
-"""The mistakes that only one operator's resources can have. Their tests are in the files of software/operators."""
+"""The check of settings in an operator's custom resource. Its rules are in software/operators."""
 
 from collections.abc import Iterator
 from dataclasses import replace
@@ -19,18 +19,19 @@ OPERATOR_SETTING, RESTART = "operator-setting", "restart-all"
 
 @check(
     OPERATOR_SETTING,
-    "A setting of an operator's resource does harm",
+    "Harmful setting in an operator's custom resource",
     severity="error",
-    reads="the custom resource, and those that belong to it",
-    proof="the operator's source code, at the version that the finding names; an error only if a drill shows the harm",
-    fix="the field of the resource",
-    silent="operators that have no file (docs/operators.md)",
+    reads="the custom resource and its related resources",
+    proof="follows from the operator's source code, at the version in the finding. An error only if a drill shows the "
+    "harm",
+    fix="change the field in the custom resource",
+    not_reported="operators that are not in the catalog",
     needs=(),
     only_manifests=True,
 )
 def operator_setting(scope: Scope) -> Iterator[Finding]:
-    """The operator accepts the resource, but makes something of it that its author hardly meant: storage that is lost
-    with the pod, a schedule that counts from seconds, a PodDisruptionBudget that blocks every drain.
+    """The operator accepts the custom resource, but the result is probably not intended: storage that is lost with the
+    pod, a cron schedule whose first field is seconds, or a PodDisruptionBudget that blocks every drain.
     """
     for translation in (t for t in scope.evidence.translations if t.ref.namespace == scope.namespace):
         yield from mistakes_in(translation)
@@ -47,7 +48,7 @@ def _finding(translation: Translation, mistake: Mistake, variables: Variables) -
     field, message, why, title, risk = (str(render(text, variables)) for text in texts)
     old, operator = translation.written_in(mistake.written_in, variables), translation.operator
     new = with_fields(old, mistake.set, variables)
-    observed = Observed(f"by the rules of {operator.name} {operator.version}")
+    observed = Observed(f"behavior of {operator.name} {operator.version}")
     return Finding(
         check=OPERATOR_SETTING,
         place=old.source,

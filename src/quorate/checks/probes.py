@@ -1,4 +1,4 @@
-"""Checks of probes and of the grace period: whether Kubernetes waits for a member to start and to stop."""
+"""Checks of probes and of the termination grace period."""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -39,11 +39,11 @@ from quorate.software.servers import by_name, watcher_names
 # A readiness probe for a server that has none.
 
 WATCHER = lazy_regex(r"exporter|metrics|fluent|filebeat|promtail|reloader")
-"""In the name or the image of a sidecar that answers whether the server does or not."""
+"""Matches the name or image of a sidecar that responds even when the server is down."""
 
 
 def probed_containers(workload: Obj) -> list[Obj]:
-    """Return the containers whose readiness probe may tell whether the server serves."""
+    """Return the containers whose readiness probe may reflect the state of the server."""
     main = main_container(workload)
     containers = (c for c in workload["spec"]["template"]["spec"]["containers"] if c.get("readinessProbe"))
     return [c for c in containers if c is main or not _probes_only_itself(c, main)]
@@ -62,7 +62,7 @@ def _probes_only_itself(sidecar: Obj, main: Obj) -> bool:
 
 
 def add_readiness_probe(workload: Workload, application: Application) -> Patch | None:
-    """Return the edit that gives the server a readiness probe; None if only the user knows how to ask it."""
+    """Return the edit that gives the server a readiness probe; None if only the user knows its health check."""
     main = main_container(workload.obj)
     health_check = _health_check(main, workload.ordered, application.recognised) or _service_port(workload)
     if health_check is None:
@@ -105,7 +105,7 @@ def _port_of(readiness: Readiness) -> object:
     return next((request.get("port") for request in readiness.probe.values() if isinstance(request, dict)), None)
 
 
-# How long a container takes to start, as declared or seen, and whether its probes wait for that.
+# How long a container takes to start, as declared or observed, and whether its probes allow for that.
 
 READY_AFTER = "sim.quorate.dev/ready-after"
 """Not start-after: that time passes before the container starts, when no probe runs yet."""
@@ -130,12 +130,14 @@ class SlowStart:
 
 
 HANDLERS = ("exec", "httpGet", "tcpSocket", "grpc")
-STARTUP_PERIOD, LEAST_STARTUP = 10, 10 * MINUTE
-"""Of a startup probe that is proposed: the seconds between its tries, and how long it waits at least."""
+STARTUP_PERIOD, MIN_STARTUP = 10, 10 * MINUTE
+"""Of a proposed startup probe: its periodSeconds, and the shortest time that it allows."""
 
 
-def add_startup_probe(workload: Obj, container: Obj, allowed: Duration = LEAST_STARTUP) -> Patch:
-    """Return the edit with which no probe kills the container for so long. Its startup probe asks what its liveness probe does."""
+def add_startup_probe(workload: Obj, container: Obj, allowed: Duration = MIN_STARTUP) -> Patch:
+    """Return the edit that keeps probes from killing the container for this long. The startup probe copies the liveness
+    probe.
+    """
     probe = container.get("startupProbe")
     if not probe:
         handler = {k: v for k, v in container["livenessProbe"].items() if k in (*HANDLERS, "timeoutSeconds")}
@@ -193,8 +195,8 @@ def _declared_start(workload: AuditedWorkload) -> tuple[Duration, str]:
     annotated = declared_duration(workload, READY_AFTER)
     own = workload.application.start if workload.application is not None else 0
     if own > max(annotated, MIN_START * SECOND):
-        return own, f"a start takes {short_duration(own)}, by the software's setting start ({SETTINGS})"
-    return annotated, f"a start takes {short_duration(annotated)}, by {READY_AFTER}"
+        return own, f"startup takes {short_duration(own)}, according to the setting start in {SETTINGS}"
+    return annotated, f"startup takes {short_duration(annotated)}, according to {READY_AFTER}"
 
 
 def _waits_for_readiness(container: Obj) -> bool:
@@ -213,7 +215,9 @@ def _has_same_probe(pod: Obj, container: Obj, field: str) -> bool:
 
 
 def _kills(workload: AuditedWorkload, container: Obj, field: str) -> Iterator[SlowStart]:
-    """Yield the last runs that the probe has ended as early as it can. A probe that no pod passes is no matter of time."""
+    """Yield the last runs that the probe killed at its earliest chance. A probe that no pod passes is not a timing
+    problem.
+    """
     probe, kind = container[field], field.removesuffix("Probe")
     if not any(_has_survived(pod, container, field) for pod in workload.pods):
         return
@@ -227,32 +231,34 @@ def _kills(workload: AuditedWorkload, container: Obj, field: str) -> Iterator[Sl
         if ended is None or ended.duration is None or ended.reason == "OOMKilled":
             continue
         events = workload.scope.evidence.events_of(pod, "Killing")
-        is_told = any(f"{container['name']} failed {kind} probe" in e.message for e in events)
-        if (is_told or ended.code in (137, 143)) and least <= ended.duration <= latest + grace_period(pod):
-            source = f"{name_of(pod)} was stopped {short_duration(ended.duration)} after its start, with exit code {ended.code}"
-            yield SlowStart(latest, f"{source}{f', by its {kind} probe' if is_told else ''}", was_seen=True)
+        is_stated = any(f"{container['name']} failed {kind} probe" in e.message for e in events)
+        if (is_stated or ended.code in (137, 143)) and least <= ended.duration <= latest + grace_period(pod):
+            source = f"{name_of(pod)} was killed {short_duration(ended.duration)} after it started, with exit code {ended.code}"
+            yield SlowStart(latest, f"{source}{f', by its {kind} probe' if is_stated else ''}", was_seen=True)
 
 
 # readiness-probe-missing
 
-UPDATES = (("rolling-update", "an ordinary update"), ("bad-update", "an update to a broken version"))
+UPDATES = (("rolling-update", "a rolling update"), ("bad-update", "a rollout of a broken version"))
 ANY_PROBE = {"tcpSocket": {"port": 1}, "periodSeconds": 5}
-"""Is simulated in place of a probe that only the user can write."""
+"""Simulated in place of a probe that only the user can write."""
 
 
 @check(
     "readiness-probe-missing",
-    "An update goes on over members that do not serve",
+    "No readiness probe",
     severity="error",
-    sources=("a13",),
-    reads="the probes and readiness gates of the pod template; the probe of an exporter or a log shipper does not count",
-    proof="the drills rolling-update and bad-update; if they fail anyway, how many members a bad update breaks",
-    fix="a readiness probe that asks the member itself, not the quorum; with it publishNotReadyAddresses, if the names of members are in use",
-    silent="one member; a startup probe or a readiness gate makes the update wait; pods without ports or data",
+    reads="the probes and readiness gates of the pod template; the probe of an exporter or log shipper does not count",
+    proof="simulates the drills rolling-update and bad-update; if both fail anyway, counts the pods that a bad "
+    "rollout breaks",
+    fix="add a readiness probe that checks the pod itself, not the quorum; also publishNotReadyAddresses, if pod DNS "
+    "names are in use",
+    not_reported="a single replica; a startup probe or a readiness gate; pods without ports or data",
+    reference="tasks/configure-pod-container/configure-liveness-readiness-startup-probes/",
 )
 def readiness_probe_missing(scope: Scope) -> Iterator[Finding]:
-    """Without a readiness probe a pod is ready as soon as it runs. An update then stops the next member before this one
-    serves, and goes on over members that never do.
+    """Without a readiness probe a pod counts as ready as soon as it runs. A rolling update then stops the next pod
+    before this one is available, and does not stop at a broken version.
     """
     for first in scope.applications:
         application, lacking = first.application, [w for w in first.peers if _is_ready_at_once(w)]
@@ -273,10 +279,10 @@ def readiness_probe_missing(scope: Scope) -> Iterator[Finding]:
         sidecars = [(w.obj, c["name"]) for w in lacking for c in w.pod_spec["containers"] if c.get("readinessProbe")]
         setup = tuple(edit_container(obj, name, {"readinessProbe": None}) for obj, name in sidecars)
         fact = f"no container of {names} has a readiness probe"
-        message = "without a readiness probe, updates do not wait for its members"
+        message = "there is no readiness probe, so a rolling update does not wait for each pod"
         if sidecars:
             fact = f"container {container['name']} of {names} has no readiness probe"
-            message = f"only its sidecar {sidecars[0][1]} has a readiness probe, so updates do not wait for its members"
+            message = f"only the sidecar {sidecars[0][1]} has a readiness probe, so a rolling update does not wait for the server"
         yield workload.finding(
             container_field(container, "readinessProbe"),
             message,
@@ -288,20 +294,17 @@ def readiness_probe_missing(scope: Scope) -> Iterator[Finding]:
 
 
 def _readiness_fix(lacking: Sequence[AuditedWorkload], probes: tuple[Edit, ...]) -> Fix:
-    """With a probe, a member that starts has no name in DNS, and under OrderedReady no successor. So far it had both."""
+    """With a probe, a starting pod has no DNS record, and under OrderedReady it blocks the next pod."""
     first, names = lacking[0], join_words(w.name for w in lacking)
     assert first.application is not None
     services = {name_of(s): s for w in lacking if (s := _service_that_would_hide(w)) is not None}
     published = tuple(edit(s, PUBLISH) for s in services.values())
-    title = f"give {names} a readiness probe that asks the member itself"
-    title += f", and set publishNotReadyAddresses in Service {join_words(services)}" if services else ""
+    title = f"add a readiness probe to {names} that checks the pod itself, not its peers"
+    title += f", and set publishNotReadyAddresses on Service {join_words(services)}" if services else ""
     fix = Fix(title, probes and probes + published, risk=restart_caveat(first))
     software = first.application.software
     if first.ordered and any(step.after == "full stop" for step in software.members.manual_steps):
-        caveat = (
-            f"after a stop of all members {software.name} may wait for its peers, and under OrderedReady they are created "
-            f"only when the first is ready: try that before you rely on it. Also, {fix.risk}"
-        )
+        caveat = f"after a full restart {software.name} may wait for its peers, but OrderedReady creates them only when the first pod is ready: test that first. Also, {fix.risk}"
         return replace(fix, risk=caveat, written="never")
     return fix
 
@@ -330,7 +333,7 @@ def _simulate_updates(
     if proof.is_harmless:
         before, after = (trial.measure(_broken_members, int, objects) for objects in (trial.objects, trial.fixed))
         if before > after:
-            text = f"an update to a broken version replaces {before} members instead of {after}"
+            text = f"a rollout of a broken version replaces {before} pods instead of {after}"
             proof = Simulated(
                 text, "bad-update", f"{before} broken", f"{after} broken", fix_helps=True, at_most="warning"
             )
@@ -351,24 +354,25 @@ LIVE_ANNOTATION = "sim.quorate.dev/live"
 
 @check(
     "liveness-probe-wrong",
-    "A probe kills members that would recover",
+    "Liveness probe kills pods that would recover",
     severity="warning",
-    sources=("a13", "a24"),
-    reads=f"the probes; a start that is declared ({READY_AFTER}, the setting start) or was cut short; what the software's health checks ask",
-    proof="a restart with that slow start; or the loss of the quorum, and who is killed meanwhile",
-    fix="a startup probe that waits for the slowest start; no liveness probe that asks the group",
-    silent="no liveness probe; no startup probe, but no reason to believe in a slow start; a probe that only looks for the process",
+    reads=f"the probes; a declared startup time ({READY_AFTER}, the setting start) or a start that was killed; the "
+    "software's health checks",
+    proof="simulates a restart with that slow start, or a loss of quorum",
+    fix="add a startup probe that covers the slowest start; remove a liveness probe that checks the quorum",
+    not_reported="no liveness probe; no sign of a slow start; a probe that only checks for the process",
+    reference="tasks/configure-pod-container/configure-liveness-readiness-startup-probes/",
 )
 def liveness_probe_wrong(scope: Scope) -> Iterator[Finding]:
-    """A probe kills members that would recover: it gives up before a slow start ends, or it asks the group, so that the
-    members that are left restart when the quorum is lost.
+    """A probe kills pods that would recover. Either it fails before a slow start has finished, or it checks the quorum,
+    so the healthy members restart when quorum is lost.
     """
     for workload in (w for w in scope.workloads if w.application is not None):
         container = main_container(workload.obj)
-        if _liveness_tells(workload, container) in ("group", "leader"):
-            yield _asks_the_group(workload, container)
+        if _liveness_checks(workload, container) in ("group", "leader"):
+            yield _checks_quorum(workload, container)
         elif (start := slow_start(workload, container)) is not None:
-            yield _gives_up_early(workload, container, start)
+            yield _fails_too_early(workload, container, start)
         elif first_killing_probe(container) and not scope.was_read(PODS):
             yield scope.unread(PODS)
 
@@ -376,24 +380,24 @@ def liveness_probe_wrong(scope: Scope) -> Iterator[Finding]:
 # -- a slow start
 
 
-def _gives_up_early(workload: AuditedWorkload, container: Obj, start: SlowStart) -> Finding:
+def _fails_too_early(workload: AuditedWorkload, container: Obj, start: SlowStart) -> Finding:
     field = first_killing_probe(container)
     probe, kind = container[field], field.removesuffix("Probe")
-    patience = duration_text(earliest_kill(probe))
-    allowed = max(LEAST_STARTUP, 3 * start.takes)
+    allowed_time = duration_text(earliest_kill(probe))
+    allowed = max(MIN_STARTUP, 3 * start.takes)
     change = add_startup_probe(workload.obj, container, allowed)
-    doubt = () if start.is_certain else ("whether the probe passes during such a start is not known",)
+    doubt = () if start.is_certain else ("it is unknown whether the probe passes during such a start",)
     return workload.finding(
         container_field(container, field),
-        f"its {kind} probe has killed a start after {patience}"
+        f"its {kind} probe killed a starting container after {allowed_time}"
         if start.was_seen
-        else f"its {kind} probe may give up on a start after {patience}",
+        else f"its {kind} probe can kill a starting container after {allowed_time}",
         start.source,
-        f"the {kind} probe of container {container['name']} may kill it {patience} after its start",
+        f"the {kind} probe of container {container['name']} can kill it {allowed_time} after it starts",
         *doubt,
-        simulation=partial(_play_slow_start, container["name"], start.takes),
+        simulation=partial(_simulate_slow_start, container["name"], start.takes),
         fix=Fix(
-            f"give container {container['name']} a startup probe that waits {short_duration(allowed)}",
+            f"add a startup probe to container {container['name']} that allows {short_duration(allowed)}",
             (change,),
             risk=restart_caveat(workload),
         ),
@@ -401,14 +405,14 @@ def _gives_up_early(workload: AuditedWorkload, container: Obj, start: SlowStart)
     )
 
 
-def _play_slow_start(container: str, takes: Duration, trial: Trial) -> Simulated:
+def _simulate_slow_start(container: str, takes: Duration, trial: Trial) -> Simulated:
     objects, within = [_for_slow_start(o, trial.workload, container) for o in trial.objects], takes + 3 * MINUTE
     member, kills, serves = _restart_slowly(trial, objects, takes, within)
     if not kills or serves:
-        return refuted(f"a member that takes {short_duration(takes)} to start came back", "slow-start")
+        return refuted(f"a pod that takes {short_duration(takes)} to start recovered", "slow-start")
     _, kills_after, _ = _restart_slowly(trial, apply_actions(objects, trial.changes), takes, within)
     before = f"killed {plural(kills, 'time')}"
-    text = f"with a start of {short_duration(takes)}, {member} is {before} in {short_duration(within)} and never serves"
+    text = f"with a {short_duration(takes)} startup, {member} is {before} in {short_duration(within)} and never becomes available"
     return Simulated(text, "slow-start", before, f"killed {plural(kills_after, 'time')}", fix_helps=not kills_after)
 
 
@@ -438,11 +442,11 @@ def _restart_slowly(trial: Trial, objects: Sequence[Obj], takes: Duration, withi
     return member, restarts(run, member), run.application.serves(member)
 
 
-# -- a probe of the group
+# -- a liveness probe that checks the quorum
 
 
-def _liveness_tells(workload: AuditedWorkload, container: Obj) -> Tells | None:
-    """Return what the liveness probe asks, by what the catalogue knows about the health checks of this software."""
+def _liveness_checks(workload: AuditedWorkload, container: Obj) -> Tells | None:
+    """Return what the liveness probe checks, according to the catalog's health checks of this software."""
     application = workload.application
     if (
         application is None
@@ -458,44 +462,44 @@ def _liveness_tells(workload: AuditedWorkload, container: Obj) -> Tells | None:
     return replace(recognised, configuration=replace(recognised.configuration, probe=probe)).probe_tells()
 
 
-def _asks_the_group(workload: AuditedWorkload, container: Obj) -> Finding:
+def _checks_quorum(workload: AuditedWorkload, container: Obj) -> Finding:
     assert workload.application is not None
-    probe, only_leader = container["livenessProbe"], _liveness_tells(workload, container) == "leader"
+    probe, only_leader = container["livenessProbe"], _liveness_checks(workload, container) == "leader"
     with_others = (
-        "only while the primary answers" if workload.application.has_copies_to_promote else "only with a quorum"
+        "only while the primary responds" if workload.application.has_copies_to_promote else "only with quorum"
     )
     passes = "only on the leader" if only_leader else with_others
     asks = " ".join(" ".join((probe.get("exec") or {}).get("command") or ()).split()) or (
         probe.get("httpGet") or {}
     ).get("path")
-    what = f"asks {asks}, which" if len(str(asks)) <= 80 else "runs a script that"
+    what = f"calls {asks}, which" if len(str(asks)) <= 80 else "runs a script that"
     return workload.finding(
         container_field(container, "livenessProbe"),
         f"its liveness probe passes {passes}",
         f"the liveness probe of container {container['name']} {what} {workload.application.software.name} passes {passes}",
-        simulation=partial(_play_failing_group, only_leader, earliest_kill(probe) + period_of(probe) + MINUTE),
+        simulation=partial(_simulate_quorum_loss, only_leader, earliest_kill(probe) + period_of(probe) + MINUTE),
         fix=Fix(
-            "remove the liveness probe, or let it ask only the member's own process",
+            "remove the liveness probe, or make it check only the local process",
             (edit_container(workload.obj, container["name"], {"livenessProbe": None}),),
-            risk=f"without one, nothing restarts a member that hangs; {restart_caveat(workload)}",
+            risk=f"without one, nothing restarts a hung pod; {restart_caveat(workload)}",
         ),
     )
 
 
-def _play_failing_group(only_leader: bool, lasting: Duration, trial: Trial) -> Simulated:
-    killed = _killed_bystander(trial, trial.objects, only_leader, lasting)
+def _simulate_quorum_loss(only_leader: bool, lasting: Duration, trial: Trial) -> Simulated:
+    killed = _killed_healthy_pod(trial, trial.objects, only_leader, lasting)
     if not killed:
-        return refuted("no member that was left was killed", "quorum-loss")
-    after = _killed_bystander(trial, trial.fixed, only_leader, lasting)
+        return refuted("no healthy pod was killed", "quorum-loss")
+    after = _killed_healthy_pod(trial, trial.fixed, only_leader, lasting)
     text = (
-        f"{killed} is killed because it does not lead"
+        f"{killed} is killed because it is not the leader"
         if only_leader
-        else f"while the others are away for {short_duration(lasting)}, the healthy {killed} is killed, too"
+        else f"while the others are down for {short_duration(lasting)}, the healthy {killed} is killed too"
     )
     return Simulated(text, "quorum-loss", "killed", "killed" if after else "runs on", fix_helps=not after)
 
 
-def _killed_bystander(trial: Trial, objects: Sequence[Obj], only_leader: bool, lasting: Duration) -> str:
+def _killed_healthy_pod(trial: Trial, objects: Sequence[Obj], only_leader: bool, lasting: Duration) -> str:
     """Keep all members but one away, or none if the probe asks for the leader. Return that one if it is killed meanwhile."""
     run = drill_runner(trial, objects)
     application, own = run.application, [run.workload.pod_name(o) for o in run.workload.ordinals]
@@ -517,7 +521,7 @@ def _killed_bystander(trial: Trial, objects: Sequence[Obj], only_leader: bool, l
 STOP_AFTER = "sim.quorate.dev/stop-after"
 GRACE_FIELD = "spec.template.spec.terminationGracePeriodSeconds"
 FEW_SECONDS = 5 * SECOND
-LEAST_PROPOSED = 2 * MINUTE
+MIN_PROPOSED = 2 * MINUTE
 REPLACED_WITHIN = 5 * SECOND
 """From the kill of a pod to the creation of its successor. After a longer time something else has held that up."""
 BEGINS_WITH_SLEEP = r"(?:\S*sh -\w*c\s+)?(?:\S*/)?sleep\s+\d+[smh]?"
@@ -526,17 +530,19 @@ BEGINS_WITH_SLEEP = r"(?:\S*sh -\w*c\s+)?(?:\S*/)?sleep\s+\d+[smh]?"
 
 @check(
     "grace-too-short",
-    "Members are killed before they have stopped cleanly",
+    "Termination grace period is too short",
     severity="warning",
-    sources=("b5",),
-    reads="the grace period; sim.quorate.dev/stop-after; the sleep of a preStop hook; exit code 137 after a deletion; stops that took the whole period",
-    proof="a member is deleted, as by an update, and its stop is timed; or a stop in the cluster",
-    fix="a longer terminationGracePeriodSeconds; preStop counts within it",
-    silent="no stop is declared or was seen, unless a database has 5 s or less, or other software with volumes 0 s: a note; hooks of sidecars",
+    reads="terminationGracePeriodSeconds; sim.quorate.dev/stop-after; a sleep in the preStop hook; exit code 137 "
+    "after a deletion; shutdowns that took the whole period",
+    proof="times the shutdown of a deleted pod in a simulation, or observes one in the cluster. Without either, a "
+    "note for a database with 5s or less, or other software with volumes and 0s",
+    fix="raise terminationGracePeriodSeconds; it includes the preStop hook",
+    not_reported="no declared or observed shutdown time; hooks of sidecars",
+    reference="concepts/workloads/pods/pod-lifecycle/#pod-termination",
 )
 def grace_too_short(scope: Scope) -> Iterator[Finding]:
-    """The grace period ends before a member has stopped cleanly. The kubelet then kills it, and its next start is a
-    crash recovery. A preStop hook runs within that period.
+    """The grace period ends before the pod has shut down cleanly. The kubelet then sends SIGKILL, and the next start
+    needs crash recovery.
     """
     for workload in scope.workloads:
         application = workload.application
@@ -566,9 +572,9 @@ def _short_grace(
     severity: Severity = "warning",
     caveat: str = "",
 ) -> Finding:
-    seconds = max(LEAST_PROPOSED, 2 * needed) // SECOND
+    seconds = max(MIN_PROPOSED, 2 * needed) // SECOND
     change = edit_pod_spec(workload.obj, {"terminationGracePeriodSeconds": seconds})
-    caveat = f"{caveat}{restart_caveat(workload)}. The present pods still stop within the old period"
+    caveat = f"{caveat}{restart_caveat(workload)}. The current pods still shut down with the old period"
     fix = Fix(f"set terminationGracePeriodSeconds to {seconds}", (change,), risk=caveat)
     finding = partial(workload.finding, GRACE_FIELD, message, *evidence, fix=fix, severity=severity)
     return finding(simulation=proof) if callable(proof) else finding(proof=proof)
@@ -580,9 +586,9 @@ def _declared(workload: AuditedWorkload) -> Finding | None:
     if not (sleep + stop > grace if stop else workload.keeps_data and 0 < grace <= sleep):
         return None
     evidence = [f"the preStop hook of container {container['name']} sleeps for {duration_text(sleep)}"] if sleep else []
-    evidence += [f"the server takes {duration_text(stop)} to stop, by {STOP_AFTER}"] if stop else []
+    evidence += [f"the server takes {duration_text(stop)} to shut down, according to {STOP_AFTER}"] if stop else []
     message = (
-        f"its grace period of {duration_text(grace)} is shorter than its stop"
+        f"its shutdown takes longer than the grace period of {duration_text(grace)}"
         if stop
         else f"its preStop hook sleeps through the grace period of {duration_text(grace)}"
     )
@@ -602,9 +608,9 @@ def _simulate_stop(grace: Duration, trial: Trial) -> Simulated:
     member, before, _ = _time_stop(trial, trial.objects)
     _, after, is_clean = _time_stop(trial, trial.fixed)
     if after <= before:
-        return refuted(f"{member} has stopped after {duration_text(before)}", "pod-delete")
+        return refuted(f"{member} shut down after {duration_text(before)}", "pod-delete")
     took = f"takes {duration_text(after)}" if is_clean else f"takes more than {duration_text(after)}"
-    text = f"{member} is killed {duration_text(grace)} after its deletion; a clean stop {took}"
+    text = f"{member} is killed {duration_text(grace)} after its deletion; a clean shutdown {took}"
     return Simulated(text, "pod-delete", "killed", "stops cleanly" if is_clean else "killed", fix_helps=is_clean)
 
 
@@ -632,10 +638,8 @@ def _seen(workload: AuditedWorkload) -> Finding | None:
     kill = next((text for p in pods if (text := _killed(p, name) or _predecessor_killed(workload, p, name))), "")
     if not kill:
         return None
-    message = f"its grace period of {duration_text(grace)} was too short for a stop"
-    caveat = (
-        "see first in its log that the server begins to stop: no period helps if a shell or a sidecar ignores SIGTERM; "
-    )
+    message = f"a shutdown exceeded its grace period of {duration_text(grace)}"
+    caveat = "first check in its log that the server begins to shut down: a longer period does not help if a shell or a sidecar ignores SIGTERM; "
     return _short_grace(workload, message, (kill,), Observed(kill), 2 * grace, caveat=caveat)
 
 
@@ -647,7 +651,7 @@ def _killed(pod: Obj, container: str) -> str:
         ended, at = exit_of(state), instant(state.get("finishedAt"))
         is_killed = status["name"] == container and ended is not None and ended.code == 137 and ended.reason == "Error"
         if is_killed and deadline is not None and at is not None and at >= deadline - SECOND:
-            return f"{name_of(pod)} ended with exit code 137 after its deletion"
+            return f"{name_of(pod)} exited with code 137 after its deletion"
     return ""
 
 
@@ -666,15 +670,15 @@ def _predecessor_killed(workload: AuditedWorkload, pod: Obj, container: str) -> 
     changes = (transition_at(condition(p, "Ready")) or 0 for p in workload.pods if p is not pod)
     if any(stopped + grace - SECOND <= at <= created for at in changes):
         return ""
-    return f"the last stop of {meta['name']} took all of it, until the kill"
+    return f"the last shutdown of {meta['name']} took the whole grace period"
 
 
 def _few_seconds(workload: AuditedWorkload) -> Finding | None:
     grace = _grace_of(workload)
     if grace > FEW_SECONDS or declared_duration(workload, STOP_AFTER) or workload.application is None:
         return None
-    message = f"{workload.application.software.name if workload.application.is_known else 'it'} has only {duration_text(grace)} to stop cleanly"
-    proof = Unknown(f"no stop was measured; annotate the pod template with {STOP_AFTER}")
+    message = f"{workload.application.software.name if workload.application.is_known else 'it'} has only {duration_text(grace)} to shut down cleanly"
+    proof = Unknown(f"the shutdown time is unknown; annotate the pod template with {STOP_AFTER}")
     return _short_grace(
         workload,
         message,

@@ -26,5 +26,5 @@ def check_named(id: str) -> Check:
 def no_such_check(id: str) -> str:
     """Return the message for an id that does not exist, with those that are similar."""
     similar = nearest(id, (check.id for check in load()))
-    hint = f"did you mean {' or '.join(similar)}?" if similar else "quorate audit --list shows them"
+    hint = f"did you mean {' or '.join(similar)}?" if similar else "see quorate audit --list"
     return f"no such check: {id} ({hint})"

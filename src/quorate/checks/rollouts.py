@@ -32,7 +32,7 @@ from quorate.simulator.controllers.statefulset.decide import max_unavailable
 # What the checks of updates share: the strategy, the revisions of the pods, and the advice to use `quorate rollout`.
 
 CONFIG_MAPS = "configmaps"
-"""One of them tells that a change by Quorate is under way."""
+"""A ConfigMap records that `quorate rollout` or `quorate resize` is in progress."""
 
 
 def rolling_update(spec: Obj) -> Obj:
@@ -55,10 +55,10 @@ def are_all_ready(workload: AuditedWorkload) -> bool:
     return sum(map(is_ready, member_pods(workload.obj, workload.pods))) == workload.replicas
 
 
-def least_age(workload: AuditedWorkload) -> Duration | None:
-    """Return for how long, at least, the update has not moved; None if nothing tells.
+def min_age(workload: AuditedWorkload) -> Duration | None:
+    """Return for how long, at least, the update has not moved; None if that is unknown.
 
-    kubectl leaves managedFields out of a dump. Then the youngest pod of the newest revision tells.
+    kubectl leaves managedFields out of a dump. Then the youngest pod of the newest revision is used.
     """
     writes = [
         w.at
@@ -77,7 +77,7 @@ def is_being_changed(workload: AuditedWorkload) -> bool:
 
 def revision_evidence(workload: AuditedWorkload, outdated: list[Obj]) -> str:
     newest = status_of(workload)["updateRevision"]
-    return f"the newest revision is {newest}, which {pod_names(outdated)} {verb(outdated, 'lacks')}"
+    return f"{pod_names(outdated)} {verb(outdated, 'is')} not at the newest revision, {newest}"
 
 
 def rollout_command(workload: AuditedWorkload, *words: str, **options: Option) -> Command:
@@ -87,10 +87,10 @@ def rollout_command(workload: AuditedWorkload, *words: str, **options: Option) -
 
 
 def restart_caveat(workload: AuditedWorkload) -> str:
-    """Return what a change of the pod template costs, and the careful way."""
+    """Return the risk of a change to the pod template, and the safe way to make it."""
     if workload.kind != "StatefulSet" or workload.replicas < 2 or workload.operator:
         return "the change restarts the pods"
-    return f"the change restarts the members; `{rollout_command(workload, f='FILE')}` judges each before the next"
+    return f"the change restarts the pods; `{rollout_command(workload, f='FILE')}` checks each before the next"
 
 
 def container_field(container: Obj, field: str) -> str:
@@ -101,27 +101,28 @@ def container_field(container: Obj, field: str) -> str:
 
 PARTITION_FIELD = "spec.updateStrategy.rollingUpdate.partition"
 CANARY = 24 * HOUR
-"""For so long a partition may well be meant."""
+"""For this long a partition may be intended."""
 
 
 @check(
     "partition-forgotten",
-    "A partition keeps part of the set at an old revision",
+    "Partition keeps pods at an old revision",
     severity="warning",
-    sources=("b6",),
-    reads="the partition, the revision hashes of the pods, and since when they differ",
-    proof="the hashes of the pods; without them, an update as in the drill forgotten-partition",
-    fix="lower the partition to 0; hold later canaries with quorate rollout --canary",
-    silent="a change by quorate rollout is under way; younger than a day; an operator sets the partition. Of unknown age: a note",
+    reads="the partition, the revision hashes of the pods, and how long they have differed",
+    proof="observed in the revision hashes; without pods, simulates the drill forgotten-partition. A note if its age "
+    "is unknown",
+    fix="set the partition to 0; run later canaries with `quorate rollout --canary`",
+    not_reported="`quorate rollout` is in progress; the partition is less than a day old, or set by an operator",
+    reference="concepts/workloads/controllers/statefulset/#partitions",
 )
 def partition_forgotten(scope: Scope) -> Iterator[Finding]:
-    """A partition that was set for a canary is still there. Every update stops at it, and nothing reminds of the
-    members that keep the old revision.
+    """A partition that was set for a canary was never reset. Every rolling update stops at it, and the pods below it
+    keep the old revision.
     """
     for workload in scope.stateful_sets:
         if partition_of(workload) < 1 or not workload.replicas or workload.operator or is_being_changed(workload):
             continue
-        age = least_age(workload)
+        age = min_age(workload)
         if unread := [r for r in (PODS, CONFIG_MAPS) if not scope.was_read(r)]:
             yield scope.unread(unread[0])
         elif scope.is_live and _is_young(workload, age):
@@ -138,19 +139,19 @@ def _is_young(workload: AuditedWorkload, age: Duration | None) -> bool:
 
 
 def _holds_back(workload: AuditedWorkload, held: list[Obj], fix: Fix, age: Duration | None) -> Finding:
-    since = "since when is not known" if age is None else f"for {human_duration(age)} or more"
+    since = "for an unknown time" if age is None else f"for {human_duration(age)} or more"
     if are_all_ready(workload):
         fix = replace(fix, risk=f"{fix.risk}. {_next_time(workload)}")
     else:
         fix = Fix(
-            "leave the partition until all members are ready: it may keep the others from a bad revision",
+            "keep the partition until all pods are ready: it may protect the others from a bad revision",
             (diagnose_command(workload.ref),),
         )
     return workload.finding(
         PARTITION_FIELD,
         f"partition {partition_of(workload)} keeps {pod_names(held)} at an old revision",
         revision_evidence(workload, held),
-        proof=Observed(f"{len(held)} of {workload.replicas} members {verb(held, 'is')} behind, {since}"),
+        proof=Observed(f"{len(held)} of {workload.replicas} pods {verb(held, 'is')} outdated, {since}"),
         fix=fix,
         severity="note" if age is None else "warning",
     )
@@ -158,11 +159,11 @@ def _holds_back(workload: AuditedWorkload, held: list[Obj], fix: Fix, age: Durat
 
 def _will_hold_back(workload: AuditedWorkload) -> Finding:
     change = edit(workload.obj, NO_PARTITION)
-    caveat = f"if a canary is under way, this updates all other members. {_next_time(workload)}"
+    caveat = f"if a canary is in progress, this updates all other pods. {_next_time(workload)}"
     return workload.finding(
         PARTITION_FIELD,
-        f"every update stops at partition {partition_of(workload)}",
-        f"the partition is {partition_of(workload)}, of {workload.replicas} members; nothing resets it after a canary",
+        f"every rolling update stops at partition {partition_of(workload)}",
+        f"the partition is {partition_of(workload)} with {workload.replicas} replicas; nothing resets it after a canary",
         simulation=_simulate_partition,
         fix=Fix("set the partition to 0", (change,), risk=caveat, written="if named"),
         severity="note",
@@ -170,15 +171,15 @@ def _will_hold_back(workload: AuditedWorkload) -> Finding:
 
 
 def _next_time(workload: AuditedWorkload) -> str:
-    return f"`{rollout_command(workload, f='FILE', canary=True)}` holds the next canary, and leaves no partition behind"
+    return f"`{rollout_command(workload, f='FILE', canary=True)}` runs a canary without leaving a partition behind"
 
 
 def _simulate_partition(trial: Trial) -> Simulated:
     """The drill itself skips a set of which an update changes nothing, which is the worst case here."""
     before, after = (_left_behind(trial, objects) for objects in (trial.objects, trial.fixed))
     if not before:
-        return refuted("an update has reached all members", "forgotten-partition")
-    text = f"an update leaves {pod_names(before)} at the old revision for good"
+        return refuted("an update reaches all pods", "forgotten-partition")
+    text = f"an update leaves {pod_names(before)} at the old revision"
     return Simulated(text, "forgotten-partition", f"{len(before)} old", f"{len(after)} old", fix_helps=not after)
 
 
@@ -195,18 +196,18 @@ def _left_behind(trial: Trial, objects: tuple[Obj, ...]) -> list[Obj]:
 
 @check(
     "on-delete-drift",
-    "Old pods wait to be deleted by hand",
+    "OnDelete leaves pods at an old revision",
     severity="note",
-    sources=("b6",),
     reads="the update strategy, and the revision hashes of the pods",
-    proof="the hashes of the pods",
-    fix="delete the old pods one by one, the leader last; later updates with quorate rollout",
-    silent="an operator replaces the pods; a change by quorate rollout is under way",
+    proof="observed in the revision hashes",
+    fix="delete the old pods one at a time, leader last; make later updates with `quorate rollout`",
+    not_reported="an operator replaces the pods; `quorate rollout` is in progress",
+    reference="concepts/workloads/controllers/statefulset/#update-strategies",
     live=True,
 )
 def on_delete_drift(scope: Scope) -> Iterator[Finding]:
-    """With the strategy OnDelete a pod gets a new template only when it is deleted. Until then the manifest says what
-    does not run, and the next eviction is an update that nobody has planned.
+    """With the update strategy OnDelete a pod gets a new template only when it is deleted. Until then it differs from
+    the manifest, and the next eviction is an unplanned update.
     """
     for workload in scope.stateful_sets:
         if not workload.on_delete or not workload.replicas or workload.operator or is_being_changed(workload):
@@ -215,13 +216,13 @@ def on_delete_drift(scope: Scope) -> Iterator[Finding]:
         if not scope.was_read(PODS) or (found and not scope.was_read(CONFIG_MAPS)):
             yield scope.unread(CONFIG_MAPS if scope.was_read(PODS) else PODS)
         elif found:
-            (old, fix), age = found, least_age(workload)
+            (old, fix), age = found, min_age(workload)
             since = "" if age is None else f", for {human_duration(age)} or more"
             yield workload.finding(
                 "spec.updateStrategy.type",
                 f"OnDelete leaves {pod_names(old)} at an old revision",
                 revision_evidence(workload, old),
-                proof=Observed(f"{len(old)} of {workload.replicas} members {verb(old, 'is')} behind{since}"),
+                proof=Observed(f"{len(old)} of {workload.replicas} pods {verb(old, 'is')} outdated{since}"),
                 fix=_when_others_are_ready(workload, next_to_replace(old), fix),
             )
 
@@ -229,7 +230,7 @@ def on_delete_drift(scope: Scope) -> Iterator[Finding]:
 def _when_others_are_ready(workload: AuditedWorkload, pod: Obj, fix: Fix) -> Fix:
     others_ready = sum(is_ready(p) for peer in workload.peers for p in member_pods(peer.obj, peer.pods) if p is not pod)
     if others_ready < sum(peer.replicas for peer in workload.peers) - 1:
-        return Fix("delete no pod until the other members are ready", (diagnose_command(workload.ref),))
+        return Fix("do not delete a pod until the others are ready", (diagnose_command(workload.ref),))
     return replace(fix, risk=f"{fix.risk}. `{rollout_command(workload, f='FILE')}` does that for later updates")
 
 
@@ -243,18 +244,19 @@ DWELL = 5 * MINUTE
 
 @check(
     "revert-blocked",
-    "A revert alone does not end a bad update",
+    "Rollback is blocked by a broken pod",
     severity="warning",
-    sources=("a4",),
-    reads="the update strategy and podManagementPolicy; who must serve; the revision hashes of pods that are not ready",
-    proof="the drill bad-update up to the revert, and whether writes come back; in a cluster, the pod that blocks",
-    fix="update with quorate rollout, whose abort replaces the bad pod; delete a pod that blocks now",
-    silent="unless a pod blocks now: the others have a quorum without the bad member; shards; one member; unknown software; Parallel; OnDelete; an operator",
+    reads="the update strategy and podManagementPolicy; the quorum; the revision hashes of pods that are not ready",
+    proof="simulates the drill bad-update up to the rollback; in a cluster, observes the blocking pod",
+    fix="delete the blocking pod; update with `quorate rollout`, whose abort replaces it",
+    not_reported="unless a pod blocks now: quorum survives without that pod; shards; a single replica; unknown "
+    "software; Parallel; OnDelete; operators",
+    reference="concepts/workloads/controllers/statefulset/#forced-rollback",
 )
 def revert_blocked(scope: Scope) -> Iterator[Finding]:
-    """With OrderedReady, a pod of a bad revision that never gets ready blocks even the revert, until a person deletes
-    it (kubernetes/kubernetes#67250). That is so for every default StatefulSet; the check reports it where it has
-    happened, or where a group is down meanwhile.
+    """With OrderedReady, a pod of a bad revision that never becomes ready blocks even the rollback until it is deleted
+    manually (kubernetes/kubernetes#67250). This applies to every default StatefulSet. The check reports it where it has
+    happened, or where it would cause an outage.
     """
     for workload in scope.stateful_sets:
         if not workload.ordered or workload.on_delete or is_being_changed(workload):
@@ -268,7 +270,7 @@ def revert_blocked(scope: Scope) -> Iterator[Finding]:
 
 
 def _blocking_pod(workload: AuditedWorkload) -> Obj | None:
-    """Return the lowest pod that stays unready at a revision that was given up. One at the current revision has other troubles."""
+    """Return the lowest pod that stays unready at a revision that was rolled back. One at the current revision has another problem."""
     current, partition = status_of(workload).get("currentRevision"), partition_of(workload)
     old = outdated_pods(workload.obj, workload.pods, _newest(workload))
     pods = (p for p in old if revision_hash(p) != current and position_of(workload.obj, p) >= partition)
@@ -286,22 +288,22 @@ def _blocked_now(workload: AuditedWorkload, pod: Obj) -> Finding:
     name = name_of(pod)
     return workload.finding(
         POLICY_FIELD,
-        f"{name} blocks the way back from a bad update",
+        f"{name} blocks the rollback of a bad update",
         f"{name} has revision {revision_hash(pod)}, the template is {status_of(workload)['updateRevision']}",
         WAITS_FOR_ALL,
         proof=Observed(
-            f"it keeps a revision that was given up, and is not ready for {human_duration(_unready_for(workload, pod))}"
+            f"it still has the abandoned revision and has not been ready for {human_duration(_unready_for(workload, pod))}"
         ),
         fix=Fix(
-            f"delete {name}, so that it comes back with the present template",
+            f"delete {name} so that it is recreated from the current template",
             (Delete(ObjectRef.of(pod)),),
-            risk="see first that this template is good, and that its version can read what the other one has written",
+            risk="first check that this template is good, and that its version can read what the other version wrote",
         ),
     )
 
 
 def _needs_its_last_member(workload: AuditedWorkload) -> bool:
-    """Whether a group has no quorum without the member that an update replaces first. Shards without copies are no such group."""
+    """Whether a group has no quorum without the member that an update replaces first. Shards without replicas are no such group."""
     application = workload.application
     if application is None or workload.operator or not application.is_known:
         return False
@@ -317,13 +319,13 @@ def _would_be_down(workload: AuditedWorkload) -> Finding:
     update, abort = rollout_command(workload, f="FILE"), rollout_command(workload, "abort")
     return workload.finding(
         POLICY_FIELD,
-        "a revert does not end the outage of a bad update",
+        "a rollback does not end the outage caused by a bad update",
         who_must_serve(workload.application),
         WAITS_FOR_ALL,
         simulation=_simulate_revert,
         fix=Fix(
-            f"update with `{update}`: `{abort}` replaces a bad member",
-            risk="writes still stop until the abort; only a group that can do without a member avoids that",
+            f"update with `{update}`: `{abort}` replaces a broken pod",
+            risk="writes still stop until the abort; only a cluster that tolerates a failed member avoids that",
         ),
     )
 
@@ -335,64 +337,67 @@ def _simulate_revert(trial: Trial) -> Simulated:
     steps.revert(run)
     run.world.run_for(DWELL)
     if run.application.model.available or run.blocking_ordinal() is None:
-        return refuted("writes went on after the revert", "bad-update")
+        return refuted("writes resumed after the rollback", "bad-update")
     member = last_member(run)
     run.delete_pod(member)
-    after = "serves again" if run.wait(run.application.all_serving, "10m") else "stays down"
-    text = f"5m after the revert it still takes no writes, as {member} waits to be deleted by hand"
+    after = "recovers" if run.wait(run.application.all_serving, "10m") else "stays down"
+    text = f"5m after the rollback writes are still down, because {member} must be deleted manually"
     return Simulated(text, "bad-update", "stays down", after)
 
 
 # max-unavailable-ignored
 
 UNAVAILABLE_FIELD = "spec.updateStrategy.rollingUpdate.maxUnavailable"
-TITLE_OF_FIX = "leave maxUnavailable out of the manifest, and plan for updates of one member at a time"
-CAVEAT = "if it stays, it takes effect with Kubernetes 1.37: then updates stop several members at once"
+FIX_TITLE = "remove maxUnavailable, and expect updates of one pod at a time"
+CAVEAT = "if you keep it, it takes effect in Kubernetes 1.37: updates then stop several pods at once"
 
 
 @check(
     "max-unavailable-ignored",
-    "The server drops maxUnavailable",
+    "API server drops maxUnavailable",
     severity="warning",
-    reads="maxUnavailable of the update strategy, and the version of Kubernetes; in a cluster, what was applied last, by kubectl's annotation or by managedFields",
-    proof="the simulated API server stores the set without the field; in a cluster, the set lacks it",
-    fix="leave it out",
-    silent="the version is not known, or has the feature; a value that means one member; the server has kept the field",
+    reads="maxUnavailable of the update strategy, and the Kubernetes version; in a cluster, the "
+    "last-applied-configuration annotation or managedFields",
+    proof="the simulated API server stores the StatefulSet without the field; in a cluster, the field is missing",
+    fix="remove the field",
+    not_reported="the version is unknown or supports the field; a value that means one pod; the API server kept the "
+    "field",
+    reference="concepts/workloads/controllers/statefulset/#maximum-unavailable-pods",
 )
 def max_unavailable_ignored(scope: Scope) -> Iterator[Finding]:
-    """The API server drops maxUnavailable of a StatefulSet without a word while its feature is off, and updates replace
-    one member at a time. It is on in 1.35.0 to 1.35.3, and from 1.37.
+    """While the feature gate MaxUnavailableStatefulSet is off, the API server silently drops maxUnavailable, and
+    updates replace one pod at a time. The gate is on in 1.35.0 to 1.35.3, and from 1.37.
     """
     for workload in (w for w in scope.stateful_sets if not w.on_delete):
         stored = rolling_update(workload.spec).get("maxUnavailable")
-        finding = partial(workload.finding, UNAVAILABLE_FIELD, fix=Fix(TITLE_OF_FIX, risk=CAVEAT))
+        finding = partial(workload.finding, UNAVAILABLE_FIELD, fix=Fix(FIX_TITLE, risk=CAVEAT))
         if scope.is_live:
             applied = rolling_update(last_applied(workload.obj)).get("maxUnavailable")
             if stored is None and _means_several(applied, workload):
                 yield finding(
-                    f"the server has dropped maxUnavailable: {applied}",
-                    f"the configuration that was applied last has maxUnavailable: {applied}",
-                    proof=Observed("it was applied, and the set does not have it"),
+                    f"the API server dropped maxUnavailable: {applied}",
+                    f"the last applied configuration has maxUnavailable: {applied}",
+                    proof=Observed("it was applied, but the StatefulSet does not have it"),
                 )
             elif stored is None and applied is None and workload.replicas > 1 and (manager := _applier(workload)):
                 yield finding(
-                    "the server has dropped maxUnavailable",
-                    f"by managedFields, {manager} has applied it; they do not tell its value, and 1 changes nothing",
-                    proof=Observed(f"{manager} has applied it, and the set does not have it"),
+                    "the API server dropped maxUnavailable",
+                    f"managedFields show that {manager} applied it, but not its value; 1 would change nothing",
+                    proof=Observed(f"{manager} applied it, but the StatefulSet does not have it"),
                     severity="note",
                 )
         elif _means_several(stored, workload) and (versions := _dropped_by(scope.evidence.version)):
             change = edit(workload.obj, {"spec": {"updateStrategy": {"rollingUpdate": {"maxUnavailable": None}}}})
             yield finding(
                 f"Kubernetes {versions} drops maxUnavailable: {stored}",
-                "the feature gate MaxUnavailableStatefulSet is off there, unless the cluster's owner has turned it on",
+                "the feature gate MaxUnavailableStatefulSet is off by default in this version",
                 simulation=partial(_simulate_creation, workload.ref),
-                fix=Fix(TITLE_OF_FIX, (change,), risk=CAVEAT),
+                fix=Fix(FIX_TITLE, (change,), risk=CAVEAT),
             )
 
 
 def _applier(workload: AuditedWorkload) -> str:
-    """Return who has applied the field on the server's side; "" if nobody has.
+    """Return the manager that set the field by server-side apply; "" if none did.
 
     The server notes the fields before it drops any. Each Apply renews its entry; that of an Update may be long out of date.
     """
@@ -421,7 +426,7 @@ def _simulate_creation(ref: ObjectRef, trial: Trial) -> Simulated:
     before, after = (_stored(ref, trial, objects) for objects in (trial.objects, trial.fixed))
     if "maxUnavailable" in before:
         return refuted("the API server has kept the field", "create")
-    text = "the API server stores the set without it, and says nothing"
+    text = "the API server silently stores the StatefulSet without it"
     return Simulated(text, "create", "dropped", "stored as written", fix_helps=before == after)
 
 

@@ -49,7 +49,7 @@ class AuditedWorkload(Workload):
         if_refuted: Literal["note"] | None = None,
         explains: tuple[str, ...] = (),
     ) -> Finding:
-        """Return a mistake from which this workload suffers. It is in a field of `subject`, by default of the workload."""
+        """Return a finding that affects this workload. It is in a field of `subject`, by default the workload."""
         found = Finding(subject=subject or self.ref, workload=self.ref, field=field, message=message, evidence=evidence)
         return replace(
             found,
@@ -82,7 +82,7 @@ class AuditedWorkload(Workload):
 
     @cached_property
     def operator(self) -> str:
-        """The custom resource from which an operator makes it, e.g. "Kafka/prod"; "" if people write it."""
+        """The custom resource from which an operator makes it, e.g. "Kafka/prod"; "" if there is none."""
         if self.made_from:
             return self.made_from
         if self.owner is not None and self.owner.label:
@@ -105,7 +105,7 @@ class AuditedWorkload(Workload):
 
     @property
     def written(self) -> ObjectRef:
-        """The object that people write, under whose name it is reported."""
+        """The object that the user writes, under whose name it is reported."""
         return self.translation.ref if self.made_from and self.translation is not None else self.ref
 
     @cached_property
@@ -174,7 +174,7 @@ class Scope:
         return self.evidence.was_read(resource, self._namespace_of(resource) or None)
 
     def unread(self, resource: str) -> Finding:
-        """Return that a check could not tell, as this resource was not read: why not, and what to do."""
+        """Return an unknown result because this resource was not read, with the reason and the next step."""
         if self.evidence.kind == "dump":
             return undecided(self.namespace, f"{resource}: {NOT_IN_DUMP}", DUMP_AGAIN)
         message = self.evidence.why_unread(resource) or "not read"

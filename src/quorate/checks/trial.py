@@ -41,7 +41,7 @@ T = TypeVar("T")
 
 
 class Simulator(Protocol):
-    """Makes simulated clusters. `quorate.audit.simulations` provides it. It deploys and plays nothing twice."""
+    """Creates simulated clusters, and caches deployments and outcomes. `quorate.audit.simulations` implements it."""
 
     used_promtool: bool
     """Set by `alerts`, whose result depends on a program of this machine."""
@@ -51,11 +51,11 @@ class Simulator(Protocol):
         ...
 
     def outcome(self, objects: Sequence[Obj], workload: str, drill: Drill) -> Outcome:
-        """Play a drill against the application of the workload with this title. Raises RehearsalError."""
+        """Simulate a drill against the application of the workload with this title. Raises RehearsalError."""
         ...
 
     def measure(self, experiment: Callable[["Trial"], T], kind: type[T], objects: Sequence[Obj], workload: str) -> T:
-        """Return the result of an experiment, perhaps with a description of the objects (decision 42). Raises RehearsalError.
+        """Return the result of an experiment, perhaps with the objects normalized. Raises RehearsalError.
 
         So it may look at how the pods behave, but not at their sizes or configuration. `kind` must fit into JSON.
         """
@@ -66,11 +66,11 @@ class Simulator(Protocol):
         ...
 
     def alerts(self, objects: Sequence[Obj], workload: str, drill: Drill, groups: Sequence[Obj]) -> Sequence["Alert"]:
-        """Play a drill, and return the alerts of these rule groups that fire. Raises RehearsalError, also without promtool."""
+        """Simulate a drill, and return the alerts of these rule groups that fire. Raises RehearsalError, also without promtool."""
         ...
 
     def prepared(self, objects: Sequence[Obj], observed: bool = True) -> tuple[World, tuple[Obj, ...]]:
-        """Return (a world with the nodes that the objects need, the objects to create in it with what they refer to).
+        """Return (a simulated cluster with the nodes that the objects need, the objects to create in it with what they refer to).
 
         `observed`: it has endpoints and all events. Raises RehearsalError.
         """
@@ -81,7 +81,7 @@ class Simulator(Protocol):
         ...
 
     def copy_of(self, objects: Mapping[str, Sequence[Obj]], namespace: str, now: Instant) -> World:
-        """Return a world with these objects of a cluster, by resource, as they are: nodes, pods, claims, volumes."""
+        """Return a simulated cluster with these objects of a cluster, by resource, as they are: nodes, pods, claims, volumes."""
         ...
 
 
@@ -129,7 +129,7 @@ dataclass. Raises RehearsalError if it cannot be simulated."""
 class Comparison:
     """A Simulation: the finding matters if one of these drills has a worse verdict without the fix than with it.
 
-    drills   (drill or its name, what happens in it: "a drain of two nodes at once"), the most telling first
+    drills   (drill or its name, what happens in it: "draining two nodes at once"), the most relevant first
     setup    changes for both sides, such as a slow start
     """
 
@@ -166,9 +166,9 @@ class Comparison:
         names = [d if isinstance(d, str) else d.name for d, _ in self.drills]
         drills = " and ".join(names)
         text = (
-            f"no harm shows in {drills}"
+            f"no harm in the drill {drills}"
             if worst == "pass"
-            else f"it matters little, as the fix is not enough for {drills}"
+            else f"low impact: the drill {drills} does not pass with the fix either"
         )
         return refuted(text, names[0], worst, worst)
 
@@ -178,7 +178,7 @@ def again_with_others_fixed(
 ) -> Simulated:
     """Compare these objects; if they do not start, or the fix does not end the harm, again with the other findings fixed.
 
-    One mistake can hide another. A proof whose `before` is "pass" shows no harm to hide. Raises RehearsalError.
+    One finding can mask another. A proof whose `before` is "pass" shows no harm to hide. Raises RehearsalError.
     """
     others_fixed = apply_actions(objects, trial.other_changes)
     if others_fixed == tuple(objects):
@@ -205,7 +205,7 @@ def built_in_drill(name: str) -> Drill:
 
 
 def supported_severity(outcome: Outcome, application: Application) -> Severity:
-    """Of software that is not known, only a failed drill proves an error, and only if data or a quorum is at stake."""
+    """For unknown software, only a failed drill proves an error, and only if data or a quorum is at stake."""
     if application.is_known:
         is_slight = outcome.lost_writes and application.recognised.keeps_only and outcome.longest_outage < MINUTE
         return "warning" if is_slight else "error"
@@ -219,12 +219,12 @@ def consequence(outcome: Outcome, application: Application) -> str:
     """Return the harm of a drill as a predicate: "stops writes for 16s"."""
     duration = short_duration(outcome.longest_outage)
     if outcome.lost_writes and (kept := application.recognised.keeps_only):
-        return f"destroys {kept}"
+        return f"loses {kept}"
     if outcome.lost_writes:
-        return "destroys acknowledged writes" if application.is_known else "destroys data"
+        return "loses acknowledged writes" if application.is_known else "loses data"
     if outcome.longest_outage and outcome.recovery is not None:
         if not application.is_known:
-            return f"leaves no member running for {duration}"
+            return f"leaves no pod running for {duration}"
         return f"stops {'writes' if application.holds_data else 'the service'} for {duration}"
     return f'ends in "{outcome.verdict}": {outcome.why}'
 
@@ -270,7 +270,7 @@ def objects_around(workload: AuditedWorkload) -> Iterator[Obj]:
 
 
 def _with_settings_of_others(workload: AuditedWorkload) -> Obj:
-    """Some settings stand with the software on which it depends, such as the number of copies. That is not in the trial."""
+    """Copy the settings that come from software it depends on, such as a replication factor: that is not simulated."""
     obj, application = as_rehearsed(workload.obj), workload.application
     if application is None or not application.software.depends_on:
         return obj
@@ -307,22 +307,22 @@ def _with_valid_image(container: Obj) -> Obj:
     return {**container, "image": re.sub(r"[^a-z0-9./:-]+", "x", container["image"].partition("@")[0].lower())}
 
 
-# What a play takes for granted, so that its proof can say it.
+# Assumptions of a simulation, which its proof states.
 
-THIRD_VOTER = "if a third voter is added"
+THIRD_VOTER = "if a third voting member is added"
 
 
 @dataclass(frozen=True, slots=True)
 class Assuming:
-    """A Play whose harm shows only under a condition, such as "if all are on these two"; "" for none."""
+    """A Simulation whose harm shows only under a condition, such as "if all are on these two"; "" for none."""
 
     condition: str
-    play: Simulation
+    simulate: Simulation
 
     def __call__(self, trial: Trial) -> Proof:
-        proof = self.play(trial)
-        is_said = self.condition and proof.kind == "simulated"
-        return replace(proof, text=f"{proof.text} ({self.condition})") if is_said else proof
+        proof = self.simulate(trial)
+        is_stated = self.condition and proof.kind == "simulated"
+        return replace(proof, text=f"{proof.text} ({self.condition})") if is_stated else proof
 
 
 def voters_of(application: Application) -> list[Member]:
@@ -343,22 +343,22 @@ def third_voter(peers: Sequence[AuditedWorkload], application: Application) -> t
 def separate_servers(application: Application) -> str:
     """Return the first half of a sentence. Several pods of a web application may well be a cluster."""
     if application.software.clients.web_application:
-        return "if they are separate servers, not copies (no cluster is recognised)"
-    return "they are separate servers, not copies"
+        return "if they are separate servers, not replicas (no clustering was detected)"
+    return "they are separate servers, not replicas"
 
 
-# Plays that look at single pods, for which the verdict on a drill is too coarse.
+# Simulations that observe single pods, where the verdict of a drill is too coarse.
 
 
 def drill_runner(trial: Trial, objects: Sequence[Obj]) -> DrillRunner:
-    """Return a runner for the trial's workload, in a world of its own in which the objects serve. Raises RehearsalError."""
+    """Return a runner for the trial's workload, in a simulated cluster of its own in which the objects serve. Raises RehearsalError."""
     world, applications = trial.simulator.deploy(objects).checkpoint.load()
     for application in applications:
         for workload in (w for w in application.spec.workloads if w.title == trial.workload):
             run = DrillRunner(world, application)
             run.workload = workload
             return run
-    raise RehearsalError(f"{trial.workload} has no members")
+    raise RehearsalError(f"{trial.workload} has no pods")
 
 
 def last_member(run: DrillRunner) -> str:
@@ -374,13 +374,13 @@ def restarts(run: DrillRunner, member: str) -> int:
 # A workload that is created in a new cluster, where nothing is assumed about its first start.
 
 START_TIMEOUT: Duration = 5 * MINUTE
-"""How long a play waits for the next member."""
+"""How long a simulation waits for the next pod."""
 HEADLESS = "service.kubernetes.io/headless"
 """The label of the EndpointSlices of a headless Service."""
 
 
 class NewCluster:
-    """A world in which the objects were created and have run as far as they get. Raises RehearsalError.
+    """A simulated cluster in which the objects were created and have run as far as they get. Raises RehearsalError.
 
     behaviour   annotations for the pods of the trial's workload, without "sim.quorate.dev/"
     attaches    whether a volume is on one node at a time, as cloud disks are
@@ -424,9 +424,9 @@ class NewCluster:
         return sum(map(is_ready, self.pods))
 
     def require_ready(self) -> "NewCluster":
-        """Raise RehearsalError unless all members are ready, as a play can then tell nothing about their Services."""
+        """Raise RehearsalError unless all pods are ready: otherwise the simulation shows nothing about their Services."""
         if self.ready < self.replicas:
-            raise RehearsalError(f"only {self.ready} of {self.replicas} members start in a simulated cluster")
+            raise RehearsalError(f"only {self.ready} of {self.replicas} pods start in the simulated cluster")
         return self
 
     def resolve(self, name: str, *, as_specified: bool = False) -> set[str]:

@@ -86,7 +86,7 @@ def _may_have(read: Evidence, *resources: str) -> bool:
 
 
 def _has_workloads(read: Evidence) -> bool:
-    """Services and ConfigMaps tell whether a Deployment holds data."""
+    """Services and ConfigMaps show whether a Deployment holds data."""
     return _may_have(read, SETS, PODS, DEPLOYMENTS, CLAIMS)
 
 

@@ -140,7 +140,7 @@ class Finding:
     @property
     def proof_line(self) -> str:
         """Its proof for people: "simulated: a drain stops writes for 32s"."""
-        return f"{'played' if isinstance(self.proof, Simulated) else self.proof.kind}: {self.proof.text}"
+        return f"{'simulated' if isinstance(self.proof, Simulated) else self.proof.kind}: {self.proof.text}"
 
 
 def undecided(about: ObjectRef | str, reason: str, fix: Fix = NO_FIX, *, check: str = "") -> Finding:

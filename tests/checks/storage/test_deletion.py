@@ -60,4 +60,4 @@ def test_the_policy_covers_a_claim_that_lacks_the_labels_of_the_set() -> None:
 
 def test_without_the_roles_it_cannot_tell(tmp_path: Path) -> None:
     (dump := tmp_path / "a.dump.yaml").write_text(yaml.safe_dump_all(objects()[:2]))
-    assert audited(input_of_file(dump), CHECK).status(CHECK) == "could not tell"
+    assert audited(input_of_file(dump), CHECK).status(CHECK) == "unknown"

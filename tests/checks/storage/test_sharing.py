@@ -95,14 +95,14 @@ def test_the_update_of_a_single_server_never_ends() -> None:
 
 
 def test_several_pods_on_one_claim_get_advice_but_no_change() -> None:
-    claim, db = example(DEPLOYMENT, "silent")
+    claim, db = example(DEPLOYMENT, "clean")
     db["spec"]["replicas"] = 2
     (finding,) = audited(manifests([claim, db]), DEPLOYMENT).findings
     assert finding.severity == "error" and finding.fix_helps and not finding.fix.edits
 
 
 def test_a_deployment_without_a_surge_or_with_a_claim_for_many_is_fine() -> None:
-    claim, db = example(DEPLOYMENT, "silent")
+    claim, db = example(DEPLOYMENT, "clean")
     db["spec"]["strategy"] = {"rollingUpdate": {"maxSurge": 0, "maxUnavailable": 1}}
     assert not detected(DEPLOYMENT, [claim, db])
     claim["spec"]["accessModes"], db["spec"]["strategy"], db["spec"]["replicas"] = ["ReadWriteMany"], {}, 2
@@ -145,7 +145,7 @@ def test_claim_templates_are_never_written_for_members_that_may_have_data() -> N
 
 
 def one_server(image: str, class_name: str = "") -> list[Obj]:
-    claim, db = example(DEPLOYMENT, "silent")
+    claim, db = example(DEPLOYMENT, "clean")
     db["spec"]["strategy"], pod_spec(db)["containers"][0]["image"] = {}, image
     claim["spec"] |= {"storageClassName": class_name} if class_name else {}
     return [claim, db]

@@ -1,1 +1,1 @@
-"""Writing simulated fixes into the text of manifests: which of them hold together, and the smallest edits that make them."""
+"""Write simulated fixes to manifests: which of them work together, and the smallest edits that apply them."""

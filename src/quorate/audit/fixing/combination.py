@@ -1,4 +1,4 @@
-"""Finds the fixes of an audit that hold together, writes them into its files, and says what was done."""
+"""Find the fixes of an audit that work together, write them to its files, and report what was done."""
 
 import os
 import re
@@ -58,7 +58,7 @@ def new_findings(before: Sequence[Finding], after: Sequence[Finding]) -> list[Fi
 
 @dataclass(frozen=True, slots=True)
 class ChangedApplication:
-    """The objects of an application without and with fixes. Plain data, as another process may play them."""
+    """The objects of an application without and with fixes. Plain data, as another process may simulate them."""
 
     new_simulator: Callable[[], Simulator]
     workload: str
@@ -67,7 +67,7 @@ class ChangedApplication:
 
 
 def worse_drill(before: Evidence, after: Evidence, new_simulator: Callable[[], Simulator], mapper: Mapper) -> str:
-    """Play the default drills of each application that has changed. Return what ends worse; "" if nothing does."""
+    """Simulate the default drills of each application that has changed. Return what ends worse; "" if nothing does."""
     old, new = _applications(before), _applications(after)
     changed = [
         ChangedApplication(new_simulator, title, old[ref][1] if ref in old else (), objects)
@@ -115,7 +115,7 @@ def _starts(simulator: Simulator, objects: Sequence[Obj]) -> bool:
 
 # Finds the fixes that can be written together. Each was simulated alone, so the edited texts are audited and simulated again.
 
-MOST_FOLLOWING_ROUNDS = 3
+MAX_FOLLOWING_ROUNDS = 3
 """How often the fixes of findings that others have hidden are added to a combination."""
 
 
@@ -137,7 +137,7 @@ class AuditedTexts:
 
 @dataclass(frozen=True, slots=True)
 class Combination:
-    """The fixes that hold together.
+    """The fixes that work together.
 
     original  returns the text of a file as it was
     fixed     the findings that they end, also those that only appear when others are fixed
@@ -159,7 +159,7 @@ class Selection:
     """Which of the simulated fixes the user wants.
 
     baseline     the findings that are accepted, and stay
-    with_notes   whether notes are fixed. They often rest on what manifests do not tell, such as whether the cluster has zones
+    with_notes   whether notes are fixed. They often rest on what manifests do not show, such as whether the cluster has zones
     are_named    whether the user has named the checks
     """
 
@@ -169,12 +169,12 @@ class Selection:
 
     def objection(self, finding: Finding) -> str:
         """Return why its fix is not wanted; "" if it is."""
-        fix, request = finding.fix, f"--fix --check {finding.check} writes it"
+        fix, request = finding.fix, f"use --fix --check {finding.check} to apply it"
         if fix.written == "never":
-            return f"a person has to make this change: {fix.risk}"
+            return f"this change must be made manually: {fix.risk}"
         if fix.written == "if named" and not self.are_named:
-            return f"only on request, {request}. Note: {fix.risk}"
-        return f"it is only a note: {request}" if finding.severity == "note" and not self.with_notes else ""
+            return f"not applied by default; {request}. Note: {fix.risk}"
+        return f"it is only a note; {request}" if finding.severity == "note" and not self.with_notes else ""
 
 
 class Combiner:
@@ -244,7 +244,7 @@ class Combiner:
         """Accept the fixes of these findings, or return what speaks against them. Raises EditError."""
         before = after = self._current
         fixed: dict[FindingId, Finding] = {}
-        for _ in range(1 + MOST_FOLLOWING_ROUNDS):
+        for _ in range(1 + MAX_FOLLOWING_ROUNDS):
             fixed |= {_id(f): f for f in (*findings, *_fixed_in_same_place(findings, after))}
             after = self.audit_texts({**after.texts, **self._with_fixes(after, findings)}, ())
             if remaining := next((f for f in after.findings if _id(f) in fixed or _id(f) in self._fixed), None):
@@ -274,7 +274,7 @@ class Combiner:
         for old, new, old_result, new_result in pairs:
             where, unjudged = f" in {new.environment}" * bool(new.environment), {n.name for n in old_result.not_judged}
             if undecided := next((u for u in new_result.undecided if u not in old_result.undecided), None):
-                return f"{undecided.check} cannot tell{where}: {undecided.proof.text}"
+                return f"the result of {undecided.check} is unknown{where}: {undecided.proof.text}"
             if item := next((n for n in new_result.not_judged if n.name not in unjudged), None):
                 return f"{item.name} cannot be judged{where}: {item.reason}"
             if lost := next((r for r in old.places if r not in new.places and r.kind not in RENAMED_OFTEN), None):
@@ -360,17 +360,17 @@ class _Trials:
 def fix_files(
     start: AuditedTexts, source: Input, selection: Selection, *, dry_run: bool, on_progress: Callable[[str], None]
 ) -> Combination:
-    """Find the fixes that hold together, and write them. Raises ManifestFileError and WorkerError."""
+    """Find the fixes that work together, and write them. Raises ManifestFileError and WorkerError."""
 
-    def play(before: Evidence, after: Evidence) -> str:
-        on_progress("playing the fixes together")
+    def simulate(before: Evidence, after: Evidence) -> str:
+        on_progress("simulating the fixes together")
         with workers() as mapper:
             return worse_drill(before, after, CachingSimulator, mapper)
 
     if any(f.has_simulated_fix and not why_without_file(f, start.environment_of(f)) for f in start.findings):
         _check_unchanged(start.environments, source.read())
     trials = _Trials(start, source)
-    combination = Combiner(start, selection, trials.original, trials.audit_texts, play).combine()
+    combination = Combiner(start, selection, trials.original, trials.audit_texts, simulate).combine()
     if (changed := combination.changed_texts) and not dry_run:
         others = [file for path, file in trials.files.items() if path not in changed]
         replace_texts([(trials.files[path], text) for path, text in changed.items()], others)
@@ -419,16 +419,20 @@ def _fixed(finding: Finding, verb: str) -> Iterator[str]:
     if fix.risk:
         yield f"Note: {fix.risk}"
     if fix.immutable:
-        yield f"{fix.immutable} is immutable: a cluster that has the object refuses this manifest."
+        yield f"{fix.immutable} is immutable: applying this manifest to an existing object fails."
         if any(change.new["kind"] == "StatefulSet" for change in fix.edits):
-            yield "docs/resize.md says what quorate resize can change there without a restart."
+            yield "quorate resize --help shows what it can change without a restart."
 
 
 def _conclusion(combination: Combination, is_written: bool) -> str:
     files = ", ".join(combination.changed_texts)
     if files:
-        done = f"Wrote {files}." if is_written else f"Without --dry-run this is written to {files}."
+        done = f"Wrote {files}." if is_written else f"Without --dry-run this would change {files}."
         is_freed = any(f.check == "set-as-deployment" for f in combination.fixed)
-        but = ", except that a bad update can now take effect, as any update can" if is_freed else ""
-        return f"{done} With all these edits no default drill ends worse{but}."
-    return "Nothing was written." if combination.refused else "Nothing was written: there is no simulated fix to make."
+        but = ", except that a bad update can now roll out, like any update" if is_freed else ""
+        return f"{done} With all these edits, no default drill gets worse{but}."
+    return (
+        "Nothing was written."
+        if combination.refused
+        else "Nothing was written: no finding has a fix that was verified by simulation."
+    )

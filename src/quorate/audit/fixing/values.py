@@ -74,7 +74,7 @@ def _with_offer(finding: Finding, given: Evidence, search: ValuesSearch) -> Find
 
 
 def _with_key(finding: Finding, given: Evidence, search: ValuesSearch) -> Finding:
-    """Name the value for a field that a person has to fill in: the replicas, or the storage of an operator's resource."""
+    """Name the value for a field that the user must fill in: the replicas, or the storage of an operator's resource."""
     manifest, path = manifest_of(None, finding, given), finding.field.split(".")
     is_named = manifest and len(path) > 1 and (is_custom(manifest.obj) or finding.field == "spec.replicas")
     if manifest is None or not is_named or not (key := search.key_of(manifest, path)):
@@ -85,7 +85,7 @@ def _with_key(finding: Finding, given: Evidence, search: ValuesSearch) -> Findin
 def _detected(
     documents: Sequence[Manifest], checks: Sequence[Check], namespace: str, given: Evidence
 ) -> Iterator[Finding]:
-    """Yield what the checks suspect, or cannot tell. Nothing is simulated."""
+    """Yield the findings and unknown results of the checks. Nothing is simulated."""
     evidence = replace(evidence_of(documents, namespace=namespace), version=given.version)
     scope = Scope(evidence, namespace)
     found = (f for check in checks if not check.live for f in check.run(scope))

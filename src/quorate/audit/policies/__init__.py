@@ -1,4 +1,4 @@
-"""Checks as ValidatingAdmissionPolicies. A file ID.yaml has what CEL can tell about one object for the check of that id:
+"""Checks as ValidatingAdmissionPolicies. A file ID.yaml has what CEL can check on a single object for the check of that id:
 
     resource   of the objects, e.g. statefulsets.apps
     only_if    CEL: the objects for which the mistake matters

@@ -1,4 +1,4 @@
-"""The ValidatingAdmissionPolicy of a check, and its binding. Whatever they do, they keep no one from scaling or repairing."""
+"""The ValidatingAdmissionPolicy of a check, and its binding. They never block scaling or a repair."""
 
 import json
 import re

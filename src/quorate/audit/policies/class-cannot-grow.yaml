@@ -2,5 +2,5 @@
 resource: storageclasses.storage.k8s.io
 only_if: object.provisioner in $expanding_drivers
 mistake: "!object.?allowVolumeExpansion.orValue(false)"
-message: full volumes of this class cannot be expanded, although its driver can do it
+message: this StorageClass does not allow volume expansion, although its driver supports it
 fix: "set allowVolumeExpansion: true"

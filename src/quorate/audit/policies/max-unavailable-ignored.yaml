@@ -5,5 +5,5 @@ mistake: >-
   !object.spec.updateStrategy.?rollingUpdate.?maxUnavailable.hasValue()
   && object.metadata.?annotations[?'kubectl.kubernetes.io/last-applied-configuration'].orValue('')
   .matches('"updateStrategy":[{]"rollingUpdate":[{]"maxUnavailable":([2-9]|1[0-9]|")')
-message: this server drops maxUnavailable, and updates replace one member at a time
-fix: leave it out
+message: this API server drops maxUnavailable, and updates replace one pod at a time
+fix: remove the field

@@ -2,5 +2,5 @@
 resource: statefulsets.apps
 only_if: $runs_voter
 mistake: object.spec.replicas in [2, 4, 6]
-message: an even number of voters survives no more losses than one fewer
-fix: run an odd number; add or remove the member as the manual of the software says
+message: an even number of voting members tolerates no more failures than one member fewer
+fix: run an odd number; follow the software's documentation to add or remove a member

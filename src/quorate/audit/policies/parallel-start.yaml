@@ -2,5 +2,5 @@
 resource: statefulsets.apps
 only_if: object.spec.replicas > 1 && $runs_joiner && !has($pod.containers[0].command) && !has($pod.initContainers)
 mistake: object.spec.podManagementPolicy == 'Parallel'
-message: Parallel starts all members at once, but those of this software must join one by one
-fix: for a new group use OrderedReady, or add members one at a time
+message: Parallel starts all pods at once, but this software must join one at a time
+fix: for a new cluster use OrderedReady, or scale up one pod at a time

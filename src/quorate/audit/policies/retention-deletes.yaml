@@ -2,5 +2,5 @@
 resource: statefulsets.apps
 only_if: $keeps_data && !$may_have_a_role_without_data
 mistake: object.spec.?persistentVolumeClaimRetentionPolicy.?whenScaled.orValue('') == 'Delete'
-message: scaling down deletes the claims of members, and with them their data
+message: scaling down deletes PVCs and their data
 fix: set persistentVolumeClaimRetentionPolicy.whenScaled to Retain

@@ -5,5 +5,5 @@ mistake: >-
   object.spec.strategy.type == 'RollingUpdate' && !(string(object.spec.strategy.rollingUpdate.maxSurge) in ['0', '0%'])
   && $pod.?volumes.orValue([]).exists(v, has(v.persistentVolumeClaim) && !v.persistentVolumeClaim.?readOnly.orValue(false)
     && $pod.containers[0].?volumeMounts.orValue([]).exists(m, m.name == v.name && !m.?readOnly.orValue(false)))
-message: an update starts a second server on the claim while the first still runs
+message: a rolling update starts a second server on the PVC while the first still runs
 fix: for one replica use the strategy Recreate, for more a StatefulSet

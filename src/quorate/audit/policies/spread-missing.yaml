@@ -7,5 +7,5 @@ mistake: >-
   && !$pod.?nodeSelector[?'kubernetes.io/hostname'].hasValue()
   && !$pod.?hostNetwork.orValue(false)
   && !$pod.containers.exists(c, c.?ports.orValue([]).exists(p, p.?hostPort.orValue(0) > 0))
-message: nothing keeps the members on different nodes
-fix: require pod anti-affinity with the topologyKey kubernetes.io/hostname
+message: no anti-affinity keeps the pods on different nodes
+fix: add required pod anti-affinity with the topologyKey kubernetes.io/hostname

@@ -7,5 +7,5 @@ mistake: >-
     && rule.labelSelector.?matchLabels.orValue({}).all(k, k in $labels && $labels[k] == rule.labelSelector.matchLabels[k])
     && rule.labelSelector.?matchExpressions.orValue([]).all(e,
       (e.key in $labels && (!has(e.values) || $labels[e.key] in e.values)) == (e.operator in ['In', 'Exists'])))
-message: no anti-affinity term and no spread constraint selects the set's own pods
-fix: give the labelSelector the labels of the pod template
+message: no anti-affinity term or topology spread constraint selects the StatefulSet's own pods
+fix: set the labelSelector to the labels of the pod template

@@ -1,11 +1,11 @@
-"""Checks that exactly one PodDisruptionBudget selects the members."""
+"""Checks that exactly one PodDisruptionBudget selects the pods."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from functools import partial
 
 from quorate.checks import mistakes
-from quorate.checks.budgets.limits import Drains, HealthyPods, fewest_that_stop, simulate_eviction, stateful_sets
+from quorate.checks.budgets.limits import Drains, HealthyPods, min_losses_for_outage, simulate_eviction, stateful_sets
 from quorate.checks.budgets.selection import (
     WITH_TEMPLATES,
     PodGroup,
@@ -33,30 +33,32 @@ from quorate.model.workload import as_rehearsed
 
 # budget-missing
 
-SEPARATE = "with a budget, too, a drain stops writes to each in turn"
+SEPARATE = "even with a PDB, a drain stops writes to each in turn"
 
 
 @check(
     "budget-missing",
-    "Nothing limits evictions of the members",
+    "No PodDisruptionBudget",
     severity="error",
-    sources=("b2", "r1"),
-    reads="the members, the budgets and their selectors",
-    proof="the drill node-drain; a warning if it takes more than two nodes at once, if a budget only shortens the outage, or if the software holds no data; a note if a budget changes nothing for a group with data, or for separate servers",
-    fix="a budget with maxUnavailable: 1; if other sets of the application have one, that one for all",
-    silent="one member, also if replicas is absent; an operator makes the budget; caches; a misspelt budget (budget-selects-nothing)",
+    reads="the workloads, the PDBs and their selectors",
+    proof="simulates the drill node-drain. A warning if the harm needs more than two nodes at once, a PDB only "
+    "shortens the outage, or there is no data. A note if a PDB changes nothing",
+    fix="add a PDB with maxUnavailable: 1, or extend the PDB of the application's other StatefulSets",
+    not_reported="a single replica; PDBs that an operator creates; caches; a PDB with a wrong selector (see "
+    "budget-selects-nothing)",
+    reference="tasks/run-application/configure-pdb/",
     needs=(SETS, BUDGETS),
 )
 def budget_missing(scope: Scope) -> Iterator[Finding]:
-    """No PodDisruptionBudget selects the members, so the drains of a node upgrade may evict several of them at the same
-    time.
+    """No PodDisruptionBudget (PDB) selects the pods, so a node drain or a cluster upgrade may evict several of them at
+    once.
     """
     misspelt = {peer.ref for _, workload in misdirected_budgets(scope) for peer in workload.peers}
     for first in scope.applications:
         application = first.application
         if application is None or first.ref in misspelt or any(p.operator and not p.made_from for p in first.peers):
             continue
-        # A Deployment beside the sets, such as a gateway with the image of the server, has no share in their quorum.
+        # A Deployment beside the StatefulSets, such as a gateway with the server's image, is not part of their quorum.
         peers = [p for p in first.peers if p.kind == "StatefulSet"] or first.peers
         uncovered = [p for p in peers if not is_covered(p)]
         is_cache = application.software.clients.without_it or application.recognised.cache_by
@@ -66,10 +68,10 @@ def budget_missing(scope: Scope) -> Iterator[Finding]:
         if fix is None:
             continue
         members, total = sum(p.replicas for p in uncovered), sum(p.replicas for p in peers)
-        which = f"its {total} members" if members == total else f"{members} of the {total} members of its application"
-        evidence = [f"no budget selects the labels of its pods; {who_must_serve(application)}"]
+        which = f"its {total} pods" if members == total else f"{members} of the application's {total} pods"
+        evidence = [f"no PDB selects the labels of its pods; {who_must_serve(application)}"]
         if application.holds_data and not application.has_volumes:
-            evidence.append("it has no volumes: what is evicted begins empty, and only the other members have the data")
+            evidence.append("it has no volumes: an evicted pod restarts empty, and only the other pods have the data")
         is_separate = application.are_separate_servers
         yield uncovered[0].finding(
             "spec.replicas",
@@ -85,17 +87,17 @@ def budget_missing(scope: Scope) -> Iterator[Finding]:
 def _drains(peers: Sequence[AuditedWorkload], application: Application) -> Simulation:
     harmless = f"{separate_servers(application)}: {SEPARATE}" if application.are_separate_servers else ""
     voter = third_voter(peers, application)
-    drains = Drains(fewest_that_stop(application), setup=voter, harmless=harmless)
+    drains = Drains(min_losses_for_outage(application), setup=voter, harmless=harmless)
     if voter:
         return Assuming(THIRD_VOTER, drains)
     # Without volumes, members that stop cleanly can hand their data to one that stays.
     is_in_memory = application.holds_data and not application.has_volumes and application.replicas > 2
     may_gather = not any(r.is_required for peer in peers for r in rules_of(peer.pod_spec))
-    return Assuming("if no member runs elsewhere" if is_in_memory and may_gather else "", drains)
+    return Assuming("if no pod runs elsewhere" if is_in_memory and may_gather else "", drains)
 
 
 def _widen(peers: Sequence[AuditedWorkload], uncovered: Sequence[AuditedWorkload]) -> Fix | None:
-    """Let the one budget of the other sets count all members: a second one would allow a second eviction."""
+    """Extend the PDB of the other StatefulSets to all pods: a second PDB would allow a second eviction."""
     budgets = list({id(b): b for peer in peers for b in peer.budgets}.values())
     others = (w for w in uncovered[0].scope.workloads if w not in peers)
     if len(budgets) != 1 or any(budgets[0] in w.budgets for w in others):
@@ -105,14 +107,11 @@ def _widen(peers: Sequence[AuditedWorkload], uncovered: Sequence[AuditedWorkload
         return None
     new = with_selector(one_at_a_time(budgets[0]).new, common)
     change = Patch.between(budgets[0], new)
-    return Fix(
-        f"let PodDisruptionBudget {ObjectRef.of(new).name} select all members, and allow one eviction at a time",
-        (change,),
-    )
+    return Fix(f"extend PodDisruptionBudget {ObjectRef.of(new).name} to all pods, with maxUnavailable: 1", (change,))
 
 
 def _add(uncovered: Sequence[AuditedWorkload]) -> Fix | None:
-    """Add a budget for each group of sets that one selector can cover, unless that is a single pod."""
+    """Add a PDB for each group of workloads that one selector can cover, unless that is a single pod."""
     scope, changes = uncovered[0].scope, list[Edit]()
     covered = [w for w in scope.workloads if w.budgets]
     for workload in uncovered:
@@ -126,7 +125,7 @@ def _add(uncovered: Sequence[AuditedWorkload]) -> Fix | None:
         covered += selected
         assert own is not None
         changes.append(new_budget(workload.obj, workload.name, own, scope.list(BUDGETS)))
-    return Fix("add a PodDisruptionBudget that allows one eviction at a time", tuple(changes)) if changes else None
+    return Fix("add a PodDisruptionBudget with maxUnavailable: 1", tuple(changes)) if changes else None
 
 
 # budget-selects-nothing
@@ -134,18 +133,20 @@ def _add(uncovered: Sequence[AuditedWorkload]) -> Fix | None:
 
 @check(
     "budget-selects-nothing",
-    "A budget selects no pod",
+    "PodDisruptionBudget selects no pods",
     severity="error",
-    sources=("b2", "r1"),
-    reads="the selectors of the budgets; the labels of pods and templates",
-    proof="the simulated controller expects 0 pods: a warning; an error only if the drill node-drain fails as without a budget",
+    reads="the selectors of the PDBs; the labels of pods and pod templates",
+    proof="the simulated PDB has expectedPods: 0, a warning. An error if the drill node-drain fails as it does "
+    "without a PDB",
     fix="correct the selector",
-    silent="sets scaled to 0; budgets of operators; labels that pods get while they run, such as a role; a budget that resembles no set without one",
+    not_reported="workloads scaled to 0; PDBs of operators; labels set at run time, such as a role; a PDB that "
+    "resembles no unprotected workload",
+    reference="tasks/run-application/configure-pdb/",
     needs=(SETS, BUDGETS),
 )
 def budget_selects_nothing(scope: Scope) -> Iterator[Finding]:
-    """A PodDisruptionBudget has a misspelt label. It selects no pod, Kubernetes does not object, and the members have
-    no budget at all.
+    """The selector of a PodDisruptionBudget has a typo and matches no pods. Kubernetes accepts it, and the workload is
+    not protected from evictions.
     """
     misdirected = list(misdirected_budgets(scope))
     for budget, workload in misdirected:
@@ -156,18 +157,18 @@ def budget_selects_nothing(scope: Scope) -> Iterator[Finding]:
             PodGroup(p.ref, p.pod_labels, p.replicas) for p in workload.peers if matches(right, p.pod_labels)
         )
         members = sum(group.replicas for group in groups)
-        stopping = fewest_that_stop(application) if application is not None else members
+        stopping = min_losses_for_outage(application) if application is not None else members
         new, title = with_selector(budget.obj, right), f"select the pods of {workload.name}: {selector(right).text()}"
         if not 1 <= allowed_evictions(new, members) < max(2, stopping):
             new = one_at_a_time(new).new
-            title += f"; and write maxUnavailable: 1, as {budget.limit} does not suit them"
+            title += f"; also set maxUnavailable: 1, as {budget.limit} does not suit them"
         terms = budget.selector.requirements
         unmet = ",".join(term.text() for term in terms if not term.matches(workload.pod_labels))
-        wrong = f"with {unmet} it selects no pod" if unmet else "it has no selector"
+        wrong = f"the selector {unmet} matches no pods" if unmet else "the selector is missing"
         holds_data = application is not None and application.holds_data
         yield workload.finding(
             "spec.selector",
-            f"{wrong}, so {workload.name} has no budget",
+            f"{wrong}, so {workload.name} has no PDB",
             f"the pods of {workload.ref.argument} have {of_labels(workload.pod_labels).text()}",
             subject=budget.ref,
             simulation=partial(_count_pods, groups, stopping if holds_data and members > 1 else 0),
@@ -177,16 +178,16 @@ def budget_selects_nothing(scope: Scope) -> Iterator[Finding]:
 
 
 def _count_pods(groups: tuple[PodGroup, ...], nodes: int, trial: Trial) -> Simulated:
-    """How many pods the budget counts, and what a drain does then. `nodes`: at most so many are drained; 0: none."""
+    """Count the pods that the PDB selects, and simulate a drain of up to `nodes` nodes; 0: no drain."""
     (change,) = trial.changes
     assert change.old is not None
     before, after = (
         s["currentHealthy"] for s in HealthyPods(trial, stateful_sets(groups)).set_budgets((change.old, change.new))
     )
     if before:
-        return refuted(f"it counts {before} pods", "budget-status")
+        return refuted(f"the PDB selects {before} pods", "budget-status")
     counted = Simulated(
-        "it expects 0 pods, and holds back no eviction",
+        "the PDB expects 0 pods and blocks no eviction",
         "budget-status",
         "0 pods",
         f"{after} pods",
@@ -205,18 +206,18 @@ def _count_pods(groups: tuple[PodGroup, ...], nodes: int, trial: Trial) -> Simul
 
 @check(
     "budgets-overlap",
-    "Two budgets select the same pods",
+    "Several PodDisruptionBudgets select the same pods",
     severity="error",
-    sources=("b2", "r1"),
-    reads="the selectors of the budgets; the labels of templates and pods",
-    proof="an eviction in the simulated API server: 500",
-    fix="narrow the wider selector; if that would split a quorum, or both select the same pods, delete one budget",
-    silent="sets scaled to 0",
+    reads="the selectors of the PDBs; the labels of pods and pod templates",
+    proof="an eviction in the simulated API server returns 500",
+    fix="narrow the wider selector. Delete one PDB if both select the same pods, or if narrowing would split a quorum",
+    not_reported="workloads scaled to 0",
+    reference="concepts/scheduling-eviction/api-eviction/",
     needs=(SETS, BUDGETS),
 )
 def budgets_overlap(scope: Scope) -> Iterator[Finding]:
-    """Two PodDisruptionBudgets select the same pod. The API server then refuses each eviction of it with an error,
-    whatever the budgets allow.
+    """Two PodDisruptionBudgets select the same pod. The API server then rejects every eviction of that pod, so node
+    drains never finish.
     """
     reported = set()
     for workload in (w for w in scope.workloads if w.replicas and len(scope.list(BUDGETS)) > 1):
@@ -231,11 +232,11 @@ def budgets_overlap(scope: Scope) -> Iterator[Finding]:
 def _overlap(workload: AuditedWorkload, own: PodGroup, overlap: mistakes.Overlap) -> Finding:
     budgets, kept = overlap.budgets, overlap.kept
     groups = (own, *(group for group in kept.groups if group.ref != own.ref))
-    # A budget that blocks is another mistake.
+    # A PDB that allows no eviction is a separate finding.
     remaining = kept.obj if kept.allowed else one_at_a_time(kept.obj).new
     return workload.finding(
         "spec.selector",
-        f"it selects the pods of {workload.ref.argument}, as budget {kept.ref.name} does",
+        f"this PDB and PDB {kept.ref.name} both select the pods of {workload.ref.argument}",
         *(f"{b.ref.name} ({b.limit}) selects {b.selector.text() or 'all pods'}" for b in budgets),
         subject=overlap.subject,
         simulation=partial(
@@ -246,7 +247,7 @@ def _overlap(workload: AuditedWorkload, own: PodGroup, overlap: mistakes.Overlap
 
 
 def selector_of(workload: AuditedWorkload, *, alone: bool = False) -> Obj:
-    """Return a selector of the members that share a quorum with the workload's; of its own if `alone`, or if labels allow none."""
+    """Return a selector of all pods of the workload's quorum; of its own pods if `alone`, or if no labels are shared."""
     own: Obj = workload.spec["selector"]
     if workload.application is None:
         return own

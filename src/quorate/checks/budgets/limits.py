@@ -30,8 +30,7 @@ from quorate.model.finding import Finding, Simulated, refuted
 from quorate.model.fix import Create, Edit, Fix, ObjectRef, Patch, apply_actions, edit, new_object
 from quorate.model.wording import join_words, short_duration
 
-# Plays evictions and drains. For an eviction only labels, numbers of pods and budgets count, so no other mistake hides the
-# answer.
+# Simulate evictions and drains. An eviction is simulated with only labels, replicas and PDBs, so no other finding masks it.
 
 NAMESPACE = "default"
 PODS_PER_NODE = 100
@@ -64,7 +63,7 @@ class HealthyPods:
         return [self._client.get(BUDGETS, NAMESPACE, name)["status"] for name in names]
 
     def evict(self, pod: str) -> tuple[int, str]:
-        """Return the code and the message of the refusal; (0, "") if the pod is evicted."""
+        """Return the status code and message of the rejection; (0, "") if the pod is evicted."""
         try:
             self._client.evict(NAMESPACE, pod)
         except StatusError as refusal:
@@ -98,15 +97,15 @@ def simulate_eviction(
     trial: Trial,
     fixed_groups: tuple[PodGroup, ...] = (),
 ) -> Simulated:
-    """The finding matters if the API server refuses to evict a pod of the first group while all pods are ready.
+    """The finding stands if the API server rejects the eviction of a pod of the first group while all pods are ready.
 
     fixed   the budgets after the fix; `fixed_groups`: the pods then, if it changes them
     """
     code, message = _eviction(trial, groups, budgets)
     if not code:
-        return refuted("a member was evicted", "eviction", "evicted")
+        return refuted("a pod was evicted", "eviction", "evicted")
     after, _ = _eviction(trial, fixed_groups or groups, fixed)
-    text = f"with all pods ready, an eviction answers {code}, so a drain never ends"
+    text = f"with all pods ready, an eviction returns {code}, so a node drain never finishes"
     return Simulated(text, "eviction", str(code), str(after or "evicted"), message, fix_helps=not after)
 
 
@@ -124,14 +123,14 @@ def _evict_one(trial: Trial) -> tuple[int, str]:
 
 
 def drill_with(name: str, step_name: str, **arguments: object) -> Drill:
-    """Return one of our drills with other arguments for a step."""
+    """Return a built-in drill with other arguments for one step."""
     drill = built_in_drill(name)
     steps = (replace(s, arguments={**s.arguments, **arguments}) if s.name == step_name else s for s in drill.steps)
     return replace(drill, steps=tuple(steps))
 
 
-def fewest_that_stop(application: Application) -> int:
-    """Return how many members must be away at once to stop it, if those with data go first."""
+def min_losses_for_outage(application: Application) -> int:
+    """Return how many pods must be down at once to cause an outage, taking those with data first."""
     names = [member.name for member in application.members]
     return next((n for n in range(1, len(names)) if not application.are_enough_without(names[:n])), len(names))
 
@@ -141,32 +140,34 @@ class Drains:
     """A Simulation: the drill node-drain. If two nodes at once do no harm, it is simulated with more.
 
     nodes           how many are drained then
-    is_far_fetched  whether harm that needs so many is only a warning
+    is_unlikely     whether harm that needs so many is only a warning
     harmless        the text of the proof if the budget changes nothing
     """
 
     nodes: int
-    is_far_fetched: bool = True
+    is_unlikely: bool = True
     setup: tuple[Edit, ...] = ()
     harmless: str = ""
 
     def __call__(self, trial: Trial) -> Simulated:
-        proof = self._play(trial)
+        proof = self._simulate(trial)
         return replace(proof, text=self.harmless) if proof.is_harmless and self.harmless else proof
 
-    def _play(self, trial: Trial) -> Simulated:
-        proof = Comparison((("node-drain", "a drain of two nodes at once"),), self.setup)(trial)
+    def _simulate(self, trial: Trial) -> Simulated:
+        proof = Comparison((("node-drain", "draining two nodes at once"),), self.setup)(trial)
         if proof.is_harmless and proof.before == "fail":
             proof = _lasting_outage(replace(trial, objects=apply_actions(trial.objects, self.setup))) or proof
         if not proof.is_harmless or self.nodes <= 2:
             return proof
         drill = drill_with("node-drain", "drain", nodes=self.nodes)
-        proof = Comparison(((drill, f"a drain of {self.nodes} nodes at once"),), self.setup)(trial)
-        return replace(proof, at_most="warning") if self.is_far_fetched else proof
+        proof = Comparison(((drill, f"draining {self.nodes} nodes at once"),), self.setup)(trial)
+        return replace(proof, at_most="warning") if self.is_unlikely else proof
 
 
 def _lasting_outage(trial: Trial) -> Simulated | None:
-    """If each restarted member needs a person, the drill fails with any budget. But a good one stops the drain, not the writes."""
+    """If each restart needs manual intervention, the drill fails with any PDB. A good PDB stalls the drain, not the
+    writes.
+    """
     drill = drill_with("node-drain", "drain")
     try:
         before, after = (trial.outcome(o, drill) for o in (trial.objects, trial.fixed))
@@ -176,16 +177,16 @@ def _lasting_outage(trial: Trial) -> Simulated | None:
         return _shorter_outage(drill, before, after)
     if before.recovery is not None or not before.longest_outage > MAX_UNPLANNED_OUTAGE >= after.longest_outage:
         return None
-    text = "a drain of two nodes at once stops writes until a person steps in"
+    text = "draining two nodes at once stops writes until manual intervention"
     return Simulated(text, drill.name, "never recovers", "the drain waits", before.why, fix_helps=True)
 
 
 def _shorter_outage(drill: Drill, before: Outcome, after: Outcome) -> Simulated | None:
-    """A slow failover fails the drill with any budget, too. But with a good one there is only that failover."""
+    """A slow failover fails the drill with any PDB. A good PDB limits the outage to that one failover."""
     if before.longest_outage < 1.5 * after.longest_outage or after.lost_writes or not after.longest_outage:
         return None
     without, with_it = (short_duration(o.longest_outage) for o in (before, after))
-    text = f"a drain of two nodes at once stops writes for {without} instead of {with_it}"
+    text = f"draining two nodes at once stops writes for {without} instead of {with_it}"
     return compared(text, before, after, fix_helps=True, at_most="warning")
 
 
@@ -194,26 +195,27 @@ def _shorter_outage(drill: Drill, before: Outcome, after: Outcome) -> Simulated 
 
 @check(
     "budget-blocks",
-    "A budget blocks every drain",
+    "PodDisruptionBudget blocks every drain",
     severity="warning",
-    sources=("b2",),
-    reads="the budget, the replicas of all workloads that it selects, the minimum of their autoscalers",
-    proof="an eviction in the simulated API server while all pods are ready: 429",
-    fix="maxUnavailable: 1; with one or two members a drain then costs an outage",
-    silent="a budget that allows nothing only while a member is not ready; budgets of operators, which move the primary first, unless there is only one instance",
+    reads="the PDB, the replicas of the workloads that it selects, the minReplicas of their autoscalers",
+    proof="with all pods ready, an eviction in the simulated API server returns 429",
+    fix="set maxUnavailable: 1. With one or two replicas a drain then causes an outage",
+    not_reported="a PDB that blocks only while a pod is not ready; PDBs of operators that switch over first, unless "
+    "there is only one instance",
+    reference="tasks/run-application/configure-pdb/",
     needs=(SETS, BUDGETS),
 )
 def budget_blocks(scope: Scope) -> Iterator[Finding]:
-    """A PodDisruptionBudget allows no eviction even while all members are ready, so the drain of their nodes, and with
-    it an upgrade, never ends.
+    """A PodDisruptionBudget allows no eviction even when all pods are ready, so node drains and cluster upgrades never
+    finish.
 
-    Percentages are rounded up: minAvailable: 75% of 3 is 3. A majority, floor(n/2)+1, is all members if there are one
-    or two.
+    Percentages are rounded up: minAvailable: 75% of 3 is 3. A majority, floor(n/2)+1, of one or two pods is all of
+    them.
     """
-    alone = [w for w in scope.workloads if _has_nobody_to_switch_to(w)]
+    alone = [w for w in scope.workloads if _has_no_switchover_target(w)]
     for workload in alone:
         yield from (
-            _holds_only_instance(workload, b) for b in workload.budgets_with_roles if not allowed_evictions(b, 1)
+            _blocks_only_instance(workload, b) for b in workload.budgets_with_roles if not allowed_evictions(b, 1)
         )
     for budget in budgets_of(scope, at_minimum=True):
         workloads = budget.workloads(scope)
@@ -222,7 +224,7 @@ def budget_blocks(scope: Scope) -> Iterator[Finding]:
             continue
         groups = tuple(group for group in budget.groups if group.replicas)
         pods = f"any of its {budget.pods} pods" if budget.pods > 1 else "its only pod"
-        when = " at the autoscaler's minimum" if any(group.autoscaler for group in groups) else ""
+        when = " at the autoscaler's minReplicas" if any(group.autoscaler for group in groups) else ""
         yield workloads[0].finding(
             budget.field,
             f"{budget.limit} allows no eviction of {pods}{when}",
@@ -233,22 +235,20 @@ def budget_blocks(scope: Scope) -> Iterator[Finding]:
         )
 
 
-def _has_nobody_to_switch_to(workload: AuditedWorkload) -> bool:
+def _has_no_switchover_target(workload: AuditedWorkload) -> bool:
     entry, application = workload.operator_entry, workload.application
     return entry is not None and entry.behaviour.switchover and application is not None and application.is_single
 
 
-def _holds_only_instance(workload: AuditedWorkload, budget: Obj) -> Finding:
-    """The budget of a primary is no fault while the operator can switch over to a replica."""
-    title = f"add an instance to {workload.operator}, so that its operator can switch over"
-    risk = (
-        "it needs a node and a volume. If an outage at each drain is acceptable, turn the operator's budget off instead"
-    )
+def _blocks_only_instance(workload: AuditedWorkload, budget: Obj) -> Finding:
+    """The PDB of a primary is fine as long as the operator can switch over to a replica."""
+    title = f"add an instance to {workload.operator} so that the operator can switch over"
+    risk = "the instance needs a node and a volume. If an outage at each drain is acceptable, disable the operator's PDB instead"
     edits = (edit(workload.obj, {"spec": {"replicas": 2}}),) if workload.made_from else ()
     pods = PodGroup(workload.ref, {**workload.pod_labels, **field_at(budget, "spec", "selector", "matchLabels")}, 1)
     return workload.finding(
         "spec.replicas",
-        f"PodDisruptionBudget {name_of(budget)} allows no eviction of the primary, and there is no replica to switch over to",
+        f"PodDisruptionBudget {name_of(budget)} blocks eviction of the primary, and there is no replica to switch over to",
         subject=None if workload.made_from else ObjectRef.of(budget),
         simulation=partial(simulate_eviction, (pods,), (budget,), (budget,), fixed_groups=(replace(pods, replicas=2),)),
         fix=Fix(title, edits, risk),
@@ -257,33 +257,33 @@ def _holds_only_instance(workload: AuditedWorkload, budget: Obj) -> Finding:
 
 def _evidence(budget: Budget) -> Iterator[str]:
     for group in budget.groups:
-        source = f", the minimum of autoscaler {group.autoscaler}" if group.autoscaler else ""
+        source = f", the minReplicas of autoscaler {group.autoscaler}" if group.autoscaler else ""
         yield f"it selects {group.ref.argument} with replicas: {group.replicas}{source}"
     wanted = budget.obj["spec"].get("minAvailable")
     if isinstance(wanted, str) and wanted != "100%":
         yield f"percentages are rounded up: {wanted} of {budget.pods} is {budget.pods}"
     if budget.pods <= 2 and wanted == budget.pods:
-        yield f"a majority, floor(n/2)+1, is all members if n is {budget.pods}: that formula for minAvailable needs at least 3"
+        yield f"a majority of {budget.pods} is {budget.pods}: minAvailable = floor(n/2)+1 needs at least 3 replicas"
 
 
 def _cost(budget: Budget, workload: AuditedWorkload) -> str:
-    """Say what an eviction costs that is allowed from then on."""
+    """Return the risk of allowing an eviction; "" if there is none."""
     application = workload.application
     if application is None or application.software.clients.without_it:
         return ""
     if application.is_single and budget.pods == 1:
-        return (
-            "with one member each drain then costs an outage until it has started again; only more members avoid that"
-        )
+        return "with one replica, each drain then causes an outage until the pod is back; only more replicas avoid that"
     if not application.is_known or application.is_single:
-        return "check that it works while one member is away" if budget.pods <= 2 else ""
+        return "check that the application works with one pod down" if budget.pods <= 2 else ""
     if application.has_copies_to_promote:
         is_primary = workload.title == application.title
-        return "no member takes over from the primary, so the drain of its node then stops writes" if is_primary else ""
+        return "there is no automatic failover, so draining the primary's node then stops writes" if is_primary else ""
     if all(application.are_enough_without([member.name]) for member in application.members):
         return ""
-    remedy = "a third member avoids that" if application.rules.has_leader else "only more copies of the data avoid that"
-    return f"it needs all {application.replicas} members, so each drain then costs an outage; {remedy}"
+    remedy = (
+        "a third member avoids that" if application.rules.has_leader else "only a higher replication factor avoids that"
+    )
+    return f"it needs all {application.replicas} pods, so each drain then causes an outage; {remedy}"
 
 
 # budget-too-loose
@@ -291,19 +291,20 @@ def _cost(budget: Budget, workload: AuditedWorkload) -> str:
 
 @check(
     "budget-too-loose",
-    "A budget allows the loss of the quorum",
+    "PodDisruptionBudget allows loss of quorum",
     severity="error",
-    sources=("b2",),
-    reads="the budget, the replicas of all workloads that it selects, the software or the annotation quorate.dev/quorum",
-    proof="the drill node-drain, with as many nodes as it takes",
-    fix="maxUnavailable: 1, which keeps the quorum at any size; one budget for all sets of an application",
-    silent="caches, sharded stores and other software without a quorum, unless all members with data may go at once; budgets that together leave the quorum",
+    reads="the PDB, the replicas of the workloads that it selects, the software or the annotation quorate.dev/quorum",
+    proof="simulates the drill node-drain, with as many nodes as the PDB allows",
+    fix="set maxUnavailable: 1, with one PDB for all StatefulSets of an application",
+    not_reported="caches, sharded stores and other software without a quorum, unless all pods with data can be "
+    "evicted at once",
+    reference="tasks/run-application/configure-pdb/",
     needs=(SETS, BUDGETS),
 )
 def budget_too_loose(scope: Scope) -> Iterator[Finding]:
-    """A PodDisruptionBudget lets so many members be evicted at the same time that the others have no quorum.
+    """A PodDisruptionBudget allows so many evictions at once that the remaining members lose quorum.
 
-    So can several budgets of one application, such as one for the set of each zone: each counts only its own pods.
+    Several PDBs of one application, such as one per zone, can have the same effect: each counts only its own pods.
     """
     budgets = budgets_of(scope)
     reported: set[AuditedWorkload] = set()
@@ -322,7 +323,7 @@ def budget_too_loose(scope: Scope) -> Iterator[Finding]:
 
 
 def _too_many(budget: Budget, workload: AuditedWorkload, application: Application) -> int:
-    """Return the fewest members that the budget lets go and the others cannot do without; 0 if there is no such number."""
+    """Return the fewest evictions that the PDB allows and that cause an outage; 0 if there is no such number."""
     if len(workload.budgets) > 1:
         return 0
     if not _has_quorum(application):
@@ -340,8 +341,8 @@ def _members(budget: Budget, workload: AuditedWorkload, application: Application
 def _are_enough_without(application: Application) -> Callable[[Sequence[str]], bool]:
     replication = application.software.replication
     counts_copies = not replication.factor_setting or replication.needed != "one" or replication.needed_setting
-    is_told = application.workloads[0].quorum is not None
-    return application.are_enough_without if counts_copies or is_told else application.can_decide_without
+    is_stated = application.workloads[0].quorum is not None
+    return application.are_enough_without if counts_copies or is_stated else application.can_decide_without
 
 
 def _has_quorum(application: Application) -> bool:
@@ -358,21 +359,21 @@ def _too_loose(budget: Budget, workload: AuditedWorkload, application: Applicati
     setup = tuple(Create.of(without_server_fields(obj)) for obj in stateless if obj is not None)
     evidence = [f"it selects {g.ref.argument} with replicas: {g.replicas}" for g in budget.groups]
     if "%" in budget.limit and budget.field == "spec.maxUnavailable":
-        evidence.append(f"percentages are rounded up: of {budget.pods} that is {budget.allowed}")
+        evidence.append(f"percentages are rounded up: {budget.allowed} of {budget.pods}")
     has_quorum = _has_quorum(application)
-    but = f"but {who_must_serve(application)}" if has_quorum else "which is all its members"
+    but = f"but {who_must_serve(application)}" if has_quorum else "which is all of its pods"
     return workload.finding(
         budget.field,
-        f"{budget.limit} lets {budget.allowed} pods go at once, {but}",
+        f"{budget.limit} allows {budget.allowed} evictions at once, {but}",
         *evidence,
         subject=budget.ref,
-        simulation=Drains(away, is_far_fetched=not has_quorum, setup=setup),
-        fix=Fix("allow one eviction at a time: maxUnavailable: 1", (one_at_a_time(budget.obj),)),
+        simulation=Drains(away, is_unlikely=not has_quorum, setup=setup),
+        fix=Fix("set maxUnavailable: 1", (one_at_a_time(budget.obj),)),
     )
 
 
 def _together(budgets: list[Budget], first: AuditedWorkload, application: Application) -> Iterator[Finding]:
-    """Yield a finding if the budgets together let more members go than the others can do without."""
+    """Yield a finding if the PDBs together allow enough evictions to lose quorum."""
     if not _has_quorum(application) or any(len(w.budgets) > 1 or w.kind != "StatefulSet" for w in first.peers):
         return
     are_enough, away = _are_enough_without(application), []
@@ -383,28 +384,28 @@ def _together(budgets: list[Budget], first: AuditedWorkload, application: Applic
     for name in reversed(away.copy()):
         if not are_enough(fewer := [other for other in away if other != name]):
             away = fewer
-    guilty = [b for b in budgets if not set(away).isdisjoint(_members(b, first, application))]
-    if len(guilty) < 2:
+    involved = [b for b in budgets if not set(away).isdisjoint(_members(b, first, application))]
+    if len(involved) < 2:
         return
-    sets = [w for w in first.peers if any(b.obj in w.budgets for b in guilty)]
+    sets = [w for w in first.peers if any(b.obj in w.budgets for b in involved)]
     objects = [o for resource in (SETS, DEPLOYMENTS) for o in first.scope.list(resource)]
     selector = selector_of_members(objects, application, sets[0].obj)
     is_usable = selector is not None and all(matches(selector, w.pod_labels) for w in sets)
     merged = [b for b in budgets if any(matches(selector, g.labels) for g in b.groups)] if is_usable else budgets
-    names, old = join_words(b.ref.name for b in guilty), join_words(b.ref.name for b in merged)
-    title = f"replace the budgets {old} by one with maxUnavailable: 1 for {join_words(g.ref.name for b in merged for g in b.groups)}"
-    caveat = "do it while no node is drained: a pod under two budgets cannot be evicted at all"
+    names, old = join_words(b.ref.name for b in involved), join_words(b.ref.name for b in merged)
+    title = f"replace the PDBs {old} with one that has maxUnavailable: 1 and selects {join_words(g.ref.name for b in merged for g in b.groups)}"
+    caveat = "do this while no node is being drained: a pod with two PDBs cannot be evicted"
     yield first.finding(
         "spec.selector",
-        f"budgets {names} together let {len(away)} members go, but {who_must_serve(application)}",
+        f"the PDBs {names} together allow {len(away)} evictions at once, but {who_must_serve(application)}",
         *(
-            f"{b.ref.name} has {b.limit}, and counts only {join_words(g.ref.argument for g in b.groups)}"
-            for b in guilty
+            f"{b.ref.name} has {b.limit} and selects only {join_words(g.ref.argument for g in b.groups)}"
+            for b in involved
         ),
-        subject=guilty[0].ref,
+        subject=involved[0].ref,
         simulation=partial(_drain_together, tuple(away), _as_one(merged, selector if is_usable else None)),
         fix=Fix(
-            title, risk=caveat if is_usable else f"their pods need a label in common that no others have; {caveat}"
+            title, risk=caveat if is_usable else f"their pods need a shared label that no other pods have; {caveat}"
         ),
     )
 
@@ -418,7 +419,7 @@ def _as_one(budgets: list[Budget], selector: Obj | None) -> tuple[Edit, ...]:
 
 def _drain_together(members: tuple[str, ...], as_one: tuple[Edit, ...], trial: Trial) -> Simulated:
     drill = drill_with("node-drain", "drain", nodes=list(members))
-    return Comparison(((drill, f"a drain of {len(members)} nodes at once"),))(replace(trial, changes=as_one))
+    return Comparison(((drill, f"draining {len(members)} nodes at once"),))(replace(trial, changes=as_one))
 
 
 # budget-keeps-broken-pods
@@ -426,25 +427,26 @@ def _drain_together(members: tuple[str, ...], as_one: tuple[Edit, ...], trial: T
 POLICY = "unhealthyPodEvictionPolicy"
 FIRST_VERSION = (1, 31)
 BROKEN_AFTER = 15 * MINUTE
-"""A member that is not ready for less may be starting."""
+"""A pod that is not ready for a shorter time may be starting."""
 
 
 @check(
     "budget-keeps-broken-pods",
-    "A broken member blocks the drain of its node",
+    "PodDisruptionBudget blocks eviction of unhealthy pods",
     severity="note",
-    sources=("b2",),
-    reads="unhealthyPodEvictionPolicy; what the readiness probe tells; in a cluster, the members that are not ready",
-    proof="the drill drain-broken: the drain waits, and with AlwaysAllow it ends without a loss of data",
-    fix="unhealthyPodEvictionPolicy: AlwaysAllow (from Kubernetes 1.31)",
-    silent="without the proof, as with one broken member of three; a single member unless it is broken now; a policy that is set; standbys that are never ready",
+    reads="unhealthyPodEvictionPolicy; what the readiness probe checks; in a cluster, the pods that are not ready",
+    proof="simulates the drill drain-broken: the drain hangs, and with AlwaysAllow it finishes without data loss",
+    fix="set unhealthyPodEvictionPolicy: AlwaysAllow (Kubernetes 1.31 or later)",
+    not_reported="the drain finishes, as with one unhealthy pod of three; a single replica that is healthy now; an "
+    "explicit policy; standbys that are never ready",
+    reference="tasks/run-application/configure-pdb/#unhealthy-pod-eviction-policy",
     needs=(SETS, BUDGETS),
 )
 def budget_keeps_broken_pods(scope: Scope) -> Iterator[Finding]:
-    """A broken member blocks the drain of its node.
+    """An unhealthy pod blocks the drain of its node.
 
-    By default a budget lets a pod go that is not ready only while it has as many healthy pods as it asks for, and asks
-    for at least one.
+    By default a pod that is not ready can be evicted only while the PodDisruptionBudget has its desired number of
+    healthy pods, and that number is at least one.
     """
     if (minor_version(scope.evidence.version) or FIRST_VERSION) < FIRST_VERSION:
         return
@@ -466,17 +468,17 @@ def _keeps_broken(budget: Budget, workload: AuditedWorkload) -> Finding | None:
     if len(broken) > budget.allowed or len(broken) == budget.pods:
         reason = f"{', '.join(broken)}: not ready for more than {BROKEN_AFTER // MINUTE} minutes"
     elif is_shared and not application.are_enough_without([workload.pod_name(workload.ordinals.start)]):
-        reason = "without one member the others are not ready either"
+        reason = "when one member is down, the others are not ready either"
     else:
         return None
     fix = Fix(
         f"set {POLICY}: AlwaysAllow",
         (edit(budget.obj, ALWAYS_ALLOW),),
-        risk="a drain then also evicts members that are not ready because they start or catch up",
+        risk="a drain then also evicts pods that are still starting or catching up",
     )
     return workload.finding(
         f"spec.{POLICY}",
-        f"it keeps broken members of {workload.name} on their nodes",
+        f"this PDB blocks the eviction of unhealthy pods of {workload.name}",
         f"{budget.limit}, and {POLICY} is IfHealthyBudget by default",
         reason,
         subject=budget.ref,
@@ -486,26 +488,29 @@ def _keeps_broken(budget: Budget, workload: AuditedWorkload) -> Finding | None:
 
 
 def _is_broken(pod: Obj, now: Instant) -> bool:
-    """A budget never keeps a pod that is pending."""
+    """A PDB never blocks the eviction of a Pending pod."""
     since = (condition(pod, "Ready") or {}).get("lastTransitionTime")
     is_unready = phase(pod) == "Running" and not is_ready(pod) and not is_terminating(pod)
     return is_unready and since is not None and now - parse_time(since) > BROKEN_AFTER
 
 
 def _drain_with_broken(broken: int, trial: Trial) -> Simulated:
-    """The drill drain-broken with this many broken members."""
+    """Simulate the drill drain-broken with this many unhealthy pods."""
     drill = drill_with("drain-broken", "break", of="follower" if broken == 1 else broken)
     try:
         before = trial.outcome(trial.objects, drill)
         after = trial.outcome(trial.fixed, drill) if _waits(before) else before
     except RehearsalError as error:
-        return refuted(f"nothing shows it: {error}", drill.name)
+        return refuted(f"the simulation failed: {error}", drill.name)
     is_harmless = after.recovery is not None and not after.lost_writes and after.lost_newest <= before.lost_newest
     if not _waits(before) or _waits(after) or not is_harmless:
-        return refuted("AlwaysAllow ends no drain without harm", drill.name, before.verdict, after.verdict)
-    members = "a broken member" if broken == 1 else f"{broken} broken members"
+        return refuted("AlwaysAllow does not unblock the drain safely", drill.name, before.verdict, after.verdict)
+    members = "an unhealthy pod" if broken == 1 else f"{broken} unhealthy pods"
     return compared(
-        f"with {members} the drain still waits after 10m; with AlwaysAllow it ends", before, after, fix_helps=True
+        f"with {members}, the drain is still blocked after 10m; with AlwaysAllow it finishes",
+        before,
+        after,
+        fix_helps=True,
     )
 
 

@@ -1,4 +1,4 @@
-"""Which pods a PodDisruptionBudget counts, and for which workload it was meant."""
+"""Which pods a PodDisruptionBudget selects, and which workload it was meant for."""
 
 import re
 from collections.abc import Iterable, Iterator, Mapping
@@ -65,11 +65,11 @@ class Budget:
     def limit(self) -> str:
         """As it is written: "minAvailable: 2"."""
         spec = self.obj["spec"]
-        return next((f"{key}: {spec[key]}" for key in LIMITS if key in spec), "a budget without any limit")
+        return next((f"{key}: {spec[key]}" for key in LIMITS if key in spec), "a PDB without a limit")
 
     @property
     def is_of_operator(self) -> bool:
-        """Operators open and close their budgets as they move a primary or restart members."""
+        """Operators adjust their PDBs during a switchover or a restart."""
         return controller_of(self.obj) is not None
 
     def workloads(self, scope: Scope) -> list[AuditedWorkload]:
@@ -126,7 +126,7 @@ def template_labels(workload: Obj) -> Mapping[str, str]:
 
 
 def new_budget(workload: Obj, name: str, selector: Obj, existing: Iterable[Obj]) -> Create:
-    """Return a budget beside the workload that allows one eviction at a time. An existing one of that name selects other pods."""
+    """Return a PDB for the workload with maxUnavailable: 1. An existing PDB of that name selects other pods."""
     is_taken = any((namespace_of(b), b["metadata"].get("name")) == (namespace_of(workload), name) for b in existing)
     meta = {**namespace_field(workload), "name": f"{name}-members" if is_taken else name}
     spec = {"maxUnavailable": 1, "selector": selector}
@@ -161,7 +161,7 @@ def selects_any(scope: Scope, budget: Obj) -> bool:
     return any(matches(wanted, labels) for labels in chain(templates, pods))
 
 
-# The selectors of budgets: those that select no pods, the workload for which each was meant, and the right one for it.
+# PDBs that select no pods, and the workload that each was meant for.
 
 WITH_TEMPLATES = (
     SETS,

@@ -37,7 +37,7 @@ class NameUse:
 
     @property
     def evidence(self) -> str:
-        return f"{self.where} {'uses names such as' if '.' in self.name else 'looks for its peers at'} {self.name}"
+        return f"{self.where} {'uses DNS names such as' if '.' in self.name else 'discovers its peers through'} {self.name}"
 
 
 def running_sets(scope: Scope) -> Iterator[AuditedWorkload]:

@@ -1,4 +1,4 @@
-"""Checks of the Services through which members and clients find a workload."""
+"""Checks of the Services through which peers and clients reach a workload."""
 
 import re
 from collections.abc import Iterator, Mapping
@@ -33,27 +33,28 @@ from quorate.kube.selectors import of_labels
 from quorate.kube.times import parse_time
 from quorate.model.finding import Finding, Severity, Simulated, refuted
 from quorate.model.fix import Fix, ObjectRef
-from quorate.model.wording import short_duration
+from quorate.model.wording import plural, short_duration
 
 # headless-service-missing
 
 
 @check(
     "headless-service-missing",
-    "The governing Service does not exist",
+    "Headless Service is missing",
     severity="error",
-    sources=("b3", "p3"),
-    reads="serviceName, the Services, and the names that pod templates and ConfigMaps use",
-    proof="the simulated DNS answers NXDOMAIN for a name in use, and an address with the fix",
-    fix="create the headless Service; if the names in use are those of another one, name that in serviceName",
-    silent="one member whose name is not used; no serviceName and no names in use; sets of an operator. If no name is used it is a "
-    "note, and a warning for software whose members know each other by name",
+    reads="serviceName, the Services, and the DNS names in pod templates and ConfigMaps",
+    proof="the simulated DNS returns NXDOMAIN for a name in use, and an address with the fix. If no name is used: a "
+    "note, or a warning for software that addresses its peers by name",
+    fix="create the headless Service, or set serviceName to the Service whose names are in use",
+    not_reported="a single replica whose name is not used; no serviceName and no names in use; StatefulSets of an "
+    "operator",
+    reference="concepts/workloads/controllers/statefulset/#stable-network-id",
     needs=(SETS, SERVICES),
 )
 def headless_service_missing(scope: Scope) -> Iterator[Finding]:
-    """The Service that spec.serviceName names does not exist, so the names of the members do not resolve.
+    """The Service in spec.serviceName does not exist, so the DNS names of the pods do not resolve.
 
-    The API server does not check it (kubernetes/kubernetes#69608): only peers and clients notice.
+    The API server does not validate it (kubernetes/kubernetes#69608): only peers and clients notice.
     """
     without = (w for w in running_sets(scope) if w.governing_service is None)
     return one_for_each_fix(filter(None, (_misnamed(w) or _missing(w) for w in without)))
@@ -69,9 +70,9 @@ def _missing(workload: AuditedWorkload) -> Finding | None:
     absent = "does not exist" if workload.scope.is_live else "is not in these manifests"
     finding = workload.finding(
         "spec.serviceName",
-        f"its governing Service {name} {absent}",
+        f"the headless Service {name} in its serviceName {absent}",
         f"spec.serviceName is {name}",
-        use.evidence if use else "no pod template or ConfigMap uses the name of a member",
+        use.evidence if use else "no pod template or ConfigMap uses the DNS name of a pod",
         simulation=partial(_resolve, use.name if use else f"{member(workload)}.{name}"),
         fix=fix,
     )
@@ -80,8 +81,10 @@ def _missing(workload: AuditedWorkload) -> Finding | None:
         is_alone = len(workload.peers) == workload.replicas == 1
         return replace(finding, severity="warning" if is_alone else "error")
     if knows_members_by_name(workload):
-        return replace(finding, severity="warning", evidence=(*finding.evidence, "its software knows members by name"))
-    return replace(finding, severity="note", message=f"{finding.message} (no name seems in use)")
+        return replace(
+            finding, severity="warning", evidence=(*finding.evidence, "its software addresses peers by DNS name")
+        )
+    return replace(finding, severity="note", message=f"{finding.message} (no pod's DNS name seems to be in use)")
 
 
 def _misnamed(workload: AuditedWorkload) -> Finding | None:
@@ -94,14 +97,14 @@ def _misnamed(workload: AuditedWorkload) -> Finding | None:
             fix = Fix(
                 f"set serviceName to {name}",
                 (set_immutable(workload.scope, workload.obj, "serviceName", name),),
-                risk="a running member gets its name when it restarts",
+                risk="a running pod gets its DNS name when it restarts",
                 immutable="spec.serviceName",
             )
             return workload.finding(
                 "spec.serviceName",
                 f"serviceName is {given or 'not set'}, but its headless Service is {name}",
                 use.evidence,
-                "members have names only under the Service that serviceName names",
+                "pods have DNS names only under the Service in serviceName",
                 simulation=partial(_resolve, use.name),
                 fix=fix,
             )
@@ -113,7 +116,7 @@ def _resolve(name: str, trial: Trial) -> Simulated:
         return refuted(f"{name} resolves", "dns", "an address", "an address")
     helps = bool(trial.changes and NewCluster(trial, trial.fixed).resolve(name))
     after = "an address" if helps else "NXDOMAIN"
-    return Simulated(f"DNS answers NXDOMAIN for {name}", "dns", "NXDOMAIN", after, fix_helps=helps)
+    return Simulated(f"the DNS lookup of {name} fails with NXDOMAIN", "dns", "NXDOMAIN", after, fix_helps=helps)
 
 
 # service-not-headless
@@ -123,22 +126,22 @@ MAX_NAME = 63
 
 @check(
     "service-not-headless",
-    "The governing Service is not headless",
+    "Service in serviceName is not headless",
     severity="error",
-    sources=("b3",),
-    reads="the Service that serviceName names, and the names that pod templates and ConfigMaps use",
-    proof="the simulated DNS answers NXDOMAIN for a member, as kube-dns does, or one virtual address for all",
-    fix="a new headless Service in serviceName; if names are in use, which must stay, make this Service headless",
-    silent="no name is used, and there is one member, or members without volumes, or software that needs no names; a Service without a "
-    "selector; sets of an operator. It is a warning if members whose names are used are all ready in a cluster, and a note if no "
-    "name is used",
+    reads="the Service in serviceName, and the DNS names in pod templates and ConfigMaps",
+    proof="the simulated DNS returns NXDOMAIN for a pod, as kube-dns does, or one cluster IP for all. A warning if "
+    "all pods are ready in a cluster; a note if no name is used",
+    fix="put a new headless Service in serviceName; if the DNS names are in use, make this Service headless",
+    not_reported="unused names with a single replica, without volumes, or with software that needs no names; a "
+    "Service without a selector; StatefulSets of an operator",
+    reference="concepts/services-networking/service/#headless-services",
     needs=(SETS, SERVICES),
 )
 def service_not_headless(scope: Scope) -> Iterator[Finding]:
-    """The governing Service has a cluster IP, so its name leads to one virtual address and not to the members.
+    """The Service in spec.serviceName has a cluster IP, so its name resolves to one virtual IP instead of the pods.
 
-    Members that find each other through this name see no peers. Their own names, such as db-0.db, are promised only
-    under a headless Service: CoreDNS answers them all the same, but kube-dns does not.
+    Peer discovery through this name finds no peers. Pod names such as db-0.db are guaranteed only for a headless
+    Service: CoreDNS resolves them anyway, kube-dns does not.
     """
     return one_for_each_fix(_findings(scope))
 
@@ -148,7 +151,7 @@ def _findings(scope: Scope) -> Iterator[Finding]:
         service = workload.governing_service
         fix = mistakes.service_not_headless(scope, workload.obj)
         if service is None or fix is None or not any(s is service for s in workload.services):
-            continue  # service-selector-mismatch speaks of a Service that selects other pods
+            continue  # service-selector-mismatch reports a Service that selects other pods
         if finding := _not_headless(workload, service, fix):
             yield finding
 
@@ -164,17 +167,21 @@ def _not_headless(workload: AuditedWorkload, service: Obj, fix: Fix) -> Finding 
     works = bool(workload.pods) and all(map(is_ready, workload.pods))
     severity: Severity = "error" if discovery or (use and not works) else "warning" if use or by_name else "note"
     fix, headless = (fix, name) if use or by_name else _another_service(workload)
-    used = "its software knows members by name" if by_name else "no pod template or ConfigMap uses the name of a member"
+    used = (
+        "its software addresses peers by DNS name"
+        if by_name
+        else "no pod template or ConfigMap uses the DNS name of a pod"
+    )
     evidence = (
         f"Service {name} lacks clusterIP: None",
         use.evidence if use else used,
-        f"{member(workload)}.{name} is promised only under a headless Service: CoreDNS answers it, kube-dns does not",
+        f"{member(workload)}.{name} is guaranteed only for a headless Service: CoreDNS resolves it, kube-dns does not",
     )
-    message = f"its governing Service {name} is not headless"
+    message = f"the Service {name} in its serviceName is not headless"
     if discovery:
-        message = f"its members look for each other through Service {name}, which is not headless"
-    play = partial(_resolve_members, name, headless, "" if discovery else f"{member(workload)}.{name}")
-    return workload.finding("spec.serviceName", message, *evidence, simulation=play, fix=fix, severity=severity)
+        message = f"its pods discover each other through Service {name}, which is not headless"
+    simulate = partial(_resolve_members, name, headless, "" if discovery else f"{member(workload)}.{name}")
+    return workload.finding("spec.serviceName", message, *evidence, simulation=simulate, fix=fix, severity=severity)
 
 
 def _has_distinct_members(workload: AuditedWorkload) -> bool:
@@ -193,14 +200,14 @@ def _another_service(workload: AuditedWorkload) -> tuple[Fix, str]:
         names = (f"{workload.name[: MAX_NAME - 9]}-{suffix}" for suffix in ("headless", "members", "peers"))
         name = next((n for n in names if workload.scope.get(SERVICES, n) is None), "")
         if not name:
-            return Fix("name a new headless Service in serviceName", immutable="spec.serviceName"), ""
+            return Fix("set serviceName to a new headless Service", immutable="spec.serviceName"), ""
         added.append(
             headless_service(workload.namespace, name, selector_for(workload.scope, workload.obj), workload.pod_spec)
         )
     return Fix(
-        f"{'add' if added else 'use'} the headless Service {name}, and name it in serviceName",
+        f"{'add' if added else 'use'} the headless Service {name} and put it in serviceName",
         (*added, set_immutable(workload.scope, workload.obj, "serviceName", name)),
-        risk="a running member gets its new name when it restarts",
+        risk="a running pod gets its new DNS name when it restarts",
         immutable="spec.serviceName",
     ), name
 
@@ -209,14 +216,14 @@ def _resolve_members(service: str, headless: str, member_name: str, trial: Trial
     """`headless`: the governing Service after the fix. `member_name`: "" if the Service's own name is what matters."""
     cluster = NewCluster(trial, trial.objects).require_ready()
     if cluster.addresses <= cluster.resolve(service):
-        return refuted(f"{service} resolves to its members", "dns", "their addresses", "their addresses")
-    text = f"DNS gives one virtual address for its {cluster.replicas} members"
+        return refuted(f"{service} resolves to its pods", "dns", "their addresses", "their addresses")
+    text = f"DNS returns one cluster IP for its {cluster.replicas} pods"
     if member_name and not cluster.resolve(member_name, as_specified=True):
-        unless = " (CoreDNS is more lenient)" if cluster.resolve(member_name) else ""
-        text = f"DNS as Kubernetes specifies it answers NXDOMAIN for {member_name}{unless}"
+        unless = " (CoreDNS resolves it anyway)" if cluster.resolve(member_name) else ""
+        text = f"by the Kubernetes DNS specification, the lookup of {member_name} fails with NXDOMAIN{unless}"
     fixed = NewCluster(trial, trial.fixed) if trial.changes else None
     helps = fixed is not None and bool(fixed.addresses) and fixed.addresses <= fixed.resolve(headless)
-    return Simulated(text, "dns", "a virtual address", "their addresses" if helps else "", fix_helps=helps)
+    return Simulated(text, "dns", "a cluster IP", "their addresses" if helps else "", fix_helps=helps)
 
 
 # service-selector-mismatch
@@ -230,19 +237,19 @@ MISSPELT = 0.85
 
 @check(
     "service-selector-mismatch",
-    "A Service does not select the pods",
+    "Service selector does not match the pods",
     severity="error",
-    sources=("p3",),
-    reads="the selectors of the Services, and the labels of pod templates and pods",
-    proof="with all members ready, the simulated Service has none of them as an endpoint",
+    reads="the selectors of the Services; the labels of pods and pod templates",
+    proof="with all pods ready, none is an endpoint of the simulated Service",
     fix="correct the selector",
-    silent="no selector; ExternalName; Services and pods of an operator; a Service for one pod, or for a role that is labelled at run "
-    "time; a Service that selects another workload; sets scaled to 0",
+    not_reported="no selector; ExternalName; Services and pods of an operator; a Service for one pod, for a role "
+    "labeled at run time or for another workload; workloads scaled to 0",
+    reference="tasks/debug/debug-application/debug-service/",
     needs=(SETS, SERVICES),
 )
 def service_selector_mismatch(scope: Scope) -> Iterator[Finding]:
-    """A Service that is meant for a stateful workload selects none of its pods: clients reach nothing, and members have
-    no names.
+    """A Service that is meant for a stateful workload selects none of its pods. It has no endpoints, and the pods get
+    no DNS names from it.
     """
     workloads = [w for w in scope.workloads if w.replicas and not w.operator]
     selecting = {id(s) for w in workloads for s in w.services}
@@ -305,19 +312,21 @@ def _mismatch(
     ref, key = ObjectRef.of(service), _differences(wanted, workload)[0]
     has = f"{key}={workload.pod_labels[key]}" if key in workload.pod_labels else "no such label"
     evidence = [
-        f"it selects {labels_text(service['spec']['selector'])}",
+        f"the selector is {labels_text(service['spec']['selector'])}",
         f"the pods have {labels_text(workload.pod_labels)}",
     ]
     if workload.service_name == ref.name:
-        evidence.append(f"it governs {workload.ref.argument}, so {member(workload)}.{ref.name} does not resolve")
+        evidence.append(
+            f"it is the serviceName of {workload.ref.argument}, so {member(workload)}.{ref.name} does not resolve"
+        )
     if other is not None or is_shared:
         fix = Fix(
-            f"let it select labels that the pods of {workload.ref.argument} have, too",
-            risk=f"it must go on selecting {other.argument}" if other else "it governs several StatefulSets",
+            f"change the selector so that it also matches the pods of {workload.ref.argument}",
+            risk=f"it must still select {other.argument}" if other else "it is the serviceName of several StatefulSets",
         )
     return workload.finding(
         "spec.selector",
-        f"it selects {key}={wanted[key]}, but the pods of {workload.name} have {has}",
+        f"the selector has {key}={wanted[key]}, but the pods of {workload.name} have {has}",
         *evidence,
         subject=ref,
         simulation=partial(_count_endpoints, ref.name),
@@ -328,9 +337,9 @@ def _mismatch(
 def _count_endpoints(name: str, trial: Trial) -> Simulated:
     cluster = NewCluster(trial, trial.objects).require_ready()
     if found := cluster.endpoints(name):
-        return refuted(f"it has {found} of the members as endpoints", "endpoints", str(found), str(found))
+        return refuted(f"{found} of the pods are its endpoints", "endpoints", str(found), str(found))
     after = NewCluster(trial, trial.fixed).endpoints(name) if trial.changes else 0
-    text = f"{cluster.ready} ready, and none is its endpoint"
+    text = f"with {plural(cluster.ready, 'pod')} ready, none is an endpoint of the Service"
     return Simulated(text, "endpoints", "no endpoints", f"{after} ready" if after else "", fix_helps=after > 0)
 
 
@@ -341,20 +350,23 @@ def _count_endpoints(name: str, trial: Trial) -> Simulated:
 
 @check(
     "bootstrap-deadlock",
-    "The first member waits for the others",
+    "Startup deadlock: the first pod waits for its peers",
     severity="error",
-    reads="podManagementPolicy, what the readiness probe tells, the names in use, publishNotReadyAddresses",
-    proof="the first start never ends; if the first member may start alone, the drill restart-all",
-    fix="publishNotReadyAddresses on the governing Service, and podManagementPolicy: Parallel",
-    silent="a probe that passes without the peers; members that do not use their names; OrderedReady where the configuration does not "
-    "list the later members; sets of an operator. For a set that is running well it is a warning",
+    reads="podManagementPolicy, what the readiness probe checks, the DNS names in use, publishNotReadyAddresses",
+    proof="the simulated first start never finishes; if the first pod can start alone, the drill restart-all. A "
+    "warning if all pods are ready now",
+    fix="set publishNotReadyAddresses: true on the headless Service, and podManagementPolicy: Parallel",
+    not_reported="a probe that passes without peers; unused DNS names; OrderedReady if the configuration does not "
+    "list the later pods; StatefulSets of an operator",
+    reference="concepts/workloads/controllers/statefulset/#pod-management-policies",
     needs=(SETS, SERVICES),
 )
 def bootstrap_deadlock(scope: Scope) -> Iterator[Finding]:
-    """A member becomes ready only with its peers, but Kubernetes creates or names them only after a member is ready.
+    """A pod becomes ready only with its peers, but Kubernetes creates the peers, or their DNS records, only after a pod
+    is ready.
 
-    OrderedReady creates the second member when the first is ready. A headless Service publishes only ready members,
-    unless it has publishNotReadyAddresses. A group that runs meets the same deadlock when all its members restart.
+    OrderedReady creates the second pod when the first is ready. A headless Service publishes only ready pods, unless it
+    has publishNotReadyAddresses. A running cluster hits the same deadlock when all its pods restart.
     """
     for workload in running_sets(scope):
         service = workload.governing_service
@@ -378,7 +390,7 @@ def _formed_together(workload: AuditedWorkload, service: str) -> NameUse | None:
     if len(workload.peers) > 1 or application.software.members.starts_in_order:
         return None
     if workload.probe_tells == "member":
-        # The first member of such software often founds the group alone.
+        # The first member of such software often bootstraps the cluster alone.
         return None if workload.ordered else discovery_in_use(workload, service)
     second = member(workload, 1)
     listed = re.compile(
@@ -387,27 +399,24 @@ def _formed_together(workload: AuditedWorkload, service: str) -> NameUse | None:
     return next((NameUse(f"{second}.{service}", t.where) for t in own_texts(workload) if listed.search(t.text)), None)
 
 
-def _deadlock(workload: AuditedWorkload, service: Obj, fix: Fix, use: NameUse, play: Simulation) -> Finding:
+def _deadlock(workload: AuditedWorkload, service: Obj, fix: Fix, use: NameUse, simulate: Simulation) -> Finding:
     assert workload.application is not None
     name, is_ordered = name_of(service), workload.ordered
-    evidence = [
-        f"its readiness probe passes only when this member of {workload.application.software.name} has peers",
-        use.evidence,
-    ]
+    evidence = [f"its readiness probe passes only when {workload.application.software.name} has peers", use.evidence]
     if not service["spec"].get("publishNotReadyAddresses"):
         evidence.append(f"Service {name} lacks publishNotReadyAddresses")
-    message = f"members need each other to become ready, but Service {name} names only ready ones"
+    message = f"the pods need each other to become ready, but Service {name} publishes only ready pods"
     if is_ordered:
-        message = f"{member(workload)} needs its peers to become ready, but OrderedReady creates them only then"
+        message = f"{member(workload)} needs its peers to become ready, but OrderedReady creates them only after that"
         evidence.append("podManagementPolicy is OrderedReady")
     is_running = is_running_well(workload.obj)
     if is_running:
-        evidence.append("it runs now, but may not come back after all members were down")
+        evidence.append("it is running now, but may not recover from a full restart")
     return workload.finding(
         "spec.podManagementPolicy" if is_ordered else "spec.serviceName",
         message,
         *evidence,
-        simulation=play,
+        simulation=simulate,
         fix=fix,
         severity="warning" if is_running else "error",
     )
@@ -417,9 +426,9 @@ def _first_start(quorum: int, trial: Trial) -> Simulated:
     behaviour = {"needs-peers": str(quorum)}
     before = NewCluster(trial, trial.objects, behaviour)
     if before.ready == before.replicas:
-        return refuted("all members become ready", "first-start", "pass", "pass")
+        return refuted("all pods become ready", "first-start", "pass", "pass")
     NewCluster(trial, trial.fixed, behaviour).require_ready()
-    text = f"{before.ready} of {before.replicas} are ready {short_duration(START_TIMEOUT)} after the first start"
+    text = f"{before.ready} of {before.replicas} pods are ready {short_duration(START_TIMEOUT)} after the first start"
     return Simulated(text, "first-start", "never ends", "pass", fix_helps=True)
 
 
@@ -428,32 +437,32 @@ def _restart_all(trial: Trial) -> Simulated:
     before = trial.outcome(trial.objects, drill)
     after = before if before.recovery is not None else trial.outcome(trial.fixed, drill)
     if before.recovery is not None or after.recovery is None:
-        return refuted("restart-all went no worse than with the fix", drill.name, before.verdict, after.verdict)
-    text = "after a restart of all, none comes back"
+        return refuted("the fix does not improve the drill restart-all", drill.name, before.verdict, after.verdict)
+    text = "after a restart of all pods, none becomes ready"
     return compared(text, before, after, fix_helps=True)
 
 
 # parallel-start
 
 ORDERS_ITSELF = r"\b(?:until|while|sleep|ordinal)\b|##\*-|pod[-_]index|peer-finder"
-"""In a start script: it waits, or it knows which member it starts."""
+"""Matches a start script that waits, or that knows its ordinal."""
 JOINS_AFTER = "30s"
 
 
 @check(
     "parallel-start",
-    "All members start at once",
+    "Pods start in parallel but must join one at a time",
     severity="note",
-    sources=("a25",),
-    reads="podManagementPolicy, the software, and the scripts that start it",
-    proof="the first start: several members start before the first one is ready",
-    fix="none: Parallel may be on purpose, as some groups need it to come back after a full stop",
-    silent="all software but that whose members must start in order; start scripts that wait, or that treat members by their ordinal; "
-    "settings that allow it; sets of an operator",
+    reads="podManagementPolicy, the software and its start scripts",
+    proof="in the simulated first start, several pods start before the first is ready",
+    fix="none is applied: some clusters need Parallel to recover from a full restart",
+    not_reported="software that can start in parallel, or is configured to; start scripts that wait or use the "
+    "ordinal; StatefulSets of an operator",
+    reference="concepts/workloads/controllers/statefulset/#pod-management-policies",
 )
 def parallel_start(scope: Scope) -> Iterator[Finding]:
-    """With podManagementPolicy: Parallel all members start at once. Most software wants or tolerates that, but some
-    must join one by one.
+    """With podManagementPolicy: Parallel all pods start at once. Most software tolerates that, but some must join its
+    cluster one node at a time.
     """
     for workload in running_sets(scope):
         application = workload.application
@@ -464,13 +473,13 @@ def parallel_start(scope: Scope) -> Iterator[Finding]:
             continue
         yield workload.finding(
             "spec.podManagementPolicy",
-            f"Parallel starts all members at once, but {software.name} must join one by one",
+            f"podManagementPolicy: Parallel starts all pods at once, but {software.name} must join one at a time",
             "podManagementPolicy is Parallel",
-            "no start script waits for the member before",
+            "no start script waits for the previous pod",
             simulation=_start_at_once,
             fix=Fix(
-                "for a new group use OrderedReady, or add members one at a time",
-                risk="a group that exists may need Parallel to come back after all members were down",
+                "for a new cluster use OrderedReady, or scale up one pod at a time",
+                risk="an existing cluster may need Parallel to recover from a full restart",
             ),
         )
 
@@ -478,8 +487,8 @@ def parallel_start(scope: Scope) -> Iterator[Finding]:
 def _start_at_once(trial: Trial) -> Simulated:
     early = trial.measure(_started_early, int, [o for o in trial.objects if o["kind"] != "PodDisruptionBudget"])
     if early < 2:
-        return refuted("the members start one after the other", "first-start")
-    return Simulated(f"{early} members start before any is ready", "first-start")
+        return refuted("the pods start one at a time", "first-start")
+    return Simulated(f"{early} pods start before any is ready", "first-start")
 
 
 def _started_early(trial: Trial) -> int:

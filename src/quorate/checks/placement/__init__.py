@@ -1,1 +1,1 @@
-"""Checks of where the members may run."""
+"""Checks of where pods can be scheduled."""

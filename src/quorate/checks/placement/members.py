@@ -1,4 +1,4 @@
-"""Checks of how many members there are, and where they run now."""
+"""Checks of the number of members, and of where they run now."""
 
 from collections import Counter
 from collections.abc import Collection, Iterator, Mapping, Sequence
@@ -71,8 +71,6 @@ from quorate.simulator.nodes.simulated.annotations import DOWN
 from quorate.simulator.nodes.simulated.node import healthy_conditions, machine_status
 from quorate.simulator.world import World
 
-# Simulations of placement: the loss of a node or a zone, and the scheduler alone.
-
 # The loss of a node or a zone: whether an application survives it, and the drills that show it.
 
 ROOM = {"cpu": CPU, "memory": MEMORY}
@@ -87,7 +85,7 @@ def by_domain(domains: Mapping[str, str]) -> dict[str, list[str]]:
 
 
 def are_too_many(application: Application, members: Collection[str]) -> bool:
-    """Whether the loss of these members together stops what survives the loss of any one of them."""
+    """Whether losing these members together causes an outage, although losing any one of them does not."""
     if len(members) < 2:
         return False
     if len(members) == application.replicas and (application.has_copies_to_promote or not application.is_known):
@@ -102,7 +100,7 @@ def crowded_domain(application: Application, domains: Mapping[str, str]) -> str 
 
 
 def is_less_harm(before: Outcome, after: Outcome) -> bool:
-    """Whether the second outcome is better. Where a restarted member needs a person, as in Vault, only the outage tells."""
+    """Whether the second outcome is better. If a restart needs manual intervention, as in Vault, only the outage counts."""
     return severity(after) < severity(before) or (
         before.longest_outage > LONG_OUTAGE and after.longest_outage <= MAX_UNPLANNED_OUTAGE and not after.lost_writes
     )
@@ -111,8 +109,8 @@ def is_less_harm(before: Outcome, after: Outcome) -> bool:
 def harm(outcome: Outcome, application: Application) -> str:
     """Return e.g. "stops writes for 15m35s"."""
     if outcome.recovery is None and outcome.longest_outage > LONG_OUTAGE and not outcome.lost_writes:
-        return f"stops {'writes' if application.holds_data else 'the service'} until a person steps in"
-    return consequence(outcome, application) + (" and leaves no copy to promote" if outcome.no_copy_left else "")
+        return f"stops {'writes' if application.holds_data else 'the service'} until manual intervention"
+    return consequence(outcome, application) + (" and leaves no replica to promote" if outcome.no_copy_left else "")
 
 
 def node_crash(first: Step | None = None) -> Drill:
@@ -137,7 +135,7 @@ def power_off(run: DrillRunner, node: str) -> None:
 class DomainLoss:
     """A Simulation: a drill with the worst placement that the rules allow, without and with a stricter rule.
 
-    situation   what happens: "with all on one node, its loss"
+    situation   what happens: "with all pods on one node, losing that node"
     rule        the changes that are simulated; the fix lacks them where the live cluster could not schedule them
     harmless    the text of the proof if the rule changes nothing
     """
@@ -160,7 +158,7 @@ class DomainLoss:
             return (
                 replace(proof, text=f"{proof.text} (if their requests fit there)") if too_large & ROOM.keys() else proof
             )
-        return refuted(self.harmless or f"{drill.name} went no worse than with the rule", drill.name)
+        return refuted(self.harmless or f"the rule does not improve the drill {drill.name}", drill.name)
 
     def _compare(self, drill: Drill, trial: Trial, objects: Sequence[Obj]) -> Simulated:
         before = trial.outcome(objects, drill)
@@ -205,7 +203,7 @@ GATE = "audit.quorate.dev/placement"
 
 
 def outcome_at(trial: Trial, objects: Sequence[Obj], places: Places, drill: Drill) -> Outcome:
-    """Play a drill against the trial's application, whose StatefulSets start at these places. Raises RehearsalError."""
+    """Simulate a drill against the trial's application, whose StatefulSets start at these places. Raises RehearsalError."""
     world, prepared = trial.simulator.prepared(
         [_gated(o) for o in objects if o["kind"] != "StorageClass"], observed=False
     )
@@ -217,7 +215,7 @@ def outcome_at(trial: Trial, objects: Sequence[Obj], places: Places, drill: Dril
 
 
 def _gated(obj: Obj) -> Obj:
-    """Return a StatefulSet whose pods fit on any node, and wait to be told theirs."""
+    """Return a StatefulSet whose pods fit on any node, and wait for a scheduling gate."""
     if obj["kind"] != "StatefulSet":
         return obj
     containers = _containers_with(obj, {})
@@ -252,10 +250,10 @@ class _GateRemover:
             self.world.client().patch(PODS, meta["namespace"], meta["name"], {"spec": spec})
 
 
-# Playing rules of placement with the simulated scheduler alone: pods without containers of their own, volumes or requests.
+# Simulate placement rules with the scheduler alone: the pods have no volumes or resource requests.
 
 
-def bare_node(name: str, labels: dict[str, str], taints: Sequence[Obj] = (), cordoned: bool = False) -> Obj:
+def empty_node(name: str, labels: dict[str, str], taints: Sequence[Obj] = (), cordoned: bool = False) -> Obj:
     """Return a healthy, empty node."""
     return {
         "apiVersion": "v1",
@@ -268,10 +266,10 @@ def bare_node(name: str, labels: dict[str, str], taints: Sequence[Obj] = (), cor
 
 def copy_of_node(node: Obj) -> Obj:
     """Return a live node as it is when it is healthy, empty and not cordoned."""
-    return bare_node(name_of(node), labels_of(node), lasting_taints(node))
+    return empty_node(name_of(node), labels_of(node), lasting_taints(node))
 
 
-def bare_pods(workload: AuditedWorkload, pod_spec: Obj) -> tuple[Obj, ...]:
+def minimal_pods(workload: AuditedWorkload, pod_spec: Obj) -> tuple[Obj, ...]:
     """Return the pods of a workload with nothing but their labels and what `pod_spec` says about their nodes."""
     spec = {k: pod_spec[k] for k in (*SCHEDULING, "tolerations") if pod_spec.get(k)}
     spec["containers"] = [{"name": "member", "image": "registry.k8s.io/pause:3.10"}]
@@ -306,17 +304,18 @@ MAX_VOTERS = 6
 
 @check(
     "members-even",
-    "An even number of voters",
+    "Even number of voting members",
     severity="note",
-    sources=("a16",),
-    reads="the software, its voters and its arbiters",
-    proof="the drill node-crash on the nodes of half of the voters, compared with one voter fewer and one more",
-    fix="an odd number",
-    silent="software that does not vote by majority, such as a primary and a replica with an outside witness; software in which "
-    "further members are room for data, unless it needs both of two; more than six voters",
+    reads="the software, its voting members and its arbiters",
+    proof="simulates the drill node-crash on half of the voting members, and again with one member fewer and one more",
+    fix="run an odd number of voting members",
+    not_reported="software without majority quorum, such as a primary and a replica with an external witness; "
+    "software where more members add capacity, unless it needs both of two; more than six voting members",
 )
 def members_even(scope: Scope) -> Iterator[Finding]:
-    """A group that decides by majority has an even number of voters. It survives no more losses than with one fewer."""
+    """A cluster with majority quorum has an even number of voting members. It tolerates no more failures than one with
+    a member fewer.
+    """
     for first in scope.applications:
         application = first.application
         assert application is not None
@@ -330,14 +329,14 @@ def members_even(scope: Scope) -> Iterator[Finding]:
         titles = [m.workload.title for m in voters]
         workload = max(first.peers, key=lambda w: titles.count(w.title))
         why = (
-            f"decides by majority: {application.rules.votes} of {count}"
+            f"needs a majority: {application.rules.votes} of {count}"
             if votes
-            else "writes to a majority of the copies: 2 of 2"
+            else "writes to a majority of replicas: 2 of 2"
         )
-        survives = {2: "no loss", 4: "one loss"}.get(count, "two losses")
+        survives = {2: "no failure", 4: "one failure"}.get(count, "two failures")
         yield workload.finding(
             "spec.replicas",
-            f"{count} {'voters' if votes else 'members'} survive {survives}, no more than {count - 1}",
+            f"{count} {'voting members' if votes else 'replicas'} tolerate {survives}, the same as {count - 1}",
             f"{application.software.name} {why}",
             simulation=_lose_half_of_the_voters,
             fix=_odd_number_fix(workload, application, count),
@@ -373,11 +372,11 @@ def _needs_both_copies(application: Application) -> bool:
 
 
 def _odd_number_fix(workload: AuditedWorkload, application: Application, count: int) -> Fix:
-    """No object is changed: most software must be told of a new member, or the majority is lost."""
+    """No object is changed: most software needs a membership change first, or it loses quorum."""
     replicas = workload.replicas
     title = f"run {replicas + 1} members" + (f", or {replicas - 1}" if count > 2 and replicas > 1 else "")
-    joins = "" if application.grows else "; a higher number of replicas alone does not do it"
-    return Fix(title, risk=f"add or remove the member as the manual of {application.software.name} says{joins}")
+    joins = "" if application.grows else "; raising spec.replicas is not enough"
+    return Fix(title, risk=f"follow the {application.software.name} documentation to add or remove a member{joins}")
 
 
 def _lose_half_of_the_voters(trial: Trial) -> Simulated:
@@ -392,8 +391,8 @@ def _lose_half_of_the_voters(trial: Trial) -> Simulated:
         _outcome(trial, -1, count // 2), as_it_is
     )
     nodes = "one node" if count == 2 else f"{count // 2} nodes"
-    text = f"the loss of {nodes} {harm(as_it_is, application)}"
-    text += f"{f', as with {count - 1}' if is_no_better else ''}; {count + 1} survive it"
+    text = f"losing {nodes} {harm(as_it_is, application)}"
+    text += f"{f', as with {count - 1} members' if is_no_better else ''}; {count + 1} members survive it"
     return compared(text, as_it_is, larger)
 
 
@@ -430,22 +429,22 @@ MAX_CORDONED = 8
 
 @check(
     "members-together-now",
-    "Too many members run on one node or in one zone",
+    "Too many pods run on one node or in one zone",
     severity="warning",
-    sources=("r3",),
-    reads="the nodes of the pods, their zones, and where the volumes can be used",
-    proof="the drill node-crash or zone-loss, from the live placement",
-    fix="evict one member, within its budget, while the nodes of the others are cordoned",
-    silent="during a drain or while members are being replaced; too few nodes or zones for a better placement",
+    reads="the nodes and zones of the pods, and the node affinity of their volumes",
+    proof="simulates the drill node-crash or zone-loss with the current placement",
+    fix="cordon the nodes of the other pods, and evict one pod within its PDB",
+    not_reported="during a drain or while pods are being replaced; too few nodes or zones for a better placement",
+    reference="concepts/scheduling-eviction/topology-spread-constraints/",
     needs=(SETS, PODS, NODES),
     live=True,
 )
 def members_together_now(scope: Scope) -> Iterator[Finding]:
-    """So many members run on one node or in one zone that the application would not survive its loss, and there is room
-    elsewhere.
+    """So many pods run on one node or in one zone that losing it would cause an outage, although other nodes have
+    capacity.
 
-    The scheduler looks at the rules only when it places a pod. Members that came together while nodes were away stay
-    together.
+    The scheduler applies placement rules only when it schedules a pod. Pods that landed together while nodes were
+    unavailable stay together.
     """
     for group in (g for g in member_groups(scope) if g.first.ref.kind == "StatefulSet"):
         members = (member for w in group.first.peers for member in w.pods_by_member.items())
@@ -524,38 +523,37 @@ def _move_fix(
     if movable is None and not are_volumes_known(scope, [pod]):
         return Fix(
             f"move {member} to another {word}",
-            risk="the volumes were not read: first see that its volume can be used there",
+            risk="the volumes were not read: first check that its volume can be attached there",
         )
     if movable is None:
         names = nodes_with_data(scope, pod)
         if names is None or not names <= excluded:
             return Fix(
-                f"make room for {member} {elsewhere(key)}, then evict it",
-                risk="now it would stay Pending, or come back",
+                f"free capacity for {member} {elsewhere(key)}, then evict it",
+                risk="now it would stay Pending or return to the same place",
             )
         return Fix(
             f"rebuild {member} {elsewhere(key)}, on a new volume",
-            risk=f"an eviction does not help: its volume is bound to this {word}. Take a backup, and replace one member at a "
-            "time as the manual of the software says, while all others are healthy",
+            risk=f"an eviction does not help: its volume is bound to this {word}. Take a backup, then replace one member at a time as the software's documentation describes, while all others are healthy",
         )
     title = f"evict {member} to another {word}"
     if blocker := _blocker(group, pod, pods):
         return Fix(title, risk=blocker)
     if len(excluded) > MAX_CORDONED:
-        return Fix(title, risk=f"first require a spread over {word}s: without it the scheduler may put {member} back")
-    again = f". Then audit again: {moves} members have to move, one at a time" if moves > 1 else ""
-    by_hand = f" ({group.application.manual_step('restart')})" if group.application.restart_needs_a_person else ""
-    caveat = f"{member} restarts{by_hand}; if it leads, another one must take over"
+        return Fix(title, risk=f"first require spreading across {word}s, or the scheduler may put {member} back")
+    again = f". Then audit again: {moves} pods must move, one at a time" if moves > 1 else ""
+    manual_step = f" ({group.application.manual_step('restart')})" if group.application.restart_needs_a_person else ""
+    caveat = f"{member} restarts{manual_step}; if it is the leader, that causes a failover"
     others = [pods[m] for m in group.members if pods[m] is not pod]
     return Fix(title, _eviction(pod, others, sorted(excluded)), risk=caveat + again)
 
 
 def _blocker(group: MemberGroup, pod: Obj, pods: dict[str, Obj]) -> str:
-    """Return why the pod may not be evicted now; "" if it may. To move it is never urgent, so it is worth no outage."""
+    """Return why the pod may not be evicted now; "" if it may. Moving it is never worth an outage."""
     if ill := [member for member in group.members if not is_ready(pods[member])]:
         return f"not now: {_names(ill, pods)} must be ready first"
     if group.application.holds_data and not all(workload.has_volumes for workload in group.workloads):
-        return "it has no volume, so it loses its data: first see that the others have all of them"
+        return "it has no volume and loses its data: first check that the other pods have all of it"
     reason = gate(group.first.scope.evidence, [Evict(ObjectRef.of(pod))]).reason
     return reason and f"not now: {reason}"
 
@@ -582,9 +580,9 @@ def _lose_from_live_placement(
     drill = node_crash() if key == HOSTNAME else built_in_drill("zone-loss")
     before, after = (outcome_at(trial, trial.objects, places, drill) for places in (now, better))
     if not is_less_harm(before, after):
-        text = "its loss stops no writes while the leader is elsewhere, but then no member could take over"
+        text = "losing it stops no writes while the leader is elsewhere, but failover is then impossible"
         if before.longest_outage:
-            return refuted("other places would not shorten the outage", drill.name)
+            return refuted("another placement would not shorten the outage", drill.name)
         return Simulated(text, drill.name, at_most="note")
-    text = f"its loss {harm(before, application)}"
+    text = f"losing that {domain_word(key)} {harm(before, application)}"
     return compared(text, before, after)

@@ -1,4 +1,4 @@
-"""The scheduling rules that keep pods apart, and the members that one such rule must concern."""
+"""The scheduling rules that keep pods apart, and the groups of pods that they must cover."""
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
@@ -57,8 +57,8 @@ class SpreadRule:
 
     @property
     def text(self) -> str:
-        """Such as "preferred anti-affinity over nodes"."""
-        return f"{'required' if self.is_required else 'preferred'} {self.kind} over {domain_word(self.key)}s"
+        """Such as "preferred anti-affinity across nodes"."""
+        return f"{'required' if self.is_required else 'preferred'} {self.kind} across {domain_word(self.key)}s"
 
     def looks_at(self, workload: AuditedWorkload) -> bool:
         """Whether it counts pods in the namespace of the workload. A manifest without a namespace may be applied to any."""
@@ -116,7 +116,7 @@ def allowed_values(pod_spec: Obj, key: str) -> set[str] | None:
 
 @dataclass(frozen=True, slots=True)
 class MemberGroup:
-    """The workloads of an application whose members stand in for each other, such as a primary and its copies."""
+    """The workloads of an application whose pods back each other up, such as a primary and its replicas."""
 
     application: Application
     workloads: tuple[AuditedWorkload, ...]
@@ -131,13 +131,13 @@ class MemberGroup:
 
     @property
     def text(self) -> str:
-        """Such as "its 3 members"."""
+        """Such as "its 3 pods"."""
         others = ", ".join(w.name for w in self.workloads[1:])
-        return f"its {self.size} members{f' (with {others})' if others else ''}"
+        return f"its {self.size} pods{f' (with {others})' if others else ''}"
 
     @property
     def all_word(self) -> str:
-        return "both" if self.size == 2 else "all"
+        return "both pods" if self.size == 2 else "all pods"
 
     @property
     def members(self) -> list[str]:
@@ -433,11 +433,11 @@ def schedulable_fix(group: MemberGroup, key: str, fix: Fix) -> Fix:
     if not is_known or not are_volumes_known(scope, pods):
         unread = "volumes" if is_known else "pods" if has_nodes(scope) else "nodes"
         return Fix(
-            fix.title, risk=f"the {unread} were not read: first see that the members and their volumes can move apart"
+            fix.title, risk=f"the {unread} were not read: first check that the pods and their volumes can move apart"
         )
     return Fix(
-        f"make a place for {pending} {elsewhere(key)}, then {fix.title}",
-        risk=f"with the rule {pending} would stay Pending now: no node that it allows has room and can use the member's volume",
+        f"free capacity for {pending} {elsewhere(key)}, then {fix.title}",
+        risk=f"with the rule, {pending} would stay Pending now: no allowed node has capacity and can attach its volume",
     )
 
 

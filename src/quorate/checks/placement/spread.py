@@ -1,4 +1,4 @@
-"""Checks of the rules that spread members over nodes and zones."""
+"""Checks of the rules that spread pods across nodes and zones."""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -6,12 +6,12 @@ from functools import partial
 from itertools import cycle
 from math import ceil
 
-from quorate.checks.budgets.limits import fewest_that_stop
+from quorate.checks.budgets.limits import min_losses_for_outage
 from quorate.checks.check import check
 from quorate.checks.placement.members import (
     DomainLoss,
-    bare_node,
-    bare_pods,
+    empty_node,
+    minimal_pods,
     copy_of_node,
     crowded_domain,
     left_pending,
@@ -61,29 +61,30 @@ from quorate.model.wording import join_words, verb
 
 # spread-missing
 
-TITLE_OF_FIX = "require anti-affinity per node"
+FIX_TITLE = "add required pod anti-affinity across nodes"
 MANY = 8
-"""From so many members on, a node for each cannot be taken for granted."""
-FEWEST_NODES = 4
-"""Over which so many are spread at least, so that a node has about a quarter of them."""
+"""From this many pods on, the cluster may not have a node for each."""
+MIN_DOMAINS = 4
+"""The minDomains for that many pods, so that a node gets about a quarter of them at most."""
 
 
 @check(
     "spread-missing",
-    "Members may share a node",
+    "Pods can share a node",
     severity="error",
-    sources=("r3", "b2"),
-    reads="pod anti-affinity and topology spread constraints; in a cluster also the nodes and the volumes",
-    proof="the drill node-crash, with the worst placement that the rules allow",
-    fix="required anti-affinity per node; a spread constraint if a cluster has fewer nodes than members, and in manifests from 8 members on",
-    silent="one member; one usable node; members that are tied to one node, or kept apart by a host port; a preferred rule for "
-    "interchangeable members without data, or for members whose volumes keep them apart",
+    reads="pod anti-affinity and topology spread constraints; in a cluster also the nodes and volumes",
+    proof="simulates the drill node-crash with the worst placement that the rules allow",
+    fix="add required pod anti-affinity across nodes; or a topology spread constraint if there are fewer nodes than "
+    "pods, and in manifests with 8 or more replicas",
+    not_reported="a single replica; one usable node; pods pinned to one node, or kept apart by a hostPort; a "
+    "preferred rule if the pods hold no data or their volumes keep them apart",
+    reference="concepts/scheduling-eviction/assign-pod-node/#inter-pod-affinity-and-anti-affinity",
 )
 def spread_missing(scope: Scope) -> Iterator[Finding]:
-    """No required rule keeps the members on different nodes, so the loss of one node can take several of them, or all.
+    """No required rule keeps the pods on different nodes, so one node failure can take down several or all of them.
 
-    A preferred rule is not enough: the scheduler passes over it when the other nodes are full or cordoned, as during an
-    upgrade, and nothing moves the members apart afterwards. As it mostly works, it makes a warning, not an error.
+    A preferred rule gets a warning: the scheduler ignores it when the other nodes are full or cordoned, as during an
+    upgrade, and nothing moves the pods apart afterwards.
     """
     for group in filter(may_share_a_node, member_groups(scope)):
         if _effective_rules(group) and are_apart_by_volumes(group, HOSTNAME):
@@ -145,29 +146,29 @@ def _has_host_port(group: MemberGroup) -> bool:
 def _shared_node(group: MemberGroup) -> Finding:
     application, rules = group.application, _effective_rules(group)
     is_required = any(r.is_required for r in rules)
-    message = f"nothing keeps {group.text} on different nodes"
+    message = f"no anti-affinity keeps {group.text} on different nodes"
     severity: Severity = "warning" if group.are_interchangeable or application.has_copies_to_promote else "error"
     if is_required:
-        message = f"its rules let some of {group.text} share a node"
+        message = f"the placement rules let some of {group.text} share a node"
     elif rules:
-        message, severity = f"keeping {group.text} apart is only preferred", "warning"
+        message, severity = f"the rule that keeps {group.text} on different nodes is only preferred", "warning"
     elif group.rules:
         message += f": no node has the label {group.rules[0].key}"
-    if group.size >= MANY and fewest_that_stop(application) >= MANY // 2:
+    if group.size >= MANY and min_losses_for_outage(application) >= MANY // 2:
         severity = "warning"  # the scheduler seldom puts so many on one node
     if are_apart_by_volumes(group, HOSTNAME):
-        message, severity = f"only their present volumes keep {group.text} on different nodes", "note"
+        message, severity = f"only their current volumes keep {group.text} on different nodes", "note"
     evidence = [*dict.fromkeys(f"it has a {r.text}" for r in rules)] or ["no rule selects its own pods"]
     evidence += [f"no node has the label {r.key} of its {r.kind}" for r in group.rules if r not in rules]
     rule, fix = _node_fix(group)
-    how_many = "several" if is_required else group.all_word
-    harmless = "with one copy of the data, the loss of any member stops writes to part of it"
+    how_many = "several pods" if is_required else group.all_word
+    harmless = "with replication factor 1, losing any pod stops writes to part of the data"
     if application.are_separate_servers:
-        harmless = f"{separate_servers(application)}: the loss of any node stops writes to those on it"
+        harmless = f"{separate_servers(application)}: losing any node stops writes to those on it"
     has_data = any(not m.arbiter for m in application.members if m.name in group.members)
     voter = third_voter(group.first.peers, application) if has_data else ()
     setup = (*voter, *_as_in_one_zone(group), *_without_idle_terms(group, rules))
-    loss = DomainLoss(node_crash(), f"with {how_many} on one node, its loss", rule, harmless, setup)
+    loss = DomainLoss(node_crash(), f"with {how_many} on one node, losing that node", rule, harmless, setup)
     is_worth_a_note = _needs_every_member(group) or (application.are_separate_servers and not rules)
     return group.first.finding(
         f"spec.template.spec.{ANTI_AFFINITY}",
@@ -182,7 +183,9 @@ def _shared_node(group: MemberGroup) -> Finding:
 
 
 def _needs_every_member(group: MemberGroup) -> bool:
-    """Whether software that can keep copies is set to keep one. Users often ask for more, per topic or collection."""
+    """Whether software that can replicate has replication factor 1. Clients often set a higher one per topic or
+    collection.
+    """
     return group.application.can_take_over and group.application.rules.copies == 1
 
 
@@ -211,34 +214,36 @@ def _without_idle_terms(group: MemberGroup, effective: list[SpreadRule]) -> Iter
 
 
 def _node_fix(group: MemberGroup) -> tuple[tuple[Edit, ...], Fix]:
-    """Return (the rule to play, the fix). For a cluster the fix has the rule only if each member finds a node with it."""
+    """Return (the rule to simulate, the fix). For a cluster the fix has the rule only if each member finds a node with it."""
     scope, rule = group.first.scope, group.with_anti_affinity(HOSTNAME)
     needed = group.size + (group.first.kind == "Deployment")  # its rollout starts a further pod
     is_open = not group.are_interchangeable and not any(r.is_required and r.key != HOSTNAME for r in group.rules)
-    zones = ". With several zones, spread over them too" if is_open and _may_have_zones(scope) else ""
+    zones = ". If the cluster has several zones, spread across them too" if is_open and _may_have_zones(scope) else ""
     if not scope.is_live and group.size >= MANY:
         # Without Honor a tainted node counts as an empty one, so that no other gets a second member. With it, cordoned
         # nodes do not count either, and only minDomains keeps the members from gathering on the last one.
-        even = group.with_constraint(HOSTNAME, nodeTaintsPolicy="Honor", minDomains=FEWEST_NODES)
-        caveat = f"members share the nodes evenly; some stay Pending with fewer than {FEWEST_NODES} nodes, or if the emptiest is full or lacks their volume"
-        return even, Fix("add a spread constraint per node", even, risk=caveat + zones)
+        even = group.with_constraint(HOSTNAME, nodeTaintsPolicy="Honor", minDomains=MIN_DOMAINS)
+        caveat = f"the pods are spread evenly; some stay Pending with fewer than {MIN_DOMAINS} nodes, or if the emptiest node is full or cannot attach their volume"
+        return even, Fix("add a topology spread constraint across nodes", even, risk=caveat + zones)
     if not scope.is_live:
         volumes = (
-            ", or if its volume is already bound to another's node or zone" if group.application.has_volumes else ""
+            ", or if its volume is already bound to the node or zone of another pod"
+            if group.application.has_volumes
+            else ""
         )
-        caveat = f"a member stays Pending with fewer than {needed} nodes{volumes}{zones}"
+        caveat = f"a pod stays Pending with fewer than {needed} nodes{volumes}{zones}"
         if group.application.holds_data and not group.application.has_volumes:
-            caveat += ". The change restarts the members, and without volumes each begins empty"
-        return rule, Fix(TITLE_OF_FIX, rule, risk=caveat)
+            caveat += ". The change restarts the pods, and without volumes each starts empty"
+        return rule, Fix(FIX_TITLE, rule, risk=caveat)
     nodes = len(usable_nodes(scope, group.first.pod_spec))
     if not has_nodes(scope) or nodes >= needed:
-        caveat = f"the members restart one by one; from then on one stays Pending while fewer than {needed} nodes can take them"
-        return rule, schedulable_fix(group, HOSTNAME, Fix(TITLE_OF_FIX, rule, risk=caveat + zones))
+        caveat = f"the pods restart one at a time; after that, one stays Pending while fewer than {needed} nodes can run them"
+        return rule, schedulable_fix(group, HOSTNAME, Fix(FIX_TITLE, rule, risk=caveat + zones))
     if scope.was_read(PODS) and (constraint := _even_spread(group, nodes)) is not None:
-        caveat = f"{nodes} nodes are too few for anti-affinity. The members restart one by one; one may wait while a node is away"
-        return constraint, Fix("add a spread constraint per node", constraint, risk=caveat)
-    caveat = f"only {nodes} nodes can take its pods: with the rule a member would stay Pending"
-    return rule, Fix(f"provide {needed} nodes, then {TITLE_OF_FIX}", risk=caveat)
+        caveat = f"{nodes} nodes are too few for anti-affinity. The pods restart one at a time; one may stay Pending while a node is down"
+        return constraint, Fix("add a topology spread constraint across nodes", constraint, risk=caveat)
+    caveat = f"only {nodes} nodes can run its pods: with the rule, one would stay Pending"
+    return rule, Fix(f"provide {needed} nodes, then {FIX_TITLE}", risk=caveat)
 
 
 def _even_spread(group: MemberGroup, nodes: int) -> tuple[Edit, ...] | None:
@@ -254,26 +259,27 @@ def _even_spread(group: MemberGroup, nodes: int) -> tuple[Edit, ...] | None:
 
 # zones-missing
 
-ADD_CONSTRAINT = "add a spread constraint over zones"
+ADD_CONSTRAINT = "add a topology spread constraint across zones"
 
 
 @check(
     "zones-missing",
-    "Members may share a zone",
+    "Pods can share a zone",
     severity="warning",
-    sources=("r3",),
-    reads="pod anti-affinity, topology spread constraints, node affinity, storage classes; the zones of nodes and volumes",
-    proof="the drill zone-loss, with the worst placement that the rules allow",
-    fix="a spread constraint over zones",
-    silent="clusters of one zone, or of too few for a majority to survive; a set for each zone; members without data; while "
-    "spread-missing is reported; manifests that name no zone, unless the software needs a majority",
+    reads="pod anti-affinity, topology spread constraints, node affinity, StorageClasses; the zones of nodes and volumes",
+    proof="simulates the drill zone-loss with the worst placement that the rules allow",
+    fix="add a topology spread constraint across zones",
+    not_reported="too few zones to keep quorum; one StatefulSet per zone; pods without data; workloads with a "
+    "spread-missing finding; manifests that name no zone, unless the software needs a majority",
+    reference="concepts/scheduling-eviction/topology-spread-constraints/",
     needs=(SETS, NODES),
 )
 def zones_missing(scope: Scope) -> Iterator[Finding]:
-    """No required rule spreads the members over zones, or a rule ties them all to one, so the loss of that zone takes
-    too many.
+    """No required rule spreads the pods across zones, or a rule pins them all to one, so a zone outage takes down too
+    many.
 
-    Manifests do not show whether the cluster has zones. If they name none, only groups that need a majority get a note.
+    Manifests do not show whether the cluster has zones. If they name none, only software with majority quorum gets a
+    note.
     """
     if scope.is_live and len(domains_of(scope.list(NODES), ZONE)) < 2:
         return
@@ -308,21 +314,21 @@ def _tied(group: MemberGroup, zone: str) -> Finding | None:
     if name := next((name_of(c.new) for c in untied if c.new["kind"] == "StorageClass"), ""):
         field, cause = "spec.volumeClaimTemplates", f"StorageClass {name}"
         fix = Fix(
-            "use a storage class for all zones, and spread the members over them",
-            risk=f"volumes that exist stay in {zone}: rebuild one member at a time from its peers",
+            "use a StorageClass for all zones, and spread the pods across them",
+            risk=f"existing volumes stay in {zone}: rebuild one member at a time from its peers",
             immutable=field,
         )
     else:
         by_selector = any(map(is_zone, group.first.pod_spec.get("nodeSelector") or ()))
         field = f"spec.template.spec.{'nodeSelector' if by_selector else 'affinity.nodeAffinity'}"
         cause = "its nodeSelector" if by_selector else "node affinity"
-        fix = _zone_fix(group, "allow all zones, and spread the members over them", rule)
+        fix = _zone_fix(group, "allow all zones, and spread the pods across them", rule)
     return group.first.finding(
         field,
-        f"{cause} ties {group.text} to zone {zone}",
+        f"{cause} pins {group.text} to zone {zone}",
         f"{cause} allows only {zone}",
         who_must_serve(group.application),
-        simulation=DomainLoss("zone-loss", "the loss of that zone", rule),
+        simulation=DomainLoss("zone-loss", "losing that zone", rule),
         fix=fix,
     )
 
@@ -337,31 +343,31 @@ def _not_spread(group: MemberGroup) -> Finding | None:
         return None
     rules = [r for r in group.rules if is_zone(r.key)]
     is_required = any(r.is_required for r in rules)
-    message = f"nothing spreads {group.text} over zones"
+    message = f"no rule spreads {group.text} across zones"
     severity: Severity = "warning"
     if is_required:
-        message = f"its rules let most of {group.text} share a zone"
+        message = f"the placement rules let most of {group.text} share a zone"
     elif rules:
-        message, severity = f"spreading {group.text} over zones is only preferred", "note"
+        message, severity = f"spreading {group.text} across zones is only preferred", "note"
     elif not scope.is_live and not scope.cached(f"{scope.namespace} names zones", lambda: _names_zones(scope)):
         if application.rules.votes < 2:
             return None
-        message, severity = f"if the cluster has zones, nothing spreads {group.text} over them", "note"
+        message, severity = f"if the cluster has zones, no rule spreads {group.text} across them", "note"
     if not _can_survive(group, ()):
         return None
     if (bound := bound_domains(group, ZONE)) is not None:
         if crowded_domain(application, bound) is not None:
             return None  # no rule moves a volume: members-together-now says what does
-        message, severity = f"only their present volumes keep {group.text} spread over zones", "note"
+        message, severity = f"only their current volumes keep {group.text} spread across zones", "note"
     rule = group.with_constraint(ZONE)
-    evidence = [*dict.fromkeys(f"it has a {r.text}" for r in rules)] or ["no rule over zones selects its own pods"]
+    evidence = [*dict.fromkeys(f"it has a {r.text}" for r in rules)] or ["no rule across zones selects its own pods"]
     return group.first.finding(
         f"spec.template.spec.{CONSTRAINTS}",
         message,
         *evidence,
         who_must_serve(application),
         simulation=DomainLoss(
-            "zone-loss", f"with {'most' if is_required else group.all_word} in one zone, its loss", rule
+            "zone-loss", f"with {'most pods' if is_required else group.all_word} in one zone, losing that zone", rule
         ),
         fix=_zone_fix(group, ADD_CONSTRAINT, rule),
         severity=severity,
@@ -394,11 +400,11 @@ def _can_survive(group: MemberGroup, changes: tuple[Edit, ...]) -> bool:
 
 def _zone_fix(group: MemberGroup, title: str, rule: tuple[Edit, ...]) -> Fix:
     if not group.first.scope.is_live:
-        volumes = ", or if its volume is already in another member's zone" if group.application.has_volumes else ""
+        volumes = ", or if its volume is already in the zone of another pod" if group.application.has_volumes else ""
         return Fix(
-            title, rule, risk=f"a member stays Pending if nodes lack the label {ZONE}, if its zone is full{volumes}"
+            title, rule, risk=f"a pod stays Pending if nodes lack the label {ZONE}, if its zone is full{volumes}"
         )
-    caveat = "the members restart one by one; from then on one stays Pending while its zone is full or away"
+    caveat = "the pods restart one at a time; after that, one stays Pending while its zone is full or down"
     return schedulable_fix(group, ZONE, Fix(title, rule, risk=caveat))
 
 
@@ -407,19 +413,21 @@ def _zone_fix(group: MemberGroup, title: str, rule: tuple[Edit, ...]) -> Fix:
 
 @check(
     "spread-selects-nothing",
-    "A rule of placement selects no pod",
+    "Anti-affinity or spread constraint selects no pods",
     severity="warning",
-    sources=("a10",),
-    reads="the selectors of pod anti-affinity and of topology spread constraints; the labels of the pods in the namespace",
-    proof="the simulated scheduler, when only one node has room",
-    fix="the selector of the workload's own pods",
-    silent="one member; a rule that selects other pods, or names another application; another rule does the same work",
+    reads="the labelSelectors of pod anti-affinity and topology spread constraints; the labels of the pods in the "
+    "namespace",
+    proof="runs the simulated scheduler with only one schedulable node",
+    fix="set the labelSelector to the workload's own pod labels",
+    not_reported="a single replica; a rule that selects other pods or names another application; another rule has the "
+    "same effect",
+    reference="concepts/scheduling-eviction/topology-spread-constraints/",
 )
 def spread_selects_nothing(scope: Scope) -> Iterator[Finding]:
-    """The selector of a rule that should keep the members apart matches no pod, mostly because a label is misspelt or
-    was renamed.
+    """The labelSelector of a rule that should keep the pods apart matches no pods, usually because of a typo or a
+    renamed label.
 
-    The API server accepts such a rule, and the scheduler finds it satisfied on every node.
+    The API server accepts the rule, and the scheduler finds it satisfied on every node.
     """
     for group in member_groups(scope):
         for workload in group.workloads:
@@ -429,14 +437,14 @@ def spread_selects_nothing(scope: Scope) -> Iterator[Finding]:
 def _idle_rule(group: MemberGroup, workload: AuditedWorkload, rule: SpreadRule) -> Finding:
     corrected = {**rule.term, "labelSelector": group.common_selector() or workload.spec["selector"]}
     before, after = (
-        tuple(p for w in group.workloads for p in bare_pods(w, _as_required(rule, term)))
+        tuple(p for w in group.workloads for p in minimal_pods(w, _as_required(rule, term)))
         for term in (rule.term, corrected)
     )
     requested = _selector_text(rule.term.get("labelSelector"))
     labels = ",".join(f"{k}={v}" for k, v in workload.pod_labels.items())
     return workload.finding(
         f"{rule.field}.labelSelector",
-        f"its {rule.kind} over {domain_word(rule.key)}s selects no pod",
+        f"the labelSelector of its {rule.kind} across {domain_word(rule.key)}s matches no pods",
         f"the rule selects {requested}" if requested else "the rule has no labelSelector",
         f"its pods have {labels}",
         simulation=partial(_schedule_on_one_node, rule, before, after),
@@ -452,7 +460,7 @@ def _selector_text(selector: Obj | None) -> str:
 
 
 def _as_required(rule: SpreadRule, term: Obj) -> Obj:
-    """Return a pod spec with only this rule. The scheduler may pass over a preferred one, so that would show nothing."""
+    """Return a pod spec with only this rule. The scheduler may ignore a preferred one, so that would show nothing."""
     term = {k: v for k, v in term.items() if k not in ("namespaces", "nodeTaintsPolicy")}
     if rule.is_constraint:
         return {CONSTRAINTS: [{**term, "whenUnsatisfiable": "DoNotSchedule"}]}
@@ -460,10 +468,10 @@ def _as_required(rule: SpreadRule, term: Obj) -> Obj:
 
 
 def _selector_fix(group: MemberGroup, rule: SpreadRule, change: Edit) -> Fix:
-    title, scope, word = "let the rule select its own pods", group.first.scope, domain_word(rule.key)
+    title, scope, word = "set the labelSelector to its own pod labels", group.first.scope, domain_word(rule.key)
     if not rule.is_required:
-        return Fix(title, (change,), risk="the members restart one by one, and the rule remains a preference")
-    caveat = f"the rule then takes effect: a member stays Pending with too few {word}s, or if its volume is bound to another's"
+        return Fix(title, (change,), risk="the pods restart one at a time, and the rule is still only preferred")
+    caveat = f"the rule then takes effect: a pod stays Pending with too few {word}s, or if its volume is bound to the {word} of another pod"
     fix = Fix(title, (change,), risk=caveat)
     return schedulable_fix(group, rule.key, fix) if scope.is_live else fix
 
@@ -472,13 +480,13 @@ def _schedule_on_one_node(
     rule: SpreadRule, pods: tuple[Obj, ...], fixed_pods: tuple[Obj, ...], trial: Trial
 ) -> Simulated:
     """Of two nodes in different domains one is cordoned. A rule that works keeps some of the pods from the other."""
-    nodes = [bare_node(name, {rule.key: name}, cordoned=name == "node-1") for name in ("node-0", "node-1")]
+    nodes = [empty_node(name, {rule.key: name}, cordoned=name == "node-1") for name in ("node-0", "node-1")]
     before, after = (len(p) - len(left_pending(trial.simulator, nodes, p)) for p in (pods, fixed_pods))
     if after >= before:
-        return refuted("the scheduler places the members in the same way with the right selector")
-    even = "" if rule.is_required else "even if it is required, "
+        return refuted("the right selector does not change the placement")
+    even = "" if rule.is_required else "even as a required rule, "
     return Simulated(
-        f"{even}the scheduler puts all {before} members on one node; with the right selector, only {after}",
+        f"{even}the scheduler puts all {before} pods on one node; with the right selector, only {after}",
         "scheduling",
         f"{before} on one node",
         f"{after} on one node",
@@ -494,19 +502,19 @@ AUTOSCALER_KEYS = ("karpenter.sh/", "cluster-autoscaler.kubernetes.io/")
 
 @check(
     "spread-impossible",
-    "A required rule leaves members without a node",
+    "Required placement rule cannot be satisfied",
     severity="error",
-    sources=("a10",),
     reads="required pod anti-affinity and topology spread constraints; the labels and taints of the nodes",
-    proof="the simulated scheduler, on empty copies of the nodes",
-    fix="more nodes or zones, or a spread constraint with a maxSkew that they allow",
-    silent="nodes that are only cordoned or not ready; if an autoscaler can add nodes, it is a warning",
+    proof="runs the simulated scheduler on empty copies of the nodes. A warning if an autoscaler can add nodes",
+    fix="add nodes or zones, or use a topology spread constraint with a larger maxSkew",
+    not_reported="nodes that are only cordoned or not ready",
+    reference="concepts/scheduling-eviction/topology-spread-constraints/",
     needs=(SETS, NODES),
 )
 def spread_impossible(scope: Scope) -> Iterator[Finding]:
-    """A required rule needs more nodes or zones than the members may use, so some of them stay Pending for good.
+    """A required rule needs more nodes or zones than the pods can use, so some pods stay Pending.
 
-    Manifests show it only if they name the nodes or zones themselves.
+    Manifests show this only if they list the nodes or zones.
     """
     if scope.is_live and not has_nodes(scope):
         return
@@ -526,24 +534,24 @@ def _without_room(workload: AuditedWorkload, members: Sequence[AuditedWorkload],
     else:
         limits = [allowed_values(w.pod_spec, rule.key) for w in members]
         values = sorted({v for limit in limits for v in limit or ()}) if all(limits) else []
-        nodes = [bare_node(f"node-{i}", {rule.key: value}) for i, value in enumerate(values)]
+        nodes = [empty_node(f"node-{i}", {rule.key: value}) for i, value in enumerate(values)]
     room = _room(workload, rule, nodes)
     if not nodes or room is None or room >= size:
         return None
     domains = len(domains_of(nodes, rule.key))
-    message = f"its {rule.kind} has room for {room} of {size} members in the {_count(domains, word)} that they may use"
+    message = f"its {rule.kind} allows only {room} of {size} pods in the {_count(domains, word)} available"
     if not domains:
-        message = f"its {rule.kind} needs the label {rule.key}, which none of its nodes has"
+        message = f"its {rule.kind} needs the node label {rule.key}, which no eligible node has"
     autoscaler = (
         _autoscaler(scope) if rule.key == HOSTNAME and allowed_values(workload.pod_spec, HOSTNAME) is None else ""
     )
     evidence = [
         f"it has a {rule.text}",
-        f"its pods may use {join_words(sorted(domains_of(nodes, rule.key))) or 'none'}",
+        f"its pods can use {join_words(sorted(domains_of(nodes, rule.key))) or 'none'}",
     ]
     fix = _room_fix(members, rule, domains, size)
     specs = [c.new["spec"]["template"]["spec"] for c in fix.edits]
-    play = partial(
+    simulate = partial(
         _schedule_on_empty_nodes,
         tuple(_copies(scope, members)) if scope.is_live else tuple(nodes),
         _pods(members, [w.pod_spec for w in members], rule.key),
@@ -554,7 +562,7 @@ def _without_room(workload: AuditedWorkload, members: Sequence[AuditedWorkload],
         message,
         *evidence,
         *([f"{autoscaler} may add nodes"] if autoscaler else ()),
-        simulation=play,
+        simulation=simulate,
         fix=fix,
         severity="warning" if autoscaler else "error",
     )
@@ -594,25 +602,26 @@ def _autoscaler(scope: Scope) -> str:
 def _room_fix(members: Sequence[AuditedWorkload], rule: SpreadRule, domains: int, size: int) -> Fix:
     word, is_live = domain_word(rule.key), members[0].scope.is_live
     if not domains:
-        return Fix(f"give the nodes the label {rule.key}, or correct the topologyKey", (get("nodes", L=rule.key),))
+        return Fix(f"label the nodes with {rule.key}, or correct the topologyKey", (get("nodes", L=rule.key),))
     needed, most = ceil(size / rule.max_skew), ceil(size / domains)
     relaxed = tuple(_relaxed(w, rule, most) for w in members)
     if domains == 1:
         return Fix(
-            f"let the members use {needed} {word}s", risk=f"without the rule they would all fail with their one {word}"
+            f"make {needed} {word}s available to the pods",
+            risk=f"without the rule, losing their one {word} would take down all of them",
         )
     if is_live and (not members[0].scope.was_read(PODS) or isinstance(rolled_out(members, relaxed), str)):
         # Anti-affinity works both ways, so a change of the template does not free the nodes of pods that still run.
         return Fix(
-            f"let the members use {needed} {word}s",
-            risk="a looser rule does not help while the members run: their own rule, or their volumes, keep the next one away",
+            f"make {needed} {word}s available to the pods",
+            risk="relaxing the rule does not help while the pods run: their own rule, or their volumes, still block the next pod",
         )
-    caveat = f"{most} members then fail with one {word}; {needed} {word}s would be safer"
+    caveat = f"losing one {word} then takes down {most} pods; {needed} {word}s would be safer"
     if is_live and members[0].kind == "StatefulSet":
         caveat += ". Then delete the Pending pod: it keeps the old rule"
     elif not rule.is_constraint:
-        caveat += ". Members that already run keep the next one away until they restart"
-    return Fix(f"use a spread constraint with maxSkew {most}", relaxed, risk=caveat)
+        caveat += ". Running pods block the next one until they restart"
+    return Fix(f"use a topology spread constraint with maxSkew: {most}", relaxed, risk=caveat)
 
 
 def _relaxed(workload: AuditedWorkload, rule: SpreadRule, max_skew: int) -> Edit:
@@ -646,7 +655,7 @@ def _pods(members: Sequence[AuditedWorkload], specs: Sequence[Obj], key: str) ->
                 CONSTRAINTS: [r.term for r in rules if r.is_constraint],
                 "affinity": {"podAntiAffinity": {REQUIRED: terms}},
             }
-        pods += bare_pods(workload, own)
+        pods += minimal_pods(workload, own)
     return tuple(pods)
 
 
@@ -656,9 +665,9 @@ def _schedule_on_empty_nodes(
     """The scheduler places the pods on empty nodes. `fixed_pods`: the pods with the fix; none if it changes no object."""
     pending = left_pending(trial.simulator, nodes, pods)
     if not pending:
-        return refuted("the scheduler finds a node for every member")
+        return refuted("the scheduler finds a node for every pod")
     still = left_pending(trial.simulator, nodes, fixed_pods) if fixed_pods else None
-    who = f"{join_words(pending) if len(pending) < 3 else len(pending)} {verb(pending, 'stays')}"
+    who = f"{join_words(pending) if len(pending) < 3 else f'{len(pending)} pods'} {verb(pending, 'stays')}"
     return Simulated(
         f"{who} Pending, even on empty nodes",
         "scheduling",

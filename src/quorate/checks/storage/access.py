@@ -1,4 +1,4 @@
-"""The check of who may delete PVCs."""
+"""The check of which CronJobs can delete PVCs."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
@@ -99,21 +99,22 @@ class Claim:
 
 @check(
     "claims-unprotected",
-    "A script may delete the claims",
+    "CronJob can delete PVCs",
     severity="note",
-    sources=("a17", "a20"),
-    reads="CronJobs, their service accounts, roles and bindings; ValidatingAdmissionPolicies",
-    proof="an access review and a deletion in the simulated API server, without and with the policy",
-    fix="a ValidatingAdmissionPolicy (from Kubernetes 1.30): the script deletes claims with the labels of the workload only after a person has released them",
-    silent="people, operators and CSI drivers; CronJobs with an administrator's role whose commands delete no claims; a policy refuses it",
+    reads="CronJobs with their service accounts, roles and bindings; ValidatingAdmissionPolicies",
+    proof="runs a SubjectAccessReview and a deletion in the simulated API server, without and with the policy",
+    fix="add a ValidatingAdmissionPolicy (Kubernetes 1.30 or later) that lets the CronJob delete only PVCs labeled "
+    "for deletion",
+    not_reported="users, operators and CSI drivers; CronJobs with an admin role whose commands delete no PVCs; a "
+    "policy already denies it",
+    reference="reference/access-authn-authz/validating-admission-policy/",
     needs=(SETS, CRON_JOBS),
 )
 def claims_unprotected(scope: Scope) -> Iterator[Finding]:
-    """A CronJob may delete the claims of a stateful workload, and nothing would stop a script that picks the wrong
-    ones.
+    """A CronJob is allowed to delete the PVCs of a stateful workload, and nothing stops its script from picking the
+    wrong ones.
 
-    A claim that a pod uses stays until that pod goes. So the loss shows only with the next restart, long after the
-    script has run.
+    A PVC in use is removed only when its pod is, so the loss shows at the next restart, long after the script ran.
     """
     jobs = scope.evidence.objects.list(CRON_JOBS)
     claims = [claim for w in scope.workloads if (claim := _claim_of(w)) is not None] if jobs else []
@@ -154,19 +155,19 @@ def _finding(scope: Scope, job: ObjectRef, user: User, claims: Sequence[Claim], 
     present = tuple(without_server_fields(o) for resource in POLICY_RESOURCES for o in scope.list(resource))
     evidence = [f"it runs as service account {account}, which has {grant}"]
     if scope.is_live and not all(map(scope.was_read, POLICY_RESOURCES)):
-        evidence.append("admission policies were not read: one may refuse it already")
+        evidence.append("admission policies were not read: one may already deny it")
     release = kubectl("label", "pvc", "NAME", n=scope.namespace).followed_by(f"{RELEASED}=true")
     fix = Fix(
-        f"add a ValidatingAdmissionPolicy that lets {account} delete these claims only with the label {RELEASED}=true",
+        f"add a ValidatingAdmissionPolicy that lets {account} delete these PVCs only if they have the label {RELEASED}=true",
         tuple(Create.of(obj) for obj in (policy, *bindings)),
-        risk=f"release a claim with: {release}",
+        risk=f"to allow the deletion of a PVC, run: {release}",
     )
     owners = join_words([c.workload.name for c in claims]) if len(claims) <= 3 else f"{len(claims)} workloads"
     where = "" if job.namespace == scope.namespace else f" in {scope.namespace}"
     return Finding(
         subject=job,
         field=f"spec.jobTemplate.spec.template.spec.serviceAccountName{where and f'[{scope.namespace}]'}",
-        message=f"it may delete the claims of {owners}{where}",
+        message=f"this CronJob can delete the PVCs of {owners}{where}",
         evidence=tuple(evidence),
         simulation=Deletion(user, claims[0], grant, present),
         fix=fix,
@@ -185,7 +186,7 @@ def _policy(name: str, user: User) -> Obj:
         "validations": [
             {
                 "expression": f"has({labels}) && '{RELEASED}' in {labels} && {labels}['{RELEASED}'] == 'true'",
-                "message": f"this claim holds data: a person must label it {RELEASED}=true first",
+                "message": f"this PVC holds data: label it {RELEASED}=true before deleting it",
                 "reason": "Forbidden",
             }
         ],
@@ -224,13 +225,13 @@ class Deletion:
         review = {"spec": {"user": self.user.name, "groups": self.user.groups, "resourceAttributes": attributes}}
         status = server.request("POST", "/apis/authorization.k8s.io/v1/subjectaccessreviews", review)[1]["status"]
         if not status["allowed"] or self._delete(server, self.claim) >= 400:
-            return refuted("the deletion is refused", "access-review", "refused")
+            return refuted("the deletion is denied", "access-review", "refused")
         present = set(map(ObjectRef.of, self.policies))
         for obj in (change.new for change in trial.changes if ObjectRef.of(change.new) not in present):
             server.create(obj)
         after, after_release = self._delete(server, self.claim), self._delete(server, released)
         return Simulated(
-            f"an access review allows it, and nothing refuses the deletion of {self.claim.name}",
+            f"RBAC allows it, and no policy denies the deletion of {self.claim.name}",
             "access-review",
             "deleted",
             "refused" if after >= 400 else "deleted",

@@ -54,7 +54,7 @@ from quorate.simulator.nodes.csi.driver import DRIVER
 from quorate.simulator.scheduler.framework import TOO_MANY_VOLUMES
 from quorate.simulator.world import World
 
-# How many more volumes the nodes of a cluster can attach, and the loss of a node as a play.
+# How many more volumes the nodes can attach, and the simulated loss of a node.
 
 CSI_NODES = "csinodes.storage.k8s.io"
 
@@ -150,7 +150,7 @@ class NodeLoss:
             return refuted(f"{self.member} finds another node", "node-crash", "pass", "pass")
         if TOO_MANY_VOLUMES not in scheduler_message(member):
             raise RehearsalError(f"{self.member} finds no node for another reason: {scheduler_message(member)}")
-        text = f"{f'after the loss of {self.node}' if self.node else 'on these nodes'} it stays Pending"
+        text = f"{f'after losing {self.node},' if self.node else 'on these nodes,'} it stays Pending"
         return Simulated(text, "node-crash", "fail", detail=scheduler_message(member))
 
 
@@ -181,19 +181,19 @@ def _create(world: World, name: str, like: Obj, volumes: int) -> None:
 
 @check(
     "volume-limit",
-    "The other nodes cannot attach the volumes of a lost one",
+    "Volume attachment limit blocks rescheduling",
     severity="warning",
-    sources=("a6", "a18"),
-    reads="allocatable.count of the CSINodes, the volumes that the nodes have attached, the nodes that a member may use",
-    proof="the scheduler places the pods of the member's node on copies of the other nodes, with the attachments that they have left",
-    fix="more nodes, or types of nodes that attach more volumes",
-    silent="drivers without a limit; members that no other node may run for another reason, such as a local volume",
+    reads="allocatable.count of the CSINodes, the attached volumes, and the nodes that a pod can use",
+    proof="schedules the pods of the lost node on simulated copies of the other nodes, with their remaining attachments",
+    fix="add nodes, or use a node type with a higher volume limit",
+    not_reported="drivers without a limit; pods that cannot move for another reason, such as a local volume",
+    reference="concepts/storage/storage-limits/",
     needs=(PODS, CLAIMS, VOLUMES, NODES, CSI_NODES),
     live=True,
 )
 def volume_limit(scope: Scope) -> Iterator[Finding]:
-    """A node attaches only so many volumes. If the others are at their limit, the members of a lost node can run
-    nowhere.
+    """A node can attach only a limited number of volumes. If the other nodes are at their limit, the pods of a failed
+    node stay Pending.
     """
     for workload in scope.workloads:
         attachments = Attachments.of(scope)
@@ -203,10 +203,10 @@ def volume_limit(scope: Scope) -> Iterator[Finding]:
             free = sum(count for _, count in loss.nodes)
             yield workload.finding(
                 "spec.template.spec.volumes",
-                f"the {'other ' if loss.node else ''}nodes that may run {loss.member} can attach {plural(free, 'more volume')}",
-                f"{loss.driver} limits the volumes of each node; {sum(len(v) for _, v in loss.pods)} would have to be attached there",
+                f"the {'other ' if loss.node else ''}nodes that can run {loss.member} can attach {plural(free, 'more volume')}",
+                f"{loss.driver} limits the volumes per node; {sum(len(v) for _, v in loss.pods)} would have to be attached there",
                 simulation=loss,
-                fix=replace(MORE_ATTACHMENTS, risk="a cluster autoscaler may add one, but only after the loss"),
+                fix=replace(MORE_ATTACHMENTS, risk="a cluster autoscaler may add one, but only after the failure"),
             )
 
 
@@ -244,21 +244,19 @@ FULL, CRITICAL, DAYS_AHEAD = 0.85, 0.97, 4
 
 @check(
     "volume-full",
-    "A volume has little room left",
+    "Volume is almost full",
     severity="warning",
-    sources=("a21",),
-    reads="the bytes and inodes of the volumes, from the kubelets' /stats/summary or from Prometheus",
-    proof="what the kubelet reports; with Prometheus also the growth over the last day",
-    fix="quorate resize",
-    silent="less than 85% used, unless it is half full and its growth fills it within 4 days; block devices. If it has not grown for a day "
-    "and has 3% left, it is a note. Where nothing is reported: could not tell",
+    reads="used bytes and inodes, from the kubelet's /stats/summary or from Prometheus",
+    proof="observed by the kubelet; with Prometheus also the growth over the last day. A note if it has not grown for "
+    "a day and has 3% free; unknown without statistics",
+    fix="expand the volumes with `quorate resize`",
+    not_reported="less than 85% used, unless it is half full and fills up within 4 days; block volumes",
+    reference="concepts/storage/persistent-volumes/#expanding-persistent-volumes-claims",
     needs=(SETS, PODS, CLAIMS),
     live=True,
 )
 def volume_full(scope: Scope) -> Iterator[Finding]:
-    """A volume has little room left, or will be full within days. Most databases stop accepting writes then, and some
-    do not start again.
-    """
+    """A volume is almost full, or will be within days. Most databases then reject writes, and some do not start again."""
     unknown: dict[str, str] = {}
     for workload in scope.workloads:
         nodes = {c: p["spec"].get("nodeName") for p in workload.pods if phase(p) == "Running" for c in claim_names(p)}
@@ -283,11 +281,11 @@ def _is_full(stats: VolumeStats) -> bool:
 
 def _undecided(scope: Scope, nodes: dict[str, str]) -> Finding:
     node = next(iter(nodes.values()))
-    why = scope.evidence.unread_stats.get(node) or "their driver reports nothing"
+    why = scope.evidence.unread_stats.get(node) or "their CSI driver reports no statistics"
     advice = Fix("", (get().followed_by("--raw", f"/api/v1/nodes/{node}/proxy/stats/summary"),))
     if scope.evidence.kind == "dump" and not scope.evidence.volume_stats:
         why, advice = NOT_IN_DUMP, DUMP_STATS
-    return undecided(scope.namespace, f"the usage of volumes is unknown: {why}", advice)
+    return undecided(scope.namespace, f"volume usage is unknown: {why}", advice)
 
 
 def _full(workload: AuditedWorkload, full: list[tuple[Obj, VolumeStats]]) -> Finding:
@@ -314,31 +312,36 @@ def _outlook(stats: VolumeStats) -> str:
     if stats.growth is None:
         return left
     if stats.growth <= 0:
-        return f"{left}, and no less than a day ago"
+        return f"{left}, no growth in the last day"
     until = human_duration(int(stats.available / stats.growth * DAY))
-    return f"{left}; at {size_text(stats.growth)} a day it is full in {until}"
+    return f"{left}; at {size_text(stats.growth)} per day it is full in {until}"
 
 
 def _expansion_fix(workload: AuditedWorkload, source: ClaimSource, claim: Obj, stats: VolumeStats) -> Fix:
-    """Propose half as much again, or room for a month of growth."""
+    """Propose 50% more, or enough for a month of growth."""
     largest = max(quantity.value(requested_storage(c)) for c in (source.obj, *source.claims))
     size = quantity.value((status_of(claim).get("capacity") or {}).get("storage") or largest)
     storage_class, name = class_of(workload.scope, claim), name_of(claim)
     if stats.capacity > 1.5 * size:
         return Fix(
             f"free space on the disk or share that holds {name}",
-            risk="it is larger than the claim: a larger claim gains nothing",
+            risk="it is larger than the PVC's request, so expanding the PVC does not help",
         )
     if quantity.value(requested_storage(claim)) > size:
-        return Fix(f"see why {name} has not grown yet", (describe("pvc", name, n=workload.namespace),))
+        return Fix(
+            f"check why the expansion of {name} has not finished", (describe("pvc", name, n=workload.namespace),)
+        )
     wanted = f"{ceil(max(1.5 * size, largest, min(stats.used + 30 * (stats.growth or 0), 4 * size)) / 2**30)}Gi"
-    title, caveat = f"enlarge {join_words(names_in(source.claims))} to {wanted}", "a volume never shrinks again"
+    title, caveat = f"expand {join_words(names_in(source.claims))} to {wanted}", "a volume cannot be shrunk again"
     if storage_class is not None and not storage_class.get("allowVolumeExpansion"):
-        return Fix(title, risk=f"class {name_of(storage_class)} has to allow that first; else the data has to move")
+        return Fix(
+            title,
+            risk=f"StorageClass {name_of(storage_class)} needs allowVolumeExpansion first; otherwise the data must be migrated",
+        )
     if workload.operator:
-        return Fix(title, risk=f"an operator writes this workload: change the size in {workload.operator}")
+        return Fix(title, risk=f"an operator manages this workload: change the size in {workload.operator}")
     if source.is_template:
-        caveat += ". If a member is down already, add --claims-only"
+        caveat += ". If a pod is already down, add --claims-only"
         return Fix(title, (resize(workload.ref, [(source.name, wanted)]),), risk=caveat)
     return Fix(title, (expand(claim, wanted),), risk=caveat)
 
@@ -348,20 +351,20 @@ def _expansion_fix(workload: AuditedWorkload, source: ClaimSource, claim: Obj, s
 
 @check(
     "template-differs-from-claims",
-    "The claim template has another size than the claims",
+    "volumeClaimTemplates and PVCs differ in size",
     severity="warning",
-    sources=("a15",),
-    reads="the storage that the claim templates request, and that the claims of the members request",
-    proof="a set whose claim was enlarged gets a further member",
-    fix="quorate resize, which gives the template and the claims one size without restarting a pod",
-    silent="volumes that are larger than their claim's request, as drivers round up; while quorate resize runs; claims of members that are "
-    "scaled away. For a set of an operator, which may enlarge new claims itself, it is a note",
+    reads="the storage requests of the volumeClaimTemplates and of the PVCs",
+    proof="simulates a scale-up after a PVC was expanded. A note if an operator manages the StatefulSet, as it may "
+    "expand new PVCs",
+    fix="run `quorate resize`, which gives the template and the PVCs one size without a restart",
+    not_reported="volumes that the driver rounded up; while `quorate resize` runs; PVCs left over from a scale-down",
+    reference="concepts/workloads/controllers/statefulset/#volume-claim-templates",
     needs=(SETS, CLAIMS),
     live=True,
 )
 def template_differs_from_claims(scope: Scope) -> Iterator[Finding]:
-    """The claims of a set have another size than its claim template. A new member, or one whose claim is replaced, gets
-    the template's.
+    """The PVCs of a StatefulSet differ in size from its volumeClaimTemplate. A new pod, or one whose PVC is replaced,
+    gets the size in the template.
     """
     for workload in scope.stateful_sets:
         sources = [s for s in claim_sources(workload) if s.is_template and _smaller(s)]
@@ -374,12 +377,12 @@ def template_differs_from_claims(scope: Scope) -> Iterator[Finding]:
         is_behind = quantity.compare(size, largest) < 0
         yield workload.finding(
             source.field("resources.requests.storage"),
-            f"claim template {source.name} says {size}, its claims {sizes}",
+            f"volumeClaimTemplate {source.name} requests {size}, but its PVCs request {sizes}",
             *(f"{name_of(c)} requests {requested_storage(c)}" for s in sources for c in s.claims[:5]),
             simulation=partial(_simulate_scale_up, plain_set(workload, source), largest) if is_behind else None,
             proof=NOT_SIMULATED
             if is_behind
-            else Observed(f"a template enlarges no claim that exists, so {small[0]} has less room than it says"),
+            else Observed(f"a template does not expand existing PVCs, so {small[0]} is smaller than the template says"),
             fix=_same_size_fix(workload, sources),
             severity="note" if workload.operator else "warning",
         )
@@ -397,18 +400,18 @@ def _smaller(source: ClaimSource) -> list[Obj]:
 
 def _same_size_fix(workload: AuditedWorkload, sources: list[ClaimSource]) -> Fix:
     sizes = [(s.name, _largest(s)) for s in sources]
-    title = f"give the template and all claims {join_words(dict.fromkeys(size for _, size in sizes))}"
+    title = f"resize the template and all PVCs to {join_words(dict.fromkeys(size for _, size in sizes))}"
     if workload.operator:
-        return Fix(title, risk=f"an operator writes this set: change the size in {workload.operator}")
+        return Fix(title, risk=f"an operator manages this StatefulSet: change the size in {workload.operator}")
     growing = [c for s in sources for c in _smaller(s) if c is not s.obj]
     classes = (c for claim in growing if (c := class_of(workload.scope, claim)) is not None)
     if fixed := next((c for c in classes if not c.get("allowVolumeExpansion")), None):
-        return Fix(title, risk=f"class {name_of(fixed)} does not allow the smaller claims to grow")
-    grows = f"{join_words(names_in(growing))} would grow, and can never shrink again. " if growing else ""
+        return Fix(title, risk=f"StorageClass {name_of(fixed)} does not allow volume expansion")
+    grows = f"{join_words(names_in(growing))} would be expanded and cannot be shrunk again. " if growing else ""
     return Fix(
         title,
         (resize(workload.ref, sizes),),
-        risk=f"{grows}Its manifest needs the same size afterwards",
+        risk=f"{grows}Set the same size in the manifest afterwards",
         immutable="spec.volumeClaimTemplates",
     )
 
@@ -428,5 +431,5 @@ def _simulate_scale_up(stateful_set: Obj, largest: str, trial: Trial) -> Simulat
     waiting_pod(world, 2)
     size = requested_storage(client.get(CLAIMS, NAMESPACE, claim_name("data", name, 1)))
     if quantity.compare(size, largest) >= 0:
-        return refuted(f"a further member gets {size}, too", "scale-up", size, size)
-    return Simulated(f"a further member gets {size} beside one with {largest}", "scale-up", size)
+        return refuted(f"a new pod also gets {size}", "scale-up", size, size)
+    return Simulated(f"a new pod gets {size}, while an existing one has {largest}", "scale-up", size)

@@ -241,13 +241,13 @@ _FOLDERS = lazy_regex(r"local-path|hostpath|openebs\.io/local$|(?:^|[-./])(?:nfs
 
 
 def is_zonal(storage_class: Obj) -> bool:
-    """Whether its provisioner and its parameters tell that each volume belongs to one zone."""
+    """Whether its provisioner and its parameters show that each volume belongs to one zone."""
     values = (storage_class.get("parameters") or {}).values()
     return storage_class.get("provisioner") in ZONAL and not any(IN_SEVERAL_ZONES.search(str(v)) for v in values)
 
 
 def needs_no_attachment(scope: Scope, claim: Obj) -> bool:
-    """Whether its provisioner, or else the name of its class, tells of a disk that pins its pods to a node, or of a file share."""
+    """Whether its provisioner, or else the name of its class, indicates a node-local disk or a file share."""
     name = str((class_of(scope, claim) or {}).get("provisioner") or storage_class_name(claim))
     return name == NO_PROVISIONER or is_on_nodes(name) or _FOLDERS.search(name) is not None
 

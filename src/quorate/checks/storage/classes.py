@@ -7,7 +7,7 @@ from functools import partial
 
 from quorate.checks import mistakes
 from quorate.checks.check import check
-from quorate.checks.mistakes import EXPANDABLE, is_made_by_hand
+from quorate.checks.mistakes import EXPANDABLE, is_statically_provisioned
 from quorate.checks.placement.rules import REQUIRED, domains_of, label_of, usable_nodes, zones_of_class
 from quorate.checks.resources import CLAIMS, CLASSES, NODES, SETS, VOLUMES
 from quorate.checks.scope import AuditedWorkload, Scope, diagnose_command
@@ -68,19 +68,19 @@ PROVISIONING_TIME = 5 * MINUTE
 
 @check(
     "storage-class-missing",
-    "The storage class, or its driver, does not exist",
+    "StorageClass or CSI driver does not exist",
     severity="error",
-    sources=("a1", "p1"),
-    reads="the claim templates and claims, the storage classes, volumes made by hand, CSIDrivers and CSINodes",
-    proof="a first start with the classes of the cluster",
-    fix="create the class or install its driver; or name a class that exists",
-    silent="manifests, as the class may be in the cluster; a claim of a WaitForFirstConsumer class that has no pod yet; a name that only "
-    "pairs claims with volumes made by hand. While all members have their volumes it is a warning",
+    reads="volumeClaimTemplates and PVCs, StorageClasses, statically provisioned volumes, CSIDrivers and CSINodes",
+    proof="simulates a first start with the cluster's StorageClasses. A warning while all PVCs are bound",
+    fix="create the StorageClass or install its driver, or use an existing class",
+    not_reported="manifests, as the class may exist in the cluster; a WaitForFirstConsumer PVC without a pod; a class "
+    "name that only matches statically provisioned volumes",
+    reference="concepts/storage/storage-classes/",
     needs=(SETS, CLAIMS, CLASSES),
     live=True,
 )
 def storage_class_missing(scope: Scope) -> Iterator[Finding]:
-    """Claims name a storage class that does not exist, or whose driver is not installed. They never get a volume."""
+    """PVCs name a StorageClass that does not exist, or whose CSI driver is not installed. They stay Pending."""
     for workload in scope.workloads:
         findings = (_no_class(workload, s) or _no_driver(workload, s) for s in claim_sources(workload))
         if finding := next(filter(None, findings), None):
@@ -92,19 +92,21 @@ def _no_class(workload: AuditedWorkload, source: ClaimSource) -> Finding | None:
     found = mistakes.storage_class_missing(scope, source.obj, source.claims)
     if found is None or (source.is_bound and not source.is_template):
         return None
-    is_bound_by_hand = any(
+    is_statically_bound = any(
         c["spec"].get("volumeName") and not annotation(c, STORAGE_PROVISIONER) for c in source.claims
     )
     if scope.was_read(VOLUMES):
-        is_bound_by_hand = any(storage_class_name(v) == name and is_made_by_hand(v) for v in scope.list(VOLUMES))
-    if is_bound_by_hand:
+        is_statically_bound = any(
+            storage_class_name(v) == name and is_statically_provisioned(v) for v in scope.list(VOLUMES)
+        )
+    if is_statically_bound:
         return None
     known, (meant, fix) = names_in(scope.list(CLASSES)), found
     classes = tuple(map(simulated_class, scope.list(CLASSES)))
     return workload.finding(
         source.field("storageClassName"),
-        f"storage class {name} does not exist{f' (is {meant} meant?)' if meant else ''}",
-        f"the cluster has {join_words(known) or 'no storage class'}",
+        f"StorageClass {name} does not exist{f' (did you mean {meant}?)' if meant else ''}",
+        f"the cluster has {join_words(known) or 'no StorageClass'}",
         _state(source),
         subject=ObjectRef.of(source.holder),
         simulation=partial(simulate_never_bound, plain_set(workload, source), classes, (*classes, new_class(name))),
@@ -127,7 +129,7 @@ def _no_driver(workload: AuditedWorkload, source: ClaimSource) -> Finding | None
     stateful_set = plain_set(workload, ClaimSource(claim, claim, (claim,), 1))
     return workload.finding(
         source.field("storageClassName"),
-        f"the driver {driver} of storage class {name} is not installed",
+        f"the CSI driver {driver} of StorageClass {name} is not installed",
         f"no CSIDriver and no CSINode has {driver}",
         _state(source),
         subject=ObjectRef.of(source.holder),
@@ -137,7 +139,7 @@ def _no_driver(workload: AuditedWorkload, source: ClaimSource) -> Finding | None
             (simulated_class(storage_class, provisioner=driver),),
             (simulated_class(storage_class),),
         ),
-        fix=Fix(f"install the CSI driver {driver}: the claims then get their volumes", (get("csidrivers"),)),
+        fix=Fix(f"install the CSI driver {driver}", (get("csidrivers"),)),
     )
 
 
@@ -150,11 +152,7 @@ def _waits_for_provisioner(scope: Scope, claim: Obj) -> bool:
 
 def _state(source: ClaimSource) -> str:
     waiting = names_in(c for c in source.claims if not c["spec"].get("volumeName"))
-    return (
-        f"without a volume: {join_words(waiting)}"
-        if waiting
-        else "no claim waits now, but that of the next member will"
-    )
+    return f"unbound: {join_words(waiting)}" if waiting else "no PVC is Pending now, but the next one will be"
 
 
 def _commands(workload: AuditedWorkload, source: ClaimSource) -> tuple[Command, ...]:
@@ -170,27 +168,27 @@ FIELD = f"metadata.annotations[{DEFAULT_CLASS}]"
 
 @check(
     "storage-class-unset",
-    "Claims get whichever storage class is the default",
+    "PVCs do not set storageClassName",
     severity="error",
-    sources=("a22",),
-    reads="claim templates and claims without storageClassName; the default classes of the cluster",
-    proof="without a default class, a first start with the classes of the cluster; else the objects",
-    fix="name the class; have exactly one default",
-    silent="manifests, which leave the class to their users; a cluster with only one class; volumes made by hand. "
-    "With one default it is one note for all workloads, with several a warning",
+    reads="volumeClaimTemplates and PVCs without storageClassName; the cluster's default StorageClasses",
+    proof="without a default, simulates a first start. With one default it is one note for all workloads, with "
+    "several a warning",
+    fix="set storageClassName; keep exactly one default StorageClass",
+    not_reported="manifests; a cluster with only one StorageClass; statically provisioned volumes",
+    reference="concepts/storage/storage-classes/#default-storageclass",
     needs=(SETS, CLAIMS, CLASSES),
     live=True,
 )
 def storage_class_unset(scope: Scope) -> Iterator[Finding]:
-    """Claims name no storage class, so they get whichever is the default on the day on which they are created. Without
-    one they get no volume.
+    """PVCs without storageClassName get whichever StorageClass is the default when they are created. Without a default
+    they stay Pending.
     """
     unset = [(w, s) for w in scope.workloads if (s := next(filter(_is_unset, claim_sources(w)), None)) is not None]
     default = default_class(scope.list(CLASSES))
     if default is None:
         for workload, source in unset:
             fix = mistakes.storage_class_unset(scope, source.obj, source.claims)
-            if fix is not None and not _has_volumes_made_by_hand(scope, source):
+            if fix is not None and not _has_static_volumes(scope, source):
                 yield _no_default(workload, source, fix)
     elif unset and len(scope.list(CLASSES)) > 1:
         others = [c for c in scope.list(CLASSES) if is_default(c) and c is not default]
@@ -204,7 +202,7 @@ def _is_unset(source: ClaimSource) -> bool:
     return not has_class(source.obj) and not source.obj["spec"].get("volumeName")
 
 
-def _has_volumes_made_by_hand(scope: Scope, source: ClaimSource) -> bool:
+def _has_static_volumes(scope: Scope, source: ClaimSource) -> bool:
     is_free = (not storage_class_name(v) and not v["spec"].get("claimRef") for v in scope.list(VOLUMES))
     return any(c["spec"].get("volumeName") and not storage_class_name(c) for c in source.claims) or any(is_free)
 
@@ -214,9 +212,9 @@ def _no_default(workload: AuditedWorkload, source: ClaimSource, fix: Fix) -> Fin
     known = names_in(classes)
     return workload.finding(
         source.field("storageClassName"),
-        "it names no storage class, and the cluster has no default",
+        "storageClassName is not set, and the cluster has no default StorageClass",
         f"{source.name} has no storageClassName",
-        f"the cluster has {join_words(known) or 'no storage class'}",
+        f"the cluster has {join_words(known) or 'no StorageClass'}",
         subject=ObjectRef.of(source.holder),
         simulation=partial(
             simulate_never_bound, plain_set(workload, source), classes, (new_class("default", as_default=True),)
@@ -237,14 +235,16 @@ def _several_defaults(default: Obj, others: list[Obj], sources: list[tuple[str, 
     return Finding(
         subject=ObjectRef.of(default),
         field=FIELD,
-        message=f"it is marked as the default, and so is {join_words(names_in(others))}",
+        message=f"this StorageClass is marked as the default, and so is {join_words(names_in(others))}",
         evidence=(
             *_evidence(name, sources),
-            "before Kubernetes 1.26 the API server refuses claims without a class instead",
+            "before Kubernetes 1.26 the API server rejects PVCs without a class instead",
         ),
-        proof=Observed(f"new claims without a class get {name}, the newest of them"),
+        proof=Observed(f"new PVCs without a class get {name}, the newest default"),
         fix=Fix(
-            "leave one default", tuple(unmark), risk=f"that keeps {name}, which new claims get now; no volume changes"
+            "keep only one default StorageClass",
+            tuple(unmark),
+            risk=f"this keeps {name}, which new PVCs already get; no volume changes",
         ),
         severity="warning",
     )
@@ -252,16 +252,16 @@ def _several_defaults(default: Obj, others: list[Obj], sources: list[tuple[str, 
 
 def _one_default(default: Obj, sources: list[tuple[str, ClaimSource]]) -> Finding:
     name, titles = name_of(default), list(dict.fromkeys(title for title, _ in sources))
-    who = f"{titles[0]} names" if len(titles) == 1 else f"{len(titles)} workloads name"
+    who = f"{titles[0]} sets" if len(titles) == 1 else f"{len(titles)} workloads set"
     return Finding(
         subject=ObjectRef.of(default),
         field=FIELD,
-        message=f"{who} no storage class",
+        message=f"{who} no storageClassName",
         evidence=tuple(_evidence(name, sources)),
-        proof=Observed(f"new members get {name} today, and another class if the default changes"),
+        proof=Observed(f"new PVCs get {name} today, and another class if the default changes"),
         fix=Fix(
-            "write storageClassName into the claim templates of new sets",
-            risk="the templates of a running set are immutable, and its claims keep their class",
+            "set storageClassName in the volumeClaimTemplates of new StatefulSets",
+            risk="the templates of an existing StatefulSet are immutable, and its PVCs keep their class",
         ),
         severity="note",
     )
@@ -276,7 +276,7 @@ def _evidence(default: str, sources: list[tuple[str, ClaimSource]]) -> Iterator[
         if (name := storage_class_name(c)) not in ("", default)
     )
     if former:
-        yield f"present members have another class than the next one would get: {join_words(former)}"
+        yield f"existing PVCs have another class than a new one would get: {join_words(former)}"
 
 
 # class-cannot-grow
@@ -284,18 +284,18 @@ def _evidence(default: str, sources: list[tuple[str, ClaimSource]]) -> Iterator[
 
 @check(
     "class-cannot-grow",
-    "Volumes of the class cannot be expanded",
+    "StorageClass does not allow volume expansion",
     severity="warning",
-    sources=("a15", "p2"),
-    reads="allowVolumeExpansion of the classes that hold data, and their provisioners",
-    proof="a larger request for a bound claim, in the simulated API server",
-    fix="allowVolumeExpansion: true if the driver can expand volumes; else a new class, to which the data is moved",
-    silent="caches; folders, file shares and disks of nodes, whose size a claim does not decide; a class that is not among the manifests. "
-    "That a class allows expansion does not prove that its driver can do it",
+    reads="allowVolumeExpansion and the provisioner of the StorageClasses that hold data",
+    proof="requests a larger size for a bound PVC in the simulated API server",
+    fix="set allowVolumeExpansion: true if the driver supports it; otherwise migrate the data to another class",
+    not_reported="caches; host paths, file shares and local disks; a class that is not in the manifests; a class that "
+    "allows expansion, even if its driver cannot do it",
+    reference="concepts/storage/storage-classes/#allow-volume-expansion",
     needs=(SETS, CLASSES),
 )
 def class_cannot_grow(scope: Scope) -> Iterator[Finding]:
-    """The storage class does not allow volumes to be expanded, so there is no quick way out when one is full."""
+    """The StorageClass does not allow volume expansion, so there is no quick fix when a volume is full."""
     found: dict[str, tuple[Obj, str]] = {}
     for workload in (w for w in scope.workloads if w.keeps_data):
         for claim in (c for source in claim_sources(workload) for c in source.claims or (source.obj,)):
@@ -311,9 +311,9 @@ def class_cannot_grow(scope: Scope) -> Iterator[Finding]:
         yield Finding(
             subject=ObjectRef.of(storage_class),
             field="allowVolumeExpansion",
-            message="it does not allow volumes to be expanded",
+            message="this StorageClass does not allow volume expansion",
             evidence=(
-                f"allowVolumeExpansion is not true; it has the volumes of {join_words(dict.fromkeys((title, *users)))}",
+                f"allowVolumeExpansion is not true; it provides the volumes of {join_words(dict.fromkeys((title, *users)))}",
             ),
             simulation=partial(_simulate_expansion, storage_class),
             fix=_expansion_fix(scope, storage_class),
@@ -325,13 +325,13 @@ def _expansion_fix(scope: Scope, storage_class: Obj) -> Fix:
     others = (c for c in scope.list(CLASSES) if c.get("provisioner") == provisioner)
     if provisioner not in EXPANDING and not any(c.get("allowVolumeExpansion") for c in others):
         return Fix(
-            f"set allowVolumeExpansion: true if {provisioner} can expand volumes; else move the data to a class whose driver can",
-            risk="with a driver that cannot, the larger request is accepted and never fulfilled",
+            f"set allowVolumeExpansion: true if {provisioner} can expand volumes; otherwise migrate the data to a class whose driver can",
+            risk="if the driver cannot, a larger request is accepted but never fulfilled",
         )
     return Fix(
         "set allowVolumeExpansion: true",
         (edit(storage_class, EXPANDABLE),),
-        risk="it also applies to the volumes that exist; the driver has to run with its resizer",
+        risk="this also applies to existing volumes; the driver must run with its external-resizer",
     )
 
 
@@ -345,14 +345,14 @@ def _simulate_expansion(storage_class: Obj, trial: Trial) -> Simulated:
             client.patch(CLASSES, "", name_of(storage_class), change.body)
             larger()
         return Simulated(
-            f"the API server refuses a larger size for a claim ({refusal.code})",
+            f"the API server rejects a larger size for a PVC ({refusal.code})",
             "expansion",
             "refused",
             "accepted" if trial.changes else "",
             refusal.message,
             fix_helps=bool(trial.changes),
         )
-    return refuted("the API server accepts a larger size for a claim", "expansion", "accepted", "accepted")
+    return refuted("the API server accepts a larger size for a PVC", "expansion", "accepted", "accepted")
 
 
 # volume-zone
@@ -363,19 +363,20 @@ MODE = "WaitForFirstConsumer"
 
 @check(
     "volume-zone",
-    "Volumes get their zone before the pods are placed",
+    "Volume is provisioned before its pod is scheduled",
     severity="error",
-    sources=("a5",),
-    reads="volumeBindingMode, the provisioner or the zones of its volumes, the rules of the pods, the zones of the nodes",
-    proof="a first start in which the driver takes the zones in turn, as the CSI provisioner does for the claims of a set",
-    fix="volumeBindingMode: WaitForFirstConsumer",
-    silent="one zone; storage that every zone can reach; a class that is not among the manifests. "
-    "If the members start in whichever zones they get, it is one note for the class in a namespace",
+    reads="volumeBindingMode, the provisioner or the zones of its volumes, the placement rules of the pods, the zones "
+    "of the nodes",
+    proof="simulates a first start in which the driver picks zones round-robin. If the pods start in any zone, it is "
+    "one note per class and namespace",
+    fix="set volumeBindingMode: WaitForFirstConsumer",
+    not_reported="a single zone; storage that every zone can reach; a class that is not in the manifests",
+    reference="concepts/storage/storage-classes/#volume-binding-mode",
     needs=(SETS, CLASSES, NODES),
 )
 def volume_zone(scope: Scope) -> Iterator[Finding]:
-    """The class creates a zonal volume before the pod is placed. The driver chooses the zone without knowing where the
-    pod may run.
+    """With volumeBindingMode: Immediate a zonal volume is provisioned before its pod is scheduled. The driver may pick
+    a zone where the pod cannot run: a volume node affinity conflict.
     """
     users: dict[str, dict[AuditedWorkload, ClaimSource]] = {}
     for workload in (w for w in scope.workloads if w.replicas):
@@ -400,7 +401,7 @@ def _binds_early(scope: Scope, storage_class: Obj, source: ClaimSource) -> bool:
 
 
 def _zones(scope: Scope, storage_class: Obj) -> list[str]:
-    """Return the zones among which the driver chooses; none if neither the class nor nodes tell."""
+    """Return the zones among which the driver chooses; none if neither the class nor the nodes name any."""
     return sorted(zones_of_class(storage_class) or domains_of(scope.list(NODES), ZONE))
 
 
@@ -430,25 +431,25 @@ def _early_binding(workload: AuditedWorkload, source: ClaimSource) -> Finding:
     name = name_of(storage_class)
     members = min(workload.replicas, MAX_MEMBERS) if source.is_template else 1
     fields = _placement(workload.pod_spec) | {"tolerations": workload.pod_spec.get("tolerations") or []}
-    play = EarlyBinding(
+    simulate = EarlyBinding(
         plain_set(workload, source, members, fields),
         storage_class,
         tuple(_zones(scope, storage_class)),
         tuple(_some_nodes(scope, fields, members)),
     )
     waits = any(not p["spec"].get("nodeName") for p in workload.pods)
-    caveat = "the class has to be deleted and created again. Its volumes stay, each in the zone in which it is"
+    caveat = "the StorageClass must be deleted and recreated. Existing volumes stay in their zones"
     if waits:
-        caveat += f", so a member that is Pending stays so: {diagnose_command(workload.ref)}"
+        caveat += f", so a Pending pod stays Pending: {diagnose_command(workload.ref)}"
     runs = source.is_bound and bool(workload.pods) and not waits
     return workload.finding(
         source.field("storageClassName"),
-        f"class {name} picks a zone before the pod is placed",
-        f"class {name} has volumeBindingMode Immediate, and each volume of {storage_class.get('provisioner')} is in one zone",
+        f"StorageClass {name} picks a volume's zone before the pod is scheduled",
+        f"StorageClass {name} has volumeBindingMode: Immediate, and each volume of {storage_class.get('provisioner')} is in one zone",
         subject=ObjectRef.of(source.holder),
-        simulation=play,
+        simulation=simulate,
         fix=Fix(
-            f"give class {name} volumeBindingMode: {MODE}",
+            f"set volumeBindingMode: {MODE} in StorageClass {name}",
             (replace(edit(storage_class, {"volumeBindingMode": MODE}), recreate="cascade"),),
             risk=caveat,
             immutable="volumeBindingMode",
@@ -470,7 +471,7 @@ def _some_nodes(scope: Scope, pod_spec: Obj, members: int) -> Iterator[Obj]:
 
 @dataclass(frozen=True, slots=True)
 class EarlyBinding:
-    """A Play. Without `nodes` the cluster has those that the set needs; without `zones` the driver uses all of theirs."""
+    """A Simulation. Without `nodes` the cluster has those that the set needs; without `zones` the driver uses all of theirs."""
 
     stateful_set: Obj
     storage_class: Obj
@@ -486,15 +487,15 @@ class EarlyBinding:
             if (pod := self._first_start(trial, nodes, "Immediate", chosen)) is not None:
                 break
         else:
-            text = "it starts while each zone has room for it: a full zone would keep a member Pending"
+            text = "it starts while each zone has capacity; a full zone would keep a pod Pending"
             return refuted(text, FIRST_START, "pass", "pass")
         if self._first_start(trial, nodes, MODE, zones) is not None:
-            raise RehearsalError(f"its members do not all start with {MODE} either")
+            raise RehearsalError(f"its pods do not all start with {MODE} either")
         name = name_of(pod)
         zone = (
             sorted(chosen)[int(name.rpartition("-")[2]) % len(chosen)] if self.nodes or self.zones else "another zone"
         )
-        text = f"a member whose volume lands in {zone} may run on no node there, and stays Pending"
+        text = f"a pod whose volume is provisioned in {zone} cannot run on any node there and stays Pending"
         return Simulated(text, FIRST_START, "fail", "pass", scheduler_message(pod), fix_helps=True)
 
     def _assumed_nodes(self, trial: Trial) -> Sequence[Obj]:

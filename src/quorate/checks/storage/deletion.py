@@ -8,7 +8,7 @@ from functools import partial
 from quorate.checks import mistakes
 from quorate.checks.backups import newest_backup
 from quorate.checks.check import check
-from quorate.checks.finalizers import BUILT_IN, Keeper
+from quorate.checks.finalizers import BUILT_IN, FinalizerOwner
 from quorate.checks.mistakes import retain_volume
 from quorate.checks.resources import AUTOSCALERS, CLAIMS, PODS, SETS, VOLUMES
 from quorate.checks.scope import AuditedWorkload, Scope
@@ -46,31 +46,31 @@ from quorate.model.wording import join_words, plural, verb
 # reclaim-deletes
 
 POLICY = "persistentVolumeReclaimPolicy"
-THROWN_AWAY = lazy_regex(
+TEMPORARY = lazy_regex(
     r"(?:^|-)(?:ci|dev|e2e|ephemeral|[mp]r-?\d+|preview|sandbox|scratch|temp|test|testing|tmp)(?:-|$)"
 )
 LEFT_OVER = (
-    "the volume of a deleted claim then stays, and costs money until it is deleted: quorate claims lists such volumes"
+    "the volume of a deleted PVC then remains and costs money until you delete it; quorate claims lists such volumes"
 )
 
 
 @check(
     "reclaim-deletes",
-    "Deleting a claim deletes the data",
+    "Deleting a PVC deletes the data",
     severity="warning",
-    sources=("a2", "r2"),
-    reads="the reclaim policy of the volumes, for manifests that of the class; the newest backup",
-    proof="a claim is deleted in a simulated cluster",
-    fix="Retain on the volumes, or a backup",
-    silent="a recent or scheduled backup; caches; namespaces whose name tells that they are thrown away, such as ci, preview or pr-123; "
-    "a class that is not among the manifests. Where backups cannot be seen in a cluster it is a note",
+    reads="the reclaim policy of the volumes, or for manifests of the StorageClass; the newest backup",
+    proof="deletes a PVC in a simulated cluster. A note if the cluster's backups are unknown",
+    fix="set the reclaim policy to Retain, or schedule a backup",
+    not_reported="a recent or scheduled backup; caches; temporary namespaces such as ci, preview or pr-123; a class "
+    "that is not in the manifests",
+    reference="concepts/storage/persistent-volumes/#reclaiming",
     needs=(SETS, CLAIMS, VOLUMES),
 )
 def reclaim_deletes(scope: Scope) -> Iterator[Finding]:
-    """The reclaim policy is Delete and there is no recent backup: deleting a claim, or its namespace, destroys the data
-    for good.
+    """The reclaim policy is Delete and there is no recent backup. Deleting a PVC, or its namespace, destroys the data
+    permanently.
     """
-    if THROWN_AWAY.search(scope.namespace):
+    if TEMPORARY.search(scope.namespace):
         return
     for workload in scope.with_data:
         if any(map(deleting_rules, workload.peers)) or workload.recognised.keeps_only:
@@ -89,14 +89,14 @@ def _of_volumes(workload: AuditedWorkload) -> Finding | None:
     is_unknown = backup.state == "unknown"
     return workload.finding(
         "spec.volumeClaimTemplates" if workload.kind == "StatefulSet" else "spec.template.spec.volumes",
-        f"reclaim policy Delete on {plural(len(names), 'volume')}, and no recent backup{' is seen' if is_unknown else ''}",
+        f"reclaim policy Delete on {plural(len(names), 'volume')}, and no recent backup{' was found' if is_unknown else ''}",
         f"{POLICY} is Delete: {join_words(names)}",
         f"newest backup: {backup.text}",
         simulation=partial(_simulate_claim_deletion, new_class("default")),
         fix=Fix(
-            "let the volumes outlive their claims, or back them up",
+            "set the reclaim policy of the volumes to Retain, or back them up",
             tuple(map(retain_volume, names.values())),
-            risk=f"{LEFT_OVER}. Further members get the policy of the class",
+            risk=f"{LEFT_OVER}. New volumes still get the policy of the StorageClass",
         ),
         severity="note" if is_unknown else "warning",
     )
@@ -112,13 +112,13 @@ def _of_class(workload: AuditedWorkload) -> Finding | None:
     return Finding(
         subject=ObjectRef.of(storage_class),
         field="reclaimPolicy",
-        message=f"its reclaim policy is Delete, and the manifests have no backup of {workload.title}",
+        message=f"reclaimPolicy is Delete, and the manifests have no backup of {workload.title}",
         evidence=(f"reclaimPolicy is {written}",),
         simulation=partial(_simulate_claim_deletion, storage_class),
         fix=Fix(
             "set reclaimPolicy: Retain, or schedule a backup",
             (edit(storage_class, {"reclaimPolicy": "Retain"}),),
-            risk=f"{LEFT_OVER}. Volumes that exist keep their policy",
+            risk=f"{LEFT_OVER}. Existing volumes keep their policy",
             immutable="reclaimPolicy",
         ),
     )
@@ -126,9 +126,9 @@ def _of_class(workload: AuditedWorkload) -> Finding | None:
 
 def _simulate_claim_deletion(storage_class: Obj, trial: Trial) -> Simulated:
     if _keeps_volume(trial, storage_class):
-        return refuted("the volume of a deleted claim stays", "claim-deletion", "kept", "kept")
+        return refuted("the volume of a deleted PVC remains", "claim-deletion", "kept", "kept")
     is_kept = _keeps_volume(trial, {**storage_class, "reclaimPolicy": "Retain"})
-    text = "deleting a claim deletes its volume with the data"
+    text = "deleting a PVC deletes its volume and the data"
     return Simulated(text, "claim-deletion", "lost", "kept" if is_kept else "lost", fix_helps=is_kept)
 
 
@@ -149,18 +149,18 @@ KEPT_BY_GITOPS = lazy_regex(
 
 @check(
     "retention-deletes",
-    "Scaling down or deleting the set deletes its data",
+    "Scaling down or deleting the StatefulSet deletes its data",
     severity="error",
-    sources=("a2", "a17"),
     reads="persistentVolumeClaimRetentionPolicy, the reclaim policy of the volumes, autoscalers",
-    proof="the drill scale-down-up; a single member is scaled to 0. If that loses nothing, as the others have copies, the set is scaled to 0 or deleted: "
-    "that is a warning",
-    fix="Retain for whenScaled and whenDeleted",
-    silent="caches, and other software whose volumes hold nothing of its own; volumes with the reclaim policy Retain",
+    proof="simulates the drill scale-down-up, or scales a single replica to 0. If other replicas keep the data, it "
+    "scales to 0 or deletes the StatefulSet: a warning",
+    fix="set whenScaled and whenDeleted to Retain",
+    not_reported="caches and other software with disposable volumes; volumes with the reclaim policy Retain",
+    reference="concepts/workloads/controllers/statefulset/#persistentvolumeclaim-retention",
 )
 def retention_deletes(scope: Scope) -> Iterator[Finding]:
-    """The retention policy of the set deletes the claims of its members when it is scaled down or deleted, and with
-    them the data.
+    """The persistentVolumeClaimRetentionPolicy deletes the PVCs, and with them the data, when the StatefulSet is scaled
+    down or deleted.
     """
     for workload in (w for w in scope.stateful_sets if w.keeps_data):
         rules = deleting_rules(workload)
@@ -174,8 +174,8 @@ def retention_deletes(scope: Scope) -> Iterator[Finding]:
         kept = workload.recognised.keeps_only
         yield workload.finding(
             f"spec.{RETENTION}",
-            f"{' and '.join(rules)} {verb(rules, 'is')} Delete{', and an autoscaler scales it' if autoscaler else ''}",
-            f"{RETENTION} deletes its claims; nothing tells that their volumes are retained",
+            f"the PVC retention policy {' and '.join(rules)} is Delete{', and an autoscaler scales it' if autoscaler else ''}",
+            f"{RETENTION} deletes its PVCs; their volumes are not known to be retained",
             *filter(None, [autoscaler]),
             simulation=ClaimsDeleted(
                 plain_set(workload, claim_sources(workload)[0]), tuple(rules), _is_alone(workload), kept
@@ -184,24 +184,24 @@ def retention_deletes(scope: Scope) -> Iterator[Finding]:
             fix=Fix(
                 f"set {' and '.join(rules)} to Retain",
                 (change,),
-                risk="no pod restarts. Claims that are left over then cost money until they are deleted: quorate claims lists them",
+                risk="no pod restarts. Leftover PVCs then cost money until you delete them; quorate claims lists them",
             ),
         )
 
 
 def _deleted_with_resource(workload: AuditedWorkload, change: Edit) -> Iterator[Finding]:
-    """Many operators do that by default, and have no field against it."""
+    """Many operators delete PVCs by default, and have no field to turn that off."""
     translation = workload.translation
     if translation is None or KEPT_BY_GITOPS.search(str(translation.resource.obj["metadata"])):
         return
-    keep = "give its volumes the reclaim policy Retain, or keep your GitOps tool from pruning the resource"
+    keep = "set the reclaim policy of its volumes to Retain, or stop your GitOps tool from pruning the resource"
     fix = Fix("keep the PVCs when the resource is deleted", (change,))
     has_field = bool(as_resource_fix(fix, [translation]).edits)
     yield workload.finding(
         f"spec.{RETENTION}",
-        f"its PVCs are deleted with {workload.made_from}, also when Git prunes it",
-        "nothing tells that their volumes are retained",
-        proof=Observed(f"by the rules of {translation.operator.name} {translation.operator.version}"),
+        f"deleting {workload.made_from} also deletes its PVCs, even when a GitOps tool prunes it",
+        "their volumes are not known to be retained",
+        proof=Observed(f"behavior of {translation.operator.name} {translation.operator.version}"),
         fix=fix if has_field else Fix(keep),
         severity="warning" if has_field else "note",
     )
@@ -241,7 +241,7 @@ def _scale_down_up(trial: Trial) -> Simulated | None:
 
 @dataclass(frozen=True, slots=True)
 class ClaimsDeleted:
-    """A Play.
+    """A Simulation.
 
     rules      those of the retention policy that say Delete
     is_alone   whether it is known software with one member: the drill scales no set to 0, but any scale-down of this one does
@@ -257,7 +257,7 @@ class ClaimsDeleted:
             with suppress(RehearsalError):  # what follows needs no more than the claim template
                 if (proof := _scale_down_up(trial)) is not None:
                     return proof
-        action = "scaling it to 0" if "whenScaled" in self.rules else "deleting the set"
+        action = "scaling it to 0" if "whenScaled" in self.rules else "deleting the StatefulSet"
         if self._keeps_volume(trial, "Delete"):
             return refuted(f"{action} leaves the volumes", "set-removal", "kept", "kept")
         is_kept = self._keeps_volume(trial, "Retain")
@@ -290,25 +290,25 @@ UNUSED_FOR = DAY
 REASONS = {
     "scaled down": "{owner} was scaled down",
     DELETED: "{owner} was deleted",
-    "template gone": "{owner} has no such template any more",
+    "template gone": "{owner} no longer has this volumeClaimTemplate",
 }
 
 
 @check(
     "claim-unused",
-    "Claims are paid for and not used",
+    "Unused PVCs",
     severity="note",
-    sources=("b4",),
-    reads="claims of a template with an ordinal beyond replicas, claims of a set that is gone, the condition Unused",
-    proof="the objects",
-    fix="quorate claims: mark them, and delete them later with a backup",
-    silent="a set at 0 replicas; autoscaled sets; claims that a CronJob names; unused for less than a day; marked to be kept; "
-    "other claims without the condition Unused, as its absence is no evidence",
+    reads="PVCs with an ordinal beyond spec.replicas, PVCs of deleted StatefulSets, the condition Unused",
+    proof="observed in the objects",
+    fix="mark them with `quorate claims mark`; later `quorate claims delete` backs them up and deletes them",
+    not_reported="StatefulSets at 0 replicas or with an autoscaler; PVCs that a CronJob uses, unused for less than a "
+    "day, or marked to be kept; other PVCs without the condition Unused",
+    reference="concepts/workloads/controllers/statefulset/#stable-storage",
     needs=(SETS, PODS, CLAIMS),
     live=True,
 )
 def claim_unused(scope: Scope) -> Iterator[Finding]:
-    """A claim is left over from a member that was scaled away, or from a set that was deleted. Its volume costs money."""
+    """A PVC is left over from a scale-down or from a deleted StatefulSet. Its volume still costs money."""
     if not scope.namespace or not scope.list(CLAIMS):
         return
     targets = (spec_of(a).get("scaleTargetRef") or {} for a in scope.list(AUTOSCALERS))
@@ -335,19 +335,19 @@ def _unused(scope: Scope, claims: list[Claim]) -> Finding:
     size = size_text(sum(quantity.value(c.size) for c in claims))
     reason = REASONS.get(claims[0].idle, "Kubernetes reports the condition Unused").format(owner=f"{kind} {name}")
     is_in_doubt = claims[0].idle == "scaled down" and not scope.was_read(AUTOSCALERS)
-    doubt = ("the autoscalers were not read: one of them may add these members again",) if is_in_doubt else ()
+    doubt = ("the autoscalers were not read: one may scale it up again",) if is_in_doubt else ()
     unmarked = names_in(c.obj for c in claims if c.delete_after is None)
     mark = Manual(quorate("claims", "mark", *unmarked, n=scope.namespace).followed_by("--after", "30d"))
     return Finding(
         subject=workload.ref if workload is not None else ObjectRef.of(claims[0].obj),
         field="spec.replicas" if workload is not None else "spec",
-        message=f"{plural(len(claims), 'claim')} with {size} {verb(len(claims), 'is')} not used: {join_words(names)}",
+        message=f"{plural(len(claims), 'PVC')} with {size} {verb(len(claims), 'is')} unused: {join_words(names)}",
         evidence=(*(_state(scope, c) for c in claims[:10]), *doubt),
         proof=Observed(reason),
         fix=Fix(
-            "if the data is not needed, mark the claims; after that time quorate claims delete backs them up and deletes them",
+            "if the data is not needed, mark the PVCs; after the waiting period quorate claims delete backs them up and deletes them",
             (quorate("claims", *names, n=scope.namespace), *([mark] if unmarked else [])),
-            risk="a member that is added again gets its old data back only while its claim exists"
+            risk="after a scale-up, a pod gets its old data back only if its PVC still exists"
             if claims[0].member
             else "",
         ),
@@ -372,19 +372,19 @@ KEPT_FOR = 30 * DAY
 
 @check(
     "volume-released",
-    "Retained volumes have no claim",
+    "Released PersistentVolumes",
     severity="note",
-    sources=("b4",),
     reads="PersistentVolumes in the phase Released, and since when",
-    proof="the objects",
-    fix="quorate claims lists them with their cost; their owner decides",
-    silent=f"released for less than 30 days, or before the date in the volume's annotation {DELETE_AFTER}",
+    proof="observed in the objects",
+    fix="list them with `quorate claims`, and ask their owners",
+    not_reported=f"released less than 30 days ago, or before the date in the annotation {DELETE_AFTER}",
+    reference="concepts/storage/persistent-volumes/#retain",
     needs=(VOLUMES,),
     live=True,
 )
 def volume_released(scope: Scope) -> Iterator[Finding]:
-    """A retained volume has outlived its claim. No claim can get it by itself, and it costs money until a person
-    decides.
+    """A retained PersistentVolume has outlived its PVC. No new PVC can bind to it, and it costs money until it is
+    deleted manually.
     """
     if scope.namespace:
         return  # The namespace of a volume's claim may be gone.
@@ -413,13 +413,13 @@ def _released(scope: Scope, storage_class: str, volumes: list[Obj]) -> Finding:
     return Finding(
         subject=ObjectRef.of(volumes[0]),
         field="status.phase",
-        message=f"{plural(count, 'retained volume')}{f' of class {storage_class}' if storage_class else ''} with {size} {verb(count, 'has')} no claim",
+        message=f"{plural(count, 'retained volume')}{f' of StorageClass {storage_class}' if storage_class else ''} with {size} {verb(count, 'has')} no PVC",
         evidence=tuple(f"{name_of(v)}: {capacity(v)}, {_history(scope, v)}" for v in volumes[:10]),
         proof=Observed(f"{'it' if count == 1 else 'the oldest'} {_history(scope, volumes[0])}"),
         fix=Fix(
-            "ask the owner of the former claim whether the data is still needed",
+            "ask the owner of the former PVC whether the data is still needed",
             (quorate("claims", n=namespaces[0]) if len(namespaces) == 1 else quorate("claims", A=True),),
-            risk="such a volume may be the last copy of its data. Deleting the PersistentVolume leaves the disk, and its cost",
+            risk="the volume may be the last copy of its data. Deleting the PersistentVolume does not delete the disk or stop its cost",
         ),
     )
 
@@ -437,28 +437,28 @@ STUCK_FOR = HOUR
 
 @check(
     "finalizer-stuck",
-    "A deletion waits for a controller",
+    "Deletion is stuck on a finalizer",
     severity="warning",
-    sources=("a23",),
-    reads="StatefulSets, their pods, claims, volumes and VolumeSnapshots that are being deleted; the controllers of their finalizers",
-    proof="the objects",
-    fix="bring the controller back; never remove the finalizer",
-    silent="a claim that a pod still uses; a volume that is still bound; deletions that began less than an hour ago",
+    reads="terminating StatefulSets, pods, PVCs, volumes and VolumeSnapshots; the controllers of their finalizers",
+    proof="observed in the objects",
+    fix="get the controller running again; never remove the finalizer",
+    not_reported="a PVC that a pod still uses; a volume that is still bound; deletions that began less than an hour ago",
+    reference="concepts/overview/working-with-objects/finalizers/",
     needs=(SETS, PODS, CLAIMS),
     live=True,
 )
 def finalizer_stuck(scope: Scope) -> Iterator[Finding]:
-    """A deletion waits for a finalizer that its controller does not remove. A member whose pod or claim is kept so is
-    not replaced.
+    """An object is stuck in Terminating because its controller does not remove a finalizer. A pod or PVC in this state
+    is not replaced.
     """
-    kept: dict[Keeper, list[Obj]] = {}
+    kept: dict[FinalizerOwner, list[Obj]] = {}
     for obj in (o for o in _objects(scope) if _age(scope, o) >= STUCK_FOR and not _is_in_use(scope, o)):
-        keeper = mistakes.finalizer_stuck(scope.evidence, obj)
+        remover = mistakes.finalizer_stuck(scope.evidence, obj)
         # The others of Kubernetes wait for dependents, or for another finalizer.
-        if keeper is not None and (keeper.finalizer not in BUILT_IN or keeper.finalizer == CLAIM_PROTECTION):
-            kept.setdefault(keeper, []).append(obj)
-    for keeper, objects in kept.items():
-        yield _stuck(scope, keeper, sorted(objects, key=lambda o: -_age(scope, o)))
+        if remover is not None and (remover.finalizer not in BUILT_IN or remover.finalizer == CLAIM_PROTECTION):
+            kept.setdefault(remover, []).append(obj)
+    for remover, objects in kept.items():
+        yield _stuck(scope, remover, sorted(objects, key=lambda o: -_age(scope, o)))
 
 
 def _objects(scope: Scope) -> Iterator[Obj]:
@@ -483,16 +483,16 @@ def _is_in_use(scope: Scope, obj: Obj) -> bool:
     return bool(obj["kind"] == "PersistentVolume" and status_of(obj).get("phase") == "Bound")
 
 
-def _stuck(scope: Scope, keeper: Keeper, objects: list[Obj]) -> Finding:
-    refs, finalizer, state, fix = [ObjectRef.of(o) for o in objects], keeper.finalizer, keeper.text, keeper.fix
+def _stuck(scope: Scope, remover: FinalizerOwner, objects: list[Obj]) -> Finding:
+    refs, finalizer, state, fix = [ObjectRef.of(o) for o in objects], remover.finalizer, remover.text, remover.fix
     if finalizer == CLAIM_PROTECTION:
-        state = "no pod uses the claim"
-        fix = replace(fix, title="see whether kube-controller-manager works: it has to remove this finalizer")
+        state = "no pod uses the PVC"
+        fix = replace(fix, title="check kube-controller-manager: it must remove this finalizer")
     more = f", and that of {len(refs) - 1} more" if len(refs) > 1 else ""
     return Finding(
         subject=refs[0],
         field="metadata.finalizers",
-        message=f"{finalizer} has held up its deletion for {human_duration(_age(scope, objects[0]))}{more}",
+        message=f"finalizer {finalizer} has blocked its deletion for {human_duration(_age(scope, objects[0]))}{more}",
         evidence=(f"being deleted: {join_words(ref.argument for ref in refs)}",),
         proof=Observed(state),
         fix=fix,

@@ -126,12 +126,12 @@ def replaced_objects(trial: Trial, change: Edit) -> tuple[Obj, ...]:
     return tuple(change.new if ObjectRef.of(o) == ObjectRef.of(change.old) else o for o in trial.objects)
 
 
-def play_first_start(change: Edit, trial: Trial) -> Simulated:
+def simulate_first_start(change: Edit, trial: Trial) -> Simulated:
     """Start the pods on volumes that one node attaches at a time; then with the change, which gives each a volume of its own."""
     before = NewCluster(trial, trial.objects, attaches=True)
     waiting = {name_of(p) for p in before.pods if not is_ready(p)}
     if before.ready == before.replicas:
-        return refuted("all members start", "first-start", "pass", "pass")
+        return refuted("all pods start", "first-start", "pass", "pass")
     events = before.world.reader.list("events", before.namespace)
     warnings = (e["message"] for e in events if e["type"] == "Warning" and e["involvedObject"]["name"] in waiting)
     reason = next((m for m in warnings if "Multi-Attach" in m or "ReadWriteOncePod" in m), "")
@@ -139,7 +139,7 @@ def play_first_start(change: Edit, trial: Trial) -> Simulated:
     if not reason:
         after.require_ready()
     helps = after.ready == after.replicas
-    text = f"{before.ready} of {before.replicas} start: the next cannot attach the volume"
+    text = f"{before.ready} of {before.replicas} pods start: the next cannot attach the volume"
     return Simulated(text, "first-start", "never ends", "pass" if helps else "never ends", reason, helps)
 
 
@@ -148,20 +148,21 @@ def play_first_start(change: Edit, trial: Trial) -> Simulated:
 
 @check(
     "shared-claim",
-    "All members share one ReadWriteOnce claim",
+    "Pods share one ReadWriteOnce PVC",
     severity="error",
-    sources=("a6",),
-    reads="the volumes of the pod template, and the access modes of their claims",
-    proof="the first start: the second member never attaches the volume; for several workloads the drill rolling-update",
-    fix="a claim template, so that each member has a volume of its own; the owner moves the data. For several workloads a ReadWriteMany claim, or pod affinity",
-    silent="one member; ReadWriteMany; all members are pinned to one node; workloads with a required pod affinity; volumes that are not attached, such as NFS; a claim that is not "
-    "in the manifests",
+    reads="the volumes of the pod template, and the access modes of their PVCs",
+    proof="in the simulated first start the second pod cannot attach the volume; for several workloads, the drill "
+    "rolling-update",
+    fix="use volumeClaimTemplates and migrate the data. For several workloads, use a ReadWriteMany PVC or pod affinity",
+    not_reported="a single replica; ReadWriteMany; pods pinned to one node or with required pod affinity; volumes "
+    "that are not attached, such as NFS; a PVC that is not in the manifests",
+    reference="concepts/storage/persistent-volumes/#access-modes",
 )
 def shared_claim(scope: Scope) -> Iterator[Finding]:
-    """All members of a StatefulSet mount the same ReadWriteOnce claim. Only one node can attach it, so members on other
-    nodes never start.
+    """All pods of a StatefulSet mount the same ReadWriteOnce PVC. Only one node can attach it, so pods on other nodes
+    fail with a Multi-Attach error.
 
-    The same holds for several workloads that mount one claim: an update may start the new pod of one on another node.
+    The same applies to several workloads that mount one PVC: an update may schedule a new pod on another node.
     """
     for workload in (w for w in scope.stateful_sets if w.replicas > 1):
         yield from unread_claims(workload)
@@ -172,10 +173,10 @@ def shared_claim(scope: Scope) -> Iterator[Finding]:
         name, change = (name_of(claim), Patch.between(workload.obj, with_claim_templates(workload.obj, claims)))
         yield workload.finding(
             f"spec.template.spec.volumes[{volume}]",
-            f"its {workload.replicas} members share claim {name}, which is {access_mode(claim)}",
-            f"volume {volume} names the claim {name}; it is no claim template",
-            "nothing keeps the members on one node",
-            simulation=partial(play_first_start, change),
+            f"its {workload.replicas} pods share the {access_mode(claim)} PVC {name}",
+            f"volume {volume} refers to PVC {name} instead of a volumeClaimTemplate",
+            "nothing keeps the pods on one node",
+            simulation=partial(simulate_first_start, change),
             fix=_fix(workload, claim, change),
         )
     yield from _of_several_workloads(scope)
@@ -194,19 +195,19 @@ def _of_several_workloads(scope: Scope) -> Iterator[Finding]:
         objects = tuple(o for w in others for o in trial_objects(w))
         shared = frozenset(map(ObjectRef.of, claims.values()))
         fix = Fix(
-            "move the files to a ReadWriteMany claim, or keep all that mount it on one node by a required pod affinity",
+            "move the files to a ReadWriteMany PVC, or keep all its pods on one node with required pod affinity",
             risk="the strategy Recreate does not help: the old pod is gone, and the new one still waits for the volume",
         )
         yield workload.finding(
             f"spec.template.spec.volumes[{volume}]",
-            f"it shares claim {name_of(claim)}, which is {access_mode(claim)}, with {names}",
+            f"it shares the {access_mode(claim)} PVC {name_of(claim)} with {names}",
             "nothing keeps their pods on one node",
-            simulation=partial(_play_update, objects, shared),
+            simulation=partial(_simulate_update, objects, shared),
             fix=fix,
         )
 
 
-def _play_update(others: Sequence[Obj], claims: frozenset[ObjectRef], trial: Trial) -> Simulated:
+def _simulate_update(others: Sequence[Obj], claims: frozenset[ObjectRef], trial: Trial) -> Simulated:
     """Update the workload while the others run; then with claims that several nodes can attach."""
     objects = list({ObjectRef.of(o): o for o in (*trial.objects, *others)}.values())
     drill = built_in_drill("rolling-update")
@@ -215,17 +216,17 @@ def _play_update(others: Sequence[Obj], claims: frozenset[ObjectRef], trial: Tri
         for_many = [edit(o, {"spec": {"accessModes": ["ReadWriteMany"]}}) for o in objects if ObjectRef.of(o) in claims]
         after = trial.outcome(apply_actions(objects, for_many), drill)
         if after.verdict != "fail":
-            text = "an update that starts its pod on another node never ends"
+            text = "a rolling update never finishes if the new pod is scheduled on another node"
             return compared(text, before, after)
     return refuted("the new pod got the volume", drill.name)
 
 
 def _fix(workload: AuditedWorkload, claim: Obj, change: Edit) -> Fix:
-    """The change is shown only where no data is known. It is never written: manifests do not tell whether members run."""
-    name, title = name_of(claim), "give each member a volume of its own, by volumeClaimTemplates"
-    caveat = f"the members then begin with empty volumes: keep claim {name} until its data is copied"
+    """The change is shown only where no data is known. It is never written: manifests do not show whether the pods already run."""
+    name, title = name_of(claim), "use volumeClaimTemplates so that each pod has its own volume"
+    caveat = f"the pods then start with empty volumes: keep PVC {name} until its data is copied"
     if workload.templates:
-        return Fix(f"use a ReadWriteMany claim for files that all share, or {title}", risk=caveat)
+        return Fix(f"use a ReadWriteMany PVC for shared files, or {title}", risk=caveat)
     has_data = workload.scope.is_live or not claim["spec"].keys().isdisjoint(
         ("volumeName", "dataSource", "dataSourceRef", "selector")
     )
@@ -250,27 +251,28 @@ EXPLAINS = (
     "budget-too-loose",
 )
 """Their drills replace pods, and a replaced pod does harm here whatever the probes, the placement and the budgets are."""
-MIGRATION = "a new StatefulSet begins with empty volumes: move the data with the software's own tools, and keep the Deployment until then"
+MIGRATION = "a new StatefulSet starts with empty volumes: migrate the data with the software's own tools, and keep the Deployment until then"
 
 
 @check(
     "set-as-deployment",
-    "Members without identity",
+    "Stateful application runs as a Deployment",
     severity="error",
-    sources=("b1", "a12"),
-    reads="Deployments that hold data: their replicas, strategy, claims and software",
-    proof="the first start, or the drill rolling-update: the new pod cannot attach the volume, or the members lose their data; compared with a StatefulSet",
-    fix="a StatefulSet, to which the owner moves the data; for one replica the strategy Recreate",
-    silent="one replica with Recreate, or without a surge; ReadWriteMany; local and NFS volumes, unless the software locks its files; software that takes members under any name; gateways beside a "
-    "StatefulSet of the same software; Deployments of an operator; a claim that other workloads mount, too (shared-claim)",
+    reads="Deployments that hold data: their replicas, strategy, PVCs and software",
+    proof="simulates the first start or the drill rolling-update, and again as a StatefulSet",
+    fix="use a StatefulSet and migrate the data; for one replica, use the strategy Recreate",
+    not_reported="one replica with Recreate or maxSurge: 0; ReadWriteMany; local and NFS volumes, unless the software "
+    "locks its files; software that needs no stable names; gateways beside a StatefulSet; Deployments of "
+    "an operator; a PVC that other workloads mount too (see shared-claim)",
+    reference="concepts/workloads/controllers/statefulset/#using-statefulsets",
     needs=(DEPLOYMENTS,),
 )
 def set_as_deployment(scope: Scope) -> Iterator[Finding]:
-    """A Deployment runs what needs an identity: its pods share one volume, and get new names whenever they are
-    replaced.
+    """A Deployment runs software that needs a stable identity. Its pods share one volume and get new names when they
+    are replaced.
 
-    An update starts the new pod beside the old one, which still has the volume. Members of a group come back as
-    strangers, without their data.
+    A rolling update starts the new pod while the old one still holds the volume. Members of a cluster return under
+    unknown names, without their data.
     """
     for workload in scope.workloads:
         if workload.kind != "Deployment" or workload.application is None or workload.operator:
@@ -288,7 +290,7 @@ def set_as_deployment(scope: Scope) -> Iterator[Finding]:
             name = name_of(claim)
             yield _needs_set(
                 workload,
-                f"its {workload.replicas} pods share claim {name}, which is {access_mode(claim)}",
+                f"its {workload.replicas} pods share the {access_mode(claim)} PVC {name}",
                 "all pods of a Deployment have the same volumes",
                 claims,
                 _start_then_replace,
@@ -296,8 +298,8 @@ def set_as_deployment(scope: Scope) -> Iterator[Finding]:
         elif _is_group(workload):
             yield _needs_set(
                 workload,
-                f"its {workload.replicas} members of {workload.application.software.name} get new names with each new pod",
-                "each new pod of a Deployment has another name",
+                f"its {workload.replicas} {workload.application.software.name} members have no stable identity",
+                "each new pod of a Deployment has a new name",
                 {_data_mount(workload) or "data": NEW_CLAIM},
                 _replace_pods,
             )
@@ -340,25 +342,28 @@ def _two_pods_in_update(workload: AuditedWorkload, claims: Sequence[Obj]) -> Ite
     is_unknown = not (is_exclusive or has_class(claim) or class_of(scope, claim))
     is_doubtful = is_unknown and scope.evidence.places.get(workload.ref) in scope.evidence.discovered
     name, change = name_of(claim), edit(workload.obj, RECREATE)
-    play = partial(_on_one_node if is_shared and not workload.pod_spec.get("nodeName") else _replace_pods, change)
+    simulate = partial(_on_one_node if is_shared and not workload.pod_spec.get("nodeName") else _replace_pods, change)
     yield workload.finding(
         "spec.strategy",
-        f"an update starts a second pod on claim {name}, which is {access_mode(claim)}",
+        f"a rolling update starts a second pod on the {access_mode(claim)} PVC {name}",
         "the strategy RollingUpdate starts the new pod before it stops the old one",
-        f"both mount the claim {name}",
-        simulation=Assuming("unless the default StorageClass is local or NFS" * is_doubtful, play),
+        f"both pods mount PVC {name}",
+        simulation=Assuming("unless the default StorageClass is local or NFS" * is_doubtful, simulate),
         severity="warning" if is_doubtful else "error",
         fix=Fix(
-            "use the strategy Recreate",
+            "set strategy.type: Recreate",
             (change,),
-            risk="each update is then a short outage, and a bad one lasts until it is reverted. With server-side apply, "
-            "also remove spec.strategy.rollingUpdate from the running Deployment",
+            risk="each update then causes a short outage, and a bad one lasts until it is rolled back. With server-side apply, also remove spec.strategy.rollingUpdate from the running Deployment",
         ),
     )
 
 
 def _needs_set(
-    workload: AuditedWorkload, message: str, fact: str, claims: dict[str, Obj], play: Callable[[Edit, Trial], Simulated]
+    workload: AuditedWorkload,
+    message: str,
+    fact: str,
+    claims: dict[str, Obj],
+    simulate: Callable[[Edit, Trial], Simulated],
 ) -> Finding:
     """The StatefulSet is only simulated: the owner has to write it, as it needs a Service, settings for each member, and the data."""
     assert workload.application is not None
@@ -367,26 +372,26 @@ def _needs_set(
     stateful_set = {"apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": meta, "spec": spec}
     change = Patch.between(workload.obj, with_claim_templates(stateful_set, claims))
     title = "run it as a StatefulSet with a headless Service and volumeClaimTemplates"
-    if not workload.application.can_take_over and play is _start_then_replace:
+    if not workload.application.can_take_over and simulate is _start_then_replace:
         title = "run one replica with the strategy Recreate; for more, a StatefulSet with volumeClaimTemplates and replication"
     return workload.finding(
         "kind",
         message,
         fact,
         f"its software is {workload.application.software.name}",
-        simulation=partial(play, change),
+        simulation=partial(simulate, change),
         fix=Fix(title, risk=MIGRATION),
         explains=EXPLAINS,
     )
 
 
 def _start_then_replace(change: Edit, trial: Trial) -> Simulated:
-    proof = play_first_start(change, trial)
+    proof = simulate_first_start(change, trial)
     return proof if not proof.is_harmless else _replace_pods(change, trial)
 
 
 def _on_one_node(change: Edit, trial: Trial) -> Simulated:
-    """Where the pods can share the volume, what two servers do to the same files shows."""
+    """Pin the pods to one node, where two servers can open the same files."""
     assert change.old is not None
     pin = edit_pod_spec(change.old, {"nodeSelector": {HOSTNAME: "one-node"}, "affinity": None})
     return _replace_pods(change, replace(trial, objects=replaced_objects(trial, pin)))
@@ -400,9 +405,9 @@ def _replace_pods(change: Edit, trial: Trial) -> Simulated:
             continue
         after = trial.outcome(fixed, drill)
         if not _harm(after, trial):
-            situation = "a rolling update" if drill.name == "rolling-update" else "the deletion of one pod"
+            situation = "a rolling update" if drill.name == "rolling-update" else "deleting one pod"
             return compared(f"{situation} {harm}", before, after, fix_helps=True)
-    return refuted("new pods take the place of the old ones", DRILLS[0])
+    return refuted("the new pods replace the old ones", DRILLS[0])
 
 
 def _harm(outcome: Outcome, trial: Trial) -> str:
@@ -413,11 +418,11 @@ def _harm(outcome: Outcome, trial: Trial) -> str:
         return consequence(outcome, trial.application(trial.objects))
     text = " ".join((outcome.why, *outcome.facts))
     if "Multi-Attach" in text:
-        return "never ends if the new pod starts on another node: it cannot attach the volume"
+        return "never finishes if the new pod is scheduled on another node: it cannot attach the volume (Multi-Attach error)"
     if "ReadWriteOncePod" in text:
-        return "never ends: the new pod cannot attach the volume"
+        return "never finishes: the new pod cannot attach the volume"
     if "still runs on the data" in text:
-        return "never ends: the old pod has locked the data"
+        return "never finishes: the old pod has locked the data"
     if "another server wrote" in text:
         return "lets two servers write to the same files"
     return "leaves a member that cannot join" if outcome.recovery is None else ""

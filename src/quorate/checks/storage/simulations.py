@@ -75,7 +75,7 @@ def new_class(name: str, as_default: bool = False, **fields: object) -> Obj:
 
 
 def with_nodes(trial: Trial, nodes: Iterable[Obj]) -> World:
-    """Return a world whose nodes have the names, labels and lasting taints of these, and are ready."""
+    """Return a simulated cluster whose nodes have the names, labels and lasting taints of these, and are ready."""
     now = time_text(EPOCH)
     ready = {"type": "Ready", "status": "True", "lastHeartbeatTime": now, "lastTransitionTime": now}
     room = {"cpu": "4", "memory": "16Gi", "pods": "250"}
@@ -91,7 +91,7 @@ def with_nodes(trial: Trial, nodes: Iterable[Obj]) -> World:
 
 
 def with_classes(world: World, classes: Iterable[Obj]) -> World:
-    """Replace the storage classes of the world, and return it."""
+    """Replace the storage classes of the simulated cluster, and return it."""
     client = world.client()
     for own in list(world.reader.list(CLASSES)):
         client.delete(CLASSES, "", name_of(own))
@@ -112,7 +112,7 @@ def waiting_pod(world: World, replicas: int) -> Obj | None:
         return None
     waiting = next((p for p in world.reader.list(PODS, NAMESPACE) if not p["spec"].get("nodeName")), None)
     if waiting is None:
-        raise RehearsalError("its members do not start in the simulated cluster")
+        raise RehearsalError("its pods do not start in the simulated cluster")
     return waiting
 
 
@@ -123,7 +123,7 @@ def scheduler_message(pod: Obj) -> str:
 
 
 def started(trial: Trial, stateful_set: Obj, classes: Sequence[Obj]) -> World:
-    """Return a world with these classes in which the set runs. Raises RehearsalError."""
+    """Return a simulated cluster with these classes in which the set runs. Raises RehearsalError."""
     world = with_classes(trial.simulator.empty(1), classes)
     if (pod := first_start(world, stateful_set)) is not None:
         raise RehearsalError(f"{name_of(pod)} does not start in the simulated cluster")
@@ -131,7 +131,7 @@ def started(trial: Trial, stateful_set: Obj, classes: Sequence[Obj]) -> World:
 
 
 def bound_claim(trial: Trial, storage_class: Obj) -> tuple[World, Obj]:
-    """Return a world with this class, and a claim that has a volume of it. Raises RehearsalError."""
+    """Return a simulated cluster with this class, and a claim that has a volume of it. Raises RehearsalError."""
     world = with_classes(trial.simulator.empty(), [simulated_class(storage_class, volumeBindingMode="Immediate")])
     client = world.client()
     client.create(CLAIMS, plain_claim("data", storage_class=name_of(storage_class)))
@@ -151,8 +151,8 @@ def simulate_never_bound(
     """`classes` are those of the cluster, `repaired` the same with one that serves the claims of the set."""
     pod = first_start(with_classes(trial.simulator.empty(1), classes), stateful_set)
     if pod is None:
-        return refuted("a new member gets its volume", FIRST_START, "pass", "pass")
+        return refuted("a new pod gets its volume", FIRST_START, "pass", "pass")
     if first_start(with_classes(trial.simulator.empty(1), repaired), stateful_set) is not None:
-        raise RehearsalError("a new member does not start with a working class either")
-    text = "a new member gets no volume, and stays Pending"
+        raise RehearsalError("a new pod does not start with a working StorageClass either")
+    text = "a new pod gets no volume and stays Pending"
     return Simulated(text, FIRST_START, "fail", "pass", scheduler_message(pod), fix_helps=True)

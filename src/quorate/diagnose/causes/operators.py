@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from contextlib import suppress
 from typing import Any
 
-from quorate.checks.finalizers import keeper_of
+from quorate.checks.finalizers import finalizer_owner
 from quorate.diagnose.case import Case, first_of
 from quorate.diagnose.causes import CALLS_FAIL, cause
 from quorate.diagnose.cluster.chaos import IN_PODS, ONCE, Experiment, experiments_of
@@ -157,7 +157,7 @@ def _advice_for(case: Case, error: OperatorError) -> Fix:
 
 def _operator_command(case: Case, group: str) -> Command:
     """Return the command that shows the log of its operator, or finds that."""
-    controller = keeper_of(case.evidence, group).controller
+    controller = finalizer_owner(case.evidence, group).controller
     if controller is None:
         return get("deployments", A=True)
     at = controller.subject
@@ -204,7 +204,7 @@ def _ignored(case: Case, group: str) -> Hypothesis | None:
     changed = case.spec_changed_at or created_at(case.obj)
     if not isinstance(observed, int) or observed >= generation or changed is None or case.now - changed < PATIENCE:
         return None
-    keeper = keeper_of(case.evidence, group)
+    remover = finalizer_owner(case.evidence, group)
     age = case.age(changed)
     assessment = Assessment().supports(
         0.6,
@@ -212,10 +212,10 @@ def _ignored(case: Case, group: str) -> Hypothesis | None:
         f"{case.label} status.observedGeneration",
         changed,
     )
-    if keeper.down is not None:
-        assessment.supports(0.7, keeper.text)
-    sentence = f"{case.label} was changed {age} ago, and its operator has not processed that; {keeper.text}"
-    by = keeper.down
+    if remover.down is not None:
+        assessment.supports(0.7, remover.text)
+    sentence = f"{case.label} was changed {age} ago, and its operator has not processed that; {remover.text}"
+    by = remover.down
     advice = Fix("See whether its operator runs, and what it logs", (_operator_command(case, group),))
     return assessment.finding(sentence, advice, title="The operator of a custom resource does not work", suspect=by)
 

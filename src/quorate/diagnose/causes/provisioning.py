@@ -4,7 +4,7 @@ import re
 from collections import Counter
 
 from quorate.checks import mistakes
-from quorate.checks.mistakes import is_made_by_hand
+from quorate.checks.mistakes import is_statically_provisioned
 from quorate.diagnose.advice.steps import as_advice
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.causes import CLAIM_WAITS, ROLLOUT_STALLS, cause
@@ -344,7 +344,9 @@ def _made_by_hand(case: Case, classes: list[str]) -> Obj | None:
         (
             v
             for v in case.all_volumes
-            if storage_class_name(v) not in ("", *classes) and is_made_by_hand(v) and v["spec"].get("claimRef")
+            if storage_class_name(v) not in ("", *classes)
+            and is_statically_provisioned(v)
+            and v["spec"].get("claimRef")
         ),
         None,
     )

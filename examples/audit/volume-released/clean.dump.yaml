@@ -1,4 +1,4 @@
-# The claim was deleted two days ago: this is what Retain is for.
+# The PVC was deleted two days ago: this is what Retain is for.
 apiVersion: v1
 kind: List
 items:

@@ -1,4 +1,4 @@
-# The set is scaled to 0: its budget selects the pods again when they are back.
+# The StatefulSet is scaled to 0: its PDB selects the pods again when they are back.
 apiVersion: apps/v1
 kind: StatefulSet
 metadata: {name: etcd}

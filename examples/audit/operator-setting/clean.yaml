@@ -1,4 +1,4 @@
-# Each commit waits for one of two standbys, so one instance may be away.
+# Each commit waits for one of two standbys, so one instance may be down.
 apiVersion: postgresql.cnpg.io/v1
 kind: Cluster
 metadata: {name: invoices}

@@ -1,4 +1,4 @@
-# The driver has rounded the volume up; the claim requests what the template says.
+# The PVC is Pending, but its class exists and waits for the pod to be placed.
 apiVersion: v1
 kind: List
 items:
@@ -30,7 +30,9 @@ items:
     storageClassName: fast
     accessModes: [ReadWriteOnce]
     resources: {requests: {storage: 8Gi}}
-    volumeName: pv-0
-  status:
-    phase: Bound
-    capacity: {storage: 10Gi}
+  status: {phase: Pending}
+- apiVersion: storage.k8s.io/v1
+  kind: StorageClass
+  metadata: {name: fast, uid: class-fast}
+  provisioner: ebs.csi.aws.com
+  volumeBindingMode: WaitForFirstConsumer

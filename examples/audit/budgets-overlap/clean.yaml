@@ -1,10 +1,9 @@
-# With one broken member of three the budget has the two that it asks for, and lets the broken one go.
+# The PDB for the whole namespace leaves out the members.
 apiVersion: apps/v1
 kind: StatefulSet
 metadata: {name: etcd}
 spec:
   replicas: 3
-  podManagementPolicy: Parallel
   selector: {matchLabels: {app: etcd}}
   template:
     metadata: {labels: {app: etcd}}
@@ -23,3 +22,22 @@ metadata: {name: etcd}
 spec:
   maxUnavailable: 1
   selector: {matchLabels: {app: etcd}}
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: web}
+spec:
+  replicas: 2
+  selector: {matchLabels: {app: web}}
+  template:
+    metadata: {labels: {app: web}}
+    spec:
+      containers:
+      - {name: web, image: "nginx:1.29"}
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata: {name: everything}
+spec:
+  maxUnavailable: 1
+  selector: {matchExpressions: [{key: app, operator: NotIn, values: [etcd]}]}

@@ -1,4 +1,4 @@
-# These volumes are folders of the node: the size of a claim limits nothing.
+# The volumes of this class outlive their PVCs.
 apiVersion: apps/v1
 kind: StatefulSet
 metadata: {name: db}
@@ -13,12 +13,13 @@ spec:
   volumeClaimTemplates:
   - metadata: {name: data}
     spec:
-      storageClassName: local-path
+      storageClassName: fast
       accessModes: [ReadWriteOnce]
       resources: {requests: {storage: 8Gi}}
 ---
 apiVersion: storage.k8s.io/v1
 kind: StorageClass
-metadata: {name: local-path}
-provisioner: rancher.io/local-path
+metadata: {name: fast}
+provisioner: ebs.csi.aws.com
 volumeBindingMode: WaitForFirstConsumer
+reclaimPolicy: Retain

@@ -1,4 +1,4 @@
-# The nightly job may only list the claims; a person deletes them.
+# The nightly job may only list the PVCs; a person deletes them.
 apiVersion: apps/v1
 kind: StatefulSet
 metadata: {name: etcd}

@@ -1,4 +1,4 @@
-# The volumes of this class outlive their claims.
+# The StorageClass waits until the pod has a node, and creates the disk in that zone.
 apiVersion: apps/v1
 kind: StatefulSet
 metadata: {name: db}
@@ -8,6 +8,7 @@ spec:
   template:
     metadata: {labels: {app: db}}
     spec:
+      nodeSelector: {topology.kubernetes.io/zone: eu-west-1a}
       containers:
       - {name: db, image: 'postgres:17'}
   volumeClaimTemplates:
@@ -22,4 +23,3 @@ kind: StorageClass
 metadata: {name: fast}
 provisioner: ebs.csi.aws.com
 volumeBindingMode: WaitForFirstConsumer
-reclaimPolicy: Retain

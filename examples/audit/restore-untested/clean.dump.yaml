@@ -1,4 +1,4 @@
-# A restore drill passed last week.
+# A restore test passed last week.
 apiVersion: v1
 kind: List
 items:

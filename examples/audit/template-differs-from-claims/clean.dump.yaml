@@ -1,4 +1,4 @@
-# The deleted claim is kept because a pod still uses it: the finalizer does what it is for.
+# The driver has rounded the volume up; the PVC requests what the template says.
 apiVersion: v1
 kind: List
 items:
@@ -20,29 +20,12 @@ items:
         accessModes: [ReadWriteOnce]
         resources: {requests: {storage: 8Gi}}
 - apiVersion: v1
-  kind: Pod
-  metadata:
-    name: db-0
-    namespace: prod
-    uid: pod-0
-    labels: {app: db}
-    ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: db, uid: set-1, controller: true}]
-  spec:
-    nodeName: node-a
-    containers: [{name: db, image: 'postgres:17'}]
-    volumes: [{name: data, persistentVolumeClaim: {claimName: data-db-0}}]
-  status:
-    phase: Running
-    conditions: [{type: Ready, status: 'True', lastTransitionTime: '2026-03-01T00:00:00Z'}]
-- apiVersion: v1
   kind: PersistentVolumeClaim
   metadata:
     name: data-db-0
     namespace: prod
     uid: claim-0
     creationTimestamp: '2026-01-01T00:00:00Z'
-    deletionTimestamp: '2026-02-27T00:00:00Z'
-    finalizers: [kubernetes.io/pvc-protection]
   spec:
     storageClassName: fast
     accessModes: [ReadWriteOnce]
@@ -50,4 +33,4 @@ items:
     volumeName: pv-0
   status:
     phase: Bound
-    capacity: {storage: 8Gi}
+    capacity: {storage: 10Gi}

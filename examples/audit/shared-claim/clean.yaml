@@ -1,4 +1,4 @@
-# Several nodes can mount a ReadWriteMany claim.
+# Several nodes can mount a ReadWriteMany PVC.
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata: {name: files}

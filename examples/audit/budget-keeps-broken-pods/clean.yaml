@@ -1,8 +1,10 @@
-# Without replicas there is one member: a budget could only block the drain of its node.
+# With one broken member of three the PDB has the two that it asks for, and lets the broken one go.
 apiVersion: apps/v1
 kind: StatefulSet
 metadata: {name: etcd}
 spec:
+  replicas: 3
+  podManagementPolicy: Parallel
   selector: {matchLabels: {app: etcd}}
   template:
     metadata: {labels: {app: etcd}}
@@ -14,3 +16,10 @@ spec:
   volumeClaimTemplates:
   - metadata: {name: data}
     spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 8Gi}}}
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata: {name: etcd}
+spec:
+  maxUnavailable: 1
+  selector: {matchLabels: {app: etcd}}

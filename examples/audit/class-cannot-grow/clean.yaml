@@ -1,4 +1,4 @@
-# The class waits until the pod has a node, and creates the disk in that zone.
+# These volumes are folders of the node: the size of a PVC limits nothing.
 apiVersion: apps/v1
 kind: StatefulSet
 metadata: {name: db}
@@ -8,18 +8,17 @@ spec:
   template:
     metadata: {labels: {app: db}}
     spec:
-      nodeSelector: {topology.kubernetes.io/zone: eu-west-1a}
       containers:
       - {name: db, image: 'postgres:17'}
   volumeClaimTemplates:
   - metadata: {name: data}
     spec:
-      storageClassName: fast
+      storageClassName: local-path
       accessModes: [ReadWriteOnce]
       resources: {requests: {storage: 8Gi}}
 ---
 apiVersion: storage.k8s.io/v1
 kind: StorageClass
-metadata: {name: fast}
-provisioner: ebs.csi.aws.com
+metadata: {name: local-path}
+provisioner: rancher.io/local-path
 volumeBindingMode: WaitForFirstConsumer

@@ -1,4 +1,4 @@
-# An autoscaler scales the set: the second member will need its claim again.
+# The deleted PVC is kept because a pod still uses it: the finalizer does what it is for.
 apiVersion: v1
 kind: List
 items:
@@ -41,6 +41,8 @@ items:
     namespace: prod
     uid: claim-0
     creationTimestamp: '2026-01-01T00:00:00Z'
+    deletionTimestamp: '2026-02-27T00:00:00Z'
+    finalizers: [kubernetes.io/pvc-protection]
   spec:
     storageClassName: fast
     accessModes: [ReadWriteOnce]
@@ -49,25 +51,3 @@ items:
   status:
     phase: Bound
     capacity: {storage: 8Gi}
-- apiVersion: v1
-  kind: PersistentVolumeClaim
-  metadata:
-    name: data-db-1
-    namespace: prod
-    uid: claim-1
-    creationTimestamp: '2026-01-01T00:00:00Z'
-  spec:
-    storageClassName: fast
-    accessModes: [ReadWriteOnce]
-    resources: {requests: {storage: 8Gi}}
-    volumeName: pv-1
-  status:
-    phase: Bound
-    capacity: {storage: 8Gi}
-    conditions: [{type: Unused, status: 'True', lastTransitionTime: '2026-02-01T00:00:00Z'}]
-- apiVersion: autoscaling/v2
-  kind: HorizontalPodAutoscaler
-  metadata: {name: db, namespace: prod, uid: autoscaler-1}
-  spec:
-    scaleTargetRef: {apiVersion: apps/v1, kind: StatefulSet, name: db}
-    maxReplicas: 3

@@ -1,0 +1,73 @@
+# An autoscaler scales the StatefulSet: the second member will need its PVC again.
+apiVersion: v1
+kind: List
+items:
+- apiVersion: apps/v1
+  kind: StatefulSet
+  metadata: {name: db, namespace: prod, uid: set-1, creationTimestamp: '2026-01-01T00:00:00Z'}
+  spec:
+    replicas: 1
+    selector: {matchLabels: {app: db}}
+    template:
+      metadata: {labels: {app: db}}
+      spec:
+        containers:
+        - {name: db, image: 'postgres:17'}
+    volumeClaimTemplates:
+    - metadata: {name: data}
+      spec:
+        storageClassName: fast
+        accessModes: [ReadWriteOnce]
+        resources: {requests: {storage: 8Gi}}
+- apiVersion: v1
+  kind: Pod
+  metadata:
+    name: db-0
+    namespace: prod
+    uid: pod-0
+    labels: {app: db}
+    ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: db, uid: set-1, controller: true}]
+  spec:
+    nodeName: node-a
+    containers: [{name: db, image: 'postgres:17'}]
+    volumes: [{name: data, persistentVolumeClaim: {claimName: data-db-0}}]
+  status:
+    phase: Running
+    conditions: [{type: Ready, status: 'True', lastTransitionTime: '2026-03-01T00:00:00Z'}]
+- apiVersion: v1
+  kind: PersistentVolumeClaim
+  metadata:
+    name: data-db-0
+    namespace: prod
+    uid: claim-0
+    creationTimestamp: '2026-01-01T00:00:00Z'
+  spec:
+    storageClassName: fast
+    accessModes: [ReadWriteOnce]
+    resources: {requests: {storage: 8Gi}}
+    volumeName: pv-0
+  status:
+    phase: Bound
+    capacity: {storage: 8Gi}
+- apiVersion: v1
+  kind: PersistentVolumeClaim
+  metadata:
+    name: data-db-1
+    namespace: prod
+    uid: claim-1
+    creationTimestamp: '2026-01-01T00:00:00Z'
+  spec:
+    storageClassName: fast
+    accessModes: [ReadWriteOnce]
+    resources: {requests: {storage: 8Gi}}
+    volumeName: pv-1
+  status:
+    phase: Bound
+    capacity: {storage: 8Gi}
+    conditions: [{type: Unused, status: 'True', lastTransitionTime: '2026-02-01T00:00:00Z'}]
+- apiVersion: autoscaling/v2
+  kind: HorizontalPodAutoscaler
+  metadata: {name: db, namespace: prod, uid: autoscaler-1}
+  spec:
+    scaleTargetRef: {apiVersion: apps/v1, kind: StatefulSet, name: db}
+    maxReplicas: 3
