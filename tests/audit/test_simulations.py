@@ -5,7 +5,7 @@ from collections.abc import Iterator
 import pytest
 from msgspec import structs
 from tests.audit.auditing import example, manifests
-from tests.audit.test_description import release, requests
+from tests.audit.test_normalization import release, requests
 
 from quorate.audit import simulations
 from quorate.audit.api import run_audit

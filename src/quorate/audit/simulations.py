@@ -11,7 +11,7 @@ from typing import Any, TypeVar
 import msgspec
 import orjson
 
-from quorate.audit.description import BUDGET, Normalizer, as_manifests, fewest_nodes, stays_in_one_zone
+from quorate.audit.normalization import BUDGET, Normalizer, as_manifests, fewest_nodes, stays_in_one_zone
 from quorate.checks.check import MALFORMED, MALFORMED_ERRORS
 from quorate.checks.scope import Scope
 from quorate.checks.trial import Simulation, Simulator, Trial, trial_objects

@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 from scenarios.random_sets import application
 
-from quorate.audit.description import KINDS, Normalizer, stays_in_one_zone
+from quorate.audit.normalization import KINDS, Normalizer, stays_in_one_zone
 from quorate.audit.simulations import NORMALIZABLE_STEPS, CachingSimulator, WorldSimulator
 from quorate.checks.trial import built_in_drill
 from quorate.drills.errors import RehearsalError
