@@ -31,7 +31,7 @@ TEN = (
     "examples/audit-peers/etcd-probe-port.yaml",
     "examples/audit-peers/etcd-privileged.yaml",
     "examples/etcd.yaml",
-    "examples/audit/headless-service-missing/silent.yaml",
+    "examples/audit/headless-service-missing/clean.yaml",
 )
 
 

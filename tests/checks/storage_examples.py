@@ -65,7 +65,7 @@ def detected(given: Evidence, check: str) -> list[Finding]:
 
 def live_database(check: str = "") -> Example:
     """A cluster with a set of one member, its pod, claim, volume and class, and two nodes."""
-    objects = Example("volume-limit", "silent")
-    objects.append(Example("storage-class-missing", "silent").the("StorageClass"))
+    objects = Example("volume-limit", "clean")
+    objects.append(Example("storage-class-missing", "clean").the("StorageClass"))
     objects.check = check
     return objects

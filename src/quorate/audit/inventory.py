@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from functools import partial
 from typing import Any
 
-from quorate.checks.backups import BackupStatus, restore_test_command, newest_backup
+from quorate.checks.backups import BackupStatus, newest_backup, restore_test_command
 from quorate.checks.placement.rules import domain_word, rules_of
 from quorate.checks.resources import BUDGETS, DEPLOYMENTS, PODS, SETS
 from quorate.checks.scope import AuditedWorkload, scopes_of

@@ -18,7 +18,7 @@ def test_a_name_that_pairs_claims_with_volumes_made_by_hand_needs_no_class() -> 
 
 
 def test_a_claim_that_waits_for_a_driver_which_no_node_has() -> None:
-    objects = Example("storage-class-missing", "silent")
+    objects = Example("storage-class-missing", "clean")
     objects.the("PersistentVolumeClaim")["metadata"]["annotations"] = {STORAGE_PROVISIONER: "ebs.csi.aws.com"}
     (finding,) = audited(objects.input, objects.check).findings
     assert finding.severity == "error" and "driver ebs.csi.aws.com" in finding.message
@@ -32,7 +32,7 @@ def test_manifests_leave_the_classes_to_the_cluster(check: str) -> None:
 
 
 def test_one_note_tells_all_workloads_that_follow_the_default_class() -> None:
-    objects = Example("storage-class-unset", "silent")
+    objects = Example("storage-class-unset", "clean")
     objects.copied("StorageClass", "slow")["metadata"]["annotations"] = {}
     objects.copied("StatefulSet", "other")["metadata"]["namespace"] = "shop"
     objects.the("PersistentVolumeClaim")["spec"]["storageClassName"] = "slow"
@@ -42,7 +42,7 @@ def test_one_note_tells_all_workloads_that_follow_the_default_class() -> None:
 
 
 def test_of_two_default_classes_the_newest_counts() -> None:
-    objects = Example("storage-class-unset", "silent")
+    objects = Example("storage-class-unset", "clean")
     objects.copied("StorageClass", "newer")["metadata"]["creationTimestamp"] = "2026-02-01T00:00:00Z"
     (finding,) = objects.findings()
     assert finding.severity == "warning" and "get newer" in finding.proof.text
@@ -111,7 +111,7 @@ def test_no_limit_and_no_other_node_are_no_matter_of_limits() -> None:
 
 
 def test_the_pods_of_a_lost_node_compete_for_the_last_attachment() -> None:
-    objects = Example("volume-limit", "silent")
+    objects = Example("volume-limit", "clean")
     pod = objects.copied("Pod", "other")
     del pod["metadata"]["ownerReferences"]
     pod["spec"]["volumes"][0]["persistentVolumeClaim"]["claimName"] = "other"
@@ -122,7 +122,7 @@ def test_the_pods_of_a_lost_node_compete_for_the_last_attachment() -> None:
 
 
 def test_a_volume_that_is_not_known_to_move_refutes_the_finding() -> None:
-    objects = Example("volume-limit", "silent")
+    objects = Example("volume-limit", "clean")
     objects.the("Node")["status"]["volumesAttached"].append({"name": "kubernetes.io/csi/ebs.csi.aws.com^vol-1"})
     assert objects.findings() and not audited(objects.input, objects.check).findings
 

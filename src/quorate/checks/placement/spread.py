@@ -10,11 +10,11 @@ from quorate.checks.budgets.limits import min_losses_for_outage
 from quorate.checks.check import check
 from quorate.checks.placement.members import (
     DomainLoss,
-    empty_node,
-    minimal_pods,
     copy_of_node,
     crowded_domain,
+    empty_node,
     left_pending,
+    minimal_pods,
     node_crash,
 )
 from quorate.checks.placement.rules import (

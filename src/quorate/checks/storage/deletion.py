@@ -453,12 +453,12 @@ def finalizer_stuck(scope: Scope) -> Iterator[Finding]:
     """
     kept: dict[FinalizerOwner, list[Obj]] = {}
     for obj in (o for o in _objects(scope) if _age(scope, o) >= STUCK_FOR and not _is_in_use(scope, o)):
-        remover = mistakes.finalizer_stuck(scope.evidence, obj)
+        owner = mistakes.finalizer_stuck(scope.evidence, obj)
         # The others of Kubernetes wait for dependents, or for another finalizer.
-        if remover is not None and (remover.finalizer not in BUILT_IN or remover.finalizer == CLAIM_PROTECTION):
-            kept.setdefault(remover, []).append(obj)
-    for remover, objects in kept.items():
-        yield _stuck(scope, remover, sorted(objects, key=lambda o: -_age(scope, o)))
+        if owner is not None and (owner.finalizer not in BUILT_IN or owner.finalizer == CLAIM_PROTECTION):
+            kept.setdefault(owner, []).append(obj)
+    for owner, objects in kept.items():
+        yield _stuck(scope, owner, sorted(objects, key=lambda o: -_age(scope, o)))
 
 
 def _objects(scope: Scope) -> Iterator[Obj]:
@@ -483,8 +483,8 @@ def _is_in_use(scope: Scope, obj: Obj) -> bool:
     return bool(obj["kind"] == "PersistentVolume" and status_of(obj).get("phase") == "Bound")
 
 
-def _stuck(scope: Scope, remover: FinalizerOwner, objects: list[Obj]) -> Finding:
-    refs, finalizer, state, fix = [ObjectRef.of(o) for o in objects], remover.finalizer, remover.text, remover.fix
+def _stuck(scope: Scope, owner: FinalizerOwner, objects: list[Obj]) -> Finding:
+    refs, finalizer, state, fix = [ObjectRef.of(o) for o in objects], owner.finalizer, owner.text, owner.fix
     if finalizer == CLAIM_PROTECTION:
         state = "no pod uses the PVC"
         fix = replace(fix, title="check kube-controller-manager: it must remove this finalizer")

@@ -277,8 +277,8 @@ def data_of_another_cluster(case: Case) -> Hypothesis | None:
     ids = f" ({stored}, and its configuration says {given})" if given and stored else ""
     sentence = f"{problem.state}: {place} belongs to another cluster{ids}: {message.text}"
     objects = [*problem.labels, case.label, *(f"PersistentVolumeClaim/{c}" for c in claims[:1])]
-    if setting is None and (remover := _forgetful_keeper(case)) is not None:
-        label, where = remover
+    if setting is None and (keeper := _forgetful_keeper(case)) is not None:
+        label, where = keeper
         assessment.supports(0.3, f"{label} keeps its data in {where}", label)
         sentence = (
             f"{problem.state}: {label} has lost the id of the cluster, as it keeps its data in {where}: {message.text}"
@@ -293,9 +293,9 @@ def _forgetful_keeper(case: Case) -> tuple[str, str] | None:
     """Return the server that keeps its cluster's id, such as ZooKeeper, if no volume keeps that one's data, and where that is."""
     keepers = images_where(lambda entry: "cluster ids" in entry.server.keeps)
     for server in (s for s in case.called_servers() if runs(s, keepers)):
-        remover = case.other(server)
-        if remover.pods and not is_from_text(remover.pods[0].pod) and (where := volatile_place(remover.pods[0])):
-            return remover.label, where
+        keeper = case.other(server)
+        if keeper.pods and not is_from_text(keeper.pods[0].pod) and (where := volatile_place(keeper.pods[0])):
+            return keeper.label, where
     return None
 
 

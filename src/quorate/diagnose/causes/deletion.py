@@ -252,7 +252,7 @@ def _pods(case: Case) -> Hypothesis | None:
         for p in case.in_stage("terminating")
         if p.pod["metadata"].get("finalizers") and (overdue(case, p) or _ended(p.pod))
     ]
-    if not pods or (remover := mistakes.finalizer_stuck(case.evidence, pods[0].pod)) is None:
+    if not pods or (keeper := mistakes.finalizer_stuck(case.evidence, pods[0].pod)) is None:
         return None
     pod, finalizers = pods[0], finalizers_of(pods[0].pod)
     age = case.lasting(pod.since)
@@ -269,18 +269,18 @@ def _pods(case: Case) -> Hypothesis | None:
     waits = f"; {case.label} creates no new {pod.name} meanwhile" if case.kind == "StatefulSet" else ""
     sentence = f"{clause(pods, 'has')} ended but {verb(pods, 'is')} kept by {', '.join(finalizers)}{age}{waits}"
     show = case.show("pod", pod.name, o="jsonpath={.metadata.finalizers}")
-    return _found(assessment, sentence, [p.label for p in pods], remover, show)
+    return _found(assessment, sentence, [p.label for p in pods], keeper, show)
 
 
 def _object(case: Case) -> Hypothesis | None:
     """Find an object without pods, such as a custom resource or a volume, whose deletion waits."""
     meta, since = case.obj["metadata"], deleted_at(case.obj)
-    finalizers, remover = meta.get("finalizers") or (), mistakes.finalizer_stuck(case.evidence, case.obj)
-    if since is None or remover is None or case.kind in ("Pod", "PersistentVolumeClaim", "Namespace"):
+    finalizers, keeper = meta.get("finalizers") or (), mistakes.finalizer_stuck(case.evidence, case.obj)
+    if since is None or keeper is None or case.kind in ("Pod", "PersistentVolumeClaim", "Namespace"):
         return None
     # Who pastes it has waited.
     is_new = case.now - since < MINUTE
-    if (is_new and not is_from_text(case.obj)) or (remover.finalizer in BUILT_IN and case.pods):
+    if (is_new and not is_from_text(case.obj)) or (keeper.finalizer in BUILT_IN and case.pods):
         return None  # Its pods are still ending.
     age = "a while" if is_new else case.age(since)
     assessment = Assessment().supports(
@@ -291,10 +291,10 @@ def _object(case: Case) -> Hypothesis | None:
     )
     for event in [e for e in case.events_of(case.obj) if e.warning][-1:]:
         assessment.cites_event(0.4, event, case)
-    sentence = f"{case.label} was deleted {age} ago and is kept by {remover.finalizer}; {remover.text}"
+    sentence = f"{case.label} was deleted {age} ago and is kept by {keeper.finalizer}; {keeper.text}"
     if case.kind == "CustomResourceDefinition":
         return _kind_of_object(case, assessment, sentence)
-    return _found(assessment, sentence, [case.label], remover, case.show_yaml())
+    return _found(assessment, sentence, [case.label], keeper, case.show_yaml())
 
 
 def _kind_of_object(case: Case, assessment: Assessment, sentence: str) -> Hypothesis | None:
@@ -309,15 +309,15 @@ def _kind_of_object(case: Case, assessment: Assessment, sentence: str) -> Hypoth
 
 
 def _found(
-    assessment: Assessment, sentence: str, objects: list[str], remover: FinalizerOwner, show: Command
+    assessment: Assessment, sentence: str, objects: list[str], keeper: FinalizerOwner, show: Command
 ) -> Hypothesis | None:
-    advice = replace(remover.fix, title=_summary(remover), steps=(show, *remover.fix.steps))
-    return assessment.finding(sentence, advice, objects, suspect=remover.down)
+    advice = replace(keeper.fix, title=_summary(keeper), steps=(show, *keeper.fix.steps))
+    return assessment.finding(sentence, advice, objects, suspect=keeper.down)
 
 
-def _summary(remover: FinalizerOwner) -> str:
+def _summary(keeper: FinalizerOwner) -> str:
     last_resort = ". Only if it is gone for good, whoever knows what the finalizer guards may clean that up by hand and take it out"
-    return as_advice(remover.fix, also="" if remover.controller or remover.finalizer in BUILT_IN else last_resort).title
+    return as_advice(keeper.fix, also="" if keeper.controller or keeper.finalizer in BUILT_IN else last_resort).title
 
 
 def _ended(pod: Obj) -> bool:
@@ -456,7 +456,7 @@ def _content(case: Case) -> Hypothesis | None:
         )
     finalizer = next(iter(finalizers))
     labels = [label_of(o) for o in held if finalizer in o["metadata"]["finalizers"]]
-    remover = finalizer_owner(case.evidence, finalizer)
+    keeper = finalizer_owner(case.evidence, finalizer)
     assessment = Assessment()
     if message:
         assessment.supports(0.85, message, f"{case.label} condition NamespaceFinalizersRemaining")
@@ -467,15 +467,15 @@ def _content(case: Case) -> Hypothesis | None:
             f"{label} has the finalizer(s) {', '.join(obj['metadata']['finalizers'])}",
             f"{label} metadata.finalizers",
         )
-    summary, commands = _summary(remover), remover.fix.steps
-    state = remover.text
-    if remover.down is None and (failed := _failed_clean_up(case, held)) is not None:
+    summary, commands = _summary(keeper), keeper.fix.steps
+    state = keeper.text
+    if keeper.down is None and (failed := _failed_clean_up(case, held)) is not None:
         assessment.supports(0.5, failed.message, "event", failed.last)
         state = f"its controller fails to clean up: {failed.message}"
         summary = "Remove the reason that its controller names: it then cleans up, and removes the finalizer"
         commands = ()
     else:
-        assessment.supports(0.1, remover.text)
+        assessment.supports(0.1, keeper.text)
     what = first_of(labels, 1) or "something in it"
     left = _true(case, "NamespaceContentRemaining")
     show = (
@@ -485,7 +485,7 @@ def _content(case: Case) -> Hypothesis | None:
     )
     sentence = f"{case.label} is not deleted: finalizer {finalizer} keeps {what}; {state}"
     return assessment.finding(
-        sentence, Fix(summary, (show, *commands), EMPTYING_RISK), [case, *labels], suspect=remover.down
+        sentence, Fix(summary, (show, *commands), EMPTYING_RISK), [case, *labels], suspect=keeper.down
     )
 
 
@@ -523,16 +523,16 @@ def _own(case: Case, since: int) -> Hypothesis | None:
         )
         return assessment.finding(f"{case.label} is not processed by the controller manager", advice)
     field = "spec.finalizers" if own[0] in (case.spec.get("finalizers") or ()) else "metadata.finalizers"
-    remover = finalizer_owner(case.evidence, own[0])
+    keeper = finalizer_owner(case.evidence, own[0])
     assessment = Assessment().supports(
         0.9, f"{field} has {', '.join(own)}, {age} after the deletion", f"{case.label} {field}", since
     )
     if has_condition(case.obj, "NamespaceContentRemaining", "False"):
         assessment.supports(0.4, "all that was in it is gone", f"{case.label} condition NamespaceContentRemaining")
-    assessment.supports(0.1, remover.text)
-    advice = Fix(_summary(remover), (get("namespace", case.name, o="yaml"), *remover.fix.steps), EMPTYING_RISK)
-    sentence = f"{case.label} is not deleted: it has the {plural(len(own), 'finalizer')[2:]} {', '.join(own)} in {field}; {remover.text}"
-    by = remover.down
+    assessment.supports(0.1, keeper.text)
+    advice = Fix(_summary(keeper), (get("namespace", case.name, o="yaml"), *keeper.fix.steps), EMPTYING_RISK)
+    sentence = f"{case.label} is not deleted: it has the {plural(len(own), 'finalizer')[2:]} {', '.join(own)} in {field}; {keeper.text}"
+    by = keeper.down
     return assessment.finding(sentence, advice, suspect=by)
 
 

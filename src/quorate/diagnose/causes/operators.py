@@ -204,7 +204,7 @@ def _ignored(case: Case, group: str) -> Hypothesis | None:
     changed = case.spec_changed_at or created_at(case.obj)
     if not isinstance(observed, int) or observed >= generation or changed is None or case.now - changed < PATIENCE:
         return None
-    remover = finalizer_owner(case.evidence, group)
+    keeper = finalizer_owner(case.evidence, group)
     age = case.age(changed)
     assessment = Assessment().supports(
         0.6,
@@ -212,10 +212,10 @@ def _ignored(case: Case, group: str) -> Hypothesis | None:
         f"{case.label} status.observedGeneration",
         changed,
     )
-    if remover.down is not None:
-        assessment.supports(0.7, remover.text)
-    sentence = f"{case.label} was changed {age} ago, and its operator has not processed that; {remover.text}"
-    by = remover.down
+    if keeper.down is not None:
+        assessment.supports(0.7, keeper.text)
+    sentence = f"{case.label} was changed {age} ago, and its operator has not processed that; {keeper.text}"
+    by = keeper.down
     advice = Fix("See whether its operator runs, and what it logs", (_operator_command(case, group),))
     return assessment.finding(sentence, advice, title="The operator of a custom resource does not work", suspect=by)
 
