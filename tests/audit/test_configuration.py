@@ -120,7 +120,7 @@ def test_severities_are_overridden_but_what_does_no_harm_stays_a_note() -> None:
         ),
         (
             "audit:\n  ignore:\n  - reason: x\n    check:\n    - budget-missing\n    - zzz",
-            "6: audit.ignore[0].check[1]: no such check: zzz (quorate audit --list shows them)",
+            "6: audit.ignore[0].check[1]: no such check: zzz (see quorate audit --list)",
         ),
         (
             "audit:\n  severity:\n    budget-missing: off",

@@ -83,7 +83,7 @@ def test_without_the_cache_environments_still_share_simulations(drills: list[str
 def test_a_simulation_that_crashes_is_no_proof_and_is_not_kept(monkeypatch: pytest.MonkeyPatch) -> None:
     with monkeypatch.context() as patch:
         patch.setattr(simulations, "run_drill", lambda task: (_ for _ in ()).throw(MemoryError("full")))
-        assert audited(release()).findings[0].proof.text == "the simulation has failed (MemoryError: full)"
+        assert audited(release()).findings[0].proof.text == "the simulation failed (MemoryError: full)"
     assert audited(release()).findings[0].proof.kind == "simulated"
 
 

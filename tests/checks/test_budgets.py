@@ -200,7 +200,7 @@ def test_members_on_nodes_of_their_own_are_drained_from_as_many_as_it_takes() ->
         "podAntiAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": [rule]}
     }
     (finding,) = audited(manifests([spread, budget(minAvailable=2)]), "budget-too-loose").findings
-    assert finding.severity == "error" and finding.proof.text.startswith("a drain of 3 nodes at once stops writes")
+    assert finding.severity == "error" and finding.proof.text.startswith("draining 3 nodes at once stops writes")
 
 
 def test_members_that_need_a_person_after_a_restart_need_a_budget_all_the_more() -> None:
@@ -209,7 +209,7 @@ def test_members_that_need_a_person_after_a_restart_need_a_budget_all_the_more()
     container["env"] = [{"name": "VAULT_LOCAL_CONFIG", "value": 'storage "raft" {}'}]
     container["readinessProbe"] = {"exec": {"command": ["vault status"]}}
     (finding,) = audited(manifests([vault]), "budget-missing").findings
-    assert finding.severity == "error" and finding.proof.text.endswith("until a person steps in")
+    assert finding.severity == "error" and finding.proof.text.endswith("until manual intervention")
 
 
 def test_software_without_data_is_no_error() -> None:
@@ -228,7 +228,7 @@ def test_the_quorum_of_unknown_software_is_that_of_its_annotation() -> None:
 def test_a_majority_of_one_or_two_is_all(replicas: int, remedy: str) -> None:
     (finding,) = suspected([members(replicas), budget(minAvailable=replicas // 2 + 1)])
     assert (
-        "floor(n/2)+1" in finding.evidence[-1] and "costs an outage" in finding.fix.risk and remedy in finding.fix.risk
+        "floor(n/2)+1" in finding.evidence[-1] and "causes an outage" in finding.fix.risk and remedy in finding.fix.risk
     )
 
 
@@ -275,7 +275,7 @@ def set_per_zone(replicas: int, zones: str) -> list[Obj]:
 @pytest.mark.parametrize(("replicas", "away"), [(1, 2), (2, 3)])
 def test_budgets_that_each_allow_one_eviction_may_break_one_quorum_together(replicas: int, away: int) -> None:
     (finding,) = audited(manifests(set_per_zone(replicas, "abc")), "budget-too-loose").findings
-    assert f"together let {away} members go" in finding.message and finding.severity == "error"
+    assert f"together allow {away} evictions" in finding.message and finding.severity == "error"
     assert finding.proof.after != "fail" and not finding.fix.edits
 
 

@@ -67,7 +67,7 @@ def test_two_voters_do_not_hide_the_members_with_data() -> None:
         for f in detected("spread-missing", *sets)
         if isinstance(f.simulation, Assuming)
     }
-    assert conditions == {"data": "if a third voter is added", "master": ""}
+    assert conditions == {"data": "if a third voting member is added", "master": ""}
 
 
 def test_two_members_are_too_few_for_three_copies() -> None:

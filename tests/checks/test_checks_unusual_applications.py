@@ -49,7 +49,7 @@ def test_helm_install_may_write_another_version_than_helm_template(chart: Chart 
 def test_many_members_do_not_need_a_node_each() -> None:
     minio = members("minio", "minio/minio", 8, "server http://minio-{0...7}.minio/data")
     (finding,) = audited(manifests([minio, service("minio", clusterIP="None")]), "spread-missing").findings
-    assert (finding.severity, finding.fix.title) == ("warning", "add a spread constraint per node")
+    assert (finding.severity, finding.fix.title) == ("warning", "add a topology spread constraint across nodes")
     assert finding.has_simulated_fix
 
 
@@ -85,7 +85,7 @@ def test_sets_of_one_member_are_a_group_and_their_services_need_not_be_headless(
 def test_a_liveness_probe_of_the_colour_of_a_search_cluster_asks_the_group() -> None:
     probe = {"exec": {"command": ["sh", "-c", "curl -s localhost:9200/_cluster/health | grep -q -e green -e yellow"]}}
     (finding,) = detected("liveness-probe-wrong", members("search", "elasticsearch:8.5.1", livenessProbe=probe))
-    assert "only with a quorum" in finding.message
+    assert "only with quorum" in finding.message
 
 
 @pytest.mark.parametrize(("seconds", "is_found"), [(64, True), (35, False)])

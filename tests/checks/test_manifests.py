@@ -59,7 +59,7 @@ def found(objects: list[Obj], version: str = "") -> tuple[Finding, ...]:
             "spec.template.spec.containers[db].comand",
             "write command in place of comand",
         ),
-        ([{**etcd(), "apiVersion": "v1"}], "apiVersion", "write apiVersion: apps/v1"),
+        ([{**etcd(), "apiVersion": "v1"}], "apiVersion", "set apiVersion: apps/v1"),
     ],
 )
 def test_a_slip_has_a_played_fix(objects: list[Obj], field: str, fix: str) -> None:
@@ -137,7 +137,7 @@ def test_an_invalid_annotation_is_found_in_a_cluster_too() -> None:
 
 def test_the_next_version_counts() -> None:
     (finding,) = found(example("api-removed"), "v1.24.17-eks")
-    assert finding.message == "policy/v1beta1 ends with the next version, 1.25"
+    assert finding.message == "policy/v1beta1 is removed in the next release, 1.25"
 
 
 def test_a_converted_set_keeps_its_strategy() -> None:

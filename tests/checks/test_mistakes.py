@@ -145,7 +145,7 @@ def test_both_name_the_same_object_and_propose_the_same_actions(id: str) -> None
         f"PersistentVolumeClaim/data-{finding.subject.name}-0" if is_template else finding.subject.label
     ) in hypothesis.objects
     if id == "storage-class-missing":  # Only the diagnosis replaces PVCs, and the audit sends people there.
-        assert hypothesis.advice.title.lower().startswith(finding.fix.title)
+        assert hypothesis.advice.title.lower().startswith(finding.fix.title.lower())
         assert not finding.fix.actions and "quorate diagnose" in str(finding.fix.steps[-1])
     else:
         assert finding.fix.actions == hypothesis.advice.actions
@@ -169,4 +169,4 @@ def test_a_service_is_never_created_again_with_addresses_that_were_not_seen() ->
 
 def test_nobody_is_told_to_install_a_driver_while_there_is_a_class() -> None:
     (finding,), _ = answers("storage-class-unset")
-    assert finding.fix.title == "mark a class as the default, or name one"
+    assert finding.fix.title == "mark a StorageClass as the default, or set storageClassName"

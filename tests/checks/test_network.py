@@ -97,7 +97,7 @@ def test_the_configuration_of_a_client_uses_names_too() -> None:
         "data": {"url": "pg://db-2.db/shop"},
     }
     (finding,) = detected(MISSING, [stateful_set(), client])
-    assert finding.severity == "error" and "ConfigMap shop uses names such as db-2.db" in finding.evidence
+    assert finding.severity == "error" and "ConfigMap shop uses DNS names such as db-2.db" in finding.evidence
 
 
 def test_a_missing_service_is_a_warning_where_names_may_be_needed() -> None:
@@ -137,7 +137,9 @@ def test_a_wrong_service_name_is_corrected_rather_than_created() -> None:
 
 def test_a_cluster_ip_leaves_the_names_of_members_to_the_lenience_of_coredns() -> None:
     (finding,) = audited(manifests([stateful_set(script="follow db-0.db"), service()]), NOT_HEADLESS).findings
-    assert finding.severity == "error" and "NXDOMAIN for db-0.db (CoreDNS is more lenient)" in finding.proof.text
+    assert (
+        finding.severity == "error" and "db-0.db fails with NXDOMAIN (CoreDNS resolves it anyway)" in finding.proof.text
+    )
     assert finding.has_simulated_fix and finding.fix.immutable == "spec.clusterIP"
 
 

@@ -161,7 +161,10 @@ def test_a_preferred_rule_is_called_so_and_large_requests_do_not_hide_it() -> No
     large = {"resources": {"requests": {"cpu": "3"}, "limits": {"ephemeral-storage": "2Gi"}}}
     given = manifests([members(image="ghcr.io/zalando/spilo-16:3.3", container=large, **apart(required=False))])
     (finding,) = audited(given, SPREAD).findings
-    assert (finding.severity, finding.message) == ("warning", "keeping its 3 members apart is only preferred")
+    assert (finding.severity, finding.message) == (
+        "warning",
+        "the rule that keeps its 3 pods on different nodes is only preferred",
+    )
     assert finding.has_simulated_fix and "Pending with fewer than 3 nodes" in finding.fix.risk
     assert set(pod_spec(finding)["affinity"]["podAntiAffinity"]) == {REQUIRED, PREFERRED}
 
@@ -169,7 +172,7 @@ def test_a_preferred_rule_is_called_so_and_large_requests_do_not_hide_it() -> No
 def test_members_that_need_a_person_after_any_restart_are_judged_by_the_outage() -> None:
     vault = members(image="hashicorp/vault:1.20", container={"args": ['storage "raft" {}']})
     (finding,) = audited(manifests([vault]), SPREAD).findings
-    assert finding.has_simulated_fix and finding.proof.text.endswith("stops writes until a person steps in")
+    assert finding.has_simulated_fix and finding.proof.text.endswith("stops writes until manual intervention")
 
 
 def test_a_constraint_over_zones_keeps_members_apart_only_if_there_are_zones() -> None:
@@ -202,21 +205,26 @@ def test_the_fixes_for_nodes_and_zones_compose() -> None:
 @pytest.mark.parametrize(
     ("check", "given", "title", "has_changes"),
     [
-        (SPREAD, (members(), "abc", "001"), "require anti-affinity per node", True),
-        (SPREAD, (members(), "aa", "001"), "provide 3 nodes, then require anti-affinity per node", False),
-        (SPREAD, (members(), "abc", "001", ZONE), "make a place for etcd-1 on another node", False),
-        (SPREAD, (members(5), "aaaa", "00012", "", 1), "add a spread constraint per node", True),
-        (ZONES, (members(**apart()), "aaabc", "012"), "add a spread constraint over zones", True),
+        (SPREAD, (members(), "abc", "001"), "add required pod anti-affinity across nodes", True),
+        (SPREAD, (members(), "aa", "001"), "provide 3 nodes, then add required pod anti-affinity across nodes", False),
+        (SPREAD, (members(), "abc", "001", ZONE), "provide capacity for etcd-1 on another node", False),
+        (SPREAD, (members(5), "aaaa", "00012", "", 1), "add a topology spread constraint across nodes", True),
+        (ZONES, (members(**apart()), "aaabc", "012"), "add a topology spread constraint across zones", True),
         (
             ZONES,
             (members(nodeSelector={ZONE: "a"}), "aaabc", "012", ZONE),
-            "make a place for etcd-2 in another zone",
+            "provide capacity for etcd-2 in another zone",
             False,
         ),
-        (IDLE, (members(**apart(app="etdc")), "ab", "010"), "make a place for etcd-2 on another node", False),
-        (IMPOSSIBLE, (members(**apart()), "aa", "01"), "let the members use 3 nodes", False),
-        (IMPOSSIBLE, (members(**spread()), "abc", "01", ZONE, 1), "use a spread constraint with maxSkew 2", True),
-        (IMPOSSIBLE, (members(**spread("rack")), "abc", ""), "give the nodes the label rack", False),
+        (IDLE, (members(**apart(app="etdc")), "ab", "010"), "provide capacity for etcd-2 on another node", False),
+        (IMPOSSIBLE, (members(**apart()), "aa", "01"), "make 3 nodes available to the pods", False),
+        (
+            IMPOSSIBLE,
+            (members(**spread()), "abc", "01", ZONE, 1),
+            "use a topology spread constraint with maxSkew: 2",
+            True,
+        ),
+        (IMPOSSIBLE, (members(**spread("rack")), "abc", ""), "label the nodes with rack", False),
         (TOGETHER, (members(), "abc", "001", HOSTNAME), "rebuild etcd-1 on another node, on a new volume", False),
         (TOGETHER, (members(), "aabc", "012", ZONE), "rebuild etcd-1 in another zone, on a new volume", False),
     ],
@@ -279,11 +287,11 @@ def test_other_kinds_of_rules_that_select_nothing_are_played_and_corrected(rule:
     assert finding.has_simulated_fix and not detected(apply_actions([obj], finding.fix.edits)[0], IDLE)
 
 
-def test_a_majority_in_one_zone_is_played_from_where_it_is() -> None:
+def test_a_majority_in_one_zone_is_simulated_from_where_it_is() -> None:
     settings = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "etcd", "namespace": NAMESPACE}}
     obj = members(container={"envFrom": [{"configMapRef": {"name": "etcd"}}]})
     (finding,) = audited(cluster([settings, *running(obj, nodes("abbc"), "012", ZONE)]), TOGETHER).findings
-    assert finding.message == "2 of its 3 members run in zone b"
+    assert finding.message == "2 of its 3 pods run in zone b"
     assert (finding.proof.drill, finding.proof.before, finding.proof.after) == ("zone-loss", "fail", "pass")
 
 

@@ -145,7 +145,7 @@ def test_the_setting_start_counts_as_a_declared_start() -> None:
     obj = variant(LIVENESS, notes={})
     obj["metadata"]["annotations"] = {"quorate.dev/settings": "start=90s"}
     (finding,) = detected(LIVENESS, manifests([obj]))
-    assert finding.evidence[0].startswith("a start takes 1m30s")
+    assert finding.evidence[0].startswith("startup takes 1m30s")
 
 
 def test_a_liveness_probe_that_may_pass_before_the_readiness_probe_is_a_note() -> None:
@@ -195,7 +195,7 @@ def test_a_liveness_probe_of_the_quorum_kills_the_member_that_is_left() -> None:
 def test_a_liveness_probe_of_the_leader_kills_a_follower() -> None:
     probe = {"httpGet": {"path": "/primary", "port": 8008}}
     finding = played(LIVENESS, variant(READINESS, {"image": "example/patroni:4", "livenessProbe": probe}))
-    assert finding.proof.text.endswith("is killed because it does not lead")
+    assert finding.proof.text.endswith("is killed because it is not the leader")
 
 
 def test_a_sleep_that_takes_the_whole_grace_period() -> None:
@@ -213,7 +213,7 @@ def test_the_sleep_counts_within_the_grace_period_but_not_that_of_a_sidecar() ->
 
 def test_few_seconds_for_a_database_are_a_note() -> None:
     finding = played(GRACE, variant(GRACE, pod={"terminationGracePeriodSeconds": 0}, notes={}))
-    assert (finding.severity, finding.message) == ("note", "PostgreSQL has only 0s to stop cleanly")
+    assert (finding.severity, finding.message) == ("note", "PostgreSQL has only 0s to shut down cleanly")
 
 
 @pytest.mark.parametrize(("took", "is_found"), [(4, False), (31, True), (600, False)])
@@ -250,7 +250,7 @@ def with_sidecar(image: str, probe: Obj) -> Obj:
 
 def test_the_probe_of_an_exporter_does_not_make_an_update_wait() -> None:
     finding = played(READINESS, with_sidecar("etcd-exporter:1", {"httpGet": {"port": 9100}}))
-    assert finding.severity == "error" and "only its sidecar beside" in finding.message and finding.has_simulated_fix
+    assert finding.severity == "error" and "only the sidecar beside" in finding.message and finding.has_simulated_fix
     assert not detected(READINESS, manifests([finding.fix.edits[0].new]))
 
 

@@ -11,7 +11,7 @@ CHECKS = pytest.mark.parametrize("check", load(), ids=lambda check: check.id)
 
 
 @CHECKS
-def test_its_example_is_found_with_a_proof_and_the_played_fix_ends_it(check: Check) -> None:
+def test_its_example_is_found_with_a_proof_and_the_simulated_fix_ends_it(check: Check) -> None:
     given = input_of_file(example_file(check.id, "found"))
     result = audited(given, check.id)
     assert result.findings and not result.undecided

@@ -118,7 +118,7 @@ def test_two_deployments_on_one_volume(rehearse: Any) -> None:
     second["metadata"]["name"] = second["spec"]["template"]["metadata"]["labels"]["app"] = "reports"
     second["spec"]["selector"] = {"matchLabels": {"app": "reports"}}
     report = rehearse([CLAIM, own, first, second], "node-drain", prove=True)
-    assert any("it shares claim files, which is ReadWriteOnce, with deployment/reports" in w for w in report.warnings)
+    assert any("it shares the ReadWriteOnce PVC files with deployment/reports" in w for w in report.warnings)
     outcome = report.outcomes[0]
     assert outcome.verdict == "fail" and "waits for the volume of claim files, which reports-" in outcome.why
     assert all("node-drain" not in str(f.improvements) for f in report.fix_evaluation.fixes)

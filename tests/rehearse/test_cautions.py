@@ -30,12 +30,12 @@ def headed(etcd) -> None:
     [
         (
             lambda e: e.service["spec"].pop("publishNotReadyAddresses"),
-            "a.yaml:3: StatefulSet etcd: members need each other to become ready, but Service etcd names only ready ones",
+            "a.yaml:3: StatefulSet etcd: the pods need each other to become ready, but Service etcd publishes only ready pods",
         ),
-        (headed, "a.yaml:3: StatefulSet etcd: its governing Service etcd is not headless"),
+        (headed, "a.yaml:3: StatefulSet etcd: the Service etcd in its serviceName is not headless"),
         (
             lambda e: e.budget["spec"]["selector"]["matchLabels"].update(tier="db"),
-            "a.yaml:2: PodDisruptionBudget etcd: with tier=db it selects no pod",
+            "a.yaml:2: PodDisruptionBudget etcd: the selector tier=db matches no pods",
         ),
         (
             lambda e: e.budget["metadata"].update(namespace="other"),
@@ -43,13 +43,13 @@ def headed(etcd) -> None:
         ),
         (
             lambda e: e.more.append({**e.budget, "metadata": {"name": "again"}}),
-            "a.yaml:3: PodDisruptionBudget etcd: it selects the pods of statefulset/etcd, as budget again does",
+            "a.yaml:3: PodDisruptionBudget etcd: this PDB and PDB again both select the pods of statefulset/etcd",
         ),
         (
             lambda e: e.pod["affinity"]["podAntiAffinity"]["requiredDuringSchedulingIgnoredDuringExecution"][0].update(
                 labelSelector={"matchExpressions": [{"key": "app", "operator": "In", "values": ["etcd"]}]}
             ),
-            "a.yaml:3: StatefulSet etcd: its anti-affinity over nodes selects no pod",
+            "a.yaml:3: StatefulSet etcd: the labelSelector of its anti-affinity across nodes matches no pods",
         ),
         (
             lambda e: e.pod["topologySpreadConstraints"][0].pop("labelSelector"),
@@ -57,7 +57,7 @@ def headed(etcd) -> None:
         ),
         (
             lambda e: e.spec.pop("podManagementPolicy"),
-            "a.yaml:3: StatefulSet etcd: etcd-0 needs its peers to become ready, but OrderedReady creates them only then",
+            "a.yaml:3: StatefulSet etcd: etcd-0 needs its peers to become ready, but OrderedReady creates them only after that",
         ),
     ],
 )
@@ -103,7 +103,9 @@ def test_a_missing_governing_service_is_the_thing_to_do(etcd, rehearse) -> None:
     service, etcd.service = etcd.service, {}
     report = rehearse(etcd, "pod-delete")
     (warning,) = report.warnings
-    assert warning.startswith("a.yaml:2: StatefulSet etcd: its governing Service etcd is not in these manifests")
+    assert warning.startswith(
+        "a.yaml:2: StatefulSet etcd: the headless Service etcd in its serviceName is not in these manifests"
+    )
     text = rehearsal_formats(report).render("table", 120)
     assert text.endswith("To do: add Service etcd (see the warning). The drills assume that it exists.\n")
     added = yaml.safe_load(warning.partition("Add: ")[2])

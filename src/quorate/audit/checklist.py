@@ -24,7 +24,7 @@ from quorate.checks.mistakes import is_headless, retain_volume
 from quorate.checks.placement.rules import are_apart_by_volumes, member_groups
 from quorate.checks.registry import check_named
 from quorate.checks.resources import BUDGETS, CLAIMS, CLASSES, DUMP_AGAIN, PODS, SERVICES, VOLUMES
-from quorate.checks.scope import AuditedWorkload, Scope, diagnose_command, rehearse_command, scopes_of, sources_of
+from quorate.checks.scope import AuditedWorkload, Scope, command_for, diagnose_command, scopes_of
 from quorate.checks.storage.claims import MemberVolume, member_volumes, own_volumes
 from quorate.checks.trial import Simulator, Trial, trial_objects
 from quorate.diagnose.api import ATTACHMENTS, Case, Diagnosis, DiagnosisRequest, diagnose_case, diagnose_cluster
@@ -193,8 +193,7 @@ def _entries(
 def _of_finding(finding: Finding, given: Evidence) -> ItemEntry:
     """The audit shows the fix, with its caveat."""
     namespace = (finding.workload or finding.subject).namespace or next(iter(given.namespaces or ()), "")
-    command = quorate("audit", *sources_of(given), n=given.is_live and namespace)
-    command = command.followed_by(*(("--dump", given.source) if given.kind == "dump" else ()), "--check", finding.check)
+    command = command_for(given, namespace, "audit").followed_by("--check", finding.check)
     text = f"{finding.message}; {finding.proof_line}. Fix: {finding.fix.title}"
     return ItemEntry("not done", text, (command,), finding.subject, finding.check)
 
@@ -611,7 +610,8 @@ def spread(workload: AuditedWorkload, _: Simulator) -> Iterator[ItemEntry]:
         elif are_apart_by_volumes(group, HOSTNAME):
             yield done(f"{rules}{now}, and their volumes keep them apart")
         else:
-            command = rehearse_command(workload.scope, "--drill", "node-crash", "--drill", "zone-loss")
+            command = command_for(workload.scope.evidence, workload.namespace, "rehearse")
+            command = command.followed_by("--drill", "node-crash", "--drill", "zone-loss")
             yield check_manually(f"{rules}, which lets pods share a node{now}: simulate the impact", command)
 
 

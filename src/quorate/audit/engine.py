@@ -362,7 +362,9 @@ def _restart_danger(workload: AuditedWorkload, fix: Fix) -> str:
     has_probe = any(c.get("readinessProbe") or c.get("startupProbe") for c in spec["template"]["spec"]["containers"])
     if workload.kind != "StatefulSet" or workload.replicas < 2 or has_probe or spec.get("minReadySeconds"):
         return ""
-    return "add a readiness probe first, or in the same change: otherwise the rollout stops each pod before the previous one is back"
+    return (
+        "add a readiness probe with it or before: otherwise the rollout stops each pod before the previous one is back"
+    )
 
 
 def _as_written(change: Edit, finding: Finding, place: str, given: Evidence) -> Edit:

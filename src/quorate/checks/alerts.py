@@ -8,7 +8,7 @@ from functools import partial
 from typing import Literal
 
 from quorate.checks.check import check
-from quorate.checks.scope import AuditedWorkload, Scope, rehearse_command
+from quorate.checks.scope import AuditedWorkload, Scope, command_for
 from quorate.checks.trial import Trial, built_in_drill
 from quorate.drills.alerts.report import QUIET_SEVERITIES, Alert
 from quorate.drills.errors import RehearsalError
@@ -301,11 +301,11 @@ def _is_replayed(rule: Obj) -> bool:
 
 
 def replay_command(scope: Scope, file: str = RULE_FILE) -> Command:
-    """Return the command that simulates the drill against the PrometheusRules of a cluster, else against a file."""
-    rehearse = rehearse_command(scope, "--drill", DRILL, "--no-fixes", "--alerts")
+    """Return the command that tests the PrometheusRules of a cluster, else a rule file, against the drill."""
+    test = command_for(scope.evidence, scope.namespace, "alerts", "test").followed_by("--drill", DRILL, "--rules")
     if scope.is_live and scope.evidence.list(RULES):
-        return get("prometheusrules", A=True, o="yaml") | rehearse.followed_by("-")
-    return rehearse.followed_by(file)
+        return get("prometheusrules", A=True, o="yaml") | test.followed_by("-")
+    return test.followed_by(file)
 
 
 def fires(alert: Alert) -> str:
@@ -365,9 +365,9 @@ def _uncovered(workload: AuditedWorkload) -> Finding:
     replayed = scope.evidence.cache.setdefault("replayed against the rules", [])
     replayed += [workload.ref] if len(replayed) < MAX_REPLAYS and workload.ref not in replayed else []
     has_operator = scope.is_live and bool(scope.evidence.list(RULES))
-    load = quorate("rules", plain=True).followed_by(TO_FILE, "quorate.rules.yaml")
+    load = quorate("alerts", "rules", plain=True).followed_by(TO_FILE, "quorate.rules.yaml")
     if has_operator:
-        load = quorate("rules", plain=True, o="operator", n=scope.namespace) | kubectl("apply", f="-")
+        load = quorate("alerts", "rules", plain=True, format="operator", n=scope.namespace) | kubectl("apply", f="-")
     commands = (Manual(load), replay_command(scope, "quorate.rules.yaml"))
     caveat = "the rules need kube-state-metrics and cover all namespaces: load them once"
     caveat += "; use --label to match the ruleSelector of your Prometheus" if has_operator else ""

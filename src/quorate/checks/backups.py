@@ -437,11 +437,11 @@ def can_test_restore(workload: AuditedWorkload) -> bool:
 
 
 def restore_test_command(workload: AuditedWorkload) -> Command:
-    return quorate("drill", "restore", workload.ref.argument, n=workload.namespace)
+    return quorate("claims", "restore-test", workload.ref.argument, n=workload.namespace)
 
 
 def restore_history_command(workload: AuditedWorkload) -> Command:
-    return quorate("drill", "restore", list=True, n=workload.namespace)
+    return quorate("claims", "restore-test", history=True, n=workload.namespace)
 
 
 # Checks that data is backed up, and could be restored.

@@ -90,7 +90,7 @@ def restart_caveat(workload: AuditedWorkload) -> str:
     """Return the risk of a change to the pod template, and the safe way to make it."""
     if workload.kind != "StatefulSet" or workload.replicas < 2 or workload.operator:
         return "the change restarts the pods"
-    return f"the change restarts the pods; `{rollout_command(workload, f='FILE')}` checks each before the next"
+    return f"the change restarts the pods; `{rollout_command(workload, template='FILE')}` checks each before the next"
 
 
 def container_field(container: Obj, field: str) -> str:
@@ -171,7 +171,9 @@ def _will_hold_back(workload: AuditedWorkload) -> Finding:
 
 
 def _next_time(workload: AuditedWorkload) -> str:
-    return f"`{rollout_command(workload, f='FILE', canary=True)}` runs a canary without leaving a partition behind"
+    return (
+        f"`{rollout_command(workload, template='FILE', canary=True)}` runs a canary without leaving a partition behind"
+    )
 
 
 def _simulate_partition(trial: Trial) -> Simulated:
@@ -231,7 +233,7 @@ def _when_others_are_ready(workload: AuditedWorkload, pod: Obj, fix: Fix) -> Fix
     others_ready = sum(is_ready(p) for peer in workload.peers for p in member_pods(peer.obj, peer.pods) if p is not pod)
     if others_ready < sum(peer.replicas for peer in workload.peers) - 1:
         return Fix("do not delete a pod until the others are ready", (diagnose_command(workload.ref),))
-    return replace(fix, risk=f"{fix.risk}. `{rollout_command(workload, f='FILE')}` does that for later updates")
+    return replace(fix, risk=f"{fix.risk}. `{rollout_command(workload, template='FILE')}` does that for later updates")
 
 
 # revert-blocked
@@ -316,7 +318,7 @@ def _needs_its_last_member(workload: AuditedWorkload) -> bool:
 
 def _would_be_down(workload: AuditedWorkload) -> Finding:
     assert workload.application is not None
-    update, abort = rollout_command(workload, f="FILE"), rollout_command(workload, "abort")
+    update, abort = rollout_command(workload, template="FILE"), rollout_command(workload, "abort")
     return workload.finding(
         POLICY_FIELD,
         "a rollback does not end the outage caused by a bad update",

@@ -237,12 +237,8 @@ def diagnose_command(ref: ObjectRef) -> Command:
     return quorate("diagnose", ref.argument, n=ref.namespace)
 
 
-def sources_of(given: Evidence) -> list[str]:
-    """Return the paths of manifests, as they were given; none for a cluster or a dump."""
-    return [] if given.is_live else given.source.split(" ")
-
-
-def rehearse_command(scope: Scope, *options: str) -> Command:
-    """Return the command that rehearses what the scope was read from."""
-    command = quorate("rehearse", from_cluster=scope.is_live, n=scope.is_live and scope.namespace)
-    return command.followed_by(*sources_of(scope.evidence), *options)
+def command_for(given: Evidence, namespace: str, *words: str) -> Command:
+    """Return the command of Quorate with these words that reads the same manifests, or this namespace of the cluster."""
+    if not given.is_live:
+        return quorate(*words).followed_by(*given.source.split(" "))
+    return quorate(*words, n=namespace, dump=given.kind == "dump" and given.source)

@@ -186,6 +186,6 @@ def test_the_drills_show_a_change_that_does_harm(monkeypatch: pytest.MonkeyPatch
 
 def test_some_fixes_are_written_only_if_their_check_is_named_or_never() -> None:
     on_request, advice = (replace(finding("a"), fix=Fix("correct it", written=w)) for w in ("if named", "never"))
-    assert "--fix --check a writes it" in Selection({}, with_notes=True).objection(on_request)
+    assert "use --fix --check a to apply it" in Selection({}, with_notes=True).objection(on_request)
     assert not Selection({}, are_named=True).objection(on_request)
     assert Selection({}, with_notes=True, are_named=True).objection(advice)

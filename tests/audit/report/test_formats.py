@@ -83,7 +83,7 @@ Not counted
 - budget-missing, statefulset/old in prod: no budget covers it; in the baseline
 - budget-missing, statefulset/fixed in prod: in the baseline, and no longer found
 
-1 error in 1 stateful workload; 1 check could not tell; 1 ignored; 1 in the baseline; 1 of the baseline no longer found."""
+1 error in 1 stateful workload; 1 check unknown; 1 ignored; 1 in the baseline; 1 of the baseline no longer found."""
     )
 
 

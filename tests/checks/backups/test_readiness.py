@@ -113,8 +113,8 @@ def test_the_new_class_is_played() -> None:
 @pytest.mark.parametrize(
     ("objects", "proof"),
     [
-        ([volume_snapshot(HOUR)], "no restore drill is on record"),
-        ([volume_snapshot(HOUR), drilled("failed", 2 * DAY)], "the last restore drill failed, 2d ago"),
+        ([volume_snapshot(HOUR)], "no restore test is recorded"),
+        ([volume_snapshot(HOUR), drilled("failed", 2 * DAY)], "the last restore test failed 2d ago"),
         ([volume_snapshot(HOUR), drilled("starts", DAY)], ""),
         ([], ""),
         ([volume_snapshot(20 * DAY), drilled("failed", DAY)], ""),

@@ -61,7 +61,7 @@ def test_sharded_data_needs_volume_snapshots_of_all_members() -> None:
 def test_a_sidecar_and_an_operator_may_take_backups_that_are_not_seen() -> None:
     with_sidecar, owned = database(), database()
     with_sidecar["spec"]["template"]["spec"]["containers"].append({"name": "wal-g", "image": "wal-g:3"})
-    assert status(cluster([with_sidecar], NOW)).reason == "its container wal-g may take backups"
+    assert status(cluster([with_sidecar], NOW)).reason == "container wal-g may take backups"
     owner = {"apiVersion": "example.org/v1", "kind": "Cluster", "name": "main", "uid": "1", "controller": True}
     owned["metadata"]["ownerReferences"] = [owner]
     assert status(cluster([owned], NOW)).state == "unknown"
@@ -71,6 +71,6 @@ def test_a_sidecar_and_an_operator_may_take_backups_that_are_not_seen() -> None:
 
 def test_what_is_not_read_is_not_known() -> None:
     evidence = Evidence(collect([database()]), NOW, unread=[UnreadResource("backups.velero.io", "", "forbidden")])
-    assert status(evidence).text == "not known: backups.velero.io: forbidden"
+    assert status(evidence).text == "unknown: backups.velero.io: forbidden"
     assert status(manifests([database()])).state == "unknown"
     assert status(manifests([database(), cron_job()])).text == "scheduled by CronJob/nightly"

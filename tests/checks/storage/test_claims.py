@@ -19,7 +19,7 @@ def test_a_template_that_is_larger_than_its_claims_has_enlarged_nothing() -> Non
     objects = Example("template-differs-from-claims")
     objects.template["resources"]["requests"]["storage"] = "50Gi"
     (finding,) = objects.findings()
-    assert finding.proof.kind == "observed" and "data-db-0 would grow" in finding.fix.risk
+    assert finding.proof.kind == "observed" and "data-db-0 would be expanded" in finding.fix.risk
     assert commands(finding) == ("quorate resize statefulset/db -n prod --storage data=50Gi",)
 
 
@@ -60,7 +60,7 @@ def test_the_retention_policy_speaks_for_the_reclaim_policy_unless_the_volumes_a
     objects.the("StatefulSet")["spec"][RETENTION] = {"whenDeleted": "Delete"}
     (finding,) = audited(objects.input, "reclaim-deletes", "retention-deletes").findings
     assert (finding.check, finding.severity, finding.has_simulated_fix) == ("retention-deletes", "warning", True)
-    assert finding.proof.text == "deleting the set deletes the volumes with all data"
+    assert finding.proof.text == "deleting the StatefulSet deletes the volumes with all data"
     objects.the("PersistentVolume")["spec"]["persistentVolumeReclaimPolicy"] = "Retain"
     assert not audited(objects.input, "reclaim-deletes", "retention-deletes").findings
 
@@ -82,7 +82,7 @@ def test_any_scale_down_of_a_single_member_loses_its_data() -> None:
 def test_the_claims_of_a_set_are_one_finding_but_not_while_it_is_stopped() -> None:
     objects = Example("claim-unused")
     objects.copied("PersistentVolumeClaim", "data-db-2")
-    assert [f.message for f in objects.findings()] == ["2 claims with 16Gi are not used: data-db-1 and data-db-2"]
+    assert [f.message for f in objects.findings()] == ["2 PVCs with 16Gi are unused: data-db-1 and data-db-2"]
     objects.the("StatefulSet")["spec"]["replicas"] = 0
     assert not objects.findings()
 
@@ -125,7 +125,7 @@ def test_what_is_marked_is_kept_until_that_day(check: str, kind: str) -> None:
 def test_released_volumes_are_one_finding_for_a_class_and_only_of_the_audited_namespaces() -> None:
     objects = Example("volume-released")
     objects.copied("PersistentVolume", "pv-2")
-    assert [f.message for f in objects.findings()] == ["2 retained volumes of class fast with 16Gi have no claim"]
+    assert [f.message for f in objects.findings()] == ["2 retained volumes of StorageClass fast with 16Gi have no PVC"]
     assert not detected(replace(objects.input, namespaces=("shop",)), objects.check)
 
 
@@ -137,8 +137,8 @@ def with_stats(objects: Example, stats: VolumeStats) -> list[Finding]:
 @pytest.mark.parametrize(
     ("stats", "severity", "words"),
     [
-        (VolumeStats(5 * GI, 3 * GI, 8 * GI, growth=GI), "warning", "at 1Gi a day it is full in 3d"),
-        (VolumeStats(7 * GI, GI, 8 * GI, growth=0), "note", "no less than a day ago"),
+        (VolumeStats(5 * GI, 3 * GI, 8 * GI, growth=GI), "warning", "at 1Gi per day it is full in 3d"),
+        (VolumeStats(7 * GI, GI, 8 * GI, growth=0), "note", "no growth in the last day"),
         (VolumeStats(GI, 7 * GI, 8 * GI, inode_share=0.95), "warning", "95% of its inodes"),
         (VolumeStats(90 * GI, 10 * GI, 100 * GI), "warning", "free space on the disk or share"),
     ],
@@ -150,7 +150,7 @@ def test_how_a_volume_fills_up(stats: VolumeStats, severity: str, words: str) ->
 
 def test_no_resize_is_proposed_that_the_class_refuses() -> None:
     (finding,) = with_stats(live_database(), VolumeStats(8 * GI, 0, 8 * GI))
-    assert not commands(finding) and "class fast has to allow" in finding.fix.risk
+    assert not commands(finding) and "StorageClass fast needs allowVolumeExpansion" in finding.fix.risk
 
 
 def test_volumes_without_statistics_are_unknown_once_in_a_namespace() -> None:
@@ -159,7 +159,7 @@ def test_volumes_without_statistics_are_unknown_once_in_a_namespace() -> None:
     objects.copied("PersistentVolumeClaim", "data-db-1")
     objects.copied("Pod", "db-1")["spec"]["volumes"][0]["persistentVolumeClaim"]["claimName"] = "data-db-1"
     (found,) = detected(objects.input, objects.check)
-    assert found.is_undecided and found.proof.text == "the usage of volumes is unknown: their driver reports nothing"
+    assert found.is_undecided and found.proof.text == "volume usage is unknown: their CSI driver reports no statistics"
 
 
 @pytest.mark.parametrize(
@@ -173,7 +173,7 @@ def test_a_finalizer_whose_controller_is_gone_is_not_to_be_removed() -> None:
     objects = Example("finalizer-stuck")
     objects.remove(objects.the("Deployment"))
     (finding,) = objects.findings()
-    assert "bring it back" in finding.fix.title and "by hand" not in finding.fix.title
+    assert "restore it" in finding.fix.title and "manually" not in finding.fix.title
     assert not any("patch" in command for command in commands(finding))
     objects.the("PersistentVolumeClaim", 1)["metadata"]["deletionTimestamp"] = "2026-02-28T23:30:00Z"
     assert not objects.findings()

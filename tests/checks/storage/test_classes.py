@@ -37,7 +37,7 @@ def test_one_note_tells_all_workloads_that_follow_the_default_class() -> None:
     objects.copied("StatefulSet", "other")["metadata"]["namespace"] = "shop"
     objects.the("PersistentVolumeClaim")["spec"]["storageClassName"] = "slow"
     (finding,) = objects.findings()
-    assert (finding.severity, finding.message) == ("note", "2 workloads name no storage class")
+    assert (finding.severity, finding.message) == ("note", "2 workloads set no storageClassName")
     assert finding.evidence[-1].endswith("prod/db (slow)")
 
 
@@ -98,7 +98,7 @@ def test_a_pool_of_live_nodes_that_lacks_a_zone() -> None:
     affinity = {"required": {"nodeSelectorTerms": [{"matchExpressions": [rule]}]}}
     objects.the("PersistentVolume")["spec"]["nodeAffinity"] = affinity
     (finding,) = audited(objects.input, objects.check).findings
-    assert finding.severity == "warning" and "lands in b " in finding.proof.text and finding.has_simulated_fix
+    assert finding.severity == "warning" and "provisioned in b " in finding.proof.text and finding.has_simulated_fix
     objects.the("Node", 1)["metadata"]["labels"][ZONE] = "a"
     assert not objects.findings()
 
@@ -138,7 +138,7 @@ def test_expansion_is_not_switched_on_for_a_driver_that_is_not_known_to_expand()
     objects = Example("class-cannot-grow")
     objects.the("StorageClass")["provisioner"] = "disks.example.com"
     (finding,) = objects.findings()
-    assert not finding.fix.edits and "move the data" in finding.fix.title
+    assert not finding.fix.edits and "migrate the data" in finding.fix.title
 
 
 @pytest.mark.parametrize("check", ["class-cannot-grow", "reclaim-deletes"])

@@ -44,7 +44,7 @@ def test_a_job_of_another_namespace_is_found() -> None:
     stateful_set, job, role, binding = objects()
     job["metadata"]["namespace"] = binding["subjects"][0]["namespace"] = "tools"
     (finding,) = found(stateful_set, job, role, binding)
-    assert finding.message == "it may delete the claims of etcd in prod" and finding.has_simulated_fix
+    assert finding.message == "this CronJob can delete the PVCs of etcd in prod" and finding.has_simulated_fix
 
 
 def test_the_policy_covers_a_claim_that_lacks_the_labels_of_the_set() -> None:

@@ -174,5 +174,5 @@ def test_a_database_needs_its_files_for_itself_on_any_volume() -> None:
 def test_in_a_repository_no_error_rests_on_an_unknown_default_class(classes: list[Obj], severity: str) -> None:
     given = manifests([*one_server("acme/shop:1"), *classes])
     (finding,) = audited(replace(given, discovered=frozenset(given.places.values())), DEPLOYMENT).findings
-    assert finding.severity == severity and "if the new pod starts on another node" in finding.proof.text
+    assert finding.severity == severity and "if the new pod is scheduled on another node" in finding.proof.text
     assert ("unless the default StorageClass" in finding.proof.text) == (not classes)

@@ -529,7 +529,7 @@ def _move_fix(
         names = nodes_with_data(scope, pod)
         if names is None or not names <= excluded:
             return Fix(
-                f"free capacity for {member} {elsewhere(key)}, then evict it",
+                f"provide capacity for {member} {elsewhere(key)}, then evict it",
                 risk="now it would stay Pending or return to the same place",
             )
         return Fix(

@@ -436,7 +436,7 @@ def schedulable_fix(group: MemberGroup, key: str, fix: Fix) -> Fix:
             fix.title, risk=f"the {unread} were not read: first check that the pods and their volumes can move apart"
         )
     return Fix(
-        f"free capacity for {pending} {elsewhere(key)}, then {fix.title}",
+        f"provide capacity for {pending} {elsewhere(key)}, then {fix.title}",
         risk=f"with the rule, {pending} would stay Pending now: no allowed node has capacity and can attach its volume",
     )
 

@@ -418,7 +418,7 @@ def _harm(outcome: Outcome, trial: Trial) -> str:
         return consequence(outcome, trial.application(trial.objects))
     text = " ".join((outcome.why, *outcome.facts))
     if "Multi-Attach" in text:
-        return "never finishes if the new pod is scheduled on another node: it cannot attach the volume (Multi-Attach error)"
+        return "never finishes if the new pod is scheduled on another node, due to a Multi-Attach error"
     if "ReadWriteOncePod" in text:
         return "never finishes: the new pod cannot attach the volume"
     if "still runs on the data" in text:
