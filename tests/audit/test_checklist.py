@@ -22,7 +22,15 @@ from tests.audit.backup_objects import (
 )
 from tests.programs import program
 
-from quorate.audit.checklist import RULES, Checklist, ChecklistItem, ChecklistReport, checklist_formats, fill_in
+from quorate.audit.checklist import (
+    RULES,
+    Checklist,
+    ChecklistItem,
+    ChecklistReport,
+    checklist_formats,
+    evaluate,
+    fill_in,
+)
 from quorate.audit.configuration import Configuration
 from quorate.audit.engine import AuditResult
 from quorate.audit.simulations import WorldSimulator
