@@ -1,9 +1,10 @@
-# make demo   install quorate into .venv and rehearse an etcd manifest that lacks something
+# make demo   install quorate into .venv and audit the example repository
 # make test   install the development tools, too, and run the tests
 # make lint   floors, style, types
 # make versions  run every main command on Python 3.11 and 3.14, with the oldest and the newest dependencies
 # make dist   build the wheel and the sdist into dist/, check them and run them
-# make bench  print every figure of docs/figures.md
+# make docs   build the documentation into site/; make docs-serve also serves it
+# make bench  run all benchmarks
 
 PYTHON ?= python3
 BIN := .venv/bin

@@ -1,4 +1,4 @@
-"""Write the JSON schema of catalogue entries, and the table of their fields in docs/software.md, from quorate.software.entry.
+"""Write the JSON schema of catalogue entries from quorate.software.entry.
 
 python tools/make_software_schema.py
 """
@@ -16,8 +16,6 @@ import msgspec
 from quorate.software import entry
 
 SCHEMA = Path(entry.__file__).with_name("entry.schema.json")
-PAGE = Path(__file__).parents[1] / "docs" / "software.md"
-HEADER = "| field | value | meaning | default |"
 VALUES = {entry.Pattern: "pattern", entry.Capture: "pattern", entry.Time: "time", entry.Time | None: "time"}
 
 
@@ -64,16 +62,17 @@ def draft_7(value: Any) -> Any:
     return converted
 
 
-def rows(section: Any, prefix: str = "") -> Iterator[str]:
+def field_rows(section: Any, prefix: str = "") -> Iterator[tuple[str, ...]]:
+    """Yield the path, type, description and default of each field, for the reference."""
     texts = descriptions(section)
     for field in msgspec.structs.fields(section):
         inner, path = section_in(field.type), f"{prefix}{field.encode_name}"
         default = "required" if field.required else ""
         if not inner and field.default not in (msgspec.NODEFAULT, "", (), None):
             default = f"`{json.dumps(field.default).strip(chr(34))}`"
-        yield f"| `{path}` | {value_of(field.type)} | {texts[field.encode_name]} | {default} |"
+        yield f"`{path}`", value_of(field.type), texts[field.encode_name], default
         if inner:
-            yield from rows(inner, path + {"list": "[].", "map": ".NAME."}.get(value_of(field.type), "."))
+            yield from field_rows(inner, path + {"list": "[].", "map": ".NAME."}.get(value_of(field.type), "."))
 
 
 def value_of(kind: Any) -> str:
@@ -85,12 +84,5 @@ def value_of(kind: Any) -> str:
     return {"array": "list", "object": "map", "string": "text"}.get(described.get("type"), described.get("type", ""))
 
 
-def page() -> str:
-    before, _, rest = PAGE.read_text().partition(HEADER)
-    table = "\n".join([HEADER, "| --- | --- | --- | --- |", *rows(entry.Entry)])
-    return before + table + rest[rest.index("\n\n") :]
-
-
 if __name__ == "__main__":
     SCHEMA.write_text(schema())
-    PAGE.write_text(page())

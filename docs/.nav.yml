@@ -1,0 +1,48 @@
+nav:
+  - Start:
+      - index.md
+      - install.md
+      - tutorial.md
+  - How-to guides:
+      - Before you deploy:
+          - guides/audit-a-repository.md
+          - guides/audit-a-cluster.md
+          - guides/fix-findings.md
+          - guides/ignore-a-finding.md
+          - guides/ci.md
+          - guides/rehearse.md
+      - On call:
+          - guides/diagnose.md
+          - guides/watch.md
+          - guides/prometheus.md
+      - Change a cluster:
+          - guides/drain-a-node.md
+          - guides/rollout.md
+          - guides/resize.md
+          - guides/pvcs-and-backups.md
+      - Extend and integrate:
+          - guides/unknown-software.md
+          - guides/python-and-assistants.md
+          - guides/simulated-cluster.md
+          - guides/test-an-operator.md
+  - Concepts:
+      - concepts/results.md
+      - concepts/simulated-and-measured.md
+      - concepts/permissions.md
+  - Reference:
+      - reference/commands.md
+      - reference/checks.md
+      - reference/drills.md
+      - reference/software.md
+      - reference/causes.md
+      - reference/faults.md
+      - reference/python.md
+      - File formats: formats.md
+      - reference/catalogue-entries.md
+      - annotations.md
+  - Runbooks:
+      - reference/alerts.md
+      - alerts/*.md
+  - Contribute:
+      - architecture.md
+      - Decisions: decisions

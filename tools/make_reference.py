@@ -1,0 +1,222 @@
+"""Write docs/reference from the code. `make docs` runs this before it builds the site; the result is not committed."""
+
+import json
+import re
+import shutil
+import sys
+from collections import Counter
+from collections.abc import Callable, Iterable, Iterator
+from inspect import cleandoc
+from itertools import groupby
+from pathlib import Path
+
+import click
+
+ROOT = Path(__file__).parents[1]
+sys.path.insert(0, str(ROOT))
+
+from tools.make_software_schema import SCHEMA, field_rows
+
+from quorate.checks import registry
+from quorate.cli.main import app
+from quorate.diagnose import causes as diagnosis_causes
+from quorate.diagnose.fixing.remedies import REMEDIES
+from quorate.drills import drill_file, steps
+from quorate.monitoring import alerting
+from quorate.report.schema import schema
+from quorate.simulator.faults import injector
+from quorate.software import entry, operator_entry
+from quorate.software.configuration import Configuration
+from quorate.software.recognition import as_software
+
+FOLDER = ROOT / "docs" / "reference"
+SHARED_BY = 5
+"""An option that so many commands have, with the same help, is described once."""
+Blocks = Iterator[str]
+
+
+def text(plain: str) -> str:
+    """Return plain text as one line of Markdown. Options become code, as do the parts that are in backticks already."""
+    parts = re.split(r"(`[^`]+`)", " ".join(plain.split()))
+    parts[::2] = (re.sub(r"[\\*\[|]", r"\\\g<0>", part).replace("<", "&lt;") for part in parts[::2])
+    parts[::2] = (re.sub(r"(?<![\w-])--[a-z][\w-]*", r"`\g<0>`", part) for part in parts[::2])
+    return "".join(parts)
+
+
+def code(*words: str) -> str:
+    return ", ".join(f"`{word}`" for word in words)
+
+
+def table(header: str, rows: Iterable[Iterable[str]]) -> str:
+    titles = header.split(" | ")
+    return "\n".join(f"| {' | '.join(row)} |" for row in (titles, ["---"] * len(titles), *rows))
+
+
+def command_tree(context: click.Context) -> Iterator[click.Context]:
+    """Yield a context for each command that the help lists, parents first."""
+    if isinstance(group := context.command, click.Group):
+        for name in group.list_commands(context):
+            if (command := group.get_command(context, name)) is not None and not command.hidden:
+                yield (inner := click.Context(command, context, name))
+                yield from command_tree(inner)
+
+
+def options_of(context: click.Context) -> list[tuple[str, str]]:
+    """Return the spelling and the help of each parameter."""
+    records = (param.get_help_record(context) for param in context.command.params)
+    return [record for record in records if record is not None and record[1]]
+
+
+def options_table(options: Iterable[tuple[str, str]]) -> str:
+    return table("Option | Meaning", ((code(name), text(about)) for name, about in options))
+
+
+def epilog_of(command: click.Command) -> Blocks:
+    """Yield its examples, which are indented, as code, and the rest as paragraphs."""
+    for is_example, lines in groupby((command.epilog or "").splitlines(), lambda line: line.startswith(" ")):
+        block = "\n".join(lines).removesuffix("Examples:")
+        if is_example:
+            yield f"```text\n{cleandoc(chr(10) + block)}\n```"
+        else:
+            yield from map(text, filter(str.strip, block.split("\n\n")))
+
+
+def command_row(context: click.Context) -> tuple[str, ...]:
+    names = {name for param in context.command.params for name in param.opts}
+    flags = [name for name in ("-n", "-A", "--context", "--dump") if name in names]
+    source = "all" if {"--chart", "--dump"} <= names else code(*flags) or "none"
+    codes = re.findall(r"\b[012]\b", (context.command.epilog or "").partition("Exit code")[2])
+    path = context.command_path
+    link = f"[`{path.removeprefix('quorate ')}`](#{path.replace(' ', '-')})"
+    return link, source, "all" if "-o" in names else "none", ", ".join(sorted(set(codes)))
+
+
+def commands() -> Blocks:
+    root = click.Context(app, info_name="quorate")
+    tree = list(command_tree(root))
+    counts = Counter(option for context in tree for option in options_of(context))
+    shared = [option for option, count in counts.items() if count >= SHARED_BY and option[0].startswith("-")]
+    yield "# Commands"
+    yield (
+        "Input *all* means manifests, a chart, a cluster or a dump, by the [common options](#common-options). "
+        "See also [formats and exit codes](../concepts/results.md#exit-codes)."
+    )
+    yield table("Command | Input | `-o` | Exit codes", (command_row(c) for c in tree if options_of(c)))
+    yield from ("## Common options", options_table([*shared, *options_of(root)]))
+    for context in tree:
+        yield f"{'#' * len(context.command_path.split())} {context.command_path}"
+        yield from map(text, cleandoc(context.command.help or "").split("\n\n"))
+        if own := [option for option in options_of(context) if option not in shared]:
+            yield options_table(own)
+        yield from epilog_of(context.command)
+
+
+def checks() -> Blocks:
+    yield "# Checks"
+    yield (
+        "What `quorate audit` finds. `quorate audit --explain ID` also says what a check reads, and what it does not report. "
+        "`examples/audit` has manifests for each. The [severity](../concepts/results.md) is the worst that it can have."
+    )
+    for check in sorted(registry.load(), key=lambda check: check.id):
+        needs = "; needs a cluster or a dump" if check.live else ""
+        summary = check.description.split("\n\n")[0]
+        yield from (f"## {check.id}", f"**{text(check.title)}** ({check.severity}{needs}). {text(summary)}")
+        yield f"Fix: {text(check.fix)}."
+
+
+def drills() -> Blocks:
+    yield from ("# Drills", "Those in bold run by default. `--drill all` runs all.")
+    rows = (
+        (f"**`{one.name}`**" if one.default else code(one.name), text(one.about), "yes" if one.planned else "no")
+        for one in drill_file.drills()
+    )
+    yield table("Drill | What happens | Planned", rows)
+    yield from ("## Steps", "For [your own drills](../formats.md#drills).")
+    rows = ((code(one.name), arguments_of(one), text(one.about)) for one in steps.definitions().values())
+    yield table("Step | Arguments (default) | What it does", rows)
+
+
+def arguments_of(step: steps.StepDefinition) -> str:
+    return ", ".join(code(a.name) + (f" ({a.default})" if a.default and not a.required else "") for a in step.arguments)
+
+
+def software_row(one: entry.Software) -> tuple[str, ...]:
+    found = as_software(one, Configuration((), frozenset(), ()), "")
+    seconds = (found.seconds(one.failover.takes[loss]) for loss in ("stopped", "hung") if loss in one.failover.takes)
+    source = re.match("measured|documented|general knowledge|", one.source)[0]
+    waits = "; ".join(f"{low:g}-{high:g}" for low, high in seconds)
+    return code(one.id), text(one.name), one.leadership if one.known else "unknown", waits, source
+
+
+def software() -> Blocks:
+    yield from ("# Supported software and operators", "## Databases, brokers and caches")
+    yield (
+        "The leader is *elected* (with failover), *fixed* (without), *shared* (each member leads a part) or *separate* (no replication). "
+        "The failover is in seconds, with default settings: after a clean stop; after a power loss. "
+        "See [the sources](../concepts/simulated-and-measured.md#databases-are-a-model), "
+        "or [add your own](../guides/unknown-software.md)."
+    )
+    entries = (one for _, one in sorted(entry.catalogue().items()) if one.recognise)
+    yield table("Id | Software | Leader | Failover | Source", map(software_row, entries))
+    yield from ("## Operators", "Each is described at this version. Another version may behave differently.")
+    kinds: dict[tuple[str, str], list[str]] = {}
+    for operator in operator_entry.operators().values():
+        kinds.setdefault((operator.name, operator.version), []).append(operator.kind)
+    yield table("Operator | Version | Kinds", ((*key, ", ".join(names)) for key, names in sorted(kinds.items())))
+
+
+def catalogue_entries() -> Blocks:
+    yield "# Catalogue entries"
+    yield (
+        "The fields that [describe a database](../guides/unknown-software.md#describe-a-database). "
+        "Editors can use the [JSON Schema](entry.schema.json). A *pattern* is a case-insensitive regular expression, searched in "
+        "commands, variables and configuration files. A *time* is seconds, a range `[MIN, MAX]`, or "
+        "`{of: SETTING, times: RANGE, plus: RANGE}`."
+    )
+    yield table("Field | Value | Meaning | Default", field_rows(entry.Entry))
+
+
+def causes() -> Blocks:
+    yield from ("# Diagnosis causes", "What `quorate diagnose` can find.")
+    yield table("Id | Cause", ((code(cause.id), text(cause.title)) for cause in diagnosis_causes.load()))
+    yield from ("## Remedies", "What [`--fix`](../guides/diagnose.md#apply-the-fix) can do.")
+    rows = ((code(name), text(one.title), code(*one.parameters)) for name, one in sorted(REMEDIES.items()))
+    yield table("Remedy | What it does | `--param`", rows)
+
+
+def faults() -> Blocks:
+    yield "# Faults"
+    yield "For a [simulated cluster](../guides/simulated-cluster.md). `quorate sim fault show NAME` has details and examples."
+    known = map(injector.fault_named, injector.names())
+    rows = ((code(one.name), text(one.about), code(*(p.name for p in one.parameters))) for one in known)
+    yield table("Fault | What happens | Parameters", rows)
+
+
+def alerts() -> Blocks:
+    yield from ("# Alert runbooks", "One for each alert of [`quorate alerts rules`](../guides/prometheus.md).")
+    rules = {rule.alert: (rule.severity, rule.for_) for rule in alerting.rules()}
+    names = sorted(page.stem for page in (ROOT / alerting.PAGES).glob("*.md"))
+    yield table("Alert | Severity | For", ((f"[{n}](../alerts/{n}.md)", *rules.get(n, ("", ""))) for n in names))
+
+
+def python() -> Blocks:
+    yield from ("# Python API", "See [the guide](../guides/python-and-assistants.md). Other modules may change in any release.")
+    yield "::: quorate.api\n    options: {show_root_heading: false, show_root_toc_entry: false}"
+
+
+PAGES: tuple[Callable[[], Blocks], ...] = (
+    *(commands, checks, drills, software, catalogue_entries, causes, faults, alerts, python),
+)
+
+
+def files() -> dict[str, str]:
+    """Return the content of each file of the reference, by its name."""
+    pages = {f"{page.__name__.replace('_', '-')}.md": "\n\n".join(page()) + "\n" for page in PAGES}
+    return pages | {"schema.json": json.dumps(schema(), indent=2) + "\n", SCHEMA.name: SCHEMA.read_text()}
+
+
+if __name__ == "__main__":
+    shutil.rmtree(FOLDER, ignore_errors=True)
+    FOLDER.mkdir()
+    for name, content in files().items():
+        (FOLDER / name).write_text(content)
