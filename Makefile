@@ -9,16 +9,26 @@
 PYTHON ?= python3
 BIN := .venv/bin
 
-.PHONY: dist demo test lint versions bench install lock
+.PHONY: dist demo test docs docs-serve lint versions bench install lock
 
+# Exit code 1 is the finding that the example has.
 demo: .venv/quorate
-	$(BIN)/quorate rehearse --fail-on never examples/spoiled/etcd-no-budget.yaml
+	@cd examples/shop && { ../../$(BIN)/quorate audit . || test $$? = 1; }
 	@echo 'To use quorate in this shell: export PATH="$(CURDIR)/$(BIN):$$PATH"'
 
 # Where no bytecode is kept, each worker and each program that a test starts compiles everything for itself.
 test: export PYTHONDONTWRITEBYTECODE :=
 test: .venv/collected
 	$(BIN)/pytest -n 3 --dist worksteal # one more than there are cores in CI: many tests wait
+
+docs: .venv/docs
+	$(BIN)/python tools/make_reference.py
+	$(BIN)/python -m zensical build --strict --clean
+	@echo 'Open $(CURDIR)/site/index.html'
+
+docs-serve: .venv/docs
+	$(BIN)/python tools/make_reference.py
+	$(BIN)/python -m zensical serve
 
 lint: install
 	$(BIN)/ruff check .
@@ -55,6 +65,10 @@ install: .venv/installed
 .venv/installed: .venv/quorate
 	@echo 'Installing the development tools into .venv (a few minutes) ...'
 	@$(BIN)/pip install --quiet --disable-pip-version-check -r requirements.lock
+	@touch $@
+
+.venv/docs: .venv/quorate
+	@$(BIN)/pip install --quiet --disable-pip-version-check -c requirements.lock zensical mkdocstrings-python
 	@touch $@
 
 # Compile the tests once, not in each worker. An error shows again in the tests.

@@ -136,7 +136,7 @@ def drills() -> Blocks:
     yield table("Step | Arguments (default) | What it does", rows)
 
 
-def arguments_of(step: steps.StepDefinition) -> str:
+def arguments_of(step: steps.Definition) -> str:
     return ", ".join(code(a.name) + (f" ({a.default})" if a.default and not a.required else "") for a in step.arguments)
 
 
@@ -200,7 +200,10 @@ def alerts() -> Blocks:
 
 
 def python() -> Blocks:
-    yield from ("# Python API", "See [the guide](../guides/python-and-assistants.md). Other modules may change in any release.")
+    yield from (
+        "# Python API",
+        "See [the guide](../guides/python-and-assistants.md). Other modules may change in any release.",
+    )
     yield "::: quorate.api\n    options: {show_root_heading: false, show_root_toc_entry: false}"
 
 
