@@ -1,71 +1,50 @@
-"""Write the pictures of the README: a rehearsal of an etcd manifest without a budget, an audit, and a diagnosis of a dump."""
+"""Redraw the terminal pictures in docs/assets by running their commands: python tools/picture.py."""
 
+import io
+import os
+import pty
 import re
-from collections.abc import Callable
-from contextlib import chdir
+import subprocess
+import sys
+from contextlib import suppress
 from pathlib import Path
 
 from rich.console import Console
+from rich.text import Text
 
-from quorate.audit.api import run_audit
-from quorate.audit.report import Report, audit_document
-from quorate.diagnose.diagnosing import diagnose_dump
-from quorate.diagnose.report.document import diagnosis_formats
-from quorate.diagnose.request import DiagnosisRequest
-from quorate.drills.drill_file import default_drills
-from quorate.model.target import Target
-from quorate.rehearse.api import rehearse_manifests
-from quorate.rehearse.report.formats import rehearsal_document
-from quorate.report import terminal
-from quorate.report.document import Document
-from quorate.report.output import rich_text
-from quorate.sources.manifests.reader import evidence_of, read_manifests
-
-ROOT = Path(__file__).parent.parent
-MANIFEST = "examples/spoiled/etcd-no-budget.yaml"
-DUMP = "examples/broken-rollback.tar.xz"
+ROOT = Path(__file__).parents[1]
+COLUMNS = 80
+PICTURES = {
+    "audit": ("examples/shop", "audit ."),
+    "rehearse": (".", "rehearse examples/spoiled/etcd-no-budget.yaml"),
+    "diagnose": (".", "diagnose statefulset/db -n prod --dump examples/broken-rollback.tar.xz"),
+}
+"""The working directory and the arguments of each picture."""
 
 
-def show(console: Console, document: Document) -> None:
-    console.print(rich_text(terminal.lines(document, console.width)), soft_wrap=True)
+def terminal_output(folder: str, arguments: str) -> str:
+    """Return what the command prints on a terminal, with its colors."""
+    reader, terminal = pty.openpty()
+    env = {name: value for name, value in os.environ.items() if name != "NO_COLOR"}
+    env |= {"COLUMNS": str(COLUMNS), "TERM": "xterm-256color"}
+    command, output = [sys.executable, "-m", "quorate", *arguments.split()], b""
+    with subprocess.Popen(command, cwd=ROOT / folder, env=env, stdout=terminal, stderr=subprocess.DEVNULL) as process:
+        os.close(terminal)
+        with suppress(OSError):  # Linux reports the end of a terminal's output as an error
+            while chunk := os.read(reader, 1 << 16):
+                output += chunk
+    if process.returncode != 1:
+        sys.exit(f"quorate {arguments}: expected a finding, got exit code {process.returncode}")
+    return output.decode().replace("\r\n", "\n").rstrip("\n")
 
 
-def rehearsal(console: Console) -> None:
-    report = rehearse_manifests(read_manifests([str(ROOT / MANIFEST)]), default_drills(), seed=0)
-    console.print(f"$ quorate rehearse {MANIFEST}")
-    show(console, rehearsal_document(report))
-
-
-def audit(console: Console) -> None:
-    with chdir(ROOT):
-        result = run_audit(evidence_of(read_manifests([MANIFEST]), MANIFEST))
-    console.print(f"$ quorate audit {MANIFEST}")
-    show(console, audit_document(Report(result)))
-
-
-def diagnosis(console: Console) -> None:
-    target = Target("StatefulSet", "db", "prod")
-    answered = diagnose_dump([ROOT / DUMP], DiagnosisRequest(((target, None),)))
-    console.print(f"$ quorate diagnose statefulset/db -n prod --dump {DUMP}")
-    show(console, diagnosis_formats(answered, one=True).document("text"))
-
-
-def picture(name: str, title: str, width: int, draw: Callable[[Console], None]) -> None:
-    with (ROOT / "docs/.picture").open("w") as output:
-        console = Console(record=True, width=width, force_terminal=True, highlight=False, file=output)
-        draw(console)
-    svg = console.export_svg(title=title, unique_id=name)
-    # Without web fonts, the picture loads nothing from other sites.
-    svg = re.sub(r",\s*url\(\"https:[^)]*\) format\(\"\w+\"\)", "", svg)
-    (ROOT / f"docs/{name}.svg").write_text(svg)
-    (ROOT / "docs/.picture").unlink()
-
-
-def main() -> None:
-    picture("rehearse", "quorate rehearse", 110, rehearsal)
-    picture("audit", "quorate audit", 116, audit)
-    picture("diagnose", "quorate diagnose", 116, diagnosis)
+def picture(name: str, folder: str, arguments: str) -> str:
+    console = Console(record=True, width=COLUMNS, force_terminal=True, file=io.StringIO())
+    console.print(Text.from_ansi(f"$ quorate {arguments}\n{terminal_output(folder, arguments)}"))
+    svg = console.export_svg(title="", unique_id=name)
+    return re.sub(r",\s*url\(\"https:[^)]*\) format\(\"\w+\"\)", "", svg)  # no web fonts from other hosts
 
 
 if __name__ == "__main__":
-    main()
+    for name, (folder, arguments) in PICTURES.items():
+        (ROOT / "docs" / "assets" / f"{name}.svg").write_text(picture(name, folder, arguments))

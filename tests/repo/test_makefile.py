@@ -1,19 +1,28 @@
-"""`make demo` rehearses the manifest that README.md shows."""
+"""`make demo` runs the audit that README.md shows."""
 
-import re
 import shutil
 import subprocess
+import sys
 from pathlib import Path
 
 import pytest
 
 ROOT = Path(__file__).parents[2]
+pytestmark = pytest.mark.skipif(shutil.which("make") is None, reason="needs make")
 
 
-@pytest.mark.skipif(shutil.which("make") is None, reason="no make here")
-def test_the_demo_shows_the_picture_of_the_readme_and_installs_no_development_tools() -> None:
+def test_the_demo_installs_no_development_tools() -> None:
     done = subprocess.run(["make", "-nB", "demo"], cwd=ROOT, capture_output=True, text=True, check=True)
     assert "-r requirements.lock" not in done.stdout and "Installing" in done.stdout
-    (manifest,) = re.findall(r"quorate rehearse .*?(\S+\.yaml)", done.stdout)
-    assert f"rehearse&#160;{manifest}<" in (ROOT / "docs" / "rehearse.svg").read_text()
-    assert f"$ quorate rehearse {manifest} " in (ROOT / "README.md").read_text()
+
+
+def test_the_demo_needs_no_other_program_and_shows_the_finding_of_the_picture(tmp_path: Path) -> None:
+    shutil.copy(ROOT / "Makefile", tmp_path)
+    shutil.copytree(ROOT / "examples" / "shop", tmp_path / "examples" / "shop")
+    (tmp_path / "bin").symlink_to(Path(sys.executable).parent)
+    command = [str(shutil.which("make")), "--old-file=.venv/quorate", "BIN=bin", "demo"]
+    env = {"PATH": str(tmp_path / "empty"), "QUORATE_CACHE_DIR": str(tmp_path / "cache")}
+    done = subprocess.run(command, cwd=tmp_path, env=env, capture_output=True, text=True, check=True)
+    summary = done.stdout.splitlines()[-2]
+    assert summary.startswith("1 error")
+    assert summary.replace(" ", "&#160;").partition(",")[2] in (ROOT / "docs" / "assets" / "audit.svg").read_text()
