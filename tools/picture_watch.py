@@ -1,6 +1,6 @@
-"""Write the pictures of `quorate watch` from a real run: PYTHONPATH=. python tools/picture_watch.py.
+"""Write the picture of `quorate watch` from a real run: PYTHONPATH=. python tools/picture_watch.py.
 
-Needs Chromium. With pngquant on the PATH the files are a third of the size.
+Needs Chromium. With pngquant on the PATH the file is a third of the size.
 """
 
 import shutil
@@ -16,7 +16,6 @@ from quorate.testing.cluster import Cluster
 
 ROOT = Path(__file__).parent.parent
 START = "2026-03-03T00:12:00Z"
-LAST_COMMAND = "#problems .remedy ~ .command:last-child"
 EXAMPLES = {"etcd": "prod", "kafka": "prod", "zookeeper": "staging", "cassandra": "staging"}
 
 
@@ -27,7 +26,7 @@ def deploy(cluster: Cluster) -> None:
     cluster.advance("3h")
 
 
-def play(cluster: Cluster, minutes: int) -> None:
+def advance(cluster: Cluster, minutes: int) -> None:
     """In small steps, so that the watcher sees the time pass."""
     for _ in range(minutes * 2):
         cluster.advance("30s")
@@ -37,24 +36,7 @@ def play(cluster: Cluster, minutes: int) -> None:
 def picture(tab: Tab, name: str, selector: str) -> None:
     """Save the page from its top to the end of an element."""
     bottom = tab.evaluate(f"document.querySelector('{selector}').getBoundingClientRect().bottom + scrollY")
-    tab.screenshot(ROOT / f"docs/{name}.png", (0, 0, tab.evaluate("innerWidth"), bottom + 12))
-
-
-def detail(tab: Tab, name: str, first: str, last: str) -> None:
-    """Save the page from the top of one element to the end of another."""
-    top, bottom = (
-        tab.evaluate(f"document.querySelector('{selector}').getBoundingClientRect().{edge} + scrollY")
-        for selector, edge in ((first, "top"), (last, "bottom"))
-    )
-    tab.screenshot(ROOT / f"docs/{name}.png", (0, top - 6, tab.evaluate("innerWidth"), bottom - top + 12))
-
-
-def what_if(tab: Tab) -> None:
-    tab.emulate(720)
-    tab.evaluate("document.querySelector('#what-if button').click()")
-    tab.wait_for("document.querySelector('.answer').textContent.includes('Simulated for')")
-    tab.evaluate("document.querySelector('.effects details')?.setAttribute('open', ''), scrollTo(0, 0)")
-    detail(tab, "watch-what-if", "#what-if", "#what-if")
+    tab.screenshot(ROOT / f"docs/assets/{name}.png", (0, 0, tab.evaluate("innerWidth"), bottom + 12))
 
 
 def main() -> None:
@@ -63,19 +45,13 @@ def main() -> None:
         with watched(cluster, Path(name)) as url, browser(Path(name) / "profile") as tab:
             tab.open(url, 1100)
             tab.wait_for(f"{VERDICT}.startsWith('All')")
-            what_if(tab)
             cluster.faults.inject("pod-crashing", pod="etcd-[01]", namespace="prod", exit_code=137)
-            play(cluster, 4)
+            advance(cluster, 4)
             tab.wait_for("!!document.querySelector('#problems .remedy')")
             tab.emulate(1100)
             picture(tab, "watch", "#workloads")
-            tab.emulate(860)
-            detail(tab, "watch-step-1", "#verdict", "#verdict")
-            detail(tab, "watch-step-2", "#problems details", LAST_COMMAND)
-            tab.emulate(390, dark=True)
-            picture(tab, "watch-phone", LAST_COMMAND)
     if shutil.which("pngquant"):
-        files = sorted(ROOT.glob("docs/watch*.png"))
+        files = sorted(ROOT.glob("docs/assets/watch*.png"))
         subprocess.run(["pngquant", "--force", "--ext", ".png", "--nofs", "--strip", "128", *files], check=True)
 
 

@@ -5,7 +5,6 @@ import math
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
-from pathlib import Path
 from typing import Any
 
 import pytest
@@ -135,12 +134,6 @@ def test_what_was_not_read_is_a_gap(cluster: Cluster) -> None:
 def test_bad_input_is_one_line(words: tuple[str, ...], message: str) -> None:
     error = str(CliRunner().invoke(app, ["alerts", "indicators", *words]).exception)
     assert message in error and "secret" not in error and "\n" not in error
-
-
-def test_the_page_says_what_the_api_tells() -> None:
-    page = (Path(__file__).parents[2] / "docs" / "indicators.md").read_text(encoding="utf-8")
-    rows = re.findall(r"^\| (M\d+) \| (.*?) \|", page.partition("## With Prometheus")[0], re.M)
-    assert rows == [(i.id, METHODS[i.id].measures or i.measures) for i in INDICATORS if i.id in METHODS]
 
 
 # Prometheus' engine evaluates each expression on series with a trap, and an absent metric never becomes a number.
@@ -486,12 +479,3 @@ def test_one_slow_expression_does_not_stop_the_others() -> None:
 
 def test_a_near_miss_is_not_rounded_to_the_target() -> None:
     assert [number_text(n, "ratio") for n in (0.998999, 0.999, 0.57)] == ["99.89%", "99.9%", "57%"]
-
-
-def test_the_page_has_the_table_of_the_data() -> None:
-    page = (Path(__file__).parents[2] / "docs" / "indicators.md").read_text(encoding="utf-8")
-    rows = [
-        f"| {i.id} | {i.title} | {i.target} | {i.measures} | {', '.join(f'`{need}`' for need in i.needs) or '-'} | {i.source} |"
-        for i in INDICATORS
-    ]
-    assert re.findall(r"^\| M\d+ \|.*", page.partition("## With Prometheus")[2], re.M) == rows

@@ -3,7 +3,6 @@
 import json
 import re
 from collections.abc import Iterable
-from pathlib import Path
 
 import pytest
 from tests.audit.auditing import example
@@ -88,7 +87,6 @@ def test_a_policy_finds_the_example_of_its_check_and_lets_the_other_pass(api: Ap
     assert check not in warned(api, example(check, "clean"))
     policy = api("GET", f"/apis/admissionregistration.k8s.io/v1/validatingadmissionpolicies/quorate-{check}")
     assert policy["status"]["typeChecking"] == {}
-    assert f"| `{check}` |" in (Path(__file__).parents[2] / "docs" / "audit-policies.md").read_text()
 
 
 @pytest.mark.parametrize(

@@ -20,7 +20,7 @@ from quorate.sources.manifests.reader import evidence_of
 from quorate.sources.software_dir import read_operators
 
 APART = {"podAntiAffinityType": "required"}
-PAGE = Path(__file__).parents[2] / "docs" / "operators.md"
+PAGE = Path(__file__).parents[2] / "docs" / "guides" / "unknown-software.md"
 
 
 def findings(*objects: Obj) -> dict[str, Finding]:
@@ -158,7 +158,7 @@ def own_operator(folder: Path, old: str = "", new: str = "") -> tuple[operator_e
     """Read the example of the manual, with a replacement."""
     (folder / "operators").mkdir()
     (folder / "operators" / "etcd.yaml").write_text(
-        re.findall(r"```yaml\n(.*?)```", PAGE.read_text(), re.S)[0].replace(old, new)
+        re.findall(r'operators/example.yaml"\n(.*?)```', PAGE.read_text(), re.S)[0].replace(old, new)
     )
     return read_operators([folder])
 

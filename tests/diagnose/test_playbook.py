@@ -248,7 +248,9 @@ def test_symptoms_of_playbooks_exist() -> None:
 
 
 def test_the_page_s_example_can_be_used() -> None:
-    page = (Path(__file__).parents[2] / "docs" / "diagnose.md").read_text(encoding="utf-8")
-    files = [("docs/diagnose.md", t.encode()) for t in re.findall(r"^```yaml\n(.*?)^```", page, re.M | re.S)]
+    page = (Path(__file__).parents[2] / "docs" / "formats.md").read_text(encoding="utf-8")
+    files = [
+        ("formats.md", t.encode()) for t in re.findall(r'^```yaml title="playbooks/\S+\n(.*?)^```', page, re.M | re.S)
+    ]
     (book,), (phrase,) = parse_folder(files)
     assert book.alerts == ("KafkaBrokerDown",) and phrase.kind == "login-denied"

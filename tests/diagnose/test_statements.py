@@ -1,34 +1,19 @@
-"""docs/causes.md is up to date, and every statement of the documents has a cause or check."""
+"""Every failure that statements.yaml or a playbook names has a cause or a check."""
 
-import importlib.util
 from pathlib import Path
-from types import ModuleType
 
-import pytest
+import yaml
 
 from quorate.diagnose.causes import load
 from quorate.diagnose.playbook import built_in, built_in_names
 from quorate.diagnose.playbook_checks import CHECKS
 
-ROOT = Path(__file__).parents[2]
+STATEMENTS = yaml.safe_load(Path(__file__).with_name("statements.yaml").read_text())
 
 
-@pytest.fixture(scope="module")
-def maker() -> ModuleType:
-    spec = importlib.util.spec_from_file_location("make_causes", ROOT / "tools" / "make_causes.py")
-    assert spec is not None and spec.loader is not None
-    module = importlib.util.module_from_spec(spec)
-    spec.loader.exec_module(module)
-    return module
-
-
-def test_the_page_is_up_to_date(maker: ModuleType) -> None:
-    assert (ROOT / "docs" / "causes.md").read_text() == maker.page(), "run python tools/make_causes.py"
-
-
-def test_statements_name_causes_and_checks_that_exist(maker: ModuleType) -> None:
+def test_statements_name_causes_and_checks_that_exist() -> None:
     causes, checks = {c.id for c in load()}, set(CHECKS)
-    for document, row in maker.statements():
+    for document, row in ((group["from"], row) for group in STATEMENTS for row in group["statements"]):
         assert row.get("causes") or row.get("checks"), f"{document}: {row['statement']} has no cause or check"
         assert set(row.get("causes", ())) <= causes, row["statement"]
         assert set(row.get("checks", ())) <= checks, row["statement"]

@@ -116,13 +116,7 @@ def test_members(value: object, valid: bool) -> None:
     assert MEMBERS.is_valid(value) is valid
 
 
-def test_the_page_describes_every_drill_and_every_step() -> None:
-    page = (Path(__file__).parents[2] / "docs" / "drills.md").read_text()
-    for drill in drills():
-        row = f"| `{drill.name}`{' *' if drill.default else ''} | {drill.about.rstrip('.')} | {'yes' if drill.planned else 'no'} |"
-        assert row in page
-    for definition in definitions().values():
-        names = [
-            f"`{a.name}`" + (f" ({a.default})" if a.default and not a.required else "") for a in definition.arguments
-        ]
-        assert f"| `{definition.name}` | {', '.join(names)} | {definition.about.rstrip('.')} |" in page
+def test_the_example_of_the_documentation_is_valid() -> None:
+    page = (Path(__file__).parents[2] / "docs" / "formats.md").read_text()
+    example = page.partition('upgrade-night.yaml"\n')[2].partition("```")[0]
+    assert len(parse_drill(example, "upgrade-night.yaml", "upgrade-night").steps) == 3

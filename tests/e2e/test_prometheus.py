@@ -2,7 +2,6 @@
 posts leads to the right causes."""
 
 import json
-import re
 from collections.abc import Iterator
 from contextlib import ExitStack
 from dataclasses import dataclass, field
@@ -51,11 +50,11 @@ class MonitoredCluster:
 
 
 def scrapes(cluster: Cluster) -> list[dict[str, Any]]:
-    """Return the scrape configurations of docs/metrics.md: the cluster's metrics, and with kubernetes_sd also its pods and nodes.
+    """Return the scrape configurations of the example: the cluster's metrics, and with kubernetes_sd also its pods and nodes.
 
     The targets of the other roles are only discovered.
     """
-    text = "".join(re.findall(r"```yaml\nscrape_configs:\n(.*?)```", (DOCS / "metrics.md").read_text(), re.S))
+    text = (DOCS.parent / "examples" / "watch" / "simulated-cluster.yml").read_text()
     for placeholder, name in (
         ("TOKEN", cluster.token),
         ("127.0.0.1:6443", urlsplit(cluster.url).netloc),
@@ -63,7 +62,7 @@ def scrapes(cluster: Cluster) -> list[dict[str, Any]]:
     ):
         assert placeholder in text
         text = text.replace(placeholder, name)
-    state, *found = yaml.safe_load(text)
+    state, *found = yaml.safe_load(text)["scrape_configs"]
     assert [job["job_name"] for job in (state, *found)] == ["kube-state-metrics", *ROLES]
     if not DISCOVERS:
         return [state]

@@ -178,8 +178,6 @@ def test_each_has_a_page_and_a_playbook(rule: Rule) -> None:
     assert page.startswith(f"# {rule.alert}\n")
     assert "quorate diagnose" in page
     assert len(page.splitlines()) <= 60, "who is called at night does not read long pages"
-    index = (PAGES.parent / "rules.md").read_text(encoding="utf-8")
-    assert f"alerts/{rule.alert}.md" in index
     assert playbook_for(Alert(rule.alert, {}, None))
 
 

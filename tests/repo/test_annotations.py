@@ -1,10 +1,10 @@
-"""docs/faults.md documents every annotation of simulated nodes and drivers."""
+"""docs/annotations.md documents every annotation of simulated nodes and drivers."""
 
 import re
 from pathlib import Path
 
 ROOT = Path(__file__).parents[2]
-PAGE = (ROOT / "docs" / "faults.md").read_text()
+PAGE = (ROOT / "docs" / "annotations.md").read_text()
 NAME = re.compile(r'sim\.quorate\.dev/([a-z]+(?:-[a-z]+)*)|PREFIX \+ "([a-z-]+)"')
 
 

@@ -1,4 +1,4 @@
-"""The commands of README.md and docs/*.md run as printed, page by page and in order, and answer what the page shows.
+"""The commands of the README, the tutorial and the guides run as printed, page by page and in order, and answer what the page shows.
 
 Each page gets a folder with the examples and the files that it names, and a cluster with broken and healthy workloads. A command
 that a test cannot run is named in a comment on its page, which readers do not see: <!-- not run by tests: COMMAND: REASON -->
@@ -12,9 +12,7 @@ import shutil
 import signal
 import subprocess
 import sys
-import time
 from collections.abc import Iterator
-from functools import cache
 from pathlib import Path
 from typing import Any
 
@@ -25,17 +23,15 @@ from tests.programs import program
 from quorate.testing import Cluster
 
 ROOT = Path(__file__).parents[2]
-PAGES = [p for p in (ROOT / "README.md", *sorted(ROOT.glob("docs/*.md"))) if "```console" in p.read_text()]
+PAGES = [ROOT / "README.md", *sorted(ROOT.glob("docs/*.md")), *sorted(ROOT.glob("docs/guides/*.md"))]
+PAGES = [page for page in PAGES if "```console" in page.read_text()]
 LEFT_OUT = re.compile(r"<!-- not run by tests: (.+?): (.+?) -->")
-OTHER_PROGRAMS = ("curl", "dig", "flux", "helm", "jq", "kubectl", "zcat")
+OTHER_PROGRAMS = ("flux", "helm", "kubectl")
 """Not every machine has them. Commands that use a missing one are skipped."""
 PATIENCE = 180.0
 """Seconds after which a command hangs; on an idle machine each takes a second."""
-ENDLESS = re.compile(r"^quorate (sim )?up\b(?!.* (--detach|--wait|--) )|^quorate metrics (?!--once)|--watch\b")
-"""Commands that run until Ctrl-C."""
-READING = re.compile(r"^(kubectl get|curl -sk|dig) ")
-"""Commands that can be repeated until the cluster has reacted to the one before."""
-SUBCOMMAND = re.compile(r"\bquorate ([a-z]+)")
+FINDS_PROBLEMS = re.compile(r"quorate (audit|diagnose|rehearse|watch --once|alerts test)")
+"""Commands for which exit code 1 is a result."""
 
 
 def commands_of(page: Path) -> Iterator[tuple[str, list[str]]]:
@@ -44,18 +40,6 @@ def commands_of(page: Path) -> Iterator[tuple[str, list[str]]]:
         for text in re.split(r"^\$ ", block.replace("\\\n", " "), flags=re.M)[1:]:
             command, *shown = text.splitlines()
             yield command, shown
-
-
-@cache
-def started_anew() -> set[str]:
-    """The commands that start the real program; the others run in forks of one that has started.
-
-    They are those of the README, the first use of each subcommand, and all that serve a world.
-    """
-    commands = [command for page in PAGES for command, _ in commands_of(page)]
-    first = {name: command for command in reversed(commands) for name in SUBCOMMAND.findall(command)}
-    serving = (command for command in commands if "up" in SUBCOMMAND.findall(command))
-    return {*(command for command, _ in commands_of(ROOT / "README.md")), *first.values(), *serving}
 
 
 def matches(shown: list[str], output: str) -> bool:
@@ -82,10 +66,9 @@ class Terminal:
         self.variables = folder.parent / "variables"
         self.env = {**env, "PATH": f"{Path(sys.executable).parent}{os.pathsep}{os.environ['PATH']}", "NO_COLOR": "1"}
         self.env["COLUMNS"] = "80"  # a line of a report is broken where it is on the page
-        self.env["XDG_STATE_HOME"] = str(folder.parent / "state")  # the worlds of this page, and no others
+        self.env["XDG_STATE_HOME"] = str(folder.parent / "state")  # the simulated clusters of this page, and no others
         self.variables.write_text("")
         self.outputs.mkdir()
-        self.running: list[tuple[str, subprocess.Popen[bytes], Path]] = []
         self.keyboards: list[int] = []
 
     def start(self, command: str, after: str = "") -> tuple[subprocess.Popen[bytes], Path]:
@@ -95,7 +78,7 @@ class Terminal:
         os.write(keyboard, b"n\n")
         with output.open("wb") as file:
             process = subprocess.Popen(
-                ["bash", "-c", f"set -a -o pipefail; . {self.variables}\n{command}\n{after}"],
+                ["bash", "-c", f'set -a -o pipefail; . {self.variables}; cd "$PWD"\n{command}\n{after}'],
                 cwd=self.folder,
                 env=self.env,
                 stdin=terminal,
@@ -107,47 +90,22 @@ class Terminal:
         self.keyboards.append(keyboard)
         return process, output
 
-    def run(self, command: str, shown: list[str]) -> None:
-        """Run a command to its end and check what it prints."""
-        script = command
-        if SUBCOMMAND.search(command) and command not in started_anew():
-            script = f'quorate() {{ {shlex.join(forked_quorate())} "$@"; }}; export -nf quorate\n{command}'
-        deadline = time.monotonic() + PATIENCE
-        while True:
-            process, file = self.start(script, f"code=$?; export -p > {self.variables}; exit $code")
-            try:
-                code, output = process.wait(PATIENCE), file.read_text()
-            except subprocess.TimeoutExpired:
-                os.killpg(process.pid, signal.SIGKILL)
-                raise
-            if matches(shown, output) or not READING.search(command) or time.monotonic() > deadline:
-                break
-        if shown and shown[0].startswith(("quorate: ", "Error ")):
-            fine = code != 0
-        else:  # 1: a problem was found; 141: the reader of a pipe had read enough
-            found = code == 1 and re.search(
-                "quorate (audit|checklist|diagnose|rehearse|watch --once|sweep|alerts test|watch what-if)", command
-            )
-            fine = code == 0 or found or (code == 141 and "| head" in command)
-        assert fine and "Traceback" not in output, f"$ {command}\n{output}\nexit code {code}"
+    def run(self, command: str, shown: list[str], *, forked: bool) -> None:
+        """Run a command and check what it prints. `forked`: in a fork of a quorate that has started already."""
+        function = f'quorate() {{ {shlex.join(forked_quorate())} "$@"; }}; export -nf quorate\n' if forked else ""
+        process, file = self.start(function + command, f"code=$?; export -p > {self.variables}; exit $code")
+        try:
+            code, output = process.wait(PATIENCE), file.read_text()
+        except subprocess.TimeoutExpired:
+            os.killpg(process.pid, signal.SIGKILL)
+            raise
+        is_fine = code == 0 or (code == 1 and FINDS_PROBLEMS.search(command))
+        assert is_fine and "Traceback" not in output, f"$ {command}\n{output}\nexit code {code}"
         assert matches(shown, output), f"$ {command}\n{output}\nThe page shows:\n" + "\n".join(shown)
 
-    def run_in_background(self, command: str, shown: list[str]) -> None:
-        """Start a command that runs until Ctrl-C, and wait until it has printed what the page shows."""
-        process, file = self.start(f"exec {command.partition(' #')[0].rstrip(' &')}")
-        self.running.append((command, process, file))
-        deadline = time.monotonic() + PATIENCE
-        while not file.read_text().endswith("\n") or not matches(shown, file.read_text()):
-            assert process.poll() is None and time.monotonic() < deadline, f"$ {command}\n{file.read_text()}"
-            time.sleep(0.05)
-
     def stop(self) -> None:
-        """Press Ctrl-C in every terminal."""
-        for command, process, file in reversed(self.running):
-            process.send_signal(signal.SIGINT)
-            process.wait(PATIENCE)
-            assert "Traceback" not in file.read_text(), f"$ {command}\n{file.read_text()}"
-        subprocess.run([*forked_quorate(), "down", "--all"], env=self.env, check=True, timeout=PATIENCE)
+        """Stop the simulated clusters that the page has started."""
+        subprocess.run([*forked_quorate(), "sim", "down", "--all"], env=self.env, check=True, timeout=PATIENCE)
         for keyboard in self.keyboards:
             os.close(keyboard)
 
@@ -194,13 +152,11 @@ PROMETHEUS_RULES = {
 
 
 def prepare_cluster(cluster: Cluster, page: str) -> None:
-    """The cluster of a reader: etcd and the Prometheus operator's kind; db if the page names it, kafka if it diagnoses."""
+    """The cluster of a reader: etcd and the Prometheus operator's kind; a crashing kafka if the page needs it."""
     namespaces = [{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": n}} for n in ("prod", "monitoring")]
     crashing = {"sim.quorate.dev/fault": "CrashLoopBackOff"}
     cluster.apply([*namespaces, PROMETHEUS_RULES, ROOT / "examples" / "etcd.yaml"])
-    if '"db"' in page:
-        cluster.apply(stateful_set("db", "default"))
-    if "$ quorate diagnose" in page:
+    if "statefulset/kafka" in page:
         cluster.apply([*stateful_set("kafka", "prod"), *stateful_set("kafka", "default")])
         cluster.advance("10m")  # the update breaks what was healthy
         cluster.apply([*stateful_set("kafka", "prod", **crashing), *stateful_set("kafka", "default", **crashing)])
@@ -217,13 +173,12 @@ def prepare_folder(folder: Path) -> None:
     (folder / "prod.yaml").write_text("{}\n")
 
 
-@pytest.mark.cluster(authorization="rbac")
 @pytest.mark.parametrize("page", PAGES, ids=[p.name for p in PAGES])
 def test_the_commands_of_a_page_run_in_its_order(page: Path, cluster: Cluster, tmp_path: Path) -> None:
     folder = tmp_path / "home"
     prepare_cluster(cluster, page.read_text())
     shutil.copytree(ROOT / "examples", folder / "examples")
-    if page.name != "README.md":  # a newcomer has only the checkout
+    if page.parent.name == "guides":  # a newcomer has only the checkout
         prepare_folder(folder)
     left_out = tuple(command for command, _ in LEFT_OUT.findall(page.read_text()))
     commands = list(commands_of(page))
@@ -234,21 +189,17 @@ def test_the_commands_of_a_page_run_in_its_order(page: Path, cluster: Cluster, t
         for command, shown in commands:
             called = command.replace("--chart", "helm ").replace(" -k ", " kubectl ").replace("gitops", " flux helm ")
             missing = [p for p in OTHER_PROGRAMS if re.search(rf"\b{p} ", called) and not shutil.which(p)]
-            missing += (
-                ["promtool"] if re.search("--alerts|alerts test", command) and program("promtool") is None else []
-            )
+            missing += ["promtool"] if "alerts test" in command and program("promtool") is None else []
             if command.startswith(left_out) or missing:
                 print(f"not run: {command}", f"(no {missing[0]} here)" if missing else "")
-            elif ENDLESS.search(command):
-                terminal.run_in_background(command, shown)
             else:
-                terminal.run(command, shown)
+                terminal.run(command, shown, forked=page.name != "README.md" and "sim up" not in command)
     finally:
         terminal.stop()
 
 
 def test_few_commands_are_left_out() -> None:
-    assert sum(len(LEFT_OUT.findall(page.read_text())) for page in PAGES) <= 8
+    assert sum(len(LEFT_OUT.findall(page.read_text())) for page in PAGES) <= 2
 
 
 def test_shown_output_is_compared() -> None:

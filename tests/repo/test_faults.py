@@ -31,8 +31,3 @@ def test_each_has_a_description(name: str) -> None:
         assert parameter.about
         if parameter.kind == "duration" and parameter.default is not None:
             parse_duration(str(parameter.default))
-
-
-@pytest.mark.parametrize("name", names())
-def test_each_is_in_the_how_to(name: str) -> None:
-    assert f"`{name}`" in (ROOT / "docs" / "faults.md").read_text()

@@ -15,11 +15,10 @@ from quorate.model.evidence import Evidence
 from quorate.model.finding import Finding
 from quorate.model.manifests import Manifest
 from quorate.model.operators.fixes import for_resource
-from quorate.software.operator_entry import operators, parse
+from quorate.software.operator_entry import parse
 from quorate.sources.manifests.reader import evidence_of
 
 CASES = yaml.safe_load(Path(__file__).with_name("operators.yaml").read_text())
-PAGE = Path(__file__).parents[2] / "docs" / "operators.md"
 CHECKS = (
     *("budget-missing", "budget-blocks", "budget-selects-nothing", "spread-missing", "spread-selects-nothing"),
     *("retention-deletes", "bootstrap-deadlock", "parallel-start", "on-delete-drift", "operator-setting"),
@@ -69,12 +68,6 @@ def test_what_is_made_and_found(case: Obj) -> None:
         assert any(f.check == check and words in f.message for f in found)
     for check, field in case.get("fixes", {}).items():
         assert any(f.check == check and sets_field(f, field) for f in found)
-
-
-def test_the_page_lists_each_kind_with_its_version() -> None:
-    rows = [line.split(" | ") for line in PAGE.read_text().splitlines() if line.count(" | ") >= 3]
-    for operator in operators().values():
-        assert any(operator.version in row[1] and operator.kind in row[2].split(", ") for row in rows), operator.kind
 
 
 FIRST = (

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 pytest_plugins = ["pytester"]
-DOCS = Path(__file__).parents[2] / "docs" / "testing.md"
+ROOT = Path(__file__).parents[2]
 
 
 @pytest.fixture(autouse=True)
@@ -17,16 +17,13 @@ def strict(pytester: pytest.Pytester) -> None:
 
 
 def test_the_examples_of_the_docs_pass(pytester: pytest.Pytester) -> None:
-    text = DOCS.read_text()
-    blocks = re.findall(r"```python\n(.*?)```", text, re.DOTALL)
-    assert len(blocks) >= 8
-    for name, program in re.findall(r"```python title=\"(\w+)\.py\"\n(.*?)```", text, re.DOTALL):
-        pytester.makepyfile(**{name: program})
+    page = (ROOT / "docs" / "guides" / "test-an-operator.md").read_text()
+    files = {file.stem: file.read_text() for file in (ROOT / "examples" / "operator").glob("*.py")}
+    (files["test_page"],) = re.findall(r"```python\n(.*?)```", page, re.DOTALL)
     if not find_spec("kopf"):
-        blocks = [block for block in blocks if "operator" not in block]
-    pytester.makepyfile(**{f"test_docs_{i}": block for i, block in enumerate(blocks)})
-    done = pytester.runpytest_subprocess()
-    done.assert_outcomes(passed=sum(block.count("def test_") for block in blocks))
+        del files["test_quorums"]
+    pytester.makepyfile(**files)
+    pytester.runpytest_subprocess().assert_outcomes(passed=sum(text.count("def test_") for text in files.values()))
 
 
 def test_every_test_has_its_own_cluster(pytester: pytest.Pytester) -> None:
