@@ -151,7 +151,8 @@ def software_row(one: entry.Software) -> tuple[str, ...]:
 def software() -> Blocks:
     yield from ("# Supported software and operators", "## Databases, brokers and caches")
     yield (
-        "The leader is *elected* (with failover), *fixed* (without), *shared* (each member leads a part) or *separate* (no replication). "
+        "The leader is *elected* (with failover), *fixed* (without), *shared* (each member leads a part) "
+        "or *separate* (no replication). "
         "The failover is in seconds, with default settings: after a clean stop; after a power loss. "
         "See [the sources](../concepts/simulated-and-measured.md#databases-are-a-model), "
         "or [add your own](../guides/unknown-software.md)."
