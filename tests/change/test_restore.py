@@ -9,7 +9,7 @@ from tests.change.cluster import NAME, NAMESPACE, KilledError, identities, view,
 from quorate.change import restore, restored_pod
 from quorate.change.backups import newest_backup, read_newest_backup, read_volume_snapshots
 from quorate.change.machine import Done, RefusedError, Stop
-from quorate.change.restore_run import Result, clean_up, note_result, past_results, perform, read_leftovers
+from quorate.change.restore_run import Result, clean_up, past_results, perform, read_leftovers, record_result
 from quorate.change.run import Event
 from quorate.change.trial import CopyWriter
 from quorate.kube.clock import HOUR, MINUTE, SECOND
@@ -121,7 +121,7 @@ def test_the_namespace_has_room_for_the_drill_and_no_more(backed_up: bytes) -> N
 
 def test_lines_that_are_no_results_are_left_out(backed_up: bytes) -> None:
     world = world_from_bytes(backed_up)
-    note_result(Writer(world), NAMESPACE, NAME, Result(world.now, "starts"), lambda _: None)
+    record_result(Writer(world), NAMESPACE, NAME, Result(world.now, "starts"), lambda _: None)
     world.client().patch("configmaps", NAMESPACE, "quorate-restore-drills", {"data": {"notes": "ask Kim\n7\n{}"}})
     assert {name: len(lines) for name, lines in past_results(Writer(world), NAMESPACE).items()} == {NAME: 1, "notes": 0}
 
@@ -197,7 +197,7 @@ def test_the_newest_result_is_a_metric_and_a_failure_keeps_the_time_of_the_last_
         return {name.removeprefix("quorate_restore_drill_").replace(own, ""): int(value) for name, value in lines}
 
     good = Result(100 * SECOND, "restorable", taken=40 * SECOND, ready=7 * SECOND, verified=9 * SECOND, size=1024)
-    note_result(Writer(world), NAMESPACE, NAME, good, lambda _: None)
+    record_result(Writer(world), NAMESPACE, NAME, good, lambda _: None)
     assert metrics() == {
         'seconds{,until="ready"}': 7,
         'seconds{,until="verified"}': 9,
@@ -209,7 +209,7 @@ def test_the_newest_result_is_a_metric_and_a_failure_keeps_the_time_of_the_last_
         "data_age_seconds{}": 60,
         "size_bytes{}": 1024,
     }
-    note_result(Writer(world), NAMESPACE, NAME, Result(200 * SECOND, "failed", "no backup"), lambda _: None)
+    record_result(Writer(world), NAMESPACE, NAME, Result(200 * SECOND, "failed", "no backup"), lambda _: None)
     assert {k: v for k, v in metrics().items() if v} == {
         'verdict{,verdict="failed"}': 1,
         "time_seconds{}": 200,
@@ -222,7 +222,7 @@ def test_the_newest_result_is_a_metric_and_a_failure_keeps_the_time_of_the_last_
 
 def test_a_result_that_cannot_be_noted_is_an_error(backed_up: bytes) -> None:
     with pytest.raises(RequestError, match="not found"):
-        note_result(Writer(world_from_bytes(backed_up)), "gone", NAME, Result(0, "failed"), lambda _: None)
+        record_result(Writer(world_from_bytes(backed_up)), "gone", NAME, Result(0, "failed"), lambda _: None)
 
 
 def test_nothing_is_restored_where_policies_are_not_enforced(backed_up: bytes) -> None:
@@ -272,7 +272,7 @@ def test_a_failing_check_fails_the_drill_and_results_are_kept(backed_up: bytes) 
     assert isinstance(result, Result)
     assert result.summary.endswith(": 0 rows")
     for _ in range(2):  # as after a lost response
-        note_result(Writer(world), NAMESPACE, NAME, result, lambda _: None)
+        record_result(Writer(world), NAMESPACE, NAME, result, lambda _: None)
     assert past_results(Writer(world), NAMESPACE) == {NAME: [result.data()]}
 
 

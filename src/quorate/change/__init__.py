@@ -1,5 +1,5 @@
 """The state machines that change live StatefulSets, one step at a time.
 
 Each machine is a pure function: what is stored in the cluster (record.py) and what is seen now (view.py) give the next step
-(machine.py). So a change that was interrupted anywhere goes on where it stands, whoever runs it again. run.py executes the steps.
+(machine.py). So an interrupted change can be resumed from any point, by any process. run.py executes the steps.
 """

@@ -1,4 +1,4 @@
-"""The newest backup from which one member of a StatefulSet can be restored: VolumeSnapshots, or a Backup of Velero."""
+"""The newest backup from which one pod of a StatefulSet can be restored: VolumeSnapshots, or a Backup of Velero."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass, field
@@ -16,11 +16,11 @@ from quorate.model.fix import ObjectRef
 from quorate.sources.cluster.connection import RequestError
 from quorate.sources.cluster.writer import ClusterWriter
 
-# Velero backups in restore drills: which one is the newest, and the Restore that brings the claims of a StatefulSet back.
+# Velero backups in restore tests: which one is the newest, and the Restore that brings the PVCs of a StatefulSet back.
 #
-# Velero restores claims in another namespace by `namespaceMapping`, and those of a set by their labels. PersistentVolumes are
+# Velero restores PVCs in another namespace by `namespaceMapping`, and selects them by their labels. PersistentVolumes are
 # left out, as they could have the disks of the original. Files of pods (PodVolumeBackup) come back only with their pods, so they
-# cannot be drilled.
+# cannot be tested.
 
 RESTORES = "restores.velero.io"
 OF_RESTORE = "velero.io/restore-name"
@@ -30,7 +30,7 @@ REBOUND = "velero.io/dynamic-pv-restore"
 
 
 def newest_velero_backup(writer: ClusterWriter, namespace: str) -> Obj | None:
-    """Return the newest complete Backup with the claims of a namespace. Raises RequestError."""
+    """Return the newest complete Backup with the PVCs of a namespace. Raises RequestError."""
     backups = writer.list_if_allowed(BACKUPS, "")
     return max((b for b in backups if _contains_claims(b, namespace)), key=started_at, default=None)
 
@@ -40,7 +40,7 @@ def _contains_claims(backup: Obj, namespace: str) -> bool:
 
 
 def restore_of(backup: Obj, source: str, target: str, labels: dict[str, str]) -> tuple[ObjectRef, Obj]:
-    """Return the Restore that creates the claims with these labels in namespace `target`, whose name it has."""
+    """Return the Restore that creates the PVCs with these labels in namespace `target`, whose name it has."""
     meta = {"name": target, "namespace": backup["metadata"]["namespace"]}
     spec = {
         "backupName": name_of(backup),
@@ -55,16 +55,16 @@ def restore_of(backup: Obj, source: str, target: str, labels: dict[str, str]) ->
 
 
 def unfinished(restore: Obj) -> Wait | Stop | None:
-    """Return what the claims wait for. `WaitingForPluginOperations`: they exist, and their data is on its way."""
+    """Return what the PVCs wait for. `WaitingForPluginOperations`: they exist, and their data is on its way."""
     status = status_of(restore)
     phase, name = status.get("phase") or "New", name_of(restore)
     details_command = str(command("velero", "restore", "describe", name, details=True))
     if "Failed" in phase:
         errors = [status.get("failureReason"), *(status.get("validationErrors") or ())]
         details = "; ".join(filter(None, errors)) or details_command
-        return Stop(f"Velero could not restore the claims ({phase}): {details}")
+        return Stop(f"Velero could not restore the PVCs ({phase}): {details}")
     if phase in ("New", "InProgress"):
-        return Wait("until Velero has restored the claims", HOUR, details_command)
+        return Wait("until Velero has restored the PVCs", HOUR, details_command)
     return None
 
 
@@ -74,17 +74,18 @@ def missing_data(claim: Obj) -> Stop | None:
     if restores(claim) or REBOUND in selected:
         return None
     return Stop(
-        f"the backup has no VolumeSnapshot of claim {name_of(claim)}; files of pods cannot be restored without the pods"
+        f"the backup has no VolumeSnapshot of PVC {name_of(claim)}; file system backups cannot be restored "
+        "without their pods"
     )
 
 
 @dataclass(frozen=True, slots=True)
 class Backup:
-    """The data of all claims of one member.
+    """The data of all PVCs of one pod.
 
     taken              what was written later is lost
     volume_snapshots   by claim template, ready to use
-    velero             or the Backup with the claims
+    velero             or the Backup with the PVCs
     """
 
     ordinal: int
@@ -100,7 +101,7 @@ class Backup:
 
 
 def read_newest_backup(writer: ClusterWriter, view: SetView) -> Backup | None:
-    """Return the backup that loses least; None if there is none. Raises RequestError."""
+    """Return the newest backup; None if there is none. Raises RequestError."""
     assert view.obj is not None
     found = newest_backup(view, read_volume_snapshots(writer, view.namespace))
     velero = newest_velero_backup(writer, view.namespace)
@@ -110,7 +111,7 @@ def read_newest_backup(writer: ClusterWriter, view: SetView) -> Backup | None:
 
 
 def newest_backup(view: SetView, volume_snapshots: Sequence[Obj]) -> Backup | None:
-    """Return the VolumeSnapshots that lose least; None if no member has a ready one of each of its claims."""
+    """Return the newest VolumeSnapshots; None if no pod has a ready one for each of its PVCs."""
     assert view.obj is not None
     newest: dict[str, Obj] = {}
     for volume_snapshot in sorted(filter(is_ready, volume_snapshots), key=taken_at):
@@ -134,7 +135,7 @@ def read_contents(writer: ClusterWriter, backup: Backup) -> dict[str, Obj]:
     """Return the VolumeSnapshotContents by claim template. Raises RequestError."""
     refs = {t: content_ref(bound_content(s)) for t, s in backup.volume_snapshots.items()}
     contents = {template: writer.read(ref) for template, ref in refs.items()}
-    if missing := [refs[t].label for t, c in contents.items() if c is None]:
+    if missing := [refs[t].argument for t, c in contents.items() if c is None]:
         raise RequestError(f"{', '.join(missing)} does not exist, so the data of its VolumeSnapshot cannot be found")
     return {t: c for t, c in contents.items() if c is not None}
 

@@ -1,4 +1,4 @@
-"""Mark, back up and delete PersistentVolumeClaims that nobody uses. Before each write everything is looked at again."""
+"""Mark, back up and delete unused PersistentVolumeClaims. Every precondition is checked again before each write."""
 
 import re
 from collections.abc import Callable, Iterator, Sequence
@@ -40,10 +40,8 @@ from quorate.model.fix import Create, Delete, ObjectRef
 from quorate.model.kubectl import command_for, commands_for
 from quorate.sources.cluster.writer import ClusterWriter
 
-# Backing up and deleting PersistentVolumeClaims that nobody uses. Before each write everything is looked at again.
-
 SAVED_CLAIM = "quorate.dev/claim"
-"""Label of a VolumeSnapshot whose content is retained: the uid of the claim."""
+"""Label of a VolumeSnapshot whose content is retained: the uid of the PVC."""
 FRESH = 10 * MINUTE
 
 ELSEWHERE = "by other means, then delete it with --no-backup"
@@ -58,7 +56,7 @@ LOST_WITH_VOLUME = {
 
 
 def read_inventory(writer: ClusterWriter, namespace: str) -> Evidence:
-    """Read what tells about the claims of a namespace, or of all (""): one list a resource. Raises RequestError."""
+    """Read the PVCs of a namespace, or of all (""), and what may use them. Raises RequestError."""
     lists: dict[str, list[Obj]] = {}
     unread: list[UnreadResource] = []
 
@@ -74,73 +72,73 @@ def read_inventory(writer: ClusterWriter, namespace: str) -> Evidence:
         return Evidence.of_lists(lists, now, unread=tuple(unread))
 
     seen = read(CLAIMS, PODS, *WORKLOADS, VOLUMES, SNAPSHOTS, *VELERO)
-    # Only the events of its pods are left of a deleted set, usually for an hour.
+    # Only the events of its pods are left of a deleted StatefulSet, usually for an hour.
     return read(EVENTS) if any(c.idle == DELETED and c.since is None for c in claims_of(seen)) else seen
 
 
 def mark(claim: Claim, until: Instant | None) -> Do:
-    """Return the write that notes until when the claim is kept; None removes the note."""
+    """Return the write that annotates until when the PVC is kept; None removes the annotation."""
     meta = claim.obj["metadata"]
     notes = {DELETE_AFTER: None if until is None else time_text(until)}
-    return Do.patch(f"mark claim {meta['name']}", claim.obj, {"metadata": {"annotations": notes}})
+    return Do.patch(f"mark PVC {meta['name']}", claim.obj, {"metadata": {"annotations": notes}})
 
 
 def keeps_volume(claim: Claim) -> bool:
-    """Whether the data outlives the claim, as far as that is known."""
+    """Whether the data outlives the PVC, as far as that is known."""
     return claim.volume is not None and claim.volume["spec"].get("persistentVolumeReclaimPolicy") == "Retain"
 
 
 def reasons_to_keep(claim: Claim, seen: Evidence) -> Iterator[str]:
-    """Yield why the claim must not be deleted, each with what to do."""
+    """Yield why the PVC must not be deleted, each with what to do."""
     namespace, name = key_of(claim.obj)
     kind, _, owner_name = claim.owner.partition("/")
     unmark = quorate("claims", "unmark", name, n=namespace)
     if claim.users:
-        yield f"{', '.join(claim.users)} uses claim {name}"
+        yield f"{', '.join(claim.users)} uses PVC {name}"
     elif claim.idle == "stopped":
         yield (
-            f"{claim.owner} is stopped, and needs claim {name} when it runs again: if it never will, delete it first "
-            f"({command_for(Delete(ObjectRef(kind, namespace, owner_name)))})"
+            f"{claim.owner} is stopped, and needs PVC {name} when it runs again: if it never will, delete it "
+            f"first ({command_for(Delete(ObjectRef(kind, namespace, owner_name)))})"
         )
     if not claim.member and (owner := owner_of_object(claim.obj)) is not None:
-        what = "would create it again, empty" if owner.gitops else "manages it"
-        yield f"{owner.name} {what}: remove claim {name} there ({owner.edit or 'in its repository'})"
+        what = "would recreate it empty" if owner.gitops else "manages it"
+        yield f"{owner.name} {what}: remove PVC {name} there ({owner.edit or 'in its repository'})"
     if (until := claim.delete_after) is not None and until > seen.now:
-        yield f"claim {name} is to be kept until {time_text(until)}: sooner after {unmark}"
+        yield f"PVC {name} is marked to be kept until {time_text(until)}; to delete it sooner: {unmark}"
     if until is None and (text := annotation(claim.obj, DELETE_AFTER)):
-        yield f"claim {name} is to be kept until {text!r}, which is no date: {unmark}"
+        yield f"PVC {name} is marked to be kept until {text!r}, which is not a date: {unmark}"
     for resource in filter(seen.why_unread, WORKLOADS):
         check = kubectl("auth", "can-i", "list", resource, n=namespace)
-        yield f"you may not list {resource}, which could need claim {name} ({check})"
+        yield f"listing {resource} is forbidden, and one may use PVC {name} ({check})"
 
 
 def snapshot_class(writer: ClusterWriter, claim: Claim) -> str:
-    """Return the VolumeSnapshotClass for the claim's volume. Raises RefusedError if it cannot be backed up, RequestError."""
+    """Return the VolumeSnapshotClass for the PVC's volume. Raises RefusedError if it cannot be backed up, RequestError."""
     name = name_of(claim.obj)
     if not claim.obj["spec"].get("volumeName"):
-        raise RefusedError(f"claim {name} has no volume, so there is nothing to back up")
+        raise RefusedError(f"PVC {name} has no volume, so there is nothing to back up")
     if isinstance(classes := writer.list_or_code(CLASSES, "", (404,)), int):
-        raise RefusedError(f"this cluster has no VolumeSnapshots: back up claim {name} {ELSEWHERE}")
+        raise RefusedError(f"this cluster does not support VolumeSnapshots: back up PVC {name} {ELSEWHERE}")
     return choose_class(claim, classes)
 
 
 def choose_class(claim: Claim, classes: Sequence[Obj]) -> str:
-    """Return the VolumeSnapshotClass whose snapshots outlive the claim's volume, the default one first. Raises RefusedError."""
+    """Return the VolumeSnapshotClass whose snapshots outlive the PVC's volume, the default one first. Raises RefusedError."""
     name, spec = name_of(claim.obj), claim.volume["spec"] if claim.volume is not None else {}
     driver = (spec.get("csi") or {}).get("driver") or annotation(claim.obj, STORAGE_PROVISIONER)
     fitting = [c for c in classes if c["driver"] == driver]
     lasting = [c for c in fitting if (driver, (c.get("parameters") or {}).get("type", "")) not in LOST_WITH_VOLUME]
     if not fitting:
         raise RefusedError(
-            f"no VolumeSnapshotClass has the driver of claim {name} ({driver}): create one, or back it up {ELSEWHERE}"
+            f"no VolumeSnapshotClass has the driver of PVC {name} ({driver}): create one, or back it up {ELSEWHERE}"
         )
     if not lasting:
-        raise RefusedError(f"a VolumeSnapshot by {driver} is lost with its volume: back up claim {name} {ELSEWHERE}")
+        raise RefusedError(f"{driver} deletes snapshots with their volume: back up PVC {name} {ELSEWHERE}")
     return name_of(max(lasting, key=is_default))
 
 
 def backup_name(claim: Claim, seen: Evidence) -> str:
-    """Return the VolumeSnapshot of `back_up` that was begun since nobody uses the claim; else a name for a new one.
+    """Return the VolumeSnapshot of `back_up` that was begun since the PVC became unused; else a name for a new one.
 
     Without the condition Unused a pod that came and went leaves no trace, so only that of an interrupted command counts.
     """
@@ -161,7 +159,7 @@ def back_up(writer: ClusterWriter, claim: Claim, name: str, class_name: str, sho
 
 
 def delete(writer: ClusterWriter, claim: Claim, show: Show) -> Done | Stop:
-    """Delete the claim, if it is still the same and nobody needs it. Raises RequestError."""
+    """Delete the PVC, if it is unchanged and still unused. Raises RequestError."""
     namespace, name = key_of(claim.obj)
     return run(
         partial(_decide_deletion, claim),
@@ -177,21 +175,23 @@ def _decide_deletion(agreed: Claim, seen: Evidence) -> Decision:
     name, uid = name_of(agreed.obj), uid_of(agreed.obj)
     claim = next((c for c in claims_of(seen) if uid_of(c.obj) == uid), None)
     if claim is None:
-        return Done(f"claim {name} is deleted")
+        return Done(f"PVC {name} is deleted")
     if is_terminating(claim.obj):
         hint = f"a finished pod may still name it ({describe('pvc', name, n=key_of(claim.obj)[0])})"
-        return Wait(f"until claim {name} is gone", 2 * MINUTE, hint)
+        return Wait(f"until PVC {name} is gone", 2 * MINUTE, hint)
     if reasons := list(reasons_to_keep(claim, seen)):
         return Stop("\n".join(reasons))
     if claim.since and agreed.since and claim.since > agreed.since:
-        return Stop(f"claim {name} may have been used meanwhile, so that a backup lacks data: repeat the command")
+        return Stop(
+            f"PVC {name} may have been used since the plan, so a backup would be incomplete: run the command again"
+        )
     if keeps_volume(claim) != keeps_volume(agreed):
-        return Stop(f"the reclaim policy of claim {name} has changed meanwhile")
-    return Do(f"delete claim {name}", Delete(claim_ref(claim.obj)), uid, claim.obj["metadata"]["resourceVersion"])
+        return Stop(f"the reclaim policy of PVC {name} has changed since the plan")
+    return Do(f"delete PVC {name}", Delete(claim_ref(claim.obj)), uid, claim.obj["metadata"]["resourceVersion"])
 
 
 def restored_claim(claim: Claim, snapshot: str) -> Obj:
-    """Return the claim as it has to be created to get the data of this VolumeSnapshot back."""
+    """Return the PVC as it has to be created to get the data of this VolumeSnapshot back."""
     meta, spec = claim.obj["metadata"], claim.obj["spec"]
     kept = {k: spec[k] for k in ("accessModes", "storageClassName", "volumeMode") if k in spec}
     return {
@@ -222,19 +222,19 @@ def _read_backup(writer: ClusterWriter, namespace: str, name: str) -> _Backup:
 
 def _decide_backup(claim: Claim, name: str, class_name: str, seen: _Backup) -> Decision:
     meta = claim.obj["metadata"]
-    ref, what = ObjectRef(KIND, meta["namespace"], name, SNAPSHOTS), f"{KIND}/{name}"
+    ref, what = ObjectRef(KIND, meta["namespace"], name, SNAPSHOTS), f"volumesnapshot/{name}"
     if seen.snapshot is None:
         labels = {"app.kubernetes.io/managed-by": "quorate", SAVED_CLAIM: meta["uid"]}
         spec = {"source": {"persistentVolumeClaimName": meta["name"]}, "volumeSnapshotClassName": class_name}
         own = {"apiVersion": f"{GROUP}/v1", "metadata": {"labels": labels}, "spec": spec}
         return Do(f"create {what}", Create(*new_object(KIND, SNAPSHOTS, ref.namespace, name, **own)))
     if seen.content is not None and seen.content["spec"]["deletionPolicy"] != "Retain":
-        return Do.patch(f"let the data of {what} outlive it", seen.content, {"spec": {"deletionPolicy": "Retain"}})
+        return Do.patch(f"set deletionPolicy: Retain for {what}", seen.content, {"spec": {"deletionPolicy": "Retain"}})
     if seen.content is None or not is_ready(seen.snapshot):
         error = (status_of(seen.snapshot).get("error") or {}).get("message")
         hint = f"{error or 'see its events'} ({describe('volumesnapshot', name, n=ref.namespace)})"
         return Wait(f"until {what} is ready to use", 2 * MINUTE if error or seen.content is None else 6 * HOUR, hint)
-    return Done(f"the data of claim {meta['name']} is in {what}")
+    return Done(f"the data of PVC {meta['name']} is in {what}")
 
 
 # Marking, backing up and deleting claims, one after the other, with the user's consent.
@@ -243,23 +243,25 @@ Step = Callable[[Show], Done | Stop]
 
 
 class ClaimChange:
-    """A change of these claims. The methods return the exit code."""
+    """A change of these PVCs. The methods return the exit code."""
 
     def __init__(self, writer: ClusterWriter, seen: Evidence, claims: Sequence[Claim], output: str) -> None:
         self.writer, self.seen, self.claims = writer, seen, claims
         self.printer = ChangePrinter(output if output in ("json", "yaml") else "text")
 
     def mark(self, until: Instant | None) -> int:
-        """Note until when the claims are kept; None removes the notes."""
+        """Annotate until when the PVCs are kept; None removes the annotations."""
         names = ", ".join(name_of(c.obj) for c in self.claims)
         if until is not None and (used := [c for c in self.claims if c.users]):
-            return self.end("refused", *(f"{', '.join(c.users)} uses claim {name_of(c.obj)}" for c in used))
+            return self.end("refused", *(f"{', '.join(c.users)} uses PVC {name_of(c.obj)}" for c in used))
         for claim in self.claims:
             send(mark(claim, until), self.writer)
         if until is None:
-            return self.end("done", f"no longer marked: {names}")
+            return self.end("done", f"unmarked: {names}")
         return self.end(
-            "done", f"marked: {names}. Until {time_text(until)[:10]} quorate does not delete it; after that you may."
+            "done",
+            f"marked: {names}. quorate refuses to delete a marked PVC before {time_text(until)[:10]}, and never "
+            "deletes it automatically.",
         )
 
     def back_up(self) -> int:
@@ -270,7 +272,7 @@ class ClaimChange:
         return partial(back_up, self.writer, claim, name, class_name)
 
     def delete(self, place: str, *, with_backup: bool, dry_run: bool = False) -> int:
-        """Show what is lost, ask unless `place` is "", and delete the claims. Without a backup only if the user says so."""
+        """Show what is lost, ask unless `place` is "", and delete the PVCs. Without a backup only if the user says so."""
         if reasons := [reason for claim in self.claims for reason in reasons_to_keep(claim, self.seen)]:
             return self.end("refused", *reasons)
         steps: list[Step] = []
@@ -280,26 +282,28 @@ class ClaimChange:
             if not claim.obj["spec"].get("volumeName"):
                 fate = "it has no volume"
             elif keeps_volume(claim):
-                fate = "its volume stays (reclaim policy Retain), and still costs"
+                fate = "its volume is kept (reclaim policy Retain) and still costs money"
             elif with_backup:
-                fate = "its volume goes with it; the data is kept in a VolumeSnapshot"
+                fate = "its volume is deleted; the data is kept in a VolumeSnapshot"
                 steps.append(self._backup_of(claim))
                 restored.append(Create.of(restored_claim(claim, backup_name(claim, self.seen))))
             else:
-                fate = "its volume and data are lost" + ("" if claim.volume else ", if its reclaim policy is Delete")
+                fate = "its volume and data are permanently deleted" + (
+                    "" if claim.volume else ", if its reclaim policy is Delete"
+                )
             steps.append(partial(delete, self.writer, claim))
             fates += [f"{name_of(claim.obj)}: {fate}"] if self.printer.output != "text" else []
-            text = f"delete claim {name_of(claim.obj)} ({claim.size}): {fate}"
+            text = f"delete PVC {name_of(claim.obj)} ({claim.size}): {fate}"
             if claim.member:
-                text += f"\n  Note: if {claim.owner} gets a {claim.member} again, it starts on an empty volume"
+                text += f"\n  Note: if {claim.owner} recreates {claim.member}, the pod starts with an empty volume"
             if release := helm_release(claim.obj):
-                text += f"\n  Note: if Helm release {release[0]} still has it, its next upgrade creates it again, empty"
+                text += f"\n  Note: if Helm release {release[0]} still has it, its next upgrade recreates it empty"
             self.printer.say(text)
         if dry_run:
             return self.end("planned", "--dry-run: nothing was changed", notes=fates)
         if place and not self.printer.ask(place):
             return self.end("declined", "Nothing was changed.")
-        again = "\n".join(("to get the data back:", *map(str, commands_for(restored, as_yaml=True))))
+        again = "\n".join(("to restore the data:", *map(str, commands_for(restored, as_yaml=True))))
         return self._run(steps, [again] if restored else [])
 
     def _run(self, steps: Sequence[Step], notes: Sequence[str] = ()) -> int:

@@ -1,4 +1,4 @@
-"""The output of quorate claims: a table for people, and the same facts as JSON, YAML and CSV."""
+"""The output of quorate claims."""
 
 from collections.abc import Iterator, Sequence
 from typing import Any
@@ -17,13 +17,13 @@ from quorate.report.formats import Formats
 Row = dict[str, Any]
 GB = 2**30
 """As providers of storage count it."""
-LOST, KEPT = "data is lost", "volume stays"
+LOST, KEPT = "data is lost", "volume is kept"
 
 
 def claims_formats(
     seen: Evidence, claims: Sequence[Claim], namespace: str, price: float, *, everything: bool
 ) -> Formats:
-    """Return the claims that nobody uses, or with `everything` all of these, and the volumes that deleted claims have left."""
+    """Return the unused PVCs, or all with `everything`, and the Released volumes."""
     rows = [claim_row(c, price) for c in claims if everything or not c.users]
     released = [_volume_row(v, price) for v in released_volumes(seen, namespace)]
     data = {"claims": rows, "releasedVolumes": released, "notes": _notes(seen, rows)}
@@ -89,12 +89,13 @@ def _time(at: Instant | None) -> str | None:
 def _notes(seen: Evidence, rows: list[Row]) -> list[str]:
     notes = []
     if not (seen.was_read(SNAPSHOTS) or seen.why_unread(SNAPSHOTS)):
-        notes.append("This cluster has no VolumeSnapshots. Backups of other tools than Velero are not seen here.")
+        notes.append("this cluster does not support VolumeSnapshots; only Velero backups are detected")
     if any(r["state"] == "unused" and r["unusedSince"] is None for r in rows):
-        notes.append("Unknown ages: Kubernetes records since when a claim is unused only from version 1.37 on.")
+        notes.append("some ages are unknown: Kubernetes records when a PVC became unused only since 1.37")
     if seen.unread:
         notes.append(
-            f"You may not list {', '.join(u.resource for u in seen.unread)}: what these would tell is missing."
+            f"not read (forbidden): {', '.join(u.resource for u in seen.unread)}; PVCs that these use may be "
+            "listed as unused"
         )
     return notes
 
@@ -107,17 +108,17 @@ def _blocks(document: dict[str, Any], number: int, now: Instant, namespace: str)
         yield _table([_claim_cells(r if not namespace else {**r, "namespace": ""}, now) for r in rows])
     if unused:
         yield Paragraph(
-            f"{len(unused)} of {number} claims{where} {'is' if len(unused) == 1 else 'are'} unused{_sum(unused)}."
+            f"{len(unused)} of {number} PVCs{where} {'is' if len(unused) == 1 else 'are'} unused{_sum(unused)}."
         )
     elif not number:
-        yield Paragraph(f"There are no claims{where}{': choose another with -n, or all with -A' if namespace else ''}.")
+        yield Paragraph(f"No PVCs found{where}{': choose another with -n, or all with -A' if namespace else ''}.")
     else:
-        yield Paragraph(f"None of the {number} claims{where} is unused.")
+        yield Paragraph(f"None of the {number} PVCs{where} is unused.")
     if released:
         yield Gap()
-        yield Paragraph("Volumes whose claims are gone. They still cost, and quorate never deletes them:")
+        yield Paragraph("Released volumes, whose PVCs were deleted. They still cost money; quorate never deletes them:")
         yield _table([_volume_cells(r, now) for r in released])
-        yield Paragraph(f"Together{_sum(released)}.")
+        yield Paragraph(f"Total{_sum(released)}.")
     for note in document["notes"]:
         yield Paragraph(f"Note: {note}")
 
@@ -136,15 +137,15 @@ def _claim_cells(row: Row, now: Instant) -> Row:
     until = row["deleteAfter"] or ""
     return {
         "NAMESPACE": row["namespace"],
-        "CLAIM": row["name"],
+        "PVC": row["name"],
         "SIZE": row["size"],
         "CLASS": row["storageClass"],
         "UNUSED FOR": "in use" if row["usedBy"] else _age(row, now),
         "BELONGS TO": f"{belonged}{reason}",
         "LAST BACKUP": f"{_since(row['lastBackup'], now)} ago" if row["lastBackup"] else "none found",
         "IF DELETED": {"Retain": KEPT, "": ""}.get(row["reclaimPolicy"], LOST),
-        "KEPT UNTIL": until[:10] + (" (over)" if until and parse_time(until) < now else ""),
-        "A MONTH": _money(row["costPerMonth"]),
+        "KEPT UNTIL": until[:10] + (" (expired)" if until and parse_time(until) < now else ""),
+        "COST/MONTH": _money(row["costPerMonth"]),
     }
 
 
@@ -154,8 +155,8 @@ def _volume_cells(row: Row, now: Instant) -> Row:
         "SIZE": row["size"],
         "CLASS": row["storageClass"],
         "RELEASED FOR": _age(row, now),
-        "CLAIM WAS": f"{row['namespace']}/{row['name']}",
-        "A MONTH": _money(row["costPerMonth"]),
+        "FORMER PVC": f"{row['namespace']}/{row['name']}",
+        "COST/MONTH": _money(row["costPerMonth"]),
     }
 
 

@@ -1,4 +1,4 @@
-"""Reasons not to begin a change. Each says what to do instead."""
+"""Preconditions of a change. Each refusal says what to do instead."""
 
 import re
 from collections.abc import Iterable, Iterator, Sequence
@@ -25,10 +25,10 @@ EBS = ("ebs.csi.aws.com", "ebs.csi.eks.amazonaws.com", "kubernetes.io/aws-ebs")
 def check_set(view: SetView, *, needs_members: bool = True, otherwise: str = "") -> Obj:
     """Return the StatefulSet if any change may begin now. Raises RefusedError.
 
-    needs_members   whether all members must be ready and alike; otherwise only claims change
-    otherwise       what the user can do while a member is away
+    needs_members   whether all pods must be ready and up to date; otherwise only PVCs change
+    otherwise       what the user can do while a pod is unavailable
     """
-    obj, label = view.obj, view.ref.label
+    obj, label = view.obj, view.ref.argument
     if obj is None:
         raise RefusedError(f"{label} does not exist in namespace {view.namespace} (kubectl get statefulsets -A)")
     reasons = list(_owner(obj, label))
@@ -37,7 +37,7 @@ def check_set(view: SetView, *, needs_members: bool = True, otherwise: str = "")
     if needs_members:
         if rollout := open_rollout(view):
             reasons.append(
-                f"a rollout of {label} is not complete ({rollout}), and would be forgotten: finish or undo it first "
+                f"a rollout of {label} is not complete ({rollout}): finish or undo it first "
                 f"({view.rollout_command('status')})"
             )
         if away := list(_members(view, obj)):
@@ -51,9 +51,9 @@ def check_set(view: SetView, *, needs_members: bool = True, otherwise: str = "")
 def _owner(obj: Obj, label: str) -> Iterator[str]:
     owner = owner_of_object(obj)
     if owner is not None and not owner.gitops:
-        yield f"{owner.name} makes {label} and would undo the change: make it there ({owner.edit or 'see its documentation'})"
+        yield f"{owner.name} manages {label} and would revert the change: make it there ({owner.edit or 'see its documentation'})"
     if obj["metadata"].get("finalizers"):
-        yield f"{label} has finalizers ({', '.join(obj['metadata']['finalizers'])}), so that it could not be replaced at once"
+        yield f"{label} has finalizers ({', '.join(obj['metadata']['finalizers'])}), which would delay its replacement"
 
 
 def _members(view: SetView, obj: Obj) -> Iterator[str]:
@@ -72,13 +72,14 @@ def choose_sizes(view: SetView, obj: Obj, wanted: list[str]) -> dict[str, str]:
     for text in wanted:
         name, _, size = text.rpartition("=")
         if not templates:
-            raise RefusedError(f"{view.ref.label} has no claim templates: its pods keep no volumes of their own")
+            raise RefusedError(f"{view.ref.argument} has no volumeClaimTemplates")
         if not name and len(templates) > 1:
             raise RefusedError(
-                f"say which volumes: --storage {templates[0]}={size} ({view.ref.label} has {', '.join(templates)})"
+                f"{view.ref.argument} has several volumeClaimTemplates ({', '.join(templates)}); name one: "
+                f"--storage {templates[0]}={size}"
             )
         if name and name not in templates:
-            raise RefusedError(f"{view.ref.label} has no claim template {name}, but {', '.join(templates)}")
+            raise RefusedError(f"{view.ref.argument} has no volumeClaimTemplate {name}; it has {', '.join(templates)}")
         out[name or templates[0]] = canonical(size)  # as the server writes it back
     for ordinal in ordinals(obj):
         for template, size in out.items():
@@ -86,13 +87,13 @@ def choose_sizes(view: SetView, obj: Obj, wanted: list[str]) -> dict[str, str]:
             if claim is not None and is_growing(claim) and compare(requested_storage(claim), size) != 0:
                 name = name_of(claim)
                 raise RefusedError(
-                    f"claim {name} is still growing to {requested_storage(claim)}: wait for that, or see what its driver says "
+                    f"PVC {name} is still expanding to {requested_storage(claim)}: wait for it, or see its events "
                     f"({describe('pvc', name, n=view.namespace)})"
                 )
             if claim is not None and compare(requested_storage(claim), size) > 0:
                 raise RefusedError(
-                    f"claim {name_of(claim)} has {requested_storage(claim)} already, and a volume never shrinks: "
-                    "for smaller ones, let the software copy its data to new members"
+                    f"PVC {name_of(claim)} already has {requested_storage(claim)}, and volumes cannot shrink: for "
+                    "smaller ones, replicate the data to new pods"
                 )
     return out
 
@@ -103,11 +104,11 @@ def notes_on_sizes(view: SetView, obj: Obj, sizes: dict[str, str]) -> Iterator[s
         claims = (view.claim(template, ordinal) for ordinal in ordinals(obj))
         present = (requested_storage(claim) for claim in claims if claim is not None)
         if smaller := list(dict.fromkeys(old for old in present if compare(old, size) < 0)):
-            yield f"the volumes in {template} grow from {' and '.join(smaller)} to {size}, and can never shrink again"
+            yield f"the {template} volumes grow from {' and '.join(smaller)} to {size}, and cannot be shrunk again"
 
 
 def choose_volumes(view: SetView, obj: Obj, wanted: Sequence[tuple[str, str, str]]) -> list[Obj]:
-    """Return the further volumes, as `resize.with_changes` takes them, for (name, size, path). Raises RefusedError."""
+    """Return the additional volumes, as `resize.with_changes` takes them, for (name, size, path). Raises RefusedError."""
     templates = template_names(obj)
     pod = obj["spec"]["template"]["spec"]
     containers = [
@@ -117,24 +118,25 @@ def choose_volumes(view: SetView, obj: Obj, wanted: Sequence[tuple[str, str, str
     ]
     if len(containers) != 1:
         raise RefusedError(
-            f"it is not clear which container of {view.ref.label} needs the volume, as not just one has volumes now"
+            f"cannot choose the container of {view.ref.argument} for the volume: exactly one must mount a PVC already"
         )
     for name, _, _ in wanted:
         if name in [*templates, *(v["name"] for v in pod.get("volumes") or ())]:
             raise RefusedError(
-                f"{view.ref.label} has a volume {name} already: --storage {name}=SIZE enlarges those of claim templates"
+                f"{view.ref.argument} already has a volume {name}; to expand a volumeClaimTemplate, use --storage "
+                f"{name}=SIZE"
             )
     return [{"name": n, "size": canonical(s), "path": p, "container": containers[0]} for n, s, p in wanted]
 
 
 def check_committed(view: SetView, obj: Obj, spec: Obj, how: str) -> None:
-    """Raise RefusedError with what to commit, and `how`, if a GitOps tool applies the set and would undo this spec."""
+    """Raise RefusedError with what to commit, and `how`, if a GitOps tool applies the StatefulSet and would revert this spec."""
     owner, new = owner_of_object(obj), changed_fields(obj["spec"], spec)
     if owner is None or not new:
         return
     meta = {"name": view.name, "namespace": view.namespace}
     text = go_yaml.dump({"apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": meta, "spec": new})
-    raise RefusedError(f"{owner.name} applies {view.ref.label} from a repository: {how}\n{text.rstrip()}")
+    raise RefusedError(f"{owner.name} applies {view.ref.argument} from a repository: {how}\n{text.rstrip()}")
 
 
 def changed_fields(old: Any, new: Any) -> Any:
@@ -158,33 +160,35 @@ def _identity(item: Any) -> Obj:
 
 
 def check_repository(view: SetView, obj: Obj) -> None:
-    """Raise RefusedError if a GitOps tool that creates the set again, faster than we do, would give it fewer members."""
+    """Raise RefusedError if a GitOps tool that recreates the StatefulSet first would give it fewer replicas."""
     owner, fields = owner_of_object(obj), applied_fields(obj)
     if len(ordinals(obj)) > 1 and owner is not None and fields and "replicas" not in fields:
         raise RefusedError(
-            f"what {owner.name} applies does not say replicas: if it creates {view.ref.label} again before this command "
-            f"does, that has one member, and the others are deleted. Commit `replicas: {len(ordinals(obj))}` until this is done"
+            f"the manifest that {owner.name} applies does not set replicas: if it recreates {view.ref.argument} "
+            f"before this command does, all pods but one are deleted. Commit `replicas: {len(ordinals(obj))}` "
+            "until the change is done"
         )
     applied = last_applied(obj).get("replicas")
     if owner is not None and isinstance(applied, int) and applied < len(ordinals(obj)):
         raise RefusedError(
-            f"what {owner.name} applies says `replicas: {applied}`: if it creates {view.ref.label} again before this command "
-            f"does, the other members are deleted. Commit `replicas: {len(ordinals(obj))}` until this is done"
+            f"the manifest that {owner.name} applies has `replicas: {applied}`: if it recreates "
+            f"{view.ref.argument} before this command does, the other pods are deleted. Commit `replicas: "
+            f"{len(ordinals(obj))}` until the change is done"
         )
 
 
 def check_strategy(view: SetView, obj: Obj) -> None:
-    """Raise RefusedError if a GitOps tool that applies a new template releases all members with it."""
+    """Raise RefusedError if a GitOps tool that applies a new template releases all pods with it."""
     owner = owner_of_object(obj)
     if owner is not None and "updateStrategy" in applied_fields(obj):
         raise RefusedError(
-            f"what {owner.name} applies says updateStrategy, so that it would update all members of {view.ref.label} at once: "
-            "remove that field from the repository first"
+            f"the manifest that {owner.name} applies sets updateStrategy, so a sync would release all pods of "
+            f"{view.ref.argument} for update: remove that field from the repository first"
         )
 
 
 def applied_fields(obj: Obj) -> set[str]:
-    """Return the fields of the spec in the manifest that was applied last, as far as the object tells; empty if it does not."""
+    """Return the fields of the spec in the manifest that was applied last, if the object records them; else empty."""
     fields = set(last_applied(obj))
     for write in spec_writes(obj):
         if write.operation == "Apply":
@@ -197,51 +201,52 @@ def check_fields(view: SetView, obj: Obj, fields: dict[str, str]) -> None:
     for name in fields:
         if name == "selector":
             raise RefusedError(
-                f"with another selector {view.ref.label} would give up its pods, which keep their names occupied"
+                f"with a different selector {view.ref.argument} would orphan its pods, and could not create new "
+                "ones with their names"
             )
         if name not in IMMUTABLE:
             hint = (
-                f"{kubectl('patch', 'statefulset', view.name, n=view.namespace)} changes it"
+                f"use {kubectl('patch', 'statefulset', view.name, n=view.namespace)}"
                 if name in obj["spec"]
                 else "there is no such field"
             )
-            raise RefusedError(f"--set {name}: only {' and '.join(IMMUTABLE)} need this command; {hint}")
+            raise RefusedError(f"--field {name}: only {' and '.join(IMMUTABLE)} are supported; {hint}")
 
 
 def notes_on_fields(view: SetView, fields: dict[str, str]) -> Iterator[str]:
-    """Yield what another serviceName means for the members, whose names in DNS depend on it."""
+    """Yield what another serviceName means for the pods, whose DNS names depend on it."""
     if new := fields.get("serviceName"):
         assert view.obj is not None
         old, member = view.obj["spec"].get("serviceName"), pod_name(view.name, 0)
         yield (
-            f"a member that restarts is then {member}.{new}, and no longer {member}.{old}: keep both Services, and let members "
-            "and clients know both names, until each has restarted"
+            f"a restarted pod's DNS name changes from {member}.{old} to {member}.{new}: keep both Services, and "
+            "configure peers and clients with both names, until all pods have restarted"
         )
 
 
 def notes_on_nodes(view: SetView, nodes: Iterable[Obj]) -> Iterator[str]:
-    """Yield a note for each member on a cordoned node. That is no refusal, as nodes may stay cordoned for months."""
+    """Yield a note for each pod on a cordoned node. That is no refusal, as nodes may stay cordoned for months."""
     cordoned = {name_of(n) for n in nodes if spec_of(n).get("unschedulable")}
     for _, pod in sorted(view.pods.items()):
         if (node := pod["spec"].get("nodeName")) in cordoned:
-            yield f"{name_of(pod)} runs on {node}, which is cordoned: if it is being drained, wait for the end of that"
+            yield f"{name_of(pod)} runs on {node}, which is cordoned: if it is being drained, wait until the drain finishes"
 
 
 def notes_on_driver(view: SetView, obj: Obj, sizes: dict[str, str]) -> Iterator[str]:
     """Yield how often the provider lets these volumes grow, if it limits that."""
     claims = (view.claim(template, i) for template in sizes for i in ordinals(obj))
     if any(c is not None and annotation(c, STORAGE_PROVISIONER) in EBS for c in claims):
-        yield "EBS modifies a volume at most four times in 24 hours, one after the other: choose a size that lasts"
+        yield "EBS allows four modifications of a volume in 24 hours, one at a time: choose a size with headroom"
 
 
 def notes_on_restarts(view: SetView, obj: Obj) -> Iterator[str]:
-    """Yield a note if the group does not work with one member less."""
+    """Yield a note if the application is unavailable while one pod restarts."""
     application = Application([Workload(obj)])
     if application.is_single:
-        yield f"{view.ref.label} has one member: nothing serves while it restarts"
+        yield f"{view.ref.argument} has one replica: it is down while the pod restarts"
     elif application.replicas == application.needed == 2:
         name = application.software.name
-        yield f"{name} needs a majority, which one of two members is not: it takes no writes while a member restarts"
+        yield f"{name} has two members and loses its quorum while one restarts: writes fail during that time"
 
 
 def notes_on_versions(obj: Obj, template: Obj) -> Iterator[str]:
@@ -255,10 +260,10 @@ def notes_on_versions(obj: Obj, template: Obj) -> Iterator[str]:
         if not (has_data and old and new) or repository(old_image) != repository(new_image):
             continue
         if new < old[: len(new)] or new[0] != old[0]:
-            which = "an older version" if new < old else "another major version"
+            which = "older than" if new < old else "a different major version from"
             yield (
-                f"{new_image} is {which} than {old_image}. It may refuse the data, or change it so that there is no way back: "
-                "read the software's notes on upgrades, and have a backup"
+                f"{new_image} is {which} {old_image}. It may reject the data or migrate it irreversibly: read the "
+                "upgrade notes, and take a backup first"
             )
 
 
@@ -272,4 +277,4 @@ def notes_on_owner(obj: Obj) -> Iterator[str]:
     """Yield what the user has to do elsewhere, so that the change lasts."""
     release = helm_release(obj)
     if release is not None:
-        yield f"set the same in the values of Helm release {release[0]} before its next upgrade"
+        yield f"make the same change in the values of Helm release {release[0]} before its next upgrade"

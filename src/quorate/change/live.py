@@ -1,4 +1,4 @@
-"""What commands that change a live StatefulSet share: try it in a copy of the cluster, show the plan, ask, do it, report."""
+"""The steps that all changes to a StatefulSet share: simulate, show the plan, ask, run, report."""
 
 from collections.abc import Callable, Collection, Iterator, Sequence
 from contextlib import suppress
@@ -28,7 +28,7 @@ from quorate.sources.silences import Silencer, silenced, tail_after_restarts
 from quorate.system.signals import interrupted_by_signals
 
 MACHINES = {m.kind: m for m in (resize.MACHINE, rollout.MACHINE)}
-GOOD = ("done", "planned", "unneeded", "paused", "under way")
+GOOD = ("done", "planned", "unneeded", "paused", "in progress")
 """The results with exit code 0."""
 
 
@@ -57,26 +57,26 @@ class LiveChange:
         self.silencer = silencer
         self.cluster, self.machine, self.printer = cluster, machine, ChangePrinter(output)
         self.writer = live_writer(cluster, MANAGER)
-        with progress() as tell:
-            tell(f"reading {cluster.source}")
+        with progress() as report:
+            report(f"reading {cluster.source}")
             self.view = read_view(self.writer, namespace or cluster.namespace, name)
         self.document: dict[str, Any] = {"change": machine.kind, "namespace": self.view.namespace, "name": name}
 
     def refuse_second(self) -> int:
-        """Say that another change is under way. Returns the exit code."""
-        record, label = self.view.record, self.view.ref.label
+        """Say that another change is in progress. Returns the exit code."""
+        record, label = self.view.record, self.view.ref.argument
         assert record is not None
         kind = kind_of(record)
         what = f" ({self.machine.describe(self.view)})" if kind == self.machine.kind else ""
         commands = (
             MACHINES[kind].next_commands(self.view.ref)
             if kind in MACHINES
-            else "End it with the quorate that began it."
+            else "Finish it with the version of quorate that started it."
         )
-        return self.end("refused", f"a {kind} of {label} is under way{what}\n{commands}")
+        return self.end("refused", f"a {kind} of {label} is in progress{what}\n{commands}")
 
     def go_on(self, first: Begin | None, *, yes: bool, dry_run: bool) -> int:
-        """Resume the change that is under way, after this write to its record."""
+        """Resume the change that is in progress, after this write to its record."""
         assert self.view.record is not None
         if kind_of(self.view.record) != self.machine.kind:
             return self.refuse_second()
@@ -95,11 +95,11 @@ class LiveChange:
         leaders: Leaders | None = None,
         leads: Leads | None = None,
     ) -> int:
-        """Try the change, show the plan, ask, and do it. Returns the exit code.
+        """Simulate the change, show the plan, ask, and do it. Returns the exit code.
 
         new         the workloads that will be written
-        must_work   whether `yes` does not cover a change that is under way and fails in the copy
-        leaders     who leads now; `leads` tells it again before each step
+        must_work   whether `yes` does not cover a change that is in progress and fails in the simulation
+        leaders     the current leaders; `leads` reads them again before each step
         """
         view, printer, planned = self.view, self.printer, None
         restarts: tuple[str, ...] | None = None
@@ -111,27 +111,28 @@ class LiveChange:
             except ClusterError as error:
                 if view.record is None or dry_run:
                     raise
-                notes = (*notes, f"this could not be tried in a copy of the cluster: {error}")
+                notes = (*notes, f"the change could not be simulated: {error}")
             else:
                 self.document["plan"], planned = rehearsal.data(), rehearsal.planned
                 restarts = rehearsal.restarted
-                title = f"Plan for {view.ref.label} in {view.namespace}; at its end: {rehearsal.outcome}"
+                title = f"Plan for {view.ref.full_name}. Result: {rehearsal.outcome}"
                 if isinstance(rehearsal.result, Done):
                     notes = (*notes, *rehearsal.result.notes)
                 elif not rehearsal.result.wanted:
-                    failure = f"in a copy of the cluster this fails: {rehearsal.result.reason}"
+                    failure = f"the simulation failed: {rehearsal.result.reason}"
                     if view.record is None:
                         return self.end("refused", failure)
                     if yes and must_work:
-                        return self.end("refused", f"{failure}\nWithout --yes this asks.\n{self.next_commands}")
-                    title = f"{view.ref.label} in {view.namespace}: {failure}"
+                        return self.end(
+                            "refused",
+                            f"{failure}\nTo continue anyway, run it without --yes and confirm.\n{self.next_commands}",
+                        )
+                    title = f"{view.ref.full_name}: {failure}"
                     printer.noted.add(failure)
-                    notes = (*notes, failure)  # What is half done has to go on or back all the same.
+                    notes = (*notes, failure)  # A half-done change must still be resumed or aborted.
                 printer.plan(title, rehearsal, notes)
         else:
-            printer.say(
-                f"{view.ref.label} does not exist now, and nothing replaces a lost pod: it is created again first."
-            )
+            printer.say(f"{view.ref.argument} does not exist, so lost pods are not replaced. It is recreated first.")
         if dry_run:
             return self.end("planned", "--dry-run: nothing was changed", notes)
         if not yes and not printer.ask(place_of(self.cluster)):
@@ -143,13 +144,15 @@ class LiveChange:
     def _perform(
         self, run: Callable[..., Done | Stop], notes: tuple[str, ...], restarts: tuple[str, ...] | None
     ) -> int:
-        """Do what was agreed to. `restarts` are the pods that the copy has restarted; None if it was not tried."""
+        """Do what was agreed to. `restarts` are the pods that restarted in the simulation; None without one."""
         view, printer = self.view, self.printer
         now = read_view(self.writer, view.namespace, view.name)  # The answer may have taken an hour.
         if view.record is None and _identity(now) != _identity(view):
-            return self.end("refused", f"{view.ref.label} was changed since this plan was made: make a new one")
+            return self.end(
+                "refused", f"{view.ref.argument} has changed since the plan was made: run the command again"
+            )
         if view.record is not None and now.record is None:
-            return self.end("unneeded", f"the {self.machine.kind} of {view.ref.label} has ended meanwhile")
+            return self.end("unneeded", f"the {self.machine.kind} of {view.ref.argument} has already ended")
         try:
             with interrupted_by_signals():
                 act = partial(run, self.writer, now, machine=self.machine, show=printer.step)
@@ -168,31 +171,33 @@ class LiveChange:
     def _run_quietly(self, act: Callable[[], Done | Stop], view: SetView, *, may_restart: bool) -> Done | Stop:
         if self.silencer is None:
             return act()
-        comment = f"A {self.machine.kind} of {view.ref.argument} -n {view.namespace} is under way."
+        comment = f"A {self.machine.kind} of {view.ref.argument} -n {view.namespace} is in progress."
         with silenced(self.silencer, {(view.namespace, view.name): comment}) as ending:
             if not self.silencer.failure:
-                self.printer.say(f"  The alerts of {view.ref.label} are silenced meanwhile, but not a lost quorum.")
+                self.printer.say(
+                    f"  Alerts for {view.ref.argument} are silenced during the change, except quorum loss."
+                )
             result = act()
             if isinstance(result, Done) and may_restart and view.obj is not None:
                 ending.tail = tail_after_restarts(len(ordinals(view.obj)))
         if ending.tail and not self.silencer.failure:
             self.printer.say(
-                f"  The silence ends in {human_duration(ending.tail)}: the restart has burnt error budget."
+                f"  The silence ends in {human_duration(ending.tail)}: the restarts have consumed error budget."
             )
         return result
 
     def _surprises(self, before: SetView, planned: Collection[str]) -> Iterator[str]:
-        """Yield a note about the pods that were restarted although they were not in the copy of the cluster."""
+        """Yield a note about the pods that were restarted although the simulation did not restart them."""
         with suppress(RequestError):
             now = read_view(self.writer, before.namespace, before.name).pods
             pods = [p["metadata"] for i, p in before.pods.items() if i not in now or uid_of(now[i]) != uid_of(p)]
             if names := [meta["name"] for meta in pods if meta["name"] not in planned]:
                 events = get("events", n=before.namespace)
-                yield f"not in the plan: {', '.join(names)} restarted or went away meanwhile ({events})"
+                yield f"not in the plan: {', '.join(names)} restarted or was deleted during the change ({events})"
 
     def _rehearse(self, begin: Begin | None, new: Sequence[Obj], leaders: Leaders | None) -> Rehearsal:
-        with progress() as tell:
-            tell("trying the change in a copy of the cluster")
+        with progress() as report:
+            report("simulating the change")
             world = copy_of(self.cluster, self.view.namespace, new)
             return rehearse_change(world, self.view.namespace, self.view.name, begin, self.machine, leaders)
 

@@ -1,4 +1,4 @@
-"""What `quorate resize` does in a live cluster: check and begin a change, or go on with or abort the one under way."""
+"""`quorate resize`: start a change, or show, resume or abort the one in progress."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -47,7 +47,7 @@ def run_resize(change: LiveChange, options: ResizeOptions) -> int:
             else change.go_on(first, yes=options.yes, dry_run=options.dry_run)
         )
     if options.abort:
-        return change.end("unneeded", f"no change of {view.ref.label} is under way")
+        return change.end("unneeded", f"no change of {view.ref.argument} is under way")
     if not options.has_values:
         raise UsageError("say what to change, e.g. --storage 200Gi")
     try:
@@ -58,11 +58,11 @@ def run_resize(change: LiveChange, options: ResizeOptions) -> int:
         added = guards.choose_volumes(view, obj, options.volumes) if options.volumes else []
         if not claims_only:
             if not options.committed:
-                how = "change these fields there first, then add --committed"
+                how = "commit these fields there first, then add --committed"
                 guards.check_committed(view, obj, with_changes(obj, sizes, fields, added)["spec"], how)
             guards.check_repository(view, obj)
         if not (added or machine.is_needed(view, sizes, fields, claims_only)):
-            return change.end("unneeded", f"{view.ref.label} has this already: there is nothing to change")
+            return change.end("unneeded", f"{view.ref.argument} already has these values: nothing to change")
         if not claims_only and not options.ignore_cordons:
             check_drains(view, change.writer.list_if_allowed("nodes", ""))
     except RefusedError as error:

@@ -1,4 +1,4 @@
-"""What `quorate rollout` does in a live cluster: begin a rollout, or report, pause, promote or abort the one under way."""
+"""`quorate rollout`: start a rollout, or show, pause, resume or abort the one in progress."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -8,7 +8,7 @@ from typing import Any
 
 from quorate.change import guards
 from quorate.change import rollout as machine
-from quorate.change.leadership import NOBODY, Leads, notes_on_leader, read_leaders
+from quorate.change.leadership import NO_LEADER, Leads, notes_on_leader, read_leaders
 from quorate.change.live import LiveChange
 from quorate.change.machine import RefusedError, Stop, WhoLeads
 from quorate.change.record import kind_of
@@ -63,7 +63,7 @@ class RolloutOptions:
 
 
 def run_rollout(change: LiveChange, verb: str, options: RolloutOptions) -> int:
-    """Begin a rollout, or carry out `verb` on the one that is under way. Return the exit code. Raises QuorateError."""
+    """Begin a rollout, or carry out `verb` on the one that is in progress. Return the exit code. Raises QuorateError."""
     view, fields = change.view, options.plan_fields()
     prometheus = Prometheus(options.prometheus) if options.prometheus else None
     judge = UserChecks(change.cluster, view.namespace, options.check, prometheus, options.check_command)
@@ -77,14 +77,14 @@ def run_rollout(change: LiveChange, verb: str, options: RolloutOptions) -> int:
         template = _template(change.writer, view, options.image, options.file)
         new = {**obj, "spec": {**obj["spec"], "template": template}}
         if not options.committed:
-            # A commit before the set is held back would update all members without a judgement.
-            how = "add --committed, and change these fields there when this asks for it, not before"
+            # A commit before the partition is raised would update all pods unverified.
+            how = "add --committed, and commit these fields when this command asks you to, not before"
             guards.check_committed(view, obj, new["spec"], how)
     except RefusedError as error:
         return change.end("refused", str(error))
     if template == obj["spec"]["template"]:
-        return change.end("unneeded", f"{view.ref.label} has this template already: there is nothing to change")
-    leaders, leads = _leadership(change, options.leader_command, fields, must_tell=True)
+        return change.end("unneeded", f"{view.ref.argument} already has this template: nothing to change")
+    leaders, leads = _leadership(change, options.leader_command, fields, must_find=True)
     plan = Plan(stop_at=1 if options.canary else -1, committed=options.committed, **fields)
     notes = (
         *notes_on_leader(view, leaders, plan.leader, partition_of(obj)),
@@ -99,56 +99,59 @@ def run_rollout(change: LiveChange, verb: str, options: RolloutOptions) -> int:
 
 
 def _leadership(
-    change: LiveChange, command: str, fields: dict[str, Any], *, must_tell: bool
+    change: LiveChange, command: str, fields: dict[str, Any], *, must_find: bool
 ) -> tuple[Leaders, Leads | None]:
-    """Return who leads now, and how to ask the user's command again. Raises UsageError.
+    """Return the current leaders, and the function that runs the user's command again. Raises UsageError.
 
-    The command's answer is added to `fields`, for whoever goes on without it.
+    The command's answer is added to `fields`, for a resume without the command.
     """
     view = change.view
     members = list(view.members.values())
-    if fields.get("leader", NOBODY) not in (NOBODY, "", *members):
-        raise UsageError(f"--leader {fields['leader']}: that is no member of {view.ref.label}")
+    if fields.get("leader", NO_LEADER) not in (NO_LEADER, "", *members):
+        raise UsageError(f"--leader {fields['leader']}: not a pod of {view.ref.argument}")
     if not command or len(members) < 2:
         stored = change_of(view).settings.leader if view.record is not None else ""
         return read_leaders(change.writer, view, fields.get("leader", stored)), None
     objection = UserChecks(change.cluster, view.namespace, (), None, command)
 
     def leads(seen: SetView, _: str = "") -> Leaders:
-        return leaders_among(seen.members, lambda pod: not objection(pod), "by your command")
+        return leaders_among(seen.members, lambda pod: not objection(pod), "from --leader-command")
 
     leaders = leads(view)
     if leaders.ordinals:
         fields["leader"] = pod_name(view.name, leaders.ordinals[0])
-    elif must_tell:
+    elif must_find:
         why = objection(members[0])
-        raise UsageError(f"--leader-command succeeds for {f'no member: {why}' if why else 'every member'}")
+        raise UsageError(f"--leader-command succeeds for {f'no pod: {why}' if why else 'every pod'}")
     return leaders, leads
 
 
 def _act(change: LiveChange, verb: str, judge: Judge, options: RolloutOptions) -> int:
-    """Carry out `status`, `pause`, ... on the rollout that is under way."""
+    """Carry out `status`, `pause`, ... on the rollout that is in progress."""
     view, fields = change.view, options.plan_fields()
     if view.record is None:
-        return change.end("unneeded", f"no rollout of {view.ref.label} is under way")
+        return change.end("unneeded", f"no rollout of {view.ref.argument} is in progress")
     if kind_of(view.record) != "rollout":
         return change.refuse_second()
     if verb == "status":
         return _status(change)
     is_aborted = change_of(view).aborting
     if verb == "pause" and is_aborted:
-        reason = f"the rollout of {view.ref.label} is aborted, and its way back has no pause: interrupt the command that runs it"
+        reason = (
+            f"the rollout of {view.ref.argument} is rolling back, which cannot be paused: press Ctrl-C in the command "
+            "that runs it"
+        )
         return change.end("refused", reason)
     if verb == "pause":
         send_first(change.writer, view, machine.pause)
         if failure := hold(change.writer, view, machine.MACHINE):
             return change.end("stopped", failure)
-        return change.end("paused", f"{view.ref.label} is held: {machine.describe(view)}")
-    leaders, leads = _leadership(change, options.leader_command, fields, must_tell=verb != "abort" and not is_aborted)
+        return change.end("paused", f"{view.ref.argument} is paused: {machine.describe(view)}")
+    leaders, leads = _leadership(change, options.leader_command, fields, must_find=verb != "abort" and not is_aborted)
     begin = partial(machine.abort if verb == "abort" else machine.promote, **fields)
     notes = machine.notes_on_abort(view) if verb == "abort" or is_aborted else ()
     if is_aborted and verb != "abort":
-        notes = ("the rollout was aborted: this goes on with its way back", *notes)
+        notes = ("the rollout was aborted: this continues the rollback", *notes)
     return change.start(
         begin,
         notes,
@@ -162,14 +165,15 @@ def _act(change: LiveChange, verb: str, judge: Judge, options: RolloutOptions) -
 
 
 def _status(change: LiveChange) -> int:
-    """Say how far the rollout is, what is wrong with members that are not ready, and how to go on or back."""
-    view, state, lines = change.view, "under way", [machine.describe(change.view)]
+    """Report the progress, why pods are not ready, and how to resume or abort."""
+    view, state, lines = change.view, "in progress", [machine.describe(change.view)]
     decision = machine.decide(view)
     if isinstance(decision, WhoLeads):
         decision = decision.then(read_leaders(change.writer, view, decision.stated).ordinals)
     if machine.hold(view) is not None:
         lines.append(
-            "its strategy is OnDelete now, so that lost members come back new: if nobody runs the rollout, pause it"
+            "its strategy is OnDelete now, so deleted pods get the new template: if no command is running this "
+            "rollout, pause it"
         )
     if isinstance(decision, Stop):
         state = "paused" if decision.wanted else "stopped"
@@ -192,7 +196,7 @@ def _template(writer: ClusterWriter, view: SetView, images: Sequence[str], file:
             name, new = containers[0]["name"], text
         names = [c["name"] for c in all_containers_in(template["spec"])]
         if name not in names or not new:
-            raise UsageError(f"--image {text}: write it as CONTAINER=IMAGE; the containers are {', '.join(names)}")
+            raise UsageError(f"--image {text}: expected CONTAINER=IMAGE; the containers are {', '.join(names)}")
         parts = {
             part: [{**c, "image": new} if c["name"] == name else c for c in template["spec"][part]]
             for part in ("initContainers", "containers")
@@ -203,7 +207,7 @@ def _template(writer: ClusterWriter, view: SetView, images: Sequence[str], file:
     try:
         return writer.send(patch, "", "", True)["spec"]["template"]
     except RequestError as error:
-        raise RefusedError(f"the API server does not accept the new template: {error}") from None
+        raise RefusedError(f"the API server rejects the new template: {error}") from None
 
 
 def _from_file(file: Path, name: str) -> Any:

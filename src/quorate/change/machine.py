@@ -27,7 +27,7 @@ class Wait:
     """Wait until something holds, for at most `within`; after that the change stops with `hint`.
 
     at_least   how long it is known to take
-    awaited    the write by somebody else that ends it: in a copy of the cluster nobody else is there to send it
+    awaited    the write by another client that ends it; a simulation sends it itself
     """
 
     until: str
@@ -39,7 +39,7 @@ class Wait:
 
 @dataclass(frozen=True, slots=True)
 class Stop:
-    """The change cannot go on by itself. It can be resumed or aborted later. `wanted`: the user asked for this pause."""
+    """The change cannot continue by itself. It can be resumed or aborted later. `wanted`: the user asked for this pause."""
 
     reason: str
     wanted: bool = False
@@ -59,7 +59,7 @@ class Do:
 
     end     the result of the change, if this is its last write
     tried   a creation that has to follow this write; the server is asked first whether it accepts that
-    urgent  it answers what has happened meanwhile and restarts nothing, so that it is sent although nobody planned it
+    urgent  it reacts to an outside change and restarts nothing, so it is sent even if it was not planned
     """
 
     summary: str
@@ -83,7 +83,7 @@ class Do:
 
 @dataclass(frozen=True, slots=True)
 class Check:
-    """Ask the user's own checks about the new members. `passed` is written if all agree."""
+    """Run the user's checks on the updated pods. `passed` is written if all pass."""
 
     pods: tuple[str, ...]
     passed: Do
@@ -104,7 +104,7 @@ class WhoLeads:
 
 @dataclass(frozen=True, slots=True)
 class WhichNodes:
-    """Ask for the nodes, which are too many to be read at every look; `then` takes them."""
+    """Ask for the nodes, which are too many to list at every step; `then` takes them."""
 
     then: Callable[[Sequence[dict[str, Any]]], Do | Wait]
 
@@ -129,22 +129,19 @@ class Machine:
 
     kind       also the name of its command: "resize"
     decide     the next step
-    abort      the write after which `decide` goes back
+    abort      the write after which `decide` rolls back
     describe   what the running change is about, in words
-    commands   what the user can do when it has stopped: (purpose, words before the target, words after it)
-    hold       the write, if any, without which the set must not be left alone
+    hold       the write, if any, that makes the StatefulSet safe to leave unattended
     """
 
     kind: str
     decide: Callable[[SetView], Decision]
     abort: Begin
     describe: Callable[[SetView], str]
-    commands: tuple[tuple[str, Sequence[str], Sequence[str]], ...]
     hold: Callable[[SetView], Do | None] | None = None
 
     def next_commands(self, ref: ObjectRef) -> str:
-        """Return a line for each command, for this StatefulSet."""
+        """Return the commands that resume and abort the change, one on each line."""
         return "\n".join(
-            f"{purpose}: {quorate(*before, ref.argument, n=ref.namespace).followed_by(*after)}"
-            for purpose, before, after in self.commands
+            f"To {verb}: {quorate(self.kind, verb, ref.argument, n=ref.namespace)}" for verb in ("resume", "abort")
         )

@@ -1,7 +1,7 @@
-"""The state of a running change, stored in a ConfigMap beside its StatefulSet, so that anybody can resume or abort it.
+"""The state of a change in progress, stored in a ConfigMap so that any process can resume or abort it.
 
-The ConfigMap is created by the first write of a change and deleted by its last one. Its name is that of the set, so it also keeps
-a second change away.
+The ConfigMap is created by the first write of a change and deleted by its last one. It is named after the StatefulSet, so it
+also locks out a second change.
 """
 
 from collections.abc import Sequence
@@ -46,8 +46,9 @@ def load(record: Obj) -> Obj:
 def damaged(record: Obj) -> DamagedRecordError:
     meta = record["metadata"]
     return DamagedRecordError(
-        f"ConfigMap {meta['name']} does not hold a change that can be resumed: see what it was about "
-        f"({get('configmap', meta['name'], n=meta['namespace'], o='yaml')}), and delete it when the StatefulSet is as it should be"
+        f"ConfigMap {meta['name']} is corrupt, so its change cannot be resumed. Inspect it "
+        f"({get('configmap', meta['name'], n=meta['namespace'], o='yaml')}), and delete it once the StatefulSet "
+        "is correct"
     )
 
 
@@ -61,7 +62,7 @@ def parse(change: type[C], record: Obj, part: Obj | None = None) -> C:
     except TypeError:
         name = name_of(record)
         raise DamagedRecordError(
-            f"ConfigMap {name} was written by another version of quorate: end the change with that"
+            f"ConfigMap {name} was written by another version of quorate: finish the change with that version"
         ) from None
 
 
@@ -72,28 +73,28 @@ def _types_of(change: type) -> dict[str, type]:
 
 
 def reason_to_leave(first: Obj, present: Obj) -> str:
-    """Return why a process that began with the record `first` must leave the set to somebody else; "" if it need not."""
+    """Return why a process that began with the record `first` must leave the StatefulSet to another one; "" if it need not."""
     if uid_of(present) != uid_of(first):
-        return f"somebody else has ended this {kind_of(first)} meanwhile, and a {kind_of(present)} is under way"
+        return f"another process ended this {kind_of(first)}, and a new {kind_of(present)} is in progress"
     if load(present).get("aborting") and not load(first).get("aborting"):
-        return f"somebody else aborts this {kind_of(first)}"
+        return f"another process is aborting this {kind_of(first)}"
     return ""
 
 
 def after_removal(view: SetView, *, is_held: bool, is_complete: bool) -> Do | Done | Stop:
-    """Return what follows if somebody else has removed the record while this process ran.
+    """Return what follows if another client has removed the record while this process ran.
 
-    is_held       whether the set still has settings of the change: only the record knows its own
-    is_complete   whether the set has what the change was about
+    is_held       whether the StatefulSet still has settings of the change: only the record knows its own
+    is_complete   whether the StatefulSet has what the change was about
     """
     assert view.former is not None
-    kind, label = kind_of(view.former), record_ref(view.namespace, view.name).label
+    kind, label = kind_of(view.former), record_ref(view.namespace, view.name).argument
     if is_held:
-        reason = f"somebody has deleted {label} in the middle of the {kind}: it was created again"
+        reason = f"{label} was deleted during the {kind}, and has been recreated"
         return replace(create(view, kind, load(view.former)), end=Stop(reason))
     if is_complete:
         return Done(f"the {kind} has ended")
-    return Stop(f"somebody else has aborted the {kind} of {view.ref.label}, or deleted {label}")
+    return Stop(f"another process aborted the {kind} of {view.ref.argument}, or deleted {label}")
 
 
 def create(view: SetView, kind: str, content: Obj) -> Do:
@@ -105,7 +106,7 @@ def create(view: SetView, kind: str, content: Obj) -> Do:
         "labels": {"app.kubernetes.io/managed-by": "quorate", RECORD_LABEL: kind},
     }
     obj = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": meta, "data": {FIELD: _text(content)}}
-    return Do(f"note the {kind} in {ref.label}", Create(ref, obj))
+    return Do(f"record the {kind} in {ref.argument}", Create(ref, obj))
 
 
 def update(view: SetView, summary: str, content: Obj) -> Do:
@@ -117,7 +118,7 @@ def update(view: SetView, summary: str, content: Obj) -> Do:
 def delete(view: SetView, end: Done) -> Do:
     """Return the last write of a change, with its result."""
     assert view.record is not None
-    return Do.delete(f"remove {record_ref(view.namespace, view.name).label}", view.record, end=end)
+    return Do.delete(f"remove {record_ref(view.namespace, view.name).argument}", view.record, end=end)
 
 
 def _text(content: Obj) -> str:

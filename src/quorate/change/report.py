@@ -1,4 +1,4 @@
-"""Shows a change of a live workload: the plan as it went in a copy of the cluster, the question, and the steps as they happen."""
+"""Prints a change to a live workload: its simulated plan, the confirmation prompt, and each step."""
 
 from collections.abc import Iterable, Mapping
 from typing import TYPE_CHECKING, Any

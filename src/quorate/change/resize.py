@@ -1,7 +1,7 @@
-"""Larger volumes for a StatefulSet, and other fields that the API server does not let anybody change.
+"""Expand the volumes of a StatefulSet, or change another immutable field.
 
-The claims grow one by one, the highest ordinal first. Then the set is deleted without its pods, and created again with the new
-fields; it adopts the pods as they are. docs/resize.md describes each request.
+The PVCs are expanded one at a time, the highest ordinal first. Then the StatefulSet is deleted with --cascade=orphan and
+recreated with the new fields; it adopts the running pods.
 """
 
 from collections.abc import Collection, Iterator, Sequence
@@ -51,7 +51,7 @@ from quorate.model.wording import verb
 
 
 IMMUTABLE = ("serviceName", "podManagementPolicy")
-"""The fields that can be changed beside the claim templates. Another selector would give up the pods."""
+"""The fields that can be changed beside the claim templates. Another selector would orphan the pods."""
 
 
 def manifest_of(obj: Obj) -> Obj:
@@ -105,7 +105,7 @@ def without_mounts(template: Obj, names: Collection[str]) -> Obj:
 
 
 def lacks_volumes(pod: Obj, obj: Obj) -> bool:
-    """Whether a running pod has no volume of a claim template of its set. It only gets one when it is made again."""
+    """Whether a running pod has no volume of a claim template of its StatefulSet. It only gets one when it is recreated."""
     names = {v["name"] for v in pod["spec"].get("volumes") or () if "persistentVolumeClaim" in v}
     return not names.issuperset(template_names(obj))
 
@@ -119,7 +119,7 @@ def _with_size(template: Obj, size: str | None) -> Obj:
 
 
 def frozen(manifest: Obj) -> Obj:
-    """Return the manifest with a partition that restarts no pod, and with claims that outlive the set."""
+    """Return the manifest with a partition that restarts no pod, and with PVCs that outlive the StatefulSet."""
     spec = manifest["spec"]
     strategy = spec.get("updateStrategy") or {}
     if strategy.get("type", "RollingUpdate") == "RollingUpdate":
@@ -129,12 +129,12 @@ def frozen(manifest: Obj) -> Obj:
 
 
 def keeping(spec: Obj) -> Obj:
-    """Return the retention policy with claims that outlive their set."""
+    """Return the retention policy with PVCs that outlive their StatefulSet."""
     return {"whenScaled": "Retain", **(spec.get("persistentVolumeClaimRetentionPolicy") or {}), "whenDeleted": "Retain"}
 
 
 def has_same_immutable_fields(obj: Obj, manifest: Obj) -> bool:
-    """Whether a live set has the claim templates and other immutable fields of a manifest."""
+    """Whether a live StatefulSet has the claim templates and other immutable fields of a manifest."""
     live, wanted = obj["spec"], manifest["spec"]
     return all(live.get(f) == wanted.get(f) for f in IMMUTABLE) and _templates(obj) == _templates(manifest)
 
@@ -143,29 +143,29 @@ def _templates(obj: Obj) -> list[tuple[Any, Any]]:
     return [(name_of(t), t["spec"]) for t in claim_templates(obj)]
 
 
-# Members that a drain could take while their set does not exist, so that nothing would bring them back.
+# Pods that a drain could evict while their StatefulSet does not exist, so that nothing would recreate them.
 #
-# A budget with `maxUnavailable` or a percentage allows no eviction of pods without a controller, as it cannot tell how many there
-# should be. One with a whole number as `minAvailable` goes on allowing them.
+# A PDB with `maxUnavailable` or a percentage allows no eviction of pods without a controller, as the expected count is
+# unknown. One with an integer `minAvailable` still allows them.
 
 DRAINING = ("ToBeDeletedByClusterAutoscaler", "karpenter.sh/disrupted")
 """The taints of node autoscalers, which drain a node without a cordon."""
-WAYS_OUT = "wait for the end of the drain; if there is none, add --ignore-cordons"
+DRAIN_HINT = "wait for the drain to finish; if no drain is running, add --ignore-cordons"
 
 
 def check_drains(view: SetView, nodes: Sequence[Obj]) -> None:
-    """Raise RefusedError if a drain could take a member."""
+    """Raise RefusedError if a drain could evict a pod."""
     if exposed := ", ".join(_exposed(view, nodes)):
         raise RefusedError(
-            f"a drain may evict {exposed} while {view.ref.label} is replaced and cannot bring it back, and no budget with "
-            f"maxUnavailable would prevent that: {WAYS_OUT}"
+            f"a drain may evict {exposed} while {view.ref.argument} is being recreated, when nothing replaces a "
+            f"pod, and no PodDisruptionBudget with maxUnavailable prevents that: {DRAIN_HINT}"
         )
 
 
 def unless_drained(view: SetView, delete: Do, nodes: Sequence[Obj]) -> Do | Wait:
-    """Return the deletion of the set, or the wait before it: a drain may have begun while the claims grew."""
+    """Return the deletion of the StatefulSet, or the wait before it: a drain may have begun while the PVCs were expanded."""
     exposed = ", ".join(_exposed(view, nodes))
-    return Wait(f"until no drain can evict {exposed}", 10 * MINUTE, WAYS_OUT) if exposed else delete
+    return Wait(f"until no drain can evict {exposed}", 10 * MINUTE, DRAIN_HINT) if exposed else delete
 
 
 def _exposed(view: SetView, nodes: Sequence[Obj]) -> Iterator[str]:
@@ -181,14 +181,14 @@ def _drain_of(spec: Obj) -> str:
     return "is cordoned" if spec.get("unschedulable") else f"has the taint {taint}" if taint else ""
 
 
-# Restarting the members of a set that was created again with a further claim template.
+# Restarting the pods of a StatefulSet that was recreated with an additional claim template.
 
 
 def give_volumes(view: SetView, obj: Obj) -> Decision | None:
     """Return the next step for pods without a volume of each claim template; None if all have them.
 
-    Until the lowest of them is made again, the controller tries in vain to change it, and does nothing for the others. So they are
-    restarted by us, the lowest ordinal first.
+    Until the lowest of them is recreated, the controller fails to update it, and does nothing for the others. So this command
+    restarts them, the lowest ordinal first.
     """
     members = ordinals(obj)
     lacking = [i for i in members if i in view.pods and lacks_volumes(view.pods[i], obj)]
@@ -196,15 +196,16 @@ def give_volumes(view: SetView, obj: Obj) -> Decision | None:
         return None
     lowest, name = view.pods[lacking[0]], pod_name(view.name, lacking[0])
     if not is_controlled_by(lowest, obj) and not is_terminating(lowest):
-        return Wait(f"until {view.ref.label} has adopted its pods")
+        return Wait(f"until {view.ref.argument} has adopted its pods")
     unready = view.unready(i for i in members if i != lacking[0])
     if lost := [pod_name(view.name, i) for i in members if i > lacking[0] and i not in view.pods]:
         return Stop(
-            f"{', '.join(lost)} cannot come back before {name} was restarted. If the group can do without both for a while: "
-            f"{command_for(Delete(ObjectRef.of(lowest)))}; otherwise go back, which brings back {', '.join(lost)} at once"
+            f"{', '.join(lost)} cannot be recreated until {name} is restarted. If the application tolerates both "
+            f"being down: {command_for(Delete(ObjectRef.of(lowest)))}; otherwise abort, which recreates "
+            f"{', '.join(lost)} immediately"
         )
     if unready or is_terminating(lowest):
-        return Wait(f"until {', '.join(unready or [name])} is ready", 10 * MINUTE, "one member at a time is restarted")
+        return Wait(f"until {', '.join(unready or [name])} is ready", 10 * MINUTE, "pods are restarted one at a time")
     seconds = min_ready_seconds(obj)
     for ordinal in members:
         if ordinal != lacking[0] and (left := view.time_until_ready_for(ordinal, seconds)):
@@ -218,7 +219,7 @@ def give_volumes(view: SetView, obj: Obj) -> Decision | None:
 WRITTEN = (*IMMUTABLE, "volumeClaimTemplates", "updateStrategy", "persistentVolumeClaimRetentionPolicy")
 """The fields that a change writes."""
 MAX_REPLACEMENTS = 2
-"""How often the set is replaced if somebody creates it again with the old fields."""
+"""How often the StatefulSet is replaced if another client recreates it with the old fields."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -228,14 +229,14 @@ class Change:
     sizes          the wanted storage by claim template, e.g. {"data": "200Gi"}
     fields         other immutable fields of the spec with their new values
     added          further volumes, see `with_changes`
-    uid            the uid of the set from which `manifest` was taken, in this `generation`
-    manifest       the set before the change, without what the server sets
-    managers       its managedFields, which the new set gets back
-    replacements   how often the set has been replaced
-    replacing      whether the set is about to be deleted, so that it has to be created again
+    uid            the uid of the StatefulSet from which `manifest` was taken, in this `generation`
+    manifest       the StatefulSet before the change, without what the server sets
+    managers       its managedFields, which the new StatefulSet gets back
+    replacements   how often the StatefulSet has been replaced
+    replacing      whether the StatefulSet is about to be deleted, so that it has to be created again
     aborting       whether the user wants the old fields back
-    claims_only    whether the set keeps its claim templates: only its present claims grow
-    drains         whether the set is only deleted while no drain can take a member
+    claims_only    whether the StatefulSet keeps its claim templates: only its existing PVCs are expanded
+    drains         whether the StatefulSet is only deleted while no drain can evict a pod
     """
 
     sizes: dict[str, str]
@@ -271,7 +272,7 @@ def begin(
 
 
 def is_needed(view: SetView, sizes: dict[str, str], fields: Obj, claims_only: bool) -> bool:
-    """Whether a claim is smaller, or a field of the set differs."""
+    """Whether a PVC is smaller, or a field of the StatefulSet differs."""
     assert view.obj is not None
     claims = [
         c
@@ -291,35 +292,36 @@ def describe(view: SetView) -> str:
 
 
 def abort(view: SetView) -> Do:
-    """Return the write after which the same machine goes back as far as possible. Raises DamagedRecordError."""
+    """Return the write after which the same machine rolls back as far as possible. Raises DamagedRecordError."""
     change = _change(view)
-    return record.update(view, "note that the change is aborted", {**asdict(change), "aborting": True})
+    return record.update(view, "record that the change is aborted", {**asdict(change), "aborting": True})
 
 
 def ignore_drains(view: SetView) -> Do:
-    """Return the write after which cordoned nodes hold nothing up. Raises DamagedRecordError."""
-    return record.update(view, "note that cordoned nodes are ignored", {**asdict(_change(view)), "drains": False})
+    """Return the write after which cordoned nodes block nothing. Raises DamagedRecordError."""
+    return record.update(view, "record that cordoned nodes are ignored", {**asdict(_change(view)), "drains": False})
 
 
 def decide(view: SetView) -> Decision:
     """Return the next step. Raises DamagedRecordError."""
     if view.record is None:
         return _without_record(view)
-    change, obj, label = _change(view), view.obj, view.ref.label
+    change, obj, label = _change(view), view.obj, view.ref.argument
     if obj is None and not (change.replacing or change.aborting):
-        return Wait(f"until {label} exists again", MINUTE, "somebody else has deleted it; --abort creates it as it was")
+        return Wait(f"until {label} exists again", MINUTE, "another client deleted it; abort to recreate it as it was")
     if obj is None:
-        return Do(f"create {label} again: {_new_fields(change)}", Create(view.ref, frozen(change.wanted)))
+        return Do(f"recreate {label} with {_new_fields(change)}", Create(view.ref, frozen(change.wanted)))
     if is_terminating(obj):
-        return Wait(f"until {label} is gone, without its pods")
+        return Wait(f"until {label} is deleted (its pods keep running)")
     members, meta = len(ordinals(change.manifest)), obj["metadata"]
     if meta["uid"] != change.uid and meta["generation"] == 1 and len(ordinals(obj)) < members:
-        # Somebody else was faster, with a manifest that leaves the number to an autoscaler: that means one.
-        return Do.patch(f"give {label} its {members} members back", obj, {"spec": {"replicas": members}}, urgent=True)
+        # Another client was faster, with a manifest that leaves the number to an autoscaler: that means one.
+        return Do.patch(f"scale {label} back to {members} replicas", obj, {"spec": {"replicas": members}}, urgent=True)
     growing = None if change.aborting else _grow(view, obj, change)
     if growing is None and change.claims_only and not change.aborting:
         end = Done(
-            f"the claims of {label} have {_sizes(change)}; its template keeps the old size", _small(view, change)
+            f"the PVCs of {label} have {_sizes(change)}; its volumeClaimTemplates keep the old size",
+            _small(view, change),
         )
         return record.delete(view, end)
     if growing is not None:
@@ -340,13 +342,13 @@ def _without_record(view: SetView) -> Decision:
 
 
 def _settings(change: Change) -> Obj:
-    """Return what the set gets back at the end."""
+    """Return what the StatefulSet gets back at the end."""
     before = change.manifest["spec"]
     return {f: before[f] for f in ("updateStrategy", "persistentVolumeClaimRetentionPolicy") if f in before}
 
 
 def _grow(view: SetView, obj: Obj, change: Change) -> Decision | None:
-    """Return the next step for the claims; None when all have their size."""
+    """Return the next step for the PVCs; None when all have their size."""
     for ordinal in reversed(ordinals(obj)):
         for template, size in change.sizes.items():
             claim = view.claim(template, ordinal)
@@ -355,11 +357,11 @@ def _grow(view: SetView, obj: Obj, change: Change) -> Decision | None:
             meta = claim["metadata"]
             if status_of(claim).get("phase") != "Bound":
                 if compare(requested_storage(claim), size) < 0:
-                    return Wait(f"until claim {meta['name']} has a volume", hint=_why_it_lasts(claim, ""))
+                    return Wait(f"until PVC {meta['name']} is Bound", hint=_expansion_hint(claim, ""))
                 continue
             if compare(requested_storage(claim), size) < 0:
                 return Do.patch(
-                    f"enlarge claim {meta['name']} to {size}",
+                    f"expand PVC {meta['name']} to {size}",
                     claim,
                     {"spec": {"resources": {"requests": {"storage": size}}}},
                 )
@@ -367,44 +369,45 @@ def _grow(view: SetView, obj: Obj, change: Change) -> Decision | None:
                 return Wait(
                     f"until the volume of {meta['name']} has {size}",
                     15 * MINUTE,
-                    _why_it_lasts(claim, pod_name(view.name, ordinal)),
+                    _expansion_hint(claim, pod_name(view.name, ordinal)),
                 )
     return None
 
 
-def _why_it_lasts(claim: Obj, pod: str) -> str:
+def _expansion_hint(claim: Obj, pod: str) -> str:
     conditions = conditions_of(claim)
     name, namespace = name_of(claim), claim["metadata"]["namespace"]
     if find_condition(conditions, "FileSystemResizePending") is not None:
         return (
-            f"its disk has grown, and its file system grows when {pod} starts again: this driver cannot do it while the pod runs. "
-            f"When the group can do without it: {command_for(Delete(ObjectRef('Pod', namespace, pod)))}"
+            f"the disk is expanded, but the driver resizes the file system only when {pod} restarts "
+            "(FileSystemResizePending). When the application can tolerate a restart: "
+            f"{command_for(Delete(ObjectRef('Pod', namespace, pod)))}"
         )
-    return f"what its driver says: {kubectl('describe', 'pvc', name, n=namespace)}"
+    return f"see its events: {kubectl('describe', 'pvc', name, n=namespace)}"
 
 
 def _replace(view: SetView, obj: Obj, change: Change) -> Decision:
-    """Return the next step towards deleting the set without its pods and claims."""
-    meta, label = obj["metadata"], view.ref.label
+    """Return the next step towards deleting the StatefulSet without its pods and PVCs."""
+    meta, label = obj["metadata"], view.ref.argument
     if meta["uid"] != change.uid:
         if change.replacements >= MAX_REPLACEMENTS:
             return Stop(
-                f"somebody creates {label} again with its old fields, {change.replacements} times by now: change them there first "
-                "(in Git, or in the values of its chart), then resume"
+                f"another client recreated {label} with its old fields {change.replacements} times: change them "
+                "at the source first (Git, or the chart's values), then resume"
             )
-        return record.update(
-            view, f"note that {label} was created again by somebody else", asdict(_taken_from(obj, change))
-        )
+        return record.update(view, f"record that another client recreated {label}", asdict(_taken_from(obj, change)))
     if rollout := open_rollout(view):
-        hint = f"it would be forgotten with the old set: {view.rollout_command('status')}"
+        hint = f"recreating the StatefulSet would lose its rollout state: {view.rollout_command('status')}"
         return Wait(f"until the rollout of {label} is complete ({rollout})", 10 * MINUTE, hint)
-    # Pods that wait for a volume keep lost ones away, until the set is the old one again.
+    # Pods that wait for a volume keep lost ones away, until the old StatefulSet is restored.
     is_stuck = any(lacks_volumes(p, obj) for p in view.pods.values())
     if not is_stuck and (unready := view.unready(ordinals(obj))):
-        return Wait(until_all(unready, "ready"), 10 * MINUTE, "nothing replaces a pod while its set is replaced")
+        return Wait(
+            until_all(unready, "ready"), 10 * MINUTE, "no pod is replaced while the StatefulSet is being recreated"
+        )
     if (obj["spec"].get("persistentVolumeClaimRetentionPolicy") or {}).get("whenDeleted") == "Delete":
         return Do.patch(
-            f"let the claims outlive {label}",
+            f"set whenDeleted: Retain on {label} to keep its PVCs",
             obj,
             {"spec": {"persistentVolumeClaimRetentionPolicy": keeping(obj["spec"])}},
         )
@@ -413,17 +416,23 @@ def _replace(view: SetView, obj: Obj, change: Change) -> Decision:
         return Wait(f"until {label} no longer owns {', '.join(owned)}")
     if meta["generation"] != change.generation or not change.replacing:
         present = replace(_taken_from(obj, change), replacing=True)
-        return record.update(view, f"note the present fields of {label}", asdict(present))
+        return record.update(view, f"record the current fields of {label}", asdict(present))
     again = Create(view.ref, frozen(change.wanted))
     alone = Delete(view.ref, orphan=True)
-    delete = Do(f"delete {label} without its pods and claims", alone, meta["uid"], meta["resourceVersion"], tried=again)
+    delete = Do(
+        f"delete {label} with --cascade=orphan (pods and PVCs stay)",
+        alone,
+        meta["uid"],
+        meta["resourceVersion"],
+        tried=again,
+    )
     # An abort may have to bring a lost member back, which is more urgent.
     return WhichNodes(partial(unless_drained, view, delete)) if change.drains and not change.aborting else delete
 
 
 def _finish(view: SetView, obj: Obj, change: Change) -> Decision:
-    """Return the next step after the set has the wanted fields: its settings as before, when it has all its pods."""
-    meta, spec, label = obj["metadata"], obj["spec"], view.ref.label
+    """Return the next step after the StatefulSet has the wanted fields: its settings as before, when it has all its pods."""
+    meta, spec, label = obj["metadata"], obj["spec"], view.ref.argument
     names = [(pod_name(view.name, i), view.pods[i]) for i in ordinals(obj) if i in view.pods]
     strangers = [n for n, p in names if not is_controlled_by(p, obj)]
     status = status_of(obj)
@@ -436,26 +445,26 @@ def _finish(view: SetView, obj: Obj, change: Change) -> Decision:
     if any(spec.get(f) != value for f, value in settings.items()):
         if restarted and meta["uid"] != change.uid and not change.added:
             return Stop(
-                f"{label} would restart {', '.join(restarted)} with another pod template than the one that runs. It is held back "
-                f"by its partition: compare them before you lower that ({view.rollout_command('history')})"
+                f"{label} would restart {', '.join(restarted)} with a different pod template. Its partition "
+                f"prevents that: compare the revisions before you lower it ({view.rollout_command('history')})"
             )
-        return Do.patch(f"give {label} its update strategy and retention policy back", obj, {"spec": settings})
+        return Do.patch(f"restore the update strategy and PVC retention policy of {label}", obj, {"spec": settings})
     if change.added and (behind := restarted or view.unready(ordinals(obj))):
-        return Wait(until_all(behind, "as the set says"), 10 * MINUTE)
+        return Wait(until_all(behind, "updated and ready"), 10 * MINUTE)
     managers = meta.get("managedFields")
     if managers and change.managers and any(m["manager"] == MANAGER for m in managers):
         kept = [m for m in managers if m.get("subresource")]
         return Do.patch(
-            f"give the fields of {label} back to who managed them",
-            obj,
-            {"metadata": {"managedFields": [*change.managers, *kept]}},
+            f"restore the managedFields of {label}", obj, {"metadata": {"managedFields": [*change.managers, *kept]}}
         )
     return record.delete(view, _result(view, change))
 
 
 def _result(view: SetView, change: Change) -> Done:
     if not change.aborting:
-        return Done(f"{view.ref.label} has {_new_fields(change)}", (*_small(view, change), *_afterwards(view, change)))
+        return Done(
+            f"{view.ref.argument} has {_new_fields(change)}", (*_small(view, change), *_afterwards(view, change))
+        )
     grown = [
         n
         for n, c in view.claims.items()
@@ -463,26 +472,26 @@ def _result(view: SetView, change: Change) -> Done:
         if n.startswith(f"{t}-{view.name}-") and compare(requested_storage(c), s) >= 0
     ]
     stay = verb(grown, "stays")
-    notes = (f"{', '.join(sorted(grown))} {stay} larger ({_sizes(change)}): a volume never shrinks",) if grown else ()
+    notes = (f"{', '.join(sorted(grown))} {stay} larger ({_sizes(change)}): volumes cannot shrink",) if grown else ()
     if waiting := [n for n in sorted(grown) if is_growing(view.claims[n])]:
-        lowered = "from Kubernetes 1.34 on the request can be lowered, but only to a size above the present one"
-        notes = (*notes, f"the volume of {', '.join(waiting)} has not grown yet: {lowered}")
+        lowered = "since Kubernetes 1.34 you can lower the request, but it must stay above the current capacity"
+        notes = (*notes, f"the volume of {', '.join(waiting)} is not expanded yet: {lowered}")
     new = [n for n in sorted(view.claims) for v in change.added if n.startswith(f"{v['name']}-{view.name}-")]
     if new:
         are = verb(new, "is")
-        left = f"{', '.join(new)} {are} left, for what the members wrote there: {quorate('claims', n=view.namespace)}"
+        left = f"{', '.join(new)} {are} kept, with any data written there: {quorate('claims', n=view.namespace)}"
         notes = (*notes, left)
-    return Done(f"{view.ref.label} is as it was before", notes)
+    return Done(f"{view.ref.argument} is rolled back", notes)
 
 
 def _afterwards(view: SetView, change: Change) -> Iterator[str]:
-    """Yield what is different for the user once the set has its new fields."""
-    yield f"the manifest of {view.ref.label} needs the same ({_new_fields(change)}): the old one is then forbidden to apply"
-    yield "after the last step there is no way back with --abort"
+    """Yield what is different for the user once the StatefulSet has its new fields."""
+    yield f"update the manifest of {view.ref.argument} too ({_new_fields(change)}): the API server will reject the old one"
+    yield "after the last step the change can no longer be aborted"
 
 
 def _small(view: SetView, change: Change) -> tuple[str, ...]:
-    """Return a note about the claims of members that do not exist now: those would come back with their small volumes."""
+    """Return a note about the PVCs of scaled-down pods: those would come back with their small volumes."""
     assert view.obj is not None
     present = ordinals(view.obj)
     small = {
@@ -496,12 +505,12 @@ def _small(view: SetView, change: Change) -> tuple[str, ...]:
         return ()
     sizes = (word for template, size in change.sizes.items() for word in ("--storage", f"{template}={size}"))
     again = quorate("resize", view.ref.argument, n=view.namespace).followed_by(*sizes)
-    return (f"{', '.join(small)} keep their old size, as their members do not exist now. If these come back: {again}",)
+    return (f"{', '.join(small)} keep their old size because their pods do not exist. After scaling up, run: {again}",)
 
 
 def _new_fields(change: Change) -> str:
     parts = (_sizes(change), *(f"{f} {v}" for f, v in change.fields.items()), *map(_volume, change.added))
-    return "as it was" if change.aborting else ", ".join(filter(None, parts))
+    return "its old fields" if change.aborting else ", ".join(filter(None, parts))
 
 
 def _volume(added: Obj) -> str:
@@ -513,7 +522,7 @@ def _sizes(change: Change) -> str:
 
 
 def _taken_from(obj: Obj, change: Change) -> Change:
-    """Return the change with the manifest of the live set, but for what the change itself writes: that stays as it was at first."""
+    """Return the change with the manifest of the live StatefulSet, but for what the change itself writes: that stays as it was at first."""
     meta, manifest = obj["metadata"], manifest_of(obj)
     if change.uid:
         first = change.manifest["spec"]
@@ -540,5 +549,4 @@ def _change(view: SetView) -> Change:
     return change
 
 
-COMMANDS = (("To go on", ("resize",), ()), ("To go back", ("resize",), ("--abort",)))
-MACHINE = Machine("resize", decide, abort, describe, COMMANDS)
+MACHINE = Machine("resize", decide, abort, describe)

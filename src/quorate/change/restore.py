@@ -1,7 +1,7 @@
-"""A drill: the newest backup of a StatefulSet comes up as one member, in a namespace of its own that can reach nobody.
+"""A restore test: start one pod of a StatefulSet from its newest backup, in a new, isolated namespace.
 
-plan_drill reads what is needed and lists the objects to create, in order; decide creates them one by one. Nothing that exists is
-written. restore_run.py removes everything again, also after a drill that was killed. docs/drill-restore.md has each request.
+plan_drill lists the objects to create, in order; decide creates them one at a time. No existing object is changed.
+restore_run.py removes everything again, also after a test that was killed.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -16,11 +16,11 @@ from quorate.change.restored_pod import (
     TEST_IMAGE,
     TESTER,
     combined_terms,
-    complaint,
     deny_all,
     network_test,
     new_object,
     notes_on_pod,
+    pod_problem,
     restored_pod,
     unfinished_test,
     with_address,
@@ -42,7 +42,7 @@ from quorate.sources.cluster.writer import ClusterWriter
 
 MAX_RESTARTS = 5
 MAX_PODS = 4
-"""The member, the two of the network test, and one that the user's check may start."""
+"""The restored pod, the two of the network test, and one that the user's check may start."""
 POD_SECURITY = "pod-security.kubernetes.io/"
 
 
@@ -52,10 +52,10 @@ class Drill:
 
     namespace   the one that it creates
     objects     what it creates, in this order
-    pod         the restored member
-    settled     how long the member has to stay ready
-    deadline    how long it may take to get ready, and the most that any other wait takes
-    restored    the claims that Velero creates; their objects are what they will be like
+    pod         the restored pod
+    settled     how long the pod has to stay ready
+    deadline    the timeout of each wait
+    restored    the PVCs that Velero creates
     """
 
     namespace: str
@@ -102,7 +102,7 @@ def plan_drill(
     notes = list(notes_on_pod(stateful_set))
     if left_out:
         notes.append(
-            f"Secrets are not copied ({', '.join(left_out)}): add --secret NAME for each without which it cannot start"
+            f"Secrets are not copied ({', '.join(left_out)}): add --secret NAME for each one that the pod needs to start"
         )
     member = new_object("Pod", PODS, namespace, name_of(pod), spec=pod["spec"])
     isolated = [
@@ -138,11 +138,11 @@ def decide(drill: Drill, view: DrillView) -> Decision:
     for ref, obj in drill.objects:
         present = view.objects.get(ref)
         if present is None and ref in drill.restored:
-            return Stop(f"claim {ref.name} is not in the backup")
+            return Stop(f"PVC {ref.name} is not in the backup")
         if present is None:
             if (ref.kind, ref.name) == ("Pod", TESTER):
                 obj = with_address(obj, view.objects[replace(ref, name=LISTENER)])
-            return Do(f"create {ref.label}", Create(ref, obj))
+            return Do(f"create {ref.argument}", Create(ref, obj))
         unfinished = _unfinished(drill, ref, present, view.now)
         if isinstance(unfinished, Wait):
             return replace(unfinished, within=min(unfinished.within, drill.deadline))
@@ -169,18 +169,18 @@ def _created(obj: Obj) -> Instant:
 def _unfinished(drill: Drill, ref: ObjectRef, obj: Obj, now: Instant) -> Wait | Stop | None:
     """Return what has to happen before the next object is created."""
     if ref.kind == "Namespace" and labels_of(obj).get(DRILL) != drill.namespace:
-        return Stop(f"namespace {ref.name} exists already, and is not that of a drill")
+        return Stop(f"namespace {ref.name} already exists, and was not created by a restore test")
     if is_terminating(obj):
-        return Stop(f"somebody else deletes {ref.label}")
+        return Stop(f"another client is deleting {ref.argument}")
     if ref.kind == "ResourceQuota" and not status_of(obj).get("used"):
-        return Wait(f"until {ref.label} is in force")  # Before that the server refuses what it limits.
+        return Wait(f"until {ref.argument} is enforced")  # Before that the server refuses what it limits.
     if ref.resource == RESTORES:
         return unfinished(obj)
     if ref in drill.restored:
         return missing_data(obj)
     if ref.kind == KIND and not is_ready(obj):
         error = (status_of(obj).get("error") or {}).get("message") or ""
-        return Wait(f"until the driver knows the data of {ref.label}", 5 * MINUTE, error)
+        return Wait(f"until {ref.argument} is ready to use", 5 * MINUTE, error)
     if ref.kind == "Pod" and ref.name in (LISTENER, TESTER):
         return unfinished_test(obj)
     return _member(drill, obj, now) if ref == drill.pod else None
@@ -190,15 +190,15 @@ def _member(drill: Drill, pod: Obj, now: Instant) -> Wait | Stop | None:
     name = drill.pod.name
     restarts = sum(int(c.get("restartCount") or 0) for c in container_statuses(pod))
     if restarts >= MAX_RESTARTS:
-        return Stop(f"{name} has restarted {restarts} times on the restored data: {complaint(pod)}")
+        return Stop(f"{name} has restarted {restarts} times on the restored data: {pod_problem(pod)}")
     since = ready_since(pod)
     if since is None:
-        return Wait(f"until {name} is ready", drill.deadline, complaint(pod))
-    return Wait(f"whether {name} stays ready", drill.deadline) if now - since < drill.settled else None
+        return Wait(f"until {name} is ready", drill.deadline, pod_problem(pod))
+    return Wait(f"until {name} has stayed ready", drill.deadline) if now - since < drill.settled else None
 
 
 def _namespace(writer: ClusterWriter, source: str, name: str) -> tuple[ObjectRef, Obj]:
-    """The new namespace admits the same pods as the set's own."""
+    """The new namespace admits the same pods as the original one."""
     original = writer.read(ObjectRef("Namespace", "", source)) or {"metadata": {}}
     admitted = {k: v for k, v in labels_of(original).items() if k.startswith(POD_SECURITY)}
     labels = {**admitted, "app.kubernetes.io/managed-by": "quorate", DRILL: name}
@@ -311,7 +311,7 @@ def _secrets(
     for name in dict.fromkeys(names):
         original = writer.read(ObjectRef("Secret", view.namespace, name))
         if original is None:
-            raise RefusedError(f"there is no Secret {name} in namespace {view.namespace}")
+            raise RefusedError(f"Secret {name} not found in namespace {view.namespace}")
         kept = {"data": original.get("data") or {}, "type": original.get("type") or "Opaque"}
         out.append(new_object("Secret", "secrets", namespace, name, **kept))
     missing: dict[str, dict[str, str]] = {}

@@ -1,4 +1,4 @@
-"""Runs a restore drill, times it, and notes its result in a ConfigMap beside the StatefulSet."""
+"""Runs a restore test, times it, and records the result in a ConfigMap in the StatefulSet's namespace."""
 
 from collections import Counter
 from collections.abc import Sequence
@@ -51,7 +51,7 @@ class Leftovers:
     contents    its VolumeSnapshotContents
     restores    its Restores of Velero
     volumes     the PersistentVolumes that were made for its claims
-    foreign     others that its claims have got: their disks are somebody else's
+    foreign     others that its claims have got: their disks are not the test's
     """
 
     namespace: Obj | None
@@ -69,7 +69,7 @@ def read_leftovers(writer: ClusterWriter, namespace: str, set_name: str) -> Left
     name = drill_namespace(namespace, set_name)
     found = writer.read(ObjectRef("Namespace", "", name))
     if found is not None and labels_of(found).get(DRILL) != name:
-        return Leftovers(None)  # somebody else's
+        return Leftovers(None)  # not created by a test
     all_volumes = writer.list("persistentvolumes", "")
     bound = [v for v in all_volumes if (v["spec"].get("claimRef") or {}).get("namespace") == name]
     disks = Counter(map(_disk, all_volumes))
@@ -80,27 +80,29 @@ def read_leftovers(writer: ClusterWriter, namespace: str, set_name: str) -> Left
 
 
 def decide(leftovers: Leftovers) -> Decision:
-    """Return the next step. First it is made sure that the right data goes and the right data stays."""
+    """Return the next step. The reclaim and deletion policies are set first, so that only the test's own data is deleted."""
     if leftovers.namespace is not None:
         for volume in leftovers.foreign:
             if volume["spec"].get("persistentVolumeReclaimPolicy") != "Retain":
-                return _patch("keep the disk of", volume, "persistentVolumeReclaimPolicy", "Retain")
+                return _patch(volume, "persistentVolumeReclaimPolicy", "Retain")
     for volume in leftovers.volumes:
         if volume["spec"].get("persistentVolumeReclaimPolicy") != "Delete":
-            return _patch("let the disk go with", volume, "persistentVolumeReclaimPolicy", "Delete")
+            return _patch(volume, "persistentVolumeReclaimPolicy", "Delete")
     for content in leftovers.contents:
         if content["spec"]["deletionPolicy"] != "Retain":
-            return _patch("keep the data of", content, "deletionPolicy", "Retain")
+            return _patch(content, "deletionPolicy", "Retain")
     going = [leftovers.namespace] if leftovers.namespace is not None else [*leftovers.restores, *leftovers.contents]
     for obj in going:
         if not is_terminating(obj):
-            return Do.delete(f"delete {ObjectRef.of(obj).label}", obj)
+            return Do.delete(f"delete {ObjectRef.of(obj).argument}", obj)
     if leftovers.namespace is not None:
         name = name_of(leftovers.namespace)
-        return Wait(f"until namespace {name} is gone", 10 * MINUTE, str(get("namespace", name, o="yaml")))
+        return Wait(f"until namespace {name} is deleted", 10 * MINUTE, str(get("namespace", name, o="yaml")))
     if leftovers:
-        return Wait(until_all([ObjectRef.of(obj).label for obj in (*going, *leftovers.volumes)], "gone"), 10 * MINUTE)
-    return Done("nothing of the drill is left")
+        return Wait(
+            until_all([ObjectRef.of(obj).argument for obj in (*going, *leftovers.volumes)], "deleted"), 10 * MINUTE
+        )
+    return Done("all objects of the restore test are deleted")
 
 
 def _is_new(volume: Obj, namespace: Obj | None) -> bool:
@@ -126,23 +128,23 @@ def _disk(volume: Obj) -> tuple[str, str] | str:
     return (csi["driver"], csi["volumeHandle"]) if csi else name_of(volume)
 
 
-def _patch(what: str, obj: Obj, field: str, value: str) -> Do:
-    return Do.patch(f"{what} {ObjectRef.of(obj).label}", obj, {"spec": {field: value}})
+def _patch(obj: Obj, field: str, value: str) -> Do:
+    return Do.patch(f"set {field}: {value} on {ObjectRef.of(obj).argument}", obj, {"spec": {field: value}})
 
 
 MAX_RESULTS = 50
 """Results that are kept of each StatefulSet."""
-CHECK_PATIENCE: Duration = MINUTE
-"""How long a check may fail: without a readiness probe, a member is ready before it answers."""
+CHECK_RETRY_TIMEOUT: Duration = MINUTE
+"""How long a check may fail: without a readiness probe, a pod is ready before it responds."""
 
 
 @dataclass(frozen=True, slots=True)
 class Result:
-    """How a drill ended. Durations count from the first request for data; None: it did not come so far.
+    """How a drill ended. Durations count from the first request for data; None: it did not get that far.
 
-    verdict    "restorable": the user's check agrees; "starts": nobody has looked at the data
+    verdict    "restorable": the user's check passed; "starts": the data was not checked
     taken      when the data was as it was restored: `loss` before the drill
-    size       of the member's claims, in bytes
+    size       of the pod's PVCs, in bytes
     """
 
     at: Instant
@@ -164,7 +166,7 @@ class Result:
         parts = []
         if self.taken is not None:
             age = human_duration(self.at - self.taken)
-            parts.append(f"{self.member} has the data of {time_text(self.taken)}, {age} before the drill")
+            parts.append(f"{self.member} has the data of {time_text(self.taken)}, {age} before the test")
         parts += [
             f"{what} after {human_duration(time)}"
             for what, time in (("ready", self.ready), ("verified", self.verified))
@@ -201,7 +203,9 @@ def perform(
         ended = Stop(str(error))
     view = read(writer)
     began = restore.began_at(drill, view)
-    removed = Stop(f"somebody else removes namespace {drill.namespace}, perhaps another drill of the same set")
+    removed = Stop(
+        f"another process is deleting namespace {drill.namespace}, possibly another restore test of the same StatefulSet"
+    )
     if _is_removed(view):
         return removed
     if began is None:
@@ -211,10 +215,10 @@ def perform(
     result = partial(Result, began, member=drill.pod.name, backup=backup.label, taken=backup.taken, size=size)
     since = restore.ready_since(view.objects.get(drill.pod) or {})
     if isinstance(ended, Stop) or since is None:
-        return result("failed", ended.reason if isinstance(ended, Stop) else f"{drill.pod.name} is not ready any more")
+        return result("failed", ended.reason if isinstance(ended, Stop) else f"{drill.pod.name} is no longer ready")
     if judge is None:
         return result("starts", ready=since - began)
-    show(Event(writer.now, "waiting", f"until your command succeeds for {drill.pod.name}", view))
+    show(Event(writer.now, "waiting", f"until --check-command succeeds for {drill.pod.name}", view))
     if objection := _objection(judge, drill.pod.name, writer):
         if _is_removed(read(writer)):
             return removed
@@ -228,7 +232,7 @@ def _is_removed(view: restore.DrillView) -> bool:
 
 
 def _objection(judge: Judge, pod: str, writer: ClusterWriter) -> str:
-    until = writer.now + CHECK_PATIENCE
+    until = writer.now + CHECK_RETRY_TIMEOUT
     while (objection := judge(pod)) and writer.now < until:
         writer.wait(5 * SECOND)
     return objection
@@ -243,7 +247,7 @@ def history_ref(namespace: str) -> ObjectRef:
     return ObjectRef("ConfigMap", namespace, HISTORY)
 
 
-def note_result(writer: ClusterWriter, namespace: str, set_name: str, result: Result, show: Show) -> None:
+def record_result(writer: ClusterWriter, namespace: str, set_name: str, result: Result, show: Show) -> None:
     """Add the result to the ConfigMap. Raises RequestError."""
     line = orjson.dumps(result.data()).decode()
 
@@ -251,17 +255,17 @@ def note_result(writer: ClusterWriter, namespace: str, set_name: str, result: Re
         return writer.read(history_ref(namespace))
 
     def decide(history: Obj | None) -> Decision:
-        ref, noted = history_ref(namespace), Done("the result is noted")
+        ref, noted = history_ref(namespace), Done("the result is recorded")
         if history is None:
             meta = {"labels": {"app.kubernetes.io/managed-by": "quorate"}, **_newest(None, set_name, result)}
             _, obj = new_object("ConfigMap", "configmaps", namespace, HISTORY, metadata=meta, data={set_name: line})
-            return Do(f"create {ref.label}", Create(ref, obj), end=noted)
+            return Do(f"create {ref.argument}", Create(ref, obj), end=noted)
         lines = str((history.get("data") or {}).get(set_name) or "").splitlines()
         if line in lines:
             return noted
         text = "\n".join([*lines, line][-MAX_RESULTS:])
         return Do.patch(
-            f"update {ref.label}",
+            f"update {ref.argument}",
             history,
             {"metadata": _newest(history, set_name, result), "data": {set_name: text}},
             end=noted,
@@ -280,13 +284,13 @@ def _newest(history: Obj | None, set_name: str, result: Result) -> Obj:
 
 
 def past_results(writer: ClusterWriter, namespace: str) -> dict[str, list[Obj]]:
-    """Return the results that are noted in a namespace by StatefulSet, the newest first. Raises RequestError."""
+    """Return the results that are recorded in a namespace by StatefulSet, the newest first. Raises RequestError."""
     data = (writer.read(history_ref(namespace)) or {}).get("data") or {}
     return {name: list(filter(None, map(_parsed, reversed(text.splitlines())))) for name, text in sorted(data.items())}
 
 
 def _parsed(line: str) -> Obj | None:
-    """Return None for a line that is no result: anybody may have edited the ConfigMap."""
+    """Return None for an invalid line: the ConfigMap may have been edited."""
     try:
         result = orjson.loads(line)
     except ValueError:
@@ -294,7 +298,7 @@ def _parsed(line: str) -> Obj | None:
     return result if isinstance(result, dict) and {"at", "summary"} <= result.keys() else None
 
 
-# What quorate drill restore does: plan, ask, restore, check, note the result, remove everything.
+# quorate claims restore-test: plan, ask, restore, check, record the result, remove everything.
 
 GOOD = ("restorable", "starts", "planned", "declined", "removed")
 """The states with exit code 0."""
@@ -326,13 +330,15 @@ class RestoreDrill:
 
     def start(self, *, yes: bool, dry_run: bool) -> int:
         """Returns the exit code."""
-        with progress() as tell:
-            tell(f"reading {self.cluster.source}")
+        with progress() as report:
+            report(f"reading {self.cluster.source}")
             view = read_view(self.writer, self.namespace, self.name)
             if view.obj is None:
-                return self._end("refused", f"{view.ref.label} does not exist in namespace {self.namespace}")
+                return self._end("refused", f"{view.ref.argument} does not exist in namespace {self.namespace}")
             if not template_names(view.obj):
-                return self._end("refused", f"{view.ref.label} has no claim templates, so its pods keep nothing")
+                return self._end(
+                    "refused", f"{view.ref.argument} has no volumeClaimTemplates, so there is nothing to restore"
+                )
             backup = read_newest_backup(self.writer, view)
             if backup is None:
                 return self._without_backup(view, dry_run=dry_run)
@@ -350,7 +356,7 @@ class RestoreDrill:
             except RefusedError as error:
                 return self._end("refused", str(error))
             leftovers = read_leftovers(self.writer, self.namespace, self.name)
-            tell("trying the drill in a copy of the cluster")
+            report("simulating the restore")
             world = copy_of(self.cluster, self.namespace)
             world.serve_volume_snapshots()
             world.settle()
@@ -362,14 +368,14 @@ class RestoreDrill:
             )
         self.document["plan"] = rehearsal.data()
         if isinstance(rehearsal.result, Stop):
-            return self._end("refused", f"in a copy of the cluster this fails: {rehearsal.result.reason}")
+            return self._end("refused", f"the simulation failed: {rehearsal.result.reason}")
         age = human_duration(view.now - backup.taken)
         notes = list(drill.notes)
         if leftovers:
-            notes.append(f"an earlier drill is still there (namespace {drill.namespace}), and is removed first")
+            notes.append(f"namespace {drill.namespace} is left from an earlier test, and is deleted first")
         if not options.check_command:
-            notes.append("that it starts does not prove that the data is there: add --check-command")
-        title = f"{view.ref.label} in {self.namespace}: {drill.pod.name} as it was {age} ago, in namespace {drill.namespace}"
+            notes.append("a pod that starts does not prove that its data is intact: add --check-command")
+        title = f"Restore test of {view.ref.full_name}: {drill.pod.name} from a backup {age} old, in namespace {drill.namespace}"
         self.printer.plan(title, rehearsal, tuple(notes))
         if dry_run:
             return self._end("planned", "--dry-run: nothing was changed")
@@ -395,12 +401,12 @@ class RestoreDrill:
             elif causes := causes_of(self.cluster, replace(drill.pod, name=LISTENER)):
                 notes.append(causes)
             if not options.keep and (isinstance(result, Stop) or result.verdict == "failed"):
-                notes.append(f"to look at it, add --keep; then: {describe('pods', n=drill.namespace)}")
+                notes.append(f"to inspect the pod, add --keep, then run: {describe('pods', n=drill.namespace)}")
         except KeyboardInterrupt:
             result = Stop("interrupted")
         finally:
             if options.keep:
-                notes.append(f"look at it: {describe('pods', n=drill.namespace)}; then remove it: {self.abort}")
+                notes.append(f"to inspect it: {describe('pods', n=drill.namespace)}; to delete it: {self.abort}")
             else:
                 left = self._remove()
                 notes.append(left.reason if isinstance(left, Stop) else left.summary)
@@ -410,10 +416,10 @@ class RestoreDrill:
 
     @property
     def abort(self) -> str:
-        return str(quorate("drill", "restore", f"statefulset/{self.name}", n=self.namespace, abort=True))
+        return str(quorate("claims", "restore-test", f"statefulset/{self.name}", n=self.namespace, clean_up=True))
 
     def _remove(self) -> Done | Stop:
-        """Remove what is there of drills. A Stop says how to go on."""
+        """Delete the objects of restore tests. A Stop says how to retry."""
         try:
             removed = clean_up(self.writer, self.namespace, self.name, self.printer.step)
         except KeyboardInterrupt:
@@ -422,24 +428,24 @@ class RestoreDrill:
             removed = Stop(str(error))
         if isinstance(removed, Done):
             return removed
-        return Stop(f"{removed.reason}. Something of the drill may be left; remove it: {self.abort}")
+        return Stop(f"{removed.reason}. Objects of the test may be left; to delete them: {self.abort}")
 
     def _without_backup(self, view: SetView, *, dry_run: bool) -> int:
         result = Result(
             view.now,
             "failed",
-            f"no member of {view.ref.label} has a VolumeSnapshot of all its claims that is ready to use, and no complete backup of "
-            "Velero has them",
+            f"no backup found: no pod of {view.ref.argument} has a ready VolumeSnapshot of each of its PVCs, and "
+            "no completed Velero backup includes them",
         )
-        notes = [f"what there is: {get('volumesnapshots', n=self.namespace)}"]
+        notes = [f"to list snapshots: {get('volumesnapshots', n=self.namespace)}"]
         return self._end("failed", result.summary, notes + ([] if dry_run else self._note(result)), result)
 
     def _note(self, result: Result) -> list[str]:
-        """Note the result in the cluster. Returns why that has failed."""
+        """Record the result in the cluster. Returns why that failed."""
         try:
-            note_result(self.writer, self.namespace, self.name, result, self.printer.step)
+            record_result(self.writer, self.namespace, self.name, result, self.printer.step)
         except RequestError as error:
-            return [f"the result is not noted in ConfigMap/{HISTORY}: {error}"]
+            return [f"the result could not be recorded in configmap/{HISTORY}: {error}"]
         return []
 
     def _end(self, state: str, text: str, notes: Sequence[str] = (), result: Result | None = None) -> int:

@@ -1,4 +1,4 @@
-"""The pod of a restore drill: a member without its group, in a namespace from which it can reach nobody."""
+"""The pod of a restore test, and the network isolation of its namespace."""
 
 from collections.abc import Iterator
 from itertools import product
@@ -17,10 +17,10 @@ from quorate.model.fix import ObjectRef
 from quorate.model.pod_owner import POD_NAME
 from quorate.simulator.nodes.simulated.annotations import PREFIX
 
-# The pod that runs on restored data, made from a StatefulSet's template. Only what is listed here is taken over.
+# The pod that runs on restored data, made from a StatefulSet's template. Only what is listed here is copied.
 #
-# It must start like a member and do nothing else: no host network (NetworkPolicies do not apply there), no directories of nodes,
-# no shared storage, no priority (it could preempt members), no service account, no sidecars, no hooks, and no labels or
+# It must start like the original and do nothing else: no host network (NetworkPolicies do not apply there), no directories of nodes,
+# no shared storage, no priority (it could preempt other pods), no service account, no sidecars, no hooks, and no labels or
 # annotations, by which Services, GitOps tools and operators recognise what is theirs.
 
 POD_FIELDS = (
@@ -89,7 +89,7 @@ def restored_pod(stateful_set: Obj, ordinal: int, node_terms: list[Obj]) -> Obj:
 
 
 def notes_on_pod(stateful_set: Obj) -> Iterator[str]:
-    """Yield in what the pod differs from a member, as far as its user could wonder."""
+    """Yield the notable differences between the restored pod and the original."""
     main, *sidecars = split_containers(stateful_set)
     if sidecars:
         yield f"only container {main['name']} runs, without {', '.join(c['name'] for c in sidecars)}"
@@ -100,7 +100,7 @@ def notes_on_pod(stateful_set: Obj) -> Iterator[str]:
         if v["name"] not in templates and "emptyDir" in _own_volume(v) and "emptyDir" not in v
     ]
     if shared:
-        yield f"these volumes are empty, as other pods use them: {', '.join(shared)}"
+        yield f"these volumes are replaced by emptyDir because other pods share them: {', '.join(shared)}"
 
 
 def split_containers(stateful_set: Obj) -> list[Obj]:
@@ -147,21 +147,21 @@ def combined_terms(some: list[Obj], others: list[Obj]) -> list[Obj]:
     ]
 
 
-def complaint(pod: Obj) -> str:
-    """Return what the pod's status says against it; "" for nothing."""
+def pod_problem(pod: Obj) -> str:
+    """Return the problem that the pod's status reports; "" if there is none."""
     status = status_of(pod)
     for container in (*(status.get("initContainerStatuses") or ()), *(status.get("containerStatuses") or ())):
         last = field_at(container, "lastState", "terminated")
         waiting = field_at(container, "state", "waiting")
         if last.get("exitCode"):
-            return f"container {container['name']} ended with {last['exitCode']}"
+            return f"container {container['name']} exited with code {last['exitCode']}"
         if waiting.get("message"):
             return f"container {container['name']}: {waiting['message']}"
     scheduled = condition(pod, "PodScheduled") or {}
     return str(scheduled.get("message") or "")
 
 
-# The isolation of a restored member: nobody reaches it, it reaches nobody, and this is tested before it exists.
+# Network isolation: all ingress and egress is denied, and this is tested before the restored pod is created.
 
 DRILL = "quorate.dev/restore-drill"
 """Label of the namespace of a drill, and of its objects outside of it: the name of the namespace."""
@@ -175,8 +175,8 @@ httpd -p 127.0.0.1:8081 && nc -w 2 127.0.0.1 8081 </dev/null || exit 1
 for attempt in 1 2 3; do nc -w 2 "$LISTENER" {PORT} </dev/null && exit {CONNECTED}; sleep 1; done
 exit 0
 """
-"""Ends with CONNECTED if it can leave the namespace's isolation; with 1 if the image has not what the test needs."""
-WITHOUT_TEST = "add --no-network-test if a second member that finds the others does no harm"
+"""Exits with CONNECTED if the namespace is not isolated; with 1 if the image lacks a needed program."""
+WITHOUT_TEST = "add --no-network-test if it is safe for the restored pod to reach the live ones"
 
 
 def new_object(kind: str, resource: str, namespace: str, name: str, **fields: Any) -> tuple[ObjectRef, Obj]:
@@ -187,7 +187,7 @@ def new_object(kind: str, resource: str, namespace: str, name: str, **fields: An
 
 
 def deny_all(namespace: str) -> tuple[ObjectRef, Obj]:
-    """Nobody but the listener of the test may connect or be connected to. The test needs somebody who would answer."""
+    """Deny all traffic of every pod except the listener, which the network test tries to reach."""
     selected = {"matchExpressions": [{"key": DRILL, "operator": "NotIn", "values": [LISTENER]}]}
     spec = {"podSelector": selected, "policyTypes": ["Ingress", "Egress"]}
     return new_object("NetworkPolicy", POLICIES, namespace, "deny-all", apiVersion="networking.k8s.io/v1", spec=spec)
@@ -235,21 +235,21 @@ def with_address(tester: Obj, listener: Obj) -> Obj:
 def unfinished_test(pod: Obj) -> Wait | Stop | None:
     """Return what the listener or the tester waits for; a Stop if the namespace is not isolated."""
     if name_of(pod) == LISTENER:
-        return None if is_ready(pod) else _wait("until the isolation can be tested", pod)
+        return None if is_ready(pod) else _wait("until the network isolation test can start", pod)
     if phase(pod) == "Succeeded":
         return None
     if phase(pod) != "Failed":
-        return _wait("until the isolation is tested", pod)
+        return _wait("until network isolation is verified", pod)
     statuses = container_statuses(pod)
     codes = [field_at(s, "state", "terminated").get("exitCode") for s in statuses]
     if CONNECTED in codes:
         return Stop(
-            "this cluster does not enforce NetworkPolicies, so the restored member could join the others: nothing was restored; "
-            + WITHOUT_TEST
+            "this cluster does not enforce NetworkPolicies, so the restored pod could join the live ones. "
+            "Nothing was restored; " + WITHOUT_TEST
         )
-    return Stop(f"the isolation could not be tested: choose another image with --test-image, or {WITHOUT_TEST}")
+    return Stop(f"network isolation could not be tested: choose another image with --test-image, or {WITHOUT_TEST}")
 
 
 def _wait(until: str, pod: Obj) -> Wait:
-    reason = complaint(pod) or f"pod {name_of(pod)} is still {phase(pod) or 'Pending'}"
+    reason = pod_problem(pod) or f"pod {name_of(pod)} is still {phase(pod) or 'Pending'}"
     return Wait(until, 5 * MINUTE, f"{reason}; {WITHOUT_TEST}")

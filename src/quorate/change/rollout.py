@@ -1,6 +1,6 @@
-"""A new pod template for a StatefulSet, member by member, each judged before the next.
+"""Roll out a new pod template to a StatefulSet one pod at a time, and verify each pod before the next.
 
-The partition holds the set back before the template changes. docs/rollout.md describes each request.
+The partition is raised before the template changes, so the controller restarts no pod on its own.
 """
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
@@ -8,7 +8,7 @@ from dataclasses import asdict, dataclass, replace
 from functools import partial
 
 from quorate.change import record
-from quorate.change.leadership import NOBODY
+from quorate.change.leadership import NO_LEADER
 from quorate.change.machine import Check, Decision, Do, Done, Machine, Stop, Wait, WhoLeads, until_all
 from quorate.change.view import SetView, revision_of
 from quorate.kube import Obj
@@ -35,15 +35,15 @@ from quorate.model.wording import verb
 
 @dataclass(frozen=True, slots=True)
 class Plan:
-    """How a rollout goes on.
+    """The settings of a rollout.
 
-    batch      members that are updated between two judgements, after the first one
-    dwell      seconds that a new member has to stay ready, without a restart
+    batch      pods that are updated between two verifications, after the first one
+    dwell      seconds that an updated pod has to stay ready, without a restart
     deadline   seconds that it may take to get ready
-    stop_at    the number of updated members at which to wait for the user; -1: never
+    stop_at    the number of updated pods at which to wait for the user; -1: never
     committed  whether a GitOps tool writes the template, so that this waits for it
-    leader     the pod that leads, as the user says, or leadership.NOBODY; "": the cluster tells
-    budgets    whether a member is only restarted if its disruption budgets allow that
+    leader     the leader that the user named, or leadership.NO_LEADER; "": detect it
+    budgets    whether a pod is restarted only if its PodDisruptionBudgets allow it
     """
 
     batch: int = 1
@@ -63,9 +63,9 @@ class Change:
     strategy   the update strategy before
     revision   the name of the revision before
     plan       see Plan
-    judged     the uids of the updated pods that were found good
+    judged     the uids of the updated pods that were verified
     aborting   whether the user wants the old template back
-    reached    the ordinals whose turn has come, noted whenever a leader is passed over: the partition cannot tell them
+    reached    the ordinals whose turn has come, recorded whenever a leader is skipped: the partition cannot express that
     """
 
     old: Obj
@@ -83,7 +83,7 @@ class Change:
 
     @property
     def kept(self) -> int:
-        """The number of members that the set's own partition keeps at the old template."""
+        """The number of pods that the StatefulSet's own partition keeps at the old template."""
         return int((self.strategy.get("rollingUpdate") or {}).get("partition") or 0)
 
 
@@ -103,7 +103,7 @@ def updated_members(view: SetView, change: Change) -> list[int]:
 
 
 def rolling(change: Change, partition: int) -> Obj:
-    """Return the update strategy that the set had, with this partition."""
+    """Return the update strategy that the StatefulSet had, with this partition."""
     return {
         "type": "RollingUpdate",
         "rollingUpdate": {**(change.strategy.get("rollingUpdate") or {}), "partition": partition},
@@ -124,14 +124,14 @@ def patch(view: SetView, summary: str, *, strategy: Obj | None = None, template:
 
 def finish(view: SetView, obj: Obj, change: Change, end: Done) -> Decision:
     if (obj["spec"].get("updateStrategy") or {}) != change.strategy:
-        return patch(view, f"give {view.ref.label} its update strategy back", strategy=change.strategy)
+        return patch(view, f"restore the update strategy of {view.ref.argument}", strategy=change.strategy)
     return record.delete(view, end)
 
 
 def until_committed(view: SetView, which: str, template: Obj, how: str) -> Wait:
-    """Return the wait until a GitOps tool has given the set this template; `which` is "new" or "old"."""
-    sync = patch(view, f"you {how}, and {view.ref.label} gets the {which} template", template=template)
-    until = f"until the {which} template of {view.ref.label} is applied from the repository: {how} now"
+    """Return the wait until a GitOps tool has applied this template; `which` is "new" or "old"."""
+    sync = patch(view, f"you {how}, and {view.ref.argument} gets the {which} template", template=template)
+    until = f"until the {which} template of {view.ref.argument} is applied from the repository: {how} now"
     return Wait(until, HOUR, awaited=sync)
 
 
@@ -141,23 +141,23 @@ def dwelling(view: SetView, change: Change, ordinal: int, dwell: int) -> Wait | 
     if not left:
         return None
     until = f"until {pod_name(view.name, ordinal)} has been ready for {human_duration(dwell * SECOND)}"
-    return Wait(until, (change.settings.deadline + dwell) * SECOND, view.why(ordinal), at_least=left)
+    return Wait(until, (change.settings.deadline + dwell) * SECOND, view.diagnose_hint(ordinal), at_least=left)
 
 
 def pod_names(view: SetView, members: Iterable[int]) -> str:
     return ", ".join(pod_name(view.name, i) for i in members)
 
 
-# Which member a rollout updates next, and how: the highest ordinal first, the leader last.
+# Which pod a rollout updates next, and how: the highest ordinal first, the leader last.
 #
-# A partition only releases the members from one ordinal upwards. A member below a leader is deleted instead, and the set has the
-# strategy OnDelete just until its successor exists. docs/decisions/026-the-leader-goes-last.md has the reasons.
+# A partition only releases the pods from one ordinal upwards. A pod below a leader is deleted instead, and the StatefulSet
+# has the strategy OnDelete only until the pod is recreated.
 
 
 def update_next(view: SetView, change: Change, old: list[int], leaders: Collection[int]) -> Do | Wait | Stop:
     """Return the next step towards updating one of these members.
 
-    One at a time, as sets with the policy Parallel, or with maxUnavailable, would update several at once.
+    One at a time, as StatefulSets with the policy Parallel, or with maxUnavailable, would update several at once.
     """
     assert view.obj is not None
     following = min(old, key=lambda i: (i in leaders, i not in change.reached, -i))
@@ -171,7 +171,7 @@ def update_next(view: SetView, change: Change, old: list[int], leaders: Collecti
     if following in ordinals(view.obj)[partition:]:
         return patch(view, f"update {name}", strategy=rolling(change, partition))
     if reached != list(change.reached):
-        return record.update(view, f"note that {name} is next", asdict(replace(change, reached=reached)))
+        return record.update(view, f"record that {name} is next", asdict(replace(change, reached=reached)))
     return Do.delete(f"update {name}", view.pods[following]) if is_on_delete(view.obj) else _open(view, [following])
 
 
@@ -186,7 +186,7 @@ def let_return(view: SetView, obj: Obj, change: Change, partition: int) -> Do | 
         return None
     if not is_on_delete(obj):
         return _open(view, away)
-    return Wait(f"until {pod_names(view, away)} has a new pod", change.settings.deadline * SECOND, view.why())
+    return Wait(f"until {pod_names(view, away)} is recreated", change.settings.deadline * SECOND, view.diagnose_hint())
 
 
 def hold(view: SetView) -> Do | None:
@@ -199,8 +199,8 @@ def hold(view: SetView) -> Do | None:
     change = change_of(view)
     if change.aborting or not change.reached or len(updated_members(view, change)) == len(ordinals(obj)):
         return None
-    # The number tells these writes apart: the same one is only sent a few times.
-    summary = f"hold {view.ref.label} back again, with {len(change.reached)} of {len(ordinals(obj))} members released"
+    # The number makes these writes distinct: the same one is only sent a few times.
+    summary = f"restore the partition of {view.ref.argument}, with {len(change.reached)} of {len(ordinals(obj))} pods released"
     return replace(patch(view, summary, strategy=rolling(change, holding_partition(view, obj, change))), urgent=True)
 
 
@@ -222,58 +222,60 @@ def partition_for(obj: Obj, change: Change, new: Collection[int]) -> int:
 
 
 def _open(view: SetView, members: list[int]) -> Do:
-    summary = f"switch to OnDelete, so that {pod_names(view, members)} comes back with the new template"
+    summary = f"switch to OnDelete, so that {pod_names(view, members)} is recreated with the new template"
     return replace(patch(view, summary, strategy={"type": "OnDelete"}), urgent=True)
 
 
 def _until_budget_allows(view: SetView, plan: Plan, ordinal: int) -> Wait | None:
-    """Rollouts of Kubernetes ask no budget. A pod that is not ready counts in none."""
+    """Kubernetes' own rollouts ignore PDBs. A pod that is not ready counts in none."""
     pod = view.pods[ordinal]
     budget = next((name_of(b) for b in view.budgets if plan.budgets and refusal([pod], [b])), "")
     if not budget:
         return None
-    hint = f"see {get('poddisruptionbudget', budget, n=view.namespace)}; if it never allows that, add --ignore-budgets"
-    until = f"until PodDisruptionBudget/{budget} allows the restart of {name_of(pod)}"
+    hint = f"see {get('poddisruptionbudget', budget, n=view.namespace)}; to restart the pod anyway, add --ignore-pdbs"
+    until = f"until pdb/{budget} allows the restart of {name_of(pod)}"
     return Wait(until, plan.deadline * SECOND, hint)
 
 
-# The way back of a rollout. The partition is raised first: from then on a deleted pod comes back with the old template.
+# Rollback. The partition is raised first: from then on a deleted pod comes back with the old template.
 
 
 def go_back(view: SetView, obj: Obj, change: Change) -> Decision:
     """Return the next step of an abort."""
-    label, plan = view.ref.label, change.settings
+    label, plan = view.ref.argument, change.settings
     is_new = obj["spec"]["template"] == change.new
     if not is_new and obj["spec"]["template"] != change.old:
-        return finish(view, obj, change, Done(f"{label} gets the pod template that somebody else gave it meanwhile"))
+        return finish(view, obj, change, Done(f"{label} now rolls out the pod template that another client applied"))
     status = status_of(obj)
     updated = updated_members(view, change)
-    # Once all members were updated, or the set was created again, the old revision is no longer the current one: a pod only comes
-    # back with it if the set has the old template. With OnDelete that restarts nobody, so that the order stays ours.
+    # Once all members were updated, or the StatefulSet was recreated, the old revision is no longer the current one: a pod only comes
+    # back with it if the old template is restored. With OnDelete that restarts no pod, so this command keeps the order.
     is_forgotten = bool(updated) and status.get("currentRevision") not in (None, "", change.revision)
     template = change.old if is_new and not plan.committed else None
     if is_forgotten and (template or not is_on_delete(obj)):
-        summary = f"switch {label} to OnDelete" + (", and give it its old template back" if template else "")
+        summary = f"switch {label} to OnDelete" + (", and restore its old template" if template else "")
         return patch(view, summary, template=template, strategy={"type": "OnDelete"})
     if is_forgotten and is_new:
         return _until_reverted(view, change)
     if not is_forgotten and partition_of(obj) != FROZEN and (is_new or updated):
-        return patch(view, f"hold {label} back", strategy=rolling(change, FROZEN))
+        return patch(
+            view, f"raise the partition of {label} so that no pod is updated", strategy=rolling(change, FROZEN)
+        )
     if is_unobserved(obj):
-        return Wait(f"until the controller has seen the newest fields of {label}")
+        return Wait(f"until the controller has observed the latest generation of {label}")
     if updated:
         take_back = partial(_take_back, view, obj, change, updated)
         has_choice = len(updated) > 1 and not view.unready(ordinals(obj))
         return WhoLeads(plan.leader, take_back) if has_choice else take_back(())
     if unready := view.unready(ordinals(obj)):
-        return Wait(until_all(unready, "ready"), plan.deadline * SECOND, view.why())
+        return Wait(until_all(unready, "ready"), plan.deadline * SECOND, view.diagnose_hint())
     if is_new:
         if plan.committed:
             return _until_reverted(view, change)
-        return patch(view, f"give {label} its old template back", template=change.old)
+        return patch(view, f"restore the old template of {label}", template=change.old)
     if status.get("updateRevision") != change.revision:
         return Wait(f"until {label} has its old revision")
-    return finish(view, obj, change, Done(f"{label} is as it was before"))
+    return finish(view, obj, change, Done(f"{label} is rolled back"))
 
 
 def _take_back(
@@ -285,13 +287,13 @@ def _take_back(
     others = [i for i in ordinals(obj) if i != ordinal]
     if awaited := [name] if is_terminating(pod) else view.unready(others) if is_ready(pod) else []:
         within = change.settings.deadline * SECOND
-        return Wait(f"until {', '.join(awaited)} is back with the old revision", within, view.why())
+        return Wait(f"until {', '.join(awaited)} is ready with the old revision", within, view.diagnose_hint())
     available = min_ready_seconds(obj) if is_ready(pod) else 0
     if waiting := next(filter(None, (dwelling(view, change, i, available) for i in others if available)), None):
         return waiting
     if reason := next(view.dying_claims([ordinal]), ""):
         return Stop(reason)
-    return Do.delete(f"delete {name}, which comes back with the old revision", view.pods[ordinal])
+    return Do.delete(f"delete {name} to recreate it with the old revision", view.pods[ordinal])
 
 
 def _until_reverted(view: SetView, change: Change) -> Wait:
@@ -312,27 +314,27 @@ def begin(view: SetView, template: Obj, plan: Plan) -> Do:
 def abort(view: SetView, /, **fields: int | str) -> Do:
     """Return the write after which the same machine brings the old template back. `fields`: new values for the Plan."""
     change = _planned(change_of(view), fields)
-    return record.update(view, "note that the rollout is aborted", asdict(replace(change, aborting=True)))
+    return record.update(view, "record that the rollout is aborted", asdict(replace(change, aborting=True)))
 
 
 def pause(view: SetView) -> Do:
     """Return the write after which no further member is updated."""
     change = change_of(view)
     updated = len(updated_members(view, change))
-    return record.update(view, "note the pause", asdict(_planned(change, {"stop_at": updated})))
+    return record.update(view, "record the pause", asdict(_planned(change, {"stop_at": updated})))
 
 
 def promote(view: SetView, /, **fields: int | str) -> Do:
-    """Return the write after which the rollout goes on without further pauses. `fields`: new values for the Plan."""
+    """Return the write after which the rollout continues without further pauses. `fields`: new values for the Plan."""
     change = _planned(change_of(view), {**fields, "stop_at": -1})
-    return record.update(view, "note that the rollout goes on", asdict(change))
+    return record.update(view, "record that the rollout continues", asdict(change))
 
 
 def describe(view: SetView) -> str:
-    """Return what the rollout is about: "db=postgres:17.2; 1 of 3 members updated"."""
+    """Return what the rollout is about: "db=postgres:17.2; 1 of 3 pods updated"."""
     change = change_of(view)
     members = len(view.members)
-    state = "going back" if change.aborting else f"{len(updated_members(view, change))} of {members} members updated"
+    state = "rolling back" if change.aborting else f"{len(updated_members(view, change))} of {members} pods updated"
     return f"{difference(change.old, change.new)}; {state}"
 
 
@@ -344,19 +346,19 @@ def difference(old: Obj, new: Obj) -> str:
         for c in new["spec"].get(part) or ()
         if c.get("image") not in [o.get("image") for o in old["spec"].get(part) or () if o["name"] == c["name"]]
     ]
-    return ", ".join(images) or "another pod template"
+    return ", ".join(images) or "a new pod template"
 
 
 def notes_on_abort(view: SetView) -> tuple[str, ...]:
-    """Return what the user has to know before members with data go back to an older image."""
+    """Return what the user has to know before pods with data roll back to an older image."""
     change = change_of(view)
     names = [pod_name(view.name, i) for i in updated_members(view, change)]
     if not names or view.obj is None or not view.obj["spec"].get("volumeClaimTemplates"):
         return ()
     new = difference(change.old, change.new)
     return (
-        f"{', '.join(names)} may have changed its data with {new}, so that the old version cannot read it any more: "
-        "ask the software's documentation before you go back",
+        f"{new} may have migrated the data of {', '.join(names)} to a format that the old version cannot read: "
+        "check the software's downgrade notes before you roll back",
     )
 
 
@@ -366,10 +368,10 @@ def decide(view: SetView) -> Decision:
         return _without_record(view)
     change, obj = change_of(view), view.obj
     if obj is None or is_terminating(obj):
-        deleted = f"{view.ref.label} was deleted"
+        deleted = f"{view.ref.argument} was deleted"
         if change.aborting:
-            return record.delete(view, Done(f"{deleted}, and its rollout is forgotten"))
-        return Stop(f"{deleted}; an abort forgets its rollout")
+            return record.delete(view, Done(f"{deleted}; the record of its rollout is removed"))
+        return Stop(f"{deleted}; abort to remove the record of its rollout")
     if change.aborting:
         return go_back(view, obj, change)
     return _go_on(view, obj, change)
@@ -392,12 +394,12 @@ def _go_on(view: SetView, obj: Obj, change: Change) -> Decision:
     if obj["spec"]["template"] != change.new:
         return hold(view) or _give_template(view, obj, change)
     if is_unobserved(obj):
-        return Wait(f"until {view.ref.label} has its new revision")
+        return Wait(f"until {view.ref.argument} has its new revision")
     members, updated = ordinals(obj), set(updated_members(view, change))
     partition = holding_partition(view, obj, change) if is_on_delete(obj) else partition_of(obj)
     released = [i for i in members[partition:] if i in view.pods and i not in updated]
     if len(released) > 1:
-        summary = f"hold {view.ref.label} back again, as somebody else has released {len(released)} members at once"
+        summary = f"restore the partition of {view.ref.argument}: another client released {len(released)} pods at once"
         # The controller has usually begun with the highest.
         partition = partition_for(obj, change, {*updated, *view.away(members)})
         return replace(patch(view, summary, strategy=rolling(change, partition)), urgent=True)
@@ -408,7 +410,7 @@ def _go_on(view: SetView, obj: Obj, change: Change) -> Decision:
     if step := _judge(view, obj, change, sorted(new, reverse=True), is_last=not old):
         return hold(view) or step
     if not old:
-        end = Done(f"{view.ref.label} has {difference(change.old, change.new)}", _kept(view, change, members))
+        end = Done(f"{view.ref.argument} has {difference(change.old, change.new)}", _kept(view, change, members))
         return finish(view, obj, change, end)
     # A member that was lost after its update and came back old may not be able to read its data: it does not wait for its turn.
     fallen = [i for i in old if i in change.reached and i in view.pods and not is_ready(view.pods[i])]
@@ -418,33 +420,40 @@ def _go_on(view: SetView, obj: Obj, change: Change) -> Decision:
     if len(fallen or old) == 1:
         return choose(())
     # During an election a restart takes a vote away, and may hit the member that is about to win.
-    plan, hint = change.settings, f"to go on in the order of the ordinals, add --leader {NOBODY}"
-    election = Wait(f"until a member of {view.ref.label} is known to lead again", plan.deadline * SECOND, hint)
+    plan, hint = change.settings, f"to continue in ordinal order, add --leader {NO_LEADER}"
+    election = Wait(f"until {view.ref.argument} has a leader again", plan.deadline * SECOND, hint)
     return WhoLeads(plan.leader, choose, None if fallen else hold(view) or election)
 
 
 def _give_template(view: SetView, obj: Obj, change: Change) -> Decision:
-    """Return the next step while the set does not have the new template."""
-    label, partition, frozen = view.ref.label, partition_of(obj), rolling(change, FROZEN)
+    """Return the next step while the StatefulSet does not have the new template."""
+    label, partition, frozen = view.ref.argument, partition_of(obj), rolling(change, FROZEN)
     committed = change.settings.committed
     if obj["spec"]["template"] != change.old:
-        return Stop(f"somebody else has changed the pod template of {label} meanwhile; an abort lets theirs go on")
+        return Stop(f"another client changed the pod template of {label}; abort to let that template roll out")
     if committed and partition == FROZEN:
         return until_committed(view, "new", change.new, "commit the change")
     if committed:
-        return patch(view, f"hold {label} back", strategy=frozen)
+        return patch(view, f"raise the partition of {label} so that no pod is updated", strategy=frozen)
     if updated_members(view, change) or partition != change.kept:
-        return Stop(f"somebody else has given {label} its old pod template back")
+        return Stop(f"another client reverted the pod template of {label}")
     if status_of(obj).get("currentRevision") != change.revision:
         # After updates with OnDelete the status has a revision from long ago, which lost members would get.
         if not is_on_delete(obj):
-            return Wait(f"until the status of {label} has its present revision")
-        return patch(view, f"let the status of {label} have its present revision", strategy=rolling(change, 0))
-    return patch(view, f"hold {label} back, and give it the new template", template=change.new, strategy=frozen)
+            return Wait(f"until the status of {label} has its current revision")
+        return patch(
+            view, f"switch {label} to RollingUpdate to update status.currentRevision", strategy=rolling(change, 0)
+        )
+    return patch(
+        view,
+        f"apply the new template to {label}, with a partition that restarts no pod",
+        template=change.new,
+        strategy=frozen,
+    )
 
 
 def _judge(view: SetView, obj: Obj, change: Change, new: list[int], *, is_last: bool) -> Check | Wait | Stop | None:
-    """Return what these members still have to show, or the question to the user's checks; None if the rollout may go on."""
+    """Return what these pods still have to pass, such as the user's checks; None if the rollout may continue."""
     plan, available, judged = change.settings, min_ready_seconds(obj), set(change.judged)
     fresh = [i for i in new if i not in view.pods or uid_of(view.pods[i]) not in judged]
     for ordinal in new:
@@ -457,23 +466,23 @@ def _judge(view: SetView, obj: Obj, change: Change, new: list[int], *, is_last: 
         if waiting := _not_yet_good(view, change, ordinal, max(plan.dwell, available), is_fresh=True):
             return waiting
     names = tuple(pod_name(view.name, i) for i in fresh)
-    summary = f"note that {', '.join(names)} {verb(names, 'is')} good"
+    summary = f"record that {', '.join(names)} {verb(names, 'is')} verified"
     good = [uid_of(view.pods[i]) for i in new]
     return Check(names, record.update(view, summary, asdict(replace(change, judged=good))))
 
 
 def _not_yet_good(view: SetView, change: Change, ordinal: int, dwell: int, *, is_fresh: bool) -> Wait | Stop | None:
-    """Return what a released member still has to show; None if it has been ready for `dwell` seconds with the new revision."""
+    """Return what a released pod still has to pass; None if it has been ready for `dwell` seconds with the new revision."""
     pod = view.pods.get(ordinal)
     if pod is None or is_terminating(pod) or revision_of(pod) == change.revision or not is_ready(pod):
         until = f"until {pod_name(view.name, ordinal)} is ready with the new revision"
-        return Wait(until, change.settings.deadline * SECOND, view.why(ordinal))
+        return Wait(until, change.settings.deadline * SECOND, view.diagnose_hint(ordinal))
     if not is_fresh:
         return None
     restarts = sum(int(c.get("restartCount") or 0) for c in container_statuses(pod))
     if restarts:
         name = pod_name(view.name, ordinal)
-        return Stop(f"{name} has restarted {restarts} times with the new revision ({view.why(ordinal)})")
+        return Stop(f"{name} has restarted {restarts} times with the new revision ({view.diagnose_hint(ordinal)})")
     return dwelling(view, change, ordinal, dwell)
 
 
@@ -482,18 +491,18 @@ def _before_next(view: SetView, obj: Obj, change: Change, new: set[int], fallen:
     plan, members = change.settings, ordinals(obj)
     available = min_ready_seconds(obj)
     if 0 <= plan.stop_at <= len(new):
-        reason = (
-            f"{len(new)} of {len(members)} members {verb(new, 'has')} the new revision, and the others wait for you"
-        )
+        reason = f"paused: {len(new)} of {len(members)} pods {verb(new, 'has')} the new revision"
         return Stop(reason, wanted=True)
     others = [i for i in members if i not in fallen]
     if unready := view.unready(others) or [pod_name(view.name, i) for i in view.away(fallen)]:
         within = (plan.deadline + available) * SECOND
-        return Wait(until_all(unready, "ready"), within, "no further member is updated while one is missing")
+        return Wait(until_all(unready, "ready"), within, "no pod is updated while another is unavailable")
     if fallen:
         return None
     if leaving := pod_names(view, sorted(i for i in view.pods if i not in members)):
-        return Wait(f"until {view.ref.label} is scaled down, without {leaving}", plan.deadline * SECOND, view.why())
+        return Wait(
+            f"until {view.ref.argument} is scaled down, without {leaving}", plan.deadline * SECOND, view.diagnose_hint()
+        )
     # An old member that has only just come back may still be catching up.
     waits = (dwelling(view, change, i, available if i in new else max(plan.dwell, available)) for i in others)
     return next(filter(None, waits), None)
@@ -504,12 +513,11 @@ def _kept(view: SetView, change: Change, members: range) -> tuple[str, ...]:
     names = pod_names(view, (i for i in members[: change.kept] if i not in updated))
     if not names:
         return ()
-    return (f"{names} keep the old revision, as the partition of the set was {change.kept} before",)
+    return (f"{names} keep the old revision because the StatefulSet has partition {change.kept}",)
 
 
 def _planned(change: Change, fields: Mapping[str, int | str]) -> Change:
     return replace(change, plan={**change.plan, **fields})
 
 
-COMMANDS = (("To go on", ("rollout", "promote"), ()), ("To go back", ("rollout", "abort"), ()))
-MACHINE = Machine("rollout", decide, abort, describe, COMMANDS, hold)
+MACHINE = Machine("rollout", decide, abort, describe, hold)

@@ -21,21 +21,21 @@ from quorate.sources.cluster.writer import ClusterWriter
 Decide = Callable[[Any], Decision]
 """Takes what is seen now, usually a SetView."""
 Judge = Callable[[str], str]
-"""Asks the user's checks about a pod. Returns why it is not good; "" if it is."""
+"""Runs the user's checks on a pod. Returns why they fail; "" if they pass."""
 
 MANAGER = "quorate-change"
 """The field manager of every write."""
 POLL_INTERVAL: Duration = 2 * SECOND
 POLL_INTERVAL_WHILE_MISSING: Duration = SECOND // 5
 MAX_REPEATS = 3
-"""How often the same write is sent, if somebody undoes it."""
-PATIENCE: Duration = 2 * MINUTE
-"""How long a server that does not answer, or refuses because objects change at the same time, is asked again."""
-PATIENCE_WHILE_MISSING: Duration = 60 * MINUTE
-"""The same while the set does not exist."""
+"""How often the same write is sent, if another client reverts it."""
+RETRY_TIMEOUT: Duration = 2 * MINUTE
+"""How long requests are retried after a timeout, a server error or a conflict."""
+RETRY_TIMEOUT_WHILE_MISSING: Duration = 60 * MINUTE
+"""The same while the StatefulSet does not exist."""
 NOT_FOUND, CONFLICT = 404, 409
 TEMPORARY = (0, CONFLICT, 429, 500, 502, 503, 504)
-"""HTTP codes of failures that may pass; 0: no answer."""
+"""HTTP codes of transient failures; 0: no response."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -65,10 +65,10 @@ def run(
     """Execute the steps that `decide` returns for what `read` sees, and return the result: a Stop if a write is refused.
 
     planned   the writes that were agreed to, by summary; another one is not sent, but ends the run with a Stop
-    leads     tells who leads; by default the cluster does
+    leads     returns the leaders; by default they are read from the cluster
 
-    An interrupt, a signal or a closed terminal takes effect as soon as the set exists: between its deletion and its creation
-    nothing may stop.
+    An interrupt, a signal or a closed terminal takes effect only while the StatefulSet exists: the run must not stop
+    between its deletion and its creation.
     """
     known = KnownLeaders(leads or partial(read_leaders, writer))
     return _Run(decide, writer, partial(read, writer, namespace, name), show, judge, planned, known, name).to_the_end()
@@ -89,7 +89,7 @@ class _Records:
 
     def remembered(self, view: SetView) -> SetView:
         """Return the view with the record that has gone, if one has."""
-        # Somebody may delete the record while the set does not exist, and then only this process can create the set again.
+        # If the record is deleted while the StatefulSet does not exist, only this process can recreate it.
         self.is_lost = view.record is None and (view.is_missing or self.is_lost)
         if view.record is not None:
             self.first, self.last = self.first or view.record, view.record
@@ -99,7 +99,7 @@ class _Records:
 
 @dataclass
 class _Run:
-    """What `run` remembers from one look at the cluster to the next."""
+    """What `run` remembers from one step to the next."""
 
     decide: Decide
     writer: ClusterWriter
@@ -113,9 +113,9 @@ class _Run:
     view: Any = None
     sent: Counter[str] = field(default_factory=Counter)
     waited: Counter[str] = field(default_factory=Counter)
-    """By what was awaited, since the last write: a member that is ready now and then must not renew its time."""
+    """By what was awaited, since the last write: a flapping pod must not restart its timeout."""
     waiting: tuple[str, Instant] | None = None
-    """What was awaited at the last look, and when that was."""
+    """What was awaited at the last step, and when that was."""
     failing_since: Instant | None = None
     is_interrupted: bool = False
 
@@ -142,7 +142,7 @@ class _Run:
                 has_failed = True
 
     def _step(self) -> Done | Stop | None:
-        """Look once, and write or wait."""
+        """Read once, and write or wait."""
         self.view = self.read()
         if self.is_interrupted and not self.is_missing:
             raise KeyboardInterrupt
@@ -150,11 +150,11 @@ class _Run:
             if reason := self.records.reason_to_leave(self.view):
                 return Stop(reason)
             self.view = self.records.remembered(self.view)
-        self.leaders.on_look(self.writer.now)
+        self.leaders.on_read(self.writer.now)
         decision = self.decide(self.view)
         if isinstance(decision, WhoLeads) and not self.leaders.is_current(self.view, decision.stated):
             self.leaders.ask(self.view, decision.stated)
-            return None  # Meanwhile a member may have failed, or somebody may have paused the change.
+            return None  # Meanwhile a pod may have failed, or the change may have been paused.
         answered = _answered(decision, self.writer, self.judge, self.leaders)
         if isinstance(answered, Do):
             return self._write(answered)
@@ -168,35 +168,35 @@ class _Run:
         self.sent[do.summary] += 1
         self.waiting = self.failing_since = None
         self.waited.clear()
-        self._tell(event_of(do, self.writer.now, self.view))
+        self._report(event_of(do, self.writer.now, self.view))
         return do.end
 
     def _wait(self, wait: Wait) -> Stop | None:
         if self.waiting is not None:
             self.waited[self.waiting[0]] += self.writer.now - self.waiting[1]
         if self.waiting is None or self.waiting[0] != wait.until:
-            self._tell(Event(self.writer.now, "waiting", wait.until, self.view))
+            self._report(Event(self.writer.now, "waiting", wait.until, self.view))
         self.waiting = wait.until, self.writer.now
         if self.waited[wait.until] >= wait.within:
             hint = f": {wait.hint}" if wait.hint else ""
-            return Stop(f"waited {human_duration(self.waited[wait.until])} {wait.until}{hint}")
+            return Stop(f"timed out after {human_duration(self.waited[wait.until])} waiting {wait.until}{hint}")
         self.writer.wait(POLL_INTERVAL_WHILE_MISSING if self.is_missing else POLL_INTERVAL)
         return None
 
     def _gives_up(self, error: RequestError) -> bool:
-        """Without an answer the server may have executed the write: the next look tells.
+        """Without a response the server may have executed the write: the next read shows that.
 
-        While the set does not exist, there is nothing better to do than to try again, whatever the reason.
+        While the StatefulSet does not exist, there is nothing better to do than to try again, whatever the reason.
         """
         if self.failing_since is None:
             self.failing_since = self.writer.now
             if self.is_missing or (error.code in TEMPORARY and error.code != CONFLICT):
-                until = f"accepts {self.name}" if self.is_missing else "answers"
-                self._tell(Event(self.failing_since, "waiting", f"until the server {until}: {error}", self.view))
-        patience = PATIENCE_WHILE_MISSING if self.is_missing else PATIENCE if error.code in TEMPORARY else 0
+                until = f"accepts {self.name}" if self.is_missing else "responds"
+                self._report(Event(self.failing_since, "waiting", f"until the API server {until}: {error}", self.view))
+        patience = RETRY_TIMEOUT_WHILE_MISSING if self.is_missing else RETRY_TIMEOUT if error.code in TEMPORARY else 0
         return self.writer.now - self.failing_since >= patience
 
-    def _tell(self, event: Event) -> None:
+    def _report(self, event: Event) -> None:
         try:
             self.show(event)
         except (OSError, SystemExit, KeyboardInterrupt):  # also when the terminal has gone
@@ -208,11 +208,9 @@ def _unexpected(do: Do, counts: Counter[str], planned: Collection[str] | None) -
     if counts[do.summary] >= MAX_REPEATS:
         ref = do.action.ref
         who = get(ref.argument, n=ref.namespace, o="yaml", show_managed_fields=True)
-        return f"somebody undoes this each time: {do.summary} (who: {who})"
+        return f"another client keeps reverting this step: {do.summary}. To see which: {who}"
     if planned is not None and not do.urgent and do.action.ref.kind != "ConfigMap" and do.summary not in planned:
-        return (
-            f"the cluster does not behave as its copy did. This would follow now, and was not in the plan: {do.summary}"
-        )
+        return f"the cluster differs from the simulation. The next step was not in the plan: {do.summary}"
     return ""
 
 
@@ -229,7 +227,7 @@ def _answered(
     if not isinstance(decision, Check):
         return decision
     objection = next((f"{pod}: {reason}" for pod in decision.pods if (reason := judge(pod))), "")
-    return Stop(f"a check does not agree with the new revision: {objection}") if objection else decision.passed
+    return Stop(f"a check failed on the new revision: {objection}") if objection else decision.passed
 
 
 def event_of(do: Do, now: Instant, view: Any) -> Event:

@@ -1,4 +1,4 @@
-"""Changing a live StatefulSet: try the change in a copy of the cluster first, then do it."""
+"""Simulate a change to a StatefulSet on a copy of the cluster, and run it."""
 
 from collections.abc import Callable, Collection, Sequence
 from contextlib import suppress
@@ -37,7 +37,7 @@ COPIED = (
     *map(ListRequest, ("resourcequotas", "limitranges", "horizontalpodautoscalers.autoscaling")),
     *map(ListRequest, ("persistentvolumes", "priorityclasses.scheduling.k8s.io")),
 )
-"""What a change is tried with. Secrets are never read: those that pods refer to are assumed to exist."""
+"""What a change is simulated with. Secrets are never read: those that pods refer to are assumed to exist."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -46,7 +46,7 @@ class Rehearsal:
 
     events      its steps, at times since the beginning
     duration    of the whole change; volumes of the simulated driver grow in 30 s each
-    away        the most members that were not ready at once
+    away        the most pods that were not ready at once
     restarted   the pods that were replaced or restarted
     """
 
@@ -74,7 +74,7 @@ class Rehearsal:
 
 
 class Members:
-    """Watches the members of a set in a world, from commit to commit."""
+    """Watches the pods of a StatefulSet in a simulated cluster, from commit to commit."""
 
     def __init__(self, world: World, view: SetView) -> None:
         self.namespace, self.name = view.namespace, view.name
@@ -104,7 +104,7 @@ class Members:
 
 
 class CopyWriter(ClusterWriter):
-    """Writes to a world that is a copy of a cluster, and reads its objects as they are, which takes no time."""
+    """Writes to a simulated copy of a cluster, and reads its objects as they are, which takes no time."""
 
     def __init__(self, world: World) -> None:
         super().__init__(WorldTransport(world), MANAGER)
@@ -123,7 +123,7 @@ class CopyWriter(ClusterWriter):
 
 
 class RunningLabels:
-    """Gives a new pod of a copy the labels that the software gave its predecessor, such as its role: budgets may select by them."""
+    """Gives a new pod of a copy the labels that the software gave its predecessor, such as its role: PDBs may select them."""
 
     def __init__(self, world: World, view: SetView) -> None:
         self.world = world
@@ -145,9 +145,9 @@ class RunningLabels:
 def rehearse_change(
     world: World, namespace: str, name: str, begin: Begin | None, machine: Machine, leaders: Leaders | None = None
 ) -> Rehearsal:
-    """Do the change in this world, which is a copy. If it fails, the reason says what a diagnosis of the copy finds.
+    """Simulate the change. If it fails, the reason includes a diagnosis of the simulated cluster.
 
-    leaders   those of the live cluster: no software runs in the copy, so nobody is elected there
+    leaders   those of the live cluster: the simulation runs no elections
     """
 
     def decide(view: SetView) -> Decision:
@@ -155,7 +155,7 @@ def rehearse_change(
         if isinstance(decision, Wait) and decision.awaited is not None:
             return decision.awaited
         if isinstance(decision, Wait) and decision.at_least > POLL_INTERVAL:
-            # Nobody else writes here, so there is nothing to watch for.
+            # No other client writes here, so there is nothing to watch for.
             world.run_for(decision.at_least - POLL_INTERVAL)
         return decision
 
@@ -171,8 +171,8 @@ def rehearse_change(
         return done
     # The recommended command would look at the live cluster, where that pod is healthy or does not exist.
     reason, view = done.result.reason, read_view(CopyWriter(world), namespace, name)
-    targets = {view.why(i): Target("Pod", pod, namespace) for i, pod in view.members.items()}
-    for hint, target in {**targets, view.why(): Target("StatefulSet", name, namespace)}.items():
+    targets = {view.diagnose_hint(i): Target("Pod", pod, namespace) for i, pod in view.members.items()}
+    for hint, target in {**targets, view.diagnose_hint(): Target("StatefulSet", name, namespace)}.items():
         if hint in reason:
             reason = reason.replace(hint, _causes(world, target))
     return replace(done, result=Stop(reason))
@@ -186,13 +186,13 @@ def _causes(world: World, target: Target) -> str:
     except TargetError:
         found = None
     causes = [d.first.sentence for d in found.diagnoses if d.first is not None] if found else []
-    return "; ".join(causes) or "the copy does not tell why"
+    return "; ".join(causes) or "cause unknown"
 
 
 def rehearse(
     world: World, namespace: str, name: str, act: Callable[[ClusterWriter, SetView, Show], Done | Stop]
 ) -> Rehearsal:
-    """Act in this world and watch the members of the set. A write that its API server refuses is the result, as a Stop."""
+    """Act in the simulated cluster and watch the pods. A write that its API server refuses is the result, as a Stop."""
     writer = CopyWriter(world)
     view = read_view(writer, namespace, name)
     members, started = Members(world, view), writer.now
@@ -214,7 +214,7 @@ def begin_and_run(
     planned: Collection[str] | None = None,
     leads: Leads | None = None,
 ) -> Done | Stop:
-    """Write the record, unless the change is under way (`begin` None), and run the machine as `run` does. Raises RequestError."""
+    """Write the record, unless the change is in progress (`begin` None), and run the machine as `run` does. Raises RequestError."""
     if begin is not None:
         show(event_of(send_first(writer, view, begin), writer.now, view))
     try:
@@ -238,7 +238,7 @@ def send_first(writer: ClusterWriter, view: SetView, begin: Begin) -> Do:
         except RequestError as error:
             if error.code != CONFLICT or view.record is None or attempts > MAX_REPEATS:
                 raise
-            # Another process runs the change, and has just noted its progress.
+            # Another process runs the change, and has just recorded its progress.
             view = read_view(writer, view.namespace, view.name)
             if view.record is None or uid_of(view.record) != first.uid:
                 raise
@@ -247,7 +247,7 @@ def send_first(writer: ClusterWriter, view: SetView, begin: Begin) -> Do:
 
 
 def hold(writer: ClusterWriter, view: SetView, machine: Machine) -> str:
-    """Leave the set so that it is safe while nobody runs the change. Returns why that has failed; "" if it has not."""
+    """Make the StatefulSet safe to leave unattended. Returns why that failed; "" on success."""
     needed = machine.hold
     if needed is None:
         return ""
@@ -257,7 +257,10 @@ def hold(writer: ClusterWriter, view: SetView, machine: Machine) -> str:
         held = Stop("interrupted again")
     if isinstance(held, Done):
         return ""
-    return f"{view.ref.label} may not be held back, so that lost members come back with the new template: {held.reason}"
+    return (
+        f"Warning: the partition of {view.ref.argument} could not be restored, so deleted pods may be recreated with "
+        f"the new template: {held.reason}"
+    )
 
 
 def copy_of(cluster: ClusterClient, namespace: str, new: Sequence[Obj] = ()) -> World:

@@ -1,4 +1,4 @@
-"""The user's checks of a new member: conditions for Prometheus, and a command."""
+"""The user's checks of an updated pod: PromQL conditions and a shell command."""
 
 import os
 import subprocess
@@ -29,15 +29,15 @@ class UserChecks:
     timeout: int = TIMEOUT
 
     def __call__(self, pod: str) -> str:
-        """Return the first objection; "" if there is none. Raises InputError for an invalid condition."""
+        """Return why the first check fails; "" if all pass. Raises InputError for an invalid condition."""
         for condition in self.conditions:
             assert self.prometheus is not None
             text = condition.replace("$POD", pod).replace("$NAMESPACE", self.namespace)
             if objection := self.prometheus.objection(text):
                 return objection
-        return self._ask_command(pod) if self.command else ""
+        return self._run_command(pod) if self.command else ""
 
-    def _ask_command(self, pod: str) -> str:
+    def _run_command(self, pod: str) -> str:
         try:
             with _kubectl_variables(self.cluster, self.namespace) as variables:
                 environment = {**os.environ, **variables, "POD": pod, "NAMESPACE": self.namespace}
@@ -53,16 +53,16 @@ class UserChecks:
                     check=False,
                 )
         except subprocess.TimeoutExpired:
-            return f"{self.command} has not ended within {self.timeout} s"
+            return f"{self.command} timed out after {self.timeout}s"
         if not ended.returncode:
             return ""
         messages = (ended.stderr or ended.stdout).strip().splitlines()
-        return f"{self.command} ended with {ended.returncode}{f': {messages[-1]}' if messages else ''}"
+        return f"{self.command} exited with code {ended.returncode}{f': {messages[-1]}' if messages else ''}"
 
 
 @contextmanager
 def _kubectl_variables(cluster: ClusterClient, namespace: str) -> Iterator[dict[str, str]]:
-    """Yield the variables with which kubectl asks this cluster and namespace.
+    """Yield the variables that point kubectl at this cluster and namespace.
 
     In the user's current context a pod of the same name would answer: the original of a restored member, or one of another cluster.
     """

@@ -1,4 +1,4 @@
-"""What a change sees of a StatefulSet: the set, its pods and its claims."""
+"""The state on which a change decides: a StatefulSet, its pods and its PVCs."""
 
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
@@ -38,7 +38,7 @@ class SetView:
     record   the ConfigMap of a running change; None if there is none
     now      the time of the API server
     budgets  the PodDisruptionBudgets of the namespace
-    former   the record as this process saw it last, if it has gone since
+    former   the record as this process last saw it, if it has been deleted since
     """
 
     namespace: str
@@ -79,30 +79,30 @@ class SetView:
 
     @property
     def members(self) -> dict[int, str]:
-        """The names of the pods that it wants, by ordinal."""
+        """The names of the desired pods, by ordinal."""
         return {i: pod_name(self.name, i) for i in (ordinals(self.obj) if self.obj is not None else ())}
 
     def budgets_of(self, pod: Obj) -> list[Obj]:
         return budgets_selecting(self.budgets, pod["metadata"].get("labels"))
 
-    def why(self, ordinal: int | None = None) -> str:
-        """Return the hint to the diagnosis of the set, or of one of its members."""
+    def diagnose_hint(self, ordinal: int | None = None) -> str:
+        """Return the hint to diagnose the StatefulSet, or one of its pods."""
         target = self.ref.argument if ordinal is None else f"pod/{pod_name(self.name, ordinal)}"
-        return f"why: {quorate('diagnose', target, n=self.namespace)}"
+        return f"run: {quorate('diagnose', target, n=self.namespace)}"
 
     def rollout_command(self, action: str) -> Command:
         return kubectl("rollout", action, self.ref.argument, n=self.namespace)
 
     def dying_claims(self, members: Iterable[int]) -> Iterator[str]:
-        """Yield a sentence for each claim that is deleted as soon as its pod is: a restart would lose its data."""
+        """Yield a message for each PVC that is deleted as soon as its pod is: a restart would lose its data."""
         templates = (self.obj or {}).get("spec", {}).get("volumeClaimTemplates") or ()
         for ordinal in members:
             for template in templates:
                 claim, pod = self.claim(name_of(template), ordinal), pod_name(self.name, ordinal)
                 if claim is not None and is_terminating(claim):
                     yield (
-                        f"claim {name_of(claim)} is being deleted and only waits for the end of {pod}, whose restart "
-                        "would lose its data: save the data first, or let the software copy it to a new member"
+                        f"PVC {name_of(claim)} is Terminating, so restarting {pod} would delete its data: back up "
+                        "the data first, or replicate it to a new pod"
                     )
 
 
@@ -116,7 +116,7 @@ def claim_ref(claim: Obj) -> ObjectRef:
 
 def read_view(writer: ClusterWriter, namespace: str, name: str) -> SetView:
     """Read the present state: five requests. Raises RequestError."""
-    # The record first: a change that another process ends meanwhile leaves a set that is complete.
+    # The record first: a change that another process ends meanwhile leaves a StatefulSet that is complete.
     record = writer.read(record_ref(namespace, name))
     obj = writer.read(statefulset_ref(namespace, name))
     pods = {}
@@ -134,14 +134,15 @@ def revision_of(pod: Obj) -> str:
 
 
 def open_rollout(view: SetView) -> str:
-    """Return what says that not all pods have the newest template, "" if all have. With OnDelete only the pods tell: the status
-    keeps the revision that was there first.
+    """Describe an incomplete rollout; "" if all pods have the newest template.
+
+    With OnDelete only the pods show this: the status keeps its first revision.
     """
     assert view.obj is not None
     status = status_of(view.obj)
     current, new = status.get("currentRevision"), status.get("updateRevision")
     if is_unobserved(view.obj):
-        return "its newest fields were not seen by the controller yet"
+        return "the controller has not observed its latest generation"
     if is_on_delete(view.obj):
         old = [name for i, name in view.members.items() if i in view.pods and revision_of(view.pods[i]) != new]
         return f"{', '.join(old)} {verb(old, 'has')} an older template" if old else ""
