@@ -177,10 +177,10 @@ def test_the_set_of_a_claim_that_no_template_names(name: str, labels: dict[str, 
 @pytest.mark.parametrize(
     ("name", "reason"),
     [
-        ("data-db-1", "Pod/db-1 uses claim data-db-1"),
-        ("nightly", "CronJob/nightly uses claim nightly"),
-        ("yearly", "CronJob/yearly is stopped, and needs claim yearly when it runs again"),
-        ("data-db-2", "claim data-db-2 is to be kept until"),
+        ("data-db-1", "Pod/db-1 uses PVC data-db-1"),
+        ("nightly", "CronJob/nightly uses PVC nightly"),
+        ("yearly", "CronJob/yearly is stopped, and needs PVC yearly when it runs again"),
+        ("data-db-2", "PVC data-db-2 is marked to be kept until"),
     ],
 )
 def test_what_may_be_needed_is_not_deleted(settled: bytes, name: str, reason: str) -> None:
@@ -200,9 +200,7 @@ def test_a_claim_in_git_is_not_deleted(settled: bytes) -> None:
     note = {"metadata": {"annotations": {"argocd.argoproj.io/tracking-id": "shop:/PersistentVolumeClaim:shop/yearly"}}}
     world.client(manager="argocd-controller").patch(CLAIMS, NAMESPACE, "yearly", note)
     seen, found = look(world)
-    assert ["Argo CD would create it again, empty" in reason for reason in reasons_to_keep(found["yearly"], seen)] == [
-        True
-    ]
+    assert ["Argo CD would recreate it empty" in reason for reason in reasons_to_keep(found["yearly"], seen)] == [True]
 
 
 @pytest.mark.parametrize(
@@ -210,8 +208,8 @@ def test_a_claim_in_git_is_not_deleted(settled: bytes) -> None:
     [
         ("ebs.csi.aws.com", ["", ""], "class-0"),
         ("driver.longhorn.io", ["snap", "bak"], "class-1"),
-        ("driver.longhorn.io", ["snap"], "is lost with its volume"),
-        ("zfs.csi.openebs.io", ["", ""], "is lost with its volume"),
+        ("driver.longhorn.io", ["snap"], "deletes snapshots with their volume"),
+        ("zfs.csi.openebs.io", ["", ""], "deletes snapshots with their volume"),
         ("ebs.csi.aws.com", [], "create one"),
     ],
 )
@@ -262,7 +260,7 @@ def test_a_mark_that_is_no_date_keeps_the_claim(settled: bytes) -> None:
     notes = {"quorate.dev/delete-after": "end of March"}
     world.client().patch(CLAIMS, NAMESPACE, "data-db-2", {"metadata": {"annotations": notes}})
     seen, found = look(world)
-    assert "which is no date" in next(reasons_to_keep(found["data-db-2"], seen))
+    assert "which is not a date" in next(reasons_to_keep(found["data-db-2"], seen))
 
 
 def test_an_old_snapshot_is_not_trusted_if_a_pod_could_have_come_and_gone(settled: bytes) -> None:
@@ -297,5 +295,5 @@ def test_a_claim_stays_if_git_or_helm_brings_its_member_back_meanwhile(settled: 
             if self.left == 0:
                 world.client(manager="helm").patch("statefulsets.apps", NAMESPACE, "db", {"spec": {"replicas": 3}})
 
-    assert "uses claim data-db-2" in remove(world, Healed(world, after)).reason
+    assert "uses PVC data-db-2" in remove(world, Healed(world, after)).reason
     assert identities(world, CLAIMS) == claims

@@ -12,9 +12,9 @@ def template(image: str, mount: str = "data") -> dict:
 @pytest.mark.parametrize(
     ("old", "new", "mount", "note"),
     [
-        ("postgres:17.2", "postgres:18-alpine", "data", "another major version"),
-        ("etcd:v3.6.5", "etcd:v3.5.9", "data", "an older version"),
-        ("hub:5000/db:8.4@sha256:00", "hub:5000/db:9.0", "data", "another major version"),
+        ("postgres:17.2", "postgres:18-alpine", "data", "a different major version"),
+        ("etcd:v3.6.5", "etcd:v3.5.9", "data", "is older than"),
+        ("hub:5000/db:8.4@sha256:00", "hub:5000/db:9.0", "data", "a different major version"),
         ("postgres:17.2", "postgres:17.10", "data", ""),
         ("postgres:17.2", "postgres:17", "data", ""),
         ("postgres:17.2", "postgres:18", "scratch", ""),

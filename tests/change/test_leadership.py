@@ -211,7 +211,7 @@ def test_a_release_by_somebody_else_while_a_member_is_replaced_reaches_no_furthe
     world = led_by("db-2")
     release = {"spec": {"template": {"metadata": {"annotations": {"release": "2"}}}}}
     writer = AfterDeleting(world, "db-1", lambda: world.client().patch(STATEFULSETS, NAMESPACE, NAME, release))
-    assert "somebody else has changed" in start(world, update("db:2"), rollout.MACHINE, writer).reason
+    assert "another client changed" in start(world, update("db:2"), rollout.MACHINE, writer).reason
     world.client().delete("pods", NAMESPACE, "db-0")
     world.run_for(MINUTE)
     assert images(world)[::2] == ["db:1", "db:1"]
@@ -267,14 +267,14 @@ def test_who_leads_by_a_lease_or_the_lock_of_patroni() -> None:
 def test_the_plan_says_what_is_known_of_the_leader() -> None:
     seen = view(led_by())
     first, second = notes_on_leader(seen, Leaders((1,), "by its label"), "", 0)
-    assert first == "db-1 leads and is updated last (by its label)"
-    assert second.startswith("until then, db-0 may come back with the old template")
+    assert first == "db-1 is the leader and is updated last (by its label)"
+    assert second.startswith("until then, if db-0 is lost after its update, it may restart with the old template")
     assert len(list(notes_on_leader(seen, Leaders((1,), "by its label"), "", 1))) == 1
     assert not list(notes_on_leader(seen, Leaders(), "", 0))
     pod = {"spec": {"containers": [{"name": "etcd", "image": "etcd:v3.6.5"}]}, "metadata": {"labels": {"app": NAME}}}
     seen = view(world_with_set(template=pod, replicas=2))
-    assert "say it with --leader POD" in next(notes_on_leader(seen, Leaders(), "", 0))
-    assert "one of two members is not" in next(notes_on_restarts(seen, seen.obj or {}))
+    assert "pass --leader POD" in next(notes_on_leader(seen, Leaders(), "", 0))
+    assert "has two members and loses its quorum" in next(notes_on_restarts(seen, seen.obj or {}))
 
 
 def with_budget(world: World, labels: Obj, least: int) -> World:
@@ -287,7 +287,7 @@ def with_budget(world: World, labels: Obj, least: int) -> World:
 def test_a_budget_is_asked_before_each_member() -> None:
     world = with_budget(led_by("db-2"), {"role": "primary"}, 1)
     result = start(world, update("db:2", plan=Plan(dwell=2, deadline=10)), rollout.MACHINE)
-    assert "until PodDisruptionBudget/db allows the restart of db-2" in result.reason
+    assert "until pdb/db allows the restart of db-2" in result.reason
     assert images(world) == ["db:2", "db:2", "db:1"]
     send(world, lambda seen: rollout.promote(seen, budgets=False))
     assert isinstance(go_on(world, rollout.MACHINE), Done)

@@ -74,8 +74,8 @@ def test_volumes_and_template_grow_without_a_restart(settled: bytes) -> None:
     world = world_of(settled)
     pods, claims = identities(world, "pods"), identities(world, CLAIMS)
     result = start(world, LARGER, resize.MACHINE)
-    assert result.summary == "StatefulSet/db has 2Gi in data"
-    assert result.notes[0].startswith("the manifest of StatefulSet/db needs the same (2Gi in data)")
+    assert result.summary == "statefulset/db has 2Gi in data"
+    assert result.notes[0].startswith("update the manifest of statefulset/db too (2Gi in data)")
     assert template_size(world) == "2Gi"
     assert {c["status"]["capacity"]["storage"] for c in world.reader.list(CLAIMS, NAMESPACE)} == {"2Gi"}
     check_untouched(world, pods, claims)
@@ -119,7 +119,7 @@ def test_a_set_that_somebody_creates_again_with_its_old_size_is_replaced_again_b
 
     result = start(world, LARGER, resize.MACHINE, GitOps(world))
     assert isinstance(result, Stop)
-    assert "change them there first" in result.reason
+    assert "change them at the source first" in result.reason
     world.run_for(MINUTE)
     assert identities(world, "pods") == pods
     assert identities(world, CLAIMS) == claims
@@ -243,18 +243,16 @@ def test_a_set_that_somebody_deletes_stays_deleted(settled: bytes) -> None:
     world.client().delete(STATEFULSETS, NAMESPACE, NAME)
     result = go_on(world, resize.MACHINE)
     assert isinstance(result, Stop)
-    assert "somebody else has deleted it" in result.reason
+    assert "another client deleted it" in result.reason
     assert world.get(STATEFULSETS, NAMESPACE, NAME) is None
 
 
 def test_a_write_that_was_not_planned_is_not_sent(settled: bytes) -> None:
     world = world_of(settled)
     send(world, LARGER)
-    result = run(
-        resize.decide, Writer(world), NAMESPACE, NAME, lambda _: None, planned={"enlarge claim data-db-2 to 2Gi"}
-    )
+    result = run(resize.decide, Writer(world), NAMESPACE, NAME, lambda _: None, planned={"expand PVC data-db-2 to 2Gi"})
     assert isinstance(result, Stop)
-    assert "not in the plan: enlarge claim data-db-1 to 2Gi" in result.reason
+    assert "not in the plan: expand PVC data-db-1 to 2Gi" in result.reason
 
 
 def test_small_claims_grow_although_the_template_has_the_size_already() -> None:
@@ -272,7 +270,7 @@ def test_small_claims_grow_although_the_template_has_the_size_already() -> None:
     }
     world.client().create(STATEFULSETS, manifest)
     world.run_for(MINUTE)
-    assert start(world, LARGER, resize.MACHINE).summary == "StatefulSet/db has 2Gi in data"
+    assert start(world, LARGER, resize.MACHINE).summary == "statefulset/db has 2Gi in data"
     assert [c["status"]["capacity"]["storage"] for c in world.reader.list(CLAIMS, NAMESPACE)] == ["2Gi"]
 
 
@@ -295,10 +293,10 @@ def test_a_claim_that_still_grows_gets_no_other_size_and_an_abort_names_it(settl
     world.client().patch(CLAIMS, NAMESPACE, "data-db-2", {"spec": {"resources": {"requests": {"storage": "2Gi"}}}})
     seen = view(world)
     assert choose_sizes(seen, seen.obj or {}, ["2Gi"]) == {"data": "2Gi"}
-    with pytest.raises(RefusedError, match="data-db-2 is still growing to 2Gi"):
+    with pytest.raises(RefusedError, match="data-db-2 is still expanding to 2Gi"):
         choose_sizes(seen, seen.obj or {}, ["3Gi"])
     send(world, resize.abort)
-    assert "data-db-2 has not grown yet" in go_on(world, resize.MACHINE).notes[1]
+    assert "data-db-2 is not expanded yet" in go_on(world, resize.MACHINE).notes[1]
 
 
 def test_the_plan_names_a_cordoned_node_and_the_limit_of_the_provider(settled: bytes) -> None:
@@ -312,7 +310,7 @@ def test_the_plan_names_a_cordoned_node_and_the_limit_of_the_provider(settled: b
     world.client().patch(CLAIMS, NAMESPACE, "data-db-0", {"metadata": {"annotations": {STORAGE_PROVISIONER: EBS[0]}}})
     seen = view(world)
     assert any(note.startswith("db-1 runs on") for note in notes_on_nodes(seen, world.reader.list("nodes")))
-    assert "four times in 24 hours" in next(notes_on_driver(seen, seen.obj or {}, {"data": "2Gi"}))
+    assert "four modifications of a volume in 24 hours" in next(notes_on_driver(seen, seen.obj or {}, {"data": "2Gi"}))
 
 
 WAL = {"name": "wal", "size": "1Gi", "path": "/wal", "container": "db"}
@@ -327,7 +325,7 @@ def test_members_get_a_further_volume_one_by_one_the_lowest_first(settled: bytes
     world = world_of(settled)
     members, claims = Members(world, view(world)), identities(world, CLAIMS)
     begin = partial(resize.begin, sizes={}, fields={}, added=[WAL])
-    assert start(world, begin, resize.MACHINE).summary == "StatefulSet/db has 1Gi in wal, mounted in db at /wal"
+    assert start(world, begin, resize.MACHINE).summary == "statefulset/db has 1Gi in wal, mounted in db at /wal"
     assert (list(members.restarted), members.away, mounts(world)) == (["db-0", "db-1", "db-2"], 1, [2, 2, 2])
     assert claims.items() <= identities(world, CLAIMS).items()
 
@@ -342,7 +340,7 @@ def test_a_member_that_is_lost_while_others_wait_for_a_volume_comes_back_with_an
 
     result = start(world, partial(resize.begin, sizes={}, fields={}, added=[WAL]), resize.MACHINE, Losing(world))
     assert isinstance(result, Stop)
-    assert "db-2 cannot come back before db-1 was restarted" in result.reason
+    assert "db-2 cannot be recreated until db-1 is restarted" in result.reason
     send(world, resize.abort)
     assert isinstance(go_on(world, resize.MACHINE), Done)
     assert mounts(world) == [1, 1, 1]

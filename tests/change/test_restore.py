@@ -105,7 +105,9 @@ def test_the_newest_backup_comes_up_isolated_and_leaves_nothing(backed_up: bytes
     policies = NetworkPolicies(world.reader.list(POLICIES), lambda _: {})
     assert policies.denying(copy, original)
     assert policies.denying(original, copy)
-    assert clean_up(Writer(world), NAMESPACE, NAME, lambda _: None) == Done("nothing of the drill is left")
+    assert clean_up(Writer(world), NAMESPACE, NAME, lambda _: None) == Done(
+        "all objects of the restore test are deleted"
+    )
     assert everything(world) == before
 
 
@@ -184,7 +186,7 @@ def test_a_drill_whose_node_goes_ends_and_leaves_nothing(backed_up: bytes, how: 
     writer = Disturbed(world)
     assert isinstance(perform(replace(drill, deadline=MINUTE), backup, writer, lambda _: None), Result)
     assert writer.struck
-    assert clean_up(writer, NAMESPACE, NAME, lambda _: None) == Done("nothing of the drill is left")
+    assert clean_up(writer, NAMESPACE, NAME, lambda _: None) == Done("all objects of the restore test are deleted")
     assert (identities(world, "persistentvolumeclaims"), everything(world)[CONTENTS]) == (claims, contents)
 
 
@@ -240,8 +242,12 @@ def test_nothing_is_restored_where_policies_are_not_enforced(backed_up: bytes) -
 @pytest.mark.parametrize(
     ("open_network", "reason"),
     [
-        (True, "waited 60s until the isolation is tested: pod network-test is still Running; add --no-network-test"),
-        (False, "waited 60s until the isolation can be tested: container test: "),
+        (
+            True,
+            "timed out after 60s waiting until network isolation is verified: pod network-test is still Running; add "
+            "--no-network-test",
+        ),
+        (False, "timed out after 60s waiting until the network isolation test can start: container test: "),
     ],
     ids=["the test finds a way out", "no image for the test"],
 )
@@ -316,7 +322,7 @@ def test_the_copy_starts_like_a_member_and_touches_nothing_else(backed_up: bytes
     assert objects["ConfigMap/settings"]["data"] == objects["Secret/password"]["data"] == {"x": "Y29weQ=="}
     assert "data" not in objects["Secret/uploads"]
     assert any("uploads" in note for note in drill.notes)
-    with pytest.raises(RefusedError, match="there is no Secret other"):
+    with pytest.raises(RefusedError, match="Secret other not found"):
         plan(world, secrets=["other"])
 
 
@@ -407,7 +413,7 @@ def test_a_newer_backup_of_velero_is_restored_and_survives(backed_up: bytes, fil
     result = perform(restore.plan_drill(velero, view(world), backup), backup, velero, lambda _: None)
     assert isinstance(result, Result)
     assert result.verdict == ("failed" if files else "starts"), result.summary
-    assert ("files of pods" in result.summary) is files
+    assert ("file system backups" in result.summary) is files
     assert isinstance(clean_up(velero, NAMESPACE, NAME, lambda _: None), Done)
     assert everything(world) == old
     assert velero.deleted_data == []

@@ -75,7 +75,7 @@ def check_as_before(world: World) -> None:
 def test_members_are_updated_one_by_one_the_highest_first(settled: bytes) -> None:
     world = world_from_bytes(settled)
     members, claims = Members(world, view(world)), identities(world, CLAIMS)
-    assert start(world, update("db:2"), rollout.MACHINE) == Done("StatefulSet/db has db=db:2")
+    assert start(world, update("db:2"), rollout.MACHINE) == Done("statefulset/db has db=db:2")
     assert images(world) == ["db:2"] * 3
     assert members.away == 1
     assert list(members.restarted) == ["db-2", "db-1", "db-0"]
@@ -94,7 +94,7 @@ def test_a_canary_that_never_gets_ready_stops_the_rollout_and_an_abort_brings_it
     }
     write = rollout.abort(view(world))
     Writer(world).send(write.action, write.uid, write.version, False)
-    assert go_on(world, rollout.MACHINE) == Done("StatefulSet/db is as it was before")
+    assert go_on(world, rollout.MACHINE) == Done("statefulset/db is rolled back")
     check_as_before(world)
 
 
@@ -129,7 +129,7 @@ def test_an_abort_works_in_the_copy_while_the_registry_is_down(settled: bytes) -
         world.client().patch("nodes", "", name, {"metadata": {"annotations": {"sim.quorate.dev/registry-down": "*"}}})
     assert isinstance(start(world, update("db:2"), rollout.MACHINE), Stop)
     rehearsal = rehearse_change(copy_of(world), NAMESPACE, NAME, rollout.abort, rollout.MACHINE)
-    assert rehearsal.result == Done("StatefulSet/db is as it was before")
+    assert rehearsal.result == Done("statefulset/db is rolled back")
 
 
 def test_a_pause_holds_until_it_is_promoted(settled: bytes) -> None:
@@ -138,7 +138,7 @@ def test_a_pause_holds_until_it_is_promoted(settled: bytes) -> None:
     assert isinstance(result, Stop)
     assert result.wanted
     assert images(world) == ["db:1", "db:1", "db:2"]
-    assert rollout.describe(view(world)) == "db=db:2; 1 of 3 members updated"
+    assert rollout.describe(view(world)) == "db=db:2; 1 of 3 pods updated"
     send(world, lambda seen: rollout.promote(seen, deadline=900))
     assert load(view(world).record or {})["plan"] == {**PLAN, "deadline": 900}
     assert isinstance(go_on(world, rollout.MACHINE), Done)
@@ -153,7 +153,7 @@ def test_a_failed_check_of_the_user_stops_it(settled: bytes) -> None:
     first = update("db:2")(view(world))
     writer.send(first.action, "", "", False)
     result = run(rollout.decide, writer, NAMESPACE, NAME, lambda _: None, lambda pod: f"{pod} is slow")
-    assert result == Stop("a check does not agree with the new revision: db-2: db-2 is slow")
+    assert result == Stop("a check failed on the new revision: db-2: db-2 is slow")
     assert images(world) == ["db:1", "db:1", "db:2"]
 
 
@@ -200,7 +200,7 @@ def test_a_member_whose_claim_is_being_deleted_is_not_restarted(settled: bytes) 
     world = world_from_bytes(settled)
     world.client().delete(CLAIMS, NAMESPACE, "data-db-2")
     pods = identities(world, "pods")
-    assert "claim data-db-2 is being deleted" in start(world, update("db:2"), rollout.MACHINE).reason
+    assert "PVC data-db-2 is Terminating" in start(world, update("db:2"), rollout.MACHINE).reason
     assert identities(world, "pods") == pods
 
 
@@ -237,4 +237,4 @@ def test_an_abort_warns_of_data_that_the_new_version_may_have_changed(settled: b
     world = world_from_bytes(settled)
     start(world, update("db:2", plan=Plan(stop_at=1)), rollout.MACHINE)
     (note,) = rollout.notes_on_abort(view(world))
-    assert "db-2 may have changed its data with db=db:2" in note
+    assert "db=db:2 may have migrated the data of db-2" in note

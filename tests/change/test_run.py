@@ -83,7 +83,7 @@ def test_a_rollout_waits_while_nobody_leads() -> None:
     world = led_by("db-2")
     writer = AfterDeleting(world, "db-1", lambda: lead(world))
     result = start(world, update("db:2", plan=Plan(dwell=2, deadline=20)), rollout.MACHINE, writer)
-    assert "until a member of StatefulSet/db is known to lead again" in result.reason
+    assert "until statefulset/db has a leader again" in result.reason
     assert (images(world), strategy(world)["type"]) == (["db:1", "db:2", "db:1"], "RollingUpdate")
     send(world, partial(rollout.promote, leader="none"))
     assert isinstance(go_on(world, rollout.MACHINE), Done)
@@ -110,7 +110,7 @@ def test_a_member_that_is_ready_now_and_then_does_not_renew_its_deadline() -> No
 
     began = world.now
     result = start(world, update("db:2", plan=Plan(deadline=30)), rollout.MACHINE, Flapping(world))
-    assert result.reason.startswith("waited 30s until db-2")
+    assert result.reason.startswith("timed out after 30s waiting until db-2")
 
 
 def test_no_member_is_restarted_while_the_set_is_scaled_down() -> None:
@@ -125,7 +125,7 @@ def test_no_member_is_restarted_while_the_set_is_scaled_down() -> None:
 def test_the_copy_plays_the_repository() -> None:
     world, begin = led_by("db-2"), update("db:2", plan=Plan(dwell=2, committed=True))
     tried = rehearse_change(copy_of(world), NAMESPACE, NAME, begin, rollout.MACHINE)
-    assert (tried.result, tried.restarted) == (Done("StatefulSet/db has db=db:2"), ("db-1", "db-0", "db-2"))
+    assert (tried.result, tried.restarted) == (Done("statefulset/db has db=db:2"), ("db-1", "db-0", "db-2"))
 
     def commit(event: Event) -> None:
         if event.text.endswith("commit the change now"):
@@ -164,7 +164,7 @@ def test_an_abort_forgets_the_rollout_of_a_set_that_was_deleted() -> None:
 def test_a_record_that_is_deleted_while_the_set_is_on_delete_comes_back() -> None:
     world = led_by("db-2")
     writer = AfterDeleting(world, "db-1", lambda: world.client().delete("configmaps", NAMESPACE, RECORD))
-    assert "it was created again" in start(world, update("db:2", plan=QUICK), rollout.MACHINE, writer).reason
+    assert "has been recreated" in start(world, update("db:2", plan=QUICK), rollout.MACHINE, writer).reason
     assert strategy(world)["type"] == "RollingUpdate"
     send(world, rollout.abort)
     assert isinstance(go_on(world, rollout.MACHINE), Done)
@@ -191,7 +191,7 @@ def test_a_rollout_that_somebody_else_aborts_has_not_succeeded(is_faster: bool) 
 
     result = start(world, update("db:2", plan=QUICK), rollout.MACHINE, AfterDeleting(world, "db-1", abort))
     assert isinstance(result, Stop)
-    assert result.reason.startswith("somebody else")
+    assert result.reason.startswith("another process")
 
 
 def test_a_rollout_that_somebody_else_completes_has() -> None:
@@ -218,7 +218,7 @@ def test_an_interrupt_says_if_the_set_stays_on_delete() -> None:
                 raise RequestError("forbidden", 403)
             return super().send(do, uid, version, dry_run)
 
-    with pytest.raises(KeyboardInterrupt, match="may not be held back"):
+    with pytest.raises(KeyboardInterrupt, match="could not be restored"):
         start(world, update("db:2"), rollout.MACHINE, Forbidden(world, "db-1", raising(KeyboardInterrupt())))
 
 

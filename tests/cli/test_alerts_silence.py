@@ -67,7 +67,7 @@ def silences(server: RunningAlertmanager) -> list[tuple[str, int]]:
 def test_a_rollout_is_silent_only_while_it_runs(
     run: Run, server: RunningAlertmanager, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    words = ("rollout", "sts/db", "-n", NAMESPACE, "--image", "db:2", "--dwell", "1s", "--cluster-label", "eu")
+    words = ("rollout", "sts/db", "-n", NAMESPACE, "--image", "db:2", "--min-ready", "1s", "--cluster-label", "eu")
     server.fire([BURN, other := {**BURN, "cluster": "us"}])
     seen = set()
 
@@ -79,7 +79,7 @@ def test_a_rollout_is_silent_only_while_it_runs(
     assert silences(server) == []
     code, out = run(*words, "--canary", "--yes")
     assert (code, seen, silences(server)) == (0, {("suppressed", "active")}, [("db", 0)]), out
-    assert "are silenced meanwhile" in out
+    assert "are silenced during the change" in out
 
     def interrupt(*_: Any) -> None:
         raise KeyboardInterrupt
@@ -96,19 +96,19 @@ def test_only_a_good_restart_of_a_single_member_leaves_a_tail(run: Run, server: 
     single = ("sts/single", "-n", NAMESPACE, "--yes")
     code, out = run("resize", *single, "--storage", "2Gi", "--claims-only")
     assert (code, silences(server)) == (0, [("single", 0)]), out
-    code, out = run("rollout", *single, "--image", "db:2", "--dwell", "1s")
+    code, out = run("rollout", *single, "--image", "db:2", "--min-ready", "1s")
     assert (code, silences(server)) == (0, [("single", 0), ("single", 6)]), out
     assert "The silence ends in 6m" in out
     # It takes the tail over.
     code, out = run(
-        "rollout", *single, "--image", "db:3", "--dwell", "1s", "--deadline", "1m", "--check-command", "false"
+        "rollout", *single, "--image", "db:3", "--min-ready", "1s", "--timeout", "1m", "--check-command", "false"
     )
     assert (code, silences(server)) == (1, [("single", 0)] * 2), out
 
 
 def test_a_change_goes_on_without_its_alertmanager(run: Run) -> None:
     down = ("--alertmanager", f"http://127.0.0.1:{free_port()}", "-n", NAMESPACE)
-    code, out = run("resize", "sts/db", "--set", "serviceName=other", "--yes", *down)
+    code, out = run("resize", "sts/db", "--field", "serviceName=other", "--yes", *down)
     assert (code, out.count("no response"), "silenced meanwhile" in out) == (0, 1, False), out
     code, out = run("alerts", "silence", "sts/db", *down, "--", "sh", "-c", "exit 7")
     assert (code, out.count("\n")) == (7, 1) and "alerts are not silenced" in out

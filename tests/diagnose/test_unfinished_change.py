@@ -34,7 +34,7 @@ def test_a_resize_of_a_healthy_set_is_told() -> None:
     assert found.exit_code == 0
     [finding] = found.findings
     assert "a resize of StatefulSet/db is under way or was interrupted" in finding.sentence
-    assert shell_lines(finding.advice.steps) == ("quorate resize statefulset/db -n prod",)
+    assert shell_lines(finding.advice.steps) == ("quorate resize resume statefulset/db -n prod",)
 
 
 def test_a_bad_rollout_is_aborted_and_not_undone_by_hand() -> None:
@@ -51,7 +51,7 @@ def test_a_set_that_an_interrupted_resize_has_deleted() -> None:
     cluster.create("configmaps", "v1", "ConfigMap", f"quorate-change-{name}", {}, metadata=meta, data={})
     cluster.client.delete("statefulsets.apps", NAMESPACE, name, propagation="Orphan")
     cluster.run(MINUTE)
-    with pytest.raises(TargetError, match=f"quorate resize statefulset/{name} -n {NAMESPACE}$"):
+    with pytest.raises(TargetError, match=f"quorate resize resume statefulset/{name} -n {NAMESPACE}$"):
         diagnose_live(cluster, DiagnosisRequest(((Target("StatefulSet", name, NAMESPACE), None),), NAMESPACE))
     found = diagnose_live(cluster, DiagnosisRequest((), NAMESPACE))
     assert {f.cause for d in found.diagnoses for f in d.findings} == {"change-unfinished"}

@@ -87,20 +87,20 @@ def test_resize(cluster: Cluster, killed: Killed) -> None:
     assert killed(1, "resize", "sts/db", "--storage", "2Gi")
     kills = 0
     while get(cluster, "configmap/quorate-change-db"):
-        kills += killed(1, "resize", "sts/db")
+        kills += killed(1, "resize", "resume", "sts/db")
     assert kills >= 7
     check_set(cluster, size="2Gi")
     for writes in range(1, kills + 1) if EVERYWHERE else (6,):
         assert killed(writes, "resize", "sts/db", "--storage", f"{2 + writes}Gi")
         # An abort first notes that it is one.
-        kills_until_the_end(killed, 2, "resize", "sts/db", "--abort")
+        kills_until_the_end(killed, 2, "resize", "abort", "sts/db")
         check_set(cluster, size="2Gi")
     assert uids(cluster, *kept) == before
 
 
 def test_rollout(cluster: Cluster, killed: Killed) -> None:
     claims, leader = uids(cluster, "pvc/data-db-0", "pvc/data-db-1"), uids(cluster, "pod/db-1")
-    begin = ("rollout", "sts/db", "--leader", "db-1", "--dwell", "0s", "--image")
+    begin = ("rollout", "sts/db", "--leader", "db-1", "--min-ready", "0s", "--image")
     assert killed(5, *begin, "db:2")  # The pod below the leader was just deleted.
     assert get(cluster, "statefulset/db")["spec"]["updateStrategy"] == {"type": "OnDelete"}
     assert not killed(NEVER, "rollout", "pause", "sts/db")
@@ -150,7 +150,7 @@ def test_restore_drill(cluster: Cluster, killed: Killed) -> None:
     before, drill = everything(), ("drill", "restore", "sts/db", "--no-network-test")
     for writes in range(1, 11) if EVERYWHERE else (5, 7):
         assert killed(writes, *drill)
-        kills_until_the_end(killed, 1, *drill, "--abort")
+        kills_until_the_end(killed, 1, *drill, "--clean-up")
         assert cluster.get(f"namespace/{drill_namespace(NAMESPACE, 'db')}") is None
         assert everything() == before
     assert killed(6, *drill)

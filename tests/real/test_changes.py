@@ -82,7 +82,7 @@ def test_a_bad_canary_stops_the_rollout_and_an_abort_brings_it_back(
 ) -> None:
     server, _ = kubernetes
     before = uids(server)
-    code, output = run("rollout", "sts/db", "--image", "bad:2", "--deadline", "3s", "--dwell", "0s")
+    code, output = run("rollout", "sts/db", "--image", "bad:2", "--timeout", "3s", "--min-ready", "0s")
     assert code == 1, output
     assert "db-2 is ready with the new revision" in output
     changed = {name for name, uid in uids(server).items() if before[name] != uid}
@@ -115,7 +115,7 @@ def test_the_canary_is_below_the_leader_and_an_abort_leaves_the_leader_alone(
     server, _ = kubernetes
     lead(server, "db-2")
     before, strategy = uids(server), the_set(server)["spec"]["updateStrategy"]
-    code, output = run("rollout", "sts/db", "--image", "db:2", "--dwell", "0s", "--canary")
+    code, output = run("rollout", "sts/db", "--image", "db:2", "--min-ready", "0s", "--canary")
     assert code == 0, output
     assert images(server) == ["db:1", "db:2", "db:1"]
     lose(server, "db-0")
@@ -138,7 +138,7 @@ def test_the_holder_of_a_lease_goes_last_within_its_budget(kubernetes: tuple[Api
     assert server.send("POST", leases, {"metadata": {"name": "db"}, "spec": lease})
     budget = {"selector": {"matchLabels": {"app": "db"}}, "minAvailable": 3}
     assert server.send("POST", budgets, {"metadata": {"name": "db"}, "spec": budget})
-    words = ("rollout", "sts/db", "--image", "db:2", "--dwell", "0s", "--deadline", "1m")
+    words = ("rollout", "sts/db", "--image", "db:2", "--min-ready", "0s", "--timeout", "1m")
     code, output = run(*words)
     assert (code, images(server)) == (1, ["db:1"] * 3), output
     assert "until PodDisruptionBudget/db allows the restart of db-2" in output

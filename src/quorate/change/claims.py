@@ -6,17 +6,18 @@ from dataclasses import dataclass
 from functools import partial
 
 from quorate.change.backups import content_ref
-from quorate.change.live import GOOD
 from quorate.change.machine import Decision, Do, Done, RefusedError, Stop, Wait
 from quorate.change.report import ChangePrinter
 from quorate.change.restored_pod import new_object
-from quorate.change.run import Show, run, send
+from quorate.change.run import MANAGER, Show, run, send
 from quorate.change.view import claim_ref
+from quorate.errors import UsageError
+from quorate.inputs.given import Input
 from quorate.kube import Obj
 from quorate.kube.claims import STORAGE_PROVISIONER, annotation
-from quorate.kube.clock import HOUR, MINUTE, Instant
+from quorate.kube.clock import HOUR, MINUTE, Duration, Instant
 from quorate.kube.indexer import key_of
-from quorate.kube.objects import labels_of, name_of, uid_of
+from quorate.kube.objects import labels_of, name_of, namespace_of, uid_of
 from quorate.kube.pod import is_terminating
 from quorate.kube.stateful_sets import CLAIMS, PODS
 from quorate.kube.times import time_text
@@ -38,7 +39,8 @@ from quorate.model.evidence_time import latest_time
 from quorate.model.external_owners import helm_release, owner_of_object
 from quorate.model.fix import Create, Delete, ObjectRef
 from quorate.model.kubectl import command_for, commands_for
-from quorate.sources.cluster.writer import ClusterWriter
+from quorate.report.output import progress
+from quorate.sources.cluster.writer import ClusterWriter, live_writer
 
 SAVED_CLAIM = "quorate.dev/claim"
 """Label of a VolumeSnapshot whose content is retained: the uid of the PVC."""
@@ -76,6 +78,16 @@ def read_inventory(writer: ClusterWriter, namespace: str) -> Evidence:
     return read(EVENTS) if any(c.idle == DELETED and c.since is None for c in claims_of(seen)) else seen
 
 
+def read_claims(given: Input) -> tuple[Evidence, list[Claim]]:
+    """Return what was read, and the PVCs that the user has selected. Raises QuorateError."""
+    with progress() as report:
+        report(f"reading {given.cluster.source}")
+        seen = read_inventory(live_writer(given.cluster, MANAGER), given.scope or "")
+    claims = claims_of(seen)
+    chosen = set(map(key_of, given.select((claim.obj for claim in claims), "PVC")))
+    return seen, [claim for claim in claims if key_of(claim.obj) in chosen]
+
+
 def mark(claim: Claim, until: Instant | None) -> Do:
     """Return the write that annotates until when the PVC is kept; None removes the annotation."""
     meta = claim.obj["metadata"]
@@ -109,7 +121,7 @@ def reasons_to_keep(claim: Claim, seen: Evidence) -> Iterator[str]:
         yield f"PVC {name} is marked to be kept until {text!r}, which is not a date: {unmark}"
     for resource in filter(seen.why_unread, WORKLOADS):
         check = kubectl("auth", "can-i", "list", resource, n=namespace)
-        yield f"listing {resource} is forbidden, and one may use PVC {name} ({check})"
+        yield f"{resource} could not be listed, and one may use PVC {name} ({check})"
 
 
 def snapshot_class(writer: ClusterWriter, claim: Claim) -> str:
@@ -243,65 +255,79 @@ Step = Callable[[Show], Done | Stop]
 
 
 class ClaimChange:
-    """A change of these PVCs. The methods return the exit code."""
+    """A change of the PVCs that the user has named. The methods return the exit code."""
 
-    def __init__(self, writer: ClusterWriter, seen: Evidence, claims: Sequence[Claim], output: str) -> None:
-        self.writer, self.seen, self.claims = writer, seen, claims
-        self.printer = ChangePrinter(output if output in ("json", "yaml") else "text")
+    def __init__(self, verb: str, given: Input, output: str, *, dry_run: bool) -> None:
+        """Raises QuorateError, also if a name matches PVCs in several namespaces."""
+        if not given.targets:
+            raise UsageError(f"name the PVCs: quorate claims {verb} pvc/NAME...")
+        self.seen, self.claims = read_claims(given)
+        self.writer, self.dry_run = live_writer(given.cluster, MANAGER), dry_run
+        refs = [claim_ref(claim.obj) for claim in self.claims]
+        if len(namespaces := sorted({ref.namespace for ref in refs})) > 1:
+            raise UsageError(f"PVCs in several namespaces match ({', '.join(namespaces)}): choose one with -n")
+        self.printer = ChangePrinter(verb, refs, given, output)
 
-    def mark(self, until: Instant | None) -> int:
-        """Annotate until when the PVCs are kept; None removes the annotations."""
+    def mark(self, keep_for: Duration | None) -> int:
+        """Annotate how long the PVCs are kept; None removes the annotations."""
         names = ", ".join(name_of(c.obj) for c in self.claims)
+        until = None if keep_for is None else self.seen.now + keep_for
         if until is not None and (used := [c for c in self.claims if c.users]):
             return self.end("refused", *(f"{', '.join(c.users)} uses PVC {name_of(c.obj)}" for c in used))
+        what = f"unmarked: {names}" if until is None else f"marked to be kept until {time_text(until)[:10]}: {names}"
+        if self.dry_run:
+            return self.printer.planned([f"would be {what}"])
         for claim in self.claims:
             send(mark(claim, until), self.writer)
-        if until is None:
-            return self.end("done", f"unmarked: {names}")
-        return self.end(
-            "done",
-            f"marked: {names}. quorate refuses to delete a marked PVC before {time_text(until)[:10]}, and never "
-            "deletes it automatically.",
-        )
+        return self.end("done", what, notes=["marked PVCs are never deleted automatically"] * (until is not None))
 
     def back_up(self) -> int:
-        return self._run([self._backup_of(claim) for claim in self.claims])
+        try:
+            steps = [self._backup_of(claim) for claim in self.claims]
+        except RefusedError as error:
+            return self.end("refused", str(error))
+        if self.dry_run:
+            return self.printer.planned(
+                [f"would create volumesnapshot/{backup_name(c, self.seen)}" for c in self.claims]
+            )
+        return self._run(steps)
 
     def _backup_of(self, claim: Claim) -> Step:
         name, class_name = backup_name(claim, self.seen), snapshot_class(self.writer, claim)
         return partial(back_up, self.writer, claim, name, class_name)
 
-    def delete(self, place: str, *, with_backup: bool, dry_run: bool = False) -> int:
-        """Show what is lost, ask unless `place` is "", and delete the PVCs. Without a backup only if the user says so."""
+    def delete(self, *, yes: bool, with_backup: bool) -> int:
+        """Show what is lost, ask unless `yes`, and delete the PVCs."""
         if reasons := [reason for claim in self.claims for reason in reasons_to_keep(claim, self.seen)]:
             return self.end("refused", *reasons)
         steps: list[Step] = []
         restored: list[Create] = []
-        fates: list[str] = []
+        notes: list[str] = []
         for claim in self.claims:
+            name = name_of(claim.obj)
             if not claim.obj["spec"].get("volumeName"):
                 fate = "it has no volume"
             elif keeps_volume(claim):
                 fate = "its volume is kept (reclaim policy Retain) and still costs money"
             elif with_backup:
                 fate = "its volume is deleted; the data is kept in a VolumeSnapshot"
-                steps.append(self._backup_of(claim))
+                try:
+                    steps.append(self._backup_of(claim))
+                except RefusedError as error:
+                    return self.end("refused", str(error))
                 restored.append(Create.of(restored_claim(claim, backup_name(claim, self.seen))))
             else:
-                fate = "its volume and data are permanently deleted" + (
-                    "" if claim.volume else ", if its reclaim policy is Delete"
-                )
+                fate = "its volume and data are permanently deleted"
+                fate += "" if claim.volume else ", if its reclaim policy is Delete"
             steps.append(partial(delete, self.writer, claim))
-            fates += [f"{name_of(claim.obj)}: {fate}"] if self.printer.output != "text" else []
-            text = f"delete PVC {name_of(claim.obj)} ({claim.size}): {fate}"
-            if claim.member:
-                text += f"\n  Note: if {claim.owner} recreates {claim.member}, the pod starts with an empty volume"
-            if release := helm_release(claim.obj):
-                text += f"\n  Note: if Helm release {release[0]} still has it, its next upgrade recreates it empty"
-            self.printer.say(text)
-        if dry_run:
-            return self.end("planned", "--dry-run: nothing was changed", notes=fates)
-        if place and not self.printer.ask(place):
+            notes.append(f"{name}: {fate}")
+            self.printer.noted.add(notes[-1])
+            self.printer.say(f"Delete PVC {name} in {namespace_of(claim.obj)} ({claim.size}): {fate}", "strong")
+            notes += _notes_on_deletion(claim)
+            self.printer.note(notes)
+        if self.dry_run:
+            return self.printer.planned(notes)
+        if not (yes or self.printer.ask()):
             return self.end("declined", "Nothing was changed.")
         again = "\n".join(("to restore the data:", *map(str, commands_for(restored, as_yaml=True))))
         return self._run(steps, [again] if restored else [])
@@ -317,5 +343,11 @@ class ClaimChange:
         return self.end("done", *summaries, notes=notes)
 
     def end(self, state: str, *results: str, notes: Sequence[str] = ()) -> int:
-        self.printer.end({"state": state, "result": "\n".join(results), **({"notes": list(notes)} if notes else {})})
-        return 0 if state in GOOD else 1
+        return self.printer.end(state, "\n".join(results), notes)
+
+
+def _notes_on_deletion(claim: Claim) -> Iterator[str]:
+    if claim.member:
+        yield f"if {claim.owner} recreates {claim.member}, the pod starts with an empty volume"
+    if release := helm_release(claim.obj):
+        yield f"if Helm release {release[0]} still has {name_of(claim.obj)}, its next upgrade recreates it empty"

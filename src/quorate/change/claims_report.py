@@ -3,6 +3,8 @@
 from collections.abc import Iterator, Sequence
 from typing import Any
 
+from quorate.change.report import input_warnings
+from quorate.inputs.given import Input
 from quorate.kube import quantity
 from quorate.kube.claims import capacity, storage_class_name
 from quorate.kube.clock import Instant
@@ -20,21 +22,26 @@ GB = 2**30
 LOST, KEPT = "data is lost", "volume is kept"
 
 
-def claims_formats(
-    seen: Evidence, claims: Sequence[Claim], namespace: str, price: float, *, everything: bool
-) -> Formats:
+def claims_formats(seen: Evidence, claims: Sequence[Claim], given: Input, price: float, *, everything: bool) -> Formats:
     """Return the unused PVCs, or all with `everything`, and the Released volumes."""
+    namespace = given.scope or ""
     rows = [claim_row(c, price) for c in claims if everything or not c.users]
-    released = [_volume_row(v, price) for v in released_volumes(seen, namespace)]
+    released = [_volume_row(v, price) for v in released_volumes(seen, namespace) if not given.has_selection]
     data = {"claims": rows, "releasedVolumes": released, "notes": _notes(seen, rows)}
-    document = Document("", list(_blocks(data, len(claims), seen.now, namespace)))
-    return Formats(lambda: data, lambda _: document, rows=lambda: rows + released)
+    blocks = list(_blocks(data, len(claims), seen.now, namespace))
+    return Formats(
+        kind="ClaimList",
+        data=lambda: data,
+        document=lambda format: Document("" if format == "text" else "PersistentVolumeClaims", blocks),
+        warnings=input_warnings(given),
+    )
 
 
 def claim_row(claim: Claim, price: float) -> Row:
     meta, spec = claim.obj["metadata"], claim.obj["spec"]
     volume = claim.volume or {"spec": {}}
     return {
+        "kind": "PersistentVolumeClaim",
         "namespace": meta["namespace"],
         "name": meta["name"],
         "state": "used" if claim.users else "unused",
@@ -59,6 +66,7 @@ def _volume_row(volume: dict[str, Any], price: float) -> Row:
     claim, spec = volume["spec"].get("claimRef") or {}, volume["spec"]
     since = status_of(volume).get("lastPhaseTransitionTime")
     return {
+        "kind": "PersistentVolumeClaim",
         "namespace": claim.get("namespace") or "",
         "name": claim.get("name") or "",
         "state": "released",
@@ -94,8 +102,7 @@ def _notes(seen: Evidence, rows: list[Row]) -> list[str]:
         notes.append("some ages are unknown: Kubernetes records when a PVC became unused only since 1.37")
     if seen.unread:
         notes.append(
-            f"not read (forbidden): {', '.join(u.resource for u in seen.unread)}; PVCs that these use may be "
-            "listed as unused"
+            f"not read: {', '.join(u.resource for u in seen.unread)}; PVCs that these use may be listed as unused"
         )
     return notes
 

@@ -5,10 +5,10 @@ from collections.abc import Iterable, Iterator, Sequence
 from typing import Any
 
 from quorate.change.machine import RefusedError
-from quorate.change.resize import IMMUTABLE
+from quorate.change.resize import CLASS, IMMUTABLE
 from quorate.change.view import SetView, open_rollout
 from quorate.kube import Obj, go_yaml
-from quorate.kube.claims import STORAGE_PROVISIONER, annotation, is_growing, requested_storage
+from quorate.kube.claims import STORAGE_PROVISIONER, annotation, is_growing, requested_storage, storage_class_name
 from quorate.kube.names import repository
 from quorate.kube.objects import metadata_of, name_of, spec_of
 from quorate.kube.pod import is_ready, is_terminating
@@ -17,7 +17,9 @@ from quorate.kube.stateful_sets import ordinals, pod_name, template_names
 from quorate.model.application import Application
 from quorate.model.command import describe, kubectl, quorate
 from quorate.model.external_owners import helm_release, last_applied, owner_of_object, spec_writes
+from quorate.model.fix import ObjectRef
 from quorate.model.workload import Workload
+from quorate.sources.cluster.writer import ClusterWriter
 
 EBS = ("ebs.csi.aws.com", "ebs.csi.eks.amazonaws.com", "kubernetes.io/aws-ebs")
 
@@ -29,8 +31,7 @@ def check_set(view: SetView, *, needs_members: bool = True, otherwise: str = "")
     otherwise       what the user can do while a pod is unavailable
     """
     obj, label = view.obj, view.ref.argument
-    if obj is None:
-        raise RefusedError(f"{label} does not exist in namespace {view.namespace} (kubectl get statefulsets -A)")
+    assert obj is not None
     reasons = list(_owner(obj, label))
     if is_terminating(obj):
         reasons.append(f"{label} is being deleted")
@@ -196,25 +197,36 @@ def applied_fields(obj: Obj) -> set[str]:
     return fields
 
 
-def check_fields(view: SetView, obj: Obj, fields: dict[str, str]) -> None:
-    """Raise RefusedError for a field that cannot be changed in this way."""
-    for name in fields:
+def choose_fields(view: SetView, obj: Obj, fields: dict[str, str]) -> dict[str, str]:
+    """Return the fields with the name of the claim template before storageClassName. Raises RefusedError."""
+    classes = [template + CLASS for template in template_names(obj)]
+    chosen = {classes[0] if f".{f}" == CLASS and len(classes) == 1 else f: value for f, value in fields.items()}
+    for name in chosen:
         if name == "selector":
             raise RefusedError(
-                f"with a different selector {view.ref.argument} would orphan its pods, and could not create new "
-                "ones with their names"
+                f"with a different selector {view.ref.argument} would orphan its pods, and could not create new ones with their "
+                "names"
             )
-        if name not in IMMUTABLE:
-            hint = (
-                f"use {kubectl('patch', 'statefulset', view.name, n=view.namespace)}"
-                if name in obj["spec"]
-                else "there is no such field"
-            )
-            raise RefusedError(f"--field {name}: only {' and '.join(IMMUTABLE)} are supported; {hint}")
+        if name not in (*IMMUTABLE, *classes):
+            patch = kubectl("patch", "statefulset", view.name, n=view.namespace)
+            hint = f"; use {patch}" if name in obj["spec"] else ""
+            raise RefusedError(f"--field {name}: expected one of {', '.join((*IMMUTABLE, *classes))}{hint}")
+    return chosen
+
+
+def check_classes(writer: ClusterWriter, fields: dict[str, str]) -> None:
+    """Raise RefusedError if a new StorageClass does not exist: the API server would accept it, and new PVCs stay Pending."""
+    for name, value in fields.items():
+        if name.endswith(CLASS) and writer.read(ObjectRef("StorageClass", "", value)) is None:
+            raise RefusedError(f"StorageClass {value} not found ({kubectl('get', 'storageclasses')})")
 
 
 def notes_on_fields(view: SetView, fields: dict[str, str]) -> Iterator[str]:
-    """Yield what another serviceName means for the pods, whose DNS names depend on it."""
+    """Yield what another StorageClass means for the existing PVCs, and another serviceName for the pods' DNS names."""
+    for name, value in fields.items():
+        claims = (view.claim(name.removesuffix(CLASS), i) for i in view.members if name.endswith(CLASS))
+        if others := [name_of(c) for c in claims if c is not None and storage_class_name(c) != value]:
+            yield f"only new PVCs get StorageClass {value}: no data is moved, and {', '.join(others)} keep their class"
     if new := fields.get("serviceName"):
         assert view.obj is not None
         old, member = view.obj["spec"].get("serviceName"), pod_name(view.name, 0)

@@ -3,7 +3,7 @@
 from collections.abc import Callable, Collection, Iterator, Sequence
 from contextlib import suppress
 from functools import partial
-from typing import Any
+from typing import Any, NoReturn
 
 from quorate.change import resize, rollout
 from quorate.change.guards import notes_on_nodes
@@ -12,29 +12,25 @@ from quorate.change.machine import Begin, Done, Machine, Stop
 from quorate.change.record import kind_of
 from quorate.change.report import ChangePrinter
 from quorate.change.run import MANAGER, Judge
-from quorate.change.trial import Rehearsal, begin_and_run, copy_of, rehearse_change
-from quorate.change.view import SetView, read_view
+from quorate.change.trial import COPIED, CopyWriter, Rehearsal, begin_and_run, copy_of, rehearse_change
+from quorate.change.view import CONFIG_MAPS, SetView, read_view
+from quorate.errors import UsageError
+from quorate.inputs.given import Input
 from quorate.kube import Obj
 from quorate.kube.objects import uid_of
 from quorate.kube.stateful_sets import ordinals
 from quorate.kube.times import human_duration
-from quorate.model.command import get
+from quorate.model.command import Command, get
+from quorate.model.fix import ObjectRef
 from quorate.model.leaders import Leaders
+from quorate.model.target import TargetError
 from quorate.report.output import progress
-from quorate.sources.cluster.client import ClusterClient
 from quorate.sources.cluster.connection import ClusterError, RequestError
 from quorate.sources.cluster.writer import live_writer
 from quorate.sources.silences import Silencer, silenced, tail_after_restarts
 from quorate.system.signals import interrupted_by_signals
 
 MACHINES = {m.kind: m for m in (resize.MACHINE, rollout.MACHINE)}
-GOOD = ("done", "planned", "unneeded", "paused", "in progress")
-"""The results with exit code 0."""
-
-
-def place_of(cluster: ClusterClient) -> str:
-    """Return where the change would be made, for the question."""
-    return f"{cluster.source} (context {cluster.context})" if cluster.context else cluster.source
 
 
 def _identity(view: SetView) -> tuple[Any, ...]:
@@ -45,42 +41,42 @@ def _identity(view: SetView) -> tuple[Any, ...]:
 class LiveChange:
     """A change of one StatefulSet. `view` is what was seen at the start. `silencer` silences its alerts while it is changed."""
 
-    def __init__(
-        self,
-        cluster: ClusterClient,
-        namespace: str | None,
-        name: str,
-        machine: Machine,
-        output: str,
-        silencer: Silencer | None = None,
-    ) -> None:
-        self.silencer = silencer
-        self.cluster, self.machine, self.printer = cluster, machine, ChangePrinter(output)
-        self.writer = live_writer(cluster, MANAGER)
+    def __init__(self, given: Input, machine: Machine, output: str, silencer: Silencer | None = None) -> None:
+        """Raises QuorateError, also if the StatefulSet neither exists nor is being recreated."""
+        self.given, self.cluster, self.machine, self.silencer = given, given.cluster, machine, silencer
         with progress() as report:
-            report(f"reading {cluster.source}")
-            self.view = read_view(self.writer, namespace or cluster.namespace, name)
-        self.document: dict[str, Any] = {"change": machine.kind, "namespace": self.view.namespace, "name": name}
+            report(f"reading {self.cluster.source}")
+            namespace, name = given.statefulset()
+            self.writer = (
+                live_writer(self.cluster, MANAGER) if given.is_live else CopyWriter(copy_of(self.cluster, namespace))
+            )
+            self.view = read_view(self.writer, namespace, name)
+        if self.view.obj is None and self.view.record is None:
+            raise_not_found(given, self.view.ref)
+        self.printer = ChangePrinter(machine.kind, [self.view.ref], given, output)
+        self.end = self.printer.end
+        if not given.is_live and (
+            unread := [r.resource for r in COPIED if not given.snapshot.was_read(r.resource, namespace)]
+        ):
+            self.printer.warnings.append(f"not in the input, so the plan ignores them: {', '.join(unread)}")
+
+    def unless_in_progress(self) -> int | None:
+        """Return None if a change of this kind is in progress. Otherwise say so, and return the exit code."""
+        if self.view.record is not None:
+            return None if kind_of(self.view.record) == self.machine.kind else self.refuse_second()
+        if not (self.given.is_live or self.given.snapshot.was_read(CONFIG_MAPS, self.view.namespace)):
+            raise UsageError(f"the state of a {self.machine.kind} is in a ConfigMap, and the input has no ConfigMaps")
+        return self.end("unneeded", f"no {self.machine.kind} of {self.view.ref.argument} is in progress")
 
     def refuse_second(self) -> int:
-        """Say that another change is in progress. Returns the exit code."""
-        record, label = self.view.record, self.view.ref.argument
-        assert record is not None
-        kind = kind_of(record)
-        what = f" ({self.machine.describe(self.view)})" if kind == self.machine.kind else ""
-        commands = (
-            MACHINES[kind].next_commands(self.view.ref)
-            if kind in MACHINES
-            else "Finish it with the version of quorate that started it."
-        )
-        return self.end("refused", f"a {kind} of {label} is in progress{what}\n{commands}")
-
-    def go_on(self, first: Begin | None, *, yes: bool, dry_run: bool) -> int:
-        """Resume the change that is in progress, after this write to its record."""
+        """Say that a change is already in progress. Returns the exit code."""
         assert self.view.record is not None
-        if kind_of(self.view.record) != self.machine.kind:
-            return self.refuse_second()
-        return self.start(first, (), yes=yes, dry_run=dry_run)
+        kind = kind_of(self.view.record)
+        text = f"a {kind} of {self.view.ref.argument} is in progress"
+        if kind not in MACHINES:
+            return self.end("refused", f"{text}: finish it with the version of quorate that started it")
+        other = MACHINES[kind]
+        return self.end("refused", f"{text} ({other.describe(self.view)})", (), other.next_commands(self.view.ref))
 
     def start(
         self,
@@ -113,7 +109,7 @@ class LiveChange:
                     raise
                 notes = (*notes, f"the change could not be simulated: {error}")
             else:
-                self.document["plan"], planned = rehearsal.data(), rehearsal.planned
+                printer.data["plan"], planned = rehearsal.data(), rehearsal.planned
                 restarts = rehearsal.restarted
                 title = f"Plan for {view.ref.full_name}. Result: {rehearsal.outcome}"
                 if isinstance(rehearsal.result, Done):
@@ -123,10 +119,8 @@ class LiveChange:
                     if view.record is None:
                         return self.end("refused", failure)
                     if yes and must_work:
-                        return self.end(
-                            "refused",
-                            f"{failure}\nTo continue anyway, run it without --yes and confirm.\n{self.next_commands}",
-                        )
+                        anyway = "To continue anyway, run it without --yes and confirm."
+                        return self.end("refused", f"{failure}\n{anyway}", (), self.next_commands)
                     title = f"{view.ref.full_name}: {failure}"
                     printer.noted.add(failure)
                     notes = (*notes, failure)  # A half-done change must still be resumed or aborted.
@@ -134,8 +128,8 @@ class LiveChange:
         else:
             printer.say(f"{view.ref.argument} does not exist, so lost pods are not replaced. It is recreated first.")
         if dry_run:
-            return self.end("planned", "--dry-run: nothing was changed", notes)
-        if not yes and not printer.ask(place_of(self.cluster)):
+            return printer.planned(notes)
+        if not yes and not printer.ask():
             return self.end("declined", "Nothing was changed.")
         return self._perform(
             partial(begin_and_run, begin=begin, judge=judge, planned=planned, leads=leads), notes, restarts
@@ -153,19 +147,19 @@ class LiveChange:
             )
         if view.record is not None and now.record is None:
             return self.end("unneeded", f"the {self.machine.kind} of {view.ref.argument} has already ended")
+        state = "stopped"
         try:
             with interrupted_by_signals():
                 act = partial(run, self.writer, now, machine=self.machine, show=printer.step)
                 result = self._run_quietly(act, now, may_restart=restarts != ())
         except KeyboardInterrupt as interrupt:
-            result = Stop(f"interrupted\n{interrupt}".rstrip())
+            state, result = "interrupted", Stop(f"interrupted\n{interrupt}".rstrip())
         if isinstance(result, Done):
             printer.noted.difference_update(result.notes)  # The plan had them, but that was long ago.
         if restarts is not None:
             notes = (*notes, *self._surprises(now, restarts))
         if isinstance(result, Stop):
-            state = "paused" if result.wanted else "stopped"
-            return self.end(state, f"{result.reason}\n{self.next_commands}", notes)
+            return self.end("paused" if result.wanted else state, result.reason, notes, self.next_commands)
         return self.end("done", result.summary, tuple(dict.fromkeys((*result.notes, *notes))))
 
     def _run_quietly(self, act: Callable[[], Done | Stop], view: SetView, *, may_restart: bool) -> Done | Stop:
@@ -174,15 +168,13 @@ class LiveChange:
         comment = f"A {self.machine.kind} of {view.ref.argument} -n {view.namespace} is in progress."
         with silenced(self.silencer, {(view.namespace, view.name): comment}) as ending:
             if not self.silencer.failure:
-                self.printer.say(
-                    f"  Alerts for {view.ref.argument} are silenced during the change, except quorum loss."
-                )
+                self.printer.say(f"Alerts for {view.ref.argument} are silenced during the change, except quorum loss.")
             result = act()
             if isinstance(result, Done) and may_restart and view.obj is not None:
                 ending.tail = tail_after_restarts(len(ordinals(view.obj)))
         if ending.tail and not self.silencer.failure:
             self.printer.say(
-                f"  The silence ends in {human_duration(ending.tail)}: the restarts have consumed error budget."
+                f"The silence ends in {human_duration(ending.tail)}: the restarts have consumed error budget."
             )
         return result
 
@@ -201,11 +193,13 @@ class LiveChange:
             world = copy_of(self.cluster, self.view.namespace, new)
             return rehearse_change(world, self.view.namespace, self.view.name, begin, self.machine, leaders)
 
-    def end(self, state: str, result: str, notes: tuple[str, ...] = ()) -> int:
-        """Print the result and return the exit code."""
-        self.printer.end({**self.document, "state": state, "result": result, "notes": list(notes)})
-        return 0 if state in GOOD else 1
-
     @property
-    def next_commands(self) -> str:
+    def next_commands(self) -> dict[str, Command]:
         return self.machine.next_commands(self.view.ref)
+
+
+def raise_not_found(given: Input, ref: ObjectRef) -> NoReturn:
+    """Raise TargetError, with the names of similar StatefulSets if they can be listed."""
+    with suppress(ClusterError, RequestError):
+        given.select(given.cluster.list(ref.resource, ref.namespace), "StatefulSet")
+    raise TargetError(f"{ref.full_name} not found")

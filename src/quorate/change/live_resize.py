@@ -1,13 +1,13 @@
 """`quorate resize`: start a change, or show, resume or abort the one in progress."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from functools import partial
 
 from quorate.change import guards
 from quorate.change import resize as machine
 from quorate.change.live import LiveChange
-from quorate.change.machine import RefusedError
+from quorate.change.machine import Do, RefusedError, Stop, Wait, WhichNodes
 from quorate.change.resize import check_drains, with_changes
 from quorate.errors import UsageError
 
@@ -21,40 +21,31 @@ class ResizeOptions:
     volumes   (name, size, mount path) of further volumes
     """
 
-    storage: Sequence[str]
-    fields: dict[str, str]
-    volumes: Sequence[tuple[str, str, str]]
-    claims_only: bool
-    committed: bool
-    ignore_cordons: bool
-    abort: bool
-    yes: bool
-    dry_run: bool
-
-    @property
-    def has_values(self) -> bool:
-        return bool(self.storage or self.fields or self.volumes)
+    storage: Sequence[str] = ()
+    fields: dict[str, str] = field(default_factory=dict)
+    volumes: Sequence[tuple[str, str, str]] = ()
+    claims_only: bool = False
+    committed: bool = False
+    ignore_cordons: bool = False
+    yes: bool = False
+    dry_run: bool = False
 
 
-def run_resize(change: LiveChange, options: ResizeOptions) -> int:
-    """Return the exit code. Raises QuorateError."""
+def run_resize(change: LiveChange, verb: str, options: ResizeOptions) -> int:
+    """Start a resize, or carry out `verb` on the one in progress. Return the exit code. Raises QuorateError."""
     view, fields, claims_only = change.view, options.fields, options.claims_only
+    if verb:
+        return _act(change, verb, options)
     if view.record is not None:
-        first = machine.abort if options.abort else machine.ignore_drains if options.ignore_cordons else None
-        return (
-            change.refuse_second()
-            if options.has_values
-            else change.go_on(first, yes=options.yes, dry_run=options.dry_run)
-        )
-    if options.abort:
-        return change.end("unneeded", f"no change of {view.ref.argument} is under way")
-    if not options.has_values:
-        raise UsageError("say what to change, e.g. --storage 200Gi")
+        return change.refuse_second()
+    if not (options.storage or fields or options.volumes):
+        raise UsageError("nothing to change: pass --storage SIZE, --field FIELD=VALUE or --add-claim")
     try:
         otherwise = "if a full disk keeps it down, add --claims-only" if options.storage else ""
         obj = guards.check_set(view, needs_members=not claims_only, otherwise=otherwise)
         sizes = guards.choose_sizes(view, obj, list(options.storage))
-        guards.check_fields(view, obj, fields)
+        fields = guards.choose_fields(view, obj, fields)
+        guards.check_classes(change.writer, fields)
         added = guards.choose_volumes(view, obj, options.volumes) if options.volumes else []
         if not claims_only:
             if not options.committed:
@@ -82,3 +73,27 @@ def run_resize(change: LiveChange, options: ResizeOptions) -> int:
         drains=not options.ignore_cordons,
     )
     return change.start(begin, notes, yes=options.yes, dry_run=options.dry_run)
+
+
+def _act(change: LiveChange, verb: str, options: ResizeOptions) -> int:
+    """Carry out `status`, `resume` or `abort` on the resize that is in progress."""
+    if (exit_code := change.unless_in_progress()) is not None:
+        return exit_code
+    if verb != "status":
+        first = machine.abort if verb == "abort" else machine.ignore_drains if options.ignore_cordons else None
+        return change.start(first, (), yes=options.yes, dry_run=options.dry_run)
+    view = change.view
+    decision = machine.decide(view)
+    if isinstance(decision, WhichNodes):
+        decision = decision.then(change.writer.list_if_allowed("nodes", ""))
+    state, lines = "in progress", [f"resizing {view.ref.argument} to {machine.describe(view)}"]
+    match decision:
+        case Do(summary=summary):
+            lines.append(f"next step: {summary}")
+        case Wait(until=until, hint=hint):
+            lines.append(f"waiting {until}{hint and f': {hint}'}")
+        case Stop(reason=reason):
+            state, lines = "stopped", [*lines, reason]
+    if view.is_missing:
+        state, lines = "stopped", [*lines, f"{view.ref.argument} does not exist, so lost pods are not replaced"]
+    return change.end(state, "\n".join(lines), (), change.next_commands)

@@ -11,7 +11,6 @@ from quorate.change import rollout as machine
 from quorate.change.leadership import NO_LEADER, Leads, notes_on_leader, read_leaders
 from quorate.change.live import LiveChange
 from quorate.change.machine import RefusedError, Stop, WhoLeads
-from quorate.change.record import kind_of
 from quorate.change.restore_run import causes_of
 from quorate.change.rollout import Plan, change_of
 from quorate.change.run import Judge
@@ -20,7 +19,7 @@ from quorate.change.user_checks import UserChecks
 from quorate.change.view import SetView
 from quorate.errors import UsageError
 from quorate.kube.clock import SECOND
-from quorate.kube.objects import all_containers_in, with_spec
+from quorate.kube.objects import all_containers_in, field_at, name_of, namespace_of, with_spec
 from quorate.kube.stateful_sets import partition_of, pod_name
 from quorate.model.fix import ObjectRef, Patch
 from quorate.model.leaders import Leaders, leaders_among
@@ -32,23 +31,23 @@ from quorate.sources.prometheus import Prometheus
 
 @dataclass(frozen=True)
 class RolloutOptions:
-    """The options of the command, by their names. `dwell` and `deadline` are in microseconds."""
+    """The options of the command. `dwell` (--min-ready) and `deadline` (--timeout) are in microseconds."""
 
-    image: Sequence[str]
-    file: Path | None
-    canary: bool
-    batch: int | None
-    dwell: int | None
-    deadline: int | None
-    check: Sequence[str]
-    prometheus: str | None
-    check_command: str
-    leader: str | None
-    leader_command: str
-    ignore_budgets: bool
-    committed: bool
-    yes: bool
-    dry_run: bool
+    image: Sequence[str] = ()
+    template: Path | None = None
+    canary: bool = False
+    batch: int | None = None
+    dwell: int | None = None
+    deadline: int | None = None
+    check_query: Sequence[str] = ()
+    prometheus: str | None = None
+    check_command: str = ""
+    leader: str | None = None
+    leader_command: str = ""
+    ignore_pdbs: bool = False
+    committed: bool = False
+    yes: bool = False
+    dry_run: bool = False
 
     def plan_fields(self) -> dict[str, Any]:
         """Return the fields of the Plan that were given."""
@@ -57,7 +56,7 @@ class RolloutOptions:
             "deadline": self.deadline and self.deadline // SECOND,
             "batch": self.batch,
             "leader": self.leader and self.leader.removeprefix("pod/"),
-            "budgets": False if self.ignore_budgets else None,
+            "budgets": False if self.ignore_pdbs else None,
         }
         return {key: value for key, value in of_plan.items() if value is not None}
 
@@ -66,7 +65,7 @@ def run_rollout(change: LiveChange, verb: str, options: RolloutOptions) -> int:
     """Begin a rollout, or carry out `verb` on the one that is in progress. Return the exit code. Raises QuorateError."""
     view, fields = change.view, options.plan_fields()
     prometheus = Prometheus(options.prometheus) if options.prometheus else None
-    judge = UserChecks(change.cluster, view.namespace, options.check, prometheus, options.check_command)
+    judge = UserChecks(change.cluster, view.namespace, options.check_query, prometheus, options.check_command)
     if verb:
         return _act(change, verb, judge, options)
     if view.record is not None:
@@ -74,7 +73,7 @@ def run_rollout(change: LiveChange, verb: str, options: RolloutOptions) -> int:
     try:
         obj = guards.check_set(view)
         guards.check_strategy(view, obj)
-        template = _template(change.writer, view, options.image, options.file)
+        template = _template(change.writer, view, options.image, options.template)
         new = {**obj, "spec": {**obj["spec"], "template": template}}
         if not options.committed:
             # A commit before the partition is raised would update all pods unverified.
@@ -129,10 +128,8 @@ def _leadership(
 def _act(change: LiveChange, verb: str, judge: Judge, options: RolloutOptions) -> int:
     """Carry out `status`, `pause`, ... on the rollout that is in progress."""
     view, fields = change.view, options.plan_fields()
-    if view.record is None:
-        return change.end("unneeded", f"no rollout of {view.ref.argument} is in progress")
-    if kind_of(view.record) != "rollout":
-        return change.refuse_second()
+    if (exit_code := change.unless_in_progress()) is not None:
+        return exit_code
     if verb == "status":
         return _status(change)
     is_aborted = change_of(view).aborting
@@ -142,11 +139,15 @@ def _act(change: LiveChange, verb: str, judge: Judge, options: RolloutOptions) -
             "that runs it"
         )
         return change.end("refused", reason)
+    if verb == "pause" and options.dry_run:
+        return change.printer.planned([f"this would pause the rollout: {machine.describe(view)}"])
     if verb == "pause":
         send_first(change.writer, view, machine.pause)
         if failure := hold(change.writer, view, machine.MACHINE):
             return change.end("stopped", failure)
-        return change.end("paused", f"{view.ref.argument} is paused: {machine.describe(view)}")
+        return change.end(
+            "paused", f"{view.ref.argument} is paused: {machine.describe(view)}", (), change.next_commands
+        )
     leaders, leads = _leadership(change, options.leader_command, fields, must_find=verb != "abort" and not is_aborted)
     begin = partial(machine.abort if verb == "abort" else machine.promote, **fields)
     notes = machine.notes_on_abort(view) if verb == "abort" or is_aborted else ()
@@ -182,13 +183,13 @@ def _status(change: LiveChange) -> int:
         causes = causes_of(change.cluster, ObjectRef("Pod", view.namespace, name))
         state = "stopped" if causes else state
         lines.append(f"{name} is not ready" + (f": {causes}" if causes else " yet"))
-    return change.end(state, "\n".join((*lines, change.next_commands)))
+    return change.end(state, "\n".join(lines), (), change.next_commands)
 
 
 def _template(writer: ClusterWriter, view: SetView, images: Sequence[str], file: Path | None) -> Any:
     """Return the new pod template with its defaults, as the API server would store it. Raises RefusedError, UsageError."""
     assert view.obj is not None
-    template = _from_file(file, view.name) if file else view.obj["spec"]["template"]
+    template = _from_file(file, view.ref) if file else view.obj["spec"]["template"]
     for text in images:
         name, sign, new = text.partition("=")
         containers = template["spec"]["containers"]
@@ -210,10 +211,13 @@ def _template(writer: ClusterWriter, view: SetView, images: Sequence[str], file:
         raise RefusedError(f"the API server rejects the new template: {error}") from None
 
 
-def _from_file(file: Path, name: str) -> Any:
+def _from_file(file: Path, ref: ObjectRef) -> Any:
+    """Return the pod template of this StatefulSet, never that of a namesake in another namespace. Raises UsageError."""
     sets = [m.obj for m in read_manifests([str(file)]) if m.obj.get("kind") == "StatefulSet"]
-    found = next((s for s in sets if s["metadata"].get("name") == name), None)
-    if found is None:
-        other = f", but {sets[0]['metadata'].get('name')}" if sets else ""
-        raise UsageError(f"{file} has no StatefulSet {name}{other}")
-    return found["spec"]["template"]
+    found = [s for s in sets if name_of(s) == ref.name and namespace_of(s) in ("", ref.namespace)]
+    if len(found) != 1:
+        names = ", ".join(ObjectRef.of(s).full_name for s in sets) or "no StatefulSet"
+        raise UsageError(f"--template {file} must define {ref.full_name} once; it has {names}")
+    if not field_at(found[0], "spec", "template", "spec").get("containers"):
+        raise UsageError(f"--template {file}: {ref.argument} has no spec.template with containers")
+    return found[0]["spec"]["template"]

@@ -8,7 +8,7 @@ from quorate.change.view import SetView
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, Duration
 from quorate.kube.objects import uid_of
-from quorate.model.command import quorate
+from quorate.model.command import Command, quorate
 from quorate.model.fix import Create, Delete, ObjectRef, Patch
 
 # What a state machine decides: write something, wait, stop, or be done.
@@ -140,8 +140,6 @@ class Machine:
     describe: Callable[[SetView], str]
     hold: Callable[[SetView], Do | None] | None = None
 
-    def next_commands(self, ref: ObjectRef) -> str:
-        """Return the commands that resume and abort the change, one on each line."""
-        return "\n".join(
-            f"To {verb}: {quorate(self.kind, verb, ref.argument, n=ref.namespace)}" for verb in ("resume", "abort")
-        )
+    def next_commands(self, ref: ObjectRef) -> dict[str, Command]:
+        """Return the commands that resume and abort the change."""
+        return {verb: quorate(self.kind, verb, ref.argument, n=ref.namespace) for verb in ("resume", "abort")}

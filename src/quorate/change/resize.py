@@ -52,6 +52,8 @@ from quorate.model.wording import verb
 
 IMMUTABLE = ("serviceName", "podManagementPolicy")
 """The fields that can be changed beside the claim templates. Another selector would orphan the pods."""
+CLASS = ".storageClassName"
+"""Follows the name of a claim template in the name of a field."""
 
 
 def manifest_of(obj: Obj) -> Obj:
@@ -68,7 +70,8 @@ def with_changes(manifest: Obj, sizes: dict[str, str], fields: Obj, added: Seque
     for volume in added:
         manifest = _with_volume(manifest, volume)
     templates = [_with_size(t, sizes.get(name_of(t))) for t in claim_templates(manifest)]
-    spec = {**manifest["spec"], **fields}
+    templates = [with_spec(t, storageClassName=c) if (c := fields.get(name_of(t) + CLASS)) else t for t in templates]
+    spec = {**manifest["spec"], **{name: value for name, value in fields.items() if name in IMMUTABLE}}
     return {**manifest, "spec": {**spec, "volumeClaimTemplates": templates} if templates else spec}
 
 
@@ -522,7 +525,7 @@ def _sizes(change: Change) -> str:
 
 
 def _taken_from(obj: Obj, change: Change) -> Change:
-    """Return the change with the manifest of the live StatefulSet, but for what the change itself writes: that stays as it was at first."""
+    """Return the change with the live manifest. The fields that the change writes keep their original values."""
     meta, manifest = obj["metadata"], manifest_of(obj)
     if change.uid:
         first = change.manifest["spec"]

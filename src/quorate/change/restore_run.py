@@ -10,20 +10,21 @@ import orjson
 
 from quorate.change import restore
 from quorate.change.backups import OF_RESTORE, RESTORES, Backup, read_newest_backup
-from quorate.change.live import place_of
+from quorate.change.live import raise_not_found
 from quorate.change.machine import Decision, Do, Done, RefusedError, Stop, Wait, until_all
-from quorate.change.report import ChangePrinter
+from quorate.change.report import ChangePrinter, input_warnings
 from quorate.change.restore import Drill, plan_drill, without_velero
 from quorate.change.restored_pod import DRILL, LISTENER, new_object
 from quorate.change.run import MANAGER, Event, Judge, Show, run
 from quorate.change.trial import copy_of, rehearse
 from quorate.change.user_checks import UserChecks
-from quorate.change.view import SetView, read_view
+from quorate.change.view import SetView, read_view, statefulset_ref
 from quorate.diagnose.api import DiagnosisRequest, Target, TargetError, diagnose_cluster
+from quorate.inputs.given import Input
 from quorate.kube import Obj, quantity
 from quorate.kube.claims import requested_storage
 from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
-from quorate.kube.objects import labels_of, name_of
+from quorate.kube.objects import labels_of, name_of, namespace_of
 from quorate.kube.pod import is_terminating
 from quorate.kube.stateful_sets import CLAIMS, template_names
 from quorate.kube.times import human_duration, time_text
@@ -32,7 +33,9 @@ from quorate.kube.volume_snapshots import content_ref as content_ref_of
 from quorate.model.command import describe, get, quorate
 from quorate.model.fix import Create, ObjectRef
 from quorate.monitoring.restore_drills import HISTORY, NEWEST, drill_namespace, newest_results
-from quorate.report.output import echo, print_data, progress
+from quorate.report.document import Document, Paragraph, table
+from quorate.report.formats import Formats
+from quorate.report.output import progress
 from quorate.sources.cluster.client import ClusterClient
 from quorate.sources.cluster.connection import ClusterError, RequestError
 from quorate.sources.cluster.writer import ClusterWriter, live_writer
@@ -300,9 +303,6 @@ def _parsed(line: str) -> Obj | None:
 
 # quorate claims restore-test: plan, ask, restore, check, record the result, remove everything.
 
-GOOD = ("restorable", "starts", "planned", "declined", "removed")
-"""The states with exit code 0."""
-
 
 @dataclass(frozen=True, slots=True)
 class DrillOptions:
@@ -316,17 +316,24 @@ class DrillOptions:
 
 
 class RestoreDrill:
-    def __init__(self, cluster: ClusterClient, namespace: str, name: str, options: DrillOptions, output: str) -> None:
-        self.cluster, self.namespace, self.name, self.options = cluster, namespace, name, options
-        self.writer, self.printer = live_writer(cluster, MANAGER), ChangePrinter(output)
-        self.document: Obj = {"drill": "restore", "namespace": namespace, "name": name}
+    def __init__(self, given: Input, options: DrillOptions, output: str) -> None:
+        """Raises QuorateError."""
+        self.given, self.cluster, self.options = given, given.cluster, options
+        self.namespace, self.name = given.statefulset()
+        self.writer = live_writer(self.cluster, MANAGER)
+        self.printer = ChangePrinter("restore-test", [statefulset_ref(self.namespace, self.name)], given, output)
 
-    def clean_up(self) -> int:
-        """Remove what earlier drills have left. Returns the exit code."""
+    def clean_up(self, *, dry_run: bool) -> int:
+        """Delete what earlier tests have left. Returns the exit code."""
+        if not read_leftovers(self.writer, self.namespace, self.name):
+            return self._end("unneeded", "no restore test has left anything")
+        if dry_run:
+            namespace = drill_namespace(self.namespace, self.name)
+            return self.printer.planned(
+                [f"this would delete namespace {namespace} and the volumes that the test created"]
+            )
         removed = self._remove()
-        return (
-            self._end("removed", removed.summary) if isinstance(removed, Done) else self._end("stopped", removed.reason)
-        )
+        return self._end("done", removed.summary) if isinstance(removed, Done) else self._end("stopped", removed.reason)
 
     def start(self, *, yes: bool, dry_run: bool) -> int:
         """Returns the exit code."""
@@ -334,7 +341,7 @@ class RestoreDrill:
             report(f"reading {self.cluster.source}")
             view = read_view(self.writer, self.namespace, self.name)
             if view.obj is None:
-                return self._end("refused", f"{view.ref.argument} does not exist in namespace {self.namespace}")
+                raise_not_found(self.given, view.ref)
             if not template_names(view.obj):
                 return self._end(
                     "refused", f"{view.ref.argument} has no volumeClaimTemplates, so there is nothing to restore"
@@ -366,7 +373,7 @@ class RestoreDrill:
                 self.name,
                 lambda w, _, show: _rehearsed(without_velero(drill), backup, w, show, view),
             )
-        self.document["plan"] = rehearsal.data()
+        self.printer.data["plan"] = rehearsal.data()
         if isinstance(rehearsal.result, Stop):
             return self._end("refused", f"the simulation failed: {rehearsal.result.reason}")
         age = human_duration(view.now - backup.taken)
@@ -378,8 +385,8 @@ class RestoreDrill:
         title = f"Restore test of {view.ref.full_name}: {drill.pod.name} from a backup {age} old, in namespace {drill.namespace}"
         self.printer.plan(title, rehearsal, tuple(notes))
         if dry_run:
-            return self._end("planned", "--dry-run: nothing was changed")
-        if not yes and not self.printer.ask(place_of(self.cluster)):
+            return self.printer.planned(notes)
+        if not yes and not self.printer.ask():
             return self._end("declined", "Nothing was changed.")
         if leftovers and isinstance(left := self._remove(), Stop):
             return self._end("stopped", left.reason)
@@ -390,7 +397,7 @@ class RestoreDrill:
         options, show = self.options, self.printer.step
         command, timeout = options.check_command, int(options.deadline // SECOND)
         judge = UserChecks(self.cluster, drill.namespace, (), None, command, timeout) if command else None
-        notes = []
+        state, notes = "refused", []
         try:
             result = perform(drill, backup, self.writer, show, judge)
             if isinstance(result, Result):
@@ -403,20 +410,23 @@ class RestoreDrill:
             if not options.keep and (isinstance(result, Stop) or result.verdict == "failed"):
                 notes.append(f"to inspect the pod, add --keep, then run: {describe('pods', n=drill.namespace)}")
         except KeyboardInterrupt:
-            result = Stop("interrupted")
+            state, result = "interrupted", Stop("interrupted")
         finally:
             if options.keep:
-                notes.append(f"to inspect it: {describe('pods', n=drill.namespace)}; to delete it: {self.abort}")
+                notes.append(
+                    f"to inspect it: {describe('pods', n=drill.namespace)}; to delete it: {self.clean_up_command}"
+                )
             else:
                 left = self._remove()
                 notes.append(left.reason if isinstance(left, Stop) else left.summary)
         if isinstance(result, Stop):
-            return self._end("refused", result.reason, notes)
+            return self._end(state, result.reason, notes)
         return self._end(result.verdict, result.summary, notes, result)
 
     @property
-    def abort(self) -> str:
-        return str(quorate("claims", "restore-test", f"statefulset/{self.name}", n=self.namespace, clean_up=True))
+    def clean_up_command(self) -> str:
+        command = quorate("claims", "restore-test", f"statefulset/{self.name}", n=self.namespace, clean_up=True)
+        return str(command.for_cluster(self.given.kubeconfig_options))
 
     def _remove(self) -> Done | Stop:
         """Delete the objects of restore tests. A Stop says how to retry."""
@@ -428,7 +438,7 @@ class RestoreDrill:
             removed = Stop(str(error))
         if isinstance(removed, Done):
             return removed
-        return Stop(f"{removed.reason}. Objects of the test may be left; to delete them: {self.abort}")
+        return Stop(f"{removed.reason}. Objects of the test may be left; to delete them: {self.clean_up_command}")
 
     def _without_backup(self, view: SetView, *, dry_run: bool) -> int:
         result = Result(
@@ -449,9 +459,9 @@ class RestoreDrill:
         return []
 
     def _end(self, state: str, text: str, notes: Sequence[str] = (), result: Result | None = None) -> int:
-        details = result.data() if result is not None else {}
-        self.printer.end({**self.document, **details, "state": state, "result": text, "notes": list(notes)})
-        return 0 if state in GOOD else 1
+        if result is not None:
+            self.printer.data["restoreTest"] = result.data()
+        return self.printer.end(state, text, notes)
 
 
 def causes_of(cluster: ClusterClient, pod: ObjectRef) -> str:
@@ -472,15 +482,25 @@ def _rehearsed(drill: Drill, backup: Backup, writer: ClusterWriter, show: Show, 
     return clean_up(writer, view.namespace, view.name, show)
 
 
-def show_results(cluster: ClusterClient, namespace: str, name: str, output: str) -> int:
-    """Print the results of earlier drills, of one StatefulSet or all. Returns the exit code."""
-    results = past_results(live_writer(cluster, MANAGER), namespace)
-    rows = [{"name": n, **line} for n, lines in results.items() if name in ("", n) for line in lines]
-    if output != "text":
-        print_data(rows, output)
-        return 0
-    for row in rows:
-        echo(f"{row['at']}  statefulset/{row['name']}  {row['summary']}")
-    if not rows:
-        echo(f"no drill is noted in namespace {namespace}")
-    return 0
+def history_formats(given: Input) -> Formats:
+    """Return the results of earlier tests, of the selected StatefulSet or all. Raises QuorateError."""
+    writer = live_writer(given.cluster, MANAGER)
+    namespace, name = given.statefulset() if given.has_selection else (given.scope, "")
+    namespaces = (
+        [namespace] if namespace else [namespace_of(c) for c in writer.list("configmaps", "") if name_of(c) == HISTORY]
+    )
+    results = [
+        (statefulset_ref(namespace, set_name), result)
+        for namespace in namespaces
+        for set_name, lines in past_results(writer, namespace).items()
+        for result in lines
+        if name in ("", set_name)
+    ]
+    rows = [(str(result["at"]), ref.full_name, str(result["summary"])) for ref, result in results]
+    block = table(("TIME", "STATEFULSET", "RESULT"), rows, prose=30) if rows else Paragraph("No restore tests found.")
+    return Formats(
+        kind="RestoreTestList",
+        data=lambda: {"items": [{"object": ref.data, "restoreTest": result} for ref, result in results]},
+        document=lambda format: Document("" if format == "text" else "Restore tests", [block]),
+        warnings=input_warnings(given),
+    )

@@ -19,7 +19,7 @@ from quorate.simulator.nodes.simulated.annotations import PREFIX
 
 # The pod that runs on restored data, made from a StatefulSet's template. Only what is listed here is copied.
 #
-# It must start like the original and do nothing else: no host network (NetworkPolicies do not apply there), no directories of nodes,
+# It must only start like the original: no host network (NetworkPolicies do not apply there), no directories of nodes,
 # no shared storage, no priority (it could preempt other pods), no service account, no sidecars, no hooks, and no labels or
 # annotations, by which Services, GitOps tools and operators recognise what is theirs.
 

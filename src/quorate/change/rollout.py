@@ -249,7 +249,7 @@ def go_back(view: SetView, obj: Obj, change: Change) -> Decision:
     status = status_of(obj)
     updated = updated_members(view, change)
     # Once all members were updated, or the StatefulSet was recreated, the old revision is no longer the current one: a pod only comes
-    # back with it if the old template is restored. With OnDelete that restarts no pod, so this command keeps the order.
+    # back with it if the old template is restored. With OnDelete that restarts no pod, so the order is kept.
     is_forgotten = bool(updated) and status.get("currentRevision") not in (None, "", change.revision)
     template = change.old if is_new and not plan.committed else None
     if is_forgotten and (template or not is_on_delete(obj)):

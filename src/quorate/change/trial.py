@@ -69,8 +69,13 @@ class Rehearsal:
     def data(self) -> Obj:
         """Return it for -o json; times in seconds."""
         began = self.events[0].at if self.events else 0
-        steps = [{"at": (e.at - began) / SECOND, "do": e.text} for e in self.events if e.state == "done"]
-        return {"steps": steps, "seconds": self.duration / SECOND, "away": self.away, "restarted": list(self.restarted)}
+        steps = [{"atSeconds": (e.at - began) / SECOND, "action": e.text} for e in self.events if e.state == "done"]
+        return {
+            "steps": steps,
+            "seconds": self.duration / SECOND,
+            "maxUnavailable": self.away,
+            "restarted": list(self.restarted),
+        }
 
 
 class Members:

@@ -1,98 +1,130 @@
-"""quorate claims: which PersistentVolumeClaims nobody uses, whose they were, what they cost; and how to get rid of them."""
+"""quorate claims: list unused PVCs; mark, back up or delete them; test a restore."""
 
-from collections.abc import Sequence
+from typing import Any
 
 import click
 
-from quorate.cli.options import (
-    KubeOptions,
-    all_namespaces,
-    check_consent,
-    kube_options,
-    output_option,
-    software_option,
-    target_argument,
-)
-from quorate.cli.parsing import DURATION, command, flag, option, refuse_if
-from quorate.kube.objects import name_of
-from quorate.model.command import quorate
-from quorate.report.output import progress
+from quorate.cli.changes import EXIT_CODES, WithVerbs, change_options
+from quorate.cli.inputs import input_options
+from quorate.cli.options import check_consent, output_option
+from quorate.cli.parsing import DURATION, flag, option, refuse_if, repeatable
+from quorate.inputs.given import Input
 
-EPILOG = """\
+EPILOG = f"""\
 Examples:
-  quorate claims -A --price 0.10                 what nobody uses, and what it costs a month
-  quorate claims mark data-db-2 --after 30d      note until when it is kept, for everybody to see
-  quorate claims unmark data-db-2
-  quorate claims backup data-db-2                take a VolumeSnapshot that outlives the claim
-  quorate claims delete data-db-2                show what is lost, ask, back it up, delete it
+  quorate claims -A --price 0.10
+  quorate claims mark pvc/data-db-2 --keep-for 30d
+  quorate claims backup pvc/data-db-2
+  quorate claims delete pvc/data-db-2
+  quorate claims restore-test statefulset/db
 
-A claim is deleted only by name, and only if nothing needs it. Volumes are never deleted directly.
+A PVC is deleted only by name, and only if nothing uses it. PersistentVolumes are never deleted directly.
 
-Exit code: 0 done, 1 refused or stopped, 2 the cluster or the command line cannot be used.
+{EXIT_CODES}
 """
-VERBS = ("mark", "unmark", "backup", "delete")
+RESTORE_TEST = """\
+Examples:
+  quorate claims restore-test sts/db --secret db-password
+  quorate claims restore-test sts/db \\
+      --check-command 'kubectl exec $POD -- pg_isready'
+  quorate claims restore-test --history -n prod
+  quorate claims restore-test sts/db --clean-up
+
+One pod starts from the newest VolumeSnapshot or Velero backup, in a temporary namespace without network access. The StatefulSet,
+its PVCs and its backups are only read.
+
+Exit codes: 0 restorable, or the pod starts if there is no check; 1 failed or refused; 2 error; 130 interrupted.
+"""
 
 
-@command(EPILOG)
-@target_argument(
-    "[VERB] [NAME]...", "Claims; by default all that nobody uses. To change some, first mark, unmark, backup or delete."
-)
-@all_namespaces
-@flag("--all", "everything", help="List those that are used, too.")
-@option("--price", type=click.FloatRange(min=0), default=0, metavar="PRICE", help="What a GB costs a month, e.g. 0.10.")
-@option("--after", type=DURATION, default="30d", help="With mark: how long the claim is kept.")
-@flag("--no-backup", help="With delete: take no VolumeSnapshot before.")
-@kube_options()
-@flag("-y", "--yes", help="With delete: do not ask.")
-@flag("--dry-run", help="With delete: only show what would be lost.")
-@output_option("table", "json", "yaml", "csv")
-@software_option
-def claims(
-    target: Sequence[str],
-    kube: KubeOptions,
-    everything: bool,
-    price: float,
-    after: int,
-    no_backup: bool,
+@click.group(cls=WithVerbs, epilog=EPILOG)
+@flag("--all", "everything", help="List PVCs that are in use too.")
+@option("--price", type=click.FloatRange(min=0), default=0, metavar="PRICE", help="Cost per GB and month, e.g. 0.10.")
+@output_option
+@input_options
+def claims(given: Input, everything: bool, price: float, output: str) -> int:
+    """List unused PVCs, back them up or delete them, and test restores."""
+    from quorate.change.claims import read_claims
+    from quorate.change.claims_report import claims_formats
+
+    seen, found = read_claims(given)
+    return claims_formats(seen, found, given, price, everything=everything or bool(given.targets)).print(output)
+
+
+def _examples(verb: str) -> str:
+    return f"Example: quorate claims {verb} pvc/data-db-2 -n prod\n\n{EXIT_CODES}"
+
+
+@claims.command(epilog=_examples("mark"))
+@option("--keep-for", type=DURATION, default="30d", help="How long quorate refuses to delete the PVC.")
+@change_options(asks=False)
+def mark(given: Input, keep_for: int, yes: bool, dry_run: bool, output: str) -> int:
+    """Annotate unused PVCs with the date after which they may be deleted."""
+    from quorate.change.claims import ClaimChange
+
+    return ClaimChange("mark", given, output, dry_run=dry_run).mark(keep_for)
+
+
+@claims.command(epilog=_examples("unmark"))
+@change_options(asks=False)
+def unmark(given: Input, yes: bool, dry_run: bool, output: str) -> int:
+    """Remove the annotation of mark."""
+    from quorate.change.claims import ClaimChange
+
+    return ClaimChange("unmark", given, output, dry_run=dry_run).mark(None)
+
+
+@claims.command(epilog=_examples("backup"))
+@change_options(asks=False)
+def backup(given: Input, yes: bool, dry_run: bool, output: str) -> int:
+    """Take a VolumeSnapshot of each PVC that survives its deletion."""
+    from quorate.change.claims import ClaimChange
+
+    return ClaimChange("backup", given, output, dry_run=dry_run).back_up()
+
+
+@claims.command(epilog=_examples("delete"))
+@flag("--no-backup", help="Take no VolumeSnapshot first.")
+@change_options()
+def delete(given: Input, no_backup: bool, yes: bool, dry_run: bool, output: str) -> int:
+    """Back up and delete unused PVCs, after showing what is lost."""
+    from quorate.change.claims import ClaimChange
+
+    return ClaimChange("delete", given, output, dry_run=dry_run).delete(yes=yes, with_backup=not no_backup)
+
+
+@claims.command("restore-test", epilog=RESTORE_TEST)
+@option("--check-command", default="", help="Shell command that verifies the data of $POD in $NAMESPACE.")
+@repeatable("--secret", "secrets", metavar="NAME", help="Copy this Secret (repeatable); others get dummy values.")
+@option("--timeout", "deadline", type=DURATION, default="1h", help="How long to wait for each step.")
+@option("--test-image", help="Image with sh, nc and httpd, to test network isolation.")
+@flag("--no-network-test", help="Do not verify that the cluster enforces NetworkPolicies.")
+@flag("--keep", help="Leave the restored pod running until --clean-up.")
+@flag("--clean-up", help="Only delete what earlier tests have left.")
+@flag("--history", help="Only show the results of earlier tests.")
+@change_options(asks=False)
+def restore_test(
+    given: Input,
+    test_image: str | None,
+    no_network_test: bool,
+    clean_up: bool,
+    history: bool,
     yes: bool,
     dry_run: bool,
     output: str,
+    **options: Any,
 ) -> int:
-    """List the PersistentVolumeClaims that nobody uses, and mark, back up or delete them."""
-    from quorate.change.claims import ClaimChange, read_inventory
-    from quorate.change.claims_report import claims_formats
-    from quorate.change.live import place_of
-    from quorate.change.machine import RefusedError
-    from quorate.change.run import MANAGER
-    from quorate.model.claim_usage import claims_of
-    from quorate.sources.cluster.writer import live_writer
+    """Restore the newest backup of a StatefulSet in isolation, verify it, and time it."""
+    from quorate.change.restore_run import DrillOptions, RestoreDrill, history_formats
+    from quorate.change.restored_pod import TEST_IMAGE
 
-    verb, *rest = target if target and target[0] in VERBS else ["", *target]
-    wanted = [name.rpartition("/")[2] for name in rest]  # also pvc/NAME
-    refuse_if(verb and not wanted, f"say which claims: {quorate('claims', verb, 'NAME...')}")
-    refuse_if(wanted and kube.everywhere, "names are looked up in one namespace: use -n NAMESPACE instead of -A")
-    refuse_if(dry_run and verb != "delete", "--dry-run is for: quorate claims delete NAME...")
-    if verb == "delete" and not dry_run:
-        check_consent(yes=yes, dry_run=False)
-    writer, where = live_writer(kube.cluster, MANAGER), "" if kube.everywhere else kube.current_namespace
-    with progress() as tell:
-        tell(f"reading {kube.cluster.source}")
-        seen = read_inventory(writer, where)
-    found = claims_of(seen)
-    if wanted:
-        by_name = {name_of(c.obj): c for c in found}
-        missing = ", ".join(name for name in wanted if name not in by_name)
-        refuse_if(missing, f"no claim {missing} in namespace {where} ({quorate('claims', all=True, n=where)})")
-        found = [by_name[name] for name in dict.fromkeys(wanted)]
-    if not verb:
-        claims_formats(seen, found, where, price, everything=everything or bool(wanted)).print(output)
-        return 0
-    change = ClaimChange(writer, seen, found, output)
-    try:
-        if verb == "backup":
-            return change.back_up()
-        if verb == "delete":
-            return change.delete("" if yes else place_of(kube.cluster), with_backup=not no_backup, dry_run=dry_run)
-        return change.mark(seen.now + after if verb == "mark" else None)
-    except RefusedError as error:
-        return change.end("refused", str(error))
+    refuse_if(no_network_test and test_image, "--test-image cannot be used with --no-network-test")
+    refuse_if(history and clean_up, "--history cannot be used with --clean-up")
+    if history:
+        return history_formats(given).print(output)
+    if not clean_up:
+        check_consent(yes=yes, dry_run=dry_run)
+    test = RestoreDrill(
+        given, DrillOptions(test_image="" if no_network_test else test_image or TEST_IMAGE, **options), output
+    )
+    return test.clean_up(dry_run=dry_run) if clean_up else test.start(yes=yes, dry_run=dry_run)

@@ -30,7 +30,6 @@ from quorate.cli.parsing import (
     refuse_if,
     repeatable,
 )
-from quorate.errors import UsageError
 from quorate.kube.objects import labels_of, name_of
 from quorate.report.output import echo
 
@@ -330,42 +329,29 @@ sim_options = combined(
     ),
     option("--context", help="Context of the simulated cluster, as quorate sim up names it.", complete=_contexts),
 )
-change_options = combined(
-    kube_options(), flag("-y", "--yes", help="Do not ask."), flag("--dry-run", help="Only show the plan."), text_output
-)
 silence_options = combined(
     option(
         "--alertmanager",
         envvar="ALERTMANAGER_URL",
         metavar="URL",
-        help="The Alertmanager in which alerts are silenced meanwhile; a lost quorum never is.",
+        help="Silence alerts in this Alertmanager during the change, except quorum loss.",
     ),
     option(
         "--cluster-label",
         envvar="QUORATE_CLUSTER_LABEL",
         metavar="VALUE",
-        help="The label `cluster` of these alerts, if several clusters share the Alertmanager.",
+        help="Silence only alerts with this cluster label.",
     ),
 )
 
 
 def check_consent(*, yes: bool, dry_run: bool) -> None:
     """Raise UsageError unless a change has the user's consent, can ask for it, or needs none."""
-    refuse_if(yes and dry_run, "--yes and --dry-run exclude each other")
+    refuse_if(yes and dry_run, "--yes cannot be used with --dry-run")
     refuse_if(
         not (yes or dry_run or sys.stdin.isatty()),
-        "this asks before it changes anything, but there is no terminal: use --yes or --dry-run",
+        "confirmation is required, but there is no terminal: use --yes or --dry-run",
     )
-
-
-def statefulset_name(target: Sequence[str]) -> str:
-    """Return the name in "statefulset/db" or "db". Raises UsageError, TargetError."""
-    from quorate.diagnose.target import parse_target
-
-    found = parse_target(target)
-    if found is None or found.kind not in ("", "StatefulSet"):
-        raise UsageError(f"this command changes StatefulSets, not {' '.join(target)}")
-    return found.name
 
 
 def silencer_for(url: str, cluster_label: str | None, author: str) -> Silencer:

@@ -1,35 +1,40 @@
-"""quorate resize: larger volumes for a StatefulSet, and other fields that cannot be changed in place."""
+"""quorate resize: expand the volumes of a StatefulSet, or change another immutable field."""
 
+import re
 from collections.abc import Sequence
 from typing import Any
 
-from quorate.cli.options import (
-    KubeOptions,
-    change_options,
-    check_consent,
-    silence_options,
-    silencer_for,
-    software_option,
-    statefulset_name,
-    target_argument,
-)
-from quorate.cli.parsing import Parsed, command, flag, is_positive_quantity, pair, refuse_if, repeatable
+import click
 
-EPILOG = """\
+from quorate.cli.changes import EXIT_CODES, WithVerbs, change_options
+from quorate.cli.inputs import input_options
+from quorate.cli.options import output_option, silence_options, silencer_for
+from quorate.cli.parsing import Parsed, flag, is_positive_quantity, pair, refuse_if, repeatable
+from quorate.inputs.given import Input
+
+EPILOG = f"""\
 Examples:
-  quorate resize statefulset/db --storage 200Gi                  show the plan, ask, then do it step by step
-  quorate resize sts/kafka --storage data=1Ti --storage log=50Gi -n prod
-  quorate resize sts/db --storage 200Gi --claims-only            now, while a full disk keeps a member down
-  quorate resize sts/db --set podManagementPolicy=Parallel       another immutable field
-  quorate resize sts/db --add-claim wal=10Gi:/var/lib/wal        a further volume for each member, with a restart
-  quorate resize sts/db                                          go on after an interruption
-  quorate resize sts/db --abort                                  or go back
+  quorate resize sts/db --storage 200Gi
+  quorate resize sts/kafka --storage data=1Ti --storage log=50Gi
+  quorate resize sts/db --storage 200Gi --claims-only
+  quorate resize sts/db --field podManagementPolicy=Parallel
+  quorate resize sts/db --add-claim wal=10Gi:/var/lib/wal
+  quorate resize resume sts/db
 
-No pod is restarted, but for --add-claim. The change is tried in a copy of the cluster first; without --yes nothing is written
-before you agree.
+Only --add-claim restarts pods. The change is simulated first, and nothing is changed until you confirm the plan. With manifests
+or a dump as input, it is only simulated.
 
-Exit code: 0 done (or planned, or needless), 1 refused or stopped, 2 the cluster or the command line cannot be used.
+{EXIT_CODES}
 """
+ignore_cordons = flag("--ignore-cordons", help="Continue although pods run on cordoned nodes.")
+
+
+class Resize(WithVerbs):
+    def parse_args(self, ctx: click.Context, args: list[str]) -> list[str]:
+        """Without a chart, --set cannot be Helm's, and is taken for --field."""
+        if not any(word.partition("=")[0] == "--chart" for word in args):
+            args = [re.sub("^--set(?==|$)", "--field", word) for word in args]
+        return super().parse_args(ctx, args)
 
 
 def _size(text: str) -> str:
@@ -42,54 +47,72 @@ def _volume(text: str) -> tuple[str, str, str]:
     name, _, rest = text.partition("=")
     size, _, path = rest.partition(":")
     if not name or not path.startswith("/"):
-        raise ValueError("write it as NAME=SIZE:PATH, e.g. --add-claim wal=10Gi:/var/lib/wal")
+        raise ValueError("expected NAME=SIZE:PATH, e.g. --add-claim wal=10Gi:/var/lib/wal")
     return name, _size(size), path
 
 
-@command(EPILOG)
-@target_argument("statefulset/NAME", "The StatefulSet.", required=True)
+@click.group(cls=Resize, epilog=EPILOG)
 @repeatable(
-    "--storage",
-    type=Parsed("[TEMPLATE=]SIZE", _size),
-    help="New size of its volumes; with several claim templates the name of one, too.",
+    "--storage", type=Parsed("[TEMPLATE=]SIZE", _size), help="New size of the volumes of a volumeClaimTemplate."
 )
+@flag("--claims-only", help="Expand only the existing PVCs. Works while a full disk keeps a pod down.")
 @repeatable(
-    "--set",
-    "values",
+    "--field",
     type=pair("FIELD=VALUE", "podManagementPolicy=Parallel"),
-    help="Another immutable field: podManagementPolicy or serviceName.",
+    help="Change podManagementPolicy, serviceName or [TEMPLATE.]storageClassName.",
 )
 @repeatable(
     "--add-claim",
     "volumes",
     type=Parsed("NAME=SIZE:PATH", _volume),
-    help="A further volume for each member; they restart one by one.",
+    help="Add a volumeClaimTemplate. Pods restart one at a time.",
 )
-@flag("--claims-only", help="Enlarge the present claims, and leave the StatefulSet as it is.")
-@flag("--committed", help="The repository that Argo CD, Flux or another tool applies has the change already.")
-@flag("--ignore-cordons", help="Nobody drains the cordoned nodes on which members run.")
-@flag("--abort", help="Go back: the old fields again. Claims that have grown stay so.")
+@flag("--committed", help="The change is already in the repository that Argo CD or Flux applies.")
+@ignore_cordons
 @silence_options
-@change_options
-@software_option
-def resize(
-    target: Sequence[str],
-    values: Sequence[tuple[str, str]],
-    alertmanager: str | None,
-    cluster_label: str | None,
-    kube: KubeOptions,
-    output: str,
-    **given: Any,
-) -> int:
-    """Enlarge the volumes of a StatefulSet, or change another immutable field, without restarting a pod."""
+@change_options()
+def resize(field: Sequence[tuple[str, str]], **options: Any) -> int:
+    """Expand the volumes of a StatefulSet, or change an immutable field, without restarting pods."""
+    refuse_if(
+        options["claims_only"] and (options["volumes"] or field),
+        "--claims-only leaves the StatefulSet unchanged: it cannot be used with --add-claim or --field",
+    )
+    return _run("", fields={name.removeprefix("spec."): value for name, value in field}, **options)
+
+
+def _examples(verb: str) -> str:
+    return f"Example: quorate resize {verb} statefulset/db -n prod\n\n{EXIT_CODES}"
+
+
+@resize.command(epilog=_examples("status"))
+@output_option
+@input_options
+def status(**options: Any) -> int:
+    """Show the resize in progress, and its next step."""
+    return _run("status", **options)
+
+
+@resize.command(epilog=_examples("resume"))
+@ignore_cordons
+@silence_options
+@change_options()
+def resume(**options: Any) -> int:
+    """Continue an interrupted resize."""
+    return _run("resume", **options)
+
+
+@resize.command(epilog=_examples("abort"))
+@silence_options
+@change_options()
+def abort(**options: Any) -> int:
+    """Restore the old fields. Expanded PVCs keep their size."""
+    return _run("abort", **options)
+
+
+def _run(verb: str, given: Input, output: str, cluster_label: str | None = None, **options: Any) -> int:
     from quorate.change.live import LiveChange
     from quorate.change.live_resize import ResizeOptions, run_resize
     from quorate.change.resize import MACHINE
 
-    options = ResizeOptions(fields={field.removeprefix("spec."): value for field, value in values}, **given)
-    check_consent(yes=options.yes, dry_run=options.dry_run)
-    refuse_if(options.abort and (options.has_values or options.claims_only), "--abort takes no new values")
-    refuse_if(options.volumes and options.claims_only, "--add-claim changes the StatefulSet: leave out --claims-only")
-    name = statefulset_name(target)
-    silencer = silencer_for(alertmanager, cluster_label, "quorate resize") if alertmanager else None
-    return run_resize(LiveChange(kube.cluster, kube.namespace, name, MACHINE, output, silencer), options)
+    silencer = silencer_for(given.alertmanager, cluster_label, "quorate resize") if given.alertmanager else None
+    return run_resize(LiveChange(given, MACHINE, output, silencer), verb, ResizeOptions(**options))

@@ -1,103 +1,123 @@
-"""quorate rollout: a new pod template for a StatefulSet, member by member, each judged before the next."""
+"""quorate rollout: update a StatefulSet one pod at a time, and verify each pod before the next."""
 
-from collections.abc import Sequence
 from typing import Any
 
-from quorate.cli.options import (
-    KubeOptions,
-    change_options,
-    check_consent,
-    prometheus_option,
-    silence_options,
-    silencer_for,
-    software_option,
-    statefulset_name,
-    target_argument,
-)
-from quorate.cli.parsing import DURATION, PATH, POSITIVE, command, flag, option, refuse_if, repeatable
+import click
 
-EPILOG = """\
+from quorate.cli.changes import EXIT_CODES, WithVerbs, change_options
+from quorate.cli.inputs import input_options
+from quorate.cli.options import output_option, prometheus_option, silence_options, silencer_for
+from quorate.cli.parsing import DURATION, PATH, POSITIVE, combined, flag, option, refuse_if, repeatable
+from quorate.inputs.given import Input
+
+EPILOG = f"""\
 Examples:
-  quorate rollout statefulset/db --image db=postgres:17.2        show the plan, ask, then one member after the other
-  quorate rollout sts/db -f db.yaml --canary                     only the first member; the others wait
-  quorate rollout sts/db --image db=postgres:17.2 --check-command 'kubectl exec $POD -- pg_isready'
-  quorate rollout sts/web --image web=web:2 --prometheus http://prometheus:9090 --check 'rate(errors{pod="$POD"}[1m]) < 0.1'
-  quorate rollout sts/zk --image zk=zookeeper:3.9 --leader zk-2   the leader last, if the cluster does not tell which it is
-  quorate rollout status sts/db                                  how far it is
-  quorate rollout pause sts/db                                   no further member for now
-  quorate rollout promote sts/db                                 go on, also after an interruption (or: resume)
-  quorate rollout abort sts/db                                   every member gets the old template back
+  quorate rollout sts/db --image db=postgres:17.2
+  quorate rollout sts/db --template db.yaml --canary
+  quorate rollout sts/db --image postgres:17.2 \\
+      --check-command 'kubectl exec $POD -- pg_isready'
+  quorate rollout status sts/db
+  quorate rollout abort sts/db
 
-The rollout is tried in a copy of the cluster first; without --yes nothing is written before you agree.
+The rollout is simulated first, and nothing is changed until you confirm the plan. With manifests or a dump as input, it is only
+simulated.
 
-Exit code: 0 done (or planned, paused, needless, under way), 1 refused, stopped or a bad member,
-2 the cluster or the command line cannot be used.
+{EXIT_CODES}
 """
-VERBS = ("status", "pause", "resume", "promote", "abort")
-
-
-@command(EPILOG)
-@target_argument(
-    "[VERB] statefulset/NAME",
-    "The StatefulSet. For one that is under way, first status, pause, resume, promote or abort.",
-    required=True,
+pace_options = combined(
+    option("--min-ready", "dwell", type=DURATION, help="How long an updated pod must stay ready; by default 30s."),
+    option("--timeout", "deadline", type=DURATION, help="How long to wait for each pod; by default 10m."),
+    option("--leader", metavar="POD", help="Update this pod last; by default it is detected. none: ordinal order."),
+    option("--leader-command", default="", help="Shell command that succeeds if $POD is the leader."),
 )
+update_options = combined(
+    option("--batch", type=POSITIVE, help="After the first pod, verify this many at once; by default 1."),
+    option("--check-command", default="", help="Shell command that must succeed for each updated $POD in $NAMESPACE."),
+    repeatable("--check-query", metavar="PROMQL", help="Condition that must hold for each updated $POD (repeatable)."),
+    prometheus_option("for --check-query"),
+    flag("--ignore-pdbs", help="Restart pods even if a PodDisruptionBudget forbids it."),
+    pace_options,
+)
+
+
+@click.group(cls=WithVerbs, epilog=EPILOG)
 @repeatable("--image", metavar="[CONTAINER=]IMAGE", help="New image of a container (repeatable).")
-@option(
-    "-f",
-    "--file",
-    type=PATH,
-    metavar="FILE",
-    help="A manifest with the new pod template; its other fields are ignored.",
-)
-@flag("--canary", help="Stop after the first member, until you promote.")
-@option("--batch", type=POSITIVE, help="Members between two judgements, after the first; 1 at first.")
-@option("--dwell", type=DURATION, help="How long a new member has to stay ready; 30s at first.")
-@option("--deadline", type=DURATION, help="How long a new member may take to get ready; 10m at first.")
-@repeatable(
-    "--check", metavar="PROMQL", help="A condition that Prometheus has to confirm for each new member (repeatable)."
-)
-@prometheus_option("for --check")
-@option(
-    "--check-command",
-    default="",
-    help="A shell command that has to succeed for each new member, with $POD and $NAMESPACE.",
-)
-@option("--leader", metavar="POD", help="The member that leads, and goes last; none: the ordinals give the order.")
-@option(
-    "--leader-command", default="", help="A shell command that succeeds if $POD leads; it is asked before each step."
-)
-@flag("--ignore-budgets", help="Restart members although a PodDisruptionBudget forbids it.")
-@flag("--committed", help="Argo CD, Flux or another tool applies the template: wait for its sync.")
+@option("--template", type=PATH, metavar="FILE", help="Take the new pod template from this StatefulSet manifest.")
+@flag("--canary", help="Pause after the first pod, until you promote.")
+@update_options
+@flag("--committed", help="Wait for Argo CD, Flux or a similar tool to apply the template.")
 @silence_options
-@change_options
-@software_option
-def rollout(
-    target: Sequence[str],
-    alertmanager: str | None,
-    cluster_label: str | None,
-    kube: KubeOptions,
-    output: str,
-    **given: Any,
-) -> int:
-    """Give a StatefulSet a new image or pod template: one member first, then the others, and back if you say so."""
+@change_options()
+def rollout(given: Input, **options: Any) -> int:
+    """Update a StatefulSet one pod at a time, and verify each pod before the next."""
+    refuse_if(
+        given.targets and given.targets[0].label in ("undo", "rollback"),
+        "use quorate rollout abort to roll back a rollout in progress; after it has finished, roll out the old image or template",
+    )
+    if not (options["image"] or options["template"]):
+        refuse_if(
+            given.paths,
+            "-f and PATH are manifests to simulate instead of the cluster. To roll out the pod template of a file, use "
+            f"--template {' '.join(given.paths[:1])}",
+        )
+        refuse_if(True, "nothing to roll out: pass --image CONTAINER=IMAGE or --template FILE")
+    return _run("", given, **options)
+
+
+def _examples(verb: str) -> str:
+    return f"Example: quorate rollout {verb} statefulset/db -n prod\n\n{EXIT_CODES}"
+
+
+@rollout.command(epilog=_examples("status"))
+@output_option
+@input_options
+def status(**options: Any) -> int:
+    """Show the progress of a rollout, and why pods are not ready."""
+    return _run("status", **options)
+
+
+@rollout.command(epilog=_examples("pause"))
+@change_options(asks=False)
+def pause(**options: Any) -> int:
+    """Update no more pods until the rollout is resumed."""
+    return _run("pause", **options)
+
+
+@rollout.command(epilog=_examples("resume"))
+@update_options
+@silence_options
+@change_options()
+def resume(**options: Any) -> int:
+    """Continue a paused or interrupted rollout. Pass its checks again."""
+    return _run("resume", **options)
+
+
+@rollout.command(epilog=_examples("promote"))
+@update_options
+@silence_options
+@change_options()
+def promote(**options: Any) -> int:
+    """Update the remaining pods after --canary, the same as resume."""
+    return _run("resume", **options)
+
+
+@rollout.command(epilog=_examples("abort"))
+@pace_options
+@silence_options
+@change_options()
+def abort(**options: Any) -> int:
+    """Roll the updated pods back to the old template."""
+    return _run("abort", **options)
+
+
+def _run(verb: str, given: Input, output: str, cluster_label: str | None = None, **values: Any) -> int:
     from quorate.change.live import LiveChange
     from quorate.change.live_rollout import RolloutOptions, run_rollout
     from quorate.change.rollout import MACHINE
 
-    options = RolloutOptions(**given)
-    has_template = options.image or options.file
-    verb = target[0] if len(target) > 1 and target[0] in VERBS else ""
-    refuse_if(
-        len(target) > 1 and target[0] in ("undo", "rollback"),
-        f"there is no {target[0]}: quorate rollout abort takes back a rollout that is under way; after its end, roll out "
-        "the old image or manifest",
-    )
-    check_consent(yes=options.yes or verb in ("status", "pause"), dry_run=options.dry_run)
-    refuse_if(verb and has_template, f"rollout {verb} takes no new template")
-    refuse_if(not (verb or has_template), "say what to roll out: --image CONTAINER=IMAGE or -f FILE")
-    refuse_if(options.check and not options.prometheus, "--check asks Prometheus: add --prometheus URL")
-    refuse_if(options.leader and options.leader_command, "--leader and --leader-command exclude each other")
-    name = statefulset_name(target[1:] if verb else target)
-    silencer = silencer_for(alertmanager, cluster_label, "quorate rollout") if alertmanager else None
-    return run_rollout(LiveChange(kube.cluster, kube.namespace, name, MACHINE, output, silencer), verb, options)
+    options = RolloutOptions(prometheus=given.prometheus, **values)
+    refuse_if(options.check_query and not options.prometheus, "--check-query needs --prometheus URL")
+    refuse_if(options.leader and options.leader_command, "--leader cannot be used with --leader-command")
+    refuse_if(options.leader_command and not given.is_live, "--leader-command needs a live cluster: use --leader POD")
+    silencer = silencer_for(given.alertmanager, cluster_label, "quorate rollout") if given.alertmanager else None
+    return run_rollout(LiveChange(given, MACHINE, output, silencer), verb, options)

@@ -36,12 +36,8 @@ def change_of_set(evidence: Evidence, namespace: str, name: str) -> UnfinishedCh
     record = evidence.get("configmaps", namespace, f"quorate-change-{name}")
     meta = record["metadata"] if record is not None else {}
     kind, target = (meta.get("labels") or {}).get(LABEL), f"statefulset/{name}"
-    resize = command("quorate", "resize", target, n=namespace)
-    commands = {
-        "resize": (resize, resize.followed_by("--abort")),
-        "rollout": tuple(command("quorate", "rollout", verb, target, n=namespace) for verb in ("promote", "abort")),
-    }
-    if kind not in commands:
+    if kind not in ("resize", "rollout"):
         return None
+    resume, abort = (command("quorate", kind, verb, target, n=namespace) for verb in ("resume", "abort"))
     since = instant(meta.get("creationTimestamp"))
-    return UnfinishedChange(kind, f"StatefulSet/{name}", f"ConfigMap/{meta['name']}", since, *commands[kind])
+    return UnfinishedChange(kind, f"StatefulSet/{name}", f"ConfigMap/{meta['name']}", since, resume, abort)

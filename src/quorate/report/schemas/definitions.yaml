@@ -116,3 +116,17 @@ notJudged:
           title: {type: string, description: In the imperative.}
           commands: {ref: commands}
       accepted: {type: string, nullable: true, description: "The reason given in .quorate.yaml, if it is accepted."}
+
+restoreTest:
+  description: The result of one restore test. Null values were not measured.
+  properties:
+    at: {ref: time, description: When the restore began.}
+    verdict: {enum: [restorable, starts, failed], description: "restorable: the check passed; starts: there was no check."}
+    member: {type: string, description: The restored pod.}
+    backup: {type: string, description: The VolumeSnapshots or the Velero backup.}
+    dataOf: {ref: time, nullable: true, description: When the backup was taken.}
+    dataAgeSeconds: {type: integer, nullable: true, description: The age of the backup (RPO).}
+    readySeconds: {type: integer, nullable: true, description: Time until the pod was ready.}
+    verifiedSeconds: {type: integer, nullable: true, description: Time until the check passed (RTO).}
+    sizeBytes: {type: integer, nullable: true, description: The requested size of the pod's PVCs.}
+    summary: {type: string, description: The result in one line.}

@@ -1,14 +1,16 @@
-"""quorate resize, rollout, drill and claims against a served cluster. tests/change has the changes themselves."""
+"""quorate resize, rollout and claims against a served cluster. tests/change has the changes themselves."""
 
 import json
 import shlex
 import sys
 from collections.abc import Callable, Iterator
+from pathlib import Path
 
 import pytest
 import yaml
 from tests.change.cluster import NAMESPACE, statefulset
 
+from quorate.change.report import ChangePrinter
 from quorate.change.restore_run import causes_of
 from quorate.change.user_checks import UserChecks
 from quorate.cli.main import main
@@ -46,9 +48,9 @@ def test_the_plan_is_what_happened_in_a_copy(run: Run) -> None:
     assert code == 0, err
     assert document["state"] == "planned"
     assert document["plan"]["restarted"] == []
-    assert "the volumes in data grow from 1Gi to 2Gi, and can never shrink again" in document["notes"]
-    assert [s["do"] for s in document["plan"]["steps"] if "claim" in s["do"]][:3] == [
-        f"enlarge claim data-db-{n} to 2Gi" for n in (2, 1, 0)
+    assert "the data volumes grow from 1Gi to 2Gi, and cannot be shrunk again" in document["notes"]
+    assert [s["action"] for s in document["plan"]["steps"] if "PVC" in s["action"]][:3] == [
+        f"expand PVC data-db-{n} to 2Gi" for n in (2, 1, 0)
     ]
 
 
@@ -71,22 +73,25 @@ def test_what_fails_in_the_copy_is_refused(cluster: Cluster, run: Run) -> None:
 @pytest.mark.parametrize(
     ("words", "answer"),
     [
-        (["resize", "sts/db", "--storage", "500Mi"], "a volume never shrinks"),
-        (["resize", "sts/db", "--storage", "log=5Gi"], "has no claim template log, but data"),
-        (["resize", "sts/db", "--set", "replicas=5"], "kubectl patch statefulset db -n shop changes it"),
-        (["resize", "sts/other", "--storage", "5Gi"], "StatefulSet/other does not exist in namespace shop"),
-        (["resize", "sts/db", "--storage", "1Gi"], "there is nothing to change"),
-        (["rollout", "undo", "sts/db"], "quorate rollout abort takes back"),
+        (["resize", "sts/db", "--storage", "500Mi"], "volumes cannot shrink"),
+        (["resize", "sts/db", "--storage", "log=5Gi"], "has no volumeClaimTemplate log; it has data"),
+        (["resize", "sts/db", "--set", "replicas=5"], "use kubectl patch statefulset db -n shop"),
+        (
+            ["resize", "sts/other", "--storage", "5Gi"],
+            "no StatefulSet statefulset/other in namespace shop (found: statefulset/db)",
+        ),
+        (["resize", "sts/db", "--storage", "1Gi"], "nothing to change"),
+        (["rollout", "undo", "sts/db"], "quorate rollout abort to roll back"),
         (["resize", "sts/db", "--storage", "much"], "expected a size"),
         (["rollout", "sts/db", "--image", "web=web:2"], "the containers are db"),
-        (["rollout", "sts/db", "--image", "db:1"], "there is nothing to change"),
-        (["rollout", "status", "sts/db"], "no rollout of StatefulSet/db is under way"),
-        (["rollout", "sts/db"], "say what to roll out"),
-        (["rollout", "sts/db", "--image", "db:2", "--check", "up"], "add --prometheus URL"),
-        (["rollout", "sts/db", "--image", "db:2", "--leader", "db-7"], "that is no member of StatefulSet/db"),
+        (["rollout", "sts/db", "--image", "db:1"], "nothing to change"),
+        (["rollout", "status", "sts/db"], "no rollout of statefulset/db is in progress"),
+        (["rollout", "sts/db"], "nothing to roll out"),
+        (["rollout", "sts/db", "--image", "db:2", "--check-query", "up"], "needs --prometheus URL"),
+        (["rollout", "sts/db", "--image", "db:2", "--leader", "db-7"], "not a pod of statefulset/db"),
         (
             ["rollout", "sts/db", "--image", "db:2", "--leader-command", "false"],
-            "succeeds for no member: false ended with 1",
+            "succeeds for no pod: false exited with code 1",
         ),
         (
             ["rollout", "sts/db", "--image", "db:2", "--leader-command", "test $POD = db-1"],
@@ -106,16 +111,16 @@ def test_the_status_names_the_bad_member_and_the_ways_on_and_back(cluster: Clust
     assert code == 0, out
     code, out, _ = run("rollout", "status", "sts/db")
     assert code == 0, out
-    assert "1 of 3 members updated" in out
+    assert "1 of 3 pods updated" in out
     cluster.kubectl("annotate", "pod/db-2", "-n", NAMESPACE, "sim.quorate.dev/fault=CrashLoopBackOff")
     cluster.advance("5m")
     code, out, _ = run("rollout", "status", "sts/db")
     assert code == 1, out
     assert "db-2 is not ready: " in out
-    assert "To go back: quorate rollout abort statefulset/db -n shop" in out
-    code, out, _ = run("rollout", "promote", "sts/db", "--yes", "--deadline", "1m")
+    assert "To abort:\n  quorate rollout abort statefulset/db -n shop --kubeconfig " in out
+    code, out, _ = run("rollout", "promote", "sts/db", "--yes", "--timeout", "1m")
     assert code == 1, out
-    assert out.count("in a copy of the cluster this fails") == 1
+    assert out.count("the simulation failed") == 1
     code, out, _ = run("rollout", "abort", "sts/db", "--yes")
     assert code == 0, out
 
@@ -134,7 +139,7 @@ def test_the_status_names_the_bad_member_and_the_ways_on_and_back(cluster: Clust
         ),
         (
             ["rollout", "sts/db", "--image", "db:3"],
-            "when this asks for it, not before",
+            "when this command asks you to, not before",
             {"template": {"spec": {"containers": [{"name": "db", "image": "db:3"}]}}},
         ),
     ],
@@ -161,7 +166,7 @@ def test_what_to_commit_is_printed(
 def test_a_drill_fails_without_a_backup_and_restores_the_newest_one(cluster: Cluster, run: Run) -> None:
     words = ("drill", "restore", "sts/db", "--yes", "-o", "json", "--check-command")
     code, out, _ = run(*words, "true")
-    assert (code, json.loads(out)["verdict"]) == (1, "failed")
+    assert (code, json.loads(out)["restoreTest"]["verdict"]) == (1, "failed")
     cluster.apply(
         {
             "apiVersion": "snapshot.storage.k8s.io/v1",
@@ -172,12 +177,12 @@ def test_a_drill_fails_without_a_backup_and_restores_the_newest_one(cluster: Clu
     )
     cluster.advance("1h")
     code, out, err = run(*words, 'test "$POD" = db-0 && test "$NAMESPACE" != shop')
-    document = json.loads(out)
+    document = json.loads(out)["restoreTest"]
     assert (code, document["verdict"]) == (0, "restorable"), err
     assert document["dataAgeSeconds"] >= 3600
     assert document["readySeconds"] <= document["verifiedSeconds"]
-    code, out, _ = run("drill", "restore", "--list", "-o", "json")
-    assert [line["verdict"] for line in json.loads(out)] == ["restorable", "failed"]
+    code, out, _ = run("drill", "restore", "--history", "-o", "json")
+    assert [line["restoreTest"]["verdict"] for line in json.loads(out)["items"]] == ["restorable", "failed"]
     labels = 'namespace="shop",configmap="quorate-restore-drills",statefulset="db"'
     metrics = export_once(ExportOptions(cluster.kubeconfig, namespace=NAMESPACE), lambda _: None).decode()
     assert f'quorate_restore_drill_seconds{{{labels},until="ready"}} {document["readySeconds"]}\n' in metrics
@@ -187,9 +192,9 @@ def test_a_drill_fails_without_a_backup_and_restores_the_newest_one(cluster: Clu
 @pytest.mark.parametrize(
     ("words", "answer"),
     [
-        (["sts/other"], "StatefulSet/other does not exist in namespace shop"),
-        (["sts/db", "--deadline", "soon"], "--deadline: "),
-        ([], "say which StatefulSet"),
+        (["sts/other"], "no StatefulSet statefulset/other in namespace shop (found: statefulset/db)"),
+        (["sts/db", "--timeout", "soon"], "--timeout: "),
+        ([], "name one StatefulSet"),
     ],
     ids=lambda value: " ".join(value) if isinstance(value, list) else "",
 )
@@ -202,7 +207,7 @@ def test_a_command_asks_the_cluster_and_namespace_of_the_check(cluster: Cluster)
     client = connect(cluster.kubeconfig)
     program = "from quorate.sources.cluster.connect import connect; c = connect(); exit(f'{c.source} {c.namespace}')"
     check = UserChecks(client, "beside", (), None, shlex.join((sys.executable, "-c", program)))
-    assert check("db-0").endswith(f"ended with 1: {client.source} beside")
+    assert check("db-0").endswith(f"exited with code 1: {client.source} beside")
 
 
 def test_claims_are_listed_for_people_and_programs(cluster: Cluster, run: Run) -> None:
@@ -213,20 +218,20 @@ def test_claims_are_listed_for_people_and_programs(cluster: Cluster, run: Run) -
         f"data-db-{n}": ([f"Pod/db-{n}"], 0.5) for n in range(3)
     }
     _, out, _ = run("claims")
-    assert out == "None of the 3 claims in namespace shop is unused.\n"
+    assert out == "None of the 3 PVCs in namespace shop is unused.\n"
 
 
 @pytest.mark.parametrize(
     ("words", "code", "answer"),
     [
-        (["delete", "data-db-0", "--yes"], 1, "Pod/db-0 uses claim data-db-0"),
+        (["delete", "data-db-0", "--yes"], 1, "Pod/db-0 uses PVC data-db-0"),
         (["delete", "data-db-0"], 2, "there is no terminal: use --yes"),
-        (["mark", "data-db-0"], 1, "Pod/db-0 uses claim data-db-0"),
-        (["delete", "data-db-0", "--dry-run"], 1, "Pod/db-0 uses claim data-db-0"),
-        (["backup", "data-db-0", "--dry-run"], 2, "--dry-run is for"),
-        (["mark"], 2, "say which claims"),
-        (["data-db-7"], 2, "no claim data-db-7 in namespace shop"),
-        (["--after", "soon"], 2, "--after: not a duration"),
+        (["mark", "data-db-0"], 1, "Pod/db-0 uses PVC data-db-0"),
+        (["delete", "data-db-0", "--dry-run"], 1, "Pod/db-0 uses PVC data-db-0"),
+        (["backup", "pvc/data-db-0", "--dry-run"], 0, "would create volumesnapshot/data-db-0-"),
+        (["mark"], 2, "name the PVCs"),
+        (["data-db-7"], 2, "no PVC data-db-7 in namespace shop"),
+        (["mark", "--keep-for", "soon"], 2, "--keep-for: not a duration"),
     ],
     ids=lambda value: " ".join(value) if isinstance(value, list) else "",
 )
@@ -240,7 +245,7 @@ def test_a_dry_run_deletes_no_claim(cluster: Cluster, run: Run) -> None:
     spec = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
     meta = {"name": "left", "namespace": NAMESPACE}
     cluster.apply({"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": meta, "spec": spec})
-    code, out, err = run("claims", "delete", "left", "--dry-run", "--yes", "--no-backup", "-o", "json")
+    code, out, err = run("claims", "delete", "left", "--dry-run", "--no-backup", "-o", "json")
     assert code == 0 and json.loads(out)["state"] == "planned" and json.loads(out)["notes"][0].startswith("left: it"), (
         err
     )
@@ -256,3 +261,116 @@ def test_a_restored_member_that_crashes_is_diagnosed(cluster: Cluster) -> None:
     cluster.advance("5m")
     causes = causes_of(connect(cluster.kubeconfig, None), ObjectRef("Pod", NAMESPACE, "restored-0"))
     assert "restored-0 crashes: its data is of PostgreSQL" in causes
+
+
+# Verbs, input, and what must not be changed.
+
+
+def written(cluster: Cluster) -> list[str]:
+    """Return the versions of all objects that a change writes."""
+    resources = ("statefulsets.apps", "persistentvolumeclaims", "configmaps")
+    objects = (obj for resource in resources for obj in cluster.world.reader.list(resource, NAMESPACE))
+    return [obj["metadata"]["resourceVersion"] for obj in objects]
+
+
+@pytest.fixture
+def offline(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]) -> Run:
+    """Run a command beside db.json, without a cluster."""
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setenv("KUBECONFIG", str(tmp_path / "none"))
+    Path("db.json").write_text(json.dumps(statefulset()))
+
+    def run(*words: str) -> tuple[int, str, str]:
+        with pytest.raises(SystemExit) as ended:
+            main(list(words))
+        return int(ended.value.code or 0), *capsys.readouterr()
+
+    return run
+
+
+@pytest.mark.parametrize(
+    ("line", "restarted"),
+    [("rollout sts/db --image db:2", ["db-2", "db-1", "db-0"]), ("resize sts/db --storage 2Gi", [])],
+)
+def test_a_change_of_manifests_is_only_planned(offline: Run, line: str, restarted: list[str]) -> None:
+    code, out, err = offline(*line.split(), "-f", "db.json", "-o", "json")
+    document = json.loads(out)
+    assert (code, document["state"], document["live"], document["plan"]["restarted"]) == (
+        0,
+        "planned",
+        False,
+        restarted,
+    )
+    assert "not a live cluster" in document["warnings"][0] and "Plan for statefulset/db in shop" in err
+
+
+@pytest.mark.parametrize(
+    ("line", "answer"),
+    [
+        ("rollout sts/db -f db.json", "--template db.json"),
+        ("rollout sts/db -f db.json --image db:2 --yes", "--yes changes a live cluster"),
+        ("claims delete pvc/data-db-0 db.json --yes", "--yes changes a live cluster"),
+        ("rollout sts/db db.json --image db:2 --leader-command true", "needs a live cluster"),
+        ("rollout status sts/db --canary", "--canary"),
+    ],
+)
+def test_manifests_are_not_taken_for_the_cluster(offline: Run, line: str, answer: str) -> None:
+    code, out, err = offline(*line.split())
+    assert (code, out) == (2, "") and answer in " ".join(err.split())
+
+
+def test_a_template_of_another_namespace_is_an_error(run: Run, tmp_path: Path) -> None:
+    manifest, file = statefulset(), tmp_path / "db.json"
+    manifest["spec"]["template"]["spec"]["containers"][0]["image"] = "db:7"
+    file.write_text(json.dumps(manifest))
+    assert "has db=db:7" in run("rollout", "sts/db", "--template", str(file), "--dry-run")[1]
+    manifest["metadata"]["namespace"] = "staging"
+    file.write_text(json.dumps(manifest))
+    code, _, err = run("rollout", "sts/db", "--template", str(file), "--dry-run")
+    assert code == 2 and "it has statefulset/db in staging" in err
+
+
+def test_all_namespaces_are_searched_and_options_may_precede_the_verb(cluster: Cluster, offline: Run) -> None:
+    code, out, _ = offline("resize", "--kubeconfig", str(cluster.kubeconfig), "-A", "-o", "json", "status", "sts/db")
+    assert (code, json.loads(out)["objects"]) == (0, [{"kind": "StatefulSet", "namespace": NAMESPACE, "name": "db"}])
+
+
+def test_an_interrupted_resize_has_a_status_and_is_aborted(
+    cluster: Cluster, run: Run, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    def interrupt(*_: object) -> None:
+        raise KeyboardInterrupt
+
+    with monkeypatch.context() as patch:
+        patch.setattr(ChangePrinter, "step", interrupt)
+        code, out, _ = run("resize", "sts/db", "--field", "serviceName=other", "--yes")
+    assert code == 130 and "quorate resize resume statefulset/db -n shop" in out
+    code, out, _ = run("resize", "status", "sts/db")
+    assert code == 0 and "resizing statefulset/db to serviceName other" in out and "next step: " in out
+    assert run("resize", "sts/db", "--storage", "5Gi", "--yes")[0] == run("rollout", "status", "sts/db")[0] == 1
+    assert "is rolled back" in run("resize", "abort", "sts/db", "--yes")[1]
+
+
+def test_the_storage_class_of_a_claim_template_is_changed(cluster: Cluster, run: Run) -> None:
+    assert "StorageClass fast not found" in run("resize", "sts/db", "--field", "storageClassName=fast", "--yes")[1]
+    pods = [pod["metadata"]["uid"] for pod in cluster.world.reader.list("pods", NAMESPACE)]
+    code, out, _ = run("resize", "sts/db", "--set", "storageClassName=retained", "--yes")
+    assert code == 0 and "no data is moved, and data-db-0, data-db-1, data-db-2 keep their class" in out
+    (template,) = (cluster.get("statefulset/db", NAMESPACE) or {})["spec"]["volumeClaimTemplates"]
+    assert template["spec"]["storageClassName"] == "retained"
+    assert [pod["metadata"]["uid"] for pod in cluster.world.reader.list("pods", NAMESPACE)] == pods
+
+
+def test_a_dry_run_of_a_verb_writes_nothing(cluster: Cluster, run: Run) -> None:
+    spec = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
+    cluster.apply(
+        {"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "old"}, "spec": spec}, NAMESPACE
+    )
+    assert run("rollout", "sts/db", "--image", "db:4", "--canary", "--yes")[0] == 0
+    cluster.advance("5m")
+    before = written(cluster)
+    for line in ("rollout pause sts/db", "rollout abort sts/db", "claims mark pvc/old", "claims unmark pvc/old"):
+        code, out, _ = run(*line.split(), "--dry-run", "-o", "json")
+        assert (code, json.loads(out)["state"]) == (0, "planned")
+    assert written(cluster) == before
+    assert run("rollout", "abort", "sts/db", "--yes")[0] == 0

@@ -1,0 +1,25 @@
+description: The plan and result of rollout, resize, or a subcommand of claims.
+properties:
+  change: {enum: [rollout, resize, mark, unmark, backup, delete, restore-test], description: The type of change.}
+  objects: {items: {ref: object}, description: The StatefulSet or the PVCs.}
+  live: {type: boolean, description: "False for manifests and dumps, where a change is only simulated."}
+  state:
+    enum: [done, planned, unneeded, in progress, paused, restorable, starts, refused, declined, stopped, failed, interrupted]
+    description: How it ended. The states from refused on have an exit code other than 0.
+  result: {type: string, description: The result or the reason.}
+  notes: {ref: strings, description: Risks and what else to do.}
+  commands: {additionalProperties: {type: string}, description: "The commands to run next, by purpose: resume, abort."}
+  plan:
+    optional: true
+    description: The change as it ran in a simulated copy of the cluster.
+    properties:
+      steps:
+        description: The writes, in order.
+        items:
+          properties:
+            atSeconds: {type: number, description: Time since the start.}
+            action: {type: string, description: What is written.}
+      seconds: {type: number, description: The simulated duration.}
+      maxUnavailable: {type: integer, description: The most pods that were not ready at once.}
+      restarted: {ref: strings, description: The pods that restarted.}
+  restoreTest: {ref: restoreTest, optional: true, description: "The result of restore-test, if it has one."}
