@@ -61,7 +61,7 @@ def test_the_commands_of_the_days_exist() -> None:
 
 def test_the_formats() -> None:
     made = report(manifests([database()]))
-    assert "\n    quorate drill restore statefulset/db -n shop --context eu\n" in inventory_formats(made).render(
+    assert "\n    quorate claims restore-test statefulset/db -n shop --context eu\n" in inventory_formats(made).render(
         "table", 40
     )
     assert "| shop | statefulset/db | PostgreSQL |" in inventory_formats(made).render("markdown")

@@ -131,7 +131,7 @@ def test_a_wrong_service_name_is_corrected_rather_than_created() -> None:
     objects[0]["status"] = {"readyReplicas": 3}
     (finding,) = detected(MISSING, live(objects))
     assert as_text(finding, Report(result(finding, kind="dump"))).endswith(
-        "quorate resize statefulset/db -n default --set serviceName=db-peers"
+        "quorate resize statefulset/db -n default --field serviceName=db-peers"
     )
 
 

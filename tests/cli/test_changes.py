@@ -164,7 +164,7 @@ def test_what_to_commit_is_printed(
 
 
 def test_a_drill_fails_without_a_backup_and_restores_the_newest_one(cluster: Cluster, run: Run) -> None:
-    words = ("drill", "restore", "sts/db", "--yes", "-o", "json", "--check-command")
+    words = ("claims", "restore-test", "sts/db", "--yes", "-o", "json", "--check-command")
     code, out, _ = run(*words, "true")
     assert (code, json.loads(out)["restoreTest"]["verdict"]) == (1, "failed")
     cluster.apply(
@@ -181,7 +181,7 @@ def test_a_drill_fails_without_a_backup_and_restores_the_newest_one(cluster: Clu
     assert (code, document["verdict"]) == (0, "restorable"), err
     assert document["dataAgeSeconds"] >= 3600
     assert document["readySeconds"] <= document["verifiedSeconds"]
-    code, out, _ = run("drill", "restore", "--history", "-o", "json")
+    code, out, _ = run("claims", "restore-test", "--history", "-o", "json")
     assert [line["restoreTest"]["verdict"] for line in json.loads(out)["items"]] == ["restorable", "failed"]
     labels = 'namespace="shop",configmap="quorate-restore-drills",statefulset="db"'
     metrics = export_once(ExportOptions(cluster.kubeconfig, namespace=NAMESPACE), lambda _: None).decode()
@@ -199,7 +199,7 @@ def test_a_drill_fails_without_a_backup_and_restores_the_newest_one(cluster: Clu
     ids=lambda value: " ".join(value) if isinstance(value, list) else "",
 )
 def test_what_cannot_be_drilled_is_said(run: Run, words: list[str], answer: str) -> None:
-    _, out, err = run("drill", "restore", *words, "--dry-run")
+    _, out, err = run("claims", "restore-test", *words, "--dry-run")
     assert answer in " ".join((out + err).split())
 
 

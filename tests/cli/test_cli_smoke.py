@@ -30,7 +30,7 @@ quorate metrics --once
 quorate claims --all
 quorate watch --once --data-dir "$FOLDER"
 quorate rollout sts/etcd --image etcd=etcd:new --dry-run
-quorate resize sts/etcd --set podManagementPolicy=OrderedReady --dry-run
+quorate resize sts/etcd --field podManagementPolicy=OrderedReady --dry-run
 exit 7
 """
 DEPLOY = """

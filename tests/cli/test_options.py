@@ -88,7 +88,7 @@ def test_an_entry_replaces_the_built_in_one(run: Run) -> None:
         *("audit", "checklist production", "inventory", "rehearse", "sweep", "diagnose", "claims", "rollout db"),
         *(
             "resize db --storage 2Gi",
-            "drill restore db",
+            "claims restore-test db",
             "watch",
             "alerts test",
             "alerts slos",

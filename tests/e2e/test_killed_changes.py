@@ -147,7 +147,7 @@ def test_restore_drill(cluster: Cluster, killed: Killed) -> None:
         items = json.loads(cluster.kubectl("get", "volumesnapshotcontents,pv,pods", "-A", "-o", "json"))["items"]
         return sorted(item["metadata"]["uid"] for item in items)
 
-    before, drill = everything(), ("drill", "restore", "sts/db", "--no-network-test")
+    before, drill = everything(), ("claims", "restore-test", "sts/db", "--no-network-test")
     for writes in range(1, 11) if EVERYWHERE else (5, 7):
         assert killed(writes, *drill)
         kills_until_the_end(killed, 1, *drill, "--clean-up")

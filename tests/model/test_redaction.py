@@ -130,7 +130,7 @@ POSTGRES_PASSWORD_FILE=/run/secrets/db
 StatefulSet/vault-token: problem
 pass: another member took over
 kubectl create secret generic db --from-literal=password=<value>
-quorate drill restore sts/db --secret db-password
+quorate claims restore-test sts/db --secret db-password
 sh -c 'REDISCLI_AUTH="$REDIS_PASSWORD" redis-cli -a "$REDIS_PASSWORD" ping'
 mysql -u root -p"${MYSQL_ROOT_PASSWORD:-$MARIADB_ROOT_PASSWORD}"
 export REDISCLI_AUTH="$password"

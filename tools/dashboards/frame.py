@@ -108,7 +108,7 @@ and on (cluster, node) max_over_time({members}[1h])"""
     return [
         _annotation("Rollouts", "blue", rollouts, f"Rollout of {name}", "To revision {{revision}}"),
         _annotation("Drains", "orange", drains, "Node {{node}} is cordoned", "It has had a member in the last hour"),
-        _annotation("Drills", "purple", drills, f"Restore drill of {name}", "By quorate drill restore"),
+        _annotation("Drills", "purple", drills, f"Restore drill of {name}", "By quorate claims restore-test"),
         _annotation("Planned changes", "green", planned, f"Planned change of {name}", "By quorate {{kind}}"),
     ]
 

@@ -253,7 +253,7 @@ METHODS: Mapping[str, Method] = {
     "M13": Method(
         _disk_usage, (PODS,), advice="the right to get nodes/proxy, or --prometheus URL; and a driver that reports it"
     ),
-    "M14": Method(_restore_time, ("configmaps",), advice="`quorate drill restore statefulset/NAME`"),
+    "M14": Method(_restore_time, ("configmaps",), advice="`quorate claims restore-test statefulset/NAME`"),
 }
 
 

@@ -294,7 +294,7 @@ def summary_line(report: Report) -> str:
 # How to fix a finding, step by step: YAML for manifests, commands for a cluster, the source for what others write.
 
 SETTABLE = ("podManagementPolicy", "serviceName")
-"""The immutable fields of a StatefulSet that `quorate resize --set` changes."""
+"""The immutable fields of a StatefulSet that `quorate resize --field` changes."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -416,7 +416,7 @@ def _immutable(finding: Finding, report: Report) -> Step:
 def _resize_options(old: Obj, new: Obj) -> Iterator[str]:
     for key in SETTABLE:
         if new.get(key) and old.get(key) != new[key]:
-            yield from ("--set", f"{key}={new[key]}")
+            yield from ("--field", f"{key}={new[key]}")
     before, after = _sizes(old), _sizes(new)
     for name, size in after.items():
         if size and before.get(name, size) != size:

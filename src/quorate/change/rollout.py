@@ -248,7 +248,7 @@ def go_back(view: SetView, obj: Obj, change: Change) -> Decision:
         return finish(view, obj, change, Done(f"{label} now rolls out the pod template that another client applied"))
     status = status_of(obj)
     updated = updated_members(view, change)
-    # Once all members were updated, or the StatefulSet was recreated, the old revision is no longer the current one: a pod only comes
+    # Once all pods are updated, or the StatefulSet is recreated, the old revision is no longer current: a pod only comes
     # back with it if the old template is restored. With OnDelete that restarts no pod, so the order is kept.
     is_forgotten = bool(updated) and status.get("currentRevision") not in (None, "", change.revision)
     template = change.old if is_new and not plan.committed else None

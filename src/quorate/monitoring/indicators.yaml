@@ -195,7 +195,7 @@
     Inf * max by (cluster, namespace, statefulset) (quorate_restore_drill_verdict{verdict="failed"} == 1)
     or max by (cluster, namespace, statefulset) (quorate_restore_drill_seconds)
   needs: [quorate_restore_drill_verdict]
-  source: '`quorate metrics`, after `quorate drill restore`'
+  source: '`quorate metrics`, after `quorate claims restore-test`'
   target: < 1h
   measures: time until the member of the newest restore drill was ready, or verified
   unit: seconds

@@ -87,7 +87,7 @@ def test_what_others_write_is_changed_at_its_source(metadata: Obj, source: str) 
 def test_an_immutable_field_points_to_resize_if_that_can_change_it() -> None:
     name = {"spec": {"serviceName": "members"}}
     text = in_cluster(stateful_set(), name, immutable="spec.serviceName")
-    assert text.endswith("quorate resize statefulset/db -n prod --set serviceName=members --context eu")
+    assert text.endswith("quorate resize statefulset/db -n prod --field serviceName=members --context eu")
     assert "kubectl" not in text and "--committed" in in_cluster(
         stateful_set(**ARGO), name, immutable="spec.serviceName"
     )

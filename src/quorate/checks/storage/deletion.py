@@ -337,7 +337,7 @@ def _unused(scope: Scope, claims: list[Claim]) -> Finding:
     is_in_doubt = claims[0].idle == "scaled down" and not scope.was_read(AUTOSCALERS)
     doubt = ("the autoscalers were not read: one may scale it up again",) if is_in_doubt else ()
     unmarked = names_in(c.obj for c in claims if c.delete_after is None)
-    mark = Manual(quorate("claims", "mark", *unmarked, n=scope.namespace).followed_by("--after", "30d"))
+    mark = Manual(quorate("claims", "mark", *unmarked, n=scope.namespace).followed_by("--keep-for", "30d"))
     return Finding(
         subject=workload.ref if workload is not None else ObjectRef.of(claims[0].obj),
         field="spec.replicas" if workload is not None else "spec",
