@@ -219,8 +219,12 @@ def files() -> dict[str, str]:
     return pages | {"schema.json": json.dumps(schema(), indent=2) + "\n", SCHEMA.name: SCHEMA.read_text()}
 
 
-if __name__ == "__main__":
-    shutil.rmtree(FOLDER, ignore_errors=True)
-    FOLDER.mkdir()
+def write(folder: Path) -> None:
+    shutil.rmtree(folder, ignore_errors=True)
+    folder.mkdir()
     for name, content in files().items():
-        (FOLDER / name).write_text(content)
+        (folder / name).write_text(content)
+
+
+if __name__ == "__main__":
+    write(FOLDER)

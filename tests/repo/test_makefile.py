@@ -21,7 +21,8 @@ def test_the_demo_needs_no_other_program_and_shows_the_finding_of_the_picture(tm
     shutil.copytree(ROOT / "examples" / "shop", tmp_path / "examples" / "shop")
     (tmp_path / "bin").symlink_to(Path(sys.executable).parent)
     command = [str(shutil.which("make")), "--old-file=.venv/quorate", "BIN=bin", "demo"]
-    env = {"PATH": str(tmp_path / "empty"), "QUORATE_CACHE_DIR": str(tmp_path / "cache")}
+    (tmp_path / "echo").symlink_to(str(shutil.which("echo")))
+    env = {"PATH": str(tmp_path), "QUORATE_CACHE_DIR": str(tmp_path / "cache")}
     done = subprocess.run(command, cwd=tmp_path, env=env, capture_output=True, text=True, check=True)
     summary = done.stdout.splitlines()[-2]
     assert summary.startswith("1 error")
