@@ -54,7 +54,9 @@ def table(header: str, rows: Iterable[Iterable[str]]) -> str:
 
 def command_tree(context: click.Context) -> Iterator[click.Context]:
     """Yield a context for each command that the help lists, parents first."""
-    if isinstance(group := context.command, click.Group):
+    if (
+        isinstance(group := context.command, click.Group) and context.info_name != "inject"
+    ):  # faults have their own page
         for name in group.list_commands(context):
             if (command := group.get_command(context, name)) is not None and not command.hidden:
                 yield (inner := click.Context(command, context, name))
