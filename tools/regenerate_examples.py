@@ -32,7 +32,7 @@ def examples() -> list[str]:
 def rehearsed(example: str, jobs: int | None = None) -> dict[str, str]:
     """The expected files of an example: {file name: content}. The working directory must be the root."""
     result = api.rehearse(example, jobs=jobs or cores())
-    formats = rehearsal_formats(result, (), ("fail",), (ROOT, ROOT))
+    formats = rehearsal_formats(result)
     warnings = "".join(f"warning: {warning}\n" for warning in result.warnings)
     name = example.removeprefix("examples/").removesuffix(".yaml").replace("/", "-")
     return {f"{name}.txt": warnings + formats.render("table", COLUMNS), f"{name}.json": formats.render("json")}

@@ -4,17 +4,15 @@ Input that cannot be used raises `QuorateError`. Nothing is printed or changed. 
 """
 
 from collections.abc import Sequence
-from dataclasses import replace
-from functools import partial
 from pathlib import Path
 
 from quorate.audit.api import AuditResult, Configuration, read_configuration, run_audit
 from quorate.checks.registry import check_named, load, no_such_check
 from quorate.diagnose.api import DiagnosisRequest, DiagnosisResult, diagnose_dump, parse_target
 from quorate.errors import QuorateError, UsageError
+from quorate.inputs.given import Input
 from quorate.model.finding import Finding, Observed, Simulated, Unknown
-from quorate.model.not_judged import with_acceptances
-from quorate.rehearse.api import Rehearsal, Rehearser, known_drills, rehearse_manifests
+from quorate.rehearse.api import Rehearsal, RehearsalOptions, rehearse_input
 from quorate.sources.dump import reader as dumps
 from quorate.sources.manifests import reader as manifests
 from quorate.sources.repository.reader import read_environments
@@ -61,14 +59,9 @@ def rehearse(
     What could not be rehearsed is in `not_judged`, not in `findings`: a gate should use `exit_code()`.
     """
     configuration = Configuration() if config is None else read_configuration(Path(config))
-    names = [str(path) for path in paths]
-    environments = read_environments(names)
-    known = known_drills((), [m for given in environments for m in given.documents])
-    rehearser = Rehearser(partial(rehearse_manifests, drills=known.chosen(drills), seed=seed, prove=fixes))
     with workers(jobs):
-        result = rehearser(environments, names)
-    not_judged = with_acceptances(result.not_judged, configuration.acceptances)
-    return replace(result, warnings=(*known.warnings, *result.warnings), not_judged=not_judged)
+        result = rehearse_input(Input.of([*map(Path, paths)]), RehearsalOptions(drills, seed=seed, fixes=fixes))
+    return result.accepting(configuration.acceptances)
 
 
 def diagnose(*paths: str | Path, target: str = "", namespace: str | None = None) -> DiagnosisResult:

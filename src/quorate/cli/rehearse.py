@@ -1,79 +1,74 @@
-"""quorate rehearse: run drills against manifests."""
+"""quorate rehearse: simulate failures against manifests, a cluster or a dump."""
 
 from __future__ import annotations
 
 import os
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import replace
-from functools import partial
 from pathlib import Path
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
-from quorate.cli.inputs import RehearsalInput, rehearsal_input
+import click
+
+from quorate.cli.inputs import input_options
 from quorate.cli.options import (
     Typed,
     cache_option,
     config_option,
     output_option,
     read_configuration,
-    software_option,
+    report_option,
     worker_options,
 )
 from quorate.cli.parsing import (
     PATH,
     POSITIVE,
+    OneOf,
     Parsed,
-    combined,
     command,
     flag,
     is_positive_quantity,
     option,
-    pair,
     refuse_if,
     repeatable,
+    section,
 )
 from quorate.errors import UsageError
 from quorate.model.command import kubectl
-from quorate.report.output import echo, print_data, progress, warn_of_some
+from quorate.report.output import echo, progress
 from quorate.system.memory import loading_modules
 
 if TYPE_CHECKING:
-    from quorate.model.manifests import Manifest
-    from quorate.rehearse.engine import Rehearsal
+    from quorate.inputs.given import Input
+    from quorate.rehearse.api import Choice, Rehearsal, RehearsalOptions
+    from quorate.report.formats import Formats
 
-DEFAULT_WIDTH = 160
-"""Columns of a report without a terminal: in a file, a pipe, a CI log."""
 EPILOG = """\
-Columns:
-  VERDICT   pass      no outage of more than 5s
-            degraded  an accident costs 5s to 60s, or a manual step is needed
-            fail      planned work costs more than 5s, an accident more than 60s, writes are lost, or the outage does not end
-            skipped   the drill does not apply to this workload
-  NO QUORUM time in which no quorum served, in all outages together
-  OUTAGE    the longest of these outages
-  RECOVERY  until every member served again, including the drill's own waiting times
-  AT RISK   time in which one more lost volume would have lost writes
-
 Examples:
-  quorate rehearse examples/etcd.yaml                the default drills
-  quorate rehearse .                                 every application in every environment of a repository
-  quorate rehearse . --only production -v            one environment, with the drills and fixes of each workload
-  quorate rehearse k8s/ --drill node-drain --drill zone-loss
-  quorate rehearse k8s/ --drills our-drills/         also your own
-  quorate rehearse -k k8s/overlays/prod              a kustomization
-  quorate rehearse --chart my-kafka -f prod.yaml     a Helm chart with these values
-  quorate rehearse --from-cluster -n prod            what runs in a namespace
-  quorate rehearse k8s/ --write-fixes fixed/         the manifests with all fixes, as a kustomization
-  quorate rehearse k8s/ -o json > report.json
-  quorate rehearse k8s/ --report report.html         a page to show, with a picture of each drill
-  quorate rehearse k8s/ -o junit > rehearsal.xml     for a CI server; -o sarif for code scanning
+  quorate rehearse k8s/                          the default drills
+  quorate rehearse sts/db -n shop                a workload in the cluster
+  quorate rehearse node/node-2 --what-if drain   what would break right now
+  quorate rehearse k8s/ --drill chaos --seeds 50
+  quorate rehearse k8s/ --replicas 3,5 --assume failover=10s,30s
+  quorate rehearse k8s/ -o html > report.html
 
-Exit code: 0 no drill fails, 1 a drill fails (see --fail-on), 2 the drills could not run, or a stateful workload was not
-judged. What may hide one, such as a chart that was not rendered, makes it 2 unless a drill fails. The report says how to
-accept either in .quorate.yaml.
+Columns:
+  VERDICT   pass      no write outage is longer than 5s
+            degraded  up to 60s after a failure, or manual steps
+            fail      a longer outage, or lost writes
+            skipped   the drill does not apply
+  DOWNTIME  total time without writes
+  LONGEST   the longest outage
+  RECOVERY  time until all members serve again, with the drill's own waits
+  AT RISK   time in which one more lost volume would lose writes
+
+Exit codes: 0 no drill fails, 1 a drill fails (--what-if: a workload goes down
+or blocks the drain), 2 an error, or a stateful workload was not judged.
 """
 FAIL_ON = {"fail": ("fail",), "degraded": ("fail", "degraded"), "never": ()}
 """The verdicts that make the exit code 1, by the value of --fail-on."""
+Values = tuple[str, tuple[int | str, ...]]
+"""(NAME or "", the values) of an option such as --replicas kafka=3,5."""
 
 
 def drill_names(_: Typed) -> list[str]:
@@ -88,206 +83,226 @@ def _software_ids(_: Typed) -> list[str]:
     return sorted(catalogue())
 
 
-def _failing_verdicts(text: str) -> tuple[str, ...]:
-    if text not in FAIL_ON:
-        raise ValueError(f"choose {', '.join(FAIL_ON)}")
-    return FAIL_ON[text]
+def _is_count(text: str) -> bool:
+    return text.isdecimal() and int(text) > 0
 
 
-def _quantity(text: str) -> str:
-    if text and not is_positive_quantity(text):
-        raise ValueError("expected a quantity, e.g. --cpu 4 or --memory 16Gi")
-    return text
+def _values(form: str, is_valid: Callable[[str], bool], example: str) -> Parsed:
+    """Return the type of values with commas between them. `form` says whether NAME= may or must come first."""
+
+    def parse(text: str) -> Values:
+        name, _, listed = (part.strip() for part in text.rpartition("="))
+        values = dict.fromkeys(value.strip() for value in listed.split(","))
+        has_right_name = "NAME=" in form if name else not form.startswith("NAME=")
+        if not (has_right_name and all(map(is_valid, values))):
+            raise ValueError(f"write it as {form}, e.g. {example}")
+        return name, tuple(int(value) if is_valid is _is_count else value for value in values)
+
+    return Parsed(form, parse)
 
 
-def _replicas(text: str) -> tuple[str, int]:
-    name, _, number = text.rpartition("=")
-    if not number.isdecimal() or not int(number):
-        raise ValueError("expected a number of members, e.g. --replicas 5 or --replicas kafka=5")
-    return name, int(number)
-
-
-QUANTITY = Parsed("quantity", _quantity)
-REPLICAS = Parsed("[NAME=]N", _replicas)
-SETTING = pair("NAME=VALUE", "failover=10s")
-judging_options = combined(
-    repeatable(
-        "--drills",
-        "own_drills",
-        type=PATH,
-        metavar="DIR",
-        help="Add the drills and chaos experiments in this folder (repeatable).",
-    ),
-    option("--quorum", type=POSITIVE, help="Members that must serve; by default as the software requires."),
-    option(
-        "--as",
-        "software",
-        default="",
-        metavar="SOFTWARE",
-        complete=_software_ids,
-        help="Judge by the rules of this software; by default as recognised.",
-    ),
-    option(
-        "--fail-on",
-        "failing",
-        type=Parsed("verdict", _failing_verdicts),
-        default="fail",
-        complete=lambda _: FAIL_ON,
-        help="Exit with 1 from this verdict on: fail or degraded; or never.",
-    ),
+COUNTS = _values("N", _is_count, "3 or 3,5")
+QUANTITIES = _values("QUANTITY", is_positive_quantity, "4, 16Gi or 8Gi,16Gi")
+REPLICAS = _values("[NAME=]N", _is_count, "5, 3,5 or kafka=5")
+SETTINGS = _values("NAME=VALUE", bool, "failover=10s or failover=10s,30s")
+PARAMETERS = ("replicas", "assume", "nodes", "zones", "cpu", "memory")
+"""The options that take several values."""
+ONE_RUN_ONLY = ("trace", "write_fixes")
+DRILLS_ONLY = (
+    *PARAMETERS,
+    *ONE_RUN_ONLY,
+    "drills",
+    "folders",
+    "seed",
+    "seeds",
+    "quorum",
+    "software",
+    "no_fixes",
+    "fail_on",
+    "config",
 )
 
 
 @command(EPILOG)
-@rehearsal_input()
-@repeatable(
-    "--drill",
-    metavar="NAME",
-    complete=drill_names,
-    help="Only this drill (repeatable); all: also those that do not run by default.",
+@input_options(prefer_paths=True)
+@section(
+    "What to simulate",
+    repeatable("--drill", "drills", metavar="NAME", complete=drill_names, help="Run this drill, or all (repeatable)."),
+    repeatable(
+        "--drills", "folders", type=PATH, metavar="DIR", help="Add the drills and chaos experiments in this folder."
+    ),
+    option(
+        "--what-if",
+        "action",
+        type=OneOf("action", "fail", "drain", "delete"),
+        help="Instead of drills: fail node/NAME or zone/NAME, drain node/NAME, or delete pod/NAME, from the current state.",
+    ),
+    option("--seed", default=0, help="Random seed; the same seed gives the same result."),
+    option("--seeds", type=POSITIVE, help="Run this many seeds, from --seed on, and report the distribution."),
+    flag("--list", "list_drills", help="List the drills."),
+    option("--explain", metavar="DRILL", complete=drill_names, help="Describe a drill and its steps."),
+    flag("--drill-schema", help="Print the JSON Schema of drill files."),
 )
-@flag("--drill-schema", "print_schema", help="Print the JSON schema of drills for editors and exit.")
-@flag("--list", "list_drills", help="List the drills and exit.")
-@judging_options
-@repeatable("--set", "settings", type=SETTING, help="A setting of the software, such as failover=10s (repeatable).")
-@option("--seed", default=0, help="Seed of the random numbers; the same seed gives the same result.")
-@option("--nodes", type=POSITIVE, help="Nodes of the cluster; by default as many as needed.")
-@option("--zones", type=POSITIVE, default=3, help="Zones of the cluster.")
-@option("--cpu", type=QUANTITY, default="", help="CPUs of each node; by default at least 4, and as many as needed.")
-@option(
-    "--memory", type=QUANTITY, default="", help="Memory of each node; by default at least 16Gi, and as much as needed."
+@section(
+    "Assumptions (values separated by commas are compared)",
+    repeatable("--replicas", type=REPLICAS, help="Replicas of the StatefulSet (repeatable)."),
+    repeatable("--assume", type=SETTINGS, help="A setting of the software, e.g. failover=10s (repeatable)."),
+    option("--nodes", type=COUNTS, help="Nodes; by default as many as needed."),
+    option("--zones", type=COUNTS, help="Zones; by default 3."),
+    option("--cpu", type=QUANTITIES, help="CPUs per node; by default 4 or as needed."),
+    option("--memory", type=QUANTITIES, help="Memory per node; by default 16Gi or as needed."),
 )
-@repeatable("--replicas", type=REPLICAS, help="Replicas of the StatefulSet, in place of the manifest's (repeatable).")
-@output_option("table", "json", "yaml", "markdown", "junit", "sarif")
-@option("--trace", type=PATH, metavar="FILE", help="Write every event with its time to this file (JSON lines).")
-@option(
-    "--report", "page", type=PATH, metavar="FILE", help="Write a page with a picture of each drill to this file (HTML)."
+@section(
+    "Verdicts",
+    option(
+        "--software", default="", metavar="ID", complete=_software_ids, help="Treat the workloads as this software."
+    ),
+    option("--quorum", type=POSITIVE, help="Members that must serve; by default as the software requires."),
+    option(
+        "--fail-on",
+        type=OneOf("verdict", *FAIL_ON),
+        default="fail",
+        help="Exit with 1 from this verdict on: fail, degraded or never.",
+    ),
+    config_option,
 )
-@flag("-v", "--verbose", help="Of a repository, show the drills and fixes of every workload.")
-@config_option
-@flag("--no-fixes", help="Do not look for fixes.")
-@option(
-    "--write-fixes",
-    type=PATH,
-    metavar="DIR",
-    help="Write the manifests with all fixes as a kustomization to this new folder.",
-)
-@software_option
+@output_option
+@report_option
+@flag("-v", "--verbose", help="Show every workload, seed or timeline in detail.")
+@flag("--no-fixes", help="Do not search for fixes.")
+@option("--write-fixes", type=PATH, metavar="DIR", help="Write the fixes as a kustomization to this new folder.")
+@option("--trace", type=PATH, metavar="FILE", help="Write every simulated event to this file, as JSON lines.")
 @cache_option
 @worker_options
-def rehearse(
-    given: RehearsalInput,
-    drill: Sequence[str],
-    print_schema: bool,
-    list_drills: bool,
-    own_drills: Sequence[Path],
-    quorum: int | None,
-    software: str,
-    failing: Sequence[str],
-    settings: Sequence[tuple[str, str]],
-    seed: int,
-    nodes: int | None,
-    zones: int,
-    cpu: str,
-    memory: str,
-    replicas: Sequence[tuple[str, int]],
-    output: str,
-    trace: Path | None,
-    page: Path | None,
-    verbose: bool,
-    config: Path | None,
-    no_fixes: bool,
-    write_fixes: Path | None,
-) -> int:
-    """Run drills against manifests in a simulated cluster and report quorum, data loss and availability."""
+def rehearse(given: Input, output: str, reports: Sequence[Path], verbose: bool, **chosen: Any) -> int:
+    """Simulate drains, crashes and updates, and report outages and data loss."""
     with loading_modules():
-        from quorate.rehearse.api import Rehearser, known_drills, rehearse_manifests
-    from quorate.drills.cluster import ClusterOptions
+        from quorate.rehearse import api
     from quorate.drills.trial import Recording
-    from quorate.model.not_judged import with_acceptances
     from quorate.model.workload import Judgement
-    from quorate.rehearse.report.formats import drill_formats
-    from quorate.rehearse.report.overview import rehearsal_formats
-    from quorate.report.data import json_bytes
-    from quorate.system.files import OutputFile
-    from quorate.system.repository import folders_up_to_root
     from quorate.system.signals import exit_on_signals
 
-    if print_schema:
-        from quorate.drills.drill_file import drill_schema
-
-        print_data(drill_schema(), "json")
-        return 0
-    if not list_drills:
-        given.check()
-    _check_outputs(given, page, trace, write_fixes, no_fixes)
-    with exit_on_signals(), progress() as tell:
-        environments = given.read_environments(tell)
-    refuse_if(
-        write_fixes is not None and len(environments) > 1,
-        f"--write-fixes writes one environment: choose it, e.g. --only {environments[-1].environment}",
+    has_page = output == "html" or any(file.suffix == ".html" for file in reports)
+    options = api.RehearsalOptions(
+        drills=chosen["drills"],
+        drill_folders=chosen["folders"],
+        seed=chosen["seed"],
+        seeds=chosen["seeds"] or 1,
+        fixes=not chosen["no_fixes"],
+        judgement=Judgement(chosen["quorum"], chosen["software"]),
     )
-    known = known_drills(own_drills, [m for own in environments for m in own.documents])
-    if list_drills:
-        drill_formats(known.drills).print(output if output in ("json", "yaml") else "table")
-        return 0
-    selected = known.chosen(drill)
-    with (
-        exit_on_signals(),
-        progress() as tell,
-        OutputFile(trace, "trace") as trace_file,
-        OutputFile(page, "report") as page_file,
-    ):
-        recording = Recording(trace is not None, page is not None)
-        rehearser = Rehearser(
-            partial(rehearse_manifests, drills=selected, seed=seed, prove=not no_fixes, recording=recording),
-            Judgement(quorum, software, dict(settings)),
-            ClusterOptions(nodes, zones, cpu, memory, dict(replicas)),
-            tell,
+    parameters, result = _parameters(chosen), None
+    with exit_on_signals(), progress() as on_progress:
+        if chosen["list_drills"] or chosen["explain"] or chosen["drill_schema"]:
+            formats = _description(given, chosen)
+        elif chosen["action"]:
+            _refuse(DRILLS_ONLY, "--what-if")
+            formats = api.what_if_formats(api.what_if_input(given, chosen["action"], on_progress), verbose)
+        elif chosen["seeds"] or any(values[1:] for values in parameters):
+            _refuse(ONE_RUN_ONLY, "--seeds or several values")
+            formats = _sweep(given, options, parameters, chosen, verbose, on_progress)
+        else:
+            options = api.with_variant(options, tuple(values[0] for values in parameters))
+            options = replace(options, recording=Recording(chosen["trace"] is not None, has_page))
+            result = _rehearse(given, options, chosen, on_progress)
+            formats = api.rehearsal_formats(result, FAIL_ON[chosen["fail_on"]], verbose)
+    code = formats.print(output, reports=reports, verbose=verbose)
+    if result is not None and chosen["write_fixes"] is not None:
+        _write_fixes(chosen["write_fixes"], result, given)
+    return code
+
+
+def _parameters(chosen: dict[str, Any]) -> list[list[Choice]]:
+    """Return the values of each parameter. Of one that is given twice, the last counts."""
+    from quorate.rehearse.api import Choice
+
+    given = {option: chosen[option] if option in ("replicas", "assume") else [chosen[option]] for option in PARAMETERS}
+    last = {(option, name): values for option in PARAMETERS for name, values in filter(None, given[option])}
+    return [[Choice(option, name, value) for value in values] for (option, name), values in last.items()]
+
+
+def _refuse(names: Sequence[str], mode: str) -> None:
+    """Raise UsageError if one of these options is on the command line."""
+    ctx = click.get_current_context()
+    for param in (param for param in ctx.command.params if param.name in names):
+        is_given = ctx.get_parameter_source(param.name or "") == click.core.ParameterSource.COMMANDLINE
+        refuse_if(is_given, f"{param.opts[-1]} cannot be used with {mode}")
+
+
+def _description(given: Input, chosen: dict[str, Any]) -> Formats:
+    """Return the result of --list, --explain or --drill-schema. No cluster is read."""
+    from quorate.drills.drill_file import drill_schema
+    from quorate.rehearse.api import known_drills
+    from quorate.rehearse.report.formats import drill_formats, drill_list_formats
+    from quorate.report.data import json_text
+    from quorate.report.formats import file_formats
+
+    if chosen["drill_schema"]:
+        return file_formats({"drill.schema.json": json_text(drill_schema())})
+    environments = given.read_manifests() if given.has_manifests else ()
+    known = known_drills(chosen["folders"], [m for evidence in environments for m in evidence.documents])
+    if chosen["explain"] in (None, "", "all"):
+        return drill_list_formats(known.drills)
+    return drill_formats(known.chosen([chosen["explain"]])[0])
+
+
+def _accepted(result: Rehearsal, given: Input, config: Path | None) -> Rehearsal:
+    """Reading the configuration loads all checks, so it is skipped where it changes nothing."""
+    return (
+        result.accepting(read_configuration(config, given.paths).acceptances) if result.not_judged or config else result
+    )
+
+
+def _sweep(
+    given: Input,
+    options: RehearsalOptions,
+    parameters: Sequence[Sequence[Choice]],
+    chosen: dict[str, Any],
+    verbose: bool,
+    on_progress: Callable[[str], None],
+) -> Formats:
+    from quorate.rehearse.api import sweep_input
+    from quorate.rehearse.report.sweep import Repeat, sweep_formats
+
+    sweep = sweep_input(given, options, parameters, on_progress)
+    rehearsals = {variant: _accepted(one, given, chosen["config"]) for variant, one in sweep.rehearsals.items()}
+    shared = [("--drills", folder) for folder in options.drill_folders]
+    shared += [("--software-dir", folder) for folder in click.get_current_context().params["software_dir"]]
+    shared += [(f"--{name}", chosen[name]) for name in ("software", "quorum") if chosen[name]]
+    repeat = Repeat([*given.arguments(), *(str(word) for pair in shared for word in pair)], options.drills)
+    return sweep_formats(replace(sweep, rehearsals=rehearsals), repeat, FAIL_ON[chosen["fail_on"]], verbose)
+
+
+def _rehearse(
+    given: Input, options: RehearsalOptions, chosen: dict[str, Any], on_progress: Callable[[str], None]
+) -> Rehearsal:
+    """Run the drills once, and write the trace. Raises UsageError first if an output would replace a file of the user."""
+    from quorate.rehearse.api import rehearse_input
+    from quorate.report.data import json_bytes
+    from quorate.system.files import OutputFile
+
+    trace, folder = chosen["trace"], chosen["write_fixes"]
+    if trace is not None and trace.is_file():
+        is_input = trace.suffix in (".yaml", ".yml") or any(
+            trace.resolve() == Path(p).resolve() for p in (*given.paths, *map(str, given.dump))
         )
-        result = rehearser(environments, given.paths)
-        if result.not_judged or config:  # the configuration loads all checks
-            result = replace(
-                result,
-                not_judged=with_acceptances(result.not_judged, read_configuration(config, given.paths).acceptances),
-            )
-        result = replace(result, warnings=(*known.warnings, *result.warnings))
-        formats = rehearsal_formats(result, selected, failing, (Path.cwd(), folders_up_to_root()[-1]), verbose)
-        trace_file.write(json_bytes(line) + b"\n" for part in result.parts for line in part.trace)
-        page_file.write([formats.render("html").encode()] if page is not None else ())
-    warn_of_some(result.warnings, verbose)
-    formats.print(output, DEFAULT_WIDTH)
-    _write_fixes(write_fixes, result, known.manifests, given)
-    return result.exit_code(failing)
+        refuse_if(is_input, f"--trace {trace}: the file exists and is not an earlier trace")
+    if folder is not None:
+        refuse_if(not options.fixes, "--write-fixes cannot be used with --no-fixes")
+        refuse_if(not given.has_manifests, "--write-fixes needs manifests, not a cluster or a dump")
+        is_used = folder.exists() and (not folder.is_dir() or any(folder.iterdir()))
+        refuse_if(is_used, f"--write-fixes {folder}: it already exists, and is not overwritten")
+    with OutputFile(trace, "trace") as file:
+        result = rehearse_input(given, options, on_progress, one_environment=folder is not None)
+        file.write(json_bytes(line) + b"\n" for part in result.parts for line in part.trace)
+    return _accepted(result, given, chosen["config"])
 
 
-def _check_outputs(
-    given: RehearsalInput, page: Path | None, trace: Path | None, fixes: Path | None, no_fixes: bool
-) -> None:
-    """Raise UsageError if an output cannot be made, or would replace a file of the user: manifests, values, rules or drills."""
-    if fixes is not None:
-        refuse_if(no_fixes, "--write-fixes needs the fixes: leave out --no-fixes")
-        refuse_if(
-            given.from_cluster, "--write-fixes needs the manifests from which the objects were made, not --from-cluster"
-        )
-        refuse_if(
-            fixes.exists() and (not fixes.is_dir() or any(fixes.iterdir())),
-            f"--write-fixes {fixes}: it exists already, and nothing is overwritten",
-        )
-    refuse_if(page is not None and page == trace, f"--report and --trace are the same file: {page}")
-    inputs = {Path(path).resolve() for path in given.paths}
-    for name, file in (("--report", page), ("--trace", trace)):
-        if file is not None and file.is_file() and (file.suffix in (".yaml", ".yml") or file.resolve() in inputs):
-            raise UsageError(f"{name} {file}: it exists already and is no earlier output, so it is not overwritten")
-
-
-def _write_fixes(folder: Path | None, result: Rehearsal, manifests: Sequence[Manifest], given: RehearsalInput) -> None:
+def _write_fixes(folder: Path, result: Rehearsal, given: Input) -> None:
     """Write the kustomization, and print what to do with it to stderr. Raises UsageError."""
     from quorate.rehearse.api import given_objects
     from quorate.rehearse.report.kustomization import kustomization, values_files
 
-    if folder is None:
-        return
     evaluations = [part.report.fix_evaluation for part in result.parts if part.report.fix_evaluation is not None]
     fixes = [fix for evaluation in evaluations for fix in evaluation.fixes]
     if not fixes:
@@ -297,7 +312,7 @@ def _write_fixes(folder: Path | None, result: Rehearsal, manifests: Sequence[Man
     base = os.path.relpath(given.kustomize[0], folder) if is_overlay else ""
     values = values_files(fixes)
     changes = [change for evaluation in evaluations for change in evaluation.changes]
-    files = {**(kustomization(changes, given_objects(manifests), base) if changes else {}), **values}
+    files = {**(kustomization(changes, given_objects(result.documents), base) if changes else {}), **values}
     try:
         folder.mkdir(parents=True, exist_ok=True)
         for name, text in files.items():

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import os
 import secrets
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Sequence
 from contextlib import closing
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -12,24 +12,9 @@ from typing import TYPE_CHECKING
 import click
 
 from quorate.cli.alerts import about, period_option, slo_option
-from quorate.cli.inputs import Source
-from quorate.cli.options import (
-    KubeOptions,
-    Typed,
-    cluster_options,
-    dump_option,
-    kube_options,
-    listed,
-    listen_options,
-    object_names,
-    output_option,
-    software_option,
-    text_output,
-    zones,
-)
-from quorate.cli.parsing import DURATION, PATH, Parsed, argument, flag, gathered, group, option, refuse_if, repeatable
+from quorate.cli.options import KubeOptions, kube_options, listen_options, output_option, software_option
+from quorate.cli.parsing import DURATION, PATH, Parsed, flag, group, option, refuse_if, repeatable
 from quorate.errors import UsageError
-from quorate.kube.objects import name_of
 from quorate.report.output import LossyOutput, progress
 
 if TYPE_CHECKING:
@@ -48,21 +33,10 @@ It lists and watches, and never writes to the cluster. docs/watch.md has more.
 
 Exit code of --once: 0 nothing is wrong, 1 something is, 2 it cannot tell.
 """
-WHAT_IF = """\
-Examples:
-  quorate watch what-if node-fail node-2             the cluster is only read
-  quorate watch what-if node-drain node-2          would a budget block it?
-  quorate watch what-if zone-fail zone-b -n prod     only tell about this namespace
-  quorate watch what-if pod-delete prod/db-0 --story
-  quorate watch what-if node-fail node-2 --dump ./dump -o json
-
-Exit code: 0 everything serves, 1 a workload goes down or blocks the drain, 2 the question cannot be answered.
-"""
 TOKEN_VARIABLE = "QUORATE_WATCH_TOKEN"
 MIN_TOKEN_LENGTH = 16
 DIAGNOSES_OF_ONCE = 60.0
 """Seconds for which --once waits for diagnoses."""
-EVENTS = ("node-fail", "node-drain", "zone-fail", "pod-delete")
 
 
 def _kept_for(text: str) -> int:
@@ -252,42 +226,3 @@ def _read(option: str, file: Path) -> bytes:
         return file.read_bytes()
     except OSError as error:
         raise UsageError(f"{option} {file}: {error.strerror}") from None
-
-
-def what_if_targets(typed: Typed) -> Iterable[str]:
-    if typed.get("event") == "zone-fail":
-        return zones(typed)
-    if typed.get("event") != "pod-delete":
-        return object_names(listed(typed, "nodes"))
-    pods = listed(typed, "pods")
-    if typed.get("namespace"):
-        return object_names(pods)
-    return sorted(f"{pod['metadata'].get('namespace', 'default')}/{name_of(pod)}" for pod in pods)
-
-
-@watch.command("what-if", epilog=WHAT_IF)
-@argument("event", complete=lambda _: EVENTS, help="node-fail, node-drain, zone-fail or pod-deleted.")
-@argument("target", complete=what_if_targets, help="The node, the zone, or NAMESPACE/POD.")
-@cluster_options("Tell only about this namespace; by default about all.")
-@flag("--story", help="List every affected workload, with what happens when.")
-@dump_option
-@text_output
-@gathered("source", Source)
-@software_option
-def what_if(event: str, target: str, source: Source, story: bool, output: str) -> int:
-    """Play a failure in a copy of the cluster. It tells which workloads would go down now."""
-    from quorate.rehearse.what_if.cluster import event_named
-    from quorate.rehearse.what_if.effects import what_if as simulate
-    from quorate.rehearse.what_if.reading import read_cluster, read_dump
-    from quorate.rehearse.what_if.report import what_if_formats
-    from quorate.rehearse.what_if.scenario import Scenario
-
-    source.check()
-    question, namespace = Scenario(event_named(event), target), source.namespace or ""
-    with progress() as tell:
-        tell("reading")
-        read = read_dump(source.dump) if source.dump else read_cluster(source.cluster, namespace)
-        tell("playing")
-        answer = simulate(question, read, namespace)
-    what_if_formats(answer, story).print(output, width=120)
-    return int(any(effect.verdict != "degraded" for effect in answer.effects))

@@ -82,7 +82,6 @@ class Members:
 
     workload   its first StatefulSet or Deployment, which has the data
     members    pod name -> member
-    all_names  name of a Deployment's pod -> the member that it is, or was
     """
 
     def __init__(self, world: World, spec: Application) -> None:
@@ -92,7 +91,6 @@ class Members:
         self._last_pods: dict[str, str] = {}
         """Member -> uid of the pod with which it last took part."""
         self._power_cuts: dict[str, int] = {}
-        self.all_names: dict[str, str] = {}
         self._pod_names: dict[str, str] = {}
         """Member of a Deployment -> the name of its present pod."""
         self._started_by_hand: set[str] | None = None
@@ -152,7 +150,7 @@ class Members:
                 pod = own.get(ordinal)
                 if others and (pod is None or (not self.is_running(pod) and self.is_running(others[0]))):
                     member, name = workload.pod_name(ordinal), others.pop(0)["metadata"]["name"]
-                    self._pod_names[member], self.all_names[name] = name, member
+                    self._pod_names[member] = name
                     self._member_pods = None
 
     def member_of(self, pod: Obj) -> str | None:

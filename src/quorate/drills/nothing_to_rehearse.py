@@ -31,7 +31,7 @@ def nothing_to_rehearse(manifests: Sequence[Manifest]) -> str:
     else:
         kinds = ", ".join(sorted({m.obj["kind"] for m in manifests}))
         found = f"these manifests contain no StatefulSet with replicas{f' (found: {kinds})' if kinds else ''}"
-        way = f"{found}. Name the file of one too, or rehearse what runs in a cluster: quorate rehearse --from-cluster"
+        way = f"{found}. Name the file of one too, or rehearse what runs in a cluster: quorate rehearse -n NAMESPACE"
     return f"nothing to rehearse: {way}"
 
 

@@ -1,13 +1,11 @@
 """The trace of a drill: every commit and event with its time, then the result. The same seed gives the same lines."""
 
-from collections.abc import Mapping
 from typing import Any
 
 from quorate.drills.timeline import Timeline, timeline_data
 from quorate.drills.verdict import Outcome
 from quorate.kube import Obj
 from quorate.kube.clock import SECOND, Instant
-from quorate.kube.objects import name_of
 from quorate.kube.times import micro_time_text
 from quorate.simulator.world import World
 
@@ -21,7 +19,6 @@ class Trace:
     def __init__(self, world: World) -> None:
         self.world, self.start = world, world.now
         self.lines: list[dict[str, Any]] = []
-        self._pods = list(world.reader.list("pods"))
         world.subscribe(self.on_change)
 
     def on_change(self, change: Any) -> None:
@@ -33,25 +30,15 @@ class Trace:
             line["object"] = change.new
         self.lines.append(line)
 
-    def add_result(self, outcome: Outcome, timeline: Timeline, namespace: str, members: Mapping[str, str]) -> None:
-        """Add the result of the drill, with its timeline and the members' pods at its start, as if it were an object.
-
-        `members`: name of a pod -> name of the member, where these differ.
-        """
+    def add_result(self, outcome: Outcome, timeline: Timeline, namespace: str) -> None:
+        """Add the result of the drill and its timeline, as if they were an object."""
         revision = self.lines[-1]["revision"] if self.lines else 0
-        pods = [
-            p
-            for p in self._pods
-            if p["metadata"]["namespace"] == namespace and members.get(name_of(p), name_of(p)) in timeline.members
-        ]
         result = {
             "apiVersion": "quorate.dev/v1",
             "kind": "DrillResult",
             "verdict": outcome.verdict,
-            "why": outcome.why,
+            "reason": outcome.why,
             "timeline": timeline_data(timeline),
-            "pods": pods,
-            "members": dict(members),
         }
         self.lines.append({**self._line(revision, "ADDED", RESULTS, namespace, outcome.drill), "object": result})
 

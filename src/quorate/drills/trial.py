@@ -118,7 +118,7 @@ def run_drill(task: DrillTask) -> DrillResult:
     outcome = replace(outcome, why="; ".join((outcome.why, *effects_on_dependents(application, end))))
     timeline = application.recorder.timeline(end, report.outages) if application.recorder is not None else None
     if trace is not None and timeline is not None:
-        trace.add_result(outcome, timeline, application.workload.namespace, application.all_names)
+        trace.add_result(outcome, timeline, application.workload.namespace)
     labels = {"workload": application.spec.title, "drill": drill.name}
     lines = tuple({**labels, **line} for line in trace.lines) if trace is not None else ()
     if sampler is None or log.skipped:

@@ -14,6 +14,7 @@ from quorate.model.application import Application, voters_needed, who_must_serve
 from quorate.model.wording import join_words, short_duration
 
 Verdict = Literal["pass", "degraded", "fail", "skipped"]
+WORST_FIRST = ("fail", "degraded", "pass", "skipped")
 
 MAX_FAILOVER_OUTAGE: Duration = 5 * SECOND
 """The longest outage that clients which retry hardly notice. Planned work may cause a longer one only if nobody can take over."""

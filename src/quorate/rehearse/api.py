@@ -1,43 +1,142 @@
-"""What other commands may use of `rehearse`: to choose drills, and to rehearse manifests with them."""
+"""The entry points of `rehearse`, for the command line, the Python API and other commands. Nothing here prints or writes."""
 
 from collections.abc import Callable, Sequence
+from dataclasses import replace
 from functools import partial
+from itertools import product
 
 from quorate.drills.cluster import DEFAULT_CLUSTER, ClusterOptions
 from quorate.drills.drill import Drill
+from quorate.drills.errors import RehearsalError
 from quorate.drills.preparation import PreparedManifests, prepare
 from quorate.drills.trial import NO_RECORDING, Recording
+from quorate.errors import UsageError
+from quorate.inputs.given import Input, only_environment
+from quorate.model.evidence import Evidence
 from quorate.model.manifests import Manifest, latest
 from quorate.model.retired_versions import read_as_successors
 from quorate.model.workload import NO_JUDGEMENT, Judgement
+from quorate.rehearse.applications import manifests_in
 from quorate.rehearse.chart_values.offering import offer_replication, offer_values
 from quorate.rehearse.drill_sources import known_drills
-from quorate.rehearse.engine import Rehearsal, Report, rehearse_prepared
+from quorate.rehearse.engine import Rehearsal, Report, rehearse_prepared, rehearse_seeds
 from quorate.rehearse.environments import Rehearser
+from quorate.rehearse.options import DEFAULT_OPTIONS, RehearsalOptions
+from quorate.rehearse.report.overview import rehearsal_formats
+from quorate.rehearse.sweep import Choice, Sweep, Variant, with_variant
 from quorate.rehearse.what_if.effects import what_if
 from quorate.rehearse.what_if.process import WhatIfProcess
-from quorate.rehearse.what_if.reading import WHAT_IF_RESOURCES
+from quorate.rehearse.what_if.reading import WHAT_IF_RESOURCES, read_state
 from quorate.rehearse.what_if.report import what_if_formats
-from quorate.rehearse.what_if.scenario import Effect, Event, Scenario, WhatIfError, WhatIfResult
+from quorate.rehearse.what_if.scenario import ACTIONS, Effect, Event, Scenario, WhatIfError, WhatIfResult, scenario_of
 from quorate.system.workers import workers
 
 __all__ = [
     "WHAT_IF_RESOURCES",
+    "Choice",
     "Effect",
     "Event",
     "Rehearsal",
+    "RehearsalOptions",
     "Rehearser",
     "Report",
     "Scenario",
+    "Sweep",
     "WhatIfError",
     "WhatIfProcess",
     "WhatIfResult",
     "given_objects",
     "known_drills",
+    "rehearsal_formats",
+    "rehearse_input",
     "rehearse_manifests",
+    "sweep_input",
     "what_if",
     "what_if_formats",
+    "what_if_input",
+    "with_variant",
 ]
+
+
+Progress = Callable[[str], None]
+
+
+def rehearse_input(
+    given: Input,
+    options: RehearsalOptions = DEFAULT_OPTIONS,
+    on_progress: Progress = lambda _: None,
+    *,
+    one_environment: bool = False,
+) -> Rehearsal:
+    """Run drills against the workloads of manifests, a cluster or a dump.
+
+    Raises QuorateError; with `one_environment` also if a repository has several.
+    """
+    environments = _read(given, on_progress)
+    return _rehearse(given, [only_environment(environments)] if one_environment else environments, options, on_progress)
+
+
+def sweep_input(
+    given: Input,
+    options: RehearsalOptions,
+    parameters: Sequence[Sequence[Choice]],
+    on_progress: Progress = lambda _: None,
+) -> Sweep:
+    """Rehearse each combination of one value per parameter, without fixes. Raises QuorateError if none can be deployed."""
+    environments, variants = _read(given, on_progress), list(product(*parameters))
+    rehearsals, undeployable = dict[Variant, Rehearsal](), dict[Variant, str]()
+    for number, variant in enumerate(variants, 1):
+        step = f"variant {number} of {len(variants)}: " if variants[1:] else ""
+        own = replace(with_variant(options, variant), fixes=False)
+        try:
+            rehearsals[variant] = _rehearse(given, environments, own, partial(_step, on_progress, step))
+        except RehearsalError as error:
+            undeployable[variant] = str(error)
+    if not rehearsals:
+        raise RehearsalError(undeployable[variants[0]])
+    return Sweep(range(options.seed, options.seed + options.seeds), rehearsals, undeployable)
+
+
+def what_if_input(given: Input, action: str, on_progress: Progress = lambda _: None) -> WhatIfResult:
+    """Simulate "fail", "drain" or "delete" for the node, zone or pod that the input names. Raises QuorateError."""
+    scenario = scenario_of(given.targets, action)
+    on_progress("reading")
+    evidence = read_state(given)
+    on_progress("simulating")
+    namespace = given.scope if scenario.event == "pod-delete" else given.namespace
+    result = what_if(scenario, evidence, namespace or "")
+    return replace(result, warnings=evidence.remarks, not_judged=evidence.not_judged)
+
+
+def _read(given: Input, on_progress: Progress) -> list[Evidence]:
+    for target in (target for target in given.targets if target.kind in ACTIONS):
+        actions = "|".join(ACTIONS[target.kind])
+        raise UsageError(
+            f"{target.label} needs --what-if {actions}; drills run against workloads such as statefulset/db"
+        )
+    return given.read_manifests(on_progress) if given.has_manifests else given.read_environments(on_progress)
+
+
+def _rehearse(
+    given: Input, environments: Sequence[Evidence], options: RehearsalOptions, on_progress: Progress
+) -> Rehearsal:
+    known = known_drills(options.drill_folders, [m for evidence in environments for m in manifests_in(evidence)])
+    drills = known.chosen(options.drills)
+    run = partial(
+        rehearse_manifests,
+        drills=drills,
+        seed=options.seed,
+        seeds=options.seeds,
+        prove=options.fixes,
+        recording=options.recording,
+    )
+    result = Rehearser(run, options.judgement, options.cluster, on_progress)(environments, given)
+    documents = known.manifests if given.has_manifests else ()
+    return replace(result, warnings=(*known.warnings, *result.warnings), drills=drills, documents=documents)
+
+
+def _step(on_progress: Progress, step: str, text: str) -> None:
+    on_progress(step + text)
 
 
 def given_objects(manifests: Sequence[Manifest]) -> list[Manifest]:
@@ -50,6 +149,7 @@ def rehearse_manifests(
     drills: Sequence[Drill],
     *,
     seed: int,
+    seeds: int = 1,
     judgement: Judgement = NO_JUDGEMENT,
     cluster: ClusterOptions = DEFAULT_CLUSTER,
     recording: Recording = NO_RECORDING,
@@ -67,9 +167,13 @@ def rehearse_manifests(
         return prepare(narrow(given), cluster)
 
     with workers(jobs) as mapper:
-        play = partial(rehearse_prepared, drills=drills, seed=seed, judgement=judgement, mapper=mapper)
-        report = play(prepared(manifests), recording=recording, prove=prove, on_progress=on_progress)
+        run = partial(rehearse_prepared, drills=drills, seed=seed, judgement=judgement, mapper=mapper)
+        first = prepared(manifests)
+        report = run(first, recording=recording, prove=prove, on_progress=on_progress)
+        if seeds > 1:
+            others = rehearse_seeds(first, drills, range(seed + 1, seed + seeds), judgement, mapper, on_progress)
+            report = replace(report, other_seeds=dict(others))
         if report.fix_evaluation is not None and any(m.chart is not None for m in manifests):
             on_progress("trying the fixes as values of the chart")
-        again = prepared, partial(play, prove=False)
+        again = prepared, partial(run, prove=False)
         return offer_replication(offer_values(report, manifests, *again), manifests, *again)

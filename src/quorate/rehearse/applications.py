@@ -1,9 +1,9 @@
 """Splits an environment into what is rehearsed together. The rest of a repository then costs no time, and refuses nothing."""
 
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 
-from quorate.checks.resources import CLASSES, DEPLOYMENTS, SETS
+from quorate.checks.resources import CLAIMS, CLASSES, DEPLOYMENTS, SETS
 from quorate.checks.scope import AuditedWorkload, Scope, scopes_of
 from quorate.checks.trial import objects_around
 from quorate.kube import Obj
@@ -11,10 +11,10 @@ from quorate.kube.claims import DEFAULT_CLASS
 from quorate.kube.objects import annotations_of, field_at
 from quorate.kube.selectors import matches
 from quorate.model.discovery import manifest_of
-from quorate.model.evidence import Evidence
+from quorate.model.evidence import Evidence, without_empty_spec
 from quorate.model.fix import ObjectRef
 from quorate.model.manifests import Manifest
-from quorate.model.workload import as_rehearsed, pod_labels
+from quorate.model.workload import as_rehearsed, claims_of, pod_labels
 from quorate.rehearse.fix_evaluation import related_sets
 from quorate.sources.manifests.reader import evidence_of
 
@@ -32,7 +32,7 @@ class Group:
 
     refs        of the StatefulSets and Deployments, also those that an operator would make
     workloads   those of them that are complete enough to be understood
-    manifests   what people have written for them
+    manifests   what was written for them, or the objects of the cluster
     """
 
     refs: tuple[ObjectRef, ...]
@@ -49,12 +49,12 @@ def groups_of(scope: Scope) -> Iterator[Group]:
     related = [obj for w in scope.workloads for obj in (as_rehearsed(w.obj), *w.budgets)]
     for titles in related_sets(related, ties.values()):
         workloads = [workload for title, workload in by_title.items() if title in titles]
-        objects = (obj for workload in workloads for obj in _objects_of(workload))
+        objects = {ObjectRef.of(obj): obj for workload in workloads for obj in _objects_of(workload)}
         refs = tuple(workload.ref for workload in workloads)
-        yield Group(refs, tuple(workloads), _written(scope.evidence, dict.fromkeys(map(ObjectRef.of, objects)), refs))
-    for ref in map(ObjectRef.of, scope.list(SETS) if scope.namespace else ()):
-        if scope.workload(ref) is None:
-            yield Group((ref,), (), _written(scope.evidence, [ref], ()))
+        yield Group(refs, tuple(workloads), _manifests(scope.evidence, objects, refs))
+    for obj in scope.list(SETS) if scope.namespace else ():
+        if scope.workload(ref := ObjectRef.of(obj)) is None:
+            yield Group((ref,), (), _manifests(scope.evidence, {ref: obj}, ()))
 
 
 def without_others(manifests: Sequence[Manifest], others: Collection[str]) -> list[Manifest]:
@@ -66,7 +66,13 @@ def without_others(manifests: Sequence[Manifest], others: Collection[str]) -> li
 
 def _objects_of(workload: AuditedWorkload) -> Iterator[Obj]:
     scope, translation = workload.scope, workload.translation
-    yield from (workload.obj, *objects_around(workload), *_companions(workload))
+    if workload.is_equivalent and workload.pods and "uid" not in workload.obj["metadata"]:
+        # `prepare` derives the StatefulSet from an operator's pods itself, with a warning.
+        claims = (scope.get(CLAIMS, name) for pod in workload.pods for name in claims_of(pod))
+        yield from (*workload.pods, *filter(None, claims))
+    else:
+        yield workload.obj
+    yield from (*objects_around(workload), *workload.role_budgets, *_companions(workload))
     yield from (m.obj for m in (translation.resource, *translation.related)) if translation else ()
     yield from (obj for resource in FOR_ALL_PODS for obj in scope.list(resource))
     # A PodDisruptionBudget or a Service of its name that misses its pods is to be corrected, not to be added.
@@ -86,10 +92,21 @@ def _companions(workload: AuditedWorkload) -> Iterator[Obj]:
     return (other for other in others if any(matches(selector, pod_labels(other)) for selector in selectors))
 
 
-def _written(given: Evidence, refs: Collection[ObjectRef], stateful: Collection[ObjectRef]) -> tuple[Manifest, ...]:
-    """What an operator makes has no manifest. Stateful Deployments are marked, as beside a StatefulSet not all are rehearsed."""
+def _manifests(
+    given: Evidence, objects: Mapping[ObjectRef, Obj], stateful: Collection[ObjectRef]
+) -> tuple[Manifest, ...]:
+    """An operator's objects have no manifest. Stateful Deployments are marked, as beside a StatefulSet not all are rehearsed."""
     return tuple(
         replace(manifest, obj=as_rehearsed(manifest.obj)) if ref in stateful and len(stateful) > 1 else manifest
-        for ref in refs
-        if (manifest := manifest_of(given, ref)) is not None
+        for ref, obj in objects.items()
+        if (manifest := _exported(obj) if given.is_live else manifest_of(given, ref)) is not None
     )
+
+
+def manifests_in(given: Evidence) -> Sequence[Manifest]:
+    """Return the documents; of a cluster or a dump, the workloads that chaos experiments can select."""
+    return [*map(_exported, (*given.list(SETS), *given.list(DEPLOYMENTS)))] if given.is_live else given.documents
+
+
+def _exported(obj: Obj) -> Manifest:
+    return Manifest(ObjectRef.of(obj).argument, without_empty_spec(obj))

@@ -2,9 +2,11 @@
 
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from quorate.drills.drill import Drill
+from quorate.drills.errors import RehearsalError
 from quorate.drills.nothing_to_rehearse import NothingToRehearseError, nothing_to_rehearse
 from quorate.drills.preparation import PreparedManifests
 from quorate.drills.timeline import Timeline
@@ -13,7 +15,8 @@ from quorate.drills.verdict import Outcome, severity
 from quorate.model.application import Application
 from quorate.model.finding import NO_FIX, Finding, Simulated, by_severity
 from quorate.model.fix import ObjectRef
-from quorate.model.not_judged import Judged, NotJudged, exit_code, merge_environments
+from quorate.model.manifests import Manifest
+from quorate.model.not_judged import Acceptance, Judged, NotJudged, exit_code, merge_environments, with_acceptances
 from quorate.model.operators.translation import Translation
 from quorate.model.workload import NO_JUDGEMENT, Judgement, is_rehearsed, title_of
 from quorate.rehearse.cached_drills import deploy_once, run_drills
@@ -33,6 +36,7 @@ class Report:
     sources          the place of each manifest, e.g. "etcd.yaml:29"
     fix_evaluation   fixes that improve a verdict; None if none were evaluated
     trace            lines of the trace, if one was requested
+    other_seeds      seed -> its outcomes without facts, or why it could not be simulated
     timelines        one for each outcome, if they were requested
     places           title of a StatefulSet or Deployment -> its place
     samples          metrics of the drills that ran, if they were requested
@@ -52,6 +56,7 @@ class Report:
     samples: "Mapping[DrillKey, Samples]" = field(default_factory=dict)
     cautions: tuple[Finding, ...] = ()
     translations: tuple[Translation, ...] = ()
+    other_seeds: Mapping[int, tuple[Outcome, ...] | str] = field(default_factory=dict)
 
     @property
     def findings(self) -> tuple[Finding, ...]:
@@ -60,9 +65,7 @@ class Report:
 
     def finding_of(self, outcome: Outcome) -> Finding:
         """Return a failed or degraded drill as a finding, with the most effective fix that improves its verdict."""
-        workload = next(a for a in self.workloads if a.title == outcome.workload).workloads[0]
-        kind, _, name = (workload.made_from or f"{workload.kind}/{workload.name}").partition("/")
-        subject = ObjectRef(kind, workload.namespace, name)
+        subject = self.subject_of(outcome.workload)
         fixes = [(f.proposal.fix, c.after) for f in self.fixes for c in f.improvements if c.concerns(outcome)]
         fix, after = fixes[0] if fixes else (NO_FIX, "")
         return Finding(
@@ -81,6 +84,15 @@ class Report:
     def fixes(self) -> tuple[EvaluatedFix, ...]:
         """Those that improve a verdict, the most effective first."""
         return self.fix_evaluation.fixes if self.fix_evaluation is not None else ()
+
+    def application(self, title: str) -> Application:
+        return next(application for application in self.workloads if application.title == title)
+
+    def subject_of(self, title: str) -> ObjectRef:
+        """Return the first workload of an application, or the custom resource from which an operator creates it."""
+        workload = self.application(title).workloads[0]
+        kind, _, name = (workload.made_from or f"{workload.kind}/{workload.name}").partition("/")
+        return ObjectRef(kind, workload.namespace, name)
 
     def place_of(self, workload: str) -> str:
         """Return the place of a workload's StatefulSet; of the first manifest if it has none of its own."""
@@ -112,12 +124,22 @@ class Part:
 
 @dataclass(frozen=True, slots=True)
 class Rehearsal:
-    """The result for a whole input: one part for files, one for each application of a repository."""
+    """The result for a whole input: one part for files, else one for each application.
+
+    drills      those that were selected
+    documents   the manifests as they were given; none for a cluster or a dump
+    """
 
     source: str
     parts: tuple[Part, ...]
     not_judged: tuple[NotJudged, ...] = ()
     warnings: tuple[str, ...] = ()
+    drills: tuple[Drill, ...] = ()
+    documents: tuple[Manifest, ...] = ()
+
+    def accepting(self, acceptances: Sequence[Acceptance]) -> "Rehearsal":
+        """Return it with these entries of the configuration applied to what was not judged."""
+        return replace(self, not_judged=with_acceptances(self.not_judged, acceptances))
 
     @property
     def judged(self) -> tuple[Judged, ...]:
@@ -183,3 +205,30 @@ def rehearse_prepared(
         cautions=found,
         translations=prepared.translations,
     )
+
+
+def rehearse_seeds(
+    prepared: PreparedManifests,
+    drills: Sequence[Drill],
+    seeds: range,
+    judgement: Judgement,
+    mapper: Mapper,
+    on_progress: Callable[[str], None],
+) -> Iterator[tuple[int, tuple[Outcome, ...] | str]]:
+    """Yield the entries of `Report.other_seeds`. Each seed is one task for the workers."""
+    results = mapper(partial(_rehearse_seed, prepared, drills, judgement), seeds)
+    for done, (seed, result) in enumerate(zip(seeds, results, strict=True), 2):
+        on_progress(f"{done} of {len(seeds) + 1} seeds done")
+        yield seed, result
+
+
+def _rehearse_seed(
+    prepared: PreparedManifests, drills: Sequence[Drill], judgement: Judgement, seed: int
+) -> tuple[Outcome, ...] | str:
+    try:
+        deployed = deploy_once(Trial(replace(prepared.factory, seed=seed), judgement), prepared.manifests)
+        return tuple(replace(result.outcome, facts=()) for result in run_drills(drill_tasks(deployed, drills), map))
+    except RehearsalError as error:
+        return str(error)
+    except Exception as error:  # one seed must not end the others
+        return f"{type(error).__name__}: {error}"

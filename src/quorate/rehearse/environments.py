@@ -7,10 +7,13 @@ from dataclasses import dataclass, replace
 from functools import partial
 from typing import Any
 
+from quorate.checks.resources import BUDGETS, CLAIMS, DEPLOYMENTS, PODS, SERVICES, SETS
 from quorate.checks.scope import scopes_of
 from quorate.drills.cluster import DEFAULT_CLUSTER, ClusterOptions, check_replicas
 from quorate.drills.errors import RehearsalError
 from quorate.drills.nothing_to_rehearse import NothingToRehearseError, nothing_to_rehearse
+from quorate.inputs.given import Input
+from quorate.kube import Obj
 from quorate.model.application import FAILOVER, START
 from quorate.model.discovery import judged_workload, not_judged_in, not_judged_workload
 from quorate.model.evidence import Evidence
@@ -37,15 +40,13 @@ class Rehearser:
     cluster: ClusterOptions = DEFAULT_CLUSTER
     on_progress: Callable[[str], None] = lambda _: None
 
-    def __call__(self, environments: Sequence[Evidence], paths: Sequence[str]) -> Rehearsal:
-        """Rehearse what was read from `paths`: files together, a folder or declared releases application by application.
-
-        Raises RehearsalError, WorkerError.
-        """
-        given, *others = environments
-        if others or any(map(os.path.isdir, paths)) or any(m.applications for m in given.manifests):
-            return self.apart(environments)
-        return self.together(given)
+    def __call__(self, environments: Sequence[Evidence], given: Input) -> Rehearsal:
+        """Rehearse what was read from `given`: files together, all else application by application. Raises QuorateError."""
+        first, *others = environments
+        is_repository = others or any(map(os.path.isdir, given.paths)) or any(m.applications for m in first.manifests)
+        if is_repository or first.is_live or given.has_selection:
+            return self.apart(environments, given)
+        return self.together(first)
 
     def together(self, given: Evidence) -> Rehearsal:
         """Rehearse all manifests in one cluster. Raises RehearsalError if they cannot be deployed."""
@@ -60,18 +61,22 @@ class Rehearser:
             return Rehearsal(given.source, (), not_judged, given.remarks)
         return Rehearsal(given.source, (_part(report, [(given, ())]),), not_judged, report.warnings)
 
-    def apart(self, environments: Sequence[Evidence]) -> Rehearsal:
+    def apart(self, environments: Sequence[Evidence], selection: Input) -> Rehearsal:
         """Rehearse each application by itself, equal ones once. Raises RehearsalError if there is none, and WorkerError."""
+        warnings = [text for given in environments for text in (*given.remarks, *_unread(given))]
         not_judged = [entry for given in environments for entry in not_judged_in(given)]
+        groups = [list(_groups(given, not_judged)) for given in environments]
+        if selection.has_selection:
+            groups, not_judged = _selected(selection, groups, not_judged)
         equal: dict[object, list[tuple[Evidence, Group]]] = {}
-        for given in environments:
+        for given, own_groups in zip(environments, groups, strict=True):
             tenants = Counter[str]()  # equal ones within an environment each need their own fix
-            for group in _groups(given, not_judged):
+            for group in own_groups:
                 text = _content(group) + (group.refs[0].namespace if self.cluster.replicas else "")
                 tenants[text] += 1
                 equal.setdefault((text, tenants[text]), []).append((given, group))
         if not equal and not not_judged:
-            raise NothingToRehearseError(nothing_to_rehearse([m for given in environments for m in given.documents]))
+            raise NothingToRehearseError(_nothing(environments, selection))
         self._check_options([alike[0][1] for alike in equal.values()])
         parts = []
         for number, alike in enumerate(equal.values(), 1):
@@ -83,7 +88,6 @@ class Rehearser:
                 raise
             except Exception as error:  # one application must not end the run
                 not_judged += (_failed(own, ref, error) for own, g in alike for ref in g.refs)
-        warnings = [text for given in environments for text in given.remarks]
         warnings += (text for part in parts for text in part.report.warnings)
         source = ", ".join(dict.fromkeys(given.source for given in environments))
         return Rehearsal(source, tuple(parts), merge_environments(not_judged), tuple(dict.fromkeys(warnings)))
@@ -123,6 +127,43 @@ def _groups(given: Evidence, not_judged: list[NotJudged]) -> Iterator[Group]:
             yield from groups_of(scope)
         except Exception as error:
             not_judged.append(_failed(given, ObjectRef("Namespace", "", scope.namespace), error))
+
+
+def _selected(
+    selection: Input, groups: Sequence[list[Group]], not_judged: Sequence[NotJudged]
+) -> tuple[list[list[Group]], list[NotJudged]]:
+    """Keep the groups with a selected workload, and what was not judged and may be one. Raises TargetError."""
+
+    def objects(group: Group) -> list[Obj]:
+        resources = [w.translation.resource.obj for w in group.workloads if w.translation]
+        return [*(w.obj for w in group.workloads), *resources] or [m.obj for m in group.manifests]
+
+    names = {target.name for target in selection.targets}
+    unknown = [n for n in not_judged if not names or n.stateful == "maybe" or n.name.rpartition("/")[2] in names]
+    if not any(entry.is_blocking for entry in unknown) or names - {n.name.rpartition("/")[2] for n in unknown}:
+        selection.select(obj for own in groups for group in own for obj in objects(group))
+    return [[group for group in own if any(map(selection.selects, objects(group)))] for own in groups], unknown
+
+
+def _unread(given: Evidence) -> Iterator[str]:
+    """Yield warnings about what the drills need of a cluster or a dump. Raises RehearsalError if StatefulSets are unreadable."""
+    for unread in given.unread:
+        if unread.resource == SETS and given.kind == "cluster":
+            where = f"-n {unread.namespace}" if unread.namespace else "-A"
+            raise RehearsalError(
+                f"{given.source}: cannot list {unread.text()} (kubectl auth can-i list {SETS} {where})"
+            )
+        if unread.resource in (SETS, PODS, DEPLOYMENTS, CLAIMS, BUDGETS, SERVICES, "configmaps"):
+            yield f"cannot list {unread.text()}; the drills assume that there are none"
+    if given.kind == "dump" and not (given.was_read(BUDGETS) or given.list(BUDGETS) or given.why_unread(BUDGETS)):
+        yield "the dump has no PodDisruptionBudgets; the drills assume that there are none"
+
+
+def _nothing(environments: Sequence[Evidence], selection: Input) -> str:
+    if selection.has_manifests:
+        return nothing_to_rehearse([m for given in environments for m in given.documents])
+    where = f" in namespace {selection.scope} (try -A, or give manifests)" if selection.scope else ""
+    return f"nothing to rehearse: {environments[0].source} has no stateful workload{where}"
 
 
 def _content(group: Group) -> str:

@@ -21,9 +21,8 @@ def render(document: Document) -> str:
     return template.render(document=document, style=Markup(style), script=Markup(script), policy=Markup(policy))
 
 
-def render_figure(figure: Figure, standalone: bool = True) -> Markup:
-    """Return the picture; `standalone`: as a file of its own, with its style."""
-    return Markup(_environment().get_template(figure.template).render(figure.variables, standalone=standalone))
+def render_figure(figure: Figure) -> Markup:
+    return Markup(_environment().get_template(figure.template).render(figure.variables))
 
 
 @cache

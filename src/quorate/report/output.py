@@ -157,20 +157,6 @@ def progress() -> Iterator[Callable[[str], None]]:
         yield update
 
 
-@contextmanager
-def progress_bar(total: int, unit: str) -> Iterator[Callable[[int], None]]:
-    """Yield a function that advances a bar with the time that is left. `unit`: what is counted, in the plural."""
-    if not is_terminal(err=True):
-        yield lambda _: None
-        return
-    from rich.progress import BarColumn, MofNCompleteColumn, Progress, TextColumn, TimeRemainingColumn
-
-    columns = (BarColumn(), MofNCompleteColumn(), TextColumn(f"{unit}, time left"), TimeRemainingColumn())
-    with Progress(*columns, console=_console(err=True), transient=True) as bar:
-        task = bar.add_task("", total=total)
-        yield lambda count: bar.advance(task, count)
-
-
 class LossyOutput:
     """Lines for a terminal or a log, from a process whose work matters more than its output.
 

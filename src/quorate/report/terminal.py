@@ -204,7 +204,8 @@ def _prose_table(
         widths = [n if column in table.right or column < 2 else 1 for column, n in enumerate(widths)]
     for number, (row, own) in enumerate(zip(rows, cells, strict=True)):
         head, below = _padded(own, widths, range(len(widths)), table.right), [spans(note) for note in row.notes]
-        if is_beside and own[-1] and _length(head) + len(_plain(own[-1]).partition(" ")[0]) <= width:
+        first = _plain(own[-1]).partition(" ")[0] if is_beside else _plain(own[-1])  # a short text stays in its row
+        if own[-1] and _length(head) + len(first) <= width:
             yield from _wrapped(head, own[-1], indent, width)
         else:
             yield head

@@ -1,24 +1,24 @@
 """The rehearsal of one simulated cluster as a document, as data, for JUnit and SARIF. overview.py joins those of an input."""
 
 from collections import Counter
-from collections.abc import Collection, Iterable, Sequence
+from collections.abc import Callable, Collection, Iterable, Sequence
 from itertools import zip_longest
 from typing import Any
 
 from quorate.drills.drill import Drill
+from quorate.drills.steps import definitions
 from quorate.drills.timeline import Timeline
 from quorate.drills.unavailability import join_words
-from quorate.drills.verdict import Outcome
+from quorate.drills.verdict import WORST_FIRST, Outcome
 from quorate.kube import go_yaml
 from quorate.kube.clock import SECOND, Duration
 from quorate.model.application import Application
 from quorate.model.command import quorate
-from quorate.model.fix import Edit
+from quorate.model.fix import ObjectRef
 from quorate.model.operators.translation import is_made_by
 from quorate.model.wording import plural, short_duration
 from quorate.rehearse.engine import Report
 from quorate.rehearse.fix_evaluation import EvaluatedFix, VerdictChange
-from quorate.rehearse.fixes import snippet
 from quorate.rehearse.report.advice import drill_name, fixes_of, snippets, what_to_do
 from quorate.rehearse.report.events import events
 from quorate.rehearse.report.picture import picture, short_time
@@ -34,6 +34,7 @@ from quorate.report.document import (
     Section,
     Span,
     Text,
+    code,
     optional,
     status,
     table,
@@ -41,10 +42,9 @@ from quorate.report.document import (
 from quorate.report.formats import Formats
 from quorate.report.junit import Case, Suite
 from quorate.report.sarif import Result, Rule
+from quorate.report.shapes import fix_data
 
-# The report as plain data, as `-o json` prints it. Durations are in seconds. docs/rehearse.md describes the fields.
-
-WORST_FIRST = ("fail", "degraded", "pass", "skipped")
+# The report as plain data. report/schemas/RehearsalReport.yaml describes the fields.
 
 
 def worst_verdict(report: Report) -> str:
@@ -52,68 +52,59 @@ def worst_verdict(report: Report) -> str:
 
 
 def report_data(report: Report) -> dict[str, Any]:
+    """Return its lists. The fixes are None if none were searched for."""
     evaluation = report.fix_evaluation
     return {
-        "apiVersion": "quorate.dev/v1",
-        "kind": "RehearsalReport",
-        "seed": report.seed,
-        "verdict": worst_verdict(report),
-        "workloads": [
-            {
-                "namespace": w.namespace,
-                "name": w.name,
-                "replicas": w.replicas,
-                "quorum": w.needed,
-                **({"neededForWrites": w.needed_for_writes} if w.needed_for_writes != w.needed else {}),
-                "judgedAs": w.judged_as,
-                "software": w.software.id,
-                "kind": w.workloads[0].kind,
-                "statefulSets": [s.title for s in w.workloads],
-            }
-            for w in report.workloads
-        ],
-        "warnings": list(report.warnings),
-        "drills": [_drill(o) for o in report.outcomes],
-        "fixes": None if evaluation is None else [_fix(f, report) for f in evaluation.fixes],
-        "left": None if evaluation is None else [_remaining(o) for o in evaluation.remaining],
+        "applications": [_application_data(application) for application in report.workloads],
+        "drills": [{**_drill(o), **outcome_data(o), "facts": list(o.facts)} for o in report.outcomes],
+        "fixes": None if evaluation is None else [_fix(f) for f in evaluation.fixes],
+        "remaining": None if evaluation is None else [_drill(o) for o in evaluation.remaining],
     }
 
 
-def _remaining(outcome: Outcome) -> dict[str, str]:
-    return {"workload": outcome.workload, "drill": outcome.drill, "verdict": outcome.verdict, "why": outcome.why}
+def _application_data(application: Application) -> dict[str, Any]:
+    return {
+        "name": application.title,
+        "workloads": [ObjectRef(w.kind, w.namespace, w.name).data for w in application.workloads],
+        "replicas": application.replicas,
+        "quorum": application.needed,
+        "neededForWrites": application.needed_for_writes,
+        "software": application.software.id,
+        "judgedAs": application.judged_as,
+    }
 
 
 def _drill(outcome: Outcome) -> dict[str, Any]:
-    """One drill. Its figures are None if it was skipped."""
+    return {"application": outcome.workload, "drill": outcome.drill, "verdict": outcome.verdict, "reason": outcome.why}
+
+
+def outcome_data(outcome: Outcome) -> dict[str, Any]:
+    """Return the verdict and the figures, which are None if the drill was skipped."""
     ran = outcome.verdict != "skipped"
     return {
-        "workload": outcome.workload,
-        "drill": outcome.drill,
         "verdict": outcome.verdict,
         "availability": round(outcome.availability, 6) if ran else None,
-        "noQuorumSeconds": in_seconds(outcome.total_outage) if ran else None,
+        "downtimeSeconds": in_seconds(outcome.total_outage) if ran else None,
         "longestOutageSeconds": in_seconds(outcome.longest_outage) if ran else None,
         "recoverySeconds": in_seconds(outcome.recovery) if ran else None,
         "dataAtRiskSeconds": in_seconds(outcome.at_risk) if ran else None,
         "lostWrites": outcome.lost_writes,
         "lostNewestWrites": outcome.lost_newest,
-        "why": outcome.why,
-        "facts": list(outcome.facts),
     }
 
 
-def _fix(evaluated: EvaluatedFix, report: Report) -> dict[str, Any]:
-    fix = evaluated.proposal
+def _fix(evaluated: EvaluatedFix) -> dict[str, Any]:
+    proposal = evaluated.proposal
+    parts = proposal.parts if len(proposal.parts) > 1 else ()
     return {
-        "id": fix.id,
-        "workload": fix.workload,
-        "title": fix.fix.title,
-        "why": fix.why,
-        "parts": [{"id": p.check, "title": p.fix.title, "why": p.message} for p in fix.parts if len(fix.parts) > 1],
-        "changes": [_manifest_change(c) for c in fix.fix.edits],
+        "id": proposal.id,
+        "application": proposal.workload,
+        "reason": proposal.why,
+        "fix": fix_data(proposal.fix, is_simulated=True),
+        "parts": [{"id": part.check, "title": part.fix.title, "reason": part.message} for part in parts],
         "values": _values(evaluated),
-        "cures": [_verdict_change(c) for c in evaluated.improvements],
-        "harms": [_verdict_change(c) for c in evaluated.regressions],
+        "improves": [_verdict_change(change) for change in evaluated.improvements],
+        "worsens": [_verdict_change(change) for change in evaluated.regressions],
     }
 
 
@@ -131,26 +122,22 @@ def _values(evaluated: EvaluatedFix) -> dict[str, Any] | None:
     }
 
 
-def _manifest_change(change: Edit) -> dict[str, Any]:
-    return {"source": change.place or None, "object": change.ref.label, "yaml": snippet(change)}
-
-
 def _verdict_change(change: VerdictChange) -> dict[str, str]:
-    return {"workload": change.workload, "drill": change.drill, "before": change.before, "after": change.after}
+    return {"application": change.workload, "drill": change.drill, "before": change.before, "after": change.after}
 
 
 def in_seconds(duration: Duration | None) -> float | None:
     return None if duration is None else round(duration / SECOND, 3)
 
 
-# A rehearsal as a document: a table of drills for each application, the alerts, the fixes, and what to do.
+# A rehearsal as a document: a table of drills for each application, the fixes, and what to do.
 
-HEADINGS = ("Drill", "Verdict", "No writes", "Outage", "Recovery", "At risk", "Why")
+HEADINGS = ("Drill", "Verdict", "Downtime", "Longest", "Recovery", "At risk", "Reason")
 MIN_REASON_WIDTH = 40
 """If fewer columns remain beside the figures, the reasons are printed below their rows."""
 
 
-def rehearsal_document(report: Report, format: str = "table") -> Document:
+def rehearsal_document(report: Report, format: str = "text") -> Document:
     """A terminal ends with what to do. Markdown begins with it and folds the details; HTML has a card for each drill."""
     to_do, *more = what_to_do(report).splitlines()
     evaluation = report.fix_evaluation
@@ -180,9 +167,8 @@ def verdict_counts(outcomes: Iterable[Outcome]) -> str:
 
 def _application(application: Application, report: Report, format: str) -> Section:
     sets = application.workloads
-    title = f"{application.title}: {plural(application.replicas, 'member')}"
-    title += f" of {join_words(s.name for s in sets)}" if len(sets) > 1 else ""
-    title += f", made from {sets[0].made_from}" if sets[0].made_from else ""
+    title = f"{report.subject_of(application.title).full_name}: {plural(application.replicas, 'member')}"
+    title += f" in {join_words(s.name for s in sets)}" if len(sets) > 1 or sets[0].made_from else ""
     title += f"; seed {report.seed}" if application is report.workloads[0] else ""
     drills = [
         (o, t) for o, t in zip_longest(report.outcomes, report.timelines) if o and o.workload == application.title
@@ -258,14 +244,51 @@ def _fix_section(evaluated: EvaluatedFix, report: Report, mark: str) -> Section:
 # The list of drills, and what only JUnit and SARIF say of a rehearsal.
 
 
-def drill_formats(drills: Sequence[Drill]) -> Formats:
-    """Return the list of drills."""
-    rows = [([f"{'*' if drill.default else ' '} {drill.name}"], drill.about) for drill in drills]
-    note = Paragraph("* runs by default; the others with --drill NAME or --drill all")
-    return Formats(
-        lambda: [{"name": d.name, "about": d.about, "planned": d.planned, "default": d.default} for d in drills],
-        lambda _: Document("", [table((), rows), Gap(), note]),
+def drill_list_formats(drills: Sequence[Drill]) -> Formats:
+    rows = [((Span(drill.name, "strong"), "*" * drill.default), drill.about) for drill in drills]
+    note = Paragraph("* runs by default. Run the others with --drill NAME or --drill all.", "dim")
+    return _drill_formats(
+        drills, lambda format: Document("Drills" * (format != "text"), [table((), rows, prose=40), Gap(), note])
     )
+
+
+def drill_formats(drill: Drill) -> Formats:
+    """Return the description of one drill: its steps, and how it is judged."""
+    judged = (
+        "A restart of all members: it is degraded after 60s without writes, and fails after 5m."
+        if drill.restarts_all
+        else (
+            "Planned work: it fails after 5s without writes, or 60s if the software has no failover."
+            if drill.planned
+            else "A failure: it is degraded after 5s without writes, and fails after 60s."
+        )
+    )
+    steps = [
+        Item(step.text, [Paragraph(definitions()[step.name].about, "dim")], f"{n}. ")
+        for n, step in enumerate(drill.steps, 1)
+    ]
+    command = quorate("rehearse", "PATH").followed_by("--drill", drill.name)
+    blocks: list[Block] = [
+        Paragraph(drill.about),
+        Paragraph(f"{judged} Lost writes fail, too."),
+        Section("Steps", steps),
+        Section("Run it", code([command])),
+    ]
+    return _drill_formats([drill], lambda _: Document(f"Drill {drill.name}", blocks))
+
+
+def _drill_formats(drills: Sequence[Drill], document: Callable[[str], Document]) -> Formats:
+    items = [
+        {
+            "name": d.name,
+            "about": d.about,
+            "planned": d.planned,
+            "default": d.default,
+            "steps": [s.text for s in d.steps],
+        }
+        for d in drills
+    ]
+    return Formats(kind="DrillList", exit_code=0, data=lambda: {"drills": items}, document=document)
 
 
 def _fixes(outcome: Outcome, report: Report) -> list[str]:
@@ -291,7 +314,7 @@ def suites_of(report: Report, failing: Collection[str]) -> list[Suite]:
 def drill_rules(drills: Sequence[Drill]) -> list[Rule]:
     rules = []
     for drill in drills:
-        kind = "planned work" if drill.planned else "an accident"
+        kind = "planned work" if drill.planned else "a failure"
         facts = {"Kind": kind, "To repeat it": str(quorate("rehearse").followed_by("--drill", drill.name))}
         rules.append(Rule(drill.name, f"Drill {drill.name}", drill.about, facts))
     return rules

@@ -3,15 +3,15 @@
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
 from functools import partial
-from pathlib import PurePath
+from pathlib import Path
 from typing import Any
 
-from quorate.drills.drill import Drill
+from quorate.drills.verdict import WORST_FIRST
 from quorate.model.not_judged import blocking
 from quorate.model.wording import plural, some
 from quorate.rehearse.engine import Part, Rehearsal
+from quorate.rehearse.report.advice import what_to_do
 from quorate.rehearse.report.formats import (
-    WORST_FIRST,
     drill_rules,
     rehearsal_document,
     report_data,
@@ -32,10 +32,11 @@ from quorate.report.coverage import (
     with_coverage,
     workload_table,
 )
-from quorate.report.document import Block, Document, Gap, Item, Paragraph, Section, optional, status
+from quorate.report.document import Block, Document, Gap, Item, Paragraph, Section, Span, optional, status
 from quorate.report.formats import Formats
 from quorate.report.junit import Suites
 from quorate.report.sarif import Run
+from quorate.system.repository import folders_up_to_root
 
 VERDICTS = ("fail", NOT_JUDGED, "degraded", "pass", "skipped")
 MAX_DRILLS = 2
@@ -44,19 +45,16 @@ MAX_DETAILS = 3
 """So many parts have their drills and fixes printed, the worst first."""
 
 
-def rehearsal_formats(
-    rehearsal: Rehearsal,
-    drills: Sequence[Drill],
-    failing: Collection[str],
-    folders: tuple[PurePath, PurePath],
-    verbose: bool = False,
-) -> Formats:
-    """`failing`: the verdicts for which the command fails. `folders`: that to which places are relative, and its repository's."""
+def rehearsal_formats(rehearsal: Rehearsal, failing: Collection[str] = ("fail",), verbose: bool = False) -> Formats:
+    """`failing`: the verdicts for which the exit code is 1."""
     return Formats(
-        partial(_data, rehearsal, failing),
-        partial(_document, rehearsal, verbose),
-        partial(_suites, rehearsal, failing),
-        partial(_run, rehearsal, drills, failing, folders),
+        kind="RehearsalReport",
+        exit_code=rehearsal.exit_code(failing),
+        data=partial(_data, rehearsal),
+        document=partial(_document, rehearsal, verbose),
+        suites=partial(_suites, rehearsal, failing),
+        run=partial(_run, rehearsal, failing),
+        warnings=rehearsal.warnings,
     )
 
 
@@ -65,25 +63,18 @@ def _verdict(rehearsal: Rehearsal) -> str:
     return min(verdicts + [NOT_JUDGED] * bool(blocking(rehearsal.not_judged)), key=VERDICTS.index, default="skipped")
 
 
-def _data(rehearsal: Rehearsal, failing: Collection[str]) -> dict[str, Any]:
-    """Join the lists of the parts. Where titles can occur twice, each entry says in which environments it holds."""
-    seed = next((part.report.seed for part in rehearsal.parts), None)
-    data: dict[str, Any] = {"apiVersion": "quorate.dev/v1", "kind": "RehearsalReport", "seed": seed}
-    data |= {"verdict": _verdict(rehearsal), "workloads": [], "warnings": list(rehearsal.warnings), "drills": []}
-    data |= {"fixes": None, "left": None}
+def _data(rehearsal: Rehearsal) -> dict[str, Any]:
+    """Join the lists of the parts. Names can occur twice, so each entry has its environments."""
+    data: dict[str, Any] = {
+        "verdict": _verdict(rehearsal),
+        "seed": next((p.report.seed for p in rehearsal.parts), None),
+    }
+    data |= {"applications": [], "drills": [], "fixes": None, "remaining": None}
     for part in rehearsal.parts:
-        own = report_data(part.report)
-        _extend(data, {key: own[key] for key in ("workloads", "drills", "fixes", "left")}, part)
-    return {**data, "exitCode": rehearsal.exit_code(failing), **coverage_data(rehearsal.judged, rehearsal.not_judged)}
-
-
-def _extend(data: dict[str, Any], lists: dict[str, Any], part: Part) -> dict[str, Any]:
-    where = {"environments": list(part.environments)} if part.environments else {}
-    for key, entries in ((key, entries) for key, entries in lists.items() if entries is not None):
-        known = data.get(key) or []
-        added = ({**entry, **where} if isinstance(entry, dict) and key != "notJudged" else entry for entry in entries)
-        data[key] = [*known, *(entry for entry in added if entry not in known)]
-    return data
+        for key, entries in report_data(part.report).items():
+            if entries is not None:
+                data[key] = [*(data[key] or ()), *({**e, "environments": list(part.environments)} for e in entries)]
+    return data | coverage_data(rehearsal.judged, rehearsal.not_judged)
 
 
 def _document(rehearsal: Rehearsal, verbose: bool, format: str) -> Document:
@@ -92,7 +83,9 @@ def _document(rehearsal: Rehearsal, verbose: bool, format: str) -> Document:
     unknown = not_judged_sections(rehearsal.not_judged, verbose)
     if len(rehearsal.parts) == 1 and not rehearsal.parts[0].environments:
         own = rehearsal_document(replace(rehearsal.parts[0].report, warnings=rehearsal.warnings), format)
-        blocks = [counts, *own.blocks, *unknown] if is_page else [*own.blocks, *unknown, Gap(), counts]
+        blocks = (
+            [own.blocks[0], counts, *own.blocks[1:], *unknown] if is_page else [*own.blocks, *unknown, Gap(), counts]
+        )
         return replace(own, blocks=blocks, status=verdict) if unknown else own
     parts = sorted(rehearsal.parts, key=_worst_first)
     shown = parts if verbose or format == "html" else parts[:MAX_DETAILS]
@@ -100,13 +93,34 @@ def _document(rehearsal: Rehearsal, verbose: bool, format: str) -> Document:
     blocks = [Gap(), workload_table(rehearsal.judged, observations, rehearsal.not_judged, VERDICTS)] if parts else []
     blocks += (_details(part, f"part-{number}", format) for number, part in enumerate(shown))
     if len(shown) < len(parts):
-        more = f"The drills and fixes of {len(parts) - len(shown)} more are left out: add -v, or select one with --only NAME."
+        more = f"The drills and fixes of {len(parts) - len(shown)} more are left out: add -v, or name one."
         blocks += [Gap(), Paragraph(more, "dim")]
     warnings = optional(plural(len(rehearsal.warnings), "warning"), map(Item, rehearsal.warnings), fold="closed")
-    blocks = [counts, *blocks, *unknown, *warnings] if is_page else [*blocks, *unknown, Gap(), counts]
+    blocks = (
+        [*_to_do(rehearsal, parts), counts, *blocks, *unknown, *warnings]
+        if is_page
+        else [*blocks, *unknown, Gap(), counts]
+    )
     return Document(
         f"Rehearsal of {'standard input' if rehearsal.source == '-' else rehearsal.source}", blocks, verdict
     )
+
+
+def _to_do(rehearsal: Rehearsal, parts: Sequence[Part]) -> Iterator[Block]:
+    """Yield the next step for each of the worst parts."""
+    steps = [(number, part, what_to_do(part.report).partition("\n")[0]) for number, part in enumerate(parts)]
+    steps = [(number, part, text.removeprefix("To do: ")) for number, part, text in steps if text.startswith("To do")]
+    if not steps:
+        is_open = blocking(rehearsal.not_judged)
+        yield Paragraph("To do: resolve what was not judged, below." if is_open else "Nothing to do.", "strong")
+        return
+    yield Paragraph("To do first:" if steps[MAX_DETAILS:] else "To do:", "strong")
+    for number, part, text in steps[:MAX_DETAILS]:
+        yield Item((Span(_title(part), link=f"part-{number}"), f": {text}"))
+
+
+def _title(part: Part) -> str:
+    return some(list(dict.fromkeys(w.title for w in part.judged))) + in_environments(part.environments)
 
 
 def _worst_first(part: Part) -> tuple[int, str, str]:
@@ -127,11 +141,12 @@ def _observations(part: Part, link: str) -> Iterator[Observation]:
 
 
 def _details(part: Part, id: str, format: str) -> Section:
-    title = some(list(dict.fromkeys(w.title for w in part.judged))) + in_environments(part.environments)
     places = some(list(dict.fromkeys(w.place for w in part.judged if w.place)))
     blocks: list[Block] = [Paragraph(places and f"In {places}", "dim")]
     blocks += rehearsal_document(replace(part.report, warnings=()), format).blocks
-    return Section((f"{title}: ", status(worst_verdict(part.report))), blocks, "closed", id, "== " * (format == "text"))
+    return Section(
+        (f"{_title(part)}: ", status(worst_verdict(part.report))), blocks, "closed", id, "== " * (format == "text")
+    )
 
 
 def _summary(rehearsal: Rehearsal) -> str:
@@ -149,9 +164,7 @@ def _suites(rehearsal: Rehearsal, failing: Collection[str]) -> Suites:
     return Suites("quorate rehearse", [*suites, *not_judged_suites(rehearsal.not_judged, bool(failing))])
 
 
-def _run(
-    rehearsal: Rehearsal, drills: Sequence[Drill], failing: Collection[str], folders: tuple[PurePath, PurePath]
-) -> Run:
+def _run(rehearsal: Rehearsal, failing: Collection[str]) -> Run:
     """A result stands at each place where the user edits the workload."""
     results = []
     for part in rehearsal.parts:
@@ -160,8 +173,15 @@ def _run(
             for workload in (w for w in part.judged if title in part.applications[w.ref]):
                 places.setdefault(workload.place, []).extend(workload.environments)
             results += [
-                replace(result, place=place or result.place, environments=tuple(dict.fromkeys(names)))
+                replace(
+                    result,
+                    place=place or (result.place if rehearsal.documents else ""),
+                    environments=tuple(dict.fromkeys(names)),
+                )
                 for place, names in list(places.items())[: None if part.environments else 1]
             ]
-    run = Run("rehearse", drill_rules(drills), results, *folders, is_successful=rehearsal.exit_code(failing) != 2)
+    folders = Path.cwd(), folders_up_to_root()[-1]
+    run = Run(
+        "rehearse", drill_rules(rehearsal.drills), results, *folders, is_successful=rehearsal.exit_code(failing) != 2
+    )
     return with_coverage(run, rehearsal.judged, rehearsal.not_judged)

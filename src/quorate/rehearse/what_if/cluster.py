@@ -4,7 +4,6 @@ from collections.abc import Collection, Iterator
 from dataclasses import dataclass, field
 from functools import cached_property
 from statistics import median_low
-from typing import get_args
 
 from quorate.checks.resources import DEPLOYMENTS, SETS
 from quorate.kube import Obj
@@ -21,7 +20,7 @@ from quorate.model.parts import Part, part_alone, parts_in, stand_in
 from quorate.model.pod_owner import REPLICATED, owner_of, workload_id
 from quorate.model.wording import join_words
 from quorate.model.workload import claims_of
-from quorate.rehearse.what_if.scenario import Event, Scenario, WhatIfError
+from quorate.rehearse.what_if.scenario import Scenario, WhatIfError
 from quorate.simulator.nodes.simulated.annotations import is_unreachable
 
 PodKey = tuple[str, str]
@@ -185,8 +184,6 @@ def _start_time(pod: Obj) -> Iterator[Duration]:
 
 # The nodes or the pod that a scenario names.
 
-EVENTS: tuple[Event, ...] = get_args(Event)
-
 
 @dataclass(frozen=True, slots=True)
 class Target:
@@ -201,17 +198,8 @@ class Target:
         return self.scenario.event in ("node-fail", "zone-fail")
 
 
-def event_named(name: str) -> Event:
-    """Raises WhatIfError."""
-    for event in EVENTS:
-        if event == name:
-            return event
-    raise WhatIfError(f'there is no event "{name}": choose from {", ".join(EVENTS)}')
-
-
 def target_of(scenario: Scenario, cluster: LiveCluster, namespace: str = "") -> Target:
     """Raises WhatIfError, with similar names, if there is no such thing. A pod needs no namespace if its name is unique."""
-    event_named(scenario.event)
     namespaces = {owner.namespace for owner in cluster.owners.values()}
     if namespace and namespace not in namespaces:
         raise _unknown("namespace with workloads", namespace, namespaces)

@@ -1,14 +1,13 @@
 """Reads the objects that a scenario needs from a cluster or a dump."""
 
-from collections.abc import Sequence
-from pathlib import Path
+from dataclasses import replace
 
+from quorate.inputs.given import Input
 from quorate.model.evidence import Evidence, ListRequest
 from quorate.model.replication import depends_on_config_maps
 from quorate.rehearse.what_if.scenario import WhatIfError
 from quorate.sources.cluster.client import ClusterClient
 from quorate.sources.cluster.reader import ClusterReader
-from quorate.sources.dump import reader as dump
 
 WHAT_IF_RESOURCES = (
     *("pods", "statefulsets.apps", "deployments.apps", "persistentvolumeclaims", "poddisruptionbudgets.policy"),
@@ -35,10 +34,12 @@ def read_cluster(cluster: ClusterClient, namespace: str = "") -> Evidence:
     return evidence
 
 
-def read_dump(paths: Sequence[Path]) -> Evidence:
-    """Raises WhatIfError if the dump has no nodes or no pods, and DumpError."""
-    evidence = dump.read(paths)
-    for resource in ("nodes", "pods"):
+def read_state(given: Input) -> Evidence:
+    """Return the cluster, the dump, or the manifests as they would run. Raises QuorateError."""
+    if given.is_live:
+        return read_cluster(given.cluster, given.namespace or "")
+    evidence = (replace(given, namespace=None) if given.dump else given).snapshot
+    for resource in ("nodes", "pods") if given.dump_paths else ():
         if not evidence.list(resource):
             raise WhatIfError(
                 f"the dump has no {resource}: make one with kubectl get nodes,pv,pvc,pods,sts,deploy,pdb -A -o json"

@@ -1,11 +1,13 @@
-"""The result of a what-if scenario as a document and as data."""
+"""The result of a what-if scenario in all formats."""
 
-from dataclasses import asdict
+from collections.abc import Iterator
 
 from quorate.kube import Obj
 from quorate.kube.clock import SECOND, Duration
+from quorate.model.fix import ObjectRef
 from quorate.model.wording import short_duration
-from quorate.rehearse.what_if.scenario import Effect, WhatIfResult
+from quorate.rehearse.what_if.scenario import Effect, Scenario, WhatIfResult
+from quorate.report.coverage import coverage_data, not_judged_sections
 from quorate.report.document import Block, Code, Document, Gap, Item, Paragraph, Span, status
 from quorate.report.formats import Formats
 
@@ -13,60 +15,79 @@ MAX_LISTED = 20
 """Beyond this many workloads, degraded ones are only counted."""
 
 
-def _document(result: WhatIfResult, verbose: bool = False) -> Document:
+def what_if_formats(result: WhatIfResult, verbose: bool = False) -> Formats:
     """`verbose`: list every workload, each with its timeline."""
-    blocks: list[Block] = [Paragraph(result.summary)]
+    return Formats(
+        kind="WhatIfReport",
+        exit_code=result.exit_code,
+        data=lambda: _data(result),
+        document=lambda format: _document(result, format, verbose),
+        warnings=result.warnings,
+    )
+
+
+def _document(result: WhatIfResult, format: str, verbose: bool) -> Document:
+    blocks: list[Block] = [Paragraph(result.summary, "strong")]
     shown = [e for i, e in enumerate(result.effects) if verbose or i < MAX_LISTED or e.verdict != "degraded"]
     for effect in shown:
-        details: list[Block] = [Paragraph(effect.summary)]
-        details += (Item(text, mark=f"{_time(at):>7}  ") for at, text in effect.timeline if verbose)
-        # A command gets a line of its own, so that it can be pasted.
-        for i, part in enumerate(effect.remedy.split("`")):
-            text = part.lstrip(". ")
-            details.append(Code(part) if i % 2 else Paragraph(f"To do: {text}" if text and not i else text))
-        blocks += (Gap(), Item(effect.workload, details, Span(f"{effect.verdict:<10}", status(effect.verdict).style)))
-    blocks.append(Gap())
+        verdict = status(effect.verdict)
+        head = (verdict, " ", Span(_workload(effect).full_name, "strong"))
+        blocks += (Gap(), Item(head, list(_details(effect, verbose))))
+    blocks += [*not_judged_sections(result.not_judged, verbose), Gap()]
     if hidden := len(result.effects) - len(shown):
         blocks.append(Paragraph(f"{hidden} more are degraded; -v lists all."))
     assuming = f"Unaffected workloads: {result.unaffected}. Simulated for {short_duration(result.simulated)}, assuming:"
-    return Document("", [*blocks, Paragraph(assuming), *map(Item, result.assumptions)])
+    title = f"What if: {result.scenario.event.partition('-')[2]} {_target(result.scenario).full_name}"
+    return Document("" if format == "text" else title, [*blocks, Paragraph(assuming), *map(Item, result.assumptions)])
+
+
+def _details(effect: Effect, verbose: bool) -> Iterator[Block]:
+    yield Paragraph(effect.summary)
+    for number, part in enumerate(effect.remedy.split("`")):  # a command gets its own line, so that it can be pasted
+        text = part.lstrip(". ")
+        yield Code(part) if number % 2 else Paragraph(f"To do: {text}" if text and not number else text)
+    for at, text in effect.timeline if verbose else ():
+        yield Item(text, mark=f"{short_duration(at) if at >= SECOND // 20 else '0s':>7}  ")
+
+
+def _workload(effect: Effect) -> ObjectRef:
+    namespace, *kind, name = effect.workload.split("/")
+    return ObjectRef(kind[0] if kind else "StatefulSet", namespace, name)
+
+
+def _target(scenario: Scenario) -> ObjectRef:
+    namespace, _, name = scenario.target.rpartition("/")
+    return ObjectRef(scenario.event.partition("-")[0].title(), namespace, name)
 
 
 def _data(result: WhatIfResult) -> Obj:
-    """Times are in seconds."""
     return {
-        **asdict(result.scenario),
+        "action": result.scenario.event.partition("-")[2],
+        "target": _target(result.scenario).data,
         "summary": result.summary,
         "simulatedSeconds": _seconds(result.simulated),
         "effects": [_effect_data(effect) for effect in result.effects],
         "unaffected": result.unaffected,
         "assumptions": list(result.assumptions),
+        "notJudged": coverage_data((), result.not_judged)["notJudged"],
     }
 
 
 def _effect_data(effect: Effect) -> Obj:
     return {
-        "workload": effect.workload,
+        "workload": _workload(effect).data,
         "verdict": effect.verdict,
         "summary": effect.summary,
         "remedy": effect.remedy,
         "desired": effect.desired,
         "needed": effect.needed,
         "readyBefore": effect.before,
-        "lowest": effect.lowest,
-        "outageSeconds": _seconds(effect.outage),
-        "recoversAfterSeconds": None if effect.recovers is None else _seconds(effect.recovers),
+        "minReady": effect.lowest,
+        "downtimeSeconds": _seconds(effect.outage),
+        "recoverySeconds": None if effect.recovers is None else _seconds(effect.recovers),
         "timeline": [{"afterSeconds": _seconds(at), "text": text} for at, text in effect.timeline],
     }
 
 
 def _seconds(duration: Duration) -> float:
     return round(duration / SECOND, 1)
-
-
-def _time(at: Duration) -> str:
-    return short_duration(at) if at >= SECOND // 20 else "0s"
-
-
-def what_if_formats(result: WhatIfResult, verbose: bool = False) -> Formats:
-    return Formats(lambda: _data(result), lambda _: _document(result, verbose))

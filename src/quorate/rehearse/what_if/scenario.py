@@ -1,12 +1,17 @@
 """A what-if scenario and its result."""
 
+from collections.abc import Sequence
 from dataclasses import dataclass
-from typing import Literal
+from typing import Literal, cast
 
 from quorate.errors import QuorateError
 from quorate.kube.clock import Duration
+from quorate.model.not_judged import NotJudged, exit_code
+from quorate.model.target import Target
 
 Event = Literal["node-fail", "node-drain", "zone-fail", "pod-delete"]
+ACTIONS = {"Node": ("fail", "drain"), "zone": ("fail",), "Pod": ("delete",)}
+"""What can happen to each kind of target."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -54,7 +59,24 @@ class WhatIfResult:
     effects: tuple[Effect, ...]
     unaffected: int
     assumptions: tuple[str, ...] = ()
+    warnings: tuple[str, ...] = ()
+    not_judged: tuple[NotJudged, ...] = ()
+
+    @property
+    def exit_code(self) -> int:
+        """1 if a workload goes down or blocks the drain, 2 if one was not judged, else 0."""
+        return exit_code(any(effect.verdict != "degraded" for effect in self.effects), self.not_judged)
 
 
 class WhatIfError(QuorateError):
     """The scenario cannot be simulated. The message says why, in one line."""
+
+
+def scenario_of(targets: Sequence[Target], action: str) -> Scenario:
+    """Raises WhatIfError unless there is one target to which the action applies."""
+    if len(targets) != 1 or targets[0].kind not in ACTIONS:
+        raise WhatIfError("--what-if takes one of node/NAME, zone/NAME and pod/NAME, e.g. node/node-2 --what-if drain")
+    (target,) = targets
+    if action not in ACTIONS[target.kind]:
+        raise WhatIfError(f"{target.label} takes --what-if {' or '.join(ACTIONS[target.kind])}, not {action}")
+    return Scenario(cast(Event, f"{target.kind.lower()}-{action}"), target.name)

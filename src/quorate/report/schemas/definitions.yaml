@@ -130,3 +130,4 @@ restoreTest:
     verifiedSeconds: {type: integer, nullable: true, description: Time until the check passed (RTO).}
     sizeBytes: {type: integer, nullable: true, description: The requested size of the pod's PVCs.}
     summary: {type: string, description: The result in one line.}
+drillVerdict: {enum: [pass, degraded, fail, skipped]}

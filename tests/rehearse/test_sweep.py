@@ -4,9 +4,6 @@ from collections.abc import Sequence
 
 import orjson
 import pytest
-
-from quorate.drills.verdict import Outcome, Verdict
-from quorate.kube.clock import SECOND
 from quorate.rehearse.sweep.report import SweepReport, distribution, plot_file, summarise
 from quorate.rehearse.sweep.sweeping import (
     Case,
@@ -19,6 +16,9 @@ from quorate.rehearse.sweep.sweeping import (
     seeds,
     to_data,
 )
+
+from quorate.drills.verdict import Outcome, Verdict
+from quorate.kube.clock import SECOND
 
 GRID = combinations([choices("--replicas", "kafka=3,5"), choices("--zones", "1")])
 

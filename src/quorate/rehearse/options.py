@@ -1,0 +1,32 @@
+"""What a rehearsal simulates, apart from its input."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from pathlib import Path
+
+from quorate.drills.cluster import DEFAULT_CLUSTER, ClusterOptions
+from quorate.drills.trial import NO_RECORDING, Recording
+from quorate.model.workload import NO_JUDGEMENT, Judgement
+
+
+@dataclass(frozen=True, slots=True)
+class RehearsalOptions:
+    """The defaults are those of `quorate rehearse`.
+
+    drills          names, or "all"; none: the default drills
+    drill_folders   folders with more drills and chaos experiments
+    seeds           how many seeds are simulated, from `seed` on
+    fixes           whether to search for fixes
+    """
+
+    drills: Sequence[str] = ()
+    drill_folders: Sequence[Path] = ()
+    seed: int = 0
+    seeds: int = 1
+    fixes: bool = True
+    judgement: Judgement = NO_JUDGEMENT
+    cluster: ClusterOptions = DEFAULT_CLUSTER
+    recording: Recording = NO_RECORDING
+
+
+DEFAULT_OPTIONS = RehearsalOptions()

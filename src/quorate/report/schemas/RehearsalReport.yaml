@@ -1,0 +1,83 @@
+description: The result of quorate rehearse. All figures are simulated.
+properties:
+  verdict: {enum: [pass, degraded, fail, skipped, not judged], description: The worst verdict.}
+  seed: {type: integer, nullable: true, description: The random seed. Null if nothing was simulated.}
+  applications:
+    description: The groups of workloads whose pods form one database or service.
+    items:
+      properties:
+        name: {type: string, description: "Its name, with the namespace unless that is default."}
+        workloads: {items: {ref: object}, description: Its StatefulSets or Deployments.}
+        replicas: {type: integer, description: The number of members.}
+        quorum: {type: integer, description: The members that must serve.}
+        neededForWrites: {type: integer, description: The members that must serve for writes.}
+        software: {type: string, description: The ID in the software catalog.}
+        judgedAs: {type: string, description: The rules by which it was judged.}
+        environments: {ref: environments}
+  drills:
+    description: One entry for each application and drill. The figures of a skipped drill are null.
+    items:
+      properties:
+        application: {type: string, description: The application's name.}
+        drill: {type: string, description: The drill's name.}
+        reason: {type: string, description: The reason for the verdict.}
+        verdict: {ref: drillVerdict}
+        availability: {type: number, nullable: true, description: The share of the time in which writes were accepted.}
+        downtimeSeconds: {type: number, nullable: true, description: The total time without writes.}
+        longestOutageSeconds: {type: number, nullable: true, description: The longest outage.}
+        recoverySeconds: {type: number, nullable: true, description: The time until all members served again. Null if they never did.}
+        dataAtRiskSeconds: {type: number, nullable: true, description: The time in which one more lost volume would have lost writes.}
+        lostWrites: {type: integer, description: Acknowledged writes that were lost.}
+        lostNewestWrites: {type: integer, description: Writes lost to replication lag in a failover.}
+        facts: {ref: strings, description: What else happened.}
+        environments: {ref: environments}
+  fixes:
+    nullable: true
+    description: The fixes that improve a verdict, the most effective first. Null with --no-fixes.
+    items:
+      properties:
+        id: {type: string, description: The kind of fix.}
+        application: {type: string, description: The application's name.}
+        reason: {type: string, description: Why it helps.}
+        fix: {ref: fix}
+        parts:
+          description: Its parts, if they only help together.
+          items:
+            properties:
+              id: {type: string, description: The kind of fix.}
+              title: {type: string, description: In the imperative.}
+              reason: {type: string, description: Why it helps.}
+        values:
+          nullable: true
+          description: The same fix as Helm values.
+          properties:
+            title: {type: string, description: How far the values were tested.}
+            chart: {type: string, description: The chart's name.}
+            release: {type: string, description: The release's name.}
+            yaml: {description: The values to set.}
+            replaces: {ref: strings, description: The IDs of the parts that these values replace.}
+            tested: {type: boolean, description: Whether the chart was rendered and simulated with them.}
+        improves: {ref: verdictChanges, description: The verdicts that get better.}
+        worsens: {ref: verdictChanges, description: The verdicts that get worse.}
+        environments: {ref: environments}
+  remaining:
+    nullable: true
+    description: The drills that do not pass even with all fixes. Null with --no-fixes.
+    items:
+      properties:
+        application: {type: string, description: The application's name.}
+        drill: {type: string, description: The drill's name.}
+        verdict: {ref: drillVerdict}
+        reason: {type: string, description: The reason for the verdict.}
+        environments: {ref: environments}
+  environments: {ref: strings, description: The environments of the repository.}
+  judged: {ref: judged}
+  notJudged: {ref: notJudged}
+definitions:
+  verdictChanges:
+    items:
+      properties:
+        application: {type: string, description: The application's name.}
+        drill: {type: string, description: The drill's name.}
+        before: {ref: drillVerdict}
+        after: {ref: drillVerdict}
