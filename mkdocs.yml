@@ -31,6 +31,7 @@ plugins:
 markdown_extensions:
   - admonition
   - attr_list
+  - def_list
   - tables
   - toc: {permalink: true}
   - pymdownx.highlight

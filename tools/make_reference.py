@@ -32,6 +32,7 @@ from quorate.software.recognition import as_software
 FOLDER = ROOT / "docs" / "reference"
 SHARED_BY = 5
 """An option that so many commands have, with the same help, is described once."""
+FIELDS = tuple(field_rows(entry.Entry))
 Blocks = Iterator[str]
 
 
@@ -52,6 +53,15 @@ def table(header: str, rows: Iterable[Iterable[str]]) -> str:
     return "\n".join(f"| {' | '.join(row)} |" for row in (titles, ["---"] * len(titles), *rows))
 
 
+def definitions(items: Iterable[tuple[str, str]]) -> str:
+    """Return a definition list, which a phone shows better than a table."""
+    return "\n\n".join(f"{term}\n:   {meaning}" for term, meaning in items)
+
+
+def path_of(context: click.Context) -> str:
+    return f"{path_of(context.parent)} {context.info_name}" if context.parent else "quorate"
+
+
 def command_tree(context: click.Context) -> Iterator[click.Context]:
     """Yield a context for each command that the help lists, parents first."""
     if (
@@ -69,8 +79,8 @@ def options_of(context: click.Context) -> list[tuple[str, str]]:
     return [record for record in records if record is not None and record[1]]
 
 
-def options_table(options: Iterable[tuple[str, str]]) -> str:
-    return table("Option | Meaning", ((code(name), text(about)) for name, about in options))
+def options_list(options: Iterable[tuple[str, str]]) -> str:
+    return definitions((code(name), text(about)) for name, about in options)
 
 
 def epilog_of(command: click.Command) -> Blocks:
@@ -88,7 +98,7 @@ def command_row(context: click.Context) -> tuple[str, ...]:
     flags = [name for name in ("-n", "-A", "--context", "--dump") if name in names]
     source = "all" if {"--chart", "--dump"} <= names else code(*flags) or "none"
     codes = re.findall(r"\b[012]\b", (context.command.epilog or "").partition("Exit code")[2])
-    path = context.command_path
+    path = path_of(context)
     link = f"[`{path.removeprefix('quorate ')}`](#{path.replace(' ', '-')})"
     return link, source, "all" if "-o" in names else "none", ", ".join(sorted(set(codes)))
 
@@ -104,12 +114,12 @@ def commands() -> Blocks:
         "See also [formats and exit codes](../concepts/results.md#exit-codes)."
     )
     yield table("Command | Input | `-o` | Exit codes", (command_row(c) for c in tree if options_of(c)))
-    yield from ("## Common options", options_table([*shared, *options_of(root)]))
+    yield from ("## Common options", options_list([*shared, *options_of(root)]))
     for context in tree:
-        yield f"{'#' * len(context.command_path.split())} {context.command_path}"
+        yield f"{'#' * len(path_of(context).split())} {path_of(context)}"
         yield from map(text, cleandoc(context.command.help or "").split("\n\n"))
         if own := [option for option in options_of(context) if option not in shared]:
-            yield options_table(own)
+            yield options_list(own)
         yield from epilog_of(context.command)
 
 
@@ -168,6 +178,11 @@ def software() -> Blocks:
     yield table("Operator | Version | Kinds", ((*key, ", ".join(names)) for key, names in sorted(kinds.items())))
 
 
+def is_in_section(path: str) -> bool:
+    """Whether the field is one of the sections of an entry, such as `failover`, or lies in one."""
+    return path.strip("`").partition(".")[0] in {name.strip("`") for name, value, *_ in FIELDS if not value}
+
+
 def catalogue_entries() -> Blocks:
     yield "# Catalogue entries"
     yield (
@@ -176,7 +191,12 @@ def catalogue_entries() -> Blocks:
         "commands, variables and configuration files. A *time* is seconds, a range `[MIN, MAX]`, or "
         "`{of: SETTING, times: RANGE, plus: RANGE}`."
     )
-    yield table("Field | Value | Meaning | Default", field_rows(entry.Entry))
+    for path, value, meaning, default in sorted(FIELDS, key=lambda row: is_in_section(row[0])):
+        if not value and "." not in path:
+            yield from (f"## {path}", meaning)
+        else:
+            facts = "; ".join(filter(None, (value, default if default in ("", "required") else f"default {default}")))
+            yield definitions([(f"{path} ({facts})" if facts else path, meaning)])
 
 
 def causes() -> Blocks:
