@@ -7,11 +7,11 @@ from dataclasses import dataclass, replace
 from functools import partial
 from typing import Any, Literal
 
-from quorate.audit.api import read_cluster
 from quorate.checks.backups import newest_backup
 from quorate.checks.resources import CLAIMS, PODS, SETS, VOLUMES
 from quorate.checks.scope import AuditedWorkload, scopes_of
 from quorate.checks.storage.claims import own_volumes
+from quorate.inputs.cluster import read_cluster
 from quorate.kube import Obj
 from quorate.kube.claims import VOLUME_ATTACHMENTS, is_attached, volume_of
 from quorate.kube.clock import SECOND

@@ -2,26 +2,93 @@
 
 from collections.abc import Callable, Sequence
 from dataclasses import replace
+from functools import partial
 from pathlib import Path
+from typing import Literal
 
-from quorate.audit.baseline import Baseline, with_baseline
+from quorate.audit.baseline import Baseline, baseline_of, baseline_text, read_baseline, with_baseline
 from quorate.audit.configuration import Configuration, configured, read_configuration
 from quorate.audit.engine import AuditResult, audit, combined, ignore_progress
+from quorate.audit.report import Report, subject_of, writers_of
+from quorate.audit.selection import check_selection, limited, relevant
 from quorate.audit.simulations import CachingSimulator
 from quorate.checks.check import Check
 from quorate.checks.manifests import ACCEPTED
-from quorate.checks.registry import load
-from quorate.errors import QuorateError
-from quorate.inputs.cluster import read_cluster
+from quorate.checks.registry import chosen_checks, load
+from quorate.errors import QuorateError, UsageError
+from quorate.inputs.given import Input
 from quorate.model.evidence import Evidence
-from quorate.model.finding import Finding
+from quorate.model.finding import Finding, Severity
 from quorate.model.fix import Fix
 from quorate.model.not_judged import REPORT_IT, NotJudged, unexpected, with_acceptances
 from quorate.sources.manifests.places import with_lines
 from quorate.system.cache import cache_key, load_as, store_value
+from quorate.system.files import OutputFile
 from quorate.system.workers import workers
 
-__all__ = ["AuditResult", "Configuration", "read_cluster", "read_configuration", "run_audit"]
+__all__ = ["AuditResult", "Configuration", "Report", "audit_input", "read_configuration", "run_audit"]
+
+
+def audit_input(
+    given: Input,
+    *,
+    checks: Sequence[str] = (),
+    skip: Sequence[str] = (),
+    config: Path | None = None,
+    baseline: Path | None = None,
+    write_baseline: Path | None = None,
+    fail_on: Severity | None = "error",
+    changed: bool = False,
+    fix: Literal["preview", "write"] | None = None,
+    verbose: bool = False,
+    on_progress: Callable[[str], None] = ignore_progress,
+) -> Report:
+    """Read the input and audit it. The arguments are the options of `quorate audit`. Raises QuorateError.
+
+    Only `write_baseline` and `fix="write"` write files.
+    """
+    if changed and (not given.paths or given.kustomize or given.chart or given.prometheus or given.alertmanager):
+        raise UsageError("--changed takes the changed files, and no other input")
+    chosen, known = chosen_checks(checks, skip), read_baseline(baseline, write_baseline)
+    configuration, fixes = read_configuration(config, given.paths), None
+
+    def audit_all(environments: Sequence[Evidence]) -> list[AuditResult]:
+        own = limited(given, environments)
+        results = zip(own, audit_each(own, chosen, configuration, None, on_progress, known), strict=True)
+        return [replace(r, not_judged=relevant(given, evidence, r.not_judged)) for evidence, r in results]
+
+    with OutputFile(write_baseline, "baseline") as baseline_file:
+        environments = given.read_changed(on_progress) if changed else given.read_environments(on_progress)
+        check_selection(given, environments)
+        result = combined(results := audit_all(environments))
+        if result.skipped and not result.checks:  # that would pass whatever the input holds
+            raise UsageError(f"no check is left to run: {' '.join(next(iter(result.skipped.items())))}")
+        if fix is not None:
+            from quorate.audit.fixing.combination import AuditedInput, AuditedTexts, FixFilter, fix_files
+
+            wanted = FixFilter(known, with_notes=bool(checks) or fail_on == "note", are_named=bool(checks))
+            again = AuditedInput(
+                partial(given.read_environments, on_progress), given.read_others, audit_all, given.roots
+            )
+            start = AuditedTexts({}, environments, results)
+            fixes = fix_files(start, again, wanted, dry_run=fix == "preview", on_progress=on_progress)
+            result = combined(fixes.after.results) if fix == "write" else result
+        namespaces, is_partial = environments[0].namespaces, changed or bool(given.patterns) or given.has_selection
+        if write_baseline is not None:
+            known = baseline_of(result, known, namespaces, is_partial)
+            baseline_file.write([baseline_text(known).encode()])
+    result = with_baseline(result, known, namespaces, is_partial)
+    return Report(
+        result,
+        fail_on,
+        subject_of(given, result.source, namespaces)
+        + ", after the fixes" * bool(fix == "write" and fixes and fixes.fixed),
+        writers_of(result.findings, environments[0]),
+        given.kubeconfig_options,
+        verbose,
+        can_fix=given.has_manifests and not (fix or changed or "-" in given.paths),
+        fixes=fixes,
+    )
 
 
 def run_audit(

@@ -6,15 +6,20 @@ It has their keys and severities and no places, so it stays valid when manifests
 import json
 from collections.abc import Collection, Mapping
 from dataclasses import replace
+from pathlib import Path
 from typing import Annotated
 
 from msgspec import Meta
 
+from quorate.audit.configuration import read_text
 from quorate.audit.engine import AuditResult
+from quorate.errors import ConfigError, UsageError
 from quorate.kube.config import document
+from quorate.model.command import Command
 from quorate.model.finding import Finding, Severity, is_at_least
 from quorate.model.fix import ObjectRef
 from quorate.model.not_judged import merge_environments, split_environments
+from quorate.system.repository import refuse_links_out
 
 Baseline = Mapping[str, Severity]
 """The key of a finding -> its severity. In a repository the key ends in "@ENVIRONMENT"; without that it holds for all."""
@@ -29,6 +34,18 @@ def parse_baseline(text: str, source: str) -> Baseline:
         raise file.error("not a baseline file of quorate audit")
     file["apiVersion"].choice(API_VERSION)
     return file["findings"].read(dict[_Key, Severity])
+
+
+def read_baseline(file: Path | None, to_write: Path | None = None) -> Baseline:
+    """Return the baseline to compare with, or else the one to be replaced; empty if there is none. Raises UsageError."""
+    refuse_links_out(file, to_write)
+    if file is not None and not file.exists():
+        raise UsageError(f"{file}: no such baseline; create it with {Command(('--write-baseline', str(file)))}")
+    file = file or (to_write if to_write is not None and to_write.is_file() and to_write.stat().st_size else None)
+    try:
+        return {} if file is None else parse_baseline(read_text(file), str(file))
+    except ConfigError as error:
+        raise UsageError(str(error) + ("; it is not overwritten" if to_write is not None else "")) from None
 
 
 def baseline_text(baseline: Baseline) -> str:

@@ -3,13 +3,15 @@
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from functools import partial
+from pathlib import Path
 from typing import Any, Literal
 
 from quorate.audit.api import run_audit
-from quorate.audit.configuration import Configuration
+from quorate.audit.configuration import Configuration, read_configuration
 from quorate.audit.engine import AuditResult, ignore_progress
 from quorate.audit.inventory import budget_text
-from quorate.audit.report import ref_data
+from quorate.audit.report import subject_of
+from quorate.audit.selection import check_selection, limited, relevant
 from quorate.audit.simulations import CachingSimulator
 from quorate.checks.alerts import SITUATION, covering_alerts, fires, firing_alerts, loaded_rules, replay_command
 from quorate.checks.backups import (
@@ -29,6 +31,8 @@ from quorate.checks.storage.claims import MemberVolume, member_volumes, own_volu
 from quorate.checks.trial import Simulator, Trial, trial_objects
 from quorate.diagnose.api import ATTACHMENTS, Case, Diagnosis, DiagnosisRequest, diagnose_case, diagnose_cluster
 from quorate.drills.errors import RehearsalError
+from quorate.errors import UsageError
+from quorate.inputs.given import Input
 from quorate.kube import selectors
 from quorate.kube import volume_snapshots as snapshots
 from quorate.kube.claims import is_growing, storage_class_name
@@ -48,7 +52,7 @@ from quorate.model.wording import plural, verb
 from quorate.report.coverage import not_judged_data, not_judged_sections
 from quorate.report.document import Block, Document, Gap, Item, Paragraph, Span, code
 from quorate.report.formats import Formats
-from quorate.sources.cluster.client import ClusterClient
+from quorate.report.shapes import object_data
 
 # A checklist, its items, and the entries from which the state of an item follows.
 
@@ -240,7 +244,7 @@ class DiagnosedWorkload:
 
 def incident_checklist(given: Evidence) -> Checklist:
     """Fill it in for the stateful workloads that have a problem; for all if none has."""
-    diagnosed = [_diagnosed(w) for scope in scopes_of(given) for w in scope.workloads if w.replicas]
+    diagnosed = [_diagnosed(w) for scope in scopes_of(given) for w in scope.selected if w.replicas]
     unhealthy = [p for p in diagnosed if p.problems]
     items = (
         ChecklistItem(
@@ -701,14 +705,36 @@ def fill_in(
     return evaluate(name, RULES[name], given, result, CachingSimulator())
 
 
-def input_of_incident(
-    cluster: ClusterClient, namespace: str, on_progress: Callable[[str], None] = ignore_progress
-) -> Evidence:
-    """Read what a diagnosis of the namespace reads, with the logs that it asks for. Raises ClusterError, TargetError."""
-    evidence = diagnose_cluster(cluster, DiagnosisRequest(namespace=namespace), on_progress).evidence
-    again = quorate("diagnose", n=namespace, requests=True)
-    remarks = tuple(remark.replace("add --requests", f"run {again}") for remark in evidence.remarks)
-    return replace(evidence, remarks=remarks)
+def read_checklist(
+    name: str, given: Input, config: Path | None, on_progress: Callable[[str], None]
+) -> "ChecklistReport":
+    """Read one environment, and evaluate the checklist of this name. Raises QuorateError."""
+    configuration = read_configuration(config, given.paths)
+    evidence = _read_incident(given, on_progress) if name == "incident" else given.read(on_progress)
+    check_selection(given, [evidence])
+    (evidence,) = limited(given, [evidence])
+    evidence = replace(evidence, not_judged=relevant(given, evidence, evidence.not_judged))
+    checklist = fill_in(name, evidence, configuration, on_progress=on_progress)
+    subject = subject_of(given, evidence.source, evidence.namespaces)
+    if not any(item.entries for item in checklist.items):
+        raise UsageError(f"{subject}: no stateful workload with pods was found")
+    return ChecklistReport(checklist, subject, given.kubeconfig_options, evidence.remarks)
+
+
+def _read_incident(given: Input, on_progress: Callable[[str], None]) -> Evidence:
+    """Read what a diagnosis reads, with the logs that it asks for."""
+    if given.prometheus or given.alertmanager:
+        raise UsageError("the incident checklist reads no alerts: use quorate diagnose --prometheus URL")
+    if not given.is_live:
+        if not given.dump_paths:
+            raise UsageError("manifests show no incident: use -n NAMESPACE or --dump")
+        return given.snapshot
+    request = DiagnosisRequest(namespace=given.scope, everywhere=given.everywhere)
+    evidence = diagnose_cluster(given.cluster, request, on_progress).evidence
+    again = quorate("diagnose", n=given.scope, A=given.everywhere, requests=True)
+    return replace(
+        evidence, remarks=tuple(remark.replace("add --requests", f"run {again}") for remark in evidence.remarks)
+    )
 
 
 # A checklist as a document and as data.
@@ -729,6 +755,7 @@ class ChecklistReport:
     checklist: Checklist
     subject: str
     kubeconfig: KubeconfigOptions
+    warnings: tuple[str, ...] = ()
 
     @property
     def title(self) -> str:
@@ -771,7 +798,6 @@ def checklist_data(report: ChecklistReport) -> dict[str, Any]:
     return {
         "checklist": checklist.name,
         "source": report.subject,
-        "exitCode": checklist.exit_code,
         "items": items,
         "notJudged": not_judged_data(checklist.not_judged),
     }
@@ -780,7 +806,7 @@ def checklist_data(report: ChecklistReport) -> dict[str, Any]:
 def _entry(entry: ItemEntry, report: ChecklistReport) -> dict[str, Any]:
     return {
         "state": entry.state,
-        "object": ref_data(entry.subject),
+        "object": object_data(entry.subject),
         "text": entry.text,
         "check": entry.check or None,
         "commands": report.commands(entry.commands),
@@ -788,4 +814,10 @@ def _entry(entry: ItemEntry, report: ChecklistReport) -> dict[str, Any]:
 
 
 def checklist_formats(report: ChecklistReport) -> Formats:
-    return Formats(partial(checklist_data, report), lambda _: checklist_document(report))
+    return Formats(
+        kind="ChecklistReport",
+        exit_code=report.checklist.exit_code,
+        warnings=report.warnings,
+        data=partial(checklist_data, report),
+        document=lambda _: checklist_document(report),
+    )

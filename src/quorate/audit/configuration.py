@@ -18,7 +18,8 @@ from quorate.kube.go_yaml import decode
 from quorate.model.evidence import Evidence
 from quorate.model.finding import Finding, Severity, by_severity, mildest
 from quorate.model.fix import ObjectRef, value_at
-from quorate.model.not_judged import ACCEPT, Acceptance, matches_any, with_acceptances
+from quorate.model.not_judged import ACCEPT, CONFIGURATION, Acceptance, matches_any, with_acceptances
+from quorate.system.repository import find_upwards, refuse_links_out
 
 # The file .quorate.yaml.
 
@@ -93,9 +94,10 @@ def read_text(file: Path) -> str:
         raise UsageError(f"{file}: {error.strerror}") from None
 
 
-def read_configuration(file: Path) -> Configuration:
-    """Raises UsageError, ConfigError."""
-    return parse_configuration(read_text(file), str(file))
+def read_configuration(file: Path | None, paths: Sequence[str] = ()) -> Configuration:
+    """Read this file, else .quorate.yaml here, above, or in one of the paths. Raises UsageError, ConfigError."""
+    refuse_links_out(file := file or find_upwards(CONFIGURATION, paths))
+    return Configuration() if file is None else parse_configuration(read_text(file), str(file))
 
 
 def parse_configuration(text: str, source: str) -> Configuration:

@@ -1,8 +1,9 @@
 """The main path of an audit: detect, simulate, judge."""
 
 import re
-from collections.abc import Callable, Hashable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Hashable, Iterator, Mapping, Sequence, Set
 from dataclasses import dataclass, field, replace
+from functools import partial
 from itertools import chain
 from typing import Literal
 
@@ -11,7 +12,8 @@ from quorate.checks.check import Check
 from quorate.checks.registry import check_named
 from quorate.checks.resources import SETS
 from quorate.checks.scope import AuditedWorkload, Scope, scopes_of
-from quorate.checks.trial import Simulator
+from quorate.checks.storage.claims import claims_of_members, volumes_of_claims
+from quorate.checks.trial import Simulator, objects_around
 from quorate.drills.trial import Mapper
 from quorate.drills.verdict import without_counts
 from quorate.kube import Obj
@@ -163,13 +165,13 @@ def _has_invalid_name(ref: ObjectRef) -> bool:
 
 
 def _obstacles(scope: Scope, refused: set[ObjectRef]) -> Iterator[Obstacle]:
-    for obj in scope.list(SETS):
+    for obj in filter(scope.selects, scope.list(SETS)):
         ref = ObjectRef.of(obj)
         if (spec_of(obj).get("replicas") or 0) > MOST_MEMBERS:
             yield ref, f"it has more than {MOST_MEMBERS} replicas", "correct spec.replicas"
         elif scope.workload(ref) is None:
             yield ref, "it lacks a selector, containers or part of a volumeClaimTemplate", CORRECT_IT
-    for workload in scope.workloads:
+    for workload in scope.selected:
         if workload.problem:
             yield workload.ref, workload.problem, "correct or remove the quorate.dev annotation"
         elif path := scope.evidence.mistyped.get(workload.ref):
@@ -208,9 +210,12 @@ def audit(
     scopes, obstacles = _readable_scopes(given)
     candidates: dict[str, Candidate] = {}
     unknown: list[Finding] = []
+    used = None if given.selects is None else set(_selected_objects(scopes))
     for number, scope in enumerate(scopes):
         on_progress(f"{number} of {len(scopes) - 1} namespaces checked")
-        for found in _detected(scope, checks, obstacles):
+        if used is not None and scope.namespace and not scope.selected and scope.was_read(SETS):
+            continue
+        for found in filter(partial(_is_selected, used), _detected(scope, checks, obstacles)):
             if found.is_undecided:
                 unknown.append(found)
             else:
@@ -226,7 +231,7 @@ def audit(
     for ref, reason, advice in obstacles:
         missing.setdefault(written_ref(given, ref), not_judged_workload(given, ref, reason, Fix(advice)))
     judged = dict.fromkeys(
-        judged_workload(given, w.ref) for s in scopes for w in s.workloads if w.written not in missing
+        judged_workload(given, w.ref) for s in scopes for w in s.selected if w.written not in missing
     )
     silent = {c.id for c in checks} - {f.check for f in findings} - {u.check for u in unknown}
     skipped |= {c.id: NEEDS_CLUSTER for c in checks if c.passes_live and c.id in silent and not given.is_live}
@@ -259,13 +264,30 @@ def _readable_scopes(given: Evidence) -> tuple[list[Scope], list[Obstacle]]:
     return scopes, obstacles
 
 
+def _selected_objects(scopes: Sequence[Scope]) -> Iterator[ObjectRef]:
+    """Yield the selected workloads, and the objects that they use."""
+    for scope in (s for s in scopes if s.namespace):
+        yield from map(ObjectRef.of, filter(scope.selects, scope.list(SETS)))
+        for workload in scope.selected:
+            claims = claims_of_members(workload)
+            parts = (*workload.pods, *objects_around(workload), *claims, *volumes_of_claims(scope, claims))
+            yield from (workload.ref, workload.written, *map(ObjectRef.of, parts))
+
+
+def _is_selected(used: Set[ObjectRef] | None, finding: Finding) -> bool:
+    """Whether it is about the selected workloads. Most checks find a StorageClass or an alert only through those."""
+    if used is None or not finding.subject.kind or not used.isdisjoint((finding.subject, finding.workload)):
+        return True
+    return finding.workload is None and not finding.is_undecided and not check_named(finding.check).any_object
+
+
 def _detected(scope: Scope, checks: Sequence[Check], obstacles: list[Obstacle]) -> Iterator[Finding]:
     """Yield what the checks find. If one fails, add the workloads that it may have missed to `obstacles`."""
     for check in checks:
         try:
             yield from check.run(scope)
         except Exception as error:  # one check must not end the audit
-            refs = [w.ref for w in scope.workloads] or [ObjectRef("Namespace", "", scope.namespace)]
+            refs = [w.ref for w in scope.selected] or [ObjectRef("Namespace", "", scope.namespace)]
             obstacles += ((ref, f"the check {check.id} failed with {unexpected(error)}", REPORT_IT) for ref in refs)
 
 

@@ -1,15 +1,20 @@
-"""The inventory of stateful workloads, which is the first day of a seven-day plan, and the commands for the other days."""
+"""The inventory of stateful workloads, and the next steps towards running them in production."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass
 from functools import partial
+from pathlib import Path
 from typing import Any
 
+from quorate.audit.configuration import read_configuration
+from quorate.audit.report import subject_of
+from quorate.audit.selection import check_selection, limited, relevant
 from quorate.checks.backups import BackupStatus, newest_backup, restore_test_command
 from quorate.checks.placement.rules import domain_word, rules_of
 from quorate.checks.resources import BUDGETS, DEPLOYMENTS, PODS, SETS
 from quorate.checks.scope import AuditedWorkload, scopes_of
 from quorate.checks.storage.claims import MemberVolume, own_volumes
+from quorate.inputs.given import Input
 from quorate.kube import Obj
 from quorate.kube.clock import SECOND
 from quorate.kube.objects import spec_of
@@ -18,24 +23,24 @@ from quorate.kube.times import human_duration, time_text
 from quorate.model.command import TO_FILE, KubeconfigOptions, placeholder, quorate
 from quorate.model.discovery import not_judged_in
 from quorate.model.evidence import Evidence
-from quorate.model.not_judged import Acceptance, NotJudged, with_acceptances
+from quorate.model.not_judged import NotJudged, blocking, with_acceptances
 from quorate.model.wording import plural, some
 from quorate.report.coverage import not_judged_data, not_judged_sections
-from quorate.report.document import Document, Gap, Paragraph, Section, Span, code, optional, table
+from quorate.report.document import Block, Document, Gap, Item, Paragraph, code, optional, table
 from quorate.report.formats import Formats
 
 # What the objects say about each stateful workload. Nothing is simulated.
 
 Known = tuple[str, ...] | None
-"""The different values that the members have; empty if there are none, None if they are not known."""
+"""The different values that its pods have; empty if there are none, None if they are not known."""
 
 
 @dataclass(frozen=True, slots=True)
 class InventoryEntry:
-    """One workload. None: not known.
+    """One workload. None: unknown.
 
-    ready    members; manifests have none
-    sizes    of one member's volumes, e.g. "10Gi" or "10Gi+2Gi"
+    ready    pods; None for manifests
+    sizes    of one pod's volumes, e.g. "10Gi" or "10Gi+2Gi"
     spread   e.g. "nodes", "zones (preferred)"
     backup   None if it needs none
     """
@@ -60,14 +65,28 @@ class WorkloadInventory:
     not_judged: tuple[NotJudged, ...] = ()
 
 
-def inventory_of(given: Evidence, acceptances: Sequence[Acceptance] = ()) -> WorkloadInventory:
-    scopes = [scope for scope in scopes_of(given) if scope.namespace]
-    workloads = sorted((w for s in scopes for w in s.workloads), key=lambda w: (w.namespace, w.name))
+def inventory_of(environments: Sequence[Evidence], not_judged: Sequence[NotJudged] = ()) -> WorkloadInventory:
+    scopes = [scope for given in environments for scope in scopes_of(given) if scope.namespace]
+    workloads = sorted((w for s in scopes for w in s.selected), key=lambda w: (w.namespace, w.name))
     gaps = (
         s.unread(resource).proof.text for s in scopes for resource in (SETS, DEPLOYMENTS) if not s.was_read(resource)
     )
-    not_judged = with_acceptances(not_judged_in(given), acceptances)
-    return WorkloadInventory(tuple(map(_entry, workloads)), tuple(dict.fromkeys(gaps)), not_judged)
+    return WorkloadInventory(tuple(map(_entry, workloads)), tuple(dict.fromkeys(gaps)), tuple(not_judged))
+
+
+def read_inventory(given: Input, config: Path | None, on_progress: Callable[[str], None]) -> "InventoryReport":
+    """Read all environments, and list their stateful workloads. Raises QuorateError."""
+    acceptances = read_configuration(config, given.paths).acceptances
+    check_selection(given, environments := given.read_environments(on_progress))
+    environments = limited(given, environments)
+    not_judged = (entry for one in environments for entry in relevant(given, one, not_judged_in(one)))
+    inventory = inventory_of(environments, with_acceptances(not_judged, acceptances))
+    return InventoryReport(
+        inventory,
+        next_steps(inventory.entries, given.kubeconfig_options),
+        subject_of(given, environments[0].source, environments[0].namespaces),
+        tuple(dict.fromkeys(remark for one in environments for remark in one.remarks)),
+    )
 
 
 def _entry(workload: AuditedWorkload) -> InventoryEntry:
@@ -106,94 +125,85 @@ def budget_text(budget: Obj) -> str:
     return " and ".join(limits) or "no limit"
 
 
-# The days of the plan that follow the inventory, with commands for one of its workloads.
+# What to do after the inventory, with commands for one of its workloads.
 
 
 @dataclass(frozen=True, slots=True)
-class PlanDay:
-    """`note`: what the commands leave to a person; "" if nothing."""
-
-    number: int
+class NextStep:
     title: str
     commands: tuple[str, ...]
-    note: str = ""
 
 
-def further_days(entries: Sequence[InventoryEntry], kubeconfig: KubeconfigOptions) -> list[PlanDay]:
-    """Return days 2 to 7; none without workloads. The commands read a cluster, and ask before they change it."""
+def next_steps(entries: Sequence[InventoryEntry], kubeconfig: KubeconfigOptions) -> list[NextStep]:
+    """Return none without workloads. The commands read a cluster, and ask before they change it."""
     if not entries:
         return []
     workload = max(entries, key=_fitness).workload
-    namespace, is_set = workload.namespace, workload.is_stateful_set and not workload.made_from
-    target, container = workload.ref.argument, workload.pod_spec["containers"][0].get("name")
-    only_sets = "" if is_set else "quorate does this for StatefulSets only"
-    days = (
-        (
-            "Validate headless Services and the names of claims",
-            (quorate("checklist", "pre-production", n=namespace), quorate("claims", all=True, n=namespace)),
-            "",
-        ),
-        (
-            "Instrument readiness and replication lag; create dashboards",
-            (quorate("alerts", "indicators", n=namespace), quorate("alerts", "dashboards", "grafana/")),
-            "replication lag comes from the software's exporter",
-        ),
-        (
-            "Define SLOs and set alerts",
-            (
-                quorate("alerts", "slos", n=namespace).followed_by(TO_FILE, "slos.yaml"),
-                quorate("alerts", "test", from_cluster=True, n=namespace).followed_by("--slo", "slos.yaml"),
-                quorate("alerts", "rules").followed_by("--slo", "slos.yaml", TO_FILE, "quorate.rules.yaml"),
-            ),
-            "the outages in the drills tell which SLO can be kept",
-        ),
-        (
-            "Write and test runbooks",
-            (quorate("playbooks"), *(quorate("checklist", name, n=namespace) for name in ("production", "incident"))),
-            "",
-        ),
-        ("Test a restore in a namespace of its own", (restore_test_command(workload),) if is_set else (), only_sets),
-        (
-            "Make a small update by partition",
-            (
-                quorate("rollout", target, n=namespace).followed_by(
-                    "--image", f"{container}={placeholder('image')}", "--canary"
-                ),
-            )
-            if is_set
-            else (),
-            only_sets or "fill in the new image",
-        ),
-    )
+    run = partial(quorate, n=workload.namespace)
+    steps = {
+        "Check storage, DNS and backups": [run("audit", checklist="pre-production"), run("claims", all=True)],
+        "Monitor readiness and replication lag": [
+            run("alerts", "indicators"),
+            quorate("alerts", "dashboards", "grafana/"),
+        ],
+        "Define SLOs and alerts": [
+            run("alerts", "slos").followed_by(TO_FILE, "slos.yaml"),
+            run("alerts", "test", slo="slos.yaml"),
+            quorate("alerts", "rules", slo="slos.yaml").followed_by(TO_FILE, "quorate.rules.yaml"),
+        ],
+        "Write and test runbooks": [
+            quorate("diagnose", list=True),
+            *(run("audit", checklist=name) for name in ("production", "incident")),
+        ],
+    }
+    if workload.is_stateful_set and not workload.made_from:
+        image = f"{workload.pod_spec['containers'][0].get('name')}={placeholder('image')}"
+        steps["Test a restore"] = [restore_test_command(workload)]
+        steps["Roll out a small change as a canary"] = [
+            run("rollout", workload.ref.argument).followed_by("--image", image, "--canary")
+        ]
     return [
-        PlanDay(number, title, tuple(str(command.for_cluster(kubeconfig)) for command in commands), note)
-        for number, (title, commands, note) in enumerate(days, 2)
+        NextStep(title, tuple(str(c.for_cluster(kubeconfig)) for c in commands)) for title, commands in steps.items()
     ]
 
 
 def _fitness(entry: InventoryEntry) -> tuple[bool, ...]:
-    """Prefer a workload with which all days work."""
+    """Prefer a workload with which all steps work."""
     workload = entry.workload
     has_backup = entry.backup is not None and entry.backup.backup is not None
     return workload.is_stateful_set, not workload.operator, has_backup, entry.backup is not None, workload.replicas > 1
 
 
-# The inventory and the other days of the plan: as a document and as data.
+# The inventory and its next steps as a document and as data.
 
-HEADINGS = ("Namespace", "Workload", "Software", "Members", "Class", "Size", "Reclaim", "Budget", "Spread", "Backup")
+HEADINGS = (
+    "Environment",
+    "Namespace",
+    "Workload",
+    "Software",
+    "Replicas",
+    "StorageClass",
+    "Size",
+    "Reclaim",
+    "PDB",
+    "Spread",
+    "Backup",
+)
+WORKLOAD = HEADINGS.index("Workload")
 UNKNOWN = "unknown"
-FIRST_DAY = "Day 1: Take the inventory; review classes and reclaim policies"
 
 
 @dataclass(frozen=True, slots=True)
 class InventoryReport:
     inventory: WorkloadInventory
-    days: Sequence[PlanDay]
+    steps: Sequence[NextStep]
     subject: str
+    warnings: Sequence[str] = ()
 
     @property
     def title(self) -> str:
-        return f"Inventory of {self.subject}: {plural(len(self.inventory.entries), 'stateful workload')}"
+        count = len({entry.workload.written for entry in self.inventory.entries})
+        return f"Inventory of {self.subject}: {plural(count, 'stateful workload')}"
 
     @property
     def rows(self) -> list[list[str]]:
@@ -208,18 +218,22 @@ class InventoryReport:
                 reasons.setdefault(entry.backup.reason, []).append(entry.workload.ref.name)
         return [
             *(f"There may be more workloads: {gap}." for gap in self.inventory.gaps),
-            *(f"Backups of {some(names)} are unknown: {reason}." for reason, names in reasons.items()),
+            *(
+                f"Backups of {some(list(dict.fromkeys(names)))} are unknown: {reason}."
+                for reason, names in reasons.items()
+            ),
         ]
 
 
 def _cells(entry: InventoryEntry) -> list[str]:
     workload = entry.workload
-    members = str(workload.replicas) if entry.ready is None else f"{entry.ready}/{workload.replicas}"
+    replicas = str(workload.replicas) if entry.ready is None else f"{entry.ready}/{workload.replicas}"
     return [
+        workload.scope.evidence.environment,
         workload.namespace,
         workload.written.argument,
         entry.software or UNKNOWN,
-        members,
+        replicas,
         _cell(entry.classes, "-"),
         _cell(entry.sizes, "-"),
         _cell(entry.reclaim_policies, "-"),
@@ -242,43 +256,48 @@ def _backup_cell(status: BackupStatus | None) -> str:
     return f"{human_duration(status.age)} ({status.backup.kind}{remark})"
 
 
-def inventory_document(report: InventoryReport, format: str = "table") -> Document:
-    """In a terminal the namespace has a column only if there are several."""
-    first = int(format in ("table", "text") and len({row[0] for row in report.rows}) == 1)
-    workloads = table(HEADINGS[first:], (row[first:] for row in report.rows), keys=2 - first)
-    blocks = [*optional(FIRST_DAY, [workloads] if report.rows else []), Gap(), *map(Paragraph, report.notes)]
-    blocks += not_judged_sections(report.inventory.not_judged)
-    for day in report.days:
-        title = (f"Day {day.number}: {day.title}", Span(f" ({day.note})" if day.note else "", "dim"))
-        blocks.append(Section(title, code(day.commands, indent=4)))
-    return Document(report.title, blocks)
+def inventory_document(report: InventoryReport) -> Document:
+    """The environment and the namespace have a column only if there are several."""
+    rows = report.rows
+    columns = [n for n in range(len(HEADINGS)) if n >= WORKLOAD or len({row[n] for row in rows}) > 1]
+    headings, cells = [HEADINGS[n] for n in columns], ([row[n] for n in columns] for row in rows)
+    blocks: list[Block] = [
+        Gap(),
+        table(headings, cells, keys=columns.index(WORKLOAD) + 1),
+        Gap(),
+        *map(Paragraph, report.notes),
+    ]
+    steps = (Item(step.title, code(step.commands), f"{number}. ") for number, step in enumerate(report.steps, 1))
+    return Document(
+        report.title, [*blocks, *not_judged_sections(report.inventory.not_judged), *optional("Next steps", steps)]
+    )
 
 
 def inventory_data(report: InventoryReport) -> dict[str, Any]:
     """null stands for what is not known."""
-    days = [{"day": d.number, "title": d.title, "commands": list(d.commands), "note": d.note} for d in report.days]
     workloads = list(map(_entry_data, report.inventory.entries))
     return {
         "source": report.subject,
         "workloads": workloads,
         "gaps": list(report.inventory.gaps),
         "notJudged": not_judged_data(report.inventory.not_judged),
-        "plan": days,
+        "nextSteps": [{"title": step.title, "commands": list(step.commands)} for step in report.steps],
     }
 
 
 def _entry_data(entry: InventoryEntry) -> dict[str, Any]:
     lists = {
-        "classes": entry.classes,
+        "storageClasses": entry.classes,
         "sizes": entry.sizes,
         "reclaimPolicies": entry.reclaim_policies,
-        "budgets": entry.budgets,
+        "disruptionBudgets": entry.budgets,
         "spread": entry.spread,
     }
     return {
         **entry.workload.written.data,
         "software": entry.software,
-        "members": entry.workload.replicas,
+        "environment": entry.workload.scope.evidence.environment,
+        "replicas": entry.workload.replicas,
         "ready": entry.ready,
         **{key: None if values is None else list(values) for key, values in lists.items()},
         "backup": _backup_data(entry.backup),
@@ -301,4 +320,10 @@ def _backup_data(status: BackupStatus | None) -> dict[str, Any]:
 
 
 def inventory_formats(report: InventoryReport) -> Formats:
-    return Formats(partial(inventory_data, report), partial(inventory_document, report))
+    return Formats(
+        kind="InventoryReport",
+        exit_code=2 if report.inventory.gaps or blocking(report.inventory.not_judged) else 0,
+        warnings=report.warnings,
+        data=partial(inventory_data, report),
+        document=lambda _: inventory_document(report),
+    )

@@ -4,15 +4,16 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import partial
-from pathlib import PurePath
-from typing import Any
+from pathlib import Path, PurePath
+from typing import TYPE_CHECKING
 
-from quorate.audit.configuration import objects_by_ref
+from quorate.audit.configuration import ANNOTATION, objects_by_ref
 from quorate.audit.engine import AuditResult, Ignored
 from quorate.checks.check import Check
 from quorate.checks.registry import check_named
 from quorate.checks.resources import DUMP_AGAIN, NOT_IN_DUMP
 from quorate.checks.scope import Scope
+from quorate.inputs.given import Input
 from quorate.kube import Obj
 from quorate.kube.objects import field_at, name_of
 from quorate.kube.regexes import lazy_regex
@@ -25,7 +26,7 @@ from quorate.model.fix import ChartValues, Edit, Fix, Manual, ObjectRef, Patch, 
 from quorate.model.kubectl import commands_for, compact_yaml
 from quorate.model.manifests import file_of, is_written, shown_place
 from quorate.model.not_judged import blocking, shown_name
-from quorate.model.wording import join_words, plural
+from quorate.model.wording import join_words, plural, verb
 from quorate.report.coverage import (
     NOT_JUDGED,
     Observation,
@@ -43,13 +44,12 @@ from quorate.report.document import (
     Block,
     Code,
     Document,
+    Fold,
     Gap,
     Item,
     Paragraph,
-    Row,
     Section,
     Span,
-    Table,
     optional,
     status,
     table,
@@ -58,15 +58,20 @@ from quorate.report.document import (
 from quorate.report.formats import Formats
 from quorate.report.junit import Case, Suite, Suites
 from quorate.report.sarif import Notification, Result, Rule, Run
+from quorate.report.shapes import Data, finding_data, object_data
+from quorate.system.repository import folders_up_to_root
 
-# Who writes an object of a cluster, and would take back a change by kubectl.
+if TYPE_CHECKING:
+    from quorate.audit.fixing.combination import Combination
+
+# What manages an object of a cluster, and would revert a change by kubectl.
 
 
 @dataclass(frozen=True, slots=True)
 class Writer:
     """An operator, a GitOps tool or Helm.
 
-    source    where people change the object: "the repository that Argo CD applies"
+    source    where to change the object: "the repository that Argo CD applies"
     command   that opens or shows the source; None if there is none
     """
 
@@ -87,7 +92,7 @@ def writers_of(findings: Sequence[Finding], given: Evidence) -> dict[ObjectRef, 
         for ref in (finding.subject, finding.workload, *(a.ref for a in finding.fix.actions if isinstance(a, Patch))):
             if ref is not None and (workload := operated.get(ref)) is not None:
                 edit = workload.owner.edit if workload.owner else None
-                writers[ref] = Writer(f"{workload.operator}, from which an operator makes it", edit, is_operator=True)
+                writers[ref] = Writer(f"{workload.operator}, which its operator reconciles", edit, is_operator=True)
             elif ref in objects and (writer := _writer(objects[ref], given)) is not None:
                 writers[ref] = writer
     return writers
@@ -98,7 +103,7 @@ def _writer(obj: Obj, evidence: Evidence) -> Writer | None:
     if owner is not None and owner.gitops:
         return Writer(f"the repository that {owner.name} applies", is_gitops=True)
     if owner is not None:
-        source = f"{owner.label}, from which an operator makes it" if owner.label else owner.name
+        source = f"{owner.label}, which its operator reconciles" if owner.label else owner.name
         return Writer(source, owner.edit, is_operator=True)
     if release is not None:
         return Writer(
@@ -111,7 +116,7 @@ def _writer(obj: Obj, evidence: Evidence) -> Writer | None:
 # What all formats show: the result, for whom it is, and the sentences about it.
 
 MAX_CHECKS = 8
-"""More checks that could not tell for one reason are only counted."""
+"""More checks that are unknown for one reason are only counted."""
 VARYING_IN_REASONS = lazy_regex(r"\d+(?: (\w+?)s?\b)?|\b[A-Z]\w+/[\w.-]+")
 """Numbers with the plural of their nouns, and objects such as Kafka/prod."""
 STATEFUL = "StatefulSets, and Deployments that hold data"
@@ -121,28 +126,26 @@ STATEFUL = "StatefulSets, and Deployments that hold data"
 class Report:
     """A result, and how to show it.
 
-    namespaces   those that were audited; None: all
+    subject      what was audited, as `subject_of` names it; by default the source of the result
     writers      the operators, Helm releases and GitOps tools that write objects of a cluster
     kubeconfig   what commands need to reach the audited cluster
-    verbose      whether text shows every fix, and the evidence
-    is_fixed     whether the result is what remains after --fix has written files
+    verbose      whether text shows every finding with its evidence, and those that are ignored
+    can_fix      whether --fix could be added to the command
+    fixes        what --fix has done or would do
     """
 
     result: AuditResult
     fail_on: Severity | None = "error"
-    namespaces: tuple[str, ...] | None = None
+    subject: str = ""
     writers: Mapping[ObjectRef, Writer] = field(default_factory=dict)
     kubeconfig: KubeconfigOptions = field(default_factory=KubeconfigOptions)
-    show_ignored: bool = False
     verbose: bool = False
-    is_fixed: bool = False
+    can_fix: bool = False
+    fixes: "Combination | None" = None
 
-    @property
-    def subject(self) -> str:
-        """What was audited: "k8s/", "namespace prod of https://10.0.0.1 (context eu)"."""
-        context = f" (context {self.kubeconfig.context})" if self.kubeconfig.context else ""
-        fixed = ", after the fixes were written" if self.is_fixed else ""
-        return subject_of(self.result.source, self.namespaces) + context + fixed
+    def formats(self) -> Formats:
+        """Return the report in all formats. SARIF has paths relative to the repository of the working directory."""
+        return audit_formats(self, Path.cwd(), folders_up_to_root()[-1])
 
     @property
     def verdict(self) -> str:
@@ -157,7 +160,7 @@ class Report:
 
 @dataclass(frozen=True, slots=True)
 class Uncertainty:
-    """All that could not be told for one reason. `advice`: what would let the audit tell; may be ""."""
+    """The results that are unknown for one reason. `advice`: how to get them; may be ""."""
 
     reason: str
     concerns: str
@@ -165,35 +168,37 @@ class Uncertainty:
     is_command: bool = False
 
 
-def subject_of(source: str, namespaces: tuple[str, ...] | None) -> str:
-    """Return what was read: "k8s/", "namespace prod of https://10.0.0.1"."""
+def subject_of(given: Input, source: str, namespaces: Sequence[str] | None) -> str:
+    """Return what was audited: "k8s/", "statefulset/db in namespace prod of https://10.0.0.1 (context eu)"."""
+    selection = join_words(target.label for target in given.targets) or given.selector
     within = f"namespace {', '.join(namespaces)} of " if namespaces else ""
-    return within + ("standard input" if source == "-" else source)
-
-
-def object_name(ref: ObjectRef) -> str:
-    """Return "statefulset/db in prod"."""
-    return f"{ref.argument} in {ref.namespace}" if ref.namespace else ref.argument
+    context = f" (context {name})" if (name := given.kubeconfig_options.context) else ""
+    return f"{selection} in " * bool(selection) + within + ("standard input" if source == "-" else source) + context
 
 
 def statement(finding: Finding, result: AuditResult) -> str:
     """Return what is wrong, with its proof, on one line."""
+    return " ".join(f"{_message(finding, result)}; {finding.proof_line}".split())
+
+
+def _message(finding: Finding, result: AuditResult) -> str:
     before = result.worsened.get(finding.key)
-    worse = f" (only a {before} in the baseline)" if before else ""
-    return " ".join(f"{finding.message}; {finding.proof_line}{worse}".split())
+    return finding.message + (f" (only a {before} in the baseline)" if before else "")
 
 
 def evidence(finding: Finding) -> list[str]:
     proof = finding.proof
     if not isinstance(proof, Simulated):
         return list(finding.evidence)
-    verdicts = f"{proof.before} as it is, {proof.after} with the fix" if proof.before and proof.after else proof.before
-    played = [f"{proof.drill}: {'; '.join(filter(None, (verdicts, proof.detail)))}"] if proof.drill and verdicts else []
-    return [*finding.evidence, *played]
+    verdicts = (
+        f"{proof.before} without the fix, {proof.after} with the fix" if proof.before and proof.after else proof.before
+    )
+    drills = [f"{proof.drill}: {'; '.join(filter(None, (verdicts, proof.detail)))}"] if proof.drill and verdicts else []
+    return [*finding.evidence, *drills]
 
 
 def gaps(report: Report) -> list[Uncertainty]:
-    """Return what could not be told, by reason. Reasons that differ only in numbers and objects are one, unless verbose."""
+    """Return the unknown results, by reason. Reasons that differ only in numbers and objects are one, unless verbose."""
     by_reason: dict[str, list[Finding]] = {}
     for undecided in report.result.undecided:
         like = undecided.proof.text if report.verbose else VARYING_IN_REASONS.sub(r"\1", undecided.proof.text)
@@ -223,14 +228,14 @@ def _advice(group: Sequence[Finding]) -> Fix:
 
 
 def advice_text(fix: Fix, kubeconfig: KubeconfigOptions | None = None) -> str:
-    """Return what would let a check tell: a sentence or a command; "" if nothing is known."""
+    """Return how to get the result of a check: a sentence or a command; "" if nothing is known."""
     commands = (command.for_cluster(kubeconfig or KubeconfigOptions()) for command in commands_for(fix.steps))
     return fix.title or "\n".join(map(str, commands))
 
 
 def place_of_undecided(undecided: Finding) -> str:
     if undecided.subject.kind:
-        return object_name(undecided.subject)
+        return undecided.subject.full_name
     return f"namespace {undecided.subject.namespace}" if undecided.subject.namespace else "the cluster"
 
 
@@ -249,22 +254,24 @@ def accepted(result: AuditResult) -> list[tuple[str, str, str]]:
     for ignored in result.ignored:
         what = ignored.what
         if not what.is_undecided:
-            rows.append((what.check, object_name(what.subject), f"{what.message}; ignored: {why_ignored(ignored)}"))
+            rows.append((what.check, what.subject.full_name, f"{what.message}; ignored: {why_ignored(ignored)}"))
         else:
-            text = f"could not tell: {what.proof.text}; ignored: {why_ignored(ignored)}"
+            text = f"unknown: {what.proof.text}; ignored: {why_ignored(ignored)}"
             rows.append((what.check, place_of_undecided(what), text))
-    rows += [(f.check, object_name(f.subject), f"{f.message}; in the baseline") for f in result.baselined]
+    rows += [(f.check, f.subject.full_name, f"{f.message}; in the baseline") for f in result.baselined]
     for key in result.gone:
         check, kind, namespace, name, _ = key.split("/", 4)
-        rows.append((check, object_name(ObjectRef(kind, namespace, name)), "in the baseline, and no longer found"))
+        rows.append((check, ObjectRef(kind, namespace, name).full_name, "in the baseline, and no longer found"))
     return rows
 
 
 def skipped_line(result: AuditResult) -> str:
     """Say which checks do not apply to this input; "" if all do."""
     reasons = Counter(result.skipped.values())
-    parts = (f"{plural(n, 'check')} ({'it' if n == 1 else 'each'} {reason})" for reason, n in reasons.items())
-    return f"Skipped: {', '.join(parts)}; see quorate audit --list." if reasons and result.workloads else ""
+    parts = (
+        f"{plural(n, 'check')} that {verb(n, 'needs')}{reason.removeprefix('needs')}" for reason, n in reasons.items()
+    )
+    return f"Skipped {' and '.join(parts)}; see quorate audit --list." if reasons and result.workloads else ""
 
 
 def summary_line(report: Report) -> str:
@@ -282,7 +289,7 @@ def summary_line(report: Report) -> str:
         parts[0] += f" in {scope_text(result.judged)}"
     parts += not_judged_counts(result.not_judged)
     if result.undecided:
-        parts.append(f"{plural(len({u.check for u in result.undecided}), 'check')} could not tell")
+        parts.append(f"{plural(len({u.check for u in result.undecided}), 'check')} with an unknown result")
     counts = (
         (result.ignored, "ignored"),
         (result.baselined, "in the baseline"),
@@ -291,7 +298,7 @@ def summary_line(report: Report) -> str:
     return "; ".join((*parts, *(f"{len(items)} {text}" for items, text in counts if items))) + "."
 
 
-# How to fix a finding, step by step: YAML for manifests, commands for a cluster, the source for what others write.
+# How to fix a finding, step by step: YAML for manifests, commands for a cluster, the source for managed objects.
 
 SETTABLE = ("podManagementPolicy", "serviceName")
 """The immutable fields of a StatefulSet that `quorate resize --field` changes."""
@@ -307,9 +314,9 @@ class Step:
     commands: tuple[str, ...] = ()
 
 
-def fix_title(finding: Finding) -> str:
-    """Return what to do, and whether that was simulated."""
-    return finding.fix.title + (" (simulated: it helps)" if finding.fix_helps else "")
+def fix_label(finding: Finding) -> str:
+    """A fix is verified if the harm was gone, or smaller, when it was simulated."""
+    return "Verified fix" if finding.fix_helps else "Fix"
 
 
 def fix_steps(finding: Finding, report: Report) -> list[Step]:
@@ -321,7 +328,11 @@ def fix_steps(finding: Finding, report: Report) -> list[Step]:
         heading = offer.heading[0].upper() + offer.heading[1:]
         steps.append(Step(f"{heading}{hint}:", text, "yaml") if offer.values else Step(f"{heading}."))
     for change in one_for_each_object(fix.edits) if offer is None or not offer.values else ():
-        steps += [_in_manifest(change)] if report.result.kind == "manifests" else _in_cluster(change, finding, report)
+        steps += (
+            [_in_manifest(change, finding)]
+            if report.result.kind == "manifests"
+            else _in_cluster(change, finding, report)
+        )
     if fix.immutable:
         steps.append(_immutable(finding, report))
     others = [step for step in fix.steps if step not in fix.edits]
@@ -343,17 +354,19 @@ def _shell(text: str, report: Report, *commands: Command | None) -> Step:
 def as_text(finding: Finding, report: Report) -> str:
     """Return the fix as plain lines."""
     parts = (part for step in fix_steps(finding, report) for part in (step.text, step.code) if part)
-    return "\n".join((f"Fix: {fix_title(finding)}", *parts))
+    return "\n".join((f"{fix_label(finding)}: {finding.fix.title}", *parts))
 
 
-def _in_manifest(change: Edit) -> Step:
+def _in_manifest(change: Edit, finding: Finding) -> Step:
     label, file, text = change.ref.argument, file_of(change.place), compact_yaml(change.body)
     if change.old is None:
-        where = file if is_written(change.place) else f"what is rendered{f', beside {file}' if file else ''}"
+        where = file if is_written(change.place) else f"the rendered manifests{f', next to {file}' if file else ''}"
         return Step(f"Add to {where}:", text, "yaml")
-    where = f", {change.place}" if is_written(change.place) else f", rendered from {file}" if file else ""
+    where = f" in {change.place}" if is_written(change.place) else f", rendered from {file}" if file else ""
+    if is_written(change.place) and (change.ref, file) == (finding.subject, file_of(finding.place)):
+        where = ""  # the finding has that place
     hint = " (a strategic merge patch)" if "$patch" in text else " (null: remove the field)" if ": null" in text else ""
-    return Step(f"In {label}{where}{hint}:", text, "yaml")
+    return Step(f"Change {label}{where}{hint}:", text, "yaml")
 
 
 def _writer_of(change: Edit, finding: Finding, report: Report) -> Writer | None:
@@ -376,11 +389,11 @@ def _in_cluster(change: Edit, finding: Finding, report: Report) -> Iterator[Step
         if writer.command:
             yield _shell("", report, writer.command)
     elif finding.fix.withheld or (_is_immutable(change, finding) and not change.recreate):
-        why = " (no command is given, as it is not safe now)" if finding.fix.withheld else ""
-        yield Step(f"In {label}{why}:", compact_yaml(fields), "yaml")
+        why = " (no command is shown, because it is not safe now)" if finding.fix.withheld else ""
+        yield Step(f"Change {label}{why}:", compact_yaml(fields), "yaml")
     else:
         restarted = {c.ref for c in finding.fix.edits if restarts_pods(c, c.new)}
-        # Without the wait each of the sets would stop a member at the same time.
+        # Without the wait each StatefulSet would stop a pod at the same time.
         wait = [Wait(change.ref, "rolled-out")] if change.ref in restarted and len(restarted) > 1 else []
         commands = commands_for((change, *wait), as_yaml=True)
         yield _shell("This restarts its pods:" if change.ref in restarted else "", report, *commands)
@@ -399,18 +412,18 @@ def _immutable(finding: Finding, report: Report) -> Step:
         return Step(f"{text}; quorate resize changes it without a restart.")
     change = next((c for c in finding.fix.edits if _is_immutable(c, finding)), None)
     if change is not None and change.recreate and report.result.kind != "manifests":
-        return Step(f"{text}, so {change.ref.argument} is deleted and created again.")
+        return Step(f"{text}, so {change.ref.argument} is deleted and recreated.")
     if change is None or change.old is None or change.new["kind"] != "StatefulSet":
-        return Step(f"{text}: it takes a new object.")
+        return Step(f"{text}: the object must be recreated.")
     ref, writer = change.ref, _writer_of(change, finding, report)
     options = list(_resize_options(change.old["spec"], change.new["spec"]))
     if writer is not None and writer.is_operator:
         return Step(f"{text}: only its operator can replace {ref.argument}.")
     if not options:
-        return Step(f"{text}, and quorate resize cannot change it: this is for a new StatefulSet.")
+        return Step(f"{text}, and quorate resize cannot change it: this needs a new StatefulSet.")
     options += ["--committed"] if writer is not None and writer.is_gitops else []
     command = quorate("resize", ref.argument, n=ref.namespace).followed_by(*options)
-    return _shell(f"{text}; this changes it there without a restart:", report, command)
+    return _shell(f"{text}; this command changes it without a restart:", report, command)
 
 
 def _resize_options(old: Obj, new: Obj) -> Iterator[str]:
@@ -471,32 +484,26 @@ def fixes_to_show(report: Report, rows: Sequence[FindingRow]) -> list[tuple[Find
 
 
 def more_fixes(finding: Finding, more: int) -> str:
-    return f"{plural(more, 'more finding')} of this check; to see them add: --check {finding.check} -v"
+    return f"{plural(more, 'more finding')} of this check: add --check {finding.check} -v to see them"
 
 
 # What the audit says about its checks: their list, and the explanation of one.
 
 
-def check_data(check: Check) -> dict[str, Any]:
+def check_data(check: Check) -> Data:
     return {
         "id": check.id,
         "title": check.title,
         "description": description(check),
         "severity": check.severity,
-        "evidence": check.reads,
+        "reads": check.reads,
         "proof": check.proof,
         "fix": check.fix,
-        "silent": check.silent,
+        "notReported": check.not_reported,
+        "reference": check.reference or None,
         "needs": list(check.needs),
         "needsCluster": check.live,
     }
-
-
-def list_formats(checks: Sequence[Check]) -> Formats:
-    rows = ((check.id + " *" * check.live, status(check.severity), check.title) for check in checks)
-    note = Paragraph("* needs a cluster or a dump. More about a check: quorate audit --explain CHECK")
-    document = Document("", [table(("Check", "At worst", "Finds"), rows, prose=20), Gap(), note])
-    return Formats(lambda: list(map(check_data, checks)), lambda _: document)
 
 
 def description(check: Check) -> str:
@@ -505,55 +512,81 @@ def description(check: Check) -> str:
 
 
 def facts(check: Check) -> list[tuple[str, str]]:
-    """Return what else there is to know about a check, each with its heading."""
-    pairs = (("Reads", check.reads), ("Proof", check.proof), ("Fix", check.fix), ("Silent", check.silent))
-    return [(heading, text) for heading, text in pairs if text.strip(" -")]
+    """Return the other texts of a check, each with its heading."""
+    texts = (check.fix, check.reads, check.proof, check.not_reported, check.reference)
+    return [pair for pair in zip(("Fix", "Reads", "Proof", "Not reported", "See"), texts, strict=True) if pair[1]]
 
 
-def check_formats(check: Check) -> Formats:
-    worst = check.severity + ("; needs a cluster or a dump" if check.live else "")
-    items = (Item(text, mark=f"{heading}:".ljust(10)) for heading, text in (("At worst", worst), *facts(check)))
-    document = Document(f"{check.id}: {check.title}", [Gap(), Paragraph(description(check)), Gap(), *items])
-    return Formats(lambda: check_data(check), lambda _: document)
+def list_formats(checks: Sequence[Check]) -> Formats:
+    rows = ((check.id + " *" * check.live, status(check.severity), check.title) for check in checks)
+    note = Paragraph("* needs a cluster or a dump. For details: quorate audit --explain CHECK")
+    return _checks_formats(
+        checks, "Checks of quorate audit", [table(("Check", "Up to", "Finds"), rows, prose=20), Gap(), note]
+    )
 
 
-# An audit as a document: a row for each finding or workload, the worst first; the fixes; what is unknown; the counts.
+def explanation_formats(check: Check) -> Formats:
+    severity = check.severity if check.severity == "note" else f"up to {check.severity}"
+    pairs = (("Severity", severity + "; needs a cluster or a dump" * check.live), *facts(check))
+    paragraphs = [block for text in check.description.split("\n\n") for block in (Paragraph(text), Gap())]
+    details = (Paragraph((Span(f"{heading}: ", "strong"), text), hang=2) for heading, text in pairs)
+    return _checks_formats([check], f"{check.id}: {check.title}", [*paragraphs, *details])
 
-HEADINGS = ("#", "Severity", "Check", "Object", "What is wrong, and the proof")
-MIN_TEXT_WIDTH = 70
-"""If fewer columns remain beside the names, what is wrong is printed below them."""
-MAX_GAPS = 15
+
+def _checks_formats(checks: Sequence[Check], title: str, blocks: Sequence[Block]) -> Formats:
+    return Formats(
+        kind="AuditChecks",
+        data=lambda: {"checks": list(map(check_data, checks))},
+        document=lambda _: Document(title, [Gap(), *blocks]),
+    )
+
+
+# An audit as a document: a row for each workload, the findings with their fixes, what is unknown, and the counts.
+
+MAX_GAPS, MAX_OPEN = 15, 3
 VERDICTS = ("error", NOT_JUDGED, "warning", "unknown", "note", "passed")
 
 
-def audit_document(report: Report, format: str = "table") -> Document:
-    """Markdown and HTML begin with the counts and have the evidence; HTML also has every finding and every check."""
+def audit_document(report: Report, format: str = "text") -> Document:
+    """Text ends with the counts. Markdown and HTML begin with them and with what to do; HTML has every finding and check."""
     result, is_page = report.result, format in ("markdown", "html")
     report = replace(report, verbose=True) if format == "html" else report
-    rows = rows_of(report)
-    has_overview = count_of(result.judged) > 1 or len(rows) > MAX_FIXES
+    rows, overview = rows_of(report), list[Block]()
+    if count_of(result.judged) > 1 or len(rows) > MAX_FIXES:
+        overview.append(workload_table(result.judged, _observations(report, rows), result.not_judged, VERDICTS))
+    findings = list(_findings(report, rows, format))
     counts = Paragraph(summary_line(report), "strong" if is_page else status(report.verdict).style)
-    not_counted = [Item(f"{check}, {where}: {why}") for check, where, why in accepted(result) if report.show_ignored]
-    blocks = [
-        Gap(),
-        workload_table(result.judged, _observations(report, rows), result.not_judged, VERDICTS)
-        if has_overview
-        else Table(HEADINGS, [_row(row, report, is_page) for row in rows], right=(0,), prose=MIN_TEXT_WIDTH),
-        *optional("How to fix them" if len(rows) > 1 else "How to fix it", _fixes(report, rows, format, has_overview)),
+    not_counted = [Item(f"{check}, {where}: {why}") for check, where, why in accepted(result) if report.verbose]
+    rest = [
         *not_judged_sections(result.not_judged, report.verbose),
-        *optional("Could not tell", _gaps(report, None if report.verbose or is_page else MAX_GAPS)),
+        *optional("Unknown results", _gaps(report, None if report.verbose or is_page else MAX_GAPS)),
         *optional("Not counted", not_counted, fold="closed"),
+        *optional("Next steps", _next_steps(report)),
         Gap(),
         Paragraph(skipped_line(result), "dim"),
     ]
-    if is_page:
-        remarks = f"{plural(len(result.warnings), 'remark')} on the input"
-        blocks += optional(remarks, map(Item, result.warnings), fold="closed")
+    title = f"Audit of {report.subject or result.source}"
+    if not is_page:
+        return Document(title, [Gap(), *overview, *findings, *rest, counts], report.verdict)
+    blocks = [counts, *optional("What to do", findings), *optional("Workloads", overview), *rest]
+    blocks += optional(
+        f"{plural(len(result.warnings), 'warning')} about the input", map(Item, result.warnings), fold="closed"
+    )
     if format == "html" and result.workloads:
         ids = sorted((*result.checks, *result.skipped))
         checks = ((id, status(result.status(id)), check_named(id).title, result.skipped.get(id, "")) for id in ids)
-        blocks.append(Section("All checks", [table(("Check", "Result", "Looks for", "Why skipped"), checks)], "closed"))
-    return Document(f"Audit of {report.subject}", [counts, *blocks] if is_page else [*blocks, counts], report.verdict)
+        blocks.append(Section("All checks", [table(("Check", "Result", "Finds", "Why skipped"), checks)], "closed"))
+    return Document(title, blocks, report.verdict)
+
+
+def _next_steps(report: Report) -> Iterator[Block]:
+    findings = report.result.findings
+    writable = (f for f in findings if f.has_simulated_fix and f.severity != "note" and f.fix.written == "always")
+    if report.can_fix and any(writable):
+        yield Item("Preview the verified fixes: add --fix --dry-run. Apply them: add --fix.")
+    if findings:
+        yield Item(f"Learn about a check: quorate audit --explain {findings[0].check}")
+        yield Item(f"Ignore a finding with the annotation {ANNOTATION}CHECK: REASON")
 
 
 def _observations(report: Report, rows: Sequence[FindingRow]) -> Iterator[Observation]:
@@ -568,7 +601,7 @@ def _observations(report: Report, rows: Sequence[FindingRow]) -> Iterator[Observ
         for undecided in (u for u in report.result.undecided if u.subject in about):
             here = tuple(name for name in undecided.environments if name in workload.environments)
             if here or not workload.environments:
-                yield Observation(workload.ref, "unknown", "unknown", here)
+                yield Observation(workload.ref, "unknown", "unknown results", here)
 
 
 def _name_of(row: FindingRow, with_namespace: bool) -> str:
@@ -578,36 +611,34 @@ def _name_of(row: FindingRow, with_namespace: bool) -> str:
     return f"{name} in {finding.subject.namespace}" if with_namespace and finding.subject.namespace else name
 
 
-def _row(row: FindingRow, report: Report, is_page: bool) -> Row:
-    finding = row.finding
-    check, name = Span(finding.check, link=f"finding-{row.number}"), _name_of(row, is_page)
-    cells = (str(row.number), status(finding.severity), check, name, statement(finding, report.result))
-    return Row(cells, [Span(shown_place(finding.place), "dim")] if is_page and finding.place else [])
-
-
-def _fixes(report: Report, rows: Sequence[FindingRow], format: str, has_overview: bool) -> Iterator[Block]:
+def _findings(report: Report, rows: Sequence[FindingRow], format: str) -> Iterator[Block]:
+    """A page folds each finding, so there its title is the fix."""
     several = len({ref.namespace for ref in (*report.result.workloads, *(r.finding.subject for r in rows))} - {""}) > 1
     for number, (row, more) in enumerate(fixes_to_show(report, rows), 1):
-        finding = row.finding
-        blocks = [*_fix(finding, report, format), Paragraph(more_fixes(finding, more) if more else "", "dim")]
-        if has_overview or format == "html":
-            what = (status(finding.severity), f" {finding.check}: {statement(finding, report.result)}")
-            blocks.insert(0, Paragraph(what))
-        is_open = format == "html" and finding.severity == "error" and number <= MAX_FIXES
-        title = f"{_name_of(row, several)}: {fix_title(finding)}"
-        yield Section(title, blocks, "open" if is_open else "closed", f"finding-{row.number}", f"{number}. ")
+        finding, name = row.finding, _name_of(row, several)
+        title = f" {finding.check}: {name}" if format == "text" else f" {name}: {finding.fix.title}"
+        blocks = [*_details(finding, report, format), Paragraph(more_fixes(finding, more) if more else "", "dim")]
+        is_open = number <= (MAX_FIXES if finding.severity == "error" else MAX_OPEN)
+        fold: Fold = "open" if is_open else "closed"
+        yield Section((status(finding.severity), title), blocks, fold, f"finding-{row.number}", f"{number}. ")
 
 
-def _fix(finding: Finding, report: Report, format: str) -> Iterator[Block]:
-    if format == "html":
-        yield Paragraph(description(check_named(finding.check)), "dim")
-    if not finding.fix.edits and (place := shown_place(finding.place)):
-        yield Paragraph(f"In {place}", "dim")
+def _details(finding: Finding, report: Report, format: str) -> Iterator[Block]:
+    def line(label: str, text: str) -> Paragraph:
+        return Paragraph((Span(f"{label}: ", "strong"), " ".join(text.split())), hang=2)
+
+    proof = finding.proof
+    yield Paragraph(shown_place(finding.place), "dim")
+    yield line("Problem" if format == "text" else f"Problem ({finding.check})", _message(finding, report.result))
+    yield line("Simulated" if isinstance(proof, Simulated) else proof.kind.capitalize(), proof.text)
     if report.verbose or format == "markdown":
         yield from (Item(Span(fact, "dim")) for fact in evidence(finding))
+    yield line(fix_label(finding), finding.fix.title)
     for step in fix_steps(finding, report):
-        yield Paragraph(with_code(step.text) if format == "html" else step.text, "dim" if step.code else "")
+        yield Paragraph(with_code(step.text) if format == "html" else step.text, "dim" if step.code else "", hang=2)
         yield from [Code(step.code, step.language)] if step.code else ()
+    if format == "html":
+        yield Paragraph(f"About this check: {description(check_named(finding.check))}", "dim")
 
 
 def _gaps(report: Report, limit: int | None) -> Iterator[Block]:
@@ -619,84 +650,47 @@ def _gaps(report: Report, limit: int | None) -> Iterator[Block]:
         yield Paragraph(f"and {plural(len(found) - limit, 'more reason')}: add -v", "dim")
 
 
-# The result as plain data, as `-o json` prints it. docs/audit-ci.md describes the fields.
-
-Data = dict[str, Any]
+# The result as plain data, as `-o json` prints it.
 
 
 def report_data(report: Report) -> Data:
     result = report.result
     return {
-        "apiVersion": "quorate.dev/v1",
-        "kind": "AuditReport",
         "input": result.kind,
         "source": result.source,
         "verdict": report.verdict,
-        "exitCode": result.exit_code(report.fail_on),
         "counts": {
             **{severity: sum(f.severity == severity for f in result.findings) for severity in SEVERITIES},
-            "couldNotTell": len(result.undecided),
+            "unknown": len(result.undecided),
             "notJudged": len(blocking(result.not_judged)),
             "ignored": len(result.ignored),
             "inBaseline": len(result.baselined),
             "goneFromBaseline": len(result.gone),
         },
         "findings": [_finding(f, report) for f in result.findings],
-        "couldNotTell": [_undecided(u) for u in result.undecided],
-        "unread": [f"{n.place or n.name}: {n.reason}" for n in blocking(result.not_judged)],
+        "unknown": [_undecided(u) for u in result.undecided],
         "ignored": [_ignored(i, report) for i in result.ignored],
         "inBaseline": [_finding(f, report) for f in result.baselined],
         "goneFromBaseline": list(result.gone),
         "checks": {id: result.status(id) for id in sorted((*result.checks, *result.skipped))},
-        "workloads": [ref_data(w) for w in result.workloads],
         **coverage_data(result.judged, result.not_judged),
-        "warnings": list(result.warnings),
     }
 
 
 def _ignored(ignored: Ignored, report: Report) -> Data:
     what = ignored.what
-    found = {"finding": _finding(what, report)} if not what.is_undecided else {"couldNotTell": _undecided(what)}
+    found = {"finding": _finding(what, report)} if not what.is_undecided else {"unknown": _undecided(what)}
     return {"reason": ignored.reason, "by": str(ignored.by), **found}
 
 
-def ref_data(ref: ObjectRef | None) -> Data | None:
-    return None if ref is None or not ref.kind else ref.data
-
-
 def _finding(finding: Finding, report: Report) -> Data:
-    proof, fix, steps = finding.proof, finding.fix, fix_steps(finding, report)
-    simulated = proof if isinstance(proof, Simulated) else Simulated("")
-    return {
-        "key": finding.key,
-        "check": finding.check,
-        "severity": finding.severity,
-        "object": ref_data(finding.subject),
-        "workload": ref_data(finding.workload),
-        "field": finding.field,
-        "place": shown_place(finding.place),
-        "environments": list(finding.environments),
-        "message": finding.message,
-        "evidence": list(finding.evidence),
-        "proof": {
-            "kind": proof.kind,
-            "text": proof.text,
-            "drill": simulated.drill,
-            "before": simulated.before,
-            "after": simulated.after,
-            "detail": simulated.detail,
-        },
-        "fix": {
-            "title": fix.title,
-            "simulated": simulated.fix_helps,
-            "caveat": fix.risk,
-            "immutable": fix.immutable,
-            "changes": [_change(c) for c in fix.edits],
-            "values": _values(fix.values) if fix.values is not None and fix.values.values else None,
-            "commands": [command for step in steps for command in step.commands],
-            "steps": [{"text": s.text, "code": s.code, "language": s.language if s.code else ""} for s in steps],
-        },
+    data, fix, steps = finding_data(finding), finding.fix, fix_steps(finding, report)
+    data["fix"] |= {
+        "values": _values(fix.values) if fix.values is not None and fix.values.values else None,
+        "commands": [command for step in steps for command in step.commands],
+        "steps": [{"text": s.text, "code": s.code, "language": s.language if s.code else ""} for s in steps],
     }
+    return data
 
 
 def _values(offer: ChartValues) -> Data:
@@ -704,20 +698,11 @@ def _values(offer: ChartValues) -> Data:
     return {"chart": offer.chart, "release": offer.release, "file": file, "path": path, "yaml": offer.values}
 
 
-def _change(change: Edit) -> Data:
-    return {
-        "object": ref_data(change.ref),
-        "new": change.old is None,
-        "place": shown_place(change.place),
-        "patch": change.body,
-    }
-
-
 def _undecided(undecided: Finding) -> Data:
     return {
         "check": undecided.check,
         "namespace": undecided.subject.namespace,
-        "object": ref_data(undecided.subject),
+        "object": object_data(undecided.subject),
         "environments": list(undecided.environments),
         "reason": undecided.proof.text,
         "advice": advice_text(undecided.fix),
@@ -726,7 +711,7 @@ def _undecided(undecided: Finding) -> Data:
 
 # An audit in all formats, and what only JUnit and SARIF say of it.
 #
-# Only findings that fail the command are failures. What could not be told is an error if it could have failed it, else skipped.
+# Only findings that fail the command are failures. An unknown result is an error if it could have failed it, else skipped.
 
 HERE = PurePath()
 ALL = "all stateful workloads"
@@ -735,10 +720,13 @@ ALL = "all stateful workloads"
 def audit_formats(report: Report, folder: PurePath = HERE, root: PurePath = HERE) -> Formats:
     """`folder`: that to which places are relative. `root`: that of its repository."""
     return Formats(
-        partial(report_data, report),
-        partial(audit_document, report),
-        partial(_suites, report),
-        partial(_run, report, folder, root),
+        kind="AuditReport",
+        exit_code=report.result.exit_code(report.fail_on),
+        warnings=report.result.warnings,
+        data=partial(report_data, report),
+        document=partial(audit_document, report),
+        suites=partial(_suites, report),
+        run=partial(_run, report, folder, root),
     )
 
 
@@ -769,7 +757,7 @@ def _cases(check: str, report: Report) -> Iterator[Case]:
     for ignored in (i for i in result.ignored if i.what.check == check):
         yield Case(check, _name(ignored.what), "skipped", f"ignored: {why_ignored(ignored)}")
     for undecided in (u for u in result.undecided if u.check == check):
-        could_fail, message = result.could_fail(check, report.fail_on), f"could not tell: {undecided.proof.text}"
+        could_fail, message = result.could_fail(check, report.fail_on), f"unknown: {undecided.proof.text}"
         yield Case(check, _name(undecided), "error" if could_fail else "skipped", message, [advice_text(undecided.fix)])
     if status == "skipped":
         yield Case(check, ALL, "skipped", result.skipped[check])
@@ -778,7 +766,7 @@ def _cases(check: str, report: Report) -> Iterator[Case]:
 
 
 def _name(what: Finding) -> str:
-    name = place_of_undecided(what) if what.is_undecided else f"{object_name(what.subject)}: {what.field}".rstrip(": ")
+    name = place_of_undecided(what) if what.is_undecided else f"{what.subject.full_name}: {what.field}".rstrip(": ")
     return name + _in_brackets(what.environments)
 
 
@@ -798,7 +786,7 @@ def _run(report: Report, folder: PurePath, root: PurePath) -> Run:
         *(_result(finding, report, "in the baseline") for finding in result.baselined),
     ]
     notifications = [
-        *(Notification("warning", f"Could not tell: {g.reason}: {g.concerns}. {g.advice}") for g in gaps(report)),
+        *(Notification("warning", f"Unknown: {g.reason}: {g.concerns}. {g.advice}") for g in gaps(report)),
         *(Notification("note", warning) for warning in result.warnings),
     ]
     run = Run("audit", rules, results, folder, root, notifications, result.exit_code(report.fail_on) != 2)
@@ -807,6 +795,6 @@ def _run(report: Report, folder: PurePath, root: PurePath) -> Run:
 
 def _result(finding: Finding, report: Report, accepted: str = "", is_annotated: bool = False) -> Result:
     caveat = f" Note: {finding.fix.risk}" if finding.fix.risk else ""
-    name = object_name(finding.subject) + _in_brackets(finding.environments)
-    text = f"{name}: {statement(finding, report.result)}. Fix: {fix_title(finding)}.{caveat}"
+    name = finding.subject.full_name + _in_brackets(finding.environments)
+    text = f"{name}: {statement(finding, report.result)}. {fix_label(finding)}: {finding.fix.title}.{caveat}"
     return Result(finding, text, shown_place(finding.place), finding.key, accepted, is_annotated, finding.environments)

@@ -29,6 +29,7 @@ class Check:
     live            manifests cannot show the problem
     only_manifests  only manifests can show it
     passes_live     manifests can show the problem, but not that it is absent
+    any_object      it also reports objects that no stateful workload uses
     """
 
     id: str
@@ -45,6 +46,7 @@ class Check:
     live: bool = False
     only_manifests: bool = False
     passes_live: bool = False
+    any_object: bool = False
 
     def detect(self, scope: Scope) -> Iterator[Finding]:
         """Yield its findings and unknown results in a namespace. Nothing is simulated."""

@@ -132,6 +132,7 @@ STATEFUL_KINDS = ("StatefulSet", "PodDisruptionBudget", "PersistentVolumeClaim",
     "service accounts, classes, addresses and ports",
     reference="reference/using-api/api-concepts/#field-validation",
     needs=(),
+    any_object=True,
 )
 def schema(scope: Scope) -> Iterator[Finding]:
     """The API server rejects a manifest: it has an unknown field, a wrong type or an invalid value.
@@ -329,6 +330,7 @@ ON_DELETE_BY_DEFAULT = (("apps/v1beta1", "StatefulSet"), ("extensions/v1beta1", 
     reference="reference/using-api/deprecation-guide/",
     needs=(),
     only_manifests=True,
+    any_object=True,
 )
 def api_removed(scope: Scope) -> Iterator[Finding]:
     """A manifest uses an apiVersion that this Kubernetes release, or the next one, no longer serves."""

@@ -48,7 +48,7 @@ def _finding(translation: Translation, mistake: Mistake, variables: Variables) -
     field, message, why, title, risk = (str(render(text, variables)) for text in texts)
     old, operator = translation.written_in(mistake.written_in, variables), translation.operator
     new = with_fields(old, mistake.set, variables)
-    observed = Observed(f"behavior of {operator.name} {operator.version}")
+    observed = Observed(f"in the source code of {operator.name} {operator.version}")
     return Finding(
         check=OPERATOR_SETTING,
         place=old.source,

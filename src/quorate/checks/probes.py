@@ -367,7 +367,7 @@ def liveness_probe_wrong(scope: Scope) -> Iterator[Finding]:
     """A probe kills pods that would recover. Either it fails before a slow start has finished, or it checks the quorum,
     so the healthy members restart when quorum is lost.
     """
-    for workload in (w for w in scope.workloads if w.application is not None):
+    for workload in (w for w in scope.selected if w.application is not None):
         container = main_container(workload.obj)
         if _liveness_checks(workload, container) in ("group", "leader"):
             yield _checks_quorum(workload, container)
@@ -544,7 +544,7 @@ def grace_too_short(scope: Scope) -> Iterator[Finding]:
     """The grace period ends before the pod has shut down cleanly. The kubelet then sends SIGKILL, and the next start
     needs crash recovery.
     """
-    for workload in scope.workloads:
+    for workload in scope.selected:
         application = workload.application
         if application is None:
             continue

@@ -108,6 +108,11 @@ class AuditedWorkload(Workload):
         """The object that the user writes, under whose name it is reported."""
         return self.translation.ref if self.made_from and self.translation is not None else self.ref
 
+    @property
+    def named_by(self) -> tuple[Obj, ...]:
+        """The objects by whose names or labels the user can select it."""
+        return (self.obj, self.translation.resource.obj) if self.translation is not None else (self.obj,)
+
     @cached_property
     def owner(self) -> Owner | None:
         """The operator or GitOps tool that its references and marks name."""
@@ -196,15 +201,23 @@ class Scope:
         """The StatefulSets, also those at 0 replicas; what stands for an operator's pods; the Deployments that hold data."""
         return tuple(audited_workloads(self)) if self.namespace else ()
 
+    def selects(self, obj: Obj) -> bool:
+        return self.evidence.selects is None or self.evidence.selects(obj)
+
+    @cached_property
+    def selected(self) -> tuple[AuditedWorkload, ...]:
+        """The workloads that the user has asked about, each with its whole application: they share a quorum."""
+        return tuple(w for w in self.workloads if any(self.selects(o) for peer in w.peers for o in peer.named_by))
+
     @property
     def stateful_sets(self) -> Iterator[AuditedWorkload]:
-        """The workloads that are StatefulSet objects."""
-        return (w for w in self.workloads if w.is_stateful_set)
+        """The selected workloads that are StatefulSet objects."""
+        return (w for w in self.selected if w.is_stateful_set)
 
     @property
     def applications(self) -> Iterator[AuditedWorkload]:
-        """The first workload of each application that has members."""
-        return (w for w in self.workloads if w.application is not None and w.application.title == w.title)
+        """The first workload of each selected application that has pods."""
+        return (w for w in self.selected if w.application is not None and w.application.title == w.title)
 
     @property
     def with_data(self) -> Iterator[AuditedWorkload]:

@@ -19,7 +19,6 @@ from quorate.cli.options import (
     cluster_options,
     complete_target,
     dump_option,
-    prometheus_option,
     software_option,
 )
 from quorate.cli.parsing import Decorator, argument, combined, flag, gathered, option, refuse_if, repeatable, section
@@ -254,9 +253,9 @@ def _the_only(environments: list[Evidence]) -> Evidence:
 
 
 def _this_command() -> Command:
-    """Return the command that runs, such as "quorate alerts slos" or "quorate checklist production"."""
+    """Return the command that runs, such as "quorate alerts slos"."""
     ctx = click.get_current_context()
-    return Command((*ctx.command_path.removeprefix("kubectl ").split(), *ctx.params.get("list_name", "").split()))
+    return Command((*ctx.command_path.removeprefix("kubectl ").split(),))
 
 
 @contextmanager
@@ -317,14 +316,6 @@ source_options = combined(
     gathered("source", Source),
 )
 """As `source`, which also gets -A, --kubernetes-version and `monitoring_options` if the command has them."""
-monitoring_options = combined(
-    prometheus_option("for its alerting rules (by default those of the PrometheusRules) and the growth of volumes"),
-    option(
-        "--alertmanager",
-        metavar="URL",
-        help="Address of an Alertmanager, for its routes. Its login is ALERTMANAGER_TOKEN, likewise.",
-    ),
-)
 
 
 def input_options(function: Callable[..., Any] | None = None, /, *, prefer_paths: bool = False) -> Any:

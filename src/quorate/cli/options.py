@@ -307,18 +307,12 @@ def worker_options(function: Callable[..., Any]) -> Callable[..., Any]:
 def read_configuration(file: Path | None, paths: Sequence[str]) -> Configuration:
     """Read this file, else the one of the repository if there is one. Raises UsageError, ConfigError."""
     from quorate.audit import configuration
-    from quorate.model.not_judged import CONFIGURATION
-    from quorate.system.repository import find_upwards, refuse_links_out
 
-    refuse_links_out(file := file or find_upwards(CONFIGURATION, paths))
-    return configuration.Configuration() if file is None else configuration.read_configuration(file)
+    return configuration.read_configuration(file, paths)
 
 
 config_option = option(
-    "--config",
-    type=PATH,
-    metavar="FILE",
-    help="What is accepted or ignored; by default .quorate.yaml, here or above, else in PATH.",
+    "--config", type=PATH, metavar="FILE", help="Ignore rules and severities; by default .quorate.yaml."
 )
 text_output = output_option("text", "json", "yaml")
 all_namespaces = flag("-A", "--all-namespaces", "everywhere", help="All namespaces.")

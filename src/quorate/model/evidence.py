@@ -94,6 +94,8 @@ class Evidence:
     """For messages: the server or the paths."""
     namespaces: tuple[str, ...] | None = None
     """Those that the user has asked about; None: all."""
+    selects: Callable[[Obj], bool] | None = None
+    """Whether the user has asked about a workload; None: about all."""
     version: str = ""
     """Of Kubernetes, e.g. "1.35.2" or "1.35": the server's, or the one that the user aims at; "" if it is unknown."""
     logs: LogSource | Mapping[LogKey, Sequence[str]] = field(default_factory=dict)

@@ -16,7 +16,7 @@ Fold = Literal["", "open", "closed"]
 
 STATUS_STYLES: Mapping[str, Style] = {
     **dict.fromkeys(("pass", "passed", "healthy", "done", "correlated"), "good"),
-    **dict.fromkeys(("degraded", "warning", "unknown", "could not tell", "not judged", "no evidence"), "warning"),
+    **dict.fromkeys(("degraded", "warning", "unknown", "check manually", "not judged", "no evidence"), "warning"),
     **dict.fromkeys(("fail", "failed", "error", "found", "problem", "down", "not done"), "bad"),
     **dict.fromkeys(("note", "progressing", "changing"), "info"),
 }

@@ -8,7 +8,7 @@ from tests.audit.auditing import example, manifests
 
 from quorate.audit.engine import AuditResult
 from quorate.audit.fixing import combination as regressions
-from quorate.audit.fixing.combination import AuditedTexts, Combination, Combiner, Selection, summary
+from quorate.audit.fixing.combination import AuditedTexts, Combination, Combiner, FixFilter, summary
 from quorate.audit.fixing.file_changes import why_without_file, with_fixes
 from quorate.audit.simulations import WorldSimulator
 from quorate.drills.drill_file import drill_named
@@ -62,7 +62,7 @@ def combined(
 
     baseline = {finding(check).key: severity for check, severity in known.items()}
     return Combiner(
-        audit_texts({"db.yaml": TEXT}), Selection(baseline, with_notes), lambda _: TEXT, audit_texts, worse_drill
+        audit_texts({"db.yaml": TEXT}), FixFilter(baseline, with_notes), lambda _: TEXT, audit_texts, worse_drill
     ).combine()
 
 
@@ -186,6 +186,6 @@ def test_the_drills_show_a_change_that_does_harm(monkeypatch: pytest.MonkeyPatch
 
 def test_some_fixes_are_written_only_if_their_check_is_named_or_never() -> None:
     on_request, advice = (replace(finding("a"), fix=Fix("correct it", written=w)) for w in ("if named", "never"))
-    assert "use --fix --check a to apply it" in Selection({}, with_notes=True).objection(on_request)
-    assert not Selection({}, are_named=True).objection(on_request)
-    assert Selection({}, with_notes=True, are_named=True).objection(advice)
+    assert "use --fix --check a to apply it" in FixFilter({}, with_notes=True).objection(on_request)
+    assert not FixFilter({}, are_named=True).objection(on_request)
+    assert FixFilter({}, with_notes=True, are_named=True).objection(advice)

@@ -155,7 +155,7 @@ class Combination:
 
 
 @dataclass(frozen=True, slots=True)
-class Selection:
+class FixFilter:
     """Which of the simulated fixes the user wants.
 
     baseline     the findings that are accepted, and stay
@@ -188,7 +188,7 @@ class Combiner:
     def __init__(
         self,
         start: AuditedTexts,
-        selection: Selection,
+        selection: FixFilter,
         original: Texts,
         audit_texts: Callable[[Mapping[str, str], Sequence[str]], AuditedTexts],
         worse_drill: Callable[[Evidence, Evidence], str],
@@ -307,7 +307,7 @@ def _named(finding: Finding) -> str:
 
 
 @dataclass(frozen=True, slots=True)
-class Input:
+class AuditedInput:
     """What is audited, and how.
 
     read          reads it again. Raises ManifestError
@@ -324,7 +324,7 @@ class Input:
 class _Trials:
     """Audits the input with edited texts, which stay in memory."""
 
-    def __init__(self, start: AuditedTexts, source: Input) -> None:
+    def __init__(self, start: AuditedTexts, source: AuditedInput) -> None:
         self.source = source
         self.files: dict[str, ManifestFile] = {}
         self._known = list(zip(start.environments, start.results, strict=True))
@@ -358,7 +358,12 @@ class _Trials:
 
 
 def fix_files(
-    start: AuditedTexts, source: Input, selection: Selection, *, dry_run: bool, on_progress: Callable[[str], None]
+    start: AuditedTexts,
+    source: AuditedInput,
+    selection: FixFilter,
+    *,
+    dry_run: bool,
+    on_progress: Callable[[str], None],
 ) -> Combination:
     """Find the fixes that work together, and write them. Raises ManifestFileError and WorkerError."""
 

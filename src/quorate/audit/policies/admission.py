@@ -8,11 +8,14 @@ from string import Template
 from quorate.audit.configuration import ANNOTATION, NO_REASONS
 from quorate.audit.policies import Policy, load
 from quorate.checks.check import Check
+from quorate.checks.registry import check_named
 from quorate.checks.resources import DEPLOYMENTS, SETS
 from quorate.checks.storage.claims import EXPANDING, IN_SEVERAL_ZONES, ZONAL
-from quorate.kube import Obj
+from quorate.errors import UsageError
+from quorate.kube import Obj, go_yaml
 from quorate.kube.stateful_sets import FROZEN
 from quorate.model.evidence import is_namespaced
+from quorate.report.formats import Formats, file_formats
 from quorate.software.entry import Catalogue, Software, catalogue, per_catalogue
 
 # The $names in the expressions of policies. What is known about software and drivers comes from where the checks have it.
@@ -98,6 +101,17 @@ def admission_objects(checks: Sequence[Check], *, enforce: bool = False, namespa
             _binding(load()[check.id], enforce and check.severity == "error", namespace),
         )
     ]
+
+
+def policy_formats(checks: Sequence[Check], are_named: bool, enforce: bool, namespace: str) -> Formats:
+    """Return the policies and their bindings as a generated file. Raises UsageError if a named check has none."""
+    objects = admission_objects(checks, enforce=enforce, namespace=namespace)
+    without = [check.id for check in checks if not has_policy(check, namespace)]
+    if not objects or (are_named and without):
+        others = ", ".join(id for id in load() if has_policy(check_named(id), namespace))
+        lacking = f" for {', '.join(without)}" if are_named else " left"
+        raise UsageError(f"no policy{lacking}{' in one namespace' if namespace else ''} (there are {others})")
+    return file_formats({"quorate-policies.yaml": "---\n".join(map(go_yaml.dump, objects))})
 
 
 def _name(policy: Policy) -> str:

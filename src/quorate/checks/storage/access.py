@@ -117,7 +117,7 @@ def claims_unprotected(scope: Scope) -> Iterator[Finding]:
     A PVC in use is removed only when its pod is, so the loss shows at the next restart, long after the script ran.
     """
     jobs = scope.evidence.objects.list(CRON_JOBS)
-    claims = [claim for w in scope.workloads if (claim := _claim_of(w)) is not None] if jobs else []
+    claims = [claim for w in scope.selected if (claim := _claim_of(w)) is not None] if jobs else []
     reported: set[User] = set()
     for job in jobs if claims else ():
         pod = pod_template(job).get("spec") or {}

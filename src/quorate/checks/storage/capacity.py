@@ -258,7 +258,7 @@ FULL, CRITICAL, DAYS_AHEAD = 0.85, 0.97, 4
 def volume_full(scope: Scope) -> Iterator[Finding]:
     """A volume is almost full, or will be within days. Most databases then reject writes, and some do not start again."""
     unknown: dict[str, str] = {}
-    for workload in scope.workloads:
+    for workload in scope.selected:
         nodes = {c: p["spec"].get("nodeName") for p in workload.pods if phase(p) == "Running" for c in claim_names(p)}
         full = []
         for claim in claims_of_members(workload):

@@ -183,7 +183,7 @@ def storage_class_unset(scope: Scope) -> Iterator[Finding]:
     """PVCs without storageClassName get whichever StorageClass is the default when they are created. Without a default
     they stay Pending.
     """
-    unset = [(w, s) for w in scope.workloads if (s := next(filter(_is_unset, claim_sources(w)), None)) is not None]
+    unset = [(w, s) for w in scope.selected if (s := next(filter(_is_unset, claim_sources(w)), None)) is not None]
     default = default_class(scope.list(CLASSES))
     if default is None:
         for workload, source in unset:
@@ -297,7 +297,7 @@ def _evidence(default: str, sources: list[tuple[str, ClaimSource]]) -> Iterator[
 def class_cannot_grow(scope: Scope) -> Iterator[Finding]:
     """The StorageClass does not allow volume expansion, so there is no quick fix when a volume is full."""
     found: dict[str, tuple[Obj, str]] = {}
-    for workload in (w for w in scope.workloads if w.keeps_data):
+    for workload in (w for w in scope.selected if w.keeps_data):
         for claim in (c for source in claim_sources(workload) for c in source.claims or (source.obj,)):
             storage_class = class_of(scope, claim)
             if (
@@ -379,7 +379,7 @@ def volume_zone(scope: Scope) -> Iterator[Finding]:
     a zone where the pod cannot run: a volume node affinity conflict.
     """
     users: dict[str, dict[AuditedWorkload, ClaimSource]] = {}
-    for workload in (w for w in scope.workloads if w.replicas):
+    for workload in (w for w in scope.selected if w.replicas):
         for source in claim_sources(workload):
             storage_class = class_of(scope, source.obj)
             if storage_class is not None and _binds_early(scope, storage_class, source):

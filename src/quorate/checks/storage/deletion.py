@@ -201,7 +201,7 @@ def _deleted_with_resource(workload: AuditedWorkload, change: Edit) -> Iterator[
         f"spec.{RETENTION}",
         f"deleting {workload.made_from} also deletes its PVCs, even when a GitOps tool prunes it",
         "their volumes are not known to be retained",
-        proof=Observed(f"behavior of {translation.operator.name} {translation.operator.version}"),
+        proof=Observed(f"in the source code of {translation.operator.name} {translation.operator.version}"),
         fix=fix if has_field else Fix(keep),
         severity="warning" if has_field else "note",
     )
@@ -306,6 +306,7 @@ REASONS = {
     reference="concepts/workloads/controllers/statefulset/#stable-storage",
     needs=(SETS, PODS, CLAIMS),
     live=True,
+    any_object=True,
 )
 def claim_unused(scope: Scope) -> Iterator[Finding]:
     """A PVC is left over from a scale-down or from a deleted StatefulSet. Its volume still costs money."""
@@ -381,6 +382,7 @@ KEPT_FOR = 30 * DAY
     reference="concepts/storage/persistent-volumes/#retain",
     needs=(VOLUMES,),
     live=True,
+    any_object=True,
 )
 def volume_released(scope: Scope) -> Iterator[Finding]:
     """A retained PersistentVolume has outlived its PVC. No new PVC can bind to it, and it costs money until it is
@@ -446,6 +448,7 @@ STUCK_FOR = HOUR
     reference="concepts/overview/working-with-objects/finalizers/",
     needs=(SETS, PODS, CLAIMS),
     live=True,
+    any_object=True,
 )
 def finalizer_stuck(scope: Scope) -> Iterator[Finding]:
     """An object is stuck in Terminating because its controller does not remove a finalizer. A pod or PVC in this state

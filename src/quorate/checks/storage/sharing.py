@@ -184,7 +184,7 @@ def shared_claim(scope: Scope) -> Iterator[Finding]:
 
 def _of_several_workloads(scope: Scope) -> Iterator[Finding]:
     reported: set[AuditedWorkload] = set()
-    for workload in (w for w in scope.workloads if w.replicas == 1 and w.application is not None and not w.operator):
+    for workload in (w for w in scope.selected if w.replicas == 1 and w.application is not None and not w.operator):
         claims = {v: c for v, c in one_node_claims(workload).items() if other_users(workload, c)}
         if not claims or workload in reported:
             continue
@@ -320,9 +320,8 @@ def _is_group(workload: AuditedWorkload) -> bool:
     software = application.software
     if workload.replicas < 2 or not application.holds_data or software.leadership not in ("elected", "shared"):
         return False
-    if any(
-        w.application is not None and w.application.software.id == software.id for w in workload.scope.stateful_sets
-    ):
+    others = (w.application for w in workload.scope.workloads if w.is_stateful_set)
+    if any(other is not None and other.software.id == software.id for other in others):
         return False
     if software.members.any_name:
         return (

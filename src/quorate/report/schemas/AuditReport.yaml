@@ -1,0 +1,46 @@
+description: The result of quorate audit.
+properties:
+  input: {enum: [manifests, cluster, dump], description: What was read.}
+  source: {type: string, description: The paths or the server.}
+  verdict:
+    enum: [error, warning, note, unknown, passed, nothing to audit]
+    description: The highest severity; unknown if there may be findings in what was not read.
+  counts:
+    description: The length of each list.
+    properties:
+      error: {type: integer, description: Findings of this severity.}
+      warning: {type: integer, description: Findings of this severity.}
+      note: {type: integer, description: Findings of this severity.}
+      unknown: {type: integer, description: Unknown results.}
+      notJudged: {type: integer, description: Entries of notJudged that keep the audit from passing.}
+      ignored: {type: integer, description: Ignored findings and unknown results.}
+      inBaseline: {type: integer, description: Findings that the baseline has.}
+      goneFromBaseline: {type: integer, description: Entries of the baseline that were not found again.}
+  findings: {items: {ref: finding}, description: "The findings that count, the most severe first."}
+  unknown: {items: {ref: unknownResult}, description: The checks that lacked information. They never count as passed.}
+  ignored:
+    description: What an annotation or .quorate.yaml ignores.
+    items:
+      properties:
+        reason: {type: string, description: The reason that was given.}
+        by: {type: string, description: "The annotated object, or the place of the rule."}
+        finding: {ref: finding, optional: true}
+        unknown: {ref: unknownResult, optional: true}
+  inBaseline: {items: {ref: finding}, description: The findings that the baseline accepts.}
+  goneFromBaseline: {ref: strings, description: The keys in the baseline that were not found again.}
+  checks:
+    description: The result of each check, by ID.
+    additionalProperties: {enum: [found, unknown, ignored, passed, skipped]}
+  environments: {ref: environments}
+  judged: {ref: judged}
+  notJudged: {ref: notJudged}
+definitions:
+  unknownResult:
+    description: A check that lacked information.
+    properties:
+      check: {type: string, description: Its ID.}
+      namespace: {type: string, description: Empty for the whole cluster.}
+      object: {ref: object, nullable: true, description: Null for a namespace or the cluster.}
+      environments: {ref: environments}
+      reason: {type: string, description: What is missing.}
+      advice: {type: string, description: "How to get a result: a sentence or commands. May be empty."}
