@@ -10,7 +10,7 @@ from quorate.model.fix import Create, Fix, ObjectRef
 from quorate.model.not_judged import Judged
 
 CHECK, OTHER = "budget-missing", "spread-missing"
-PLAYED = Simulated("a drain stops writes for 32s", "node-drain", "fail", "pass", fix_helps=True)
+SIMULATED = Simulated("a drain stops writes for 32s", "node-drain", "fail", "pass", fix_helps=True)
 
 
 def stateful_set(name: str = "db", namespace: str = "prod", **metadata: Any) -> Obj:
@@ -53,7 +53,7 @@ def finding(name: str = "db", namespace: str = "prod", place: str = "k8s/db.yaml
         field="spec.replicas",
         message="no budget covers it",
         evidence=("2 of 3 must serve",),
-        proof=PLAYED,
+        proof=SIMULATED,
         fix=fix,
         workload=ref,
         place=place,

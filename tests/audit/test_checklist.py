@@ -34,7 +34,6 @@ from quorate.audit.checklist import (
 from quorate.audit.configuration import Configuration
 from quorate.audit.engine import AuditResult
 from quorate.audit.simulations import WorldSimulator
-from quorate.checks.registry import load
 from quorate.cli.main import main
 from quorate.kube import Obj
 from quorate.kube.clock import DAY, HOUR, MINUTE
@@ -75,31 +74,31 @@ def member(ready: bool) -> list[Obj]:
 
 GROWS, DUMP, SNAPSHOT = storage_class(allowVolumeExpansion=True), cron_job(succeeded=HOUR), volume_snapshot(HOUR)
 STATES = [
-    ("p1", volumes(), "done"),
-    ("p1", [], "not done"),
-    ("p2", [*grown(), GROWS, snapshot_class(), SNAPSHOT], "done"),
-    ("p2", [*volumes(), GROWS, snapshot_class(), SNAPSHOT], "check manually"),
-    ("p2", [*grown(), GROWS, snapshot_class()], "check manually"),
-    ("p2", [*grown(), GROWS], "not done"),
-    ("p3", member(True), "done"),
-    ("p3", member(False), "not done"),
-    ("p3", [], "not done"),
-    ("p4", [prometheus_rule(alert())], "check manually"),
-    ("p5", [DUMP, drilled("restorable", DAY)], "done"),
-    ("p5", [DUMP, drilled("restorable", 40 * DAY)], "not done"),
-    ("p5", [DUMP, drilled("failed", DAY)], "not done"),
-    ("p5", [DUMP, drilled("starts", DAY)], "check manually"),
-    ("p5", [DUMP], "check manually"),
-    ("p5", [SNAPSHOT], "not done"),
-    ("p5", [SNAPSHOT, drilled("restorable", DAY)], "check manually"),
-    ("r1", [], "not applicable"),
-    ("r2", volumes(reclaim="Retain"), "done"),
-    ("r2", volumes(), "check manually"),
-    ("r2", [], "unknown"),
-    ("r3", [], "not applicable"),
-    ("r4", [], "unknown"),
-    ("r5", [prometheus_rule(alert(runbook_url="https://wiki.example.org"))], "check manually"),
-    ("r5", [prometheus_rule(alert())], "not done"),
+    ("storage-class", volumes(), "done"),
+    ("storage-class", [], "not done"),
+    ("csi-driver", [*grown(), GROWS, snapshot_class(), SNAPSHOT], "done"),
+    ("csi-driver", [*volumes(), GROWS, snapshot_class(), SNAPSHOT], "check manually"),
+    ("csi-driver", [*grown(), GROWS, snapshot_class()], "check manually"),
+    ("csi-driver", [*grown(), GROWS], "not done"),
+    ("dns", member(True), "done"),
+    ("dns", member(False), "not done"),
+    ("dns", [], "not done"),
+    ("metrics", [prometheus_rule(alert())], "check manually"),
+    ("backups", [DUMP, drilled("restorable", DAY)], "done"),
+    ("backups", [DUMP, drilled("restorable", 40 * DAY)], "not done"),
+    ("backups", [DUMP, drilled("failed", DAY)], "not done"),
+    ("backups", [DUMP, drilled("starts", DAY)], "check manually"),
+    ("backups", [DUMP], "check manually"),
+    ("backups", [SNAPSHOT], "not done"),
+    ("backups", [SNAPSHOT, drilled("restorable", DAY)], "check manually"),
+    ("pdb", [], "not applicable"),
+    ("reclaim-policy", volumes(reclaim="Retain"), "done"),
+    ("reclaim-policy", volumes(), "check manually"),
+    ("reclaim-policy", [], "unknown"),
+    ("placement", [], "not applicable"),
+    ("alerts", [], "unknown"),
+    ("runbooks", [prometheus_rule(alert(runbook_url="https://wiki.example.org"))], "check manually"),
+    ("runbooks", [prometheus_rule(alert())], "not done"),
 ]
 
 
@@ -109,14 +108,14 @@ def test_the_evidence_of_an_item(id: str, objects: list[Obj], state: str) -> Non
 
 
 @pytest.mark.parametrize("id", ITEMS)
-def test_nothing_is_ticked_because_nothing_was_found(id: str) -> None:
+def test_nothing_is_done_because_nothing_was_found(id: str) -> None:
     blind = Evidence(collect([database("etcd:3", 3)]), NOW, read=frozenset(), kind="dump")
     for given in (blind, manifests([database("etcd:3", 3)])):
         assert without_findings(id, given).state in ("not done", "unknown", "check manually")
 
 
 def test_each_item_has_checks() -> None:
-    assert all(rule.checks and set(rule.also) <= {check.id for check in load()} for rule in ITEMS.values())
+    assert all(rule.checks for rule in ITEMS.values())
 
 
 @pytest.mark.skipif(program("promtool") is None, reason="needs promtool: tools/prometheus.sh")
@@ -124,22 +123,22 @@ def test_alerts_are_done_if_one_fires_in_a_drill_and_is_sent() -> None:
     given = replace(
         manifests([database(), prometheus_rule(alert())]), monitoring=Monitoring(None, routes(default="pager"))
     )
-    ticked = without_findings("r4", given)
-    assert ticked.state == "done" and "Down fires after" in ticked.entries[0].text
+    evaluated = without_findings("alerts", given)
+    assert evaluated.state == "done" and "Down fires after" in evaluated.entries[0].text
 
 
-def test_a_finding_is_not_done_and_an_ignored_one_is_no_tick() -> None:
+def test_a_finding_is_not_done_and_an_ignored_one_is_not_done_either() -> None:
     objects = [database(), *volumes(), GROWS, snapshot_class(), *member(True)]
     checklist = fill_in("pre-production", cluster(objects, NOW), Configuration())
-    assert [e.check for e in item(checklist, "p5").entries] == ["backup-missing"] and checklist.exit_code == 1
+    assert [e.check for e in item(checklist, "backups").entries] == ["backup-missing"] and checklist.exit_code == 1
     report = ChecklistReport(checklist, "test", KubeconfigOptions("eu"))
     assert "\n        quorate audit -n shop --check backup-missing --context eu\n" in checklist_formats(report).render(
-        "table", 40
+        "text", 40
     )
     assert "- [x] **StorageClass validated**: done\n" in checklist_formats(report).render("markdown")
     objects[0]["metadata"]["annotations"] = {"audit.quorate.dev/ignore.backup-missing": "test data"}
     checklist = fill_in("pre-production", cluster(objects, NOW), Configuration())
-    assert item(checklist, "p5").state == "not applicable" and checklist.exit_code == 2
+    assert item(checklist, "backups").state == "not applicable" and checklist.exit_code == 2
 
 
 def test_an_incident_names_ordinals_events_quorum_and_what_to_do() -> None:
@@ -149,7 +148,7 @@ def test_an_incident_names_ordinals_events_quorum_and_what_to_do() -> None:
     def checklist() -> Checklist:
         return fill_in("incident", world.evidence(), Configuration())
 
-    assert checklist().exit_code == 0 and item(checklist(), "i5").state == "not applicable"
+    assert checklist().exit_code == 0 and item(checklist(), "recovery").state == "not applicable"
     world.annotate_template("statefulsets.apps", name, fault="CrashLoopBackOff")
     world.run(5 * MINUTE)
     found = checklist()
@@ -158,20 +157,20 @@ def test_an_incident_names_ordinals_events_quorum_and_what_to_do() -> None:
     assert found.exit_code == 1 and found.items[4].entries[0].commands
 
 
-def test_a_lost_quorum_is_not_verified_and_a_label_tells_the_leader() -> None:
+def test_a_lost_quorum_is_not_verified_and_a_label_names_the_leader() -> None:
     pod, service = member(True)
     pod["metadata"]["labels"] = {"role": "leader"}
     other = {**pod, "metadata": {**pod["metadata"], "name": "db-1", "labels": {}}, "status": {"phase": "Pending"}}
     checklist = fill_in("incident", cluster([database("etcd:3", 3), pod, other, service], NOW), Configuration())
-    quorum, leader = item(checklist, "i4").entries
-    assert (quorum.state, leader.text) == ("not done", "db-0 leads, by its label")
+    quorum, leader = item(checklist, "quorum").entries
+    assert (quorum.state, leader.text) == ("not done", "db-0 is the leader, by its label")
 
 
 def test_the_command(capsys: pytest.CaptureFixture[str]) -> None:
     with pytest.raises(SystemExit, match="2"):
-        main(["checklist", "production", ETCD, "-o", "json"])
+        main(["audit", "--checklist", "production", ETCD, "-o", "json"])
     states = [i["state"] for i in json.loads(capsys.readouterr().out)["items"]]
     assert states == ["done", "unknown", "done", "unknown", "unknown"]
     with pytest.raises(SystemExit, match="2"):
-        main(["checklist", "incident", ETCD])
+        main(["audit", "--checklist", "incident", ETCD])
     assert "manifests show no incident" in capsys.readouterr().err

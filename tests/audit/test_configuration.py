@@ -5,7 +5,7 @@ from typing import Any
 
 import pytest
 from tests.audit.auditing import cluster, manifests
-from tests.audit.results import CHECK, OTHER, PLAYED, budget, finding, result, stateful_set
+from tests.audit.results import CHECK, OTHER, SIMULATED, budget, finding, result, stateful_set
 
 from quorate.audit.configuration import ANNOTATION, Configuration, configured, parse_configuration
 from quorate.errors import ConfigError
@@ -81,7 +81,7 @@ def test_could_not_tell_is_ignored_only_for_all_that_it_concerns(rule: str, code
 
 def test_severities_are_overridden_but_what_does_no_harm_stays_a_note() -> None:
     configuration = parse_configuration(f"audit: {{severity: {{{CHECK}: note, {OTHER}: error}}}}", "c.yaml")
-    refuted = finding("b", check=OTHER, severity="note", proof=replace(PLAYED, is_harmless=True))
+    refuted = finding("b", check=OTHER, severity="note", proof=replace(SIMULATED, is_harmless=True))
     after = configured(
         result(finding(), finding("a", check=OTHER, severity="warning"), refuted), manifests([]), configuration
     )

@@ -1,24 +1,33 @@
-"""The inventory: its cells, what it does not know, and the commands of the other days."""
+"""The inventory: its cells, what it does not know, and the commands of its next steps."""
 
-import json
-import shlex
 from pathlib import Path
-from typing import Any
-
-import pytest
-from tests.audit.auditing import cluster, manifests
-from tests.audit.backup_objects import NOW, database, obj, volume_snapshot, volumes
-
-from quorate.audit.inventory import InventoryReport, further_days, inventory_formats, inventory_of
-from quorate.cli.main import app, main
-from quorate.kube.clock import DAY, HOUR
+from quorate.audit.inventory import InventoryReport
+from quorate.audit.inventory import inventory_formats
+from quorate.audit.inventory import inventory_of
+from quorate.audit.inventory import next_steps
+from quorate.cli.main import app
+from quorate.cli.main import main
+from quorate.kube.clock import DAY
+from quorate.kube.clock import HOUR
 from quorate.model.command import KubeconfigOptions
-from quorate.model.evidence import Evidence, collect
+from quorate.model.evidence import Evidence
+from quorate.model.evidence import collect
+from tests.audit.auditing import cluster
+from tests.audit.auditing import manifests
+from tests.audit.backup_objects import NOW
+from tests.audit.backup_objects import database
+from tests.audit.backup_objects import obj
+from tests.audit.backup_objects import volume_snapshot
+from tests.audit.backup_objects import volumes
+from typing import Any
+import json
+import pytest
+import shlex
 
 
 def report(given: Evidence) -> InventoryReport:
-    found = inventory_of(given)
-    return InventoryReport(found, further_days(found.entries, KubeconfigOptions("eu")), "<test>")
+    found = inventory_of([given])
+    return InventoryReport(found, next_steps(found.entries, KubeconfigOptions("eu")), "<test>")
 
 
 def test_a_row_of_a_cluster() -> None:
@@ -26,6 +35,7 @@ def test_a_row_of_a_cluster() -> None:
     objects = [database("etcd:3", 2), *volumes(0), *volumes(1, "Retain"), budget, volume_snapshot(3 * HOUR)]
     assert report(cluster(objects, NOW)).rows == [
         [
+            "",
             "shop",
             "statefulset/db",
             "etcd",
@@ -43,33 +53,35 @@ def test_a_row_of_a_cluster() -> None:
 
 def test_what_is_not_known_is_not_shown_as_absent() -> None:
     blind = report(Evidence(collect([database("ledger:1")]), NOW, read=frozenset(), kind="dump"))
-    assert blind.rows[0][2:] == ["unknown", "1", "ssd", "10Gi", "unknown", "unknown", "-", "unknown"]
+    assert blind.rows[0][3:] == ["unknown", "1", "ssd", "10Gi", "unknown", "unknown", "-", "unknown"]
     assert blind.inventory.gaps and "not in the dump" in blind.notes[-1]
-    assert report(manifests([database()])).rows[0][6:] == ["unknown", "none", "-", "unknown"]
+    assert report(manifests([database()])).rows[0][7:] == ["unknown", "none", "-", "unknown"]
 
 
-def test_the_commands_of_the_days_exist() -> None:
-    days = report(manifests([database()])).days
-    assert [day.number for day in days] == [2, 3, 4, 5, 6, 7] and all(day.commands for day in days)
-    for text in (command for day in days for command in day.commands):
+def test_the_commands_of_the_next_steps_exist() -> None:
+    steps = report(manifests([database()])).steps
+    assert len(steps) == 6 and all(step.commands for step in steps)
+    for text in (command for step in steps for command in step.commands):
         words = shlex.split(text.partition(" > ")[0])[1:]
         command: Any = app
         while hasattr(command, "commands"):
             command = command.get_command(command.context_class(command), words.pop(0))
-        assert {w for w in words if w.startswith("-")} <= {option for p in command.params for option in p.opts}, text
+        assert {w.partition("=")[0] for w in words if w.startswith("-")} <= {
+            option for p in command.params for option in p.opts
+        }, text
 
 
 def test_the_formats() -> None:
     made = report(manifests([database()]))
-    assert "\n    quorate claims restore-test statefulset/db -n shop --context eu\n" in inventory_formats(made).render(
-        "table", 40
+    assert "\n     quorate claims restore-test statefulset/db -n shop --context eu\n" in inventory_formats(made).render(
+        "text", 40
     )
-    assert "| shop | statefulset/db | PostgreSQL |" in inventory_formats(made).render("markdown")
+    assert "| statefulset/db | PostgreSQL |" in inventory_formats(made).render("markdown")
     assert "<td>statefulset/db</td>" in inventory_formats(made).render("html") and "<test>" not in inventory_formats(
         made
     ).render("html")
     assert (
-        inventory_formats(report(manifests([]))).render("table", None) == "Inventory of <test>: 0 stateful workloads\n"
+        inventory_formats(report(manifests([]))).render("text", None) == "Inventory of <test>: 0 stateful workloads\n"
     )
 
 
@@ -77,15 +89,15 @@ def test_columns_that_do_not_fit_go_below() -> None:
     made = report(manifests([database()]))
     rows = [
         line
-        for line in inventory_formats(made).render("table", 60).split("\n")
+        for line in inventory_formats(made).render("text", 60).split("\n")
         if line.startswith(("WORKLOAD", "statefulset/"))
     ]
     assert len(rows) == 4 and max(map(len, rows)) <= 60 and rows[2].endswith("BACKUP")
-    assert inventory_formats(made).render("table", None).count("WORKLOAD") == 1
+    assert inventory_formats(made).render("text", None).count("WORKLOAD") == 1
 
 
 def test_the_command(capsys: pytest.CaptureFixture[str]) -> None:
     with pytest.raises(SystemExit, match="0"):
-        main(["inventory", str(Path(__file__).parents[2] / "examples" / "etcd.yaml"), "-o", "json"])
+        main(["audit", "--inventory", str(Path(__file__).parents[2] / "examples" / "etcd.yaml"), "-o", "json"])
     (workload,) = json.loads(capsys.readouterr().out)["workloads"]
     assert (workload["spread"], workload["ready"], workload["backup"]["state"]) == (["nodes", "zones"], None, "unknown")

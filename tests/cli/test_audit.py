@@ -27,7 +27,7 @@ def write(file: str, *content: Obj | str) -> None:
 
 @pytest.fixture
 def audit(tmp_path: Path, capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch) -> Audit:
-    """audit(arguments) -> (exit code, stdout, stderr), in a repository with k8s/db.yaml. The tests of the checks play proofs."""
+    """audit(arguments) -> (exit code, stdout, stderr), in a repository with k8s/db.yaml. The tests of the checks simulate."""
     monkeypatch.chdir(tmp_path)
     for name in ("COLUMNS", "FORCE_COLOR"):
         monkeypatch.delenv(name, raising=False)
@@ -58,8 +58,9 @@ def test_exit_codes_and_reports(audit: Audit) -> None:
         (f"k8s --skip {CHECK}", "no check to run"),
         ("k8s -o pdf", "no such output format"),
         ("k8s --fail-on fail", "choose error"),
-        ("k8s -A", "-A is for a cluster"),
-        ("-f db.yaml", "quorate audit db.yaml"),
+        ("k8s --list --fix", "--list and --fix cannot be used together"),
+        ("k8s --inventory", "--inventory and --check cannot"),
+        ("k8s --baseline a --write-baseline b", "cannot be used together"),
         ("k8s --kubernetes-version new", "like 1.36"),
         ("--changed", "changed files"),
         ("k8s --report k8s/db.yaml", "must end in"),
@@ -67,8 +68,9 @@ def test_exit_codes_and_reports(audit: Audit) -> None:
         ("k8s --baseline none.json", "--write-baseline none.json"),
         ("k8s --write-baseline k8s/db.yaml", "not overwritten"),
         ("k8s --write-baseline none/known.json", "cannot write the baseline"),
-        ("statefulset/db -n prod", "quorate audit -n NAMESPACE"),
-        ("k8s --set a=1", "belong to --chart"),
+        ("k8s sts/bd", "no stateful workload statefulset/bd (found: statefulset/db)"),
+        ("k8s -l app=web", "matches -l app=web"),
+        ("k8s --set a=1", "need --chart"),
     ],
 )
 def test_a_wrong_command_line_is_one_line(audit: Audit, arguments: str, error: str) -> None:
@@ -100,7 +102,7 @@ def test_the_configuration_is_found_up_to_the_root_of_the_repository(
 ) -> None:
     write(".quorate.yaml", {"audit": {"ignore": [{"name": "db", "reason": "a cache"}]}})
     monkeypatch.chdir("k8s")
-    code, out, _ = audit(". --show-ignored")
+    code, out, _ = audit(". -v")
     assert code == 0 and "ignored: a cache (../.quorate.yaml:3)" in out
     Path(".git").mkdir()
     assert audit(".")[0] == 1
@@ -159,7 +161,7 @@ def test_a_report_replaces_no_manifest(audit: Audit) -> None:
 
 def test_what_would_pass_whatever_it_holds(audit: Audit) -> None:
     assert "no check is left" in audit(f"k8s --skip {CHECK} --check volume-full")[2]
-    assert "no name of a namespace" in audit("k8s -n Prod")[2]
+    assert "not a valid namespace name" in audit("k8s -n Prod")[2]
 
 
 @pytest.mark.parametrize("output", ["table", "json", "yaml", "sarif", "junit", "markdown", "html"])
@@ -203,10 +205,10 @@ def test_ignore_rules_and_baselines_tell_environments_apart(audit: Audit) -> Non
     assert failing() == [["test"]]
 
 
-@pytest.mark.parametrize("command", [["inventory"], ["checklist", "production"]])
+@pytest.mark.parametrize("command", [["--inventory"], ["--checklist", "production"]])
 @pytest.mark.usefixtures("audit")
-def test_other_commands_name_what_was_not_judged(command: list[str], capsys: pytest.CaptureFixture[str]) -> None:
+def test_other_reports_name_what_was_not_judged(command: list[str], capsys: pytest.CaptureFixture[str]) -> None:
     write("m.yaml", {"apiVersion": "x.io/v1", "kind": "MongoDB", "metadata": {"name": "m"}, "spec": {"replicas": 3}})
     with pytest.raises(SystemExit) as end:
-        main([*command, "m.yaml"])
+        main(["audit", *command, "m.yaml"])
     assert end.value.code == 2 and "MongoDB/m at m.yaml:1" in capsys.readouterr().out

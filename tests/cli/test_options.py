@@ -85,7 +85,7 @@ def test_an_entry_replaces_the_built_in_one(run: Run) -> None:
 @pytest.mark.parametrize(
     "command",
     [
-        *("audit", "checklist production", "inventory", "rehearse", "sweep", "diagnose", "claims", "rollout db"),
+        *("audit", "rehearse", "sweep", "diagnose", "claims", "rollout db"),
         *(
             "resize db --storage 2Gi",
             "claims restore-test db",

@@ -181,7 +181,7 @@ def test_all_commands_say_the_same(cluster: Cluster, tmp_path: Path) -> None:
     live = ("--kubeconfig", str(cluster.kubeconfig))
     findings = ask("audit", "-A", "--check", "budget-blocks", "--check", "budget-too-loose", *live)["findings"]
     answers = {
-        "audit": {w["namespace"]: audited(w, findings) for w in ask("inventory", "-A", *live)["workloads"]},
+        "audit": {w["namespace"]: audited(w, findings) for w in ask("audit", "--inventory", "-A", *live)["workloads"]},
         "rehearse": {case.name: rehearsed(case, tmp_path) for case in GENERATED},
         "diagnose": {d["object"]["namespace"]: diagnosed(d) for d in ask("diagnose", "-A", *live)["diagnoses"]},
         "watch": {w["namespace"]: watched(w) for w in ask("watch", "--once", *live)["workloads"]},

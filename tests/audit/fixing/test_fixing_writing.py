@@ -11,7 +11,7 @@ from tests.audit.auditing import example, example_file, input_of_file
 
 from quorate.audit.api import audit_each
 from quorate.audit.fixing import combination
-from quorate.audit.fixing.combination import AuditedTexts, Input, Selection, fix_files
+from quorate.audit.fixing.combination import AuditedInput, AuditedTexts, FixFilter, fix_files
 from quorate.checks.registry import check_named
 from quorate.cli.main import main
 from quorate.drills.drill_file import drill_named
@@ -80,10 +80,10 @@ def test_a_file_that_has_changed_during_the_audit_is_refused(file: Path) -> None
     given = [input_of_file(file)]
     audit_all = partial(audit_each, checks=[check_named("budget-missing")], configuration=None, jobs=1)
     start = AuditedTexts({}, given, audit_all(given))
-    source = Input(lambda: [input_of_file(file)], lambda _: [], audit_all, [Path.cwd()])
+    source = AuditedInput(lambda: [input_of_file(file)], lambda _: [], audit_all, [Path.cwd()])
     file.write_text(ETCD.replace("replicas: 3", "replicas: 5"))
     with pytest.raises(ManifestFileError, match="has changed since it was read"):
-        fix_files(start, source, Selection({}), dry_run=False, on_progress=print)
+        fix_files(start, source, FixFilter({}), dry_run=False, on_progress=print)
 
 
 def test_no_file_is_written_if_one_has_changed_meanwhile(file: Path) -> None:

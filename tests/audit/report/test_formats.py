@@ -32,7 +32,7 @@ ROOT = PurePosixPath("/repository")
 
 
 def terminal_text(report: Report, width: int | None) -> str:
-    return audit_formats(report).render("table", width).removesuffix("\n")
+    return audit_formats(report).render("text", width).removesuffix("\n")
 
 
 def markdown(report: Report) -> str:
@@ -53,7 +53,7 @@ def sarif(report: Report, folder: PurePosixPath, root: PurePosixPath) -> Any:
 
 def test_the_table() -> None:
     assert terminal_text(
-        Report(replace(MIXED, findings=(finding(),), judged=MIXED.judged[:1]), show_ignored=True), None
+        Report(replace(MIXED, findings=(finding(),), judged=MIXED.judged[:1]), verbose=True), None
     ) == (
         """\
 Audit of k8s/

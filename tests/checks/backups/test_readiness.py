@@ -74,8 +74,8 @@ def with_log_volume() -> Obj:
 HOOKS = {"resources": [{"labelSelector": {"matchLabels": {"app": "db"}}, "pre": [{"exec": {"command": ["dump"]}}]}]}
 COPIES = {
     "files": ([database(), velero_backup(HOUR, defaultVolumesToFsBackup=True)], "its files one by one"),
-    "two volumes": ([with_log_volume(), velero_schedule()], "the 2 volumes of a member"),
-    "shards": ([database("elasticsearch:8", 3), velero_schedule()], "the shards"),
+    "two volumes": ([with_log_volume(), velero_schedule()], "the 2 volumes of a pod"),
+    "shards": ([database("elasticsearch:8", 3), velero_schedule()], "its shards"),
     "unknown software": ([database("ledger:1"), volume_snapshot(HOUR)], "its volume"),
     "software that survives a crash": ([database(), volume_snapshot(HOUR), velero_schedule()], ""),
     "a hook": ([with_log_volume(), velero_schedule(hooks=HOOKS)], ""),
