@@ -37,9 +37,9 @@ def test_an_annotation_may_stand_in_the_pod_template() -> None:
 @pytest.mark.parametrize(
     ("key", "value", "warning"),
     [
-        *((ANNOTATION + CHECK, value, "is refused") for value in ("", " ", None, True, "true")),
+        *((ANNOTATION + CHECK, value, "must be the reason") for value in ("", " ", None, True, "true")),
         (ANNOTATION + "budget-mising", "a cache", "did you mean budget-missing"),
-        ("audit.quorate.dev/ignore", CHECK, "write audit.quorate.dev/ignore.CHECK: REASON"),
+        ("audit.quorate.dev/ignore", CHECK, "use audit.quorate.dev/ignore.CHECK: REASON"),
     ],
 )
 def test_a_wrong_annotation_ignores_nothing_and_is_reported(key: str, value: Any, warning: str) -> None:

@@ -1,28 +1,19 @@
 """The inventory: its cells, what it does not know, and the commands of its next steps."""
 
-from pathlib import Path
-from quorate.audit.inventory import InventoryReport
-from quorate.audit.inventory import inventory_formats
-from quorate.audit.inventory import inventory_of
-from quorate.audit.inventory import next_steps
-from quorate.cli.main import app
-from quorate.cli.main import main
-from quorate.kube.clock import DAY
-from quorate.kube.clock import HOUR
-from quorate.model.command import KubeconfigOptions
-from quorate.model.evidence import Evidence
-from quorate.model.evidence import collect
-from tests.audit.auditing import cluster
-from tests.audit.auditing import manifests
-from tests.audit.backup_objects import NOW
-from tests.audit.backup_objects import database
-from tests.audit.backup_objects import obj
-from tests.audit.backup_objects import volume_snapshot
-from tests.audit.backup_objects import volumes
-from typing import Any
 import json
-import pytest
 import shlex
+from pathlib import Path
+from typing import Any
+
+import pytest
+from tests.audit.auditing import cluster, manifests
+from tests.audit.backup_objects import NOW, database, obj, volume_snapshot, volumes
+
+from quorate.audit.inventory import InventoryReport, inventory_formats, inventory_of, next_steps
+from quorate.cli.main import app, main
+from quorate.kube.clock import DAY, HOUR
+from quorate.model.command import KubeconfigOptions
+from quorate.model.evidence import Evidence, collect
 
 
 def report(given: Evidence) -> InventoryReport:
@@ -64,8 +55,10 @@ def test_the_commands_of_the_next_steps_exist() -> None:
     for text in (command for step in steps for command in step.commands):
         words = shlex.split(text.partition(" > ")[0])[1:]
         command: Any = app
-        while hasattr(command, "commands"):
-            command = command.get_command(command.context_class(command), words.pop(0))
+        while words and (
+            below := getattr(command, "get_command", lambda *_: None)(command.context_class(command), words[0])
+        ):
+            command, words = below, words[1:]
         assert {w.partition("=")[0] for w in words if w.startswith("-")} <= {
             option for p in command.params for option in p.opts
         }, text

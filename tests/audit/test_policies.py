@@ -142,7 +142,7 @@ CREATIONS = {
 def test_what_is_denied(api: Api, obj: Obj, code: int) -> None:
     answer = api("POST", path_of(obj, "prod"), obj, dryRun="All")
     assert answer["_code"] == code
-    assert code == 201 or "Fix: require pod anti-affinity" in answer["message"]
+    assert code == 201 or "Fix: add required pod anti-affinity" in answer["message"]
 
 
 def test_system_namespaces_are_left_alone(api: Api) -> None:
@@ -180,9 +180,7 @@ def test_the_command_warns_unless_it_is_told_to_deny_errors(capsys: pytest.Captu
     assert objects == admission_objects(checks.load()) and len(objects) == 2 * len(policies.load())
     assert {o["spec"]["failurePolicy"] for o in objects[::2]} == {"Ignore"}
     assert all(o["spec"]["validationActions"] == ["Warn", "Audit"] for o in objects[1::2])
-    objects = printed(
-        capsys, "--policies", "--enforce", "-n", "prod", "--check", "spread-missing,members-even", "-o", "json"
-    )
+    objects = printed(capsys, "--policies", "--enforce", "-n", "prod", "--check", "spread-missing,members-even")
     assert {o["metadata"]["name"]: o["spec"]["validationActions"][0] for o in objects[1::2]} == {
         "quorate-members-even.prod": "Warn",
         "quorate-spread-missing.prod": "Deny",
@@ -192,9 +190,8 @@ def test_the_command_warns_unless_it_is_told_to_deny_errors(capsys: pytest.Captu
 @pytest.mark.parametrize(
     ("options", "error"),
     [
-        ("--enforce", "belongs to --policies"),
-        ("--policies k8s/", "reads and changes nothing"),
-        ("--policies -o sarif", "yaml or json"),
+        ("--enforce", "needs --policies"),
+        ("--policies k8s/", "takes no input"),
         ("--policies --check budget-missing", "no policy for budget-missing"),
         ("--policies --check volume-zone -n prod", "no policy for volume-zone in one namespace"),
     ],

@@ -97,6 +97,13 @@ def test_the_checks_are_listed_and_explained(audit: Audit) -> None:
     assert CHECK in audit("--list")[1] and "node-drain" in audit(f"--explain {CHECK}")[1]
 
 
+@pytest.mark.parametrize("output", ["json", "yaml", "markdown", "html", "sarif", "junit"])
+def test_the_checks_are_explained_in_every_format(audit: Audit, output: str) -> None:
+    for arguments in ("--list", f"--explain {CHECK}"):
+        code, out, _ = audit(f"{arguments} -o {output}")
+        assert code == 0 and (output in ("sarif", "junit") or "No PodDisruptionBudget" in out)
+
+
 def test_the_configuration_is_found_up_to_the_root_of_the_repository(
     audit: Audit, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -695,12 +695,18 @@ RULES = {"pre-production": PRE_PRODUCTION, "production": PRODUCTION}
 
 
 def fill_in(
-    name: str, given: Evidence, configuration: Configuration, *, on_progress: Callable[[str], None] = ignore_progress
+    name: str,
+    given: Evidence,
+    configuration: Configuration,
+    *,
+    on_progress: Callable[[str], None] = ignore_progress,
+    keep: Callable[[Sequence[NotJudged]], tuple[NotJudged, ...]] = tuple,
 ) -> Checklist:
-    """Return the checklist of this name. Raises WorkerError."""
+    """Return the checklist of this name. `keep` filters what was not judged. Raises WorkerError."""
     if name == "incident":
         return incident_checklist(given)
     result = run_audit(given, checks_of(RULES[name]), configuration, on_progress=on_progress)
+    result = replace(result, not_judged=keep(result.not_judged))
     on_progress("evaluating the checklist")
     return evaluate(name, RULES[name], given, result, CachingSimulator())
 
@@ -713,8 +719,7 @@ def read_checklist(
     evidence = _read_incident(given, on_progress) if name == "incident" else given.read(on_progress)
     check_selection(given, [evidence])
     (evidence,) = limited(given, [evidence])
-    evidence = replace(evidence, not_judged=relevant(given, evidence, evidence.not_judged))
-    checklist = fill_in(name, evidence, configuration, on_progress=on_progress)
+    checklist = fill_in(name, evidence, configuration, on_progress=on_progress, keep=partial(relevant, given, evidence))
     subject = subject_of(given, evidence.source, evidence.namespaces)
     if not any(item.entries for item in checklist.items):
         raise UsageError(f"{subject}: no stateful workload with pods was found")

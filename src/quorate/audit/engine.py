@@ -410,6 +410,8 @@ def _without_additions(obj: Obj, without_namespace: bool) -> Obj:
     return {**obj, "metadata": meta}
 
 
-def _worst_first(finding: Finding) -> tuple[int, bool, str, str, str]:
-    ref = finding.workload or finding.subject
-    return SEVERITIES.index(finding.severity), finding.proof.kind != "simulated", ref.namespace, ref.name, finding.key
+def _worst_first(finding: Finding) -> tuple[int | str, ...]:
+    ref, environments = finding.workload or finding.subject, finding.environments
+    is_unused = bool(environments) and all(UNREFERENCED in name for name in environments)
+    rank = SEVERITIES.index(finding.severity), is_unused, finding.proof.kind != "simulated"
+    return *rank, ref.namespace, ref.name, finding.key

@@ -19,20 +19,19 @@ from quorate.kube.objects import field_at, name_of
 from quorate.kube.regexes import lazy_regex
 from quorate.model.command import Command, KubeconfigOptions, command, quorate
 from quorate.model.disruption import restarts_pods
-from quorate.model.evidence import Evidence
+from quorate.model.evidence import UNREFERENCED, Evidence
 from quorate.model.external_owners import helm_release, owner_of_object
 from quorate.model.finding import NO_FIX, SEVERITIES, Finding, Severity, Simulated, is_at_least
 from quorate.model.fix import ChartValues, Edit, Fix, Manual, ObjectRef, Patch, Wait, one_for_each_object, value_at
 from quorate.model.kubectl import commands_for, compact_yaml
 from quorate.model.manifests import file_of, is_written, shown_place
 from quorate.model.not_judged import blocking, shown_name
-from quorate.model.wording import join_words, plural, verb
+from quorate.model.wording import join_words, plural, some, verb
 from quorate.report.coverage import (
     NOT_JUDGED,
     Observation,
     count_of,
     coverage_data,
-    in_environments,
     not_judged_counts,
     not_judged_sections,
     not_judged_suites,
@@ -50,7 +49,9 @@ from quorate.report.document import (
     Paragraph,
     Section,
     Span,
+    Table,
     optional,
+    plain,
     status,
     table,
     with_code,
@@ -456,8 +457,8 @@ class FindingRow:
     alike: tuple[Finding, ...] = ()
 
     @property
-    def environments(self) -> str:
-        return in_environments(name for finding in (self.finding, *self.alike) for name in finding.environments)
+    def environments(self) -> list[str]:
+        return list(dict.fromkeys(name for finding in (self.finding, *self.alike) for name in finding.environments))
 
 
 def rows_of(report: Report) -> list[FindingRow]:
@@ -543,7 +544,7 @@ def _checks_formats(checks: Sequence[Check], title: str, blocks: Sequence[Block]
 
 # An audit as a document: a row for each workload, the findings with their fixes, what is unknown, and the counts.
 
-MAX_GAPS, MAX_OPEN = 15, 3
+MAX_GAPS, MAX_OPEN, MIN_FINDINGS_WIDTH = 15, 3, 24
 VERDICTS = ("error", NOT_JUDGED, "warning", "unknown", "note", "passed")
 
 
@@ -553,7 +554,10 @@ def audit_document(report: Report, format: str = "text") -> Document:
     report = replace(report, verbose=True) if format == "html" else report
     rows, overview = rows_of(report), list[Block]()
     if count_of(result.judged) > 1 or len(rows) > MAX_FIXES:
-        overview.append(workload_table(result.judged, _observations(report, rows), result.not_judged, VERDICTS))
+        workloads = workload_table(result.judged, _observations(report, rows), result.not_judged, VERDICTS, is_page)
+        overview.append(workloads if is_page else _for_terminal(workloads))
+    if any(UNREFERENCED in name for workload in result.judged for name in workload.environments):
+        overview.append(Paragraph(f"{UNREFERENCED}: nothing in the repository applies these manifests.", "dim"))
     findings = list(_findings(report, rows, format))
     counts = Paragraph(summary_line(report), "strong" if is_page else status(report.verdict).style)
     not_counted = [Item(f"{check}, {where}: {why}") for check, where, why in accepted(result) if report.verbose]
@@ -577,6 +581,17 @@ def audit_document(report: Report, format: str = "text") -> Document:
         checks = ((id, status(result.status(id)), check_named(id).title, result.skipped.get(id, "")) for id in ids)
         blocks.append(Section("All checks", [table(("Check", "Result", "Finds", "Why skipped"), checks)], "closed"))
     return Document(title, blocks, report.verdict)
+
+
+def _for_terminal(workloads: Table) -> Table:
+    """Keep names whole, so that they can be passed as KIND/NAME. If they leave no room for findings, drop the columns."""
+    rows = [dict(zip(workloads.headings, row.cells, strict=True)) for row in workloads.rows]
+    widths = (max(len(heading), *(len(plain(row[heading])) for row in rows)) + 2 for heading in workloads.headings[:-1])
+    if sum(widths) + MIN_FINDINGS_WIDTH <= 80:
+        return replace(workloads, spare=None, prose=MIN_FINDINGS_WIDTH)
+    parts = (("Workload", "{}"), ("Namespace", " in {}"), ("Environment", " ({})"), ("Findings", ": {}"))
+    texts = ("".join(form.format(text) for key, form in parts if (text := plain(row.get(key, "")))) for row in rows)
+    return table((), zip((row["Result"] for row in rows), texts, strict=True), prose=MIN_FINDINGS_WIDTH)
 
 
 def _next_steps(report: Report) -> Iterator[Block]:
@@ -607,7 +622,7 @@ def _observations(report: Report, rows: Sequence[FindingRow]) -> Iterator[Observ
 def _name_of(row: FindingRow, with_namespace: bool) -> str:
     finding, name = row.finding, shown_name(row.finding.subject)
     if finding.environments:
-        return name + row.environments
+        return f"{name} ({some(row.environments, 4)})"
     return f"{name} in {finding.subject.namespace}" if with_namespace and finding.subject.namespace else name
 
 

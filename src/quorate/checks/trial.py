@@ -168,7 +168,7 @@ class Comparison:
         text = (
             f"no harm in the drill {drills}"
             if worst == "pass"
-            else f"low impact: the drill {drills} does not pass with the fix either"
+            else f"the fix alone does not improve the drill {drills}"
         )
         return refuted(text, names[0], worst, worst)
 

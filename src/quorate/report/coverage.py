@@ -75,6 +75,7 @@ def workload_table(
     observations: Iterable[Observation],
     not_judged: Sequence[NotJudged],
     verdicts: Sequence[str],
+    with_files: bool = True,
 ) -> Table:
     """Return a row for each workload. `verdicts`: the worst first, NOT_JUDGED among them; the last is that without observations."""
     missing = (n for n in blocking(not_judged) if n.stateful == "yes")
@@ -88,7 +89,7 @@ def workload_table(
         "Namespace" * (len(namespaces) > 1),
         "Workload",
         "Environment" * bool(environments),
-        "File" * any(w.place for line in lines for w in line.workloads),
+        "File" * any(with_files and w.place for line in lines for w in line.workloads),
         "Findings",
     )
     rows = []
@@ -219,7 +220,9 @@ def _item(group: Sequence[NotJudged], verbose: bool) -> Item:
     else:
         heading, is_mixed = _heading(reason, group), group[0].stateful != group[-1].stateful
         for stateful, label in (("yes", "Stateful: "), ("maybe", "May be stateful: "), ("no", "")):
-            names = ", ".join(dict.fromkeys(entry.name for entry in group if entry.stateful == stateful))
+            found = list(dict.fromkeys(entry.name for entry in group if entry.stateful == stateful))
+            is_long = stateful == "no" and len(found) > MAX_LISTED
+            names = f"{some(found)} (-v lists all)" if is_long else ", ".join(found)
             blocks += [Paragraph((Span(label * is_mixed, "strong"), names), hang=2, limit=LOG_WIDTH)] if names else []
     commands = list(dict.fromkeys(command for entry in group for command in _commands(entry)))
     shown = commands if verbose else commands[:MAX_COMMANDS]

@@ -137,7 +137,7 @@ def test_a_fix_of_an_immutable_field_says_so() -> None:
         ),
     )
     text = render(Document("", summary(replace(combination, fixed=(fixed,)), is_written=False)), 200)
-    assert all(part in text for part in ("would fix", "it costs", "spec.serviceName is immutable", "docs/resize.md"))
+    assert all(part in text for part in ("would fix", "it costs", "spec.serviceName is immutable", "quorate resize"))
 
 
 def test_objects_of_one_name_in_a_list_are_told_apart() -> None:
@@ -161,7 +161,7 @@ def test_two_changes_of_one_claim_template_make_no_second_one() -> None:
         ("manifests", "<stdin>:3", "standard input"),
         ("manifests", "shop/charts/db/templates/set.yaml", "rendered from shop/charts/db/templates/set.yaml"),
         ("dump", "", "a dump"),
-        ("cluster", "", "only reads"),
+        ("cluster", "", "never changes"),
     ],
 )
 def test_what_has_no_file_is_named_with_what_to_use_instead(kind: str, place: str, advice: str) -> None:

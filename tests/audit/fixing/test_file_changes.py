@@ -85,7 +85,7 @@ def test_an_edit(before: str, patch: str, after: str, newline: str) -> None:
         ("a: &x {b: 1}\nc: *x\n", "a: {b: 2}", "inside the anchor &x"),
         ("a: &x {b: 1}\nc: {<<: *x, d: 1}\n", "{a: {b: 2}, c: {d: 2}}", "inside the anchor &x"),
         ("a: &x {b: 1}\nc: {<<: *x, d: 1}\n", "c: {b: null}", "comes from another place"),
-        ("a: &x {b: 1}\nc: *x\n", "a: null", "something else than intended"),
+        ("a: &x {b: 1}\nc: *x\n", "a: null", "not read the edited file as intended"),
         ("a: |\n  without a line break", "b: 1", "add one"),
     ],
 )

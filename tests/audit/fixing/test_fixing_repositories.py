@@ -140,7 +140,7 @@ def test_values_in_a_text_keep_their_comments(audit: Audit) -> None:
 )
 def test_files_and_values_that_are_not_edited(audit: Audit, values: str, reason: str) -> None:
     write({"values.yaml": values}, "charts")
-    changed, output = changes(audit, "--chart", "charts/locks", "-f", "values.yaml")
+    changed, output = changes(audit, "--chart", "charts/locks", "--values", "values.yaml")
     assert changed == {} and reason in output
 
 
@@ -197,7 +197,7 @@ spec:
     [
         ("", "", ""),
         ("charts/locks", "charts/{{chart}}", "gives the same values to several charts"),
-        ('owner: "{{name}}"', "owner: {{name}}", "no plain YAML"),
+        ('owner: "{{name}}"', "owner: {{name}}", "not plain YAML"),
         ('owner: "{{name}}"', 'podDisruptionBudget: {maxUnavailable: "{{most}}0"}', "would replace {{most}}"),
     ],
 )
@@ -234,7 +234,7 @@ def test_a_pulled_chart_is_not_edited_but_an_empty_file_of_values_is(audit: Audi
     )
     changed, output = changes(audit, "--chart", "charts/locks")
     assert changed == {} and "charts/locks/values.yaml is vendored" in output
-    assert changes(audit, "--chart", "charts/locks", "-f", "v.yaml")[0] == {"v.yaml": "# None.\n" + ON.format("")}
+    assert changes(audit, "--chart", "charts/locks", "--values", "v.yaml")[0] == {"v.yaml": "# None.\n" + ON.format("")}
 
 
 def test_a_new_object_goes_into_the_base_without_what_overlays_add(audit: Audit) -> None:

@@ -45,7 +45,7 @@ def test_the_commands_work_as_they_are_printed(cluster: Cluster) -> None:
 
 def test_a_command_names_namespace_and_context_and_says_that_it_restarts_pods() -> None:
     assert in_cluster(stateful_set(), {"spec": {"replicas": 5}}).endswith(
-        "helps)\nkubectl --context eu scale statefulset/db -n prod --replicas=5"
+        "Verified fix: change it\nkubectl --context eu scale statefulset/db -n prod --replicas=5"
     )
     assert "restarts its pods" in in_cluster(stateful_set(), {"spec": {"template": {"spec": {"hostname": "a"}}}})
 
@@ -106,4 +106,4 @@ def test_a_fix_of_what_was_rendered_names_the_object_and_no_line(place: str) -> 
     change = edit(stateful_set(), {"spec": {"replicas": 5}})
     found = finding(place=place, fix=Fix("change it", (replace(change, place=place),)))
     text = as_text(found, Report(result(found)))
-    assert "In statefulset/db" in text and "40" not in text
+    assert "Change statefulset/db" in text and "40" not in text

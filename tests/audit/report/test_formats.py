@@ -11,8 +11,9 @@ from tests.audit.results import CHECK, OTHER, finding, result
 
 from quorate.audit.engine import Ignored
 from quorate.audit.report import Report, audit_formats, report_data
+from quorate.checks.registry import load
 from quorate.model.command import kubectl
-from quorate.model.finding import Severity, undecided
+from quorate.model.finding import Finding, Severity, undecided
 from quorate.model.fix import Fix, ObjectRef
 from quorate.model.not_judged import NotJudged
 
@@ -51,19 +52,20 @@ def sarif(report: Report, folder: PurePosixPath, root: PurePosixPath) -> Any:
     return json.loads(audit_formats(report, folder, root).render("sarif"))
 
 
-def test_the_table() -> None:
+def test_the_text() -> None:
     assert terminal_text(
         Report(replace(MIXED, findings=(finding(),), judged=MIXED.judged[:1]), verbose=True), None
     ) == (
         """\
 Audit of k8s/
 
-#  SEVERITY  CHECK           OBJECT          WHAT IS WRONG, AND THE PROOF
-1  error     budget-missing  statefulset/db  no budget covers it; simulated: a drain stops writes for 32s
-
-How to fix it
-
-1. statefulset/db: add a budget (simulated: it helps)
+1. error budget-missing: statefulset/db
+   k8s/db.yaml:12
+   Problem: no budget covers it
+   Simulated: a drain stops writes for 32s
+   - 2 of 3 must serve
+   - node-drain: fail without the fix, pass with the fix
+   Verified fix: add a budget
    Add to k8s/db.yaml:
      apiVersion: policy/v1
      kind: PodDisruptionBudget
@@ -73,7 +75,7 @@ How to fix it
        selector:
          matchLabels: {app: db}
 
-Could not tell
+Unknown results
 - nodes: forbidden
   spread-missing, for namespace a and namespace b
     kubectl auth can-i list nodes
@@ -83,7 +85,11 @@ Not counted
 - budget-missing, statefulset/old in prod: no budget covers it; in the baseline
 - budget-missing, statefulset/fixed in prod: in the baseline, and no longer found
 
-1 error in 1 stateful workload; 1 check unknown; 1 ignored; 1 in the baseline; 1 of the baseline no longer found."""
+Next steps
+- Learn about a check: quorate audit --explain budget-missing
+- Ignore a finding with the annotation audit.quorate.dev/ignore.CHECK: REASON
+
+1 error in 1 stateful workload; 1 check with an unknown result; 1 ignored; 1 in the baseline; 1 of the baseline no longer found."""
     )
 
 
@@ -94,6 +100,27 @@ def test_many_findings_have_a_line_each_and_one_fix_for_each_check() -> None:
     assert max(map(len, narrow.splitlines())) <= 80 and "team-99    statefulset/db-299" in narrow
     few = replace(report.result, findings=report.result.findings[:20])
     assert terminal_text(Report(few, verbose=True), 80).count("maxUnavailable") == 20
+
+
+def test_long_names_stay_whole_in_80_columns() -> None:
+    names = ("kube-prometheus-stack-alertmanager-of-the-platform", "db")
+    text = terminal_text(Report(result(*(finding(name, f"team-{name[:20]}") for name in names))), 80)
+    overview = " ".join(text.partition("\n1. ")[0].split())
+    assert f"error statefulset/{names[0]} in team-{names[0][:20]}: {CHECK}" in overview and "…" not in text
+    assert max(map(len, text.splitlines())) <= 80
+
+
+def test_a_page_opens_with_what_to_do() -> None:
+    for page in (markdown(Report(MIXED)), html(Report(MIXED))):
+        assert page.index("What to do") < page.index("statefulset/db: add a budget") < page.index("Workloads")
+
+
+def test_fix_is_suggested_only_if_it_would_write_something() -> None:
+    def suggests(found: Finding, can_fix: bool = True) -> bool:
+        return "--fix --dry-run" in terminal_text(Report(result(found), can_fix=can_fix), None)
+
+    assert suggests(finding()) and not suggests(finding(), can_fix=False)
+    assert not suggests(finding(severity="note")) and not suggests(finding(fix=Fix("ask the owner")))
 
 
 def test_reasons_that_differ_in_numbers_are_shown_once() -> None:
@@ -117,7 +144,7 @@ def test_junit_fails_only_what_fails_the_command(fail_on: Severity | None, failu
 
 def test_a_file_that_was_not_read_is_a_pass_nowhere() -> None:
     report = Report(result(workloads=(), not_judged=(NotJudged("k8s/db.yaml", "k8s/db.yaml:3", "not YAML", Fix("")),)))
-    assert report_data(report)["exitCode"] == 2 and "passed" not in report_data(report)["checks"].values()
+    assert audit_formats(report).exit_code == 2 and "passed" not in report_data(report)["checks"].values()
     assert [case[0].tag for case in fromstring(junit(report)).iter("testcase")] == ["error"]
     assert not sarif(report, ROOT, ROOT)["runs"][0]["invocations"][0]["executionSuccessful"]
     assert all("not YAML" in text for text in (markdown(report), html(report), terminal_text(report, 80)))
@@ -176,11 +203,9 @@ def test_objects_of_a_cluster_that_belong_to_no_workload_share_a_line() -> None:
 
 def test_what_is_missing_in_several_namespaces_is_said_once_and_for_all() -> None:
     missing = [
-        undecided(
-            n, "pods: not in the dump", Fix("", (kubectl("auth", "can-i", "list", "pods", n=n),)), check=f"check-{i}"
-        )
+        undecided(n, "pods: not in the dump", Fix("", (kubectl("auth", "can-i", "list", "pods", n=n),)), check=check.id)
         for n in "ab"
-        for i in range(9)
+        for check in load()[:9]
     ]
     missing += [
         undecided("a", f"the operator of {owner} may take backups", check=CHECK)

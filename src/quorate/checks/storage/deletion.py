@@ -174,7 +174,7 @@ def retention_deletes(scope: Scope) -> Iterator[Finding]:
         kept = workload.recognised.keeps_only
         yield workload.finding(
             f"spec.{RETENTION}",
-            f"the PVC retention policy {' and '.join(rules)} is Delete{', and an autoscaler scales it' if autoscaler else ''}",
+            f"its PVC retention policy has {' and '.join(f'{rule}: Delete' for rule in rules)}{', and an autoscaler scales it' if autoscaler else ''}",
             f"{RETENTION} deletes its PVCs; their volumes are not known to be retained",
             *filter(None, [autoscaler]),
             simulation=ClaimsDeleted(
