@@ -64,7 +64,7 @@ def test_a_lost_node_is_told_once(world: World) -> None:
     assert shared.dependents[0].pods == ("votes-0", "votes-1", "votes-2")
     lines = printed(result)
     assert sum("Bring the node back" in line for line in lines) == 1
-    assert sum(line.startswith("A node does not answer: node-0  since ") for line in lines) == 1
+    assert sum(line.startswith("A node is unreachable: node-0  since ") for line in lines) == 1
     assert "1 other workload healthy" in lines
     (data,) = report(result.diagnoses, shared=result.shared)["sharedCauses"]
     assert data["objects"] == ["Node/node-0"] and data["dependents"][1]["pods"] == list(shared.dependents[1].pods)

@@ -63,7 +63,7 @@ GENERAL = frozenset({"service", "svc", "server", "api", *ADDRESS_WORDS})
 
 
 @cause(
-    "It calls another server than its setting is for",
+    "A setting points to the wrong server",
     needs=CALLERS,
     explains=(*APPLICATION_FAILS, "requests-fail", "call-port-wrong"),
 )
@@ -109,7 +109,7 @@ def _finding(case: Case, call: Call, meant: Obj, where: str, line: str) -> Hypot
     return assessment.finding(sentence, advice, [setting.holder, case])
 
 
-@cause("It calls an IP address that its server does not have", needs=CALLERS, explains=(*PODS_FAIL, "init-stuck"))
+@cause("Connection to a stale IP address", needs=CALLERS, explains=(*PODS_FAIL, "init-stuck"))
 def address_outdated(case: Case) -> Hypothesis | None:
     """A workload is given an IP address for a server of the cluster, and nothing has that address any more."""
     refused = [p for p in logged_problems(case) if p.kind == "refused"]
@@ -166,7 +166,7 @@ VARIABLE = lazy_regex(r"\b[A-Z][A-Z0-9]*_[A-Z0-9_]*[A-Z0-9]\b")
 ADVERTISED = lazy_regex(r"advertis|announce", re.I)
 
 
-@cause("It looks for a server in its own pod, where none listens", needs=CALLERS, explains=(*PODS_FAIL, "init-stuck"))
+@cause("Connection to localhost refused", needs=CALLERS, explains=(*PODS_FAIL, "init-stuck"))
 def localhost_refused(case: Case) -> Hypothesis | None:
     """An application looks for a server in its own pod, where none listens: localhost is the pod itself."""
     for problem in logged_problems(case):
@@ -364,7 +364,7 @@ def _has_port(service: Obj, port: str) -> bool:
 _SOCKET = lazy_regex(r"(?:unix[: ]|\s['\"]?)(/[\w./-]+\.(?:sock|socket))\b")
 
 
-@cause("Two processes want the same port", explains=PODS_FAIL)
+@cause("Port already in use", explains=PODS_FAIL)
 def port_taken(case: Case) -> Hypothesis | None:
     """A container wants a port that another one has taken: the containers of a pod share their ports, and so do pods on the node's network."""
     problem = logged(case, "port-taken")
@@ -514,7 +514,7 @@ _LOGIN = lazy_regex(r"pass|pwd|token|secret|cred|user|login|key", re.I)
 
 
 @cause(
-    "It refers to a variable that is not set before it",
+    "An environment variable is referenced before it is defined",
     needs=CALLERS,
     explains=(
         *CALLS_FAIL,
@@ -560,7 +560,7 @@ def _of_a_shell(case: Case, problem: LoggedProblem) -> Hypothesis | None:
             case, f"Write $({name}) in {variable['name']}, and set {name} above it", problem.log_command
         )
         sentence = f"{problem.state}: {text}: {problem.text}"
-        title = "It refers to a variable as a shell does"
+        title = "A variable reference uses shell syntax"
         return assessment.finding(sentence, advice, [case, *problem.pods], title=title)
     return None
 

@@ -38,7 +38,7 @@ KNOWN_MESSAGES = (
 )
 
 
-@cause("The API server refuses the pods", needs=("events",), explains=(*ROLLOUT_STALLS, "controller-backlogged"))
+@cause("The API server rejects the pods", needs=("events",), explains=(*ROLLOUT_STALLS, "controller-backlogged"))
 def creation_refused(case: Case) -> Hypothesis | None:
     """The API server refuses what the controller tries to create, for a reason that no other cause covers."""
     for refusal in case.creation_failures:
@@ -50,7 +50,7 @@ def creation_refused(case: Case) -> Hypothesis | None:
         if fields := refused_fields(refusal.message):
             account = str(case.pod_spec.get("serviceAccountName") or "")
             sentence = f"OpenShift allows its pods no {' and no '.join(fields[:3])}: no SecurityContextConstraints that their service account may use does"
-            title = "The security rules of OpenShift refuse the pods"
+            title = "OpenShift SecurityContextConstraints reject the pods"
             advice = advice_for(fields, case.namespace, account)
             return assessment.finding(sentence, advice, missing_pods(case), title=title)
         what = f"{refusal.what} {refusal.name}".strip() if refusal.name else "its pods"
@@ -78,7 +78,7 @@ EVICTION = "disruption budget"
 OTHER_FIELDS = "updates to statefulset spec for fields other than"
 
 
-@cause("The API server refuses a change", needs=("events",), explains=("progress-deadline", "controller-backlogged"))
+@cause("The API server rejects a change", needs=("events",), explains=("progress-deadline", "controller-backlogged"))
 def change_refused(case: Case) -> Hypothesis | None:
     """The API server refuses a change of an object, as the output of kubectl or Helm says, while the object itself runs on.
 
@@ -133,7 +133,7 @@ ENFORCE = "pod-security.kubernetes.io/enforce"
 _MESSAGE = lazy_regex(r'violates PodSecurity "([^"]+)": (.*)', re.S)
 
 
-@cause("Pod Security refuses the pods", needs=("events", "namespaces", "pods"), explains=CREATION_FAILS)
+@cause("Pod Security rejects the pods", needs=("events", "namespaces", "pods"), explains=CREATION_FAILS)
 def pod_security_refused(case: Case) -> Hypothesis | None:
     """Pod Security refuses the pods: their namespace enforces a level that they do not meet."""
     failure = find_creation_failure(case, _MESSAGE)
@@ -191,7 +191,7 @@ def violations(spec: Obj, level: str) -> list[str]:
 _POLICY_DENIAL = lazy_regex(r"ValidatingAdmissionPolicy '([^']+)' with binding '([^']+)' denied request: (.*)", re.S)
 
 
-@cause("An admission policy refuses the pods", needs=("events",), explains=CREATION_FAILS)
+@cause("An admission policy rejects the pods", needs=("events",), explains=CREATION_FAILS)
 def policy_refused(case: Case) -> Hypothesis | None:
     """A ValidatingAdmissionPolicy refuses what the controller tries to create."""
     failure = find_creation_failure(case, _POLICY_DENIAL)
@@ -285,9 +285,7 @@ _WEBHOOK_DENIAL = lazy_regex(r'admission webhook "([^"]+)" denied the request(?:
 
 
 @cause(
-    "An admission webhook refuses the pods",
-    needs=("events", "validatingwebhookconfigurations"),
-    explains=CREATION_FAILS,
+    "An admission webhook denies the pods", needs=("events", "validatingwebhookconfigurations"), explains=CREATION_FAILS
 )
 def webhook_refused(case: Case) -> Hypothesis | None:
     """An admission webhook refuses what the controller tries to create."""
@@ -368,7 +366,7 @@ CONFIGURATIONS = ("validatingwebhookconfigurations", "mutatingwebhookconfigurati
 
 
 @cause(
-    "An admission webhook cannot be called",
+    "An admission webhook is unreachable",
     needs=("events", "validatingwebhookconfigurations", "services", "pods"),
     explains=CREATION_FAILS,
 )
@@ -431,7 +429,7 @@ def webhook_unreachable(case: Case) -> Hypothesis | None:
         and (closed := _closed_by(case, called)) is not None
     ):
         label, port = f"NetworkPolicy/{name_of(closed[0])}", closed[1]
-        title, namespace = "A NetworkPolicy keeps the API server from a webhook", namespace_of(called)
+        title, namespace = "A NetworkPolicy blocks the API server's calls to a webhook", namespace_of(called)
         sentence = f"{label} in {namespace} does not let the API server reach webhook {name} on port {port}, so {subject}: {message}"
         advice = replace(
             advice,
@@ -515,5 +513,5 @@ def _with_dot(case: Case) -> Hypothesis | None:
         f"Create the {case.kind} again with a name without dots, such as {case.name.replace('.', '-')}: a name cannot be changed",
         (case.show_yaml(),),
     )
-    title = "The workload's name is no host name"
+    title = "The workload's name is not a valid host name"
     return failure.assess(case).finding(sentence, advice, title=title)

@@ -138,7 +138,7 @@ def _errors(case: Case, node: str) -> list[str]:
 REASON = "ReadWriteOncePod access mode already in-use by another pod"
 
 
-@cause("Another pod uses the claim", needs=("pods", "persistentvolumeclaims", "events"), explains=ROLLOUT_STALLS)
+@cause("Another pod uses the PVC", needs=("pods", "persistentvolumeclaims", "events"), explains=ROLLOUT_STALLS)
 def volume_in_use(case: Case) -> Hypothesis | None:
     """Only one pod may use the claim (ReadWriteOncePod), and another pod uses it."""
     blocked_pods = find_unschedulable(case, REASON)
@@ -164,7 +164,7 @@ _OFF = lazy_regex(
 
 
 @cause(
-    "The volume is still attached elsewhere",
+    "Multi-Attach error: the volume is still attached to another node",
     needs=("pods", "persistentvolumeclaims", "persistentvolumes", "volumeattachments", "events", "nodes"),
     explains=(*START_STALLS, "start-silent", "volume-attach-failed", "mount-failed"),
 )

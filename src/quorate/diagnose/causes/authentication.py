@@ -80,7 +80,7 @@ _NO_ROLE = lazy_regex(r'RBAC: \[?(cluster)?role\.rbac\.authorization\.k8s\.io "(
 """The API server found a binding for the account, and not the role that it gives."""
 
 
-@cause("Its service account may not do what it needs to", needs=("pods", "rolebindings", "roles"), explains=PODS_FAIL)
+@cause("RBAC denies its ServiceAccount (Forbidden)", needs=("pods", "rolebindings", "roles"), explains=PODS_FAIL)
 def api_access_refused(case: Case) -> Hypothesis | None:
     """The Kubernetes API refuses what an application wants to do: no role allows it to the service account of its pods."""
     problem = logged(case, "forbidden")
@@ -170,7 +170,7 @@ REASONS = (
 RISK = "do not turn the verification off: then anybody can answer in the server's place"
 
 
-@cause("A certificate is not accepted", needs=("pods", "services"), explains=PODS_FAIL)
+@cause("TLS certificate verification failed", needs=("pods", "services"), explains=PODS_FAIL)
 def certificate_refused(case: Case) -> Hypothesis | None:
     """A TLS connection fails because of a certificate: it has expired, is for another name, or comes from an unknown authority."""
     problem = logged(case, "certificate")
@@ -255,7 +255,7 @@ REFUSED = lazy_regex(r"access ?denied|not authorized|unauthorized|forbidden|\b40
 
 
 @cause(
-    "A cloud does not let its ServiceAccount in",
+    "Cloud IAM denies its ServiceAccount",
     needs=("pods", "serviceaccounts"),
     explains=(
         *APPLICATION_FAILS,
@@ -334,7 +334,7 @@ def cloud_access_refused(case: Case) -> Hypothesis | None:
 
 
 @cause(
-    "It still has a key or password that has changed since it started",
+    "Stale credentials: a key or password changed after the pod started",
     needs=CALLERS,
     explains=(*APPLICATION_FAILS, *REQUESTS_FAIL, "login-refused"),
 )
@@ -369,9 +369,7 @@ def credentials_outdated(case: Case) -> Hypothesis | None:
         (problem.log_command,),
     )
     return problem.assess().finding(
-        f"{_refusal(problem)}: {problem.text[:300]}",
-        advice,
-        title="It refuses tokens that were signed with another key",
+        f"{_refusal(problem)}: {problem.text[:300]}", advice, title="Token signature verification failed"
     )
 
 
@@ -469,7 +467,7 @@ KEY = lazy_regex(r"api.?key|token", re.I)
 CREDENTIAL = lazy_regex(r"pass|pwd|token|secret|cred|auth|dsn|ur[il]|api_?key", re.I)
 
 
-@cause("A server refuses its login", needs=("pods", "services"), explains=(*CALLS_FAIL, "init-stuck"))
+@cause("Authentication failed", needs=("pods", "services"), explains=(*CALLS_FAIL, "init-stuck"))
 def login_refused(case: Case) -> Hypothesis | None:
     """A server refuses the login of an application: its password, user or token is wrong, or it may not connect from there."""
     problem = logged(case, "login-denied", "key-refused")
@@ -589,7 +587,7 @@ def _key_refused(case: Case, problem: LoggedProblem) -> Hypothesis | None:
         sentence,
         advice,
         [*([f"Secret/{holder[0][0]}"] if holder else []), *problem.pods, case],
-        title="A provider refuses its key",
+        title="A provider rejects its API key",
     )
 
 
@@ -721,7 +719,9 @@ USER = lazy_regex(r"://([^:/@\s]+)(?::[^@\s]*)?@")
 
 
 @cause(
-    "A server has not granted its user a right", needs=CALLERS, explains=(*CALLS_FAIL, "init-stuck", "requests-fail")
+    "Permission denied: its user lacks a privilege on the server",
+    needs=CALLERS,
+    explains=(*CALLS_FAIL, "init-stuck", "requests-fail"),
 )
 def privilege_missing(case: Case) -> Hypothesis | None:
     """A server lets the user of an application in, but has not granted it the right to do what it wants."""

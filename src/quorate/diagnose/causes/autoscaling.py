@@ -74,7 +74,7 @@ TOLERANCE = 1.1
 """An autoscaler acts only if the load differs from its target by more than a tenth (--horizontal-pod-autoscaler-tolerance)."""
 
 
-@cause("An autoscaler stands at its maximum", needs=("horizontalpodautoscalers",))
+@cause("An autoscaler is at its maximum replicas", needs=("horizontalpodautoscalers",))
 def autoscaler_at_maximum(case: Case) -> Hypothesis | None:
     """An autoscaler has reached its maximum, and the load is still above its target."""
     max_ = int(case.spec.get("maxReplicas") or 0)
@@ -207,7 +207,7 @@ PROXIES = {
 FIRST_REQUEST = {"cpu": "100m", "memory": "128Mi"}
 
 
-@cause("An autoscaler cannot measure the load", needs=("horizontalpodautoscalers", "apiservices"))
+@cause("An autoscaler cannot get metrics", needs=("horizontalpodautoscalers", "apiservices"))
 def autoscaler_without_metrics(case: Case) -> Hypothesis | None:
     """An autoscaler cannot measure the load: containers without requests, no metrics API, or an unknown metric."""
     found = failing(case, "ScalingActive")
@@ -372,7 +372,7 @@ OFTEN = 2
 
 
 @cause(
-    "Somebody else sets the number of pods that an autoscaler decides",
+    "Another writer overwrites the autoscaler's replica count",
     needs=("horizontalpodautoscalers", "deployments", "events"),
     explains=("autoscaler-at-maximum",),
 )
@@ -440,7 +440,7 @@ MISSED = ("no-leader", "unresolved", "refused", "full", "not-a-member")
 
 
 @cause(
-    "Fewer members run than the group has",
+    "Scaled below the cluster's member count",
     needs=("pods", "configmaps", "events"),
     explains=(
         *APPLICATION_FAILS,
@@ -563,7 +563,7 @@ LONG = 5
 
 
 @cause(
-    "A setting switches off what is asked of it",
+    "A required feature is disabled by a setting",
     needs=("pods", "configmaps"),
     explains=(*REQUESTS_FAIL, "logged-error"),
 )
@@ -650,7 +650,7 @@ RELEASE = lazy_regex(r"colou?r|version|slot|track|variant", re.I)
 SCALABLE = ("Deployment", "StatefulSet", "ReplicaSet", "ReplicationController")
 
 
-@cause("A workload that others need is scaled to 0", needs=("services", "pods", "endpointslices"))
+@cause("A required workload is scaled to 0", needs=("services", "pods", "endpointslices"))
 def called_workload_at_zero(case: Case) -> Hypothesis | None:
     """The workload behind a Service is scaled to 0 while others still call it, so their connections are refused."""
     if case.kind == "DaemonSet" and case.status.get("desiredNumberScheduled") == 0:
@@ -744,7 +744,7 @@ def _on_no_node(case: Case) -> Hypothesis | None:
     advice = Fix(
         "Label the nodes on which it is to run, or correct what it asks of them", (get("nodes", show_labels=True),)
     )
-    title = "A DaemonSet that others need runs on no node"
+    title = "A required DaemonSet runs on no node"
     return assessment.finding(sentence, advice, [case, f"Service/{name}"], title=title)
 
 

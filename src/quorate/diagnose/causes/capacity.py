@@ -70,7 +70,7 @@ def insufficient_other(case: Case) -> Hypothesis | None:
 REASON = "didn't have free ports"
 
 
-@cause("The host port is taken", needs=SCHEDULING, explains=START_STALLS)
+@cause("The host port is already in use", needs=SCHEDULING, explains=START_STALLS)
 def host_port_taken(case: Case) -> Hypothesis | None:
     """The pod needs a host port, and another pod uses it on every node that could run the pod."""
     blocked_pods = find_unschedulable(case, REASON)
@@ -197,7 +197,7 @@ _MACHINES = ("nodeclaim", "machine", "machinedeployment", "machinepool", "nodepo
 
 
 @cause(
-    "The autoscaler adds no node",
+    "The cluster autoscaler does not scale up",
     needs=("pods", "events"),
     explains=(
         *NO_ROOM,
@@ -342,7 +342,7 @@ _BY = lazy_regex(r"Preempted by (?:a )?pod (\S+)|Preempted by (\S+/\S+)")
 
 
 @cause(
-    "Pods of higher priority preempt it",
+    "Preempted by higher-priority pods",
     needs=("pods", "events", "priorityclasses"),
     explains=(*NO_ROOM, "progress-deadline", "grace-period-running", "host-port-taken"),
 )
@@ -480,7 +480,7 @@ VOLUME_LIMIT_REASON = "exceed max volume count"
 
 
 @cause(
-    "The nodes cannot attach more volumes",
+    "The nodes are at their volume attachment limit",
     needs=("pods", "nodes", "csinodes", "events"),
     explains=("progress-deadline", "bootstrap-deadlock"),
 )

@@ -42,7 +42,7 @@ from quorate.model.unseen import is_from_text
 
 
 @cause(
-    "A claim has lost its volume",
+    "A PVC has lost its volume",
     needs=("persistentvolumeclaims", "persistentvolumes", "events"),
     explains=(
         *CLAIM_WAITS,
@@ -116,7 +116,7 @@ _ORDINAL = lazy_regex(r"-\d+$")
 
 
 @cause(
-    "A claim does not exist",
+    "PVC not found",
     needs=("pods", "persistentvolumeclaims", "events"),
     explains=(*ROLLOUT_STALLS, "claim-pending", "start-silent", "mount-failed", "controller-backlogged"),
 )
@@ -199,7 +199,7 @@ PATIENCE = 5 * MINUTE
 
 
 @cause(
-    "The claim asks for what no longer holds",
+    "The PVC spec is outdated",
     needs=("persistentvolumeclaims", "storageclasses", "nodes"),
     explains=(
         *CLAIM_WAITS,
@@ -279,7 +279,7 @@ REASON = "unbound immediate PersistentVolumeClaims"
 
 
 @cause(
-    "A claim is not bound",
+    "A PVC is not bound",
     needs=("pods", "persistentvolumeclaims", "events"),
     explains=("progress-deadline", "start-silent", "bootstrap-deadlock"),
     tells_why=False,
@@ -341,7 +341,7 @@ def _only_pending_claim(case: Case) -> ObjectRef | None:
 
 
 @cause(
-    "A claim is being deleted",
+    "A PVC is being deleted",
     needs=("persistentvolumeclaims", "persistentvolumes", "pods"),
     explains=(*CLAIM_WAITS, "start-silent", "mount-failed", "not-ready"),
 )
@@ -411,7 +411,7 @@ NO_VOLUME = "didn't find available persistent volumes"
 
 
 @cause(
-    "No volume fits the claim",
+    "No PersistentVolume matches the PVC",
     needs=("persistentvolumeclaims", "persistentvolumes", "storageclasses", "events"),
     explains=(*CLAIM_WAITS, "provisioning-failed", "storage-class-unset", "progress-deadline"),
 )
@@ -483,7 +483,7 @@ def _released(case: Case) -> Hypothesis | None:
                 0.9, message, f"PersistentVolume/{name} status.phase"
             )
             sentence = f"claim {claim.name} cannot be bound: {message}"
-            title = "The volume is still reserved for a deleted claim"
+            title = "The volume is still reserved for a deleted PVC"
             return assessment.finding(
                 sentence,
                 _bind_again(claim, name),

@@ -179,7 +179,7 @@ LIMITS = ("pool-empty", "too-large", "too-many-requests", "too-many-files", "too
 
 
 @cause(
-    "A setting was changed, and the application suffers from it",
+    "A configuration change broke the application",
     needs=("pods", "replicasets", "controllerrevisions"),
     explains=(*APPLICATION_FAILS, "requests-fail"),
 )
@@ -266,7 +266,7 @@ USAGE = lazy_regex(r"usage(?: of|:) ([\w./-]+)", re.I)
 
 
 @cause(
-    "A setting is missing or not valid",
+    "A setting is missing or invalid",
     needs=("pods", "configmaps"),
     explains=(*PODS_FAIL, "init-stuck", "bootstrap-deadlock"),
 )
@@ -465,7 +465,7 @@ FILES = lazy_regex(r"(?:cert|key|ca|store|crt|pem|password|cipher|file|path|dir)
 
 
 @cause(
-    "Server and client are set to different TLS or login methods",
+    "TLS or authentication method mismatch between client and server",
     needs=("pods", "services", "configmaps", "replicasets", "controllerrevisions"),
     explains=(*CALLS_FAIL, "init-stuck", "requests-fail", "login-refused"),
 )
@@ -593,9 +593,7 @@ GIVE_TOKEN = {"spec": {"template": {"spec": {"automountServiceAccountToken": Tru
 
 
 @cause(
-    "A file that it needs does not exist",
-    needs=("pods", "configmaps"),
-    explains=(*PODS_FAIL, "crash-command", "init-stuck"),
+    "A required file is not found", needs=("pods", "configmaps"), explains=(*PODS_FAIL, "crash-command", "init-stuck")
 )
 def file_missing(case: Case) -> Hypothesis | None:
     """An application lacks a file, library or module: it is not in the image, or not where a volume is mounted."""

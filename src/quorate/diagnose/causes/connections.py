@@ -68,7 +68,7 @@ from quorate.software.servers import entries_of, is_named_after
 
 
 @cause(
-    "It does not connect again to a server that is back",
+    "Stale connection: the client does not reconnect",
     needs=("pods", "services"),
     explains=(*REQUESTS_FAIL, "logged-error", "not-ready", "readiness-probe-wrong"),
 )
@@ -108,7 +108,7 @@ SHARED = 0.9
 POOL = lazy_regex(r"pool|max.*conn|connection.*limit", re.I)
 
 
-@cause("A server has no connection left for it", needs=CALLERS, explains=(*CALLS_FAIL, "login-refused"))
+@cause("Too many connections to a server", needs=CALLERS, explains=(*CALLS_FAIL, "login-refused"))
 def connections_exhausted(case: Case) -> Hypothesis | None:
     """A server takes no further connection, because its clients hold all that it allows."""
     problem = logged(case, "too-many-connections")
@@ -248,7 +248,7 @@ def _advice(case: Case, limit: Setting | None, callers: list[tuple[Obj, Call]]) 
 
 
 @cause(
-    "It does not give back its connections",
+    "Connection leak",
     explains=(
         *REQUESTS_FAIL,
         "logged-error",
@@ -414,7 +414,7 @@ def _finding(client: Case, server: Case, rise: Rise, strain: str, *, is_client: 
 
 
 @cause(
-    "A program does not fit the version of its server",
+    "Client and server versions are incompatible",
     explains=(*APPLICATION_FAILS, *ROLLOUT_STALLS, "job-failed", "cronjob-runs-fail", "init-stuck"),
 )
 def client_version_wrong(case: Case) -> Hypothesis | None:
@@ -458,7 +458,7 @@ _NUMBER = lazy_regex(r"(\d+(?:\.\d+)?)(?:\s*(?:r?/s|/sec|rps|qps))?$")
 
 
 @cause(
-    "A server refuses requests, as its settings allow only so many",
+    "Requests are rate-limited by a server",
     needs=CALLERS,
     explains=(*APPLICATION_FAILS, *REQUESTS_FAIL, "server-unavailable"),
 )
@@ -595,7 +595,7 @@ _OF_OTHER = frozenset({"poll", "idle", "flush", "batch", "shutdown", "linger", "
 
 
 @cause(
-    "It does not wait long enough for an answer",
+    "A client timeout is too short",
     needs=("pods", "configmaps"),
     explains=(*APPLICATION_FAILS, "requests-fail", "setting-changed"),
 )
@@ -635,7 +635,7 @@ HELD = lazy_regex(r'which is held by "([^"]+)"')
 
 
 @cause(
-    "Its threads wait for each other",
+    "Thread deadlock",
     explains=(
         *APPLICATION_FAILS,
         *REQUESTS_FAIL,
@@ -674,7 +674,7 @@ _OF_A_FILE = lazy_regex(r"(?i)temporarily unavailable|director|file")
 
 
 @cause(
-    "It waits for a lock that another process holds",
+    "Waiting for a lock held by another process",
     needs=("pods", "jobs"),
     explains=(*PODS_FAIL, "init-stuck", "migration-pending"),
 )

@@ -40,7 +40,7 @@ from quorate.model.unseen import is_from_text
 from quorate.model.wording import plural, verb
 
 
-@cause("The server of an API group does not answer", needs=("apiservices", "services", "pods", "endpointslices"))
+@cause("An aggregated APIService is unavailable", needs=("apiservices", "services", "pods", "endpointslices"))
 def api_service_down(case: Case) -> Hypothesis | None:
     """An API group is not served: the server in the cluster that its APIService names does not answer."""
     service = api_service(case.obj) if case.kind == "APIService" else None
@@ -281,7 +281,7 @@ _SOLVED = lazy_regex(r"alarm disarmed|disarmed.*NOSPACE", re.I)
 
 
 @cause(
-    "The database of etcd is full",
+    "etcd database space exceeded",
     needs=("pods", "events"),
     explains=(
         *APPLICATION_FAILS,
@@ -431,7 +431,7 @@ EFFECTS = {
 NODE = "system:node:"
 
 
-@cause("Certificates of kubelets wait for approval", needs=())
+@cause("Kubelet CSRs are pending approval", needs=())
 def kubelet_certificate_pending(case: Case) -> Hypothesis | None:
     """Certificates of kubelets wait for approval: without them a node does not join, or the API server gets no logs from it."""
     # Tell it the same way at each request: a kubelet makes a new one every quarter of an hour.

@@ -127,9 +127,9 @@ def crash_application(case: Case) -> Hypothesis | None:
         else "Read the last lines of its log, and fix the error that they report"
     )
     advice = advice_with_rollback(case, what, log_command(case, pod))
-    title = "The container has nothing to run" if image else ""
+    title = "The container has no command" if image else ""
     if crash.exit is not None and crash.exit.code == 0 and not image:
-        title = "The container ends instead of running on"
+        title = "The container exits instead of staying up"
         # What it runs was changed, and the program before did not end.
         if len(case.revisions) > 1 and any(c.what.startswith(("command", "args")) for c in latest_changes(case)):
             to = case.revisions[-2]
@@ -260,7 +260,10 @@ def _signal(crash: Crash) -> int:
 
 
 @cause(
-    "A signal ends the container", needs=("pods", "events"), explains=(*NEVER_READY, "budget-blocks"), tells_why=False
+    "The container is killed by a signal",
+    needs=("pods", "events"),
+    explains=(*NEVER_READY, "budget-blocks"),
+    tells_why=False,
 )
 def crash_signal(case: Case) -> Hypothesis | None:
     """A signal ends the container: the program is faulty, or something outside kills it."""
@@ -290,7 +293,7 @@ NO_PROGRAM = (1, 126, 128, 255)
 
 
 @cause(
-    "The program is of another architecture than the node",
+    "Exec format error: the binary is for another architecture",
     needs=("pods", "nodes"),
     explains=(*START_FAILS, "crash-command", "crash-signal", "slow-start", "liveness-probe-wrong", "init-stuck"),
 )
@@ -453,7 +456,7 @@ _HOST = lazy_regex(r"//(?:[^\s/@]*@)?([a-z][\w.-]*)", re.I)
 
 
 @cause(
-    "Its log says what is wrong",
+    "The log reports an error",
     needs=("pods", "services"),
     explains=(*PROBES_FAIL, *ROLLOUT_STALLS, "crash-application", "not-ready"),
     tells_why=False,
@@ -557,7 +560,7 @@ def _quoted(case: Case) -> Hypothesis | None:
                     f"the log of {pod.name} says: {text[:500]}",
                     Fix(summary, (command,)),
                     [pod],
-                    title="Its log names an error",
+                    title="The log contains an error",
                 )
     return None
 

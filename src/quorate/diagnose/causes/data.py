@@ -41,7 +41,7 @@ from quorate.software.servers import images_where, runs_one_of
 
 
 @cause(
-    "A database cannot archive its write-ahead log",
+    "WAL archiving is failing",
     explains=(*APPLICATION_FAILS, "volume-full", "file-missing", "crash-signal", "progress-deadline"),
 )
 def archiving_fails(case: Case) -> Hypothesis | None:
@@ -64,7 +64,7 @@ def archiving_fails(case: Case) -> Hypothesis | None:
     return assessment.finding(sentence, advice)
 
 
-@cause("No backup has succeeded for more than a day", needs=("persistentvolumeclaims",), tells_why=False)
+@cause("No successful backup for more than a day", needs=("persistentvolumeclaims",), tells_why=False)
 def backup_old(case: Case) -> Hypothesis | None:
     """An alert says that no backup has succeeded for more than a day: of a claim of the workload, or of a schedule of this Velero."""
     schedules = (s for s in case.evidence.signs if s.kind == "backup-old" and s.labels.get("schedule"))
@@ -86,7 +86,7 @@ def backup_old(case: Case) -> Hypothesis | None:
     return assessment.finding(f"{case.label}: {sign.text} for {what}", advice)
 
 
-@cause("The data on the volume is damaged", explains=(*NEVER_READY, "crash-application", "crash-signal"))
+@cause("Data corruption on the volume", explains=(*NEVER_READY, "crash-application", "crash-signal"))
 def data_corrupt(case: Case) -> Hypothesis | None:
     """The application cannot start with its data: it was not shut down cleanly, or the volume is damaged."""
     problem = logged(case, "corrupt")
@@ -221,7 +221,7 @@ KEYS = frozenset(
 """Words of settings that name data."""
 
 
-@cause("It asks a server for a database that is not there", needs=CALLERS, explains=CALLS_FAIL)
+@cause("The requested database does not exist", needs=CALLERS, explains=CALLS_FAIL)
 def data_name_wrong(case: Case) -> Hypothesis | None:
     """An application uses the name of a database, bucket, topic or virtual host that its server does not have."""
     problem = logged(case, "missing-data")
@@ -300,7 +300,7 @@ def _forgetful_keeper(case: Case) -> tuple[str, str] | None:
 
 
 @cause(
-    "The data is of another version of the software",
+    "The data is from an incompatible software version",
     needs=("pods", "persistentvolumeclaims", "controllerrevisions"),
     explains=(*START_FAILS, "data-corrupt", "slow-start", "liveness-probe-wrong", "setting-wrong"),
 )
@@ -355,7 +355,7 @@ RISK = "the data is whole: delete neither volumes nor what the software notes on
 
 
 @cause(
-    "Its data is laid out for another number",
+    "The data layout does not match the configured count",
     needs=("pods", "configmaps", "events"),
     explains=(*PODS_FAIL, "bootstrap-deadlock"),
 )
@@ -418,7 +418,7 @@ WAITS = lazy_regex(r"wait|check|dependenc", re.I)
 """Names of init containers that wait until somebody else has migrated."""
 
 
-@cause("The schema of its database is not up to date", needs=("pods", "jobs"), explains=(*PODS_FAIL, "init-stuck"))
+@cause("A database migration is pending", needs=("pods", "jobs"), explains=(*PODS_FAIL, "init-stuck"))
 def migration_pending(case: Case) -> Hypothesis | None:
     """The schema of a database is not that which the application expects: its migrations have not run, or have failed."""
     problem = logged(case, "migration")
@@ -525,7 +525,7 @@ def _server_full(case: Case, problem: LoggedProblem) -> Hypothesis | None:
     return problem.assess().finding(
         f"{problem.state}: the disk of {who} is full: {problem.text}",
         Fix("Free space on the volume of the server, or expand its claim", (problem.log_command,)),
-        title="The disk of a server that it calls is full",
+        title="The disk of an upstream server is full",
         suspect=ObjectRef.of(server) if server is not None else None,
     )
 

@@ -33,7 +33,7 @@ from quorate.model.wording import plural, verb
 REMOVED = ("karpenter.sh/disrupted", "karpenter.sh/disruption", "ToBeDeletedByClusterAutoscaler")
 
 
-@cause("A disruption budget blocks every drain", needs=("poddisruptionbudgets", "pods", "nodes"))
+@cause("A PodDisruptionBudget blocks every drain", needs=("poddisruptionbudgets", "pods", "nodes"))
 def budget_blocks(case: Case) -> Hypothesis | None:
     """A PodDisruptionBudget never allows an eviction, so drains of its nodes hang."""
     if case.kind == "PodDisruptionBudget":
@@ -202,7 +202,7 @@ def _advice(case: Case, budget: Budget, fix: Fix | None) -> Fix:
 
 
 @cause(
-    "Two disruption budgets select the same pods", needs=("poddisruptionbudgets", "pods"), explains=("budget-blocks",)
+    "Two PodDisruptionBudgets select the same pods", needs=("poddisruptionbudgets", "pods"), explains=("budget-blocks",)
 )
 def budgets_overlap(case: Case) -> Hypothesis | None:
     """Two PodDisruptionBudgets select the same pods, so every eviction fails with an error."""
@@ -238,7 +238,7 @@ def _decision(case: Case, overlapping: Sequence[Budget]) -> Fix:
 
 
 @cause(
-    "A finalizer keeps an object that should be gone",
+    "A finalizer blocks deletion",
     explains=("terminating-stuck", "controller-backlogged", "grace-period-running", "progress-deadline"),
 )
 def finalizer_stuck(case: Case) -> Hypothesis | None:
@@ -352,7 +352,9 @@ _IN_INSTANCES = lazy_regex(r"([^\s,:]+) in \d+ resource instances")
 EMPTYING_RISK = "emptying a list of finalizers by hand skips the clean-up: what it guards is left behind, and nothing shows it any more"
 
 
-@cause("A namespace is not deleted", needs=("namespaces", "apiservices", "pods"), explains=("finalizer-stuck",))
+@cause(
+    "A namespace is stuck in Terminating", needs=("namespaces", "apiservices", "pods"), explains=("finalizer-stuck",)
+)
 def namespace_stuck(case: Case) -> Hypothesis | None:
     """A namespace that is being deleted does not go: a finalizer, an API group that is not served, or what is left in it keeps it."""
     since = deleted_at(case.obj)
@@ -551,7 +553,7 @@ LONG_HOOK = 20 * MINUTE
 
 
 @cause(
-    "A pod does not terminate",
+    "A pod is stuck in Terminating",
     needs=SCHEDULING,
     explains=("controller-backlogged", "grace-period-running", "progress-deadline"),
 )

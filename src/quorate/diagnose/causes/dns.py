@@ -69,7 +69,7 @@ REASON = "MissingClusterDNS"
 
 
 @cause(
-    "The kubelet does not know the cluster's DNS",
+    "The kubelet has no cluster DNS configured",
     needs=("events", "pods"),
     explains=(*APPLICATION_FAILS, "name-unresolved"),
 )
@@ -97,9 +97,7 @@ LABEL = ("k8s-app", "kube-dns")
 
 
 @cause(
-    "The cluster's DNS is not ready",
-    needs=("pods", "deployments", "services"),
-    explains=(*START_FAILS, "name-unresolved"),
+    "Cluster DNS is not ready", needs=("pods", "deployments", "services"), explains=(*START_FAILS, "name-unresolved")
 )
 def dns_not_ready(case: Case) -> Hypothesis | None:
     """The cluster's DNS does not run, so pods cannot resolve the names of their peers."""
@@ -178,7 +176,7 @@ def _of_log(case: Case, at: ObjectRef, fault: str, advice: Fix) -> Hypothesis | 
     return assessment.finding(sentence, advice, [at, *problem.pods])
 
 
-SILENT = "A server to which the cluster's DNS forwards does not answer"
+SILENT = "An upstream DNS server does not respond"
 MEMBER = lazy_regex(r"([a-z0-9][a-z0-9-]*-\d{1,3})\.([a-z][a-z0-9-]*)(?:\.[a-z0-9-]+\.svc(?:\..+)?)?")
 """A pod of a StatefulSet behind its headless Service."""
 
@@ -197,11 +195,7 @@ class Reason:
     title: str = ""
 
 
-@cause(
-    "A name that it asks for has no address",
-    needs=("pods", "services", "namespaces"),
-    explains=(*CALLS_FAIL, "init-stuck"),
-)
+@cause("DNS lookup failed", needs=("pods", "services", "namespaces"), explains=(*CALLS_FAIL, "init-stuck"))
 def name_unresolved(case: Case) -> Hypothesis | None:
     """A name has no address for a pod: its DNS settings lead elsewhere than to the cluster's DNS, or there is no such name."""
     problem = logged(case, "unresolved")
@@ -612,7 +606,7 @@ def service_not_headless(case: Case) -> Hypothesis | None:
 
 
 @cause(
-    "It calls a Service that does not exist",
+    "Connection to a Service that does not exist",
     needs=("services", "configmaps", "pods", "resourcequotas"),
     explains=(
         *APPLICATION_FAILS,

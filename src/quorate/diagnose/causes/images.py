@@ -33,7 +33,7 @@ from quorate.model.fix import Fix, Manual, ObjectRef, Step, patch_container, pat
 from quorate.model.unseen import UNNAMED_CONTAINER
 
 
-@cause("The image's name is not valid", explains=NEVER_READY)
+@cause("Invalid image name", explains=NEVER_READY)
 def image_name_invalid(case: Case) -> Hypothesis | None:
     """The image's name is not a valid reference."""
     for pull, _ in _pulls(case, "name"):
@@ -44,7 +44,7 @@ def image_name_invalid(case: Case) -> Hypothesis | None:
     return None
 
 
-@cause("The image is not on the node, and must not be pulled", explains=NEVER_READY)
+@cause("The image is not on the node, and imagePullPolicy is Never", explains=NEVER_READY)
 def image_never_pulled(case: Case) -> Hypothesis | None:
     """The pull policy is Never, and the node does not have the image."""
     for pull, _ in _pulls(case, "never"):
@@ -114,7 +114,7 @@ ARCHITECTURE = "kubernetes.io/arch"
 
 
 @cause(
-    "The image is not made for the node's architecture",
+    "The image does not match the node's architecture",
     needs=("pods", "events", "nodes"),
     explains=(*NEVER_READY, "image-not-found"),
 )
@@ -187,7 +187,7 @@ def pull_secret_missing(case: Case) -> Hypothesis | None:
 
 
 @cause(
-    "The registry refuses the pull",
+    "The registry denies the image pull",
     needs=("pods", "events", "serviceaccounts", "secrets"),
     explains=(*NEVER_READY, "image-not-found"),
 )

@@ -29,7 +29,7 @@ from quorate.model.unseen import is_from_text
 from quorate.model.wording import plural
 
 
-@cause("An Ingress sends to a Service or port that does not exist", needs=("services",))
+@cause("An Ingress backend Service or port does not exist", needs=("services",))
 def ingress_backend_wrong(case: Case) -> Hypothesis | None:
     """An Ingress sends requests to a Service or port that does not exist, so its clients get errors."""
     if case.kind != "Ingress":
@@ -111,7 +111,7 @@ def _in_another_namespace(case: Case, name: str, namespace: str, field: str) -> 
         f"Create the Ingress in namespace {namespace}, with the Secret of its certificate. The ingress controller serves those of all namespaces",
         (case.show("ingress", case.name, o="yaml"), get("services,secrets", n=namespace)),
     )
-    title = "An Ingress sends to a Service of another namespace"
+    title = "An Ingress backend Service is in another namespace"
     return assessment.finding(sentence, advice, [case, f"Service/{name}"], title=title)
 
 
@@ -130,7 +130,7 @@ def _described_empty(case: Case) -> Hypothesis | None:
         else f"See whether the selector of Service {name} fits the labels of the pods, whether they are ready, and whether it has the port {port}"
     )
     command = case.show("service,endpointslices,pods", o="wide", show_labels=True)
-    title = "" if is_missing else "No pods are behind the Service of an Ingress"
+    title = "" if is_missing else "An Ingress backend Service has no endpoints"
     sentence = f"Ingress {case.name} sends requests to {name}:{port}, but {text}"
     return assessment.finding(sentence, Fix(summary, (command,)), [case, f"Service/{name}"], title=title)
 
@@ -163,7 +163,7 @@ def _backends(spec: Obj) -> Iterator[tuple[str, Obj]]:
                 yield f"spec.rules[{i}].http.paths[{j}].backend", service
 
 
-ON_ITS_WAY = "The certificate of an Ingress is on its way"
+ON_ITS_WAY = "The certificate of an Ingress is being issued"
 
 ISSUED = lazy_regex(r"^(?:cert-manager\.io/(?:cluster-)?issuer|kubernetes\.io/tls-acme)$")
 """Annotations for which cert-manager makes a Certificate, and from that the Secret."""
@@ -171,7 +171,7 @@ USUAL = 10 * MINUTE
 """So long an authority may take to issue a certificate."""
 
 
-@cause("The certificate of an Ingress does not exist", needs=("secrets",))
+@cause("The TLS certificate of an Ingress does not exist", needs=("secrets",))
 def ingress_certificate_missing(case: Case) -> Hypothesis | None:
     """An Ingress names a Secret with a certificate that does not exist, so its clients get the default one of the controller."""
     if case.kind != "Ingress" or not case.was_read("secrets"):
@@ -254,7 +254,7 @@ WRONG_ONE = lazy_regex(
 
 
 @cause(
-    "The certificate of an Ingress is for a host that no rule names",
+    "The TLS certificate of an Ingress matches no rule's host",
     needs=("ingresses",),
     explains=("ingress-rewrite-wrong",),
 )
@@ -353,7 +353,7 @@ TIMES = 3
 MAX_PODS = 2
 
 
-@cause("The paths of an Ingress do not fit its rewriting", needs=())
+@cause("The paths of an Ingress do not match its rewrite rule", needs=())
 def ingress_rewrite_wrong(case: Case) -> Hypothesis | None:
     """The paths of an Ingress and its rewriting do not fit each other, so requests arrive with a wrong path, or not at all."""
     if case.kind != "Ingress" or not is_served_by_nginx(case):
@@ -453,7 +453,7 @@ _POOLS = ("ipaddresspool", "ciliumloadbalancerippool")
 """The pools of addresses from which MetalLB or Cilium serve Services."""
 
 
-@cause("No load balancer can be set up", needs=("services", "events"))
+@cause("Load balancer provisioning failed", needs=("services", "events"))
 def load_balancer_failed(case: Case) -> Hypothesis | None:
     """A Service of type LoadBalancer, or an Ingress, gets no address: its controller says why."""
     # An event alone tells the type, too.
@@ -555,7 +555,7 @@ def _describe(pool: Obj) -> Command:
     return describe(pool["kind"].lower(), name_of(pool), n=pool["metadata"].get("namespace"))
 
 
-@cause("A Service leads only to pods on the node of the caller", needs=("services", "pods"))
+@cause("A Service's Local traffic policy routes only within a node", needs=("services", "pods"))
 def traffic_policy_local(case: Case) -> Hypothesis | None:
     """A Service leads only to pods on the node of its caller (internalTrafficPolicy: Local), and callers run where it has none."""
     if case.kind != "Service" or case.spec.get("internalTrafficPolicy") != "Local" or is_headless(case.obj):

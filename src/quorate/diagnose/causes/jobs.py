@@ -32,7 +32,7 @@ MIN_DEADLINE = 10
 _TOO_MANY = lazy_regex(r"too many missed start times?", re.I)
 
 
-@cause("Due runs of a CronJob do not start", needs=("cronjobs", "events", "leases"))
+@cause("A CronJob misses its schedule", needs=("cronjobs", "events", "leases"))
 def cronjob_not_started(case: Case) -> Hypothesis | None:
     """Runs of a CronJob were due and did not start: their starting deadline passed first, or no controller manager works."""
     if case.kind != "CronJob" or case.spec.get("suspend"):
@@ -102,7 +102,7 @@ MANY = 3
 
 
 @cause(
-    "A run of a CronJob does not end", needs=("cronjobs", "jobs", "pods", "events"), explains=("cronjob-not-started",)
+    "A CronJob's Job does not finish", needs=("cronjobs", "jobs", "pods", "events"), explains=("cronjob-not-started",)
 )
 def cronjob_run_unfinished(case: Case) -> Hypothesis | None:
     """A run of a CronJob has not ended when the next ones are due: they do not start, pile up, or replace each other."""
@@ -192,7 +192,7 @@ def _advice(case: Case, runs: CronRuns, job: str, policy: str) -> Fix:
     )
 
 
-@cause("The runs of a CronJob fail", needs=("cronjobs", "jobs", "pods", "events"))
+@cause("A CronJob's Jobs fail", needs=("cronjobs", "jobs", "pods", "events"))
 def cronjob_runs_fail(case: Case) -> Hypothesis | None:
     """The last runs of a CronJob have failed."""
     if case.kind != "CronJob":
@@ -248,7 +248,7 @@ def _no_success(case: Case, runs: CronRuns) -> Hypothesis | None:
 REASONS = ("UnknownTimeZone", "UnparseableSchedule", "UnParseableCronJobSchedule", "InvalidSchedule")
 
 
-@cause("The schedule of a CronJob is never due", needs=("cronjobs", "events"), explains=("cronjob-not-started",))
+@cause("A CronJob's schedule never fires", needs=("cronjobs", "events"), explains=("cronjob-not-started",))
 def cronjob_schedule_invalid(case: Case) -> Hypothesis | None:
     """The schedule of a CronJob can never start a run: it cannot be parsed, its time zone does not exist, or no day matches it."""
     if case.kind != "CronJob" or "schedule" not in case.spec:  # not seen: the API demands one
@@ -391,7 +391,7 @@ QUIT = {"istio-proxy": ("pilot-agent", "request", "POST", "quitquitquit")}
 
 
 @cause(
-    "A container that never ends keeps the Job open",
+    "A container that never exits keeps the Job from completing",
     needs=("pods", "jobs"),
     explains=("not-ready", "crash-application"),
 )

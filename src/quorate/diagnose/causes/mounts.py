@@ -146,7 +146,7 @@ _VOLUME = lazy_regex(r"/volumes/[^/]+/([^/\s\"]+)|/volume-subpaths/([^/\s\"]+)")
 
 
 @cause(
-    "A volume does not fit the path where it is mounted",
+    "A volume is mounted at the wrong path",
     explains=(*ROLLOUT_STALLS, "crash-command", "config-error", "crash-application"),
 )
 def mount_path_wrong(case: Case) -> Hypothesis | None:
@@ -177,7 +177,7 @@ READ_ONLY = ("secret", "configMap", "projected", "downwardAPI")
 """Volumes that the kubelet fills: their files belong to root, and no container can change them."""
 
 
-@cause("Others may use a file that must be its own", explains=(*START_FAILS, "data-corrupt"))
+@cause("File permissions are too open", explains=(*START_FAILS, "data-corrupt"))
 def file_too_open(case: Case) -> Hypothesis | None:
     """An application refuses a file or directory because others than its own user may use it, mostly since fsGroup opened its volume."""
     problem = logged(case, "too-open")
@@ -234,9 +234,7 @@ _READ_ONLY = lazy_regex(r"read-only file system|EROFS|no usable temporary direct
 _PATH = lazy_regex(r"(?<![\w/.])(/[\w.@-]+(?:/[\w.@-]+)*)")
 
 
-@cause(
-    "The container may not write to its own file system", explains=(*START_FAILS, "volume-permission", "file-missing")
-)
+@cause("The container's root file system is read-only", explains=(*START_FAILS, "volume-permission", "file-missing"))
 def read_only_root(case: Case) -> Hypothesis | None:
     """The application writes to its own file system, and readOnlyRootFilesystem forbids that; or to a volume that it mounts with readOnly."""
     crash = largest_crash(case, lambda c: any(_READ_ONLY.search(line) for line in c.log_lines))
@@ -309,7 +307,7 @@ _RECURSIVE = lazy_regex(r"\bch(?:own|mod|grp) (?:-\w*R\w*|--recursive)\b")
 
 
 @cause(
-    "The owner of every file on a volume is being changed",
+    "A recursive volume ownership change is slow",
     needs=("pods", "events"),
     explains=(*START_STALLS, "init-stuck", "config-error", "start-silent", "mount-failed"),
 )
@@ -421,7 +419,7 @@ def _advice(case: Case, pod: str) -> Fix:
 _CHANGES_OWNER = lazy_regex(r"\bchown\b")
 
 
-@cause("The application may not write to its volume", explains=(*START_FAILS, "data-corrupt"))
+@cause("Permission denied on the volume", explains=(*START_FAILS, "data-corrupt"))
 def volume_permission(case: Case) -> Hypothesis | None:
     """The application cannot use its volume: the directory belongs to another user, or its file system lacks links or locks."""
     if (problem := logged(case, "wrong-file-system")) is not None:
@@ -541,7 +539,7 @@ def _save_first(case: Case, problem: LoggedProblem, path: str, user: int | None,
 _TOO_SOON = lazy_regex(r"ModificationRateExceeded|modification rate per volume|wait at least \d+ hours", re.I)
 
 
-@cause("A claim has not grown to its requested size", needs=("persistentvolumeclaims", "storageclasses", "events"))
+@cause("A PVC expansion is pending", needs=("persistentvolumeclaims", "storageclasses", "events"))
 def volume_resize_pending(case: Case) -> Hypothesis | None:
     """A claim has not grown to its requested size: the driver cannot expand it, or the file system waits for a restart of the pod."""
     for claim in case.claims:

@@ -37,7 +37,7 @@ from quorate.model.wording import plural
 
 
 @cause(
-    "A NetworkPolicy keeps out what a workload needs",
+    "A NetworkPolicy blocks required traffic",
     needs=("networkpolicies", "pods", "services", "namespaces"),
     explains=(
         *APPLICATION_FAILS,
@@ -138,7 +138,7 @@ SWITCH = "sidecar.istio.io/inject"
 
 
 @cause(
-    "It has no sidecar of the mesh, and the others take no connections from outside of it",
+    "The mesh sidecar is missing, and its peers require mTLS",
     needs=("pods", "replicasets"),
     explains=(*CALLS_FAIL, "requests-fail"),
 )
@@ -228,7 +228,7 @@ URL = lazy_regex(r"\b(https?)://(?:[^\s/@]*@)?([\w.-]+)")
 
 
 @cause(
-    "Its calls to a Service go to a proxy",
+    "Requests to a Service go through a proxy",
     needs=CALLERS,
     explains=(*APPLICATION_FAILS, "requests-fail", "name-unresolved", "outside-service-fails"),
 )
@@ -418,7 +418,7 @@ STOPPED = (UNSEEN_EXIT_CODE, 0, 137, 143)
 
 
 @cause(
-    "The node re-creates its pods again and again",
+    "The pod sandbox is re-created repeatedly",
     needs=("pods", "events"),
     explains=(*APPLICATION_FAILS, "crash-signal", "start-silent", "server-unavailable"),
 )

@@ -40,7 +40,7 @@ _FULL = lazy_regex(r"/var/(?:lib|log)/\S+: no space left on device")
 
 
 @cause(
-    "The disk of the node is full",
+    "The node's disk is full",
     needs=("pods", "events", "nodes"),
     explains=(*NEVER_READY, "image-not-found", "evicted", "config-error", "sandbox-failed", "start-silent"),
 )
@@ -156,7 +156,7 @@ _NETWORK = lazy_regex(r"cni|network plugin|networkready|network not ready", re.I
 
 
 @cause(
-    "A node does not answer",
+    "A node is unreachable",
     needs=SCHEDULING,
     explains=(
         *NEVER_READY,
@@ -392,7 +392,7 @@ PRESSURES = tuple(SHORT)
 
 
 @cause(
-    "A node evicts pods because it runs short of resources",
+    "Pods are evicted by node pressure",
     needs=SCHEDULING,
     explains=(
         "crash-application",
@@ -473,7 +473,7 @@ def _eaten(
         "with a limit, its own pods end when they reach it, and no longer its neighbours",
     )
     if meta["uid"] == uid_of(case.obj):
-        title = "It uses up its node, which evicts pods"
+        title = "Its resource usage causes node-pressure evictions"
         sentence = f"{eater.label} uses up the {eater.resource} of {node}: {used}{where}. The node evicts it and its neighbours"
         return assessment.finding(sentence, advice, [eater], title=title, severity=severity)
     sentence = f"{names(evicted) or case.label} was evicted from {node}, as {eater.label} in {meta.get('namespace')} uses it up: {used}{where}"
@@ -503,7 +503,7 @@ _OF_TIME = lazy_regex(
 
 
 @cause(
-    "The clocks of two machines differ",
+    "Clock skew between machines",
     needs=("pods", "nodes", "leases"),
     explains=(
         *APPLICATION_FAILS,
@@ -611,11 +611,7 @@ _LIMIT = lazy_regex(
 """How the kubelet names the limit that was exceeded. It says otherwise when the node itself runs short."""
 
 
-@cause(
-    "A pod writes more to the disk of its node than its limit allows",
-    needs=("pods", "events"),
-    explains=(*ROLLOUT_STALLS, "evicted", "not-ready"),
-)
+@cause("Ephemeral storage limit exceeded", needs=("pods", "events"), explains=(*ROLLOUT_STALLS, "evicted", "not-ready"))
 def local_storage_exceeded(case: Case) -> Hypothesis | None:
     """A pod writes more to its node's disk than its own limit allows, so the kubelet evicts it, and its successor after it."""
     evicted = [p for p in case.in_stage("failed") if p.reason == "Evicted" and _LIMIT.search(p.message)]

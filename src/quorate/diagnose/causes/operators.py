@@ -276,7 +276,7 @@ MANY, RATE_WINDOW = 4, 10 * MINUTE
 
 
 @cause(
-    "Its spec is rewritten again and again",
+    "The spec is rewritten repeatedly",
     needs=("controllerrevisions", "replicasets"),
     explains=("not-ready", "progress-deadline", "rollout-in-progress", "owner-fights"),
 )
@@ -359,7 +359,7 @@ def _returns(case: Case) -> int:
 
 
 @cause(
-    "A chaos experiment disturbs pods",
+    "A chaos experiment is disrupting pods",
     needs=("the custom resource", "events", "pods"),
     explains=(
         *CALLS_FAIL,
@@ -428,7 +428,7 @@ def _finding(case: Case, experiment: Experiment, weight: float) -> Hypothesis | 
     )
 
 
-@cause("A change by quorate has not ended", needs=("configmaps",))
+@cause("A rollout or resize by Quorate is unfinished", needs=("configmaps",))
 def change_unfinished(case: Case) -> Hypothesis | None:
     """`quorate resize` or `quorate rollout` has begun to change the StatefulSet and has not ended: it still runs, waits, or was interrupted."""
     change = unfinished_change(case)
@@ -460,7 +460,7 @@ RESOURCES = ("ingresses.networking.k8s.io", "services", "networkpolicies.network
 
 
 @cause(
-    "A setting does not do what is expected of it",
+    "A setting does not have the expected effect",
     needs=(),
     explains=(
         "logged-error",

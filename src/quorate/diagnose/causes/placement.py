@@ -383,7 +383,7 @@ def _of_node(case: Case) -> Hypothesis | None:
 POD_AFFINITY_REASON = "didn't match pod affinity rules"
 
 
-@cause("The pods that it must be near do not run", needs=SCHEDULING, explains=START_STALLS)
+@cause("No running pod matches the pod affinity", needs=SCHEDULING, explains=START_STALLS)
 def pod_affinity_unmatched(case: Case) -> Hypothesis | None:
     """The pod must run near other pods, but these do not run, or run where it cannot."""
     blocked_pods = find_unschedulable(case, POD_AFFINITY_REASON)
@@ -572,7 +572,7 @@ def _only_control_planes(
         sentence,
         advice,
         [*blocked.pods, *(f"Node/{name_of(n)}" for n in nodes)],
-        title="The cluster has only control planes",
+        title="The cluster has only control plane nodes",
     )
 
 
@@ -636,7 +636,7 @@ VOLUME_ZONE_REASONS = (
 
 
 @cause(
-    "The volume is in a place where the pod cannot run",
+    "Volume node affinity conflict",
     needs=("pods", "nodes", "persistentvolumes", "persistentvolumeclaims", "events"),
     explains=("progress-deadline", "bootstrap-deadlock"),
 )

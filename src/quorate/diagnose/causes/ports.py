@@ -72,7 +72,7 @@ USUAL = (80, 443)
 
 
 @cause(
-    "It calls a Service on a port that the Service does not have",
+    "Connection to a port that the Service does not expose",
     needs=("services", "configmaps", "pods"),
     explains=(
         *APPLICATION_FAILS,
@@ -119,7 +119,7 @@ def _renumbered(case: Case) -> Hypothesis | None:
         sentence,
         advice,
         [case, *(c.label for c, _ in callers)],
-        title="A Service has another port than its callers use",
+        title="Clients use a port that the Service does not expose",
     )
 
 
@@ -229,7 +229,7 @@ def _assess(case: Case, call: Call) -> Hypothesis | None:
     return assessment.finding(sentence, advice, [setting.holder, case, f"Service/{call.name}"], caused_by=by)
 
 
-ANOTHER = "The container runs another program than the one that is called"
+ANOTHER = "The container runs a different program than its clients expect"
 
 OWN_HOST = lazy_regex(r"127\.0\.0\.1|localhost")
 LISTEN_VARIABLES = {
@@ -249,7 +249,7 @@ is_unknown = searcher(UNKNOWN)
 
 
 @cause(
-    "The container does not serve the port of its Service",
+    "The container does not listen on its Service's port",
     needs=("services", "pods", "replicasets"),
     explains=(*PODS_FAIL, "startup-probe-wrong", "crash-signal", "requests-fail"),
 )
@@ -456,7 +456,7 @@ _REFUSED = lazy_regex(
 
 
 @cause(
-    "A sidecar expects the application on a port on which it does not listen",
+    "A sidecar forwards to the wrong application port",
     needs=("pods", "replicasets"),
     explains=(*PODS_FAIL, "startup-probe-wrong", "crash-signal", "localhost-refused", "requests-fail"),
 )
@@ -711,7 +711,7 @@ UDP_PORTS = frozenset(
 """Ports of servers that speak UDP: names, time, logs, statistics, traces, calls, tunnels."""
 
 
-@cause("A Service forwards another protocol than its pods speak", needs=("services", "pods"))
+@cause("Protocol mismatch between a Service and its pods", needs=("services", "pods"))
 def service_protocol_wrong(case: Case) -> Hypothesis | None:
     """A Service forwards UDP to a port on which the pods speak TCP, or the other way round."""
     ports, declared = forwarding(case)

@@ -350,7 +350,7 @@ def not_ready(case: Case) -> Hypothesis | None:
         summary = "See in its log whether that work goes on, and let it finish: a restart would begin it again"
     title = ""
     if meaning is None and (shared := group_probe(case, pods)) is not None:
-        title, server = "The readiness probe asks for the health of the whole group", None
+        title, server = "The readiness probe checks the health of the whole cluster", None
         answer = f": the readiness probe asks for the health of the whole group, so one member that is down or catches up makes all unready: {shared[0]}"
         summary = (
             "See in the logs which member the group misses, and let it come back: restart none of the others. Then let the probe ask only for the "
@@ -423,7 +423,7 @@ PREPARES = lazy_regex(r"init|wait|check|setup|migrat|install|copy|restore|bootst
 """Words in the names of init containers that are meant to end, also with the image of a server."""
 
 
-@cause("An init container is a server, which never ends", explains=(*NEVER_READY, "init-stuck"))
+@cause("An init container runs a server and never exits", explains=(*NEVER_READY, "init-stuck"))
 def init_never_ends(case: Case) -> Hypothesis | None:
     """A server or proxy is declared as an ordinary init container: the kubelet waits for its end, which never comes."""
     pods = [p for p in case.in_stage("init") if p.running_since is not None and case.is_late(p)]

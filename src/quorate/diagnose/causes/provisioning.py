@@ -42,7 +42,7 @@ _EXTERNAL = lazy_regex(r"external provisioner [\"']([^\"']+)[\"']")
 
 
 @cause(
-    "The storage provisioner does nothing",
+    "The storage provisioner does not respond",
     needs=("persistentvolumeclaims", "storageclasses", "events", "csidrivers"),
     explains=("claim-pending", "start-silent", "progress-deadline", "bootstrap-deadlock"),
 )
@@ -155,7 +155,7 @@ _MODES = lazy_regex(
 
 
 @cause(
-    "The volume cannot be created",
+    "Volume provisioning failed",
     needs=("persistentvolumeclaims", "storageclasses", "events"),
     explains=(*CLAIM_WAITS, "start-silent", "progress-deadline"),
 )
@@ -353,7 +353,7 @@ def _made_by_hand(case: Case, classes: list[str]) -> Obj | None:
 
 
 @cause(
-    "The claim has no storage class, so no volume is created",
+    "The PVC has no storage class, so no volume is provisioned",
     needs=("persistentvolumeclaims", "storageclasses", "events"),
     explains=(*CLAIM_WAITS, "progress-deadline"),
 )

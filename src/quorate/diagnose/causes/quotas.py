@@ -39,7 +39,7 @@ _MESSAGE = lazy_regex(
 _LIMIT = lazy_regex(r"spec\.containers\[(\d+)\]\.resources\.requests: .*must be less than or equal to (\S+) limit of")
 
 
-@cause("A LimitRange refuses the pods", needs=("limitranges", "events", "pods"), explains=CREATION_FAILS)
+@cause("A LimitRange rejects the pods", needs=("limitranges", "events", "pods"), explains=CREATION_FAILS)
 def limit_range_refused(case: Case) -> Hypothesis | None:
     """A LimitRange refuses the pods: they request more or less than it allows."""
     failure = find_creation_failure(case, _MESSAGE) or _lowered(case)
@@ -109,7 +109,7 @@ _MUST = lazy_regex(r"failed quota: (\S+): must specify (.+)", re.S)
 
 
 @cause(
-    "A resource quota is used up",
+    "Resource quota exceeded",
     needs=("resourcequotas", "events", "pods"),
     explains=(*ROLLOUT_STALLS, "claim-missing", "cronjob-not-started"),
 )
@@ -378,7 +378,7 @@ def _amounts(text: str) -> dict[str, str]:
 TYPES = {"services.loadbalancers": "LoadBalancer", "services.nodeports": "NodePort"}
 
 
-@cause("A quota refused a Service that others call", needs=("resourcequotas", "services", "deployments"))
+@cause("A quota rejected a required Service", needs=("resourcequotas", "services", "deployments"))
 def service_quota_full(case: Case) -> Hypothesis | None:
     """A quota has no room for a Service that workloads call: the API server refused it when it was applied, which leaves no event."""
     evidence = case.evidence

@@ -49,7 +49,7 @@ from quorate.software.servers import runs_one_of
 
 
 @cause(
-    "The first pod waits for peers that are created only after it is ready",
+    "Bootstrap deadlock: the first pod waits for peers that OrderedReady has not created",
     needs=("pods", "services", "controllerrevisions"),
     explains=("not-ready", "name-unresolved"),
 )
@@ -122,7 +122,7 @@ def _peers_named(case: Case) -> list[str]:
 
 
 @cause(
-    "No member may start the group again by itself",
+    "The cluster needs a manual bootstrap",
     needs=("pods", "persistentvolumeclaims"),
     explains=(*START_FAILS, "slow-start", "liveness-probe-wrong", "startup-probe-wrong", "name-unresolved"),
 )
@@ -213,7 +213,7 @@ def _positions(case: Case, pattern: str) -> dict[str, int]:
     return out
 
 
-@cause("Its leader changes again and again", tells_why=False)
+@cause("Frequent leader elections", tells_why=False)
 def leader_churn(case: Case) -> Hypothesis | None:
     """An alert says that the members elect a new leader again and again. They may all be ready meanwhile."""
     sign = alert_about(case, "leader-churn")
@@ -266,11 +266,7 @@ LEADS = lazy_regex(
 )
 
 
-@cause(
-    "It writes to a database that takes no writes there",
-    needs=CALLERS,
-    explains=(*APPLICATION_FAILS, "progress-deadline"),
-)
+@cause("Writes go to a read-only database", needs=CALLERS, explains=(*APPLICATION_FAILS, "progress-deadline"))
 def read_only_endpoint(case: Case) -> Hypothesis | None:
     """Writes fail because the database takes none there: the workload calls the Service of its copies, or the database is set to read-only."""
     if (found := _became_a_copy(case)) is not None:
@@ -382,7 +378,7 @@ def _both_selected(
             "what only reads there loses the copies: give it a Service of theirs",
         ),
         [f"Service/{call.name}", case],
-        title="A Service sends writes to the read-only copies, too",
+        title="A Service also routes writes to read-only replicas",
     )
 
 
@@ -433,7 +429,7 @@ def _copied(server: Case, client: Case, problem: LoggedProblem, by: ObjectRef | 
         f"{server.label} has become a read-only copy{f' of {of}' if of else ''} and takes no more writes, with which {client.label} fails",
         Fix(summary, commands, "if both take writes, their data part; a restart empties a server without a volume"),
         [server, pod, client],
-        title="A server has become a read-only copy of another one",
+        title="A server has become a read-only replica",
         caused_by=by,
     )
 
@@ -473,10 +469,7 @@ def _is_on(setting: Setting) -> bool:
     return bool(READ_ONLY.search(setting.key)) and setting.value.lower() in ("1", "on", "true", "yes")
 
 
-@cause(
-    "A copy no longer follows its primary",
-    explains=(*APPLICATION_FAILS, "slow-start", "progress-deadline", "login-refused"),
-)
+@cause("Replication has stopped", explains=(*APPLICATION_FAILS, "slow-start", "progress-deadline", "login-refused"))
 def replication_stopped(case: Case) -> Hypothesis | None:
     """A copy of a database no longer follows its primary: it runs and answers, but with old data."""
     problem = logged(case, "left-behind")
@@ -494,7 +487,7 @@ def replication_stopped(case: Case) -> Hypothesis | None:
 
 
 @cause(
-    "The controller's own writes are refused",
+    "The controller's own writes are rejected",
     needs=("resourcequotas", "controllerrevisions", "replicasets", "events", "leases"),
     explains=("controller-backlogged", "controller-down", "progress-deadline"),
 )

@@ -60,7 +60,7 @@ UNCONNECTED = lazy_regex(
 
 
 @cause(
-    "The cpu limit is so low that it answers too late",
+    "CPU throttling: the CPU limit is too low",
     needs=("pods", "events", "services"),
     explains=(*PROBES_FAIL, *ROLLOUT_STALLS, "not-ready", "startup-probe-wrong", "crash-signal"),
 )
@@ -262,7 +262,7 @@ def _beside_the_heap(problem: LoggedProblem) -> Hypothesis | None:
     return assessment.finding(sentence, Fix(summary, commands), title=title)
 
 
-@cause("The runtime of the application is out of memory", explains=(*PODS_FAIL, "crash-signal"))
+@cause("The application runtime is out of memory", explains=(*PODS_FAIL, "crash-signal"))
 def heap_exhausted(case: Case) -> Hypothesis | None:
     """The runtime of an application has no memory left, below the container's limit: the kernel does not kill it."""
     problem = logged(case, "out-of-memory")
@@ -300,7 +300,7 @@ RESOURCES = {"cpu-throttled": "cpu", "memory-nearly-full": "memory"}
 
 
 @cause(
-    "It has reached a limit",
+    "A limit has been reached",
     needs=("services", "pods", "persistentvolumeclaims"),
     explains=(*APPLICATION_FAILS, "service-degraded"),
 )

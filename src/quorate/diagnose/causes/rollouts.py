@@ -467,7 +467,7 @@ def _next_start(case: Case) -> Hypothesis | None:
     assessment = Assessment().supports(0.8, f"{case.server_fixed} since the last crash", pods[0].status_path)
     sentence = f"{names(pods)} crashed for want of a server, and {case.server_fixed} since: the next start will tell whether that has helped"
     advice = Fix("Wait: the kubelet starts a container again within five minutes. Then diagnose it again")
-    title = "It waits for its next start"
+    title = "Waiting for the next restart"
     return assessment.finding(sentence, advice, title=title, severity="progress")
 
 

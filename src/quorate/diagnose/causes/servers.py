@@ -110,7 +110,7 @@ class Change:
 
 
 @cause(
-    "A server was changed, and its clients no longer fit it",
+    "A server change broke its clients",
     needs=("pods", "services", "replicasets", "controllerrevisions"),
     explains=(
         *CALLS_FAIL,
@@ -293,7 +293,7 @@ SIZE = lazy_regex(r"(\d+)([kmgt]?i?b?)", re.I)
 DISK = lazy_regex(r"\b(?:disk|space|volume|watermark)\b", re.I)
 
 
-@cause("A server is full and takes no further data", needs=CALLERS, explains=CALLS_FAIL)
+@cause("A server is full and rejects writes", needs=CALLERS, explains=CALLS_FAIL)
 def server_full(case: Case) -> Hypothesis | None:
     """A server has no memory or disk left for further data and refuses writes, while its pods stay ready: a full cache, a queue with an alarm."""
     if not case.has_pods:
@@ -373,7 +373,7 @@ def _with_key(setting: Setting) -> Setting:
 
 
 @cause(
-    "A server that it calls is not available",
+    "An upstream server is unavailable",
     needs=("services", "pods", "configmaps"),
     explains=(
         *APPLICATION_FAILS,
@@ -457,7 +457,7 @@ def _on_node(case: Case) -> Hypothesis | None:
 
 
 @cause(
-    "A service outside of the cluster fails",
+    "An external service is failing",
     needs=("pods", "services"),
     explains=(*REQUESTS_FAIL, "logged-error", "not-ready", "readiness-probe-wrong"),
 )
@@ -535,7 +535,7 @@ PARTS = lazy_regex(r"[0-9a-f]{6,}|\d+|\"[^\"]*\"|'[^']*'", re.I)
 is_thrown, is_wrapped, is_answered = searcher(THROWN), searcher(WRAPPED), searcher(ANSWERED)
 
 
-@cause("The application answers with errors of its own", needs=("pods", "services"))
+@cause("The application returns server errors", needs=("pods", "services"))
 def requests_fail(case: Case) -> Hypothesis | None:
     """An application answers requests with errors of its own: its pods are ready, and only logs tell."""
     if case.kind not in WORKLOADS or case.unhealthy_pods or not case.pods:

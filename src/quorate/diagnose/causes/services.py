@@ -38,11 +38,7 @@ from quorate.software.configuration import image_name
 from quorate.software.servers import has_data
 
 
-@cause(
-    "The ports of a Service and of its endpoints have different names",
-    needs=("services", "endpoints"),
-    explains=("logged-error",),
-)
+@cause("Port names of a Service and its endpoints differ", needs=("services", "endpoints"), explains=("logged-error",))
 def endpoints_unfit(case: Case) -> Hypothesis | None:
     """The endpoints that somebody wrote for a Service without a selector have ports of other names than the Service, so it leads nowhere."""
     endpoints = case.find("endpoints", case.name) if case.kind == "Service" else None
@@ -67,7 +63,7 @@ def endpoints_unfit(case: Case) -> Hypothesis | None:
     return None
 
 
-@cause("It is slow, fails or loses packets", needs=("services", "pods"), tells_why=False)
+@cause("High latency, errors or packet loss", needs=("services", "pods"), tells_why=False)
 def service_degraded(case: Case) -> Hypothesis | None:
     """Alerts or metrics show that a workload is slow, fails or loses packets, and nothing else shows why."""
     # Name the workload. If a server that it calls has trouble as well, the diagnosis looks there: the deepest is the suspect.
@@ -334,7 +330,7 @@ _VERSION = lazy_regex(r"-(?:v?\d+|blue|green|stable|canary|primary)$")
 COMPONENT = "app.kubernetes.io/component"
 
 
-@cause("A Service selects the pods of another application, too", needs=("services", "pods"), explains=("logged-error",))
+@cause("A Service also selects the pods of another application", needs=("services", "pods"), explains=("logged-error",))
 def service_selector_too_wide(case: Case) -> Hypothesis | None:
     """A Service selects the pods of another application, too, so some of its requests go to the wrong one."""
     # Compare images: versions, shards and roles of one application may well share a Service.

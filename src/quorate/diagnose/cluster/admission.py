@@ -70,7 +70,7 @@ def retried_soon(case: Case, failure: CreationFailure, gone: str, where: str) ->
     assessment.supports(0.3, f"the last try: {failure.message.strip()}", failure.where, failure.last)
     sentence = f"{case.label} waits for the next try of its controller: {gone}"
     advice = Fix("Wait: the pauses between its tries double, up to 17 minutes")
-    title = "What refused its pods is fixed"
+    title = "The cause of the rejected pods is fixed"
     return assessment.finding(sentence, advice, title=title, severity="progress")
 
 

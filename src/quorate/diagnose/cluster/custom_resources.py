@@ -111,7 +111,7 @@ def _behind(evidence: Evidence, host: str, namespace: str) -> list[Obj]:
 # A custom resource asks for something that is not there as it is written: an issuer or store of the other scope, or a server in
 # another pod.
 
-TITLE = "An object asks for something that is not there as it is written"
+TITLE = "An object's spec refers to something that does not exist"
 
 REFERENCES = {"issuerRef": "Issuer", "secretStoreRef": "SecretStore"}
 """Fields that mean an object of the own namespace unless they say kind: Cluster..."""

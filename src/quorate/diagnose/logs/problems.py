@@ -688,7 +688,7 @@ def refusing_server(case: Case, kinds: tuple[str, ...]) -> Hypothesis | None:
     if problem is None or problem.kind not in kinds:
         return None
     message, is_login = problem.message, problem.kind in LOGINS
-    title = "It refuses a login" if is_login else "Its TLS handshakes fail"
+    title = "A client's authentication failed" if is_login else "TLS handshakes fail"
     sentence = f"{problem.state}: {message.meaning if message.phrase.meaning else title[0].lower() + title[1:]}: {message.text}"
     summary, risk = _LOGIN if is_login else _HANDSHAKE
     assessment = problem.assess()

@@ -286,9 +286,9 @@ def _cluster_dns(evidence: Evidence) -> list[str]:
 
 # The network between the nodes does not carry the traffic of pods: they reach those on their own node, and no others.
 
-TITLE = "Pods do not reach those on other nodes"
-UNREACHED = "The DNS runs, and pods do not reach it"
-LOST = "Several servers do not answer, as if the network lost what pods send"
+TITLE = "Cross-node pod networking is broken"
+UNREACHED = "Cluster DNS is running but unreachable from pods"
+LOST = "Several servers time out: possible packet loss"
 ADVICE = Fix(
     "Let the nodes pass what the network plugin sends between them, in firewalls and security groups: UDP 8472 for flannel and Cilium, UDP 4789, "
     "IP-in-IP or TCP 179 for Calico. Stop firewalld and ufw on the nodes, or let them forward the ranges of the pods. With several network cards the "
@@ -297,7 +297,7 @@ ADVICE = Fix(
     (get("nodes", o="wide"), get("pods", A=True, o="wide")),
     "a restart of the DNS or of the pods does not help for long",
 )
-CLOSED = "Pods reach nothing outside of the cluster"
+CLOSED = "Pods have no egress from the cluster"
 WAY_OUT = Fix(
     "Ask one of these servers from a node, and from a pod there. If only the node gets an answer, it does not pass on what pods send: the network plugin "
     "has to hide their addresses behind that of the node (masquerade, natOutgoing), the node has to forward (net.ipv4.ip_forward, the policy of the chain "

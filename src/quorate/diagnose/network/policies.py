@@ -543,7 +543,7 @@ def _without_dns(case: Case) -> Hypothesis | None:
     path, value = ("/spec/egress/-", rule) if case.spec.get("egress") else ("/spec/egress", [rule])
     advice = Fix("Admit the questions to the DNS as well", (add_field(case.ref, path, value),))
     sentence = f"{case.label} {what}, so they do not reach the cluster's DNS, and no name has an address for them"
-    return assessment.finding(sentence, advice, title="A NetworkPolicy keeps pods from the DNS")
+    return assessment.finding(sentence, advice, title="A NetworkPolicy blocks DNS")
 
 
 def _without_ingress_controller(case: Case) -> Hypothesis | None:
@@ -568,7 +568,7 @@ def _without_ingress_controller(case: Case) -> Hypothesis | None:
         (get("pods", A=True, o="wide") | grep("ingress", "traefik", i=True), add_field(case.ref, path, value)),
     )
     sentence = f"{case.label} {what}, and the ingress controller, through which visitors come, is in another one"
-    return assessment.finding(sentence, advice, title="A NetworkPolicy keeps out the ingress controller")
+    return assessment.finding(sentence, advice, title="A NetworkPolicy blocks the ingress controller")
 
 
 def _unlabelled_namespace(case: Case) -> Hypothesis | None:
@@ -596,7 +596,7 @@ def _unlabelled_namespace(case: Case) -> Hypothesis | None:
             "Give the namespace the label, or admit its own pods by a further element of from: podSelector: {}",
             (set_labels(ObjectRef("Namespace", "", case.namespace), {key: value}),),
         )
-        title = "A NetworkPolicy asks for a label of namespaces that only pods have"
+        title = "A NetworkPolicy's namespaceSelector uses a pod label"
         return assessment.finding(sentence, advice, title=title)
     return None
 

@@ -124,9 +124,9 @@ def is_served_by_nginx(case: Case) -> bool:
 
 # Pods answer at their own addresses, and not at that of their Service: the nodes do not pass it on.
 
-TITLE = "The address of a Service does not lead to its pods"
+TITLE = "A Service's ClusterIP does not route to its pods"
 
-BRIDGED = "Answers between pods of one node do not pass the rules of kube-proxy"
+BRIDGED = "Bridged traffic between pods of one node bypasses kube-proxy"
 FILTER = Fix(
     "On each node load br_netfilter and set net.bridge.bridge-nf-call-iptables=1, in files of /etc/modules-load.d and /etc/sysctl.d so that it holds after "
     "a restart. If that is so already, look at kube-proxy on this node",

@@ -218,7 +218,7 @@ def denied_huge_pages(case: Case, crash: Crash) -> Hypothesis | None:
         f"Or give container {pod.container} a limit of {sizes[0]} that holds its shared memory, and a request of memory beside it",
         (log_command(case, pod), describe("node", pod.node)),
     )
-    title = "It may not use the huge pages of its node"
+    title = "The container may not use the node's huge pages"
     return assessment.finding(sentence, advice, title=title)
 
 
