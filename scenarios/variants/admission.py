@@ -1,4 +1,4 @@
-"""Objects that are refused by quotas, LimitRanges, webhooks and policies."""
+"""Objects that are rejected by quotas, LimitRanges, webhooks and policies."""
 
 from quorate.kube.clock import HOUR, MINUTE, SECOND
 from scenarios.cluster import NAMESPACE, Obj, ScenarioCluster

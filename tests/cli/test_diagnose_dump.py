@@ -82,7 +82,7 @@ def test_a_partly_damaged_dump(run: Run, folder: Path) -> None:
     assert f"{events}: unexpected end of JSON" in out
     report = json.loads(run("sts/db", "--dump", str(folder), "-o", "json")[1])
     assert any("events.json" in r for r in report["diagnoses"][0]["remarks"])
-    assert "events: not among the data that was read" in report["diagnoses"][0]["notRead"]
+    assert "events: not in the data" in report["diagnoses"][0]["notRead"]
 
 
 @pytest.mark.parametrize(

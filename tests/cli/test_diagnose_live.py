@@ -322,7 +322,7 @@ def test_a_name_of_a_kind_that_may_not_be_listed(robot: Path, run: Run) -> None:
 
 
 def test_no_permission_at_all(ill: Cluster, robot: Path, run: Run) -> None:
-    view = '(ask for the role "view", or say another --context or -n)\n'
+    view = '(ask for the role "view", or use another --context or -n)\n'
     missed = "quorate: statefulset crashes was not found in namespace kube-system: listing statefulsets.apps there: forbidden "
     assert run(robot, "sts/crashes", "-n", "kube-system") == (2, "", missed + view)
     code, out, err = run(ill.kubeconfig_of("nobody"))

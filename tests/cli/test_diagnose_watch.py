@@ -67,7 +67,7 @@ def test_a_restarting_server_ends_no_watch_and_deletes_no_workload(capsys: pytes
     steps = iter([(ill,), (ill, STS, Target("StatefulSet", "db")), (ill, STS, Target("", "db")), (ill, STS), (well,)])
     assert follow(lambda: answer(*next(steps)), 0, verbose=False, one=False) == 0
     out = capsys.readouterr().out
-    assert out.count("503 starting; retrying") == 1 and "it responds again" in out and ": deleted" not in out
+    assert out.count("503 starting; retrying") == 1 and "the cluster responds again" in out and ": deleted" not in out
 
 
 def test_changes_are_printed() -> None:

@@ -70,7 +70,7 @@ def test_an_unknown_alert() -> None:
         TargetError, match=r"no playbook handles the alert KubePodCrashLoping \(did you mean KubePodCrashLooping"
     ):
         playbook_for(Alert("KubePodCrashLoping", {}, None))
-    with pytest.raises(TargetError, match="give --playbooks DIR with one of your own"):
+    with pytest.raises(TargetError, match="add your own with --playbooks DIR"):
         playbook_for(Alert("Watchdog", {}, None))
     own = parse("name: Watchdog\nsteps: [{does: look, checks: [pods]}]", "w.yaml")
     assert playbook_for(Alert("Watchdog", {}, None), (own,)) is own
@@ -224,9 +224,7 @@ def test_end_to_end(
     out, err = capsys.readouterr()
     assert ended.value.code == 1
     assert "StatefulSet/db in prod" in out and "KubeStatefulSetReplicasMismatch" in out and "Compare the desired" in out
-    assert (
-        err == "quorate: left out: no playbook handles the alert Watchdog (give --playbooks DIR with one of your own)\n"
-    )
+    assert err == "quorate: left out: no playbook handles the alert Watchdog (add your own with --playbooks DIR)\n"
 
 
 @pytest.mark.parametrize(

@@ -41,7 +41,7 @@ def test_an_evicted_pod_is_over_once_it_is_replaced(other: str, is_blamed: bool,
 
 def test_the_lowest_members_do_not_tell_the_size_of_a_set(tmp_path: Path) -> None:
     (found,) = _table(tmp_path, "db-0 1/1 Running", "db-1 0/1 CrashLoopBackOff")
-    assert found.blast_radius.text() == "1 of the 2 seen ready, and it may have more members"
+    assert found.blast_radius.text() == "1 of the 2 pods that were read are ready, and there may be more"
 
 
 @pytest.mark.parametrize(

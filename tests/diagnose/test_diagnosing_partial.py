@@ -191,9 +191,7 @@ def test_says_what_is_missing() -> None:
     objects = VIEWS["get all"](Dump([path]).objects)
     found = answer(evidence_from(objects, Dump([path]).evidence().now), target)
     assert found.verdict == "unknown" and found.exit_code == 2
-    assert {"events: not among the data that was read", "resourcequotas: not among the data that was read"} <= set(
-        found.unread
-    )
+    assert {"events: not in the data", "resourcequotas: not in the data"} <= set(found.unread)
 
 
 def test_pods_that_were_not_read_are_not_missing() -> None:

@@ -73,11 +73,11 @@ def test_the_windows_are_the_documents() -> None:
         ("quota-exceeded", "KubeStatefulSetGenerationMismatch", "pod-creation-failures", "correlated"),
         ("quota-exceeded", "KubeStatefulSetGenerationMismatch", "quota", "correlated"),
         ("storage-class-missing", "KubeStatefulSetGenerationMismatch", "volume-binding", "correlated"),
-        ("storage-class-missing", "stateful-failure-modes", "F1", "correlated"),
+        ("storage-class-missing", "stateful-failure-modes", "pvc-unbound", "correlated"),
         ("crash-application.application", "KubeStatefulSetGenerationMismatch", "volume-binding", "not correlated"),
-        ("crash-application.application", "stateful-failure-modes", "F8", "no evidence"),
-        ("node-lost", "stateful-failure-modes", "F9", "correlated"),
-        ("headless-service-missing", "stateful-failure-modes", "F4", "no evidence"),
+        ("crash-application.application", "stateful-failure-modes", "performance", "no evidence"),
+        ("node-lost", "stateful-failure-modes", "partition", "correlated"),
+        ("headless-service-missing", "stateful-failure-modes", "dns", "no evidence"),
     ],
 )
 def test_rules(dump: str, name: str, rule: str, result: str) -> None:
@@ -85,7 +85,7 @@ def test_rules(dump: str, name: str, rule: str, result: str) -> None:
     assert run is not None
     (found,) = [r for r in run.rules if r.id == rule]
     assert found.result == result, found
-    assert dump != "headless-service-missing" or found.message == "the onset is not known; seen: there is no Service db"
+    assert dump != "headless-service-missing" or found.message == "the onset is unknown; seen: there is no Service db"
 
 
 SYMPTOMS = {
@@ -236,7 +236,7 @@ def test_the_list(capsys: pytest.CaptureFixture[str]) -> None:
     assert [b["name"] for b in json.loads(output("-o", "json"))] == list(built_in_names())
     assert [line.split()[0] for line in output().splitlines()] == list(built_in_names())
     assert {c["name"] for c in json.loads(output("--checks", "-o", "json"))} == set(playbook_checks.CHECKS)
-    assert "The claims of the pods" in output("--checks")
+    assert "The PVCs of the pods" in output("--checks")
     assert parse(output("KubePodNotReady"), "x").name == "KubePodNotReady"
     with pytest.raises(SystemExit):
         main(["playbooks", "KubePodNotRedy"])

@@ -91,7 +91,7 @@ def test_correlated_rules_do_not_contradict_the_diagnosis(world: World) -> None:
     request = DiagnosisRequest(((Target("StatefulSet", "votes"), built_in("stateful-failure-modes")),))
     run = diagnose_world(world, request).diagnoses[0].playbook
     assert run is not None
-    assert [r.id for r in run.rules if r.result == "correlated"] == ["F3", "F9"]
+    assert [r.id for r in run.rules if r.result == "correlated"] == ["quorum-loss", "partition"]
 
 
 def test_a_name_without_a_kind(world: World) -> None:

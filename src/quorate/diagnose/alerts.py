@@ -35,7 +35,7 @@ def alerts_in(document: Any) -> list[Alert]:
         return firing
     if alerts:
         names = ", ".join(dict.fromkeys(alert.name for alert, _ in alerts))
-        raise TargetError(f"no alert in it fires (any more): {names}")
+        raise TargetError(f"none of its alerts is firing: {names}")
     raise TargetError("no alert in it: expected an Alertmanager webhook or a Prometheus alert, with labels.alertname")
 
 
@@ -116,7 +116,7 @@ def playbook_for(alert: Alert, own_playbooks: tuple[Playbook, ...] = ()) -> Play
     if kind_of(alert.name):
         return None
     suggestions = nearest(alert.name, [a for n in built_in_names() for a in built_in(n).alerts], 3)
-    hint = f"did you mean {', '.join(suggestions)}?" if suggestions else "give --playbooks DIR with one of your own"
+    hint = f"did you mean {', '.join(suggestions)}?" if suggestions else "add your own with --playbooks DIR"
     raise TargetError(f"no playbook handles the alert {alert.name} ({hint})")
 
 
@@ -157,7 +157,7 @@ def targets_of_alerts(
         except TargetError as error:
             left_out.append(str(error))
             continue
-        # Whoever is slow may only wait for others, so such an alert concerns the whole namespace.
+        # A slow workload may only be waiting for others, so such an alert concerns the whole namespace.
         is_sign = playbook is None and normalized_name(alert.name) not in aliases() and kind_of(alert.name)
         target = None if is_sign else target_of(alert, playbook)
         if target is None:
@@ -173,7 +173,7 @@ def targets_of_alerts(
     )
 
 
-# Ask Prometheus what its alerts and metrics say is wrong.
+# Ask Prometheus for firing alerts and abnormal metrics.
 
 WINDOW, STEP = 3 * HOUR, 5 * MINUTE
 """How far back metrics are read, to know what is usual, and the time between two values."""
@@ -182,7 +182,7 @@ WINDOW, STEP = 3 * HOUR, 5 * MINUTE
 def read_signs(
     prometheus: "Prometheus", namespace: str | None, now: Instant
 ) -> tuple[tuple[Sign, ...], tuple[str, ...]]:
-    """Return what was wrong at `now`, and a remark for what was not told. Raises InputError for a wrong address or login.
+    """Return what was wrong at `now`, and a remark for each failed query. Raises InputError for a wrong address or login.
 
     It takes a request for the alerts, and one for each kind in telemetry.yaml.
     """
@@ -203,13 +203,11 @@ def read_signs(
             if answer["status"] == "success":
                 found += _signs_of(telemetry, answer["data"], now)
             else:
-                remarks.append(f"{prometheus.url} does not tell {telemetry.kind}: {str(answer.get('error'))[:160]}")
+                remarks.append(f"{prometheus.url} failed to query {telemetry.kind}: {str(answer.get('error'))[:160]}")
     except NoResponseError as error:
-        remarks.append(f"{error}; the diagnosis goes on without it")
+        remarks.append(f"{error}; the diagnosis continues without it")
     except MALFORMED:
-        remarks.append(
-            f"--prometheus {prometheus.url}: its responses are not like those of Prometheus; they are left out"
-        )
+        remarks.append(f"--prometheus {prometheus.url}: the responses are not in Prometheus' format, and are ignored")
     return tuple(found), tuple(remarks)
 
 

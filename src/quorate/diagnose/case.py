@@ -62,7 +62,7 @@ ASKED_FOR = "objects that were asked for"
 
 
 class DiagnosedObject:
-    """A workload, a pod or claim without one, or any other object."""
+    """A workload, a pod or PVC without one, or any other object."""
 
     def __init__(self, evidence: Evidence, obj: Obj) -> None:
         self.evidence, self.obj, self.now = evidence, obj, evidence.now
@@ -91,7 +91,7 @@ class DiagnosedObject:
 
     @property
     def is_asked_for(self) -> bool:
-        """Whether somebody has named it: then it is not one of the leftovers that each cluster has."""
+        """Whether the user named it. Then it is not ignored as a leftover."""
         return uid_of(self.obj) in self.evidence.cache.get(ASKED_FOR, ())
 
     def age(self, since: Instant) -> str:
@@ -362,7 +362,7 @@ LONG_RUNNING_KINDS = ("StatefulSet", "Deployment", "DaemonSet", "ReplicaSet", "R
 
 
 class Case(DiagnosedObject):
-    """A diagnosed object with its pods, claims, events and writes."""
+    """A diagnosed object with its pods, PVCs, events and writes."""
 
     @cached_property
     def pods(self) -> list[PodState]:
@@ -384,7 +384,7 @@ class Case(DiagnosedObject):
         return sorted(pods, key=lambda s: (s.ordinal, s.name)) if self.kind == "StatefulSet" else pods
 
     def _by_first_to_fail(self, pod: PodState) -> PodState:
-        """Of two containers that fail, return the one that the other needs: that does not start at all, or is called in vain."""
+        """Of two failing containers, return the one that the other depends on: it does not start, or refuses connections."""
         other = held_up_by_other(pod, self.now)
         if other is pod or other.stage != "crashing":
             return other
@@ -453,7 +453,7 @@ class Case(DiagnosedObject):
     def is_ready_known(self) -> bool:
         """Whether the states of its pods were read, or their count in its status."""
         if self.kind == "StatefulSet" and not self.pods_read:
-            # The API omits a count of 0. A description never has the count, and neither has a set that was inferred from a pod.
+            # The API omits a count of 0. A description never has the count, and neither has a StatefulSet that was inferred from a pod.
             return "readyReplicas" in self.status or ("replicas" in self.status and not is_from_text(self.obj))
         return not self.in_stage("unseen") or any(
             k in self.status for k in ("readyReplicas", "numberReady", "replicas")
@@ -466,7 +466,7 @@ class Case(DiagnosedObject):
 
     @cached_property
     def server_fixed(self) -> str:
-        """What has changed since each of its unhealthy pods last ended for want of a server, so that the next start tells; else ""."""
+        """What has changed since each of its unhealthy pods last failed for lack of a server, so that the next start may succeed; else ""."""
         change = ""
         for pod in self.unhealthy_pods:
             if not (change := fixed_since(self.evidence, pod)):
@@ -571,14 +571,14 @@ class Case(DiagnosedObject):
         return pod.in_stage_for(self.now, self.startup_limit(pod))
 
     def log_of(self, pod: PodState, container: str | None = None) -> Sequence[LogLine]:
-        """Return the log of a container that tells most, by default of the one that blocks the pod."""
+        """Return the log of a container that is most informative, by default of the one that blocks the pod."""
         return log_of(self.evidence, pod.pod, pod.container if container is None else container)
 
-    # Claims
+    # PVCs
 
     @cached_property
     def claims(self) -> list[Obj]:
-        """The claims of its pods and claim templates, by name."""
+        """The PVCs of its pods and volumeClaimTemplates, by name."""
         if self.kind == "PersistentVolumeClaim":
             return [self.obj]
         names = {n for p in self.pods for n in claim_names(p.pod)}
@@ -594,7 +594,7 @@ class Case(DiagnosedObject):
 
     @cached_property
     def is_unused_claim(self) -> bool:
-        """Whether the object is a claim that is bound only when a pod uses it (WaitForFirstConsumer), and no pod does."""
+        """Whether the object is a PVC that is bound only when a pod uses it (WaitForFirstConsumer), and no pod does."""
         if self.kind != "PersistentVolumeClaim" or self.pods:
             return False
         found = self.class_named(storage_class_name(self.obj))
@@ -604,7 +604,7 @@ class Case(DiagnosedObject):
         return self.evidence.get("storageclasses.storage.k8s.io", "", name) if name else None
 
     def pods_with_claim(self, name: str) -> Sequence[Obj]:
-        """Return the pods of any workload that use a claim."""
+        """Return the pods of any workload that use a PVC."""
         return self.evidence.objects.indexed("pods", "claim", f"{self.namespace}/{name}")
 
     def pods_using(self, claim: Obj) -> list[PodState]:
@@ -629,7 +629,7 @@ class Case(DiagnosedObject):
 
     @cached_property
     def creation_failures(self) -> list[CreationFailure]:
-        """Failures to create pods, claims or revisions that still matter, latest first."""
+        """Failures to create pods, PVCs or revisions that still matter, latest first."""
         return creation_failures_of(self)
 
     @cached_property

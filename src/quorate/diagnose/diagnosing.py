@@ -1,4 +1,4 @@
-"""Diagnose a dump, a live cluster, or a simulated world in this process."""
+"""Diagnose a dump, a live cluster, or a simulated cluster in this process."""
 
 import time
 from collections.abc import Callable, Iterator, Sequence
@@ -32,18 +32,21 @@ AT_ONCE = 2
 
 
 def diagnose_dump(
-    paths: Sequence[Path], request: DiagnosisRequest, now: Instant | None = None, tell: ShowProgress = lambda _: None
+    paths: Sequence[Path],
+    request: DiagnosisRequest,
+    now: Instant | None = None,
+    on_progress: ShowProgress = lambda _: None,
 ) -> DiagnosisResult:
     """Diagnose a dump. Raises DumpError, TargetError."""
     targets = [t if t.namespace else replace(t, namespace=request.namespace) for t, _ in request.targets]
     namespace = request.namespace or next((t.namespace for t in targets if t.namespace), None)
-    tell("reading the dump")
+    on_progress("reading the dump")
     dump = Dump(paths, now, namespace, [(t.kind, t.namespace or "default", t.name) for t in targets])
     try:
-        return diagnose_evidence(dump.evidence(), request, tell=tell)
+        return diagnose_evidence(dump.evidence(), request, on_progress=on_progress)
     except MALFORMED:
         dump.repair()  # To do so with every dump would take too long.
-        return diagnose_evidence(dump.evidence(), request, tell=tell)
+        return diagnose_evidence(dump.evidence(), request, on_progress=on_progress)
 
 
 def diagnose_world(world: "World", request: DiagnosisRequest) -> DiagnosisResult:
@@ -53,7 +56,10 @@ def diagnose_world(world: "World", request: DiagnosisRequest) -> DiagnosisResult
 
 
 def diagnose_cluster(
-    cluster: "ClusterClient", request: DiagnosisRequest, tell: ShowProgress = lambda _: None, at_once: int = AT_ONCE
+    cluster: "ClusterClient",
+    request: DiagnosisRequest,
+    on_progress: ShowProgress = lambda _: None,
+    at_once: int = AT_ONCE,
 ) -> DiagnosisResult:
     """Diagnose a live cluster, by default in its context's namespace. Raises ClusterError, TargetError."""
     from quorate.diagnose.reading import FOLLOW_UPS, Progress, subjects_of
@@ -77,13 +83,13 @@ def diagnose_cluster(
     evidence = read(())
     for next_requests in reading.STEPS:
         evidence = read(next_requests(evidence, request))
-        tell(f"reading {cluster.source}")  # not before: the first request may ask the user to log in
+        on_progress(f"reading {cluster.source}")  # not before: the first request may ask the user to log in
     subjects = subjects_of([case for case, _ in cases_of(evidence, request)], cluster.max_requests)
     while (wanted := most_useful()) and cluster.requests_left > 0:
         evidence = read(wanted[: min(at_once, cluster.requests_left)])
     if wanted:
         evidence.remarks += (_limit_reached(wanted, cluster.max_requests),)
-    return diagnose_evidence(evidence, request, cluster.requests, tell)
+    return diagnose_evidence(evidence, request, cluster.requests, on_progress)
 
 
 def _name_of_list(request: ListRequest) -> str:
@@ -97,7 +103,7 @@ def _limit_reached(wanted: "Sequence[Request]", limit: int) -> str:
         dict.fromkeys(_name_of_list(r) if isinstance(r, ListRequest) else f"the log of {r[1]}" for r in wanted)
     )
     listed = ", ".join(names[:3]) + (" and more" if len(names) > 3 else "")
-    return f"not read (limit of {limit} requests): {listed}; to read on, add --requests {3 * limit}"
+    return f"not read (limit of {limit} requests): {listed}; to read more, add --requests {3 * limit}"
 
 
 def _with_custom_kinds(cluster: "ClusterClient", request: DiagnosisRequest) -> DiagnosisRequest:
@@ -110,7 +116,7 @@ def _with_custom_kinds(cluster: "ClusterClient", request: DiagnosisRequest) -> D
             try:
                 found = cluster.custom_resource(target.kind)
             except RequestError as error:
-                raise UnreadTargetError(f"{cluster.source}: which kinds there are was not read: {error}") from None
+                raise UnreadTargetError(f"{cluster.source}: API discovery failed: {error}") from None
             if found is None:
                 raise TargetError(unknown_kind(target.kind))
             target = replace(target, kind=found.kind, custom=found.group_resource)
@@ -133,7 +139,7 @@ def follow(diagnose: Callable[[], DiagnosisResult], interval: float, *, verbose:
     diagnosis_formats(result, verbose=verbose, one=one).print("text")
     had_problem, unreachable = not _all_healthy(result), False
     if not had_problem:
-        echo("watching for problems; Ctrl-C ends it", style="dim")
+        echo("watching for problems; press Ctrl-C to stop", style="dim")
     while not (had_problem and _all_healthy(result)):
         time.sleep(interval)
         try:
@@ -147,7 +153,7 @@ def follow(diagnose: Callable[[], DiagnosisResult], interval: float, *, verbose:
             unreachable = True
             continue
         if unreachable:
-            echo("it responds again", style="warning")
+            echo("the cluster responds again", style="warning")
         unreachable = False
         lines = list(changes(result.diagnoses, new_result.diagnoses))
         stamp = f"{time_text(new_result.evidence.now)} (+{_span(new_result.evidence.now - began)})"
@@ -157,7 +163,7 @@ def follow(diagnose: Callable[[], DiagnosisResult], interval: float, *, verbose:
             echo()
             diagnosis_formats(new_result, verbose=verbose, one=one).print("text")
         result = new_result
-        # An update in progress is no problem: the watch goes on after it.
+        # An update in progress is no problem: the watch continues after it.
         had_problem = had_problem or any(d.verdict in ("problem", "unknown") for d in result.diagnoses)
     return result.exit_code
 

@@ -41,7 +41,7 @@ class Diagnosis:
     """Causes that could not be checked because an object is malformed, each with the error."""
     remarks: tuple[str, ...] = field(default=())
     next_steps: tuple[Command, ...] = ()
-    """Commands that would tell more, if no cause was found."""
+    """Commands that would show more, if no cause was found."""
 
     @property
     def label(self) -> str:

@@ -30,7 +30,7 @@ from quorate.model.unseen import is_from_text, is_unnamed, without_unseen
 
 
 def diagnose(evidence: Evidence, obj: Obj, book: Playbook | None = None, books: Sequence[Playbook] = ()) -> Diagnosis:
-    """Diagnose a workload, pod or claim."""
+    """Diagnose a workload, pod or PVC."""
     return diagnose_case(Case(evidence, obj), book, books)
 
 
@@ -73,7 +73,7 @@ def diagnose_case(case: Case, book: Playbook | None = None, books: Sequence[Play
 
 
 def _is_open(case: Case, verdict: Verdict) -> bool:
-    """Whether more has to be read: nobody knows the cause, or a pasted text shows no more than that pods are ready."""
+    """Whether more has to be read: the cause is unknown, or a pasted text shows no more than that pods are ready."""
     is_text = verdict == "healthy" and case.desired > 0 and is_from_text(case.obj)
     return verdict == "unknown" or (is_text and bool(unseen_parts(case)))
 
@@ -83,7 +83,7 @@ OF_READY_PODS = ("logged-error", "requests-fail")
 
 
 def _with_update(case: Case, findings: list[Hypothesis]) -> list[Hypothesis]:
-    """Add to the main finding what the update changed that began the trouble."""
+    """Add to the main finding what the update changed that introduced the problem."""
     first, change = findings[0], update_that_began_it(case)
     if first.cause in OF_READY_PODS and first.caused_by is None and (update := recent_update(case)):
         # The logs of the pods before are gone, so nothing shows that it began then.
@@ -100,7 +100,7 @@ def _missing_resources(case: Case) -> list[str]:
     unread = {u.resource for u in case.evidence.unread}
     places = {r: "kube-system" if r == LEASES else case.namespace for r in IMPORTANT_RESOURCES if r not in unread}
     left_out = [r for r, namespace in places.items() if not case.evidence.was_read(r, namespace)]
-    return [f"{resource}: not among the data that was read" for resource in left_out]
+    return [f"{resource}: not in the data" for resource in left_out]
 
 
 IMPORTANT_RESOURCES = ("events", "pods", "nodes", "persistentvolumeclaims", "resourcequotas", LEASES)
@@ -138,11 +138,11 @@ def _relevant(verdict: Verdict, findings: list[Hypothesis]) -> list[Hypothesis]:
 
 def _headline(case: Case, verdict: Verdict, symptoms: list[Symptom], findings: list[Hypothesis]) -> str:
     if verdict == "healthy" and case.retry is not None:
-        return f"{case.label} failed, but Pod/{name_of(case.retry)} has done the same since"
+        return f"{case.label} failed, but Pod/{name_of(case.retry)} has succeeded since"
     if verdict == "healthy":
         seen = f"{case.ready} of {case.desired} ready" if case.desired and case.is_ready_known else ""
         if unread := unseen_parts(case):
-            return f"{case.label}: {seen or 'no trouble'} as far as was seen; not read: {', '.join(unread)}"
+            return f"{case.label}: {seen or 'no problem'} in what was read; not read: {', '.join(unread)}"
         return f"{case.label} is healthy{f': {seen}' if seen else ''}{_lately(case)}"
     first = next((f for f in findings if f.severity == ("progress" if verdict == "progressing" else "problem")), None)
     if verdict in ("problem", "progressing") and first is not None:
@@ -160,7 +160,7 @@ def _headline(case: Case, verdict: Verdict, symptoms: list[Symptom], findings: l
 
 
 def _lately(case: Case) -> str:
-    """Return that a ready pod has crashed again and again until a few minutes ago; "" if none has."""
+    """Return that a ready pod has crashed repeatedly until a few minutes ago; "" if none has."""
     for pod in case.in_stage("ready"):
         for status in pod.pod["status"].get("containerStatuses") or ():
             started = instant(field_at(status, "state", "running").get("startedAt"))

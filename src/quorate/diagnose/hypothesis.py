@@ -52,7 +52,7 @@ class BlastRadius:
     def text(self) -> str:
         parts = [f"{self.ready} of {self.desired} ready"] if self.pods_counted else []
         if self.may_be_more and self.pods_counted:
-            parts = [f"{self.ready} of the {self.desired} seen ready, and it may have more members"]
+            parts = [f"{self.ready} of the {self.desired} pods that were read are ready, and there may be more"]
         word = quorum_word(self.quorum or 0, self.desired)
         if self.quorum is None or self.quorum == 1:
             pass  # The count says all. That one member may be enough does not mean that the ready one is the primary.
@@ -244,7 +244,7 @@ for which it gave such an answer with 92 %, an expert named another cause in 40 
 """
 
 OF_A_TEXT = 0.6
-"""How much of it is left where all evidence is a text that somebody pasted: what decides may stand in what was left out.
+"""How much of it is left where all evidence is pasted text, which may omit what matters.
 
 Texts of public threads that were new to the diagnosis: of 38 first answers stated with 80 to 89 %, 25 were right.
 """

@@ -42,7 +42,7 @@ class Rule:
 
 @dataclass(frozen=True, slots=True)
 class Suspect:
-    """A cause that the source document suspects. `truth` says why it is wrong or incomplete."""
+    """A commonly assumed cause. `truth` says why it is wrong or incomplete."""
 
     summary: str
     causes: tuple[str, ...]
@@ -105,7 +105,7 @@ def choose_playbook(symptoms: Iterable[str], kind: str, own_playbooks: Iterable[
 
 # Read a playbook from YAML. Errors name the line, since people write playbooks by hand.
 #
-# name, title, source, kinds            its source document, and the kinds of workload that it applies to
+# name, title, source, kinds            where it comes from, and the kinds of workload that it applies to
 # alerts                                names of alerts that it handles, in any rule set
 # symptoms                              ids of symptoms (or stages of pods) that it handles if no alert is given
 # meaning                               a sentence or two

@@ -1,4 +1,4 @@
-"""The checks that the steps and rules of playbooks name: each reads a case, and tells what it has found."""
+"""The checks that the steps and rules of playbooks name: each reads a case, and reports what it found."""
 
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass
@@ -78,10 +78,10 @@ def _check(observe: Check) -> Check:
 
 @_check
 def _budgets(case: Case) -> Observation:
-    """The disruption budgets over the pods, and what they allow."""
+    """The PodDisruptionBudgets of the pods, and what they allow."""
     read = (f"poddisruptionbudgets in {case.namespace}",)
     if not case.was_read("poddisruptionbudgets.policy"):
-        return _unread(read, "the budgets")
+        return _unread(read, "the PDBs")
     lines = [
         f"{b.name}: {b.summary}, allows {b.allowed} now{'; it never allows one' if b.never_allows else ''}"
         for b in case.budgets
@@ -99,7 +99,7 @@ def _capacity(case: Case) -> Observation:
     for resource in ("cpu", "memory"):
         node = most_free_node(case.evidence, resource)
         if node is not None:
-            free = "not known" if node.free is None else format_quantity(resource, max(node.free, 0 * node.allocatable))
+            free = "unknown" if node.free is None else format_quantity(resource, max(node.free, 0 * node.allocatable))
             lines.append(
                 f"most {resource} left: {free} of {format_quantity(resource, node.allocatable)} on {node.node}"
             )
@@ -107,7 +107,7 @@ def _capacity(case: Case) -> Observation:
     if cordoned:
         lines.append(f"cordoned: {', '.join(cordoned[:5])}")
     if case.unreachable_nodes:
-        lines.append(f"not answering: {', '.join(sorted(case.unreachable_nodes)[:5])}")
+        lines.append(f"unreachable: {', '.join(sorted(case.unreachable_nodes)[:5])}")
     for pod in case.in_stage("unscheduled"):
         failure = scheduling_failure(case, pod)
         if failure is not None and failure.count("Insufficient", "Too many pods") and pod.since is not None:
@@ -117,10 +117,10 @@ def _capacity(case: Case) -> Observation:
 
 @_check
 def _claims(case: Case) -> Observation:
-    """The claims of the pods: bound, pending, lost or being deleted."""
+    """The PVCs of the pods: bound, pending, lost or being deleted."""
     read = (f"persistentvolumeclaims of {case.resource}, and their events",)
     if not case.was_read("persistentvolumeclaims"):
-        return _unread(read, "the claims")
+        return _unread(read, "the PVCs")
     lines, signals = [], []
     pending_by_name = {p.name: p for p in pending_claims(case)}
     for claim in case.claims:
@@ -130,13 +130,13 @@ def _claims(case: Case) -> Observation:
             normal = " (waits for its pod to be scheduled: normal for its class)" if waits_for_node(pending) else ""
             lines.append(f"{name} {phase}, class {pending.class_name or 'none'}{normal}")
             if pending.since is not None and not normal:
-                signals.append(Signal(pending.since, f"claim {name} has waited to be bound", case.now))
+                signals.append(Signal(pending.since, f"PVC {name} was pending", case.now))
             lines += [f"{t.reason}: {t.message}" for t in pending.events[-2:] if t.warning]
             signals += [Signal(t.first, f"{t.reason} on {name}", t.last) for t in pending.events if t.warning]
         elif phase != "Bound" or is_terminating(claim):
             lines.append(f"{name} {phase}" + (", being deleted" if is_terminating(claim) else ""))
     bound = sum(1 for c in case.claims if status_of(c).get("phase") == "Bound")
-    lines.append(f"{bound} of {len(case.claims)} bound" if case.claims else "it has no claims")
+    lines.append(f"{bound} of {len(case.claims)} bound" if case.claims else "it has no PVCs")
     return Observation(read, lines, signals)
 
 
@@ -178,7 +178,7 @@ def _control_plane(case: Case) -> Observation:
         if leader.is_healthy:
             lines.append(f"{component}: {leader.holder} leads")
         else:
-            age = case.age(leader.renewed) if leader.renewed is not None else "a time that is not known"
+            age = case.age(leader.renewed) if leader.renewed is not None else "an unknown time"
             lines.append(f"{component}: {leader.holder or 'no instance'} leads, not renewed for {age}")
             signals += _signal(leader.renewed, f"the last renewal of {component}", case.now)
     pods = case.evidence.list("pods", "kube-system")  # Managed clusters hide those of the controller manager.
@@ -192,7 +192,7 @@ def _control_plane(case: Case) -> Observation:
         for status in restarts:
             terminated = field_at(status, "lastState", "terminated")
             signals += _signal(
-                instant(terminated.get("finishedAt")), f"{name} ended with code {terminated.get('exitCode')}"
+                instant(terminated.get("finishedAt")), f"{name} exited with code {terminated.get('exitCode')}"
             )
     waiting = peers(case).waiting
     if waiting:
@@ -220,16 +220,14 @@ def _crashes(case: Case) -> Observation:
 
 @_check
 def _creation_failures(case: Case) -> Observation:
-    """Pods (claims, ReplicaSets) that the API server refused."""
+    """Pods, PVCs and ReplicaSets that the API server rejected."""
     read = (f"FailedCreate events and ReplicaFailure conditions of {case.resource}",)
     lines = tuple(
         f"{r.what} {r.name} refused: {r.message.strip()}".replace("  ", " ") for r in case.creation_failures[:4]
     )
     signals = tuple(Signal(r.first, f"{r.what} refused", r.last) for r in case.creation_failures if r.first is not None)
     known = case.was_read("events")
-    return Observation(
-        read, lines or ("none that still matters",), signals, known, "" if known else "events were not read"
-    )
+    return Observation(read, lines or ("no current failures",), signals, known, "" if known else "events were not read")
 
 
 @_check
@@ -290,20 +288,20 @@ def _event_sequence(case: Case) -> Observation:
 
 @_check
 def _finalizers(case: Case) -> Observation:
-    """Pods and claims that are being deleted, with their finalizers."""
-    read = (f"pods and claims of {case.resource}: deletionTimestamp, finalizers",)
+    """Pods and PVCs that are being deleted, with their finalizers."""
+    read = (f"pods and PVCs of {case.resource}: deletionTimestamp, finalizers",)
     lines, signals = [], []
     for pod in case.in_stage("terminating"):
         finalizers = finalizers_of(pod.pod)
         late = "past its grace period" if overdue(case, pod) else f"within its {grace_period(pod.pod) // 1_000_000} s"
         lines.append(f"{pod.name} is Terminating, {late}; finalizers: {', '.join(finalizers) or 'none'}")
-        signals += _signal(pod.since, f"{pod.name} was asked to stop", case.now)
+        signals += _signal(pod.since, f"{pod.name} started terminating", case.now)
     for claim in case.claims:
         at = deleted_at(claim)
         if at is not None:
             name = name_of(claim)
-            lines.append(f"claim {name} is Terminating; finalizers: {', '.join(finalizers_of(claim)) or 'none'}")
-            signals.append(Signal(at, f"claim {name} was deleted", case.now))
+            lines.append(f"PVC {name} is Terminating; finalizers: {', '.join(finalizers_of(claim)) or 'none'}")
+            signals.append(Signal(at, f"PVC {name} was deleted", case.now))
     return Observation(read, lines or ("nothing is being deleted",), signals)
 
 
@@ -347,7 +345,7 @@ def _history(case: Case) -> Observation:
                 signals.append(Signal(write.at, f"{write.manager} wrote the spec"))
     # A rollback reuses the old revision with its creation time, so only managedFields show when it happened.
     known = bool(case.spec_writes)
-    message = "" if known else "no managedFields: when the spec was last written, or rolled back, is not known"
+    message = "" if known else "no managedFields: when the spec was last written, or rolled back, is unknown"
     return Observation(read, lines or ("no history",), signals, known or bool(signals), message)
 
 
@@ -370,7 +368,7 @@ def _images(case: Case) -> Observation:
 
 @_check
 def _nodes(case: Case) -> Observation:
-    """The nodes of the pods: those that do not answer or are cordoned."""
+    """The nodes of the pods: unreachable or cordoned."""
     read = ("nodes of its pods: conditions, spec.unschedulable",)
     if not case.all_nodes:
         return _unread(read, "the nodes")
@@ -378,16 +376,16 @@ def _nodes(case: Case) -> Observation:
     for name in sorted({p.node for p in case.pods if p.node} | set(case.unreachable_nodes)):
         node = case.node_named(name)
         if node is None:
-            lines.append(f"{name} does not exist any more")
+            lines.append(f"{name} no longer exists")
             continue
         ready = condition(node, "Ready") or {}
         at = transition_at(ready)
         if ready.get("status") != "True":
             lines.append(f"{name} is not ready: {ready.get('reason')}")
-            signals += _signal(at, f"{name} stopped answering", case.now)
+            signals += _signal(at, f"{name} became unreachable", case.now)
         if node["spec"].get("unschedulable"):
             lines.append(f"{name} is cordoned")
-    return Observation(read, lines or ("all of them answer",), signals)
+    return Observation(read, lines or ("all are ready",), signals)
 
 
 @_check
@@ -451,7 +449,7 @@ def _quorum(case: Case) -> Observation:
     if case.needed is None:
         return Observation(read, ("it has no quorum to lose",))
     if not case.is_ready_known:
-        return Observation(read, ("it is not known how many are ready",))
+        return Observation(read, ("the number of ready pods is unknown",))
     word = quorum_word(case.needed, case.desired)
     lost, since = case.ready < case.needed, quorum_lost_at(case)
     signals = (Signal(since, f"the {word} was lost", case.now),) if lost and since is not None else ()
@@ -464,7 +462,7 @@ def _quorum(case: Case) -> Observation:
 
 @_check
 def _quota(case: Case) -> Observation:
-    """The quotas of the namespace, and which are used up."""
+    """The quotas of the namespace, and which are exhausted."""
     read = (f"resourcequotas in {case.namespace}",)
     if not case.was_read("resourcequotas"):
         return _unread(read, "the quotas")
@@ -474,10 +472,10 @@ def _quota(case: Case) -> Observation:
         used = status.get("used") or {}
         for name, hard in (status.get("hard") or {}).items():
             is_full = compare(used.get(name, "0"), hard) >= 0
-            lines.append(f"{name_of(quota)}: {name} {used.get(name, '0')} of {hard}{': used up' if is_full else ''}")
+            lines.append(f"{name_of(quota)}: {name} {used.get(name, '0')} of {hard}{': exhausted' if is_full else ''}")
     refused = [r for r in case.creation_failures if "quota" in r.message]
     signals = [
-        Signal(r.first, f"refused by quota: {r.message.strip()[:120]}", r.last) for r in refused if r.first is not None
+        Signal(r.first, f"rejected by quota: {r.message.strip()[:120]}", r.last) for r in refused if r.first is not None
     ]
     return Observation(read, lines[:8] or ("there is none",), signals)
 
@@ -494,7 +492,7 @@ def _replicasets(case: Case) -> Observation:
         if desired or newest or status.get("replicas"):
             mark = " (newest)" if newest else ""
             lines.append(
-                f"{revision.name}{mark}: wants {desired}, has {status.get('replicas', 0)}, ready "
+                f"{revision.name}{mark}: desired {desired}, current {status.get('replicas', 0)}, ready "
                 f"{status.get('readyReplicas', 0)}"
             )
         for entry in status.get("conditions") or ():
@@ -514,7 +512,7 @@ def _scheduling_failures(case: Case) -> Observation:
         lines.append(
             f"{pod.name}: {failure.text if failure is not None else pod.message or 'no scheduler has reported on it'}"
         )
-        signals += _signal(pod.since, f"{pod.name} has waited for a node", case.now)
+        signals += _signal(pod.since, f"{pod.name} was unschedulable", case.now)
     return Observation(read, lines or ("every pod has a node",), signals)
 
 
@@ -523,7 +521,7 @@ SNAPSHOTS = "volumesnapshots.snapshot.storage.k8s.io"
 
 @_check
 def _snapshots(case: Case) -> Observation:
-    """VolumeSnapshots of its claims, if the cluster has them."""
+    """VolumeSnapshots of its PVCs, if the cluster has them."""
     read = (f"volumesnapshots in {case.namespace}",)
     snapshots = case.listed(SNAPSHOTS)
     own_claims = {name_of(c) for c in case.claims}
@@ -536,7 +534,7 @@ def _snapshots(case: Case) -> Observation:
             signals += _signal(instant(error.get("time")), f"snapshot of {source} failed")
     if not snapshots:
         return Observation(read, ("none was read",), known=False, message="no VolumeSnapshots were read")
-    return Observation(read, lines or ("none of its claims' snapshots has failed",), signals)
+    return Observation(read, lines or ("none of its PVCs' snapshots has failed",), signals)
 
 
 @_check
@@ -558,7 +556,7 @@ def _strategy(case: Case) -> Observation:
     if case.strategy == "OnDelete" and case.outdated:
         reason = "OnDelete: pods are updated only when they are deleted"
     if case.spec.get("paused"):
-        reason = "paused: nothing is rolled out, but the generation is observed all the same"
+        reason = "paused: nothing is rolled out, but the generation is still observed"
     if reason:
         lines.append(reason)
         signals += _signal(case.spec_changed_at, reason)
@@ -578,9 +576,9 @@ def _unseen(case: Case) -> Observation:
 
 @_check
 def _volumes(case: Case) -> Observation:
-    """The volumes of the claims: where they can be used, and errors of attaching and mounting."""
+    """The volumes of the PVCs: where they can be used, and errors of attaching and mounting."""
     read = (
-        "persistentvolumes and volumeattachments of its claims",
+        "persistentvolumes and volumeattachments of its PVCs",
         "FailedAttachVolume and FailedMount events of its pods",
     )
     lines, signals = [], []
@@ -599,9 +597,9 @@ def _volumes(case: Case) -> Observation:
     known = case.evidence.was_read("persistentvolumes")
     if not lines:
         none = (
-            "it has no claims"
+            "it has no PVCs"
             if not case.claims
-            else "its claims have no volumes"
+            else "its PVCs have no volumes"
             if known
             else "the volumes were not read"
         )

@@ -39,7 +39,7 @@ class RuleRun:
 
 @dataclass(frozen=True, slots=True)
 class DismissedSuspect:
-    """A cause that the source document suspects, and why it does not apply."""
+    """A commonly assumed cause, and why it does not apply."""
 
     summary: str
     message: str
@@ -74,7 +74,7 @@ def run_playbook(book: Playbook, case: Case, onset: Instant | None, findings: Se
     if onset is not None and timed and "correlated" not in timed:
         rules = [run(r, r.within if r.pattern else max(r.within, book.widen_within)) for r in book.rules]
         lines = [line for n in book.widen_checks for line in observe(n).lines]
-        widened = book.widen_summary or "nothing correlates in the given windows"
+        widened = book.widen_summary or "Nothing correlates in these windows, so they were extended"
         widened += f" | {'; '.join(lines[:6])}" if lines else ""
     return PlaybookRun(
         book.name,
@@ -101,7 +101,7 @@ def _without_onset(rule: Rule, observations: list[Observation], findings: Sequen
     if not any(f.severity == "problem" for f in findings):
         return _rule_run(rule, rule.within, "not correlated", "nothing is wrong now, so there is no onset")
     signals = "; ".join(dict.fromkeys(s.message for f in observations for s in f.signals))
-    message = f"the onset is not known{f'; seen: {signals}' if signals else ''}"
+    message = f"the onset is unknown{f'; seen: {signals}' if signals else ''}"
     return _rule_run(rule, rule.within, "no evidence", message)
 
 
@@ -145,13 +145,13 @@ OUTSIDE_CAUSES = frozenset(
         "grace-period-running",
     }
 )
-"""Causes that an update of the workload does not bring about, whenever it happened."""
+"""Causes that an update of the workload does not cause, whenever it happened."""
 
 
 def _checked(run: RuleRun, rule: Rule, case: Case, findings: Sequence[Hypothesis]) -> RuleRun:
     """Return the run of a rule; as not correlated if it only coincides in time.
 
-    It does if the diagnosis found another cause, or if pods that the update did not touch have the trouble, too.
+    It does if the diagnosis found another cause, or if pods that the update did not touch have the problem too.
     """
     if (
         run.result == "correlated"
@@ -165,8 +165,8 @@ def _checked(run: RuleRun, rule: Rule, case: Case, findings: Sequence[Hypothesis
     if run.result != "correlated" or not rule.causes or not problems or set(rule.causes) & {f.cause for f in findings}:
         return run
     if "history" in rule.checks and problems[0] not in OUTSIDE_CAUSES:
-        return run  # an update can bring about more than the rule lists
-    return replace(run, result="not correlated", message=f"{run.message}, but the cause is another ({problems[0]})")
+        return run  # an update can cause more than the rule lists
+    return replace(run, result="not correlated", message=f"{run.message}, but the cause is different ({problems[0]})")
 
 
 def _rule_run(rule: Rule, within: Duration, result: Correlation, message: str) -> RuleRun:

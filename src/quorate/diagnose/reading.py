@@ -53,7 +53,7 @@ NAMESPACE_REQUESTS = (
     ListRequest("horizontalpodautoscalers.autoscaling"),
     ListRequest("ingresses.networking.k8s.io"),
 )
-"""Lists for a diagnosis of a whole namespace: kinds whose objects can have a problem although all pods are well."""
+"""Lists for a diagnosis of a whole namespace: kinds whose objects can have a problem although all pods are healthy."""
 
 
 def initial_requests(evidence: Evidence, request: DiagnosisRequest) -> list[ListRequest]:
@@ -82,7 +82,7 @@ def _selects_nothing(evidence: Evidence) -> bool:
 
 
 def dependent_requests(evidence: Evidence, request: DiagnosisRequest) -> list[ListRequest]:
-    """Return the lists that only matter where pods or workloads of a certain kind exist. Each that is spared is left for a log."""
+    """Return the lists that only matter where pods or workloads of a certain kind exist. Each skipped list leaves a request for a log."""
     pods, sets = evidence.list("pods"), evidence.list("statefulsets.apps")
     owners = {ref.get("kind") for pod in pods if (ref := controller_of(pod)) is not None}
     has_daemons = "DaemonSet" in owners or bool(evidence.list("daemonsets.apps"))
@@ -111,7 +111,7 @@ def elsewhere_requests(evidence: Evidence, request: DiagnosisRequest) -> list[Li
         ]
         records = (
             [ListRequest("configmaps")] if "StatefulSet" in kinds else []
-        )  # A resize deletes the set for a moment.
+        )  # A resize deletes the StatefulSet briefly.
         return [namespaces, *records, *(ListRequest(KINDS[k], "everywhere") for k in kinds if k in KINDS)]
     return []
 
@@ -197,7 +197,7 @@ def _for_pods(case: Case) -> Iterator[ListRequest]:
     if stages & {"config", "creating", "init", "image"}:
         yield from (ListRequest("configmaps"), ListRequest("secrets"))
     if case.pending_claims or (stages & {"unscheduled", "creating"} and any(claim_names(p.pod) for p in case.pods)):
-        yield from (*_STORAGE, OPERATORS)  # The driver of a claim runs somewhere, too.
+        yield from (*_STORAGE, OPERATORS)  # The PVC's CSI driver runs as pods too.
     if any("free storage" in p.message for p in case.in_stage("unscheduled")):
         yield ListRequest("csistoragecapacities.storage.k8s.io", "everywhere")
     if any(status_of(c).get("phase") == "Lost" or is_terminating(c) for c in case.claims):
@@ -219,7 +219,7 @@ def _for_pods(case: Case) -> Iterator[ListRequest]:
 
 
 def callers(cases: Sequence[Case]) -> list[Case]:
-    """Return further workloads that call the subjects: a server can be well, and only its callers' logs say that they do not reach it."""
+    """Return further workloads that call the subjects: a server can be healthy, while its clients log connection errors."""
     found: dict[str, Case] = {}
     for case in cases:
         evidence = case.evidence
@@ -268,9 +268,9 @@ Request = ListRequest | LogKey
 
 SYSTEM = "kube-system"
 FOLLOWED = 6
-"""Of so many objects in trouble the causes are followed."""
+"""The maximum number of unhealthy objects whose causes are followed."""
 FIRST_LOGS = 3
-"""So many logs of containers that fail are read before anything else."""
+"""The number of logs of failing containers that are read first."""
 DNS = ("coredns", "kube-dns")
 OWNERS = {"ReplicaSet": "deployments.apps", "StatefulSet": "statefulsets.apps", "DaemonSet": "daemonsets.apps"}
 SECRET_MAKERS = (
@@ -347,7 +347,7 @@ def _servers(case: Case, *, named: bool = False) -> list[Case]:
 
 
 def _logs(cases: Iterable[Case], *, failing: bool = False, pods: int = 1) -> list[LogKey]:
-    """Return logs of so many pods of each case: of runs that crashed, then of containers that are not ready, then of ready ones."""
+    """Return the logs of some pods of each case: of runs that crashed, then of containers that are not ready, then of ready ones."""
     found: dict[LogKey, tuple[int, int]] = {}
     for case in cases:
         seen: list[str] = []
@@ -384,7 +384,7 @@ def _by_state(progress: Progress) -> Iterator[Request]:
 
 
 def _addresses(progress: Progress) -> Iterator[Request]:
-    """Whom a workload calls may be written in a ConfigMap."""
+    """A ConfigMap may name the servers that a workload calls."""
     cases = [c for c in progress.cases if c.has_pods]
     if any(r.holder == "ConfigMap" for c in cases for r in config_references(c.template)):
         yield ListRequest("configmaps")
@@ -420,7 +420,7 @@ def _network(progress: Progress) -> Iterator[Request]:
 
 
 def _components(progress: Progress) -> Iterator[Request]:
-    """The parts of the cluster that fail, those on the nodes of the pods in trouble first; and the DNS, if names have no address."""
+    """The parts of the cluster that fail, those on the nodes of the pods in trouble first; and the DNS, if lookups fail."""
     if not progress.troubled:
         return
     if progress.complaints.intersection(UNREACHABLE) or any(c.kind not in WORKLOADS for c in progress.troubled):
@@ -469,7 +469,7 @@ def _operators(progress: Progress) -> Iterator[Request]:
 
 
 def _own_logs(progress: Progress) -> Iterator[Request]:
-    """An application can be ready and fail at what it is for; and only its callers' logs may say that they do not reach it."""
+    """A ready application can still fail, which may show only in its own or its clients' logs."""
     yield from _logs(progress.cases, failing=True)
     yield from _logs(progress.cases)[:1]
     yield from _logs(progress.callers)[:2]
@@ -490,7 +490,7 @@ def _further_logs(progress: Progress) -> Iterator[Request]:
 
 
 def _rest(progress: Progress) -> Iterator[Request]:
-    """What seldom decides. The members of a set differ, and so do nodes, so that one log does not tell of all."""
+    """What rarely matters: further pods and nodes, since one log does not represent all."""
     yield from _logs((c for c in progress.cases if c.kind == "StatefulSet"), pods=3)
     yield from _logs(progress.troubled or progress.cases, pods=2)
     yield from (ListRequest("configmaps"), POLICIES_REQUEST, ListRequest("horizontalpodautoscalers.autoscaling"))

@@ -55,7 +55,7 @@ def _index(evidence: Evidence, resource: str, namespace: str) -> Index:
 # The workloads that another object concerns: those behind a Service, of an autoscaler or a custom resource.
 
 _BUDGET = lazy_regex(r"(?i)\bpdb\b[^/]{0,60}?([\w-]+)/([\w.-]+)")
-"""How Karpenter names the budget that keeps it from a node."""
+"""How Karpenter names the PDB that keeps it from a node."""
 
 
 def concerned_objects(evidence: Evidence, obj: Obj) -> list[Obj]:

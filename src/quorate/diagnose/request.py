@@ -21,7 +21,7 @@ from quorate.model.measurements import Sign
 from quorate.model.target import Target, TargetError
 from quorate.software.log_phrases import Phrase
 
-# The objects beside a workload that can be wrong while its pods are well: its Services and autoscalers, and the Services that it
+# The objects beside a workload that can be wrong while its pods are healthy: its Services and autoscalers, and the Services that it
 # calls.
 
 MAX_CALLERS = 5
@@ -29,7 +29,7 @@ MAX_CALLERS = 5
 
 
 def neighbours_of(case: Case) -> list[Case]:
-    """Return them as far as they were read. Who asks about a workload wants to know whether it does its work."""
+    """Return them as far as they were read. A question about a workload includes whether it serves its clients."""
     if case.kind not in WORKLOADS or not case.desired:
         return []
     scalers = [s for s in case.listed(AUTOSCALERS) if target_of(s) == (case.kind, case.name)]
@@ -38,7 +38,7 @@ def neighbours_of(case: Case) -> list[Case]:
 
 
 def complaining_callers_of(case: Case) -> list[Case]:
-    """Return the callers whose logs tell of trouble: that a server is full or has an old certificate shows only there."""
+    """Return the callers whose logs show errors: that a server is full or has an old certificate shows only there."""
     callers = unique(w for service in case.services for w, _ in case.callers_of(service) if w is not case.obj)
     return [case.other(w) for w in callers[:MAX_CALLERS] if complaints_of(case.evidence, w)]
 
@@ -98,7 +98,7 @@ class DiagnosisResult:
 
     @property
     def exit_code(self) -> int:
-        """1 if something has a problem, else 2 if something is unclear, else 0."""
+        """1 if something has a problem, else 2 if something is unknown, else 0."""
         if self.is_blind:
             return 2
         return 1 if self.node is not None and not self.node.is_ready else worst(self.diagnoses)
@@ -115,14 +115,14 @@ class DiagnosisResult:
 
 
 def diagnose_evidence(
-    evidence: Evidence, request: DiagnosisRequest, requests: int = 0, tell: ShowProgress = lambda _: None
+    evidence: Evidence, request: DiagnosisRequest, requests: int = 0, on_progress: ShowProgress = lambda _: None
 ) -> DiagnosisResult:
     """Diagnose evidence that has been read. Raises TargetError."""
     evidence.phrases, evidence.signs = request.phrases, request.signs
     targets = [identify(evidence, replace(t, namespace=t.namespace or request.namespace)) for t, _ in request.targets]
     diagnoses, cases = [], cases_of(evidence, request)
     for number, (case, book) in enumerate(cases, 1):
-        tell(f"diagnosing {number} of {len(cases)}: {case.label}")
+        on_progress(f"diagnosing {number} of {len(cases)}: {case.label}")
         diagnoses.append(diagnose_case(case, book, request.books))
     if request.targets and all(d.verdict == "healthy" for d in diagnoses):
         diagnoses += _beside([case for case, _ in cases], request)
@@ -194,4 +194,4 @@ def _nothing(evidence: Evidence, namespace: str | None) -> TargetError:
             )
         return UnreadTargetError(f"{evidence.source}: listing {', '.join(unread)}{where}: {message}{hint_for(message)}")
     check_namespace(evidence, namespace)
-    return TargetError(f"{evidence.source}: there is nothing to diagnose{where}: no workloads, pods or claims")
+    return TargetError(f"{evidence.source}: there is nothing to diagnose{where}: no workloads, pods or PVCs")

@@ -1,4 +1,4 @@
-"""What the revisions of a workload have changed, which one was healthy, and how to go back to it."""
+"""What the revisions of a workload have changed, which one was healthy, and how to roll back to it."""
 
 import json
 from collections.abc import Iterator
@@ -27,7 +27,7 @@ from quorate.model.pod_state import SETTLED, PodState
 from quorate.model.redaction import may_be_secret
 from quorate.software.configuration import referenced_configs
 
-# Choose a revision that is known to have been healthy, and go back to it.
+# Choose a revision that is known to have been healthy, and roll back to it.
 
 TEMPLATE_CAUSES = frozenset(
     {
@@ -113,27 +113,25 @@ def last_healthy(case: Case) -> Revision | None:
 def choose_revision(case: Case, to: str) -> Revision:
     """Return the revision with this number or name; for "" the last healthy one. Raises RemedyError if there is none."""
     if case.unobserved:
-        raise RemedyError(
-            f"the newest spec of {case.label} has not been processed: which revision is at fault is not known"
-        )
+        raise RemedyError(f"the newest spec of {case.label} has not been processed: the faulty revision is unknown")
     numbers = ", ".join(str(r.number) for r in case.revisions) or "none"
     if not to:
         old_pods = [p for p in unhealthy_pods(case) if not case.updated(p)]
         if old_pods:
             raise RemedyError(
-                f"{old_pods[0].name} is unhealthy too, and not of the newest revision: going back would not help"
+                f"{old_pods[0].name} is unhealthy too, and not of the newest revision: a rollback would not help"
             )
         healthy = last_healthy(case)
         if healthy is None:
             raise RemedyError(
-                f"no earlier revision of {case.label} is known to have been healthy: say which with --set to=NUMBER (known: {numbers})"
+                f"no earlier revision of {case.label} is known to have been healthy: specify one with --param to=NUMBER (known: {numbers})"
             )
         return healthy
     revision = next((r for r in case.revisions if to in (str(r.number), r.name)), None)
     if revision is None:
         raise RemedyError(f"{case.label} has no revision {to} (known: {numbers})")
     if template_of(case.kind, revision) == (case.spec.get("template") or {}):
-        raise RemedyError(f"{case.label} is at revision {to} already")
+        raise RemedyError(f"{case.label} is already at revision {to}")
     return revision
 
 
@@ -143,14 +141,14 @@ def unhealthy_pods(case: Case) -> list[PodState]:
 
 
 def revision_before_trouble(case: Case) -> Revision | None:
-    """Return the revision to go back to if the newest one began the trouble; None if it did not, or if that is not known."""
+    """Return the revision to roll back to if the newest one introduced the problem; None if it did not, or if that is not known."""
     paused = case.kind == "Deployment" and case.spec.get("paused")
     if case.kind not in KINDS_WITH_REVISIONS or paused or not (unhealthy_pods(case) or case.missing_count):
         return None
     newest_revision = newest(case)
     since = created_at(newest_revision.obj) if newest_revision is not None else None
     if preparing_job(case.evidence, case.obj, since) is not None:
-        return None  # The older program may not know the data that the Job has changed by half.
+        return None  # The older program may not know the data that the Job has partly migrated.
     try:
         to = choose_revision(case, "")
     except RemedyError:
@@ -166,25 +164,25 @@ def _unstamped(template: Obj) -> Obj:
 
 
 def rollback_remedy(case: Case) -> Remedy:
-    """Return the remedy that goes back. The controller may wait until the unhealthy pods are deleted."""
+    """Return the remedy that rolls back. The controller may wait until the unhealthy pods are deleted."""
     waits = case.kind != "Deployment" and (case.ordered or case.strategy == "OnDelete")
     return Remedy("fix-then-delete" if waits else "undo", case.label)
 
 
 def suggest_rollback(remedy: str, case: Case, finding: Hypothesis) -> Remedy | None:
-    """Return the reference to this remedy if it is the one that goes back, and if that helps against the finding."""
+    """Return the reference to this remedy if it is the one that rolls back, and if that helps against the finding."""
     rollback = rollback_remedy(case)
     helps = finding.cause in TEMPLATE_CAUSES and revision_before_trouble(case) is not None
     return rollback if rollback.name == remedy and helps else None
 
 
 def revert(case: Case, to: Revision) -> PlanStep:
-    summary = f"put the template of {case.label} back to revision {to.number} ({to.name})"
+    summary = f"roll back the template of {case.label} to revision {to.number} ({to.name})"
     return PlanStep(summary, undo_patch(case, to), case.obj)
 
 
 def undo_patch(case: Case, to: Revision) -> Patch:
-    """Return the patch that goes back to a revision."""
+    """Return the patch that rolls back to a revision."""
     body = [{"op": "replace", "path": "/spec/template", "value": template_of(case.kind, to)}]
     return Patch(case.ref, body, "json", revision=to.number)
 
@@ -265,11 +263,11 @@ def _blocks(case: Case, pod: PodState) -> bool:
     return case.kind != "StatefulSet" or (pod.ordinal >= case.start and not case.held_back(pod))
 
 
-# Advice to go back to an earlier revision.
+# Advice to roll back to an earlier revision.
 
 
 def advice_with_rollback(case: Case, summary: str, *commands: Step, risk: str = "") -> Fix:
-    """Return advice with this summary, and with a rollback as an alternative if the newest revision began the trouble."""
+    """Return advice with this summary, and with a rollback as an alternative if the newest revision introduced the problem."""
     to = revision_before_trouble(case)
     if to is None:
         return Fix(summary, commands, risk)
@@ -277,10 +275,8 @@ def advice_with_rollback(case: Case, summary: str, *commands: Step, risk: str = 
     if change is not None:
         # It notices another template, and stops.
         others = [c for c in commands if not corrects_template(case, c)]
-        return Fix(
-            f"{summary}. Or take back the {change.kind} that is under way", (*others, Manual(change.go_back)), risk
-        )
-    summary = f"{summary}. Or go back to revision {to.number} ({to.name})"
+        return Fix(f"{summary}. Or abort the {change.kind} in progress", (*others, Manual(change.go_back)), risk)
+    summary = f"{summary}. Or roll back to revision {to.number} ({to.name})"
     remedy = rollback_remedy(case)
     if remedy.name == "fix-then-delete":
         replaces = (
@@ -303,17 +299,17 @@ def caused_by_update(case: Case, pods: list[str]) -> bool:
 
 
 def cite_update(assessment: Assessment, case: Case, pods: list[PodState], weight: float, what: str) -> None:
-    """Add that only pods of the newest revision have the trouble, if that is so. `what` follows these words."""
+    """Add that only pods of the newest revision have the problem, if that is so. `what` follows these words."""
     if caused_by_update(case, [p.name for p in pods]):
         assessment.supports(weight, f"only pods of the newest revision {what}", f"{case.label} status.updateRevision")
 
 
 def reason_against_update(case: Case) -> str:
-    """Say why the newest revision did not begin the trouble, whenever it was made; "" if nothing speaks against it."""
+    """Say why the newest revision did not introduce the problem, whenever it was made; "" if nothing speaks against it."""
     troubled = unhealthy_pods(case)
     old = [p for p in troubled if case.update_hash and case.hash_of(p) and not case.updated(p)]
     if old:
-        return f"{old[0].name} is not of the newest revision, and has the trouble, too"
+        return f"{old[0].name} is not of the newest revision, and has the problem too"
     for pod in troubled:
         if pod.was_ready and pod.since is not None and pod.since - (pod.running_since or pod.since) > SETTLED:
             ran = human_duration(pod.since - (pod.running_since or pod.since))
@@ -324,7 +320,7 @@ def reason_against_update(case: Case) -> str:
 # What the newest revision of a workload changed in its pod template.
 
 MAX_CHANGES = 4
-"""A revision that changes more is another version of the whole: a list of that tells nothing."""
+"""A revision that changes more is a new version altogether, and a list of its changes does not help."""
 LONGEST = 100
 
 
@@ -429,7 +425,7 @@ def _short(text: str) -> str:
 
 
 def configured_at(case: Case) -> Instant | None:
-    """Return the time of the last change that its pods have read; None if nothing tells.
+    """Return the time of the last change that its pods have read; None if it is unknown.
 
     The API server writes no time of a change into a ConfigMap but in managedFields, which many dumps leave out. Then the start
     of a server that reads one counts, as it has read it then.

@@ -1,4 +1,4 @@
-"""Causes that several workloads share, such as a lost node: told once, with all that depends on them, the worst first."""
+"""Causes that several workloads share, such as a lost node: reported once, with all affected workloads, the worst first."""
 
 import re
 from collections import Counter
@@ -26,7 +26,7 @@ _ADDRESS = lazy_regex(r"\b(?:\d{1,3}(?:\.\d{1,3}){3}|(?:[a-z][\w-]*\.){2,}[a-z]{
 
 @dataclass(frozen=True, slots=True)
 class Dependent:
-    """A workload that the cause affects, with its affected pods and their claims."""
+    """A workload that the cause affects, with its affected pods and their PVCs."""
 
     diagnosis: Diagnosis
     pods: tuple[str, ...] = ()
@@ -60,7 +60,7 @@ NO_OUTAGE = ("autoscaler-without-metrics", "autoscaler-target-wrong", "load-bala
 
 
 def _is_left_over(diagnosis: Diagnosis) -> bool:
-    """Whether no running application has suffered from it for long: a claim that nobody uses, a Job that has failed hours ago."""
+    """Whether no running application has suffered from it for long: an unused PVC, a Job that has failed hours ago."""
     first, blast = diagnosis.first, diagnosis.blast_radius
     if first is None or blast.claims_at_risk:
         return False
@@ -78,7 +78,7 @@ def urgency(diagnosis: Diagnosis) -> tuple[object, ...]:
     Of equal ones that whose cause is more certain comes first. What is left over comes last.
     """
     blast = diagnosis.blast_radius
-    # Nobody knows whether the unnamed pod of a pasted log serves.
+    # It is unknown whether the unnamed pod of a pasted log serves.
     unnamed = is_unnamed(diagnosis.name)
     return (
         _is_left_over(diagnosis),
@@ -142,7 +142,7 @@ def shared_causes(
         groups.append((objects.union(*(g[0] for g in same)), [*merged, diagnosis]))
     found = [_shared(evidence, objects, members) for objects, members in groups if len(members) >= min_dependents]
     rest = [d for d in diagnoses if not _objects_at_fault(d)]
-    found += [_told_once(evidence, members) for members in _alike(rest) if len(members) > 1]
+    found += [_merged(evidence, members) for members in _alike(rest) if len(members) > 1]
     return tuple(sorted(found, key=lambda s: urgency(s.dependents[0].diagnosis)))
 
 
@@ -179,7 +179,7 @@ def _common(diagnoses: Sequence[Diagnosis]) -> set[str]:
     return set.intersection(*things)
 
 
-def _told_once(evidence: Evidence, diagnoses: Sequence[Diagnosis]) -> SharedCause:
+def _merged(evidence: Evidence, diagnoses: Sequence[Diagnosis]) -> SharedCause:
     """Return the finding of the first diagnosis as that of all, with the commands that the others need."""
     findings = [d.first for d in diagnoses if d.first is not None]
     first, by, common = findings[0], diagnoses[0].caused_by, _common(diagnoses)

@@ -16,7 +16,7 @@ from quorate.model.events import Event, created_at, deleted_at
 from quorate.model.fix import Delete, Fix, ObjectRef, Patch, Step
 from quorate.model.pod_state import PodState
 
-# Claims that are not bound, with their storage classes and events.
+# PVCs that are not bound, with their storage classes and events.
 
 CLASSES = "storageclasses.storage.k8s.io"
 NO_PROVISIONER = "kubernetes.io/no-provisioner"
@@ -25,7 +25,7 @@ NO_PROVISIONER = "kubernetes.io/no-provisioner"
 
 @dataclass(frozen=True, slots=True)
 class PendingClaim:
-    """A claim that is not bound. `storage_class` is None if it does not exist or was not read, or if the claim names none."""
+    """A PVC that is not bound. `storage_class` is None if it does not exist or was not read, or if the PVC names none."""
 
     obj: Obj
     class_name: str
@@ -43,7 +43,7 @@ class PendingClaim:
 
     @property
     def volume_name(self) -> str:
-        """The volume that the claim names, or "". Such a claim binds to no other volume and is not provisioned."""
+        """The volume that the PVC names, or "". Such a PVC binds to no other volume and is not provisioned."""
         return str(self.obj["spec"].get("volumeName") or "")
 
     def newest_event(self, *reasons: str) -> Event | None:
@@ -52,7 +52,7 @@ class PendingClaim:
 
     @property
     def delayed(self) -> bool:
-        """Whether its class binds claims only when a pod is scheduled (WaitForFirstConsumer)."""
+        """Whether its class binds PVCs only when a pod is scheduled (WaitForFirstConsumer)."""
         return waits_for_consumer(self.storage_class) or self.newest_event("WaitForFirstConsumer") is not None
 
     def assess(self, weight: float, text: str) -> Assessment:
@@ -60,7 +60,7 @@ class PendingClaim:
 
 
 def pending_claims(case: Case) -> list[PendingClaim]:
-    """Return the claims of the case that are not bound, by name."""
+    """Return the PVCs of the case that are not bound, by name."""
     classes = ((claim, storage_class_name(claim)) for claim in case.pending_claims)
     return [PendingClaim(c, name, case.class_named(name), case.events_of(c), created_at(c)) for c, name in classes]
 
@@ -79,7 +79,7 @@ def has_class_name(claim: Obj) -> bool:
 
 
 def waits_for_node(claim: PendingClaim) -> bool:
-    """Whether the claim waits for its pod to be scheduled, which is normal for its class."""
+    """Whether the PVC waits for its pod to be scheduled, which is normal for its class."""
     if not claim.delayed or claim.volume_name:
         return False
     return not annotations_of(claim.obj).get("volume.kubernetes.io/selected-node")
@@ -94,26 +94,26 @@ def list_names(claims: list[PendingClaim]) -> str:
     return first_of([claim.name for claim in claims], 3)
 
 
-# Advice that gives another storage class to a claim that was never bound. The field is immutable.
+# Advice that gives another storage class to a PVC that was never bound. The field is immutable.
 
 LIST_CLASSES = get("storageclass")
 
 
 def change_class(case: Case, claim: PendingClaim, other: str, first_choice: str) -> Fix:
-    """Return the advice `first_choice`, and else to create the claim again with the class `other` ("": none is known)."""
-    summary = f"{first_choice}. A claim's class is immutable: to use another one, "
+    """Return the advice `first_choice`, and else to re-create the PVC with the class `other` ("": none is known)."""
+    summary = f"{first_choice}. A PVC's class is immutable: to use another one, "
     source = claim.obj["spec"].get("dataSource") or claim.obj["spec"].get("dataSourceRef")
     commands: tuple[Step, ...] = ()
     if not _is_from_template(case, claim):
-        summary += "replace the claim by one that names it"
+        summary += "replace the PVC with one that names it"
         commands = (Patch(ObjectRef.of(claim.obj), {"spec": {"storageClassName": other}}, recreate="cascade"),)
-        risk = "the claim was never bound, so it holds no data"
+        risk = "the PVC was never bound, so it holds no data"
     elif source:
-        summary += "create the claim again with its source, at a time when its pod does not exist"
-        risk = f"do not just delete the claim: {case.label} would make one from its template, maybe empty, not from {source.get('name')}"
+        summary += "re-create the PVC with its source, at a time when its pod does not exist"
+        risk = f"do not just delete the PVC: {case.label} would make one from its template, maybe empty, not from {source.get('name')}"
     else:
         summary += (
-            "delete the empty claim, and correct the template by re-creating the StatefulSet without deleting its pods"
+            "delete the empty PVC, and correct the template by re-creating the StatefulSet without deleting its pods"
         )
         alike = sorted({claim.name, *(c.name for c in pending_claims(case) if _is_alike(case, c, claim))})
         lines = tuple(f"storageClassName: {name}\n" for name in (claim.class_name or '""', other))
@@ -122,7 +122,7 @@ def change_class(case: Case, claim: PendingClaim, other: str, first_choice: str)
             *(Delete(case.ref_to("PersistentVolumeClaim", name)) for name in alike),
         )
         risk = (
-            "volumeClaimTemplates are immutable, so the StatefulSet is deleted and created again; its pods stay, and a claim that was "
+            "volumeClaimTemplates are immutable, so the StatefulSet is deleted and created again; its pods stay, and a PVC that was "
             "never bound holds no data"
         )
     return Fix(summary, (LIST_CLASSES, *(commands if other else ())), risk)
@@ -135,7 +135,7 @@ def _is_alike(case: Case, other: PendingClaim, claim: PendingClaim) -> bool:
 
 
 def _is_from_template(case: Case, claim: PendingClaim) -> bool:
-    """Whether a StatefulSet creates the claim again after a deletion. By its name: a dump may lack the templates."""
+    """Whether a StatefulSet re-creates the PVC after a deletion. By its name: a dump may lack the templates."""
     volumes = case.pod_spec.get("volumes") or ()
     is_named = any((v.get("persistentVolumeClaim") or {}).get("claimName") == claim.name for v in volumes)
     return case.kind == "StatefulSet" and not is_named and bool(re.search(rf"-{re.escape(case.name)}-\d+$", claim.name))
@@ -182,7 +182,7 @@ def _advice(attachment: Obj) -> Fix:
         f"Read in the log of the controller of {spec.get('attacher')} (container csi-attacher) why it fails, and see at the storage whether "
         f"{spec.get('nodeName')} still has the volume. Once the driver has detached it, the attachment goes and the pod gets a new one",
         (describe("volumeattachment", name_of(attachment)), get("pods", A=True, o="wide") | grep("csi", i=True)),
-        "keep the claim, and the finalizer of the attachment: without it the volume counts as detached while the node may still have it",
+        "keep the PVC, and the finalizer of the attachment: without it the volume counts as detached while the node may still have it",
     )
 
 
@@ -199,7 +199,7 @@ _HOLDER = lazy_regex(
 )
 DENIED = lazy_regex(r"permission denied|operation not permitted|access denied|EACCES|applyFSGroup failed", re.I)
 TIMED_OUT = lazy_regex(r"^Unable to (?:attach or )?mount volumes|timeout expired waiting for volumes", re.I)
-"""What the kubelet says besides, while it waits: it does not tell why."""
+"""What the kubelet says besides, while it waits: it does not give the reason."""
 UNREGISTERED = lazy_regex(
     r"driver name (\S+) not found in the list of registered CSI drivers|CSINode \S+ does not contain driver (\S+)"
 )

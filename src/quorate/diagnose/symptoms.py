@@ -1,4 +1,4 @@
-"""What is wrong, since when and how far it reaches, without the cause; and what would tell more."""
+"""What is wrong, since when and how far it reaches, without the cause; and what to read next."""
 
 from dataclasses import dataclass
 
@@ -67,7 +67,7 @@ STAGE_WORDS = {
     "failed": "failed",
     "gated": "held back by scheduling gates",
     "unscheduled": "not scheduled",
-    "lost": "on a node that does not answer",
+    "lost": "on an unreachable node",
     "creating": "still being created",
     "image": "waiting for an image",
     "config": "waiting for configuration",
@@ -119,7 +119,7 @@ def symptoms_of(case: Case) -> list[Symptom]:
         if case.pods_using(claim) or (case.kind == "PersistentVolumeClaim" and not case.is_unused_claim):
             out.append(
                 Symptom(
-                    "claim-pending", f"claim {name_of(claim)} is not bound", f"PersistentVolumeClaim/{name_of(claim)}"
+                    "claim-pending", f"PVC {name_of(claim)} is not bound", f"PersistentVolumeClaim/{name_of(claim)}"
                 )
             )
     return out
@@ -145,9 +145,11 @@ def _unseen(case: Case) -> list[Symptom]:
     elif harmless := next(
         (m for p in pods if (m := harmless_meaning(case.evidence.log(p.pod, UNNAMED_CONTAINER)))), ""
     ):
-        read = f"what sounds like an error in the log of {names(pods)} is harmless: {harmless}. If something is wrong all the same"
+        read = (
+            f"what looks like an error in the log of {names(pods)} is harmless: {harmless}. If something is still wrong"
+        )
     else:
-        read = f"the log of {names(pods)} says nothing that is known to be wrong, and its status was not read"
+        read = f"the log of {names(pods)} has no known error, and its status was not read"
     command = without_unseen(get("pod", pods[0].name, n=case.namespace or "default", o="yaml"))
     return [Symptom("unseen", readable(f"{read}: send the output of {command}"), f"{pods[0].label} status")]
 
@@ -165,9 +167,7 @@ def _untold(case: Case) -> list[Symptom]:
         "has no endpoints, and the labels of pods were not read" if without else "is here without the pods behind it"
     )
     if case.events_of(case.obj, PINGED):
-        message = (
-            "answers no ping, as no address of a Service has to. If curl or nc gets no answer from its port either"
-        )
+        message = "does not answer ping, which is normal for a ClusterIP. If curl or nc cannot reach its port either"
     return [Symptom("unseen", readable(f"{case.label} {message}: send the output of {command}"), case.label)]
 
 
@@ -222,7 +222,7 @@ def onset_of(case: Case, symptoms: list[Symptom]) -> Instant | None:
     return min((at for at in times if at is not None), default=None)
 
 
-# The blast radius of a problem: replicas, quorum, claims at risk, Services without endpoints.
+# The blast radius of a problem: replicas, quorum, PVCs at risk, Services without endpoints.
 
 
 def blast_radius_of(case: Case) -> BlastRadius:
@@ -253,7 +253,7 @@ def _between_crashes(case: Case) -> int:
 
 
 def quorum_lost_at(case: Case) -> Instant | None:
-    """Return when the quorum was lost; None if it holds, or if a missing pod does not tell since when it is missing."""
+    """Return when the quorum was lost; None if it holds, or if a missing pod has no time of deletion."""
     if case.needed is None or case.ready >= case.needed or case.missing or not case.is_ready_known:
         return None
     times = []
@@ -267,7 +267,7 @@ def quorum_lost_at(case: Case) -> Instant | None:
 
 
 def _claims_at_risk(case: Case) -> list[str]:
-    """Return claims that are lost or being deleted. With the reclaim policy Delete their data is deleted too."""
+    """Return PVCs that are lost or being deleted. With the reclaim policy Delete their data is deleted too."""
     claims = []
     for claim in case.claims:
         name = name_of(claim)
@@ -290,13 +290,13 @@ def _empty_services(case: Case) -> list[str]:
     return [name_of(s) for s in case.services if not s["spec"].get("publishNotReadyAddresses")] if case.desired else []
 
 
-# What a diagnosis that found no cause has not seen, and the commands that would tell more.
+# What a diagnosis that found no cause has not seen, and the commands that would show more.
 
 MAX_STEPS = 3
 
 
 def next_steps(case: Case) -> tuple[Command, ...]:
-    """Return the commands that tell most about a case whose symptoms have no known cause, the most telling first."""
+    """Return the commands that show more about a case without a known cause, the most useful first."""
 
     pods = [p for p in case.unhealthy_pods if p.stage != "terminating"] or case.unhealthy_pods
     steps = []

@@ -25,7 +25,7 @@ class AmbiguousTargetError(TargetError):
 
     def __init__(self, name: str, choices: "tuple[Target, ...]") -> None:
         options = ", ".join(f"{c.label}{f' -n {c.namespace}' if c.namespace else ''}" for c in choices)
-        super().__init__(f"several objects are named {name}: say which ({options})")
+        super().__init__(f"several objects are named {name}: choose one ({options})")
         self.name, self.choices = name, choices
 
 
@@ -58,7 +58,7 @@ def resolve(evidence: Evidence, target: Target) -> list[Obj]:
         case "Namespace":
             return unique([obj, *inside])
         case "Service":
-            # A Service can be well, and yet nobody reaches it, as they call another port.
+            # A healthy Service is still unreachable for clients that use another port.
             ports = {None, *(p.get("port") for p in obj["spec"].get("ports") or ())}
             astray = [
                 w
@@ -89,7 +89,7 @@ def identify(evidence: Evidence, target: Target) -> Target:
             and target.namespace in (None, o["metadata"].get("namespace", target.namespace))
         ]
         if len(found) > 1 and found[0].kind not in WORKLOADS:
-            # A claim, a Service and a budget of one name mostly concern the same workload.
+            # A PVC, a Service and a PDB of one name mostly concern the same workload.
             concerned = {frozenset(uid_of(o) for o in resolve(evidence, t) if o["kind"] in WORKLOADS) for t in found}
             found = found[:1] if len(concerned) == 1 and concerned != {frozenset()} else found
         if len(found) == 1:
@@ -112,7 +112,7 @@ def _unknown_name(evidence: Evidence, target: Target) -> TargetError:
     if kind is not None:
         names = sorted({name_of(o) for o in evidence.list(Target(kind, "").resource, target.namespace)})
         example = names[0] if names else "NAME"
-        return TargetError(f"say which {kind}, e.g. {target.name}/{example}")
+        return TargetError(f"specify the {kind}'s name, e.g. {target.name}/{example}")
     known = [o for resource in KINDS.values() for o in evidence.list(resource)]
     elsewhere = [o for o in known if name_of(o) == target.name]
     if elsewhere:
@@ -159,7 +159,7 @@ def _find(evidence: Evidence, target: Target) -> Obj:
         return named[0]
     if len(named) > 1:
         spaces = ", ".join(sorted(namespace_of(o) for o in named))
-        raise TargetError(f"there are several {target.kind.lower()}s {target.name}: say which with -n ({spaces})")
+        raise TargetError(f"there are several {target.kind.lower()}s {target.name}: choose one with -n ({spaces})")
     return _missing(evidence, target, everywhere, named)
 
 
@@ -176,7 +176,7 @@ def _missing(evidence: Evidence, target: Target, everywhere: Iterable[Obj], name
     change = change_of_set(evidence, target.namespace or "", target.name) if target.kind == "StatefulSet" else None
     if change is not None and change.kind == "resize":
         raise TargetError(
-            f"no {change.label}{where}: a resize of it is under way or was interrupted; to go on: {change.go_on}"
+            f"no {change.label}{where}: a resize of it is in progress or was interrupted; to continue: {change.go_on}"
         )
     check_namespace(evidence, target.name if target.kind == "Namespace" else target.namespace)
     here = [o for o in everywhere if target.namespace in (None, o["metadata"].get("namespace", target.namespace))]
@@ -191,11 +191,11 @@ def _missing(evidence: Evidence, target: Target, everywhere: Iterable[Obj], name
 
 def hint_for(message: str) -> str:
     """Return a hint for a read error; "" if there is none."""
-    return ' (ask for the role "view", or say another --context or -n)' if message == "forbidden" else ""
+    return ' (ask for the role "view", or use another --context or -n)' if message == "forbidden" else ""
 
 
 def workloads(evidence: Evidence, namespace: str | None = None) -> list[Obj]:
-    """Return everything to diagnose in a namespace: workloads, and pods and pending claims without a known workload."""
+    """Return everything to diagnose in a namespace: workloads, and pods and pending PVCs without a known workload."""
     return list(_workloads(evidence, namespace))
 
 
@@ -227,13 +227,13 @@ def others(evidence: Evidence, namespace: str | None = None) -> list[Obj]:
             is_bound = resource == "persistentvolumes" and status_of(obj).get("phase") in ("Bound", "Available")
             if not is_bound and (resource != "namespaces" or namespace in (None, name_of(obj))):
                 out.append(obj)
-    # A kind of object only concerns anybody if it cannot be deleted.
+    # A kind of object only matters if it cannot be deleted.
     definitions = evidence.list("customresourcedefinitions.apiextensions.k8s.io") if namespace is None else ()
     return out + [d for d in definitions if is_terminating(d)]
 
 
 def everything(evidence: Evidence, namespace: str | None = None) -> list[Obj]:
-    """Return all objects to diagnose. Nodes and budgets are diagnosed with the workloads that they concern, unless there are none."""
+    """Return all objects to diagnose. Nodes and PDBs are diagnosed with the workloads that they concern, unless there are none."""
     found = [*workloads(evidence, namespace), *others(evidence, namespace)]
     nodes = evidence.list("nodes") if namespace is None else ()
     return found or [*nodes, *evidence.list("poddisruptionbudgets.policy", namespace)]

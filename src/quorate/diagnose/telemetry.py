@@ -101,7 +101,7 @@ def signs_of_alerts(alerts: Iterable[Alert]) -> Iterator[Sign]:
 def sign_of_metric(telemetry: Telemetry, labels: Mapping[str, str], points: Points) -> Sign | None:
     """Compare the last values of a metric with the usual one; None if they are as usual, or not too high.
 
-    The usual value is the first quartile: trouble that has lasted for most of the time cannot be told from it.
+    The usual value is the first quartile: trouble that has lasted for most of the time cannot be distinguished from it.
     """
     values = [(at, value) for at, value in points if value == value]  # 0/0 is NaN: there was no request
     if len(values) < 2:

@@ -89,10 +89,10 @@ def _of_conditions(label: str, status: Obj) -> Iterator[TimelineEntry]:
 def _of_pod(pod: PodState) -> Iterator[TimelineEntry]:
     yield from _creation(pod.pod, pod.label)
     if pod.stage == "terminating" and pod.since is not None:
-        yield TimelineEntry(pod.since, "was asked to stop", pod.label, "metadata", warning=True)
+        yield TimelineEntry(pod.since, "started terminating", pod.label, "metadata", warning=True)
     yield from _of_conditions(pod.label, status_of(pod.pod))
     if pod.exit is not None and pod.exit.finished is not None:
-        message = f"container {pod.container} ended with code {pod.exit.code} ({pod.exit.reason or 'no reason given'})"
+        message = f"container {pod.container} exited with code {pod.exit.code} ({pod.exit.reason or 'no reason given'})"
         yield TimelineEntry(pod.exit.finished, message, pod.label, "container", warning=pod.exit.code != 0)
 
 
@@ -121,7 +121,7 @@ def _of_leases(case: Case) -> Iterator[TimelineEntry]:
 
 
 def last_progress(case: Case) -> TimelineEntry | None:
-    """Return the last progress: a pod was created, became ready or was asked to stop, or the spec was written."""
+    """Return the last progress: a pod was created, became ready or started terminating, or the spec was written."""
     entries: list[TimelineEntry] = []
     for pod in case.pods:
         entries += _creation(pod.pod, pod.label, f"{pod.name} was created")
@@ -130,7 +130,7 @@ def last_progress(case: Case) -> TimelineEntry | None:
         if ready is not None and ready.get("status") == "True" and at is not None:
             entries.append(TimelineEntry(at, f"{pod.name} became ready", pod.label, "condition"))
         if pod.stage == "terminating" and pod.since is not None:
-            entries.append(TimelineEntry(pod.since, f"{pod.name} was asked to stop", pod.label, "metadata"))
+            entries.append(TimelineEntry(pod.since, f"{pod.name} started terminating", pod.label, "metadata"))
     if case.spec_changed_at is not None:
         entries.append(TimelineEntry(case.spec_changed_at, "its spec was written", case.label, "managedFields"))
     entries += _creation(case.obj, case.label, f"{case.label} was created")

@@ -1,4 +1,4 @@
-"""A change of a StatefulSet that `quorate resize` or `quorate rollout` has begun and not ended: its record stands beside the set."""
+"""A change of a StatefulSet that `quorate resize` or `quorate rollout` has left unfinished. A ConfigMap records it."""
 
 from dataclasses import dataclass
 
@@ -26,7 +26,7 @@ class UnfinishedChange:
 
 
 def unfinished_change(case: Case) -> UnfinishedChange | None:
-    """Return the change of a StatefulSet, or of the one that a pod has lost: a resize deletes the set for a moment, without its pods."""
+    """Return the change of a StatefulSet, or of the one that a pod has lost: a resize deletes the StatefulSet briefly, without its pods."""
     if case.kind == "Pod" and controller_of(case.obj) is None:
         return change_of_set(case.evidence, case.namespace, case.name.rpartition("-")[0])
     return change_of_set(case.evidence, case.namespace, case.name) if case.kind == "StatefulSet" else None

@@ -204,7 +204,7 @@ def _deployment_by_name(evidence: Evidence, pod: Obj, replica_set: str) -> Obj |
 
 
 def claim_owner(evidence: Evidence, claim: Obj) -> Obj:
-    """Return the workload of a pod that mounts the claim, or the StatefulSet whose template created it; else the claim."""
+    """Return the workload of a pod that mounts the PVC, or the StatefulSet whose template created it; else the PVC."""
     meta = claim["metadata"]
     for pod in evidence.objects.indexed("pods", "claim", f"{meta.get('namespace', '')}/{meta['name']}"):
         return workload_of(evidence, pod)

@@ -467,7 +467,7 @@ def test_pods_without_dns_names_are_not_started_together(play: ScenarioCluster) 
     play.client.create("services", {"metadata": fresh, "spec": {**service["spec"], "publishNotReadyAddresses": True}})
     result = repair(play, target, "start-together")
     assert (result.state, verbs(result)) == ("fixed", ["delete", "watch", "create"]), result.message
-    stopped(repair(play, target, "start-together"), "starts its pods together already")
+    stopped(repair(play, target, "start-together"), "already starts its pods in parallel")
 
 
 def test_an_autoscaler(play: ScenarioCluster) -> None:
@@ -627,7 +627,7 @@ def test_independent_causes_are_fixed_one_after_the_other(play: ScenarioCluster)
         ("expand", {"claim": "data-db-0", "size": "1Gi"}, "never shrinks"),
         ("recreate", {}, "say what to change"),
         ("recreate", {"spec.selector.matchLabels.app": "x"}, "no longer be its own"),
-        ("recreate", {"metadata.name": "x"}, "only fields below spec"),
+        ("recreate", {"metadata.name": "x"}, "only fields under spec can be changed"),
         ("recreate", {"spec.volumeClaimTemplates.logs.spec": "x"}, "volumeClaimTemplates holds data"),
         ("recreate", {"spec.volumeClaimTemplates.data": "x"}, "write volumeClaimTemplates.NAME.FIELD"),
         ("remove-claim", {}, "say which PersistentVolumeClaim"),

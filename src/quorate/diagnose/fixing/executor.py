@@ -20,7 +20,7 @@ from quorate.sources.cluster.writer import ClusterWriter
 
 # The plan of --fix: the actions of a fix, each with what must hold when it is sent.
 #
-# No step deletes without a grace period, removes a finalizer, or deletes a claim unless the user asks: see `forbidden_reason`.
+# No step deletes without a grace period, removes a finalizer, or deletes a PVC unless the user asks: see `forbidden_reason`.
 
 
 class RemedyError(Exception):
@@ -28,7 +28,7 @@ class RemedyError(Exception):
 
 
 class MissingValueError(RemedyError):
-    """The remedy needs a value from the user. The message names the parameter for --set."""
+    """The remedy needs a value from the user. The message names the parameter for --param."""
 
 
 Request = Patch | Create | Delete | Evict
@@ -73,7 +73,7 @@ class Plan:
 
 
 CLAIM_REMEDY = "remove-claim"
-"""The only remedy that may delete a claim. The user has to name it and to give --yes."""
+"""The only remedy that may delete a PVC. The user has to name it and to give --yes."""
 
 
 def forbidden_reason(remedy: str, action: Action) -> str | None:
@@ -81,12 +81,12 @@ def forbidden_reason(remedy: str, action: Action) -> str | None:
     match action:
         case Patch(ref, body, "merge" | "json" as type):
             if any(map(_touches_finalizers, body)) if type == "json" else "finalizers" in metadata_of(body):
-                return f"the finalizers of {ref.label} guard what would be lost without them"
+                return f"the finalizers of {ref.label} protect against data loss"
         case Delete(ref):
             if ref.resource == VOLUMES:
                 return f"{ref.label} may be the only copy of its data"
             if ref.resource == CLAIMS and remedy != CLAIM_REMEDY:
-                return f"{ref.label} may be the only copy of its data: only {CLAIM_REMEDY} removes a claim, and only with --yes"
+                return f"{ref.label} may be the only copy of its data: only {CLAIM_REMEDY} deletes a PVC, and only with --yes"
             if ref.resource not in (CLAIMS, "pods") and not action.orphan:
                 return f"deleting {ref.label} would delete its pods with it"
         case Create(ref, obj):
@@ -116,7 +116,7 @@ def diff(old: Obj | None, new: Obj | None) -> str:
     if new is None:
         uid = (old or {}).get("metadata", {}).get("uid")
         return f"- {label} (uid {uid})\n"
-    lines = unified_diff(_lines(old), _lines(new), f"{label} now", f"{label} then", n=2, lineterm="")
+    lines = unified_diff(_lines(old), _lines(new), f"{label} before", f"{label} after", n=2, lineterm="")
     return "\n".join(lines) + ("\n" if old != new else "")
 
 
@@ -143,14 +143,14 @@ def find_drift(old: Obj, new: Obj | None) -> str | None:
     """Describe how the object has changed since the diagnosis; None if it has not. Status, labels and annotations are ignored."""
     label = f"{old['kind']}/{name_of(old)}"
     if new is None:
-        return f"{label} is gone since it was diagnosed"
+        return f"{label} was deleted after the diagnosis"
     meta, old_meta = new["metadata"], old["metadata"]
     if meta.get("uid") != old_meta.get("uid"):
-        return f"{label} is another object than the one that was diagnosed: it was deleted and re-created"
+        return f"{label} was deleted and re-created after the diagnosis"
     if meta.get("deletionTimestamp") and not old_meta.get("deletionTimestamp"):
-        return f"{label} is being deleted since it was diagnosed"
+        return f"{label} has started terminating since the diagnosis"
     if (meta.get("ownerReferences") or []) != (old_meta.get("ownerReferences") or []):
-        return f"{label} has other owners than when it was diagnosed"
+        return f"{label} has changed owners since the diagnosis"
     ignored = CONTROLLER_FIELDS.get(old["kind"], ())
     old_spec, new_spec = ({k: v for k, v in spec_of(o).items() if k not in ignored} for o in (old, new))
     if old_spec != new_spec:
@@ -185,7 +185,7 @@ def is_met(wait: Wait, obj: Obj | None) -> bool:
 CONDITION_TEXTS = {
     "gone": "to be gone",
     "observed": "to be observed by its controller",
-    "replaced": "to be back and ready",
+    "replaced": "to be replaced and ready",
 }
 
 
@@ -208,7 +208,7 @@ class StepError(Exception):
 
 
 class UnansweredError(RequestError):
-    """The server did not answer a write, and may have executed it."""
+    """The server did not respond to a write, and may have executed it."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -311,7 +311,7 @@ def _execute_step(
             latest[action.ref] = new
             return diff(old, new)
         return diff(old, None)
-    raise StepError(f"{action.ref.label} changes all the time")
+    raise StepError(f"{action.ref.label} keeps changing")
 
 
 def _current_object(fix: Plan, step: PlanStep, writer: ClusterWriter, expected: Obj | None) -> Obj:
@@ -398,7 +398,7 @@ def _wait_for(action: Wait, writer: ClusterWriter, until: Instant) -> None:
     while not is_met(action, writer.read(action.ref)):
         if writer.now >= limit:
             waited = human_duration(writer.now - started)
-            raise StepError(f"waited {waited} for {action.ref.label} {CONDITION_TEXTS[action.until]}, without success")
+            raise StepError(f"timed out after {waited} waiting for {action.ref.label} {CONDITION_TEXTS[action.until]}")
         writer.wait(POLL_INTERVAL)
 
 

@@ -48,19 +48,19 @@ from quorate.model.wording import plural, verb
 
 @dataclass(frozen=True, slots=True)
 class RemedyContext:
-    """The case, the target ("Pod/web-0") and the parameters of a remedy. Values of --set override those of the cause."""
+    """The case, the target ("Pod/web-0") and the parameters of a remedy. Values of --param override those of the cause."""
 
     case: Case
     target: str
     parameters: dict[str, Any]
 
     def chosen(self, kind: str, key: str) -> str:
-        """Return the name of the object of this kind: from --set KEY=NAME, or from the target. Raises RemedyError if neither has it."""
+        """Return the name of the object of this kind: from --param KEY=NAME, or from the target. Raises RemedyError if neither has it."""
         given = self.text(key)
         kind_, _, name = self.target.partition("/")
         found = given or (name if kind_ == kind else "")
         if not found:
-            raise RemedyError(f"say which {kind}: --set {key}=NAME")
+            raise RemedyError(f"specify the {kind}: --param {key}=NAME")
         return found
 
     def object(self, kind: str, resource: str, key: str, *, namespaced: bool = True) -> Obj:
@@ -106,9 +106,9 @@ class RemedyContext:
         try:
             number = int(str(value))
         except ValueError:
-            raise RemedyError(f"--set {key}={value}: not a whole number") from None
+            raise RemedyError(f"--param {key}={value}: not a whole number") from None
         if number < 0:
-            raise RemedyError(f"--set {key}={value}: must not be negative")
+            raise RemedyError(f"--param {key}={value}: must not be negative")
         return number
 
     def quantity(self, key: str) -> str | None:
@@ -120,7 +120,7 @@ class RemedyContext:
             if parse(str(value)) <= 0:
                 raise ValueError
         except ValueError:
-            raise RemedyError(f"--set {key}={value}: not a quantity (write it like 512Mi, 20Gi or 250m)") from None
+            raise RemedyError(f"--param {key}={value}: not a quantity (write it like 512Mi, 20Gi or 250m)") from None
         return str(value)
 
 
@@ -132,7 +132,7 @@ Suggest = Callable[[Case, Hypothesis], Remedy | None]
 class RemedyKind:
     """A remedy that `Remedy.name` or --remedy names.
 
-    parameters   the names that --set accepts, with descriptions; "*" accepts any name
+    parameters   the names that --param accepts, with descriptions; "*" accepts any name
     needs        lists to request in addition to those of the diagnosis
     suggest      proposes it for findings whose cause does not name it
     """
@@ -164,7 +164,7 @@ def _remedy(
     return register
 
 
-@_remedy("undo", "Go back to an earlier revision", TO_REVISION, suggest=partial(suggest_rollback, "undo"))
+@_remedy("undo", "Roll back to an earlier revision", TO_REVISION, suggest=partial(suggest_rollback, "undo"))
 def _plan_undo(context: RemedyContext) -> Plan:
     """Restores the template of an earlier revision, like `kubectl rollout undo`. Only the template changes."""
     case = context.case
@@ -184,20 +184,20 @@ def _plan_undo(context: RemedyContext) -> Plan:
             f"set updateStrategy OnDelete, roll back, delete {names(broken)}, and set it back when all are ready"
         )
     return Plan(
-        f"go back to revision {to.number} of {case.label}",
+        f"roll back {case.label} to revision {to.number}",
         (revert(case, to),),
-        (ONLY_THE_TEMPLATE, "all pods of the present revision are replaced"),
+        (ONLY_THE_TEMPLATE, "all pods of the current revision are replaced"),
     )
 
 
 @_remedy(
     "fix-then-delete",
-    "Go back to an earlier revision, then delete the pods that block it",
+    "Roll back to an earlier revision, then delete the pods that block it",
     TO_REVISION,
     suggest=partial(suggest_rollback, "fix-then-delete"),
 )
 def _plan_fix_then_delete(context: RemedyContext) -> Plan:
-    """Goes back to a healthy revision, then deletes the pods of the bad one that never became ready.
+    """Rolls back to a healthy revision, then deletes the pods of the bad one that never became ready.
 
     An ordered StatefulSet waits for such a pod before it replaces any, so a rollback alone has no effect. If the pod is
     deleted before the rollback, the new one fails too.
@@ -207,9 +207,11 @@ def _plan_fix_then_delete(context: RemedyContext) -> Plan:
     to = choose_revision(case, context.text("to"))
     deletions = delete_blocking_pods(case, to.hash)
     if not deletions:
-        raise RemedyError(f"no pod of {case.label} blocks a rollout: the template alone has to go back (--remedy undo)")
+        raise RemedyError(
+            f"no pod of {case.label} blocks a rollout: only the template needs a rollback (--remedy undo)"
+        )
     return Plan(
-        f"go back to revision {to.number} of {case.label}, then delete the pods that block it",
+        f"roll back {case.label} to revision {to.number}, then delete the pods that block it",
         (revert(case, to), *deletions),
         (ONLY_THE_TEMPLATE, "data that the bad revision wrote to its volumes stays there"),
     )
@@ -220,7 +222,7 @@ def _plan_pause(context: RemedyContext) -> Plan:
     """Pauses a Deployment to stop a bad rollout. Running pods keep running."""
     obj = context.workload("Deployment")
     if obj["spec"].get("paused"):
-        raise RemedyError(f"{context.case.label} is paused already")
+        raise RemedyError(f"{context.case.label} is already paused")
     summary = f"pause {context.case.label}"
     return Plan.of(
         summary,
@@ -254,9 +256,9 @@ def _plan_partition(context: RemedyContext) -> Plan:
         raise RemedyError(f"{case.label} has the strategy {case.strategy}: a partition is for RollingUpdate")
     to = context.number("to")
     if to is None:
-        raise MissingValueError(f"say to which ordinal: --set to=N (it is {case.partition} now)")
+        raise MissingValueError(f"specify the ordinal: --param to=N (it is {case.partition} now)")
     if to == case.partition:
-        raise RemedyError(f"the partition of {case.label} is {to} already")
+        raise RemedyError(f"the partition of {case.label} is already {to}")
     unhealthy = [p for p in case.pods if not case.held_back(p) and case.updated(p) and not p.is_healthy]
     if to < case.partition and unhealthy:
         raise RemedyError(
@@ -266,9 +268,7 @@ def _plan_partition(context: RemedyContext) -> Plan:
     body = {"spec": {"updateStrategy": {"rollingUpdate": {"partition": to}}}}
     reached = [p for p in case.outdated if to <= p.ordinal - case.start < case.partition]
     if to < case.partition:
-        risks = [
-            f"{names(reached) or 'no pod'} will be replaced, highest ordinal first; budgets do not slow a rollout down"
-        ]
+        risks = [f"{names(reached) or 'no pod'} will be replaced, highest ordinal first; PDBs do not limit a rollout"]
     else:
         risks = ["updated pods stay updated; once deleted, those below the partition come back on the old revision"]
     summary = f"set the partition of {case.label} from {case.partition} to {to}"
@@ -282,18 +282,18 @@ def _plan_scale(context: RemedyContext) -> Plan:
     obj = context.workload("StatefulSet", "Deployment", "ReplicaSet")
     to = context.number("to")
     if to is None:
-        raise MissingValueError(f"say how many: --set to=N (it wants {case.desired} now)")
+        raise MissingValueError(f"specify the replicas: --param to=N (it has {case.desired} now)")
     if to == case.desired:
-        raise RemedyError(f"{case.label} wants {to} replicas already")
+        raise RemedyError(f"{case.label} already has {to} replicas")
     if reason := _autoscaled(case):
         raise RemedyError(reason)
     risks = []
     if case.kind == "StatefulSet" and to < case.desired:
         risks.append("remove the members from the cluster first, or the others count them as failed")
         if case.spec.get("volumeClaimTemplates"):
-            risks.append("the claims of the deleted pods remain, and still cost money")
+            risks.append("the PVCs of the deleted pods remain, and still cost money")
     if to > case.desired:
-        risks.append("the new pods need room on the nodes and in the quotas")
+        risks.append("the new pods need node capacity and quota")
     summary = f"scale {case.label} from {case.desired} to {to}"
     return Plan.of(summary, scale(case.ref, to), obj, *risks)
 
@@ -332,7 +332,7 @@ def _plan_resources(context: RemedyContext) -> Plan:
     }
     if not amounts:
         raise MissingValueError(
-            f"say how much {container['name']} should get, e.g. --set {context.parameters.get('resource') or 'memory'}=AMOUNT "
+            f"specify the resources of {container['name']}, e.g. --param {context.parameters.get('resource') or 'memory'}=AMOUNT "
             f"(limits now: {_amounts_text(present.get('limits'))}; requests: {_amounts_text(present.get('requests'))})"
         )
     limits, requests = dict(present.get("limits") or {}), dict(present.get("requests") or {})
@@ -346,7 +346,7 @@ def _plan_resources(context: RemedyContext) -> Plan:
             )
     new = {**present, **({"limits": limits} if limits else {}), **({"requests": requests} if requests else {})}
     if new == present:
-        raise RemedyError(f"{container['name']} has these values already")
+        raise RemedyError(f"{container['name']} already has these values")
     if come_back_unchanged(case) or reached_too_late(case):
         raise RemedyError(
             f"an update of {case.label} would not reach its broken pods first: use the commands of the diagnosis"
@@ -355,7 +355,7 @@ def _plan_resources(context: RemedyContext) -> Plan:
     body = [{"op": "replace" if "resources" in container else "add", "path": path, "value": new}]
     summary = f"give container {container['name']} of {case.label} " + ", ".join(f"{k}={v}" for k, v in amounts.items())
     step = PlanStep(summary, Patch(case.ref, body, "json"), obj)
-    return Plan(summary, (step, *delete_blocking_pods(case)), ("all its pods are replaced, one after the other",))
+    return Plan(summary, (step, *delete_blocking_pods(case)), ("all its pods are replaced, one at a time",))
 
 
 def _container(context: RemedyContext) -> tuple[int, Obj]:
@@ -368,7 +368,7 @@ def _container(context: RemedyContext) -> tuple[int, Obj]:
     raise RemedyError(
         f"{context.case.label} has no container {name} ({known})"
         if name
-        else f"say which: --set container=NAME ({known})"
+        else f"specify the container: --param container=NAME ({known})"
     )
 
 
@@ -386,12 +386,12 @@ IDENTITY = ("spec.selector", "spec.template.metadata.labels")
     {"*": "a field and its new value, e.g. spec.podManagementPolicy=Parallel; in a list spec.LIST.NAME.FIELD"},
 )
 def _plan_recreate(context: RemedyContext) -> Plan:
-    """Changes immutable fields: deletes the workload without its pods and claims, and re-creates it."""
+    """Changes immutable fields: deletes the workload without its pods and PVCs, and re-creates it."""
     case = context.case
     obj = context.workload("StatefulSet", "Deployment", "DaemonSet")
     meta = obj["metadata"]
     if not context.parameters:
-        raise MissingValueError("say what to change: --set spec.FIELD=VALUE, e.g. spec.podManagementPolicy=Parallel")
+        raise MissingValueError("specify the change: --param spec.FIELD=VALUE, e.g. spec.podManagementPolicy=Parallel")
     if meta.get("finalizers"):
         raise RemedyError(
             f"{case.label} has finalizers ({', '.join(meta['finalizers'])}): their controllers have to remove them first"
@@ -399,18 +399,18 @@ def _plan_recreate(context: RemedyContext) -> Plan:
     retention = case.spec.get("persistentVolumeClaimRetentionPolicy") or {}
     if retention.get("whenDeleted") == "Delete":
         raise RemedyError(
-            f"{case.label} deletes its claims with itself (persistentVolumeClaimRetentionPolicy.whenDeleted is Delete): "
+            f"{case.label} deletes its PVCs when it is deleted (persistentVolumeClaimRetentionPolicy.whenDeleted is Delete): "
             "set that to Retain first"
         )
     spec: Obj = obj["spec"]
     for path, value in context.parameters.items():
         if not path.startswith("spec.") or path.startswith(IDENTITY):
             raise RemedyError(
-                f"--set {path}: {'its pods would no longer be its own' if path.startswith(IDENTITY) else 'only fields below spec'}"
+                f"--param {path}: {'its pods would be orphaned' if path.startswith(IDENTITY) else 'only fields under spec can be changed'}"
             )
         spec = _set(spec, path.split(".")[1:], _value(value), path)
     if spec == obj["spec"]:
-        raise RemedyError(f"{case.label} has these values already")
+        raise RemedyError(f"{case.label} already has these values")
     new = {
         "apiVersion": obj["apiVersion"],
         "kind": obj["kind"],
@@ -423,7 +423,7 @@ def _plan_recreate(context: RemedyContext) -> Plan:
         f"re-create {case.label} without deleting its pods, with {changes}",
         (
             PlanStep(
-                f"delete {case.label} alone: its pods and claims stay (--cascade=orphan)", Delete(ref, orphan=True), obj
+                f"delete {case.label} alone: its pods and PVCs stay (--cascade=orphan)", Delete(ref, orphan=True), obj
             ),
             PlanStep(f"wait until {case.label} is gone", Wait(ref, "gone", meta["uid"])),
             PlanStep(f"re-create {case.label} with {changes}", Create(ref, new)),
@@ -452,13 +452,13 @@ def _set(tree: Obj, path: list[str], value: Any, whole: str) -> Obj:
         element, *inside = rest
         names = [str(item.get("name") or metadata_of(item).get("name")) for item in child if isinstance(item, dict)]
         if element not in names or not inside:
-            raise RemedyError(f"--set {whole}: {head} holds {', '.join(names) or 'nothing'}; write {head}.NAME.FIELD")
+            raise RemedyError(f"--param {whole}: {head} holds {', '.join(names) or 'nothing'}; write {head}.NAME.FIELD")
         return {
             **tree,
             head: [_set(item, inside, value, whole) if names[i] == element else item for i, item in enumerate(child)],
         }
     if child is not None and not isinstance(child, dict):
-        raise RemedyError(f"--set {whole}: {head} holds no fields")
+        raise RemedyError(f"--param {whole}: {head} holds no fields")
     return {**tree, head: _set(child or {}, rest, value, whole)}
 
 
@@ -468,7 +468,7 @@ def _suggest_start_together(case: Case, finding: Hypothesis) -> Remedy | None:
 
 @_remedy(
     "start-together",
-    "Let the pods of a StatefulSet start together and find each other",
+    "Start the pods of a StatefulSet in parallel and publish their addresses",
     suggest=_suggest_start_together,
 )
 def _plan_start_together(context: RemedyContext) -> Plan:
@@ -483,7 +483,7 @@ def _plan_start_together(context: RemedyContext) -> Plan:
     service = case.evidence.get("services", case.namespace, name)
     if service is None:
         problem = "does not exist" if case.evidence.was_read("services", case.namespace) else "was not read"
-        raise RemedyError(f"Service/{name} {problem}: without it the pods of {case.label} have no names to be found by")
+        raise RemedyError(f"Service/{name} {problem}: without it the pods of {case.label} have no DNS names")
     steps: list[PlanStep] = []
     summaries: list[str] = []
     risks: tuple[str, ...] = ()
@@ -498,28 +498,28 @@ def _plan_start_together(context: RemedyContext) -> Plan:
         steps += recreation.steps
         risks += (*recreation.risks, "a Parallel StatefulSet starts and stops pods without waiting for each other")
     if not steps:
-        raise RemedyError(f"{case.label} starts its pods together already, and Service/{name} publishes them")
+        raise RemedyError(f"{case.label} already starts its pods in parallel, and Service/{name} publishes them")
     return Plan("; ".join(summaries), tuple(steps), risks)
 
 
 @_remedy("delete-pod", "Delete a pod", {"pod": "its name"})
 def _plan_delete_pod(context: RemedyContext) -> Plan:
-    """Deletes a pod so that its controller re-creates it, if disruption budgets and quorum allow it.
+    """Deletes a pod so that its controller re-creates it, if PDBs and quorum allow it.
 
     With the strategy OnDelete it replaces all pods of an older revision, one at a time, and waits for each to be ready.
     """
     case, pod = context.case, context.pod()
     uid, revision = context.parameters.get("uid"), context.parameters.get("revision")
     if "pod" not in context.parameters and uid and pod.pod["metadata"].get("uid") != uid:
-        raise RemedyError(f"{pod.name} is another pod than the one that was diagnosed")
+        raise RemedyError(f"{pod.name} was replaced after the diagnosis")
     if revision and case.hash_of(pod) != revision:
         raise RemedyError(f"{pod.name} is not of revision {revision} any more")
     if controller_of(pod.pod) is None:
         raise RemedyError(f"{pod.name} has no controller that would re-create it")
     if pod.stage == "terminating":
-        raise RemedyError(f"{pod.name} is being deleted already, and a deletion is never forced automatically")
+        raise RemedyError(f"{pod.name} is already terminating, and a deletion is never forced automatically")
     if pod.stage == "lost":
-        raise RemedyError(f"the node of {pod.name} does not answer, so the pod may still run there")
+        raise RemedyError(f"the node of {pod.name} is unreachable, so the pod may still run there")
     if case.strategy == "OnDelete" and case.outdated:
         return _drift(case)
     summary = f"delete {pod.name}, of {case.label}"
@@ -547,19 +547,19 @@ def _drift(case: Case) -> Plan:
             )
         if case.kind == "StatefulSet":
             uid = str(pod.pod["metadata"].get("uid") or "")
-            steps.append(PlanStep(f"wait until {pod.name} is back and ready", Wait(ref, "replaced", uid)))
-    summary = f"replace {names(pods)} of {case.label}, one after the other"
+            steps.append(PlanStep(f"wait until {pod.name} is replaced and ready", Wait(ref, "replaced", uid)))
+    summary = f"replace {names(pods)} of {case.label}, one at a time"
     return Plan(summary, tuple(steps), ("check that the members are in sync: the fix only waits until they are ready",))
 
 
 @_remedy("evict-pod", "Evict a pod", {"pod": "its name"})
 def _plan_evict_pod(context: RemedyContext) -> Plan:
-    """Evicts a pod: its disruption budgets have to allow the deletion."""
+    """Evicts a pod: its PDBs have to allow the deletion."""
     pod = context.pod()
     if controller_of(pod.pod) is None:
         raise RemedyError(f"{pod.name} has no controller that would re-create it")
     if pod.stage == "terminating":
-        raise RemedyError(f"{pod.name} is being deleted already")
+        raise RemedyError(f"{pod.name} is already terminating")
     summary = f"evict {pod.name}, of {context.case.label}"
     return Plan.of(summary, Evict(ObjectRef.of(pod.pod)), pod.pod, "the new pod has the same template")
 
@@ -570,7 +570,7 @@ def _plan_cordon(context: RemedyContext) -> Plan:
     node = context.node()
     name = name_of(node)
     if node["spec"].get("unschedulable"):
-        raise RemedyError(f"{name} is cordoned already")
+        raise RemedyError(f"{name} is already cordoned")
     return Plan.of(f"cordon {name}", cordon(name), node, "pods whose volumes are there cannot start anywhere else")
 
 
@@ -639,43 +639,43 @@ def _goes(pod: Obj) -> bool:
 
 
 def _refuse(case: Case, pod: Obj, emptydir: str) -> None:
-    """Raise RemedyError if an eviction would lose data, or if a budget never allows it."""
+    """Raise RemedyError if an eviction would lose data, or if a PDB never allows it."""
     meta = pod["metadata"]
     pod_name = f"{meta['namespace']}/{meta['name']}"
     if controller_of(pod) is None:
         raise RemedyError(f"pod {pod_name} has no controller: after an eviction it is not re-created")
     if emptydir != "yes" and any(v.get("emptyDir") is not None for v in pod["spec"].get("volumes") or ()):
         raise RemedyError(
-            f"pod {pod_name} has an emptyDir volume, whose contents would be lost: allow it with --set emptydir=yes"
+            f"pod {pod_name} has an emptyDir volume, whose contents would be lost: allow it with --param emptydir=yes"
         )
     for budget in case.evidence.list(BUDGETS, meta["namespace"]):
         status = status_of(budget)
         expected, required = int(status.get("expectedPods") or 0), int(status.get("desiredHealthy") or 0)
         if 0 < expected <= required and selector(spec_of(budget).get("selector")).matches(meta.get("labels")):
             raise RemedyError(
-                f"budget {name_of(budget)} of {meta['namespace']} never allows an eviction of {meta['name']}: it requires "
+                f"PDB {name_of(budget)} of {meta['namespace']} never allows an eviction of {meta['name']}: it requires "
                 f"{required} of {expected} pods"
             )
 
 
-@_remedy("budget", "Let a disruption budget allow one disruption", {"budget": "its name"})
+@_remedy("budget", "Let a PodDisruptionBudget allow one disruption", {"budget": "its name"})
 def _plan_budget(context: RemedyContext) -> Plan:
-    """Changes a disruption budget that never allows a disruption, so that it allows one."""
+    """Changes a PDB that never allows a disruption, so that it allows one."""
     case = context.case
     name = context.chosen("PodDisruptionBudget", "budget")
     budget = next((b for b in case.budgets if b.name == name), None)
     if budget is None:
-        raise RemedyError(f"no budget {name} selects the pods of {case.label}")
+        raise RemedyError(f"no PDB {name} selects the pods of {case.label}")
     if not budget.never_allows:
         raise RemedyError(
-            f"budget {name} allows a disruption while all pods are healthy ({budget.summary}): fix the pods instead"
+            f"PDB {name} allows a disruption while all pods are healthy ({budget.summary}): fix the pods instead"
         )
     spec: Obj = budget.obj["spec"]
     change: Obj = {"maxUnavailable": 1}
     if spec.get("minAvailable") is not None:
         change["minAvailable"] = None
-    summary = f"let budget {name} allow one of {case.desired} pods to be unavailable ({budget.summary} now)"
-    risks = ["while one pod is down for maintenance, there is less room for another failure"]
+    summary = f"let PDB {name} allow one of {case.desired} pods to be unavailable ({budget.summary} now)"
+    risks = ["while one pod is down for maintenance, fewer further failures are tolerated"]
     if case.desired <= 2:
         risks = [
             f"of {case.desired} replicas a single disruption takes down {'all' if case.desired <= 1 else 'the majority'}: drains will interrupt the workload"
@@ -755,45 +755,45 @@ def _needed(case: Case, quota: Obj, missing: str) -> dict[str, str]:
 
 @_remedy(
     "expand",
-    "Expand a claim",
+    "Expand a PVC",
     {"claim": "its name", "size": "its new size, e.g. 20Gi"},
     needs=(ListRequest(CLASSES, "cluster"),),
 )
 def _plan_expand(context: RemedyContext) -> Plan:
-    """Increases the size of a claim if its class allows it. The user has to give the size."""
+    """Increases the size of a PVC if its class allows it. The user has to give the size."""
     case = context.case
     claim = context.claim()
     name, present = name_of(claim), requested_storage(claim)
     if is_terminating(claim):
-        raise RemedyError(f"claim {name} is being deleted")
+        raise RemedyError(f"PVC {name} is being deleted")
     if status_of(claim).get("phase") != "Bound":
-        raise RemedyError(f"claim {name} is not bound: only a bound claim can grow")
+        raise RemedyError(f"PVC {name} is not bound: only a bound PVC can be expanded")
     storage_class = case.evidence.get(CLASSES, "", storage_class_name(claim))
     if storage_class is None or not storage_class.get("allowVolumeExpansion"):
         problem = "was not found" if storage_class is None else "does not allow it (allowVolumeExpansion)"
-        raise RemedyError(f"claim {name} cannot grow: its class {storage_class_name(claim) or '(none)'} {problem}")
+        raise RemedyError(f"PVC {name} cannot be expanded: its class {storage_class_name(claim) or '(none)'} {problem}")
     size = context.quantity("size")
     if size is None:
-        raise MissingValueError(f"say to which size: --set size=AMOUNT (claim {name} requests {present} now)")
+        raise MissingValueError(f"specify the size: --param size=AMOUNT (PVC {name} requests {present} now)")
     if compare(size, present) <= 0:
-        raise RemedyError(f"claim {name} requests {present} already: a claim never shrinks")
-    summary = f"expand claim {name} from {present} to {size}"
+        raise RemedyError(f"PVC {name} already requests {present}: a PVC cannot shrink")
+    summary = f"expand PVC {name} from {present} to {size}"
     body = {"spec": {"resources": {"requests": {"storage": size}}}}
-    risks = ["a claim cannot shrink again, and a larger one costs more"]
+    risks = ["a PVC cannot shrink again, and a larger one costs more"]
     templates = [str(name_of(t)) for t in case.spec.get("volumeClaimTemplates") or ()]
     made_from = next((t for t in templates if name.startswith(f"{t}-{case.name}-")), None)
     if made_from is not None:
         field = f"spec.volumeClaimTemplates.{made_from}.spec.resources.requests.storage"
         risks.append(
             f"the template of {case.label} keeps the old size for new replicas: change it afterwards with --remedy recreate "
-            f"--set {field}={size}"
+            f"--param {field}={size}"
         )
     return Plan.of(summary, Patch(ObjectRef.of(claim), body), claim, *risks)
 
 
 @_remedy(
     "remove-claim",
-    "Delete an unused claim",
+    "Delete an unused PVC",
     {"claim": "its name"},
     needs=(
         ListRequest(VOLUMES, "cluster"),
@@ -803,31 +803,29 @@ def _plan_expand(context: RemedyContext) -> Plan:
     ),
 )
 def _plan_remove_claim(context: RemedyContext) -> Plan:
-    """Deletes a claim that no workload uses. It is never suggested: the user has to name it and to give --yes."""
+    """Deletes a PVC that no workload uses. It is never suggested: the user has to name it and to give --yes."""
     case = context.case
     claim = context.claim()
     name = name_of(claim)
     if is_terminating(claim):
-        raise RemedyError(f"claim {name} is being deleted already")
+        raise RemedyError(f"PVC {name} is already terminating")
     for resource in ("pods", VOLUMES, *MOUNTING):
         if not case.evidence.was_read(resource, case.namespace):
-            raise RemedyError(f"{resource} could not be read, so claim {name} may be in use")
+            raise RemedyError(f"{resource} could not be read, so PVC {name} may be in use")
     owners = owners_of(claim)
     if owners:
-        raise RemedyError(
-            f"claim {name} is in use: {owners[0]['kind']}/{owners[0].get('name')} owns it, and deletes it with itself"
-        )
+        raise RemedyError(f"PVC {name} is in use: {owners[0]['kind']}/{owners[0].get('name')} owns it")
     user = _user(case, name)
     if user:
-        raise RemedyError(f"claim {name} is in use: {user}")
+        raise RemedyError(f"PVC {name} is in use: {user}")
     volume = case.evidence.get(VOLUMES, "", claim["spec"].get("volumeName") or "")
     policy = (volume or {"spec": {}})["spec"].get("persistentVolumeReclaimPolicy")
     is_deleted = policy != "Retain"
-    summary = f"delete claim {name}"
+    summary = f"delete PVC {name}"
     risk = (
-        f"its volume {claim['spec'].get('volumeName') or '(none)'} is deleted with it: the data is gone for good"
+        f"its volume {claim['spec'].get('volumeName') or '(none)'} is deleted with it: the data is permanently lost"
         if is_deleted
-        else "its volume is kept (Retain), released and not bound to a claim"
+        else "its volume is kept (Retain), released and not bound to a PVC"
     )
     return Plan(
         summary,
@@ -842,7 +840,7 @@ def _holds(claim: Obj, volume: Obj | None) -> tuple[str, ...]:
     meta, status = claim["metadata"], status_of(claim)
     size = (status.get("capacity") or {}).get("storage") or requested_storage(claim)
     state = f"it was created {meta.get('creationTimestamp') or 'at an unknown time'}, and is {status.get('phase') or 'of unknown phase'}"
-    out = [f"claim {meta['name']} holds {size} of class {storage_class_name(claim) or '(none)'}", state]
+    out = [f"PVC {meta['name']} holds {size} of class {storage_class_name(claim) or '(none)'}", state]
     if volume is not None:
         spec = volume["spec"]
         driver = (spec.get("csi") or {}).get("driver")
@@ -855,7 +853,7 @@ def _holds(claim: Obj, volume: Obj | None) -> tuple[str, ...]:
             f"volume {name_of(volume)} ({source or 'of unknown source'}), reclaim policy {spec.get('persistentVolumeReclaimPolicy')}"
         )
     else:
-        out.append("its volume was not found, so its fate is not known")
+        out.append("its volume was not found, so its reclaim policy is unknown")
     return tuple(out)
 
 
@@ -867,7 +865,7 @@ MOUNTING = (
     "jobs.batch",
     "cronjobs.batch",
 )
-"""Workloads whose pod template may mount a claim."""
+"""Workloads whose pod template may mount a PVC."""
 SOURCES = (
     "hostPath",
     "local",
@@ -883,7 +881,7 @@ SOURCES = (
 
 
 def _user(case: Case, name: str) -> str | None:
-    """Describe the user of a claim: a pod, a workload whose template mounts it, a replica of a StatefulSet, or a node; None if unused."""
+    """Describe the user of a PVC: a pod, a workload whose template mounts it, a replica of a StatefulSet, or a node; None if unused."""
     pods = case.evidence.objects.indexed("pods", "claim", f"{case.namespace}/{name}")
     if pods:
         return f"pod {name_of(pods[0])} mounts it"

@@ -72,7 +72,7 @@ def choose(case: Case, finding: Hypothesis, values: Values) -> Plan:
         raise missing_value
     if reasons:
         raise RemedyError("\n".join(reasons))
-    by_hand = f"\nby hand: {finding.advice.title}" if finding.advice.title else ""
+    by_hand = f"\nmanual fix: {finding.advice.title}" if finding.advice.title else ""
     by_hand += "".join(f"\n  {line}" for line in shell_lines(finding.advice.steps))
     raise RemedyError(f"no remedy for {finding.cause} can be run automatically{by_hand}")
 
@@ -101,10 +101,10 @@ def _checked(remedy: RemedyKind, values: Values) -> dict[str, Any]:
     """Return the values. Raises RemedyError if the remedy does not accept one."""
     for key, value in values.items():
         if not value.strip():
-            raise RemedyError(f"--set {key}=: say a value after the equals sign")
+            raise RemedyError(f"--param {key}=: the value is missing")
         if key not in remedy.parameters and "*" not in remedy.parameters:
             accepted = "; ".join(f"{k}: {v}" for k, v in remedy.parameters.items()) or "nothing"
-            raise RemedyError(f"--set {key}: {remedy.id} does not take that (it takes {accepted})")
+            raise RemedyError(f"--param {key}: {remedy.id} has no such parameter (it accepts {accepted})")
     return dict(values)
 
 
@@ -126,7 +126,7 @@ def _plan(case: Case, remedy: RemedyKind, target: str, parameters: dict[str, Any
             rollback, history = (command("helm", verb, name, n=namespace) for verb in ("rollback", "history"))
             raise RemedyError(
                 f"Helm release {name} has installed {step.action.ref.label}, and its next upgrade would revert this: change its values, "
-                f"or go back with {rollback} ({history} shows to what)"
+                f"or roll back with {rollback} ({history} lists the revisions)"
             )
     return fix
 
@@ -153,7 +153,7 @@ MIN_CONFIDENCE = 0.6
 
 def select(result: DiagnosisResult, request: DiagnosisRequest, remedy: str) -> tuple[Diagnosis, str]:
     """Return the diagnosis to act on, and the label of the remedy's target. Raises RemedyError."""
-    # A healthy Service or budget stands for its workloads.
+    # A healthy Service or PDB stands for its workloads.
     with_pods = tuple(d for d in result.diagnoses if d.kind in (*WORKLOADS, *ALONE) or d.verdict == "problem")
     diagnoses = with_pods or result.diagnoses
     targets = [
@@ -164,7 +164,7 @@ def select(result: DiagnosisResult, request: DiagnosisRequest, remedy: str) -> t
     unhealthy = [d for d in diagnoses if d.verdict not in ("healthy", "progressing")]
     of_pods = [d for d in unhealthy if d.kind in (*WORKLOADS, *ALONE)]
     if len(targets) == 1 and len(of_pods) == 1 and targets[0].kind not in (*WORKLOADS, *ALONE):
-        diagnoses = (of_pods[0],)  # What is wrong with a budget is a problem of its workload, too.
+        diagnoses = (of_pods[0],)  # What is wrong with a PDB is a problem of its workload, too.
     if len(diagnoses) > 1 and len(unhealthy) == 1 and not remedy:
         return unhealthy[0], unhealthy[0].label
     if len(diagnoses) > 1:
@@ -213,7 +213,7 @@ FOR_EVERY_FIX = tuple(
         "resourcequotas",
     )
 )
-"""What a diagnosis may have spared, and remedies count on."""
+"""Lists that remedies need, and that a diagnosis may have skipped."""
 
 
 def _read_more(
@@ -228,7 +228,7 @@ def _read_more(
             continue
         found = writer.list_or_code(list_request.resource, namespace if list_request.scope == "namespace" else "")
         if isinstance(found, int):
-            resources.discard(list_request.resource)  # objects of one namespace say nothing about the others
+            resources.discard(list_request.resource)  # objects of one namespace do not cover the others
             continue
         for obj in found:
             meta = obj["metadata"]
@@ -246,14 +246,14 @@ DEFAULT_TIMEOUT: Duration = 5 * MINUTE
 DIAGNOSE_INTERVAL: Duration = 3 * SECOND
 CERTAIN = 0.95
 SETTLING_TIME: Duration = 30 * SECOND
-"""How long another cause has to stay certain: pods that are replaced look ill for a moment."""
+"""How long another cause has to stay certain: pods that are replaced are briefly unhealthy."""
 REACTION_TIME: Duration = SECOND
 """How long the controllers get to react to the changes before the first diagnosis after them."""
 
 
 @dataclass(frozen=True, slots=True)
 class FixTarget:
-    """The cluster to fix: `diagnose` reads its current state, `writer` changes it. Both raise RequestError if it does not answer."""
+    """The cluster to fix: `diagnose` reads its current state, `writer` changes it. Both raise RequestError if it does not respond."""
 
     diagnose: Callable[[DiagnosisRequest], DiagnosisResult]
     writer: ClusterWriter
@@ -261,7 +261,7 @@ class FixTarget:
 
 @dataclass(frozen=True, slots=True)
 class FixRequest:
-    """What to fix and how. `remedy` "": the cause selects it. `values` are those of --set. `yes`: execute without asking."""
+    """What to fix and how. `remedy` "": the cause selects it. `values` are those of --param. `yes`: execute without asking."""
 
     diagnosis_request: DiagnosisRequest
     remedy: str = ""
@@ -274,7 +274,7 @@ class FixRequest:
 def fix_each(
     target: FixTarget, request: FixRequest, agree: Agree, on_step: Callable[[StepResult], None] | None = None
 ) -> Iterator[FixResult]:
-    """Fix the independent causes in a namespace one after the other, each with a plan and consent of its own.
+    """Fix the independent causes in a namespace one at a time, each with a plan and consent of its own.
 
     Raises TargetError or RequestError if a diagnosis fails.
     """
@@ -362,8 +362,8 @@ def _execute(
     if after.first is not None and target.writer.now < until:
         message = f"another cause is certain now ({after.first.cause}): run the command again for it"
         return replace(result, message=message)
-    waited = "it is still under way" if after.verdict == "progressing" else "it is not healthy"
-    return replace(result, message=f"{waited} within the time given")
+    waited = "it is still in progress" if after.verdict == "progressing" else "it is not healthy"
+    return replace(result, message=f"{waited} after --timeout")
 
 
 def _wait_until_healthy(
@@ -380,7 +380,7 @@ def _wait_until_healthy(
         try:
             diagnoses = target.diagnose(diagnosis_request).diagnoses
             last = next((d for d in diagnoses if d.verdict != "healthy"), diagnoses[0] if diagnoses else None)
-        except (TargetError, RequestError):  # a server that does not answer may do so again
+        except (TargetError, RequestError):  # the server may respond again later
             last = None
         if (last is not None and last.verdict == "healthy") or target.writer.now >= until:
             return last
@@ -393,7 +393,7 @@ def _wait_until_healthy(
         target.writer.wait(DIAGNOSE_INTERVAL)
 
 
-# The clusters that a fix can work on: a live one, and a simulated world in this process.
+# The clusters that a fix can work on: a live one, and a simulated one in this process.
 
 
 def live_target(cluster: ClusterClient) -> FixTarget:

@@ -1,6 +1,6 @@
 name: KubeContainerWaiting
-title: A container waits
-source: kubernetes-mixin; debug guide, symptom 4
+title: A container is waiting
+source: kubernetes-mixin
 alerts: [KubeContainerWaiting]
 symptoms: [creating, image, config, init]
 meaning: A container has been waiting for a while - for its image, its configuration, its volume, or an init container.
@@ -9,15 +9,15 @@ steps:
     checks: [pods, images]
   - does: Check access modes and attachments of its volumes
     checks: [volumes]
-  - does: Check its claims
+  - does: Check its PVCs
     checks: [claims]
-  - does: Check whether the previous node of the volume still answers
+  - does: Check whether the previous node of the volume is reachable
     checks: [nodes]
   - does: Check whether an init container fails
     checks: [crashes]
 rules:
   - id: image
-    says: It waits for its image since then
+    says: It has waited for its image since then
     checks: [images]
     within: 30m
     causes: [image-not-found, image-name-invalid, image-never-pulled, registry-refused, registry-unreachable, pull-secret-missing]
@@ -37,8 +37,6 @@ rules:
     within: 30m
     causes: [config-map-missing, secret-missing, config-key-missing, config-error, image-not-found]
 widen:
-  within: 1h
-  says: Nothing correlates in these windows, so they were extended to one hour
   checks: [conditions]
 suspects:
   - says: After five to six minutes the volume is detached by force

@@ -1,12 +1,12 @@
 name: KubeDeploymentGenerationMismatch
 title: Deployment generation mismatch
-source: the alert's playbook
+source: kubernetes-mixin
 kinds: [Deployment]
 alerts: [KubeDeploymentGenerationMismatch]
 symptoms: [unobserved]
 meaning: >-
   The observed generation of a Deployment is not its generation: its controller has not processed the newest spec. The
-  playbook also checks for rollouts that are stuck.
+  playbook also checks for stuck rollouts.
 steps:
   - does: Describe the Deployment - generations, replicas, conditions, failure events
     checks: [generation, conditions, error-events]
@@ -62,7 +62,6 @@ rules:
     within: 30m
     causes: [rollout-in-progress, controller-down, controller-backlogged, spec-rewritten]
 widen:
-  within: 1h
   says: No rule explains the problem, so the controller manager, long-term constraints and frequent changes were checked
   checks: [control-plane, quota, capacity, owners]
 suspects:
@@ -71,7 +70,7 @@ suspects:
     truth: the controller observes the spec of a paused Deployment too; only its Progressing condition says DeploymentPaused
   - says: Resource constraints or cluster capacity cause the mismatch
     causes: [insufficient-cpu, insufficient-memory, insufficient-other, quota-exceeded]
-    truth: pods that are refused or not scheduled leave the generations equal; a ReplicaSet that is refused does not
+    truth: pods that are rejected or not scheduled leave the generations equal; a ReplicaSet that is rejected does not
   - says: Events show ProgressDeadlineExceeded
     causes: []
     truth: it is the reason of the condition Progressing, not an event, and never set after a rollout has completed
@@ -79,5 +78,5 @@ suspects:
     causes: [crash-application, crash-out-of-memory, image-not-found, not-ready]
     truth: the generation is observed before the first pod is created
 mitigation:
-  - Generations differ - let the controller run, and let it create its ReplicaSet
+  - Generations differ - restore the controller, and allow it to create its ReplicaSet
   - Generations are equal - find out why the new pods are not available, or undo the rollout

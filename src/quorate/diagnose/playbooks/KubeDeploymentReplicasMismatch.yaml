@@ -12,7 +12,7 @@ steps:
     checks: [replicasets]
   - does: Find the pods that are not ready or missing
     checks: [pods]
-  - does: Check whether pods were refused
+  - does: Check whether pods were rejected
     checks: [creation-failures, quota]
   - does: Check whether pods are unschedulable
     checks: [scheduling-failures, capacity]
@@ -20,12 +20,12 @@ steps:
     checks: [crashes, images, probes]
 rules:
   - id: refused
-    says: Pods were refused when it began
+    says: Pods were rejected when it began
     checks: [creation-failures]
     within: 30m
     causes: [quota-exceeded, limit-range-refused, webhook-refused, webhook-unreachable, service-account-missing]
   - id: no-node
-    says: Pods found no node
+    says: Pods were unschedulable
     checks: [scheduling-failures]
     within: 30m
     causes: [insufficient-cpu, insufficient-memory, anti-affinity, taints-untolerated, nodes-cordoned]
@@ -40,11 +40,9 @@ rules:
     within: 30m
     causes: [unhealthy-surge, progress-deadline, rollout-in-progress]
   - id: nodes
-    says: A node stopped answering
+    says: A node became unreachable
     checks: [nodes]
     within: 30m
     causes: [node-lost, evicted, preempted]
 widen:
-  within: 1h
-  says: Nothing correlates in these windows, so they were extended to one hour
   checks: [control-plane, strategy]

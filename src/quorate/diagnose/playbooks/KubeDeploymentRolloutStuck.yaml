@@ -12,7 +12,7 @@ steps:
     checks: [history, replicasets]
   - does: Check the new pods
     checks: [pods, images, crashes, probes]
-  - does: Check whether they are refused or find no node
+  - does: Check whether they are rejected or unschedulable
     checks: [creation-failures, scheduling-failures, capacity, quota]
   - does: Check strategy and pause
     checks: [strategy]
@@ -33,7 +33,7 @@ rules:
     within: 30m
     causes: [not-ready, readiness-probe-wrong, slow-start, unhealthy-surge]
   - id: placement
-    says: The new pods are refused or find no node
+    says: The new pods are rejected or unschedulable
     checks: [creation-failures, scheduling-failures]
     within: 30m
     causes: [quota-exceeded, insufficient-cpu, insufficient-memory, anti-affinity]
@@ -43,8 +43,6 @@ rules:
     within: 1h
     causes: [deployment-paused]
 widen:
-  within: 1h
-  says: Nothing correlates in these windows, so they were extended to one hour
   checks: [nodes, owners]
 suspects:
   - says: The rollout will be rolled back when its deadline has passed

@@ -1,19 +1,19 @@
 name: KubePersistentVolumeErrors
-title: Claims or volumes have errors
-source: kubernetes-mixin; the guide's F1 and F6
+title: PVCs or volumes have errors
+source: kubernetes-mixin
 alerts: [KubePersistentVolumeErrors]
 symptoms: [claim-pending]
 meaning: >-
-  A volume is Failed or Pending. The alert covers only phases of volumes, and misses claims without a volume. The playbook
+  A volume is Failed or Pending. The alert covers only phases of volumes, and misses PVCs without a volume. The playbook
   checks both.
 steps:
-  - does: Read the claims, their classes and their events
+  - does: Read the PVCs, their classes and their events
     checks: [claims]
   - does: Read the volumes, where they can be used, and their reclaim policies
     checks: [volumes]
   - does: Check which pods wait for them
     checks: [pods, scheduling-failures]
-  - does: Check whether a claim is being deleted
+  - does: Check whether a PVC is being deleted
     checks: [finalizers]
 rules:
   - id: provisioning
@@ -22,23 +22,21 @@ rules:
     within: 10m
     causes: [storage-class-missing, storage-class-unset, provisioning-failed, provisioner-silent, no-matching-volume]
   - id: deleted
-    says: A claim or volume was deleted
+    says: A PVC or volume was deleted
     checks: [finalizers]
     within: 30m
     causes: [claim-terminating, claim-lost]
   - id: quota
-    says: A quota on storage was used up
+    says: A quota on storage was exhausted
     checks: [quota]
     within: 30m
     causes: [quota-exceeded]
 widen:
-  within: 1h
-  says: Nothing correlates in these windows, so they were extended to one hour
   checks: [capacity]
 suspects:
-  - says: A claim that is Pending is broken
+  - says: A PVC that is Pending is broken
     causes: []
     truth: with WaitForFirstConsumer it normally waits until its pod is scheduled
   - says: Deleting a pod with reclaim policy Delete loses its data
     causes: [claim-lost]
-    truth: the reclaim policy acts when the claim is deleted, not the pod
+    truth: the reclaim policy acts when the PVC is deleted, not the pod

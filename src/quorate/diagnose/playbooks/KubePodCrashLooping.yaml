@@ -1,9 +1,9 @@
 name: KubePodCrashLooping
-title: A pod crashes repeatedly
-source: kubernetes-mixin; debug guide, symptom 6
+title: A pod is crash looping
+source: kubernetes-mixin
 alerts: [KubePodCrashLooping]
 symptoms: [crashing, failed]
-meaning: A container exits repeatedly, and is restarted after longer and longer waits.
+meaning: A container exits repeatedly, and is restarted with increasing back-off.
 steps:
   - does: Read exit codes, restarts and the last lines of the logs
     checks: [crashes]
@@ -37,10 +37,8 @@ rules:
     within: 30m
     causes: [node-lost]
 widen:
-  within: 1h
-  says: Nothing correlates in these windows, so they were extended to one hour
   checks: [conditions, nodes]
 suspects:
-  - says: A database that recovers after an unclean end is broken
+  - says: A database that recovers after an unclean shutdown is broken
     causes: [data-corrupt]
     truth: recovery (WAL, redo log) is expected and may take long; errors during recovery need another fix than errors at the start

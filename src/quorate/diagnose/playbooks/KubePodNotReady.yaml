@@ -9,7 +9,7 @@ steps:
     checks: [pods]
   - does: Read its probes and their results
     checks: [probes]
-  - does: Check whether it has a node, and whether the node answers
+  - does: Check whether it has a node, and whether the node is reachable
     checks: [scheduling-failures, nodes]
   - does: Check whether its containers wait or crash
     checks: [images, crashes, volumes]
@@ -27,16 +27,14 @@ rules:
     within: 10m
     causes: [readiness-probe-wrong, not-ready]
   - id: node
-    says: Its node stopped answering
+    says: Its node became unreachable
     checks: [nodes]
     within: 30m
     causes: [node-lost]
   - id: peers
-    says: Its peers were refused or found no node
+    says: Its peers were rejected or unschedulable
     checks: [creation-failures, scheduling-failures]
     within: 30m
     causes: [bootstrap-deadlock]
 widen:
-  within: 1h
-  says: Nothing correlates in these windows, so they were extended to one hour
   checks: [conditions, control-plane]

@@ -1,11 +1,11 @@
 name: KubeStatefulSetGenerationMismatch
 title: StatefulSet generation mismatch
-source: the alert's playbook
+source: kubernetes-mixin
 kinds: [StatefulSet]
 alerts: [KubeStatefulSetGenerationMismatch]
 symptoms: [unobserved]
 meaning: >-
-  The observed generation of a StatefulSet is not its generation. The alert's playbook takes this for an incomplete
+  The observed generation of a StatefulSet is not its generation. This is often taken for an incomplete
   update or rollback, but it means that the controller has not processed the newest spec. Both are checked.
 steps:
   - does: Read the StatefulSet and compare its observed generation with the desired one
@@ -16,11 +16,11 @@ steps:
     checks: [error-events]
   - does: Read the pods of the StatefulSet and find those that failed
     checks: [pods]
-  - does: Read the claims of the pods and verify that they are bound
+  - does: Read the PVCs of the pods and verify that they are bound
     checks: [claims]
   - does: Verify the update strategy, and whether something holds the rollout
     checks: [strategy]
-  - does: Check whether the controller manager is the leader (not in the document, but the usual cause of a generation mismatch)
+  - does: Check whether the controller manager is the leader (the usual cause of a generation mismatch)
     checks: [control-plane, owners]
 rules:
   - id: update-or-rollback
@@ -44,7 +44,7 @@ rules:
     checks: [generation]
     within: 1h
   - id: quota
-    says: A resource quota was used up, and that prevented the creation of pods
+    says: A resource quota was exhausted, and that prevented the creation of pods
     checks: [quota]
     within: 30m
     causes: [quota-exceeded, writes-rejected]
@@ -54,16 +54,15 @@ rules:
     within: 30m
     causes: [insufficient-cpu, insufficient-memory, insufficient-other]
 widen:
-  within: 1h
   says: Nothing correlates in these windows, so they were extended to one hour; strategy, long-term constraints, volumes and zones were reviewed
   checks: [strategy, quota, capacity, volumes, history]
 suspects:
   - says: PersistentVolumeClaim binding failures prevent generation updates
     causes: [storage-class-missing, storage-class-unset, provisioner-silent, provisioning-failed, no-matching-volume, claim-pending]
-    truth: the controller writes observedGeneration first, and its status even if pods cannot be created (since 1.24.10), so an unbound claim leaves the generations equal
+    truth: the controller writes observedGeneration first, and its status even if pods cannot be created (since 1.24.10), so an unbound PVC leaves the generations equal
   - says: Resource constraints or cluster capacity cause the mismatch
     causes: [insufficient-cpu, insufficient-memory, insufficient-other, quota-exceeded]
-    truth: pods that are refused or not scheduled leave the generations equal; only a quota on ControllerRevisions can keep the controller from observing
+    truth: pods that are rejected or not scheduled leave the generations equal; only a quota on ControllerRevisions can keep the controller from observing
   - says: Volume zone issues cause the mismatch
     causes: [volume-zone]
     truth: a pod that cannot follow its volume is a stuck rollout; the generation has been observed long before
@@ -74,5 +73,5 @@ suspects:
     causes: []
     truth: a StatefulSet cannot be paused; what holds one back is a partition or OnDelete, and those are observed too
 mitigation:
-  - Generations differ - bring the controller manager back, or remove what blocks its writes (quota, webhook)
+  - Generations differ - restore the controller manager, or remove what blocks its writes (quota, webhook)
   - Generations are equal - the rollout is stuck; the causes above say why

@@ -10,11 +10,11 @@ steps:
     checks: [conditions, quorum]
   - does: Find the pods that are not ready or missing
     checks: [pods]
-  - does: Check whether pods or claims were refused
+  - does: Check whether pods or PVCs were rejected
     checks: [creation-failures, quota]
   - does: Check whether pods are unschedulable
     checks: [scheduling-failures, capacity]
-  - does: Check whether claims are bound and volumes attached
+  - does: Check whether PVCs are bound and volumes attached
     checks: [claims, volumes]
   - does: Check whether containers crash, wait for images or fail their probes
     checks: [crashes, images, probes]
@@ -22,17 +22,17 @@ steps:
     checks: [nodes]
 rules:
   - id: refused
-    says: Pods were refused when it began
+    says: Pods were rejected when it began
     checks: [creation-failures]
     within: 30m
     causes: [quota-exceeded, limit-range-refused, webhook-refused, webhook-unreachable, service-account-missing]
   - id: no-node
-    says: Pods found no node
+    says: Pods were unschedulable
     checks: [scheduling-failures]
     within: 30m
     causes: [insufficient-cpu, insufficient-memory, anti-affinity, taints-untolerated, nodes-cordoned, volume-zone]
   - id: storage
-    says: Claims or volumes failed
+    says: PVCs or volumes failed
     checks: [claims, volumes]
     within: 10m
     causes: [storage-class-missing, provisioning-failed, provisioner-silent, volume-attach-failed, volume-multi-attach]
@@ -42,7 +42,7 @@ rules:
     within: 30m
     causes: [crash-application, crash-out-of-memory, image-not-found, not-ready, readiness-probe-wrong]
   - id: nodes
-    says: A node stopped answering
+    says: A node became unreachable
     checks: [nodes]
     within: 30m
     causes: [node-lost]
@@ -52,8 +52,6 @@ rules:
     within: 30m
     causes: [broken-rollback, rollout-in-progress]
 widen:
-  within: 1h
-  says: Nothing correlates in these windows, so they were extended to one hour
   checks: [control-plane, strategy]
 suspects:
   - says: A node that is lost is replaced by a new pod after five minutes

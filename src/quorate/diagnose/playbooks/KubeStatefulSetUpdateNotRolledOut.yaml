@@ -1,6 +1,6 @@
 name: KubeStatefulSetUpdateNotRolledOut
 title: StatefulSet update has not been rolled out
-source: debug guide, symptom 3
+source: kubernetes-mixin
 kinds: [StatefulSet]
 alerts: [KubeStatefulSetUpdateNotRolledOut]
 symptoms: [not-rolled-out]
@@ -31,8 +31,6 @@ rules:
     within: 30m
     causes: [crash-application, image-not-found, insufficient-cpu, broken-rollback]
 widen:
-  within: 1h
-  says: Nothing correlates in these windows, so they were extended to one hour
   checks: [control-plane, owners]
 suspects:
   - says: currentRevision differs from updateRevision, so the rollout is stuck

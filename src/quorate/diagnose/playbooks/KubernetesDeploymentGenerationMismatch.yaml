@@ -1,10 +1,9 @@
 name: KubernetesDeploymentGenerationMismatch
-title: Deployment generation mismatch (generated runbook)
-source: the alert's runbook
+title: Deployment generation mismatch (Kubernetes* alert name)
 kinds: [Deployment]
 alerts: [KubernetesDeploymentGenerationMismatch]
 meaning: >-
-  The runbook says that the Deployment has failed and was not rolled back. But the alert compares generations: the
+  The alert is often described as a failed Deployment that was not rolled back. But it compares generations: the
   controller has not processed the newest spec.
 steps:
   - does: Check the status of the Deployment
@@ -24,7 +23,7 @@ rules:
     within: 10m
     causes: [rollout-in-progress, spec-rewritten, unhealthy-surge]
   - id: refused
-    says: Its ReplicaSet or pods were refused
+    says: Its ReplicaSet or pods were rejected
     checks: [creation-failures, quota]
     within: 30m
     causes: [writes-rejected, quota-exceeded, webhook-refused]
@@ -34,8 +33,6 @@ rules:
     within: 30m
     causes: [controller-down, controller-backlogged]
 widen:
-  within: 1h
-  says: Nothing correlates in these windows, so they were extended to one hour
   checks: [conditions, nodes]
 suspects:
   - says: The Deployment has failed and has not been rolled back

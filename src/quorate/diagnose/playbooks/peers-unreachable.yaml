@@ -1,6 +1,5 @@
 name: peers-unreachable
 title: Pods cannot find their peers by name
-source: debug guide, symptom 5
 kinds: [StatefulSet]
 symptoms: [dns]
 meaning: Names of the form pod.service.namespace.svc cannot be resolved.
@@ -15,11 +14,8 @@ rules:
     checks: [pods]
     within: 10m
     causes: [not-ready, bootstrap-deadlock, dns-not-ready]
-widen:
-  within: 1h
-  says: Nothing correlates in these windows, so they were extended to one hour
 suspects:
-  - says: The API refuses a StatefulSet whose Service does not exist
+  - says: The API rejects a StatefulSet whose Service does not exist
     causes: [headless-service-missing]
     truth: it does not check the Service; the pods start, but cannot be found by name
   - says: Answers are cached for five seconds

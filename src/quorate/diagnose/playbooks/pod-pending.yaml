@@ -1,12 +1,11 @@
 name: pod-pending
 title: A pod stays Pending
-source: debug guide, symptom 1
 symptoms: [unscheduled]
-meaning: The scheduler finds no node, or the pod's claim is not bound.
+meaning: The scheduler finds no node, or the pod's PVC is not bound.
 steps:
   - does: Read why the scheduler finds no node
     checks: [scheduling-failures]
-  - does: Check that its claims are bound, and their storage class
+  - does: Check that its PVCs are bound, and their storage class
     checks: [claims]
   - does: Check the free capacity of the nodes
     checks: [capacity]
@@ -14,7 +13,7 @@ steps:
     checks: [volumes, nodes]
 rules:
   - id: claims
-    says: Its claims could not be bound
+    says: Its PVCs could not be bound
     checks: [claims]
     within: 10m
     causes: [storage-class-missing, provisioning-failed, provisioner-silent, no-matching-volume]
@@ -34,10 +33,8 @@ rules:
     within: 30m
     causes: [node-selector-unmatched, node-affinity-unmatched, insufficient-cpu]
 widen:
-  within: 1h
-  says: Nothing correlates in these windows, so they were extended to one hour
   checks: [control-plane]
 suspects:
-  - says: The StatefulSet waits for its claim to be bound
+  - says: The StatefulSet waits for its PVC to be bound
     causes: []
-    truth: the StatefulSet controller creates the pod at once; the scheduler waits for the claim
+    truth: the StatefulSet controller creates the pod at once; the scheduler waits for the PVC

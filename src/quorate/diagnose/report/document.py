@@ -269,7 +269,9 @@ def _finding(number: int, finding: Hypothesis, diagnosis: Diagnosis, view: View)
     offer = []
     to_set = next((r.to_set for r in finding.advice.remedies if r.to_set is not None), None)
     if view.live and is_first and to_set is not None and diagnosis.kind != "PersistentVolumeClaim":
-        offer.append(_command(diagnosis).followed_by("--fix", *(word for value in to_set for word in ("--set", value))))
+        offer.append(
+            _command(diagnosis).followed_by("--fix", *(word for value in to_set for word in ("--param", value)))
+        )
     blocks += (*_evidence(finding, diagnosis.at, view.verbose), *_advice(finding, offer))
     return [Section(title, blocks, mark=f"{number}. ")]
 
