@@ -28,10 +28,10 @@ def answer_to(question: Question) -> Answer:
     name, words, accepted, alerts = question
     result = CliRunner().invoke(app, ["diagnose", *words, "-o", "json"], input=alerts)
     diagnoses = json.loads(result.stdout)["diagnoses"] if result.stdout.startswith("{") else []
-    found = [f for d in diagnoses if d["verdict"] == "problem" for f in d["findings"] if f["severity"] == "problem"]
+    found = [f for d in diagnoses if d["verdict"] == "problem" for f in d["findings"] if f["severity"] == "error"]
     if not found:
         return 0.0, not accepted, f"{name}: nothing"
-    return found[0]["confidence"], found[0]["cause"] in accepted, f"{name}: {found[0]['cause']}"
+    return found[0]["proof"]["confidence"], found[0]["check"] in accepted, f"{name}: {found[0]['check']}"
 
 
 def questions(folder: Path | None) -> Iterator[Question]:

@@ -72,7 +72,7 @@ def run(program: Sequence[str], line: str, code: int, **env: str) -> str:
         (f"rehearse {SPOILED} --drill node-drain -o sarif", 1, "node-drain"),
         ("rehearse examples/etcd.yaml --drills examples/drills --list", 0, "upgrade-night"),
         (f"diagnose -A {DUMP} -o yaml", 1, "verdict: problem"),
-        ("playbooks", 0, "pod-pending"),
+        ("diagnose --list", 0, "pod-pending"),
         ("rules", 0, "QuorateQuorumLost"),
         ("alerts rules --slo examples/slos/sloth.yaml --no-check", 0, "record:"),
         (f"watch what-if pod-delete prod/db-0 {DUMP}", 1, "db"),

@@ -151,14 +151,14 @@ def test_a_fix_keeps_to_its_cluster(ill: Cluster, run: Run, monkeypatch: pytest.
         (["--yes"], "--yes requires --fix"),
         (["--dry-run"], "--dry-run requires --fix"),
         (["--remedy", "undo"], "--remedy requires --fix"),
-        (["--set", "to=1"], "--set requires --fix"),
+        (["--param", "to=1"], "--param requires --fix"),
         (["--fix"], "there is no terminal"),
         (["--fix", "--yes", "--dry-run"], "exclude each other"),
         (["--fix", "--yes", "--dump", "."], "--fix changes a cluster, not a dump"),
         (["--fix", "--yes", "--watch"], "remove --watch"),
         (["--fix", "--yes", "-o", "html"], "--fix prints text, json, yaml"),
         (["--fix", "--yes", "--timeout", "soon"], "--timeout"),
-        (["--fix", "--yes", "--set", "to"], "write it as KEY=VALUE"),
+        (["--fix", "--yes", "--param", "to"], "write it as KEY=VALUE"),
     ],
 )
 def test_options_that_exclude_each_other(
@@ -205,18 +205,18 @@ subjects: [{kind: ServiceAccount, name: reader, namespace: default}]
             )
         report = json.loads(capsys.readouterr().out)
         assert ended.value.code == 2 and report["state"] == "refused"
-        assert "403" in report["why"] and 'cannot patch resource "statefulsets"' in report["why"]
+        assert "403" in report["message"] and 'cannot patch resource "statefulsets"' in report["message"]
 
 
 def test_a_remedy_by_name(cluster: Cluster, run: Run) -> None:
     cluster.apply(SET.replace("NOTE", "").replace("nginx", "etcd:3"))  # of a web server one pod is enough
     cluster.wait_for("statefulset/web", "rollout", within="5m")
-    code, out, _ = run("--fix", "--yes", "--remedy", "scale", "--set", "to=5")
+    code, out, _ = run("--fix", "--yes", "--remedy", "scale", "--param", "to=5")
     assert code == 0 and "scale StatefulSet/web from 3 to 5" in out
     scaled = cluster.get("statefulset/web") or {}
     assert scaled["spec"]["replicas"] == 5
     assert "quorate-fix" in {m["manager"] for m in scaled["metadata"]["managedFields"]}
-    code, out, _ = run("--fix", "--yes", "--remedy", "scale", "--set", "to=1")
+    code, out, _ = run("--fix", "--yes", "--remedy", "scale", "--param", "to=1")
     assert code == 2 and "majority is 3" in out
     node = (cluster.get("pod/web-0") or {})["spec"]["nodeName"]
     code, out, _ = run("--fix", "--yes", "--remedy", "drain", target=f"node/{node}")
@@ -227,5 +227,5 @@ def test_a_remedy_by_name(cluster: Cluster, run: Run) -> None:
 def test_a_remedy_reads_the_lists_that_the_diagnosis_has_spared(cluster: Cluster, run: Run) -> None:
     spec = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
     cluster.apply([{"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "left"}, "spec": spec}])
-    _, out, err = run("--fix", "--remedy", "remove-claim", "--set", "claim=left", "--dry-run")
+    _, out, err = run("--fix", "--remedy", "remove-claim", "--param", "claim=left", "--dry-run")
     assert "delete claim left" in out, err

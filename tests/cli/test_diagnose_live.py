@@ -146,7 +146,7 @@ def test_a_custom_resource(ill: Cluster, run: Run, requests: list[tuple[str, str
     requests.clear()
     assert run(ill.kubeconfig, "gg/spinner")[:2] == (
         0,
-        "Gadget/spinner in default: healthy\n  Gadget/spinner is healthy\n",
+        "gadget/spinner in default: healthy\n  gadget/spinner is healthy\n",
     )
     assert ("GET", "/apis/example.com/v1/namespaces/default/gadgets") in requests and len(requests) <= 25
     assert "no gadget other in namespace default" in run(ill.kubeconfig, "gadget/other")[2]

@@ -11,11 +11,13 @@ from typing import IO
 import pytest
 from scenarios.cluster import NAMESPACE, ScenarioCluster
 
-from quorate.diagnose.diagnosing import changes, follow, main_cause_changed
 from quorate.diagnose.diagnosis import Diagnosis
 from quorate.diagnose.engine import diagnose
-from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult, diagnose_evidence
+from quorate.diagnose.from_input import DiagnosisReport
+from quorate.diagnose.report.document import diagnosis_formats
+from quorate.diagnose.request import DiagnosisRequest, diagnose_evidence
 from quorate.diagnose.target import parse_target, resolve
+from quorate.diagnose.watching import changes, follow, main_cause_changed
 from quorate.kube.clock import MINUTE
 from quorate.model.evidence import Evidence, UnreadResource, collect
 from quorate.model.target import Target
@@ -57,15 +59,16 @@ def test_a_restarting_server_ends_no_watch_and_deletes_no_workload(capsys: pytes
     well.statefulset("db")
     ill.statefulset("db", annotations={"fault": "CrashLoopBackOff"})
 
-    def answer(play: ScenarioCluster, refused: str = "", *targets: Target) -> DiagnosisResult:
+    def answer(play: ScenarioCluster, refused: str = "", *targets: Target) -> DiagnosisReport:
         evidence = play.evidence()
         kept = [o for kind in evidence.objects.resources() if kind != refused for o in evidence.list(kind)]
         unread = [UnreadResource(refused, NAMESPACE, "503 starting")] if refused else []
         request = DiagnosisRequest(tuple((target, None) for target in targets), NAMESPACE)
-        return diagnose_evidence(Evidence(collect(kept), evidence.now, unread=unread), request)
+        result = diagnose_evidence(Evidence(collect(kept), evidence.now, unread=unread), request)
+        return DiagnosisReport(result, diagnosis_formats(result))
 
     steps = iter([(ill,), (ill, STS, Target("StatefulSet", "db")), (ill, STS, Target("", "db")), (ill, STS), (well,)])
-    assert follow(lambda: answer(*next(steps)), 0, verbose=False, one=False) == 0
+    assert follow(lambda: answer(*next(steps)), 0) == 0
     out = capsys.readouterr().out
     assert out.count("503 starting; retrying") == 1 and "the cluster responds again" in out and ": deleted" not in out
 
@@ -126,7 +129,7 @@ def until(lines: IO[str], sign: str) -> str:
 def test_watch_ends_when_everything_is_healthy(cluster: Cluster) -> None:
     with watching(cluster) as (watch, lines):
         first = until(lines, "-v shows")
-        assert first.startswith("StatefulSet/web in default: problem") and "crash-application" in first
+        assert first.startswith("statefulset/web in default: problem") and "crash-application" in first
         cluster.apply(SET.replace("NOTE", ""))
         # Unhealthy pods block the update, so delete them first.
         cluster.apply(SET.replace("NOTE", "").replace("replicas: 3", "replicas: 0"))
@@ -149,7 +152,7 @@ def test_watch_waits_for_trouble(cluster: Cluster) -> None:
 
     replace("")
     with watching(cluster) as (watch, lines):
-        assert "StatefulSet/web in default: healthy" in until(lines, "watching for problems")
+        assert "statefulset/web in default: healthy" in until(lines, "watching for problems")
         replace(BAD)
         until(lines, "crash-application")
         replace("")

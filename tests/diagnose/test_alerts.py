@@ -223,7 +223,7 @@ def test_end_to_end(
         main(["diagnose", "--alert", "-" if piped else str(tmp_path / "alert.json"), "--dump", dump])
     out, err = capsys.readouterr()
     assert ended.value.code == 1
-    assert "StatefulSet/db in prod" in out and "KubeStatefulSetReplicasMismatch" in out and "Compare the desired" in out
+    assert "statefulset/db in prod" in out and "KubeStatefulSetReplicasMismatch" in out and "Compare the desired" in out
     assert err == "quorate: left out: no playbook handles the alert Watchdog (add your own with --playbooks DIR)\n"
 
 

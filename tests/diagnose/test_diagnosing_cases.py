@@ -46,18 +46,18 @@ def test_case(path: Path, tmp_path: Path) -> None:
         words += ["--alert", str(tmp_path / "alerts.json")]
     result = CliRunner().invoke(app, ["diagnose", *words])
     answer = json.loads(result.stdout)
-    answers = [(d["object"], f) for d in answer["diagnoses"] for f in d["findings"] if f["severity"] == "problem"]
-    named = [(f"{o['kind']}/{o['name']}", f["cause"], f["confidence"], f["sentence"]) for o, f in answers]
+    answers = [(d["object"], f) for d in answer["diagnoses"] for f in d["findings"] if f["severity"] == "error"]
+    named = [(f"{o['kind']}/{o['name']}", f["check"], f["proof"]["confidence"], f["message"]) for o, f in answers]
     if not case["accepted"]:
         assert result.exit_code == 0, named
         return
     assert result.exit_code == 1, answer
     for consequence in case.get("consequences", ()):
-        assert any(f["cause"] == consequence and f["explainedBy"] for _, f in answers), named
+        assert any(f["check"] == consequence and f["assessment"]["explainedBy"] for _, f in answers), named
     subject, first = answers[0]
-    assert first["cause"] in case["accepted"], named
+    assert first["check"] in case["accepted"], named
     at = [subject, *([first["causedBy"]] if first["causedBy"] else [])]
-    at_fault = {o.lower() for o in (*first["objects"], *(f"{o['kind']}/{o['name']}" for o in at))}
+    at_fault = {o.lower() for o in (*first["assessment"]["objects"], *(f"{o['kind']}/{o['name']}" for o in at))}
     # Some causes lie outside of the objects, such as the DNS of the nodes.
     expected = case["object"].partition(" ")[0].lower()
     assert "/" not in expected or expected in at_fault, (at_fault, named)

@@ -81,7 +81,10 @@ def test_a_wrong_phrase_of_a_user_is_refused_with_its_line(
 ) -> None:
     own = OWN.replace(old, new, 1)
     (tmp_path / "own.yaml").write_text(own)
-    for words in (["playbooks", "--verify", str(tmp_path)], ["diagnose", "--dump", "x", "--playbooks", str(tmp_path)]):
+    for words in (
+        ["diagnose", "--list", "--playbooks", str(tmp_path)],
+        ["diagnose", "--dump", "x", "--playbooks", str(tmp_path)],
+    ):
         with pytest.raises(SystemExit) as ended:
             main(words)
         assert ended.value.code == 2

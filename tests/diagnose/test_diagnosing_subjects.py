@@ -9,7 +9,6 @@ from quorate.diagnose.case import Case
 from quorate.diagnose.causes import Cause, load
 from quorate.diagnose.causes.autoscaling import autoscalers_conflict
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
-from quorate.diagnose.report.data import report
 from quorate.diagnose.report.document import diagnosis_formats
 from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult, diagnose_evidence
 from quorate.diagnose.target import AmbiguousTargetError, parse_target, resolve
@@ -150,9 +149,13 @@ def test_the_cause_stands_above_its_consequences(evidence: Evidence, monkeypatch
         ("front-fails", ""),
         ("caller-fails", "front-fails"),
     ]
-    assert report([caller])["diagnoses"][0]["causedBy"] == {"kind": "Service", "namespace": "shop", "name": "front"}
+    assert diagnosis_formats(DiagnosisResult(evidence, (caller,))).envelope()["diagnoses"][0]["causedBy"] == {
+        "kind": "Service",
+        "namespace": "shop",
+        "name": "front",
+    }
     for output in ("markdown", "html"):
-        assert "Deployment/caller in shop: " in (
+        assert "deployment/caller in shop: " in (
             text := diagnosis_formats(DiagnosisResult(evidence, (caller,))).render(output)
         )
         assert "problem, caused by Service/front" in text

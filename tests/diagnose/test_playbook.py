@@ -206,7 +206,10 @@ def test_a_bad_playbook_is_refused_with_its_line(
         parse(GOOD.replace(old, new), "bad.yaml")
     assert str(error.value).startswith(f"bad.yaml{message}") and "\n" not in str(error.value)
     (tmp_path / "bad.yaml").write_text(GOOD.replace(old, new))
-    for words in (["diagnose", "--dump", "x", "--playbooks", str(tmp_path)], ["playbooks", "--verify", str(tmp_path)]):
+    for words in (
+        ["diagnose", "--dump", "x", "--playbooks", str(tmp_path)],
+        ["diagnose", "--list", "--playbooks", str(tmp_path)],
+    ):
         with pytest.raises(SystemExit) as ended:
             main(words)
         assert ended.value.code == 2 and capsys.readouterr().err == f"quorate: {tmp_path}/{error.value}\n"
@@ -221,26 +224,31 @@ def test_own_playbooks_go_first(tmp_path: Path, capsys: pytest.CaptureFixture[st
     for words in (["sts/db"], ["sts/db", "--playbook", "mine"], ["--alert", str(tmp_path / "alert.json")]):
         with pytest.raises(SystemExit):
             main(["diagnose", *words, *dump, "--playbooks", str(tmp_path), "-o", "json"])
-        played = json.loads(capsys.readouterr().out)["diagnoses"][0]["playbook"]
-        assert played["name"] == "mine" and played["steps"][0]["does"] == "Look at the pods"
-        assert played["rules"][0]["id"] == "1" and played["rules"][0]["within"] == "15m0s"
+        run = json.loads(capsys.readouterr().out)["diagnoses"][0]["playbook"]
+        assert run["name"] == "mine" and run["steps"][0]["title"] == "Look at the pods"
+        assert run["rules"][0]["id"] == "1" and run["rules"][0]["within"] == "15m0s"
 
 
-def test_the_list(capsys: pytest.CaptureFixture[str]) -> None:
+def test_list_and_explain(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     def output(*words: str) -> str:
         with pytest.raises(SystemExit) as ended:
-            main(["playbooks", *words])
+            main(["diagnose", *words])
         assert not ended.value.code
         return capsys.readouterr().out
 
-    assert [b["name"] for b in json.loads(output("-o", "json"))] == list(built_in_names())
-    assert [line.split()[0] for line in output().splitlines()] == list(built_in_names())
-    assert {c["name"] for c in json.loads(output("--checks", "-o", "json"))} == set(playbook_checks.CHECKS)
-    assert "The PVCs of the pods" in output("--checks")
-    assert parse(output("KubePodNotReady"), "x").name == "KubePodNotReady"
+    listed = json.loads(output("--list", "-o", "json"))
+    assert [b["name"] for b in listed["playbooks"]] == list(built_in_names())
+    assert [line.split()[0] for line in output("--list").splitlines()[1:-2]] == list(built_in_names())
+    assert {c["name"] for c in listed["checks"]} == set(playbook_checks.CHECKS)
+    assert all(text in output("--list", "-v") for text in ("The PVCs of the pods", "Thread deadlock", "Drain a node"))
+    (tmp_path / "mine.yaml").write_text(GOOD)
+    assert output("--list", "--playbooks", str(tmp_path)).endswith(" is valid: 1 playbook\n")
+    assert parse(output("--explain", "KubePodNotReady"), "x").name == "KubePodNotReady"
+    assert output("--explain", "replication-stopped").startswith("replication-stopped: Replication has stopped\n")
+    assert "not-ready" in json.loads(output("--explain", "node-lost", "-o", "json"))["explains"]
     with pytest.raises(SystemExit):
-        main(["playbooks", "KubePodNotRedy"])
-    assert capsys.readouterr().err == "quorate: no such playbook: KubePodNotRedy (did you mean KubePodNotReady?)\n"
+        main(["diagnose", "--explain", "KubePodNotRedy"])
+    assert capsys.readouterr().err.endswith("playbook or cause: KubePodNotRedy (did you mean KubePodNotReady?)\n")
 
 
 def test_symptoms_of_playbooks_exist() -> None:

@@ -8,7 +8,6 @@ import pytest
 
 from quorate.diagnose.diagnosing import diagnose_dump, diagnose_world
 from quorate.diagnose.playbook import built_in
-from quorate.diagnose.report.data import report
 from quorate.diagnose.report.document import diagnosis_formats
 from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult, diagnose_evidence
 from quorate.diagnose.target import AmbiguousTargetError
@@ -66,7 +65,7 @@ def test_a_lost_node_is_told_once(world: World) -> None:
     assert sum("Bring the node back" in line for line in lines) == 1
     assert sum(line.startswith("A node is unreachable: node-0  since ") for line in lines) == 1
     assert "1 other workload healthy" in lines
-    (data,) = report(result.diagnoses, shared=result.shared)["sharedCauses"]
+    (data,) = diagnosis_formats(result).envelope()["sharedCauses"]
     assert data["objects"] == ["Node/node-0"] and data["dependents"][1]["pods"] == list(shared.dependents[1].pods)
 
 

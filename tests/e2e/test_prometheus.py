@@ -122,7 +122,7 @@ def test_the_alert_leads_to_the_cause(watched: MonitoredCluster, tmp_path: Path,
     found = json.loads(done.stdout)["diagnoses"][0]
     assert found["object"]["namespace"] == trouble.name
     assert found["playbook"] is not None
-    assert found["findings"][0]["cause"] in trouble.causes, found["headline"]
+    assert found["findings"][0]["check"] in trouble.causes, found["headline"]
 
 
 @pytest.mark.parametrize(
@@ -145,9 +145,9 @@ def test_the_alert_leads_to_the_remedy(watched: MonitoredCluster, tmp_path: Path
     ]
     done = CliRunner().invoke(app, words)
     found = json.loads(done.stdout)
-    assert found["state"] == ("planned" if trouble.remedy else "refused"), found["why"]
+    assert found["state"] == ("planned" if trouble.remedy else "refused"), found["message"]
     assert trouble.remedy == (found["plan"] or {"remedy": ""})["remedy"]
-    assert trouble.remedy or "by hand" in found["why"] or "--set" in found["why"]
+    assert trouble.remedy or "manual fix" in found["message"] or "--param" in found["message"]
 
 
 @pytest.mark.parametrize("rule", rules(), ids=lambda rule: rule.alert)

@@ -135,12 +135,12 @@ def rehearsed(case: Generated, folder: Path) -> Obj:
 
 
 def diagnosed(diagnosis: Obj) -> Obj:
-    blast = diagnosis["blast"]
+    blast = diagnosis["impact"]
     return {
         "software": blast["software"],
         "quorum": blast["quorum"],
         "has quorum": blast["hasQuorum"],
-        "blocks drains": any(finding["cause"] == "budget-blocks" for finding in diagnosis["findings"]),
+        "blocks drains": any(finding["check"] == "budget-blocks" for finding in diagnosis["findings"]),
     }
 
 
@@ -244,7 +244,7 @@ def test_an_application_of_several_stateful_sets() -> None:
         live = ("--kubeconfig", str(cluster.kubeconfig))
         diagnoses, workloads = ask("diagnose", "-A", *live)["diagnoses"], ask("watch", "--once", *live)["workloads"]
         deleted = {space: ask("watch", "what-if", "pod-delete", f"{space}/c-0", *live)["effects"] for space in needed}
-    quorums = {(d["object"]["namespace"], d["object"]["name"]): d["blast"]["quorum"] or 0 for d in diagnoses}
+    quorums = {(d["object"]["namespace"], d["object"]["name"]): d["impact"]["quorum"] or 0 for d in diagnoses}
     assert quorums == right
     assert {(w["namespace"], w["name"]): w["needed"] for w in workloads} == right
     assert {w["id"] for w in workloads if w["state"] == "down"} == {"lost/a", "lost/b"}

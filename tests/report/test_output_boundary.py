@@ -23,7 +23,7 @@ from quorate.audit.checklist import ChecklistReport, checklist_formats, fill_in
 from quorate.audit.configuration import Configuration
 from quorate.audit.inventory import InventoryReport, inventory_formats, inventory_of
 from quorate.audit.report import Report, audit_formats
-from quorate.diagnose.report.document import diagnosis_formats
+from quorate.diagnose.report.document import View, diagnosis_formats
 from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult, diagnose_evidence
 from quorate.drills.drill_file import default_drills
 from quorate.kube.times import parse_time
@@ -171,7 +171,7 @@ def test_diagnoses(part: int) -> None:
             # One object for each combination of causes: the others have the same sentences.
             by_causes = {tuple(finding.cause for finding in d.findings): d for d in reversed(result.diagnoses)}
             result = replace(result, diagnoses=tuple(reversed(by_causes.values())))
-            formats = diagnosis_formats(result, verbose=True)
+            formats = diagnosis_formats(result, View(verbose=True))
             try:
                 shown += "marker" in check(formats, "text", "json", "markdown", "html", *["yaml"] * everywhere)
                 check(diagnosis_formats(replace(result, requests=1)), "text")

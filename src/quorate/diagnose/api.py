@@ -8,6 +8,7 @@ from quorate.diagnose.case import Case
 from quorate.diagnose.diagnosing import diagnose_cluster, diagnose_dump, diagnose_world
 from quorate.diagnose.diagnosis import Diagnosis, as_findings
 from quorate.diagnose.engine import diagnose_case
+from quorate.diagnose.from_input import DiagnosisReport, diagnose_input, request_of
 from quorate.diagnose.playbook import Playbook
 from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult
 from quorate.diagnose.storage import ATTACHMENTS
@@ -21,6 +22,7 @@ __all__ = [
     "Alert",
     "Case",
     "Diagnosis",
+    "DiagnosisReport",
     "DiagnosisRequest",
     "DiagnosisResult",
     "Target",
@@ -29,10 +31,12 @@ __all__ = [
     "diagnose_case",
     "diagnose_cluster",
     "diagnose_dump",
+    "diagnose_input",
     "diagnose_world",
     "object_of",
     "parse_target",
     "request_for",
+    "request_of",
 ]
 
 CLUSTER_SCOPED = ("Node", "PersistentVolume")

@@ -1,25 +1,17 @@
 """Diagnose a dump, a live cluster, or a simulated cluster in this process."""
 
-import time
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Sequence
 from dataclasses import replace
 from pathlib import Path
 from typing import TYPE_CHECKING
 
 from quorate.diagnose import reading
 from quorate.diagnose.detection import MALFORMED
-from quorate.diagnose.diagnosis import Diagnosis
-from quorate.diagnose.hypothesis import Hypothesis
-from quorate.diagnose.report.document import diagnosis_formats
 from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult, ShowProgress, cases_of, diagnose_evidence
 from quorate.diagnose.target import UnreadTargetError
-from quorate.diagnose.workload import KINDS
-from quorate.kube.clock import SECOND, Duration, Instant
-from quorate.kube.times import human_duration, time_text
+from quorate.kube.clock import Instant
 from quorate.model.evidence import Evidence, ListRequest
 from quorate.model.target import TargetError, unknown_kind
-from quorate.report.output import echo
-from quorate.sources.cluster.connection import ClusterError
 from quorate.sources.dump.reader import Dump
 
 if TYPE_CHECKING:
@@ -122,99 +114,3 @@ def _with_custom_kinds(cluster: "ClusterClient", request: DiagnosisRequest) -> D
             target = replace(target, kind=found.kind, custom=found.group_resource)
         targets.append((target, book))
     return replace(request, targets=tuple(targets))
-
-
-# quorate diagnose --watch: wait for a problem, then repeat the diagnosis until everything is healthy again.
-
-
-def follow(diagnose: Callable[[], DiagnosisResult], interval: float, *, verbose: bool, one: bool) -> int:
-    """Print the first diagnosis, then its changes with their time, and the whole diagnosis again if the main cause changes.
-
-    Returns 0 when everything is healthy again; if it is healthy at first, waits for a problem. If the cluster stops responding
-    or listing the workloads, it retries. Raises ClusterError if the first diagnosis fails, and TargetError, also if the workload
-    was deleted.
-    """
-    result = diagnose()
-    began = result.evidence.now
-    diagnosis_formats(result, verbose=verbose, one=one).print("text")
-    had_problem, unreachable = not _all_healthy(result), False
-    if not had_problem:
-        echo("watching for problems; press Ctrl-C to stop", style="dim")
-    while not (had_problem and _all_healthy(result)):
-        time.sleep(interval)
-        try:
-            new_result = diagnose()
-            problem = _newly_unread(result, new_result)
-        except (ClusterError, UnreadTargetError) as error:
-            problem = str(error)
-        if problem:
-            if not unreachable:
-                echo(f"{problem}; retrying", style="warning")
-            unreachable = True
-            continue
-        if unreachable:
-            echo("the cluster responds again", style="warning")
-        unreachable = False
-        lines = list(changes(result.diagnoses, new_result.diagnoses))
-        stamp = f"{time_text(new_result.evidence.now)} (+{_span(new_result.evidence.now - began)})"
-        for line in lines:
-            echo(f"{stamp}  {line}")
-        if main_cause_changed(result.diagnoses, new_result.diagnoses):
-            echo()
-            diagnosis_formats(new_result, verbose=verbose, one=one).print("text")
-        result = new_result
-        # An update in progress is no problem: the watch continues after it.
-        had_problem = had_problem or any(d.verdict in ("problem", "unknown") for d in result.diagnoses)
-    return result.exit_code
-
-
-def _newly_unread(old: DiagnosisResult, new: DiagnosisResult) -> str:
-    """Return which workloads could not be listed this time: they are not deleted. "" if there are none."""
-    known = {u.resource for u in old.evidence.unread}
-    lost = (u for u in new.evidence.unread if u.resource in KINDS.values() and u.resource not in known)
-    return next((f"listing {u.text()}" for u in lost), "")
-
-
-def _all_healthy(result: DiagnosisResult) -> bool:
-    return all(d.verdict == "healthy" for d in result.diagnoses)
-
-
-def changes(before: Sequence[Diagnosis], after: Sequence[Diagnosis]) -> Iterator[str]:
-    """Return a line for each difference."""
-    old_by_key = {(d.kind, d.namespace, d.name): d for d in before}
-    for new in after:
-        old = old_by_key.pop((new.kind, new.namespace, new.name), None)
-        if old is None:
-            if new.verdict != "healthy":
-                yield f"{new.label}: {new.verdict}: {new.headline}"
-            continue
-        if new.verdict != old.verdict:
-            yield f"{new.label}: {new.verdict}, was {old.verdict}" + (
-                f": {new.headline}" if new.verdict in ("healthy", "progressing") else ""
-            )
-        if new.blast_radius.text() != old.blast_radius.text() and new.verdict != "healthy":
-            yield f"{new.label}: {new.blast_radius.text()}"
-        summaries, old_summaries = {s.message for s in new.symptoms}, {s.message for s in old.symptoms}
-        yield from (f"{new.label}: {s.message}" for s in new.symptoms if s.message not in old_summaries)
-        if new.verdict != "healthy":
-            yield from (f"{new.label}: no longer: {s.message}" for s in old.symptoms if s.message not in summaries)
-        causes, old_causes = _causes(new), _causes(old)
-        yield from (f"{new.label}: found: {f.title}: {f.sentence}" for c, f in causes.items() if c not in old_causes)
-        if new.verdict != "healthy":
-            yield from (f"{new.label}: no longer: {f.title}" for c, f in old_causes.items() if c not in causes)
-    for deleted in old_by_key.values():
-        yield f"{deleted.label}: deleted"
-
-
-def main_cause_changed(before: Sequence[Diagnosis], after: Sequence[Diagnosis]) -> bool:
-    """Whether the main cause of a workload has changed, and with it the advice."""
-    old_causes = {(d.label, d.namespace, d.first.cause) for d in before if d.first is not None}
-    return any((d.label, d.namespace, d.first.cause) not in old_causes for d in after if d.first is not None)
-
-
-def _causes(diagnosis: Diagnosis) -> dict[str, Hypothesis]:
-    return {f.cause: f for f in diagnosis.findings if f.severity == "problem"}
-
-
-def _span(time_: Duration) -> str:
-    return human_duration(max(0, time_ // SECOND * SECOND))

@@ -12,6 +12,7 @@ from quorate.kube.clock import Instant
 from quorate.model.command import Command
 from quorate.model.finding import Finding, Observed, Unknown, by_severity
 from quorate.model.fix import Fix, ObjectRef
+from quorate.model.not_judged import shown_name
 from quorate.model.unseen import readable
 
 Verdict = Literal["healthy", "progressing", "problem", "unknown"]
@@ -42,6 +43,16 @@ class Diagnosis:
     remarks: tuple[str, ...] = field(default=())
     next_steps: tuple[Command, ...] = ()
     """Commands that would show more, if no cause was found."""
+    resource: str = ""
+
+    @property
+    def ref(self) -> ObjectRef:
+        return ObjectRef(self.kind, self.namespace, self.name, self.resource)
+
+    @property
+    def title(self) -> str:
+        """Its name in a report: "statefulset/db"."""
+        return shown_name(self.ref)
 
     @property
     def label(self) -> str:
@@ -59,12 +70,29 @@ class Diagnosis:
 
     @property
     def summary(self) -> str:
-        """Return "problem", or "problem, caused by Service/web"."""
-        return self.verdict + (f", caused by {self.caused_by.label}" if self.caused_by is not None else "")
+        """Return "problem", or "problem, caused by service/web"."""
+        return self.verdict + (f", caused by {shown_name(self.caused_by)}" if self.caused_by is not None else "")
 
     @property
     def exit_code(self) -> int:
         return EXIT[self.verdict]
+
+
+def as_finding(diagnosis: Diagnosis, hypothesis: Hypothesis) -> Finding:
+    causes = (h for h in diagnosis.findings if h.severity == "problem" and not h.explained_by)
+    return Finding(
+        check=hypothesis.cause,
+        subject=diagnosis.ref,
+        severity="error" if hypothesis.severity == "problem" else "note",
+        message=hypothesis.sentence,
+        evidence=tuple(item.message for item in hypothesis.evidence_for),
+        proof=Observed(hypothesis.likelihood, hypothesis.confidence),
+        fix=hypothesis.advice,
+        caused_by=hypothesis.caused_by,
+        title=hypothesis.title,
+        since=hypothesis.since,
+        related=tuple(other.title for other in causes if other is not hypothesis),
+    )
 
 
 def as_findings(diagnosis: Diagnosis) -> tuple[Finding, ...]:
@@ -72,28 +100,10 @@ def as_findings(diagnosis: Diagnosis) -> tuple[Finding, ...]:
 
     Symptoms without a cause are one finding without a check. A change that is merely in progress is none.
     """
-    subject = ObjectRef(diagnosis.kind, diagnosis.namespace, diagnosis.name)
-    causes = [h for h in diagnosis.findings if h.severity == "problem" and not h.explained_by]
-    findings = [
-        Finding(
-            check=hypothesis.cause,
-            subject=subject,
-            severity="error" if hypothesis.severity == "problem" else "note",
-            message=hypothesis.sentence,
-            evidence=tuple(item.message for item in hypothesis.evidence_for),
-            proof=Observed(hypothesis.likelihood, hypothesis.confidence),
-            fix=hypothesis.advice,
-            caused_by=hypothesis.caused_by,
-            title=hypothesis.title,
-            since=hypothesis.since,
-            related=tuple(other.title for other in causes if other is not hypothesis),
-        )
-        for hypothesis in diagnosis.findings
-        if hypothesis.severity != "progress"
-    ]
+    findings = [as_finding(diagnosis, found) for found in diagnosis.findings if found.severity != "progress"]
     if diagnosis.first is None and diagnosis.exit_code:
         unexplained = Finding(
-            subject=subject,
+            subject=diagnosis.ref,
             message=diagnosis.headline,
             evidence=tuple(symptom.message for symptom in diagnosis.symptoms),
             proof=Unknown("no cause was found"),

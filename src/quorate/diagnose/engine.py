@@ -25,6 +25,7 @@ from quorate.kube import Obj
 from quorate.kube.objects import field_at, name_of
 from quorate.model.events import instant
 from quorate.model.evidence import Evidence
+from quorate.model.not_judged import shown_name
 from quorate.model.pod_state import FEW_RESTARTS, SETTLED
 from quorate.model.unseen import is_from_text, is_unnamed, without_unseen
 
@@ -56,6 +57,7 @@ def diagnose_case(case: Case, book: Playbook | None = None, books: Sequence[Play
         kind=case.kind,
         namespace=case.namespace if not is_unnamed(case.name) else "",
         name=case.name,
+        resource=case.ref.resource,
         verdict=verdict,
         headline=_headline(case, verdict, symptoms, findings),
         at=case.now,
@@ -137,13 +139,14 @@ def _relevant(verdict: Verdict, findings: list[Hypothesis]) -> list[Hypothesis]:
 
 
 def _headline(case: Case, verdict: Verdict, symptoms: list[Symptom], findings: list[Hypothesis]) -> str:
+    name = shown_name(case.ref)
     if verdict == "healthy" and case.retry is not None:
-        return f"{case.label} failed, but Pod/{name_of(case.retry)} has succeeded since"
+        return f"{name} failed, but pod/{name_of(case.retry)} has succeeded since"
     if verdict == "healthy":
         seen = f"{case.ready} of {case.desired} ready" if case.desired and case.is_ready_known else ""
         if unread := unseen_parts(case):
-            return f"{case.label}: {seen or 'no problem'} in what was read; not read: {', '.join(unread)}"
-        return f"{case.label} is healthy{f': {seen}' if seen else ''}{_lately(case)}"
+            return f"{name}: {seen or 'no problem'} in what was read; not read: {', '.join(unread)}"
+        return f"{name} is healthy{f': {seen}' if seen else ''}{_lately(case)}"
     first = next((f for f in findings if f.severity == ("progress" if verdict == "progressing" else "problem")), None)
     if verdict in ("problem", "progressing") and first is not None:
         return first.sentence
@@ -152,11 +155,7 @@ def _headline(case: Case, verdict: Verdict, symptoms: list[Symptom], findings: l
     unseen = next((s for s in symptoms if s.id == "unseen"), None)
     if unseen is not None:
         return unseen.message
-    return (
-        f"{symptoms[0].message}, and the evidence does not show why"
-        if symptoms
-        else f"{case.label}: no cause was found"
-    )
+    return f"{symptoms[0].message}, and the evidence does not show why" if symptoms else f"{name}: no cause was found"
 
 
 def _lately(case: Case) -> str:

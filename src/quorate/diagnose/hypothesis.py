@@ -10,6 +10,7 @@ from quorate.kube.objects import label_of
 from quorate.kube.times import time_text
 from quorate.model.events import Event
 from quorate.model.fix import Fix, ObjectRef
+from quorate.model.not_judged import shown_name
 from quorate.model.replication import quorum_word
 from quorate.model.unseen import readable
 
@@ -99,10 +100,10 @@ class Hypothesis:
 
     @property
     def place(self) -> str:
-        """Where it stands among causes and consequences, to follow its confidence: ", at Service/web"; "" for a cause of its own."""
+        """Where it stands among causes and consequences, to follow its confidence: ", at service/web"; "" for a cause of its own."""
         if self.explained_by:
             return f", a consequence of {self.explained_by}"
-        return f", at {self.caused_by.label}" if self.caused_by is not None else ""
+        return f", at {shown_name(self.caused_by)}" if self.caused_by is not None else ""
 
     @property
     def likelihood(self) -> str:

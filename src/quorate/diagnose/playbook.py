@@ -13,6 +13,7 @@ from quorate.diagnose import causes
 from quorate.diagnose import playbook_checks as checks
 from quorate.diagnose.symptoms import SYMPTOMS
 from quorate.diagnose.workload import KINDS
+from quorate.errors import ConfigError
 from quorate.kube.clock import HOUR, MINUTE, Duration
 from quorate.kube.compiled import CompiledFolder
 from quorate.kube.config import Field, Section, Text, Texts, document, listed
@@ -169,11 +170,17 @@ def parse_folder(files: Iterable[tuple[str, bytes]]) -> tuple[tuple[Playbook, ..
     """Return the playbooks and the phrases of logs in a user's (path, text) files. Raises ConfigError."""
     books: list[Playbook] = []
     phrases: list[Phrase] = []
+    errors = []
     for path, text in files:
-        if has_phrases(text):
-            phrases += log_phrases.parse(text, path)
-        else:
-            books.append(parse(text, path))
+        try:
+            if has_phrases(text):
+                phrases += log_phrases.parse(text, path)
+            else:
+                books.append(parse(text, path))
+        except ConfigError as error:
+            errors.append(str(error))
+    if errors:
+        raise ConfigError("\n".join(errors))
     return tuple(books), tuple(phrases)
 
 

@@ -74,7 +74,10 @@ def run_playbook(book: Playbook, case: Case, onset: Instant | None, findings: Se
     if onset is not None and timed and "correlated" not in timed:
         rules = [run(r, r.within if r.pattern else max(r.within, book.widen_within)) for r in book.rules]
         lines = [line for n in book.widen_checks for line in observe(n).lines]
-        widened = book.widen_summary or "Nothing correlates in these windows, so they were extended"
+        widened = (
+            book.widen_summary
+            or f"Nothing correlates, so the windows were extended to {human_duration(book.widen_within)}"
+        )
         widened += f" | {'; '.join(lines[:6])}" if lines else ""
     return PlaybookRun(
         book.name,

@@ -14,10 +14,12 @@ from quorate.diagnose.related import unique
 from quorate.diagnose.shared_causes import SharedCause, by_importance, shared_causes
 from quorate.diagnose.target import UnreadTargetError, check_namespace, everything, hint_for, identify, resolve
 from quorate.diagnose.workload import ALONE, KINDS
+from quorate.kube import Obj
 from quorate.kube.objects import WORKLOADS, name_of, uid_of
 from quorate.model.evidence import Evidence
 from quorate.model.finding import Finding
 from quorate.model.measurements import Sign
+from quorate.model.not_judged import exit_code
 from quorate.model.target import Target, TargetError
 from quorate.software.log_phrases import Phrase
 
@@ -59,6 +61,9 @@ class DiagnosisRequest:
     everywhere  search all namespaces of a live cluster
     signs       what alerts and metrics say is wrong
     healthy     also return the healthy objects that have no pods of their own, such as Services
+    selects     without targets: which objects to diagnose; None: all
+    is_alert    whether it was made from alerts
+    warnings    what was skipped when it was made
     """
 
     targets: tuple[tuple[Target, Playbook | None], ...] = ()
@@ -69,6 +74,9 @@ class DiagnosisRequest:
     signs: tuple[Sign, ...] = ()
     everywhere: bool = False
     healthy: bool = False
+    selects: Callable[[Obj], bool] | None = None
+    is_alert: bool = False
+    warnings: tuple[str, ...] = ()
 
     def within(self, default: str) -> "DiagnosisRequest":
         """Return the request for a live cluster, whose context has the namespace `default`."""
@@ -101,7 +109,8 @@ class DiagnosisResult:
         """1 if something has a problem, else 2 if something is unknown, else 0."""
         if self.is_blind:
             return 2
-        return 1 if self.node is not None and not self.node.is_ready else worst(self.diagnoses)
+        found = 1 if self.node is not None and not self.node.is_ready else worst(self.diagnoses)
+        return found or exit_code(False, self.evidence.not_judged)
 
     @property
     def findings(self) -> tuple[Finding, ...]:
@@ -121,6 +130,8 @@ def diagnose_evidence(
     evidence.phrases, evidence.signs = request.phrases, request.signs
     targets = [identify(evidence, replace(t, namespace=t.namespace or request.namespace)) for t, _ in request.targets]
     diagnoses, cases = [], cases_of(evidence, request)
+    if request.selects is not None and not cases:
+        raise TargetError(f"{evidence.source}: no object matches the selector")
     for number, (case, book) in enumerate(cases, 1):
         on_progress(f"diagnosing {number} of {len(cases)}: {case.label}")
         diagnoses.append(diagnose_case(case, book, request.books))
@@ -175,7 +186,7 @@ def cases_of(evidence: Evidence, request: DiagnosisRequest) -> list[tuple[Case, 
     found = everything(evidence, request.namespace)
     if not found and not _is_known_to_be_empty(evidence, request.namespace):
         raise _nothing(evidence, request.namespace)
-    return [(Case(evidence, obj), request.book) for obj in found]
+    return [(Case(evidence, obj), request.book) for obj in filter(request.selects, found)]
 
 
 def _is_known_to_be_empty(evidence: Evidence, namespace: str | None) -> bool:

@@ -5,8 +5,8 @@ from dataclasses import dataclass, replace
 from fnmatch import fnmatchcase
 from typing import Any, Literal, TypeVar
 
-from quorate.kube.api_resources import by_resource
 from quorate.model.fix import Fix, ObjectRef
+from quorate.model.unseen import UNSEEN_GROUP, is_unnamed, readable
 
 CONFIGURATION, ACCEPT = ".quorate.yaml", "accept-not-judged"
 """The file, and its key under which users accept what is not judged."""
@@ -32,13 +32,15 @@ class Judged:
 
     @property
     def title(self) -> str:
-        """Such as "statefulset/db", "statefulset/db (release shop)" or "Cluster/invoices"."""
+        """Such as "statefulset/db", "statefulset/db (release shop)" or "cluster.postgresql.cnpg.io/invoices"."""
         return f"{shown_name(self.ref)} (release {self.release})" if self.release else shown_name(self.ref)
 
 
 def shown_name(ref: ObjectRef) -> str:
-    """Return "statefulset/db", but "Cluster/invoices": kubectl's name for a custom resource is too long for a table."""
-    return ref.argument if by_resource(ref.resource) else ref.label.removeprefix("/")
+    """Return "statefulset/db", as kubectl takes it. Also for a path, and for an object of pasted text that lacks a name."""
+    if not ref.kind or is_unnamed(ref.name):
+        return readable(ref.label.removeprefix("/"))
+    return ref.argument.replace(f".{UNSEEN_GROUP}/", "/")
 
 
 @dataclass(frozen=True, slots=True)

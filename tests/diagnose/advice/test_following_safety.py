@@ -192,8 +192,8 @@ def test_a_database_with_a_volume_gets_no_older_image_back(tmp_path: Path) -> No
             file.write_text(json.dumps(with_claim(json.loads(file.read_text()), "postgres")))
         words = [*case["target"].split(), "--now", case["now"], "--dump", str(tmp_path), "-o", "json"]
         answer = json.loads(CliRunner().invoke(app, ["diagnose", *words]).stdout)
-        answers += [f for d in answer["diagnoses"] for f in d["findings"] if f["cause"] == "server-changed"][:1]
-    assert ["rollout undo" in " ".join(a["remedy"]["commands"]) for a in answers] == [True, False]
+        answers += [f for d in answer["diagnoses"] for f in d["findings"] if f["check"] == "server-changed"][:1]
+    assert ["rollout undo" in " ".join(a["fix"]["commands"]) for a in answers] == [True, False]
 
 
 def with_claim(value: Any, image: str) -> Any:
@@ -216,8 +216,8 @@ def test_no_advice_lets_an_update_restart_a_second_member_of_etcd() -> None:
     words = ["diagnose", "-n", "locks", "--now", "2026-12-26T07:49:15Z", "--dump", str(dump), "-o", "json"]
     findings = json.loads(CliRunner().invoke(app, words).stdout)["diagnoses"][0]["findings"]
     assert findings
-    for remedy in (finding["remedy"] for finding in findings):
-        assert "OnDelete before any change of the pod template, then delete etcd-1" in remedy["says"]
+    for remedy in (finding["fix"] for finding in findings):
+        assert "OnDelete before any change of the pod template, then delete etcd-1" in remedy["title"]
         assert all(command.startswith("kubectl logs ") for command in remedy["commands"])
 
 
@@ -242,5 +242,5 @@ def test_a_fix_that_costs_the_quorum_is_withheld_as_a_whole(cluster: ScenarioClu
 def test_advice_that_fails_on_a_real_cluster(recording: str, namespace: str, advised: str, harmful: str) -> None:
     words = ["diagnose", "-n", namespace, "--dump", str(Path(__file__).parent / f"{recording}.tar.xz"), "-o", "json"]
     diagnoses = json.loads(CliRunner().invoke(app, words).stdout)["diagnoses"]
-    advice = json.dumps([finding["remedy"] for diagnosis in diagnoses for finding in diagnosis["findings"]])
+    advice = json.dumps([finding["fix"] for diagnosis in diagnoses for finding in diagnosis["findings"]])
     assert advised in advice and harmful not in advice

@@ -52,8 +52,8 @@ def test_commands(name: str, command: str) -> None:
     output = CliRunner().invoke(app, ["diagnose", *words]).stdout
     assert "Gull-Rock" not in output, "passwords are not printed"
     answer = json.loads(output)
-    remedy = answer["diagnoses"][0]["findings"][0]["remedy"]
-    assert remedy["says"]
+    remedy = answer["diagnoses"][0]["findings"][0]["fix"]
+    assert remedy["title"]
     assert command in "\n".join(remedy["commands"]) if command else not remedy["commands"], remedy
 
 
@@ -87,7 +87,7 @@ def _advised(tmp_path: Path, *others: Obj, template: Obj, status: Obj, owner: Ob
     ]
     dump.write_text(json.dumps({"apiVersion": "v1", "kind": "List", "items": items}))
     answer = json.loads(CliRunner().invoke(app, ["diagnose", "-n", "books", "--dump", str(dump), "-o", "json"]).stdout)
-    commands: list[str] = answer["diagnoses"][0]["findings"][0]["remedy"]["commands"]
+    commands: list[str] = answer["diagnoses"][0]["findings"][0]["fix"]["commands"]
     return commands
 
 

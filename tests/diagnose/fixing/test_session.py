@@ -8,9 +8,9 @@ import pytest
 from scenarios.catalogue import SCENARIOS
 from scenarios.cluster import NAMESPACE, ScenarioCluster
 
-from quorate.diagnose.fixing.executor import FixResult, Plan, report, report_all
+from quorate.diagnose.fixing.executor import FixResult, Plan
 from quorate.diagnose.fixing.session import FixRequest, FixTarget, fix, fix_each, world_target
-from quorate.diagnose.report.fixing import FixPrinter
+from quorate.diagnose.report.fixing import FixPrinter, fix_formats
 from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult
 from quorate.diagnose.target import parse_target
 from quorate.kube.clock import HOUR, MINUTE, SECOND
@@ -55,6 +55,10 @@ def repair(
     return fix(
         world_target(play.world), FixRequest(request, remedy, given, yes=yes, dry_run=dry_run, within=within), agree
     )
+
+
+def report(result: FixResult) -> Any:
+    return fix_formats([result]).envelope()["fixes"][0]
 
 
 def verbs(result: FixResult) -> list[str]:
@@ -252,7 +256,7 @@ def test_what_a_new_replica_claims_is_changed_by_recreating(play: ScenarioCluste
     name = play.statefulset()
     shown = repair(play, f"sts/{name}", "expand", dry_run=True, claim=f"data-{name}-0", size="2Gi")
     advice = next(risk for risk in report(shown)["plan"]["risks"] if "--remedy recreate" in risk)
-    field, _, size = advice.partition("--set ")[2].partition("=")
+    field, _, size = advice.partition("--param ")[2].partition("=")
     place = world_target(play.world)
     result = fix(place, FixRequest(question(f"sts/{name}"), "recreate", {field: size}, yes=True), lambda _: True)
     assert result.state == "fixed", result.message
@@ -387,8 +391,8 @@ def test_a_refusal_is_a_few_short_lines(play: ScenarioCluster, capsys: pytest.Ca
     left, reason, by_hand, *commands = capsys.readouterr().out.splitlines()
     assert left == f"{result.label} was left as it is: {result.headline}"
     assert reason == "  no remedy for node-lost can be run automatically"
-    assert by_hand.startswith("  by hand: ") and any(c.startswith("    kubectl ") for c in commands)
-    assert "automatically; by hand: " in report(result)["why"]
+    assert by_hand.startswith("  manual fix: ") and any(c.startswith("    kubectl ") for c in commands)
+    assert "automatically; manual fix: " in report(result)["message"]
 
 
 @pytest.mark.parametrize(("remedy", "values"), [("resources", {"memory": "2Gi"}), ("undo", {"to": "1"})])
@@ -530,7 +534,7 @@ def test_partly_done(play: ScenarioCluster) -> None:
     assert result.state == "partly" and result.exit_code == 2
     assert [s["state"] for s in report(result)["steps"]] == ["done", "failed", "left"]
     assert report(result)["left"][-1].startswith(f"delete {name}-2")
-    assert "without success" in result.message
+    assert "timed out after" in result.message
 
 
 class DeletesThen(ClusterWriter):
@@ -603,7 +607,7 @@ def test_independent_causes_are_fixed_one_after_the_other(play: ScenarioCluster)
     results = list(fix_each(world_target(play.world), FixRequest(DiagnosisRequest((), NAMESPACE)), agree))
     assert [r.kind for r in results] == offered and {*offered} == {"StatefulSet", "Deployment"}
     assert [r.state for r in results] == ["declined", "fixed"]
-    assert [r["state"] for r in report_all(results)["items"]] == ["declined", "fixed"]
+    assert [r["state"] for r in fix_formats(results).envelope()["fixes"]] == ["declined", "fixed"]
 
 
 @pytest.mark.parametrize(
@@ -708,4 +712,4 @@ def test_it_waits_no_longer_once_another_cause_is_certain(play: ScenarioCluster)
 
 
 def test_a_value_must_follow_the_equals_sign(play: ScenarioCluster) -> None:
-    stopped(repair(play, of_cause("crash-out-of-memory")(play), memory=""), "--set memory=: say a value")
+    stopped(repair(play, of_cause("crash-out-of-memory")(play), memory=""), "--param memory=: say a value")

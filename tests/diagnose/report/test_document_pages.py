@@ -12,10 +12,13 @@ from scenarios.scenario import Scenario
 
 from quorate.diagnose.diagnosis import Diagnosis
 from quorate.diagnose.engine import diagnose
-from quorate.diagnose.report.document import incident_report
+from quorate.diagnose.report.document import View, incident_report
+from quorate.diagnose.request import DiagnosisResult
 from quorate.diagnose.target import parse_target, resolve
+from quorate.model.evidence import Evidence, collect
 from quorate.model.kubectl import shell_lines
 from quorate.report import html, markdown
+from quorate.report.document import Document
 from quorate.sources.dump.reader import Dump
 
 SOME = SCENARIOS[::5]
@@ -56,10 +59,22 @@ class Page(HTMLParser):
         self.text += data
 
 
+def page_of(found: Diagnosis, source: str) -> Document:
+    evidence = Evidence(collect([]), found.at, source=source, remarks=(source,))
+    return incident_report(DiagnosisResult(evidence, (found,)), View())
+
+
+def test_a_page_opens_with_what_to_do() -> None:
+    found = answer(SCENARIOS[0])
+    first, _, details = markdown.render(page_of(found, "a dump")).partition("### Details")
+    assert "### What to do" in first and "Timeline" in details and "Timeline" not in first
+    assert all(command in first for command in shell_lines(found.findings[0].advice.steps))
+
+
 @pytest.mark.parametrize("case", SOME, ids=lambda c: c.id)
 def test_html(case: Scenario) -> None:
     found = answer(case)
-    page = Page(html.render(incident_report([found], "a dump")))
+    page = Page(html.render(page_of(found, "a dump")))
     assert found.headline in page.text and "a dump" in page.text
     for finding in found.findings:
         assert finding.sentence in page.text and all(c in page.text for c in shell_lines(finding.advice.steps))
@@ -69,8 +84,8 @@ def test_html(case: Scenario) -> None:
 @pytest.mark.parametrize("case", SOME, ids=lambda c: c.id)
 def test_markdown(case: Scenario) -> None:
     found = answer(case)
-    text = markdown.render(incident_report([found], "a dump"))
-    assert text.startswith("## Diagnosis of a dump\n") and text.endswith("\n") and "\n\n\n" not in text
+    text = markdown.render(page_of(found, "a dump"))
+    assert re.match(r"## \S+ Diagnosis of a dump\n", text) and text.endswith("\n") and "\n\n\n" not in text
     assert text.count("```") % 2 == 0
     for block in re.findall(r"(?:^\|.*\n)+", text, re.M):
         columns = {len(re.findall(r"(?<!\\)\|", row)) for row in block.splitlines()}
@@ -82,8 +97,8 @@ def test_markdown(case: Scenario) -> None:
 def test_text_of_objects_is_escaped() -> None:
     found = answer(SCENARIOS[0])
     first = replace(found.findings[0], sentence=EVIL, title=EVIL)
-    evil = replace(found, headline=EVIL, findings=(first,), remarks=(EVIL,))
-    page = Page(html.render(incident_report([evil], EVIL)))
+    evil = replace(found, headline=EVIL, findings=(first,))
+    page = Page(html.render(page_of(evil, EVIL)))
     assert page.seen.count("script") == 1 and "<script>alert" not in page.source and page.text.count(EVIL) >= 4
-    text = markdown.render(incident_report([evil], EVIL))
+    text = markdown.render(page_of(evil, EVIL))
     assert "<script" not in text and "](http" not in text.replace("\\](http", "")

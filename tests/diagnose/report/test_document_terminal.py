@@ -93,7 +93,7 @@ def test_many_problems_are_a_table_with_the_worst_first() -> None:
     assert lines[0] == "4 workloads: 4 with a problem"
     assert lines[1].startswith("StatefulSet/lost ") and found.findings[0].title in lines[1]
     assert "1 other workload healthy" in lines and sum("Do:" in line for line in lines) == 1
-    assert lines[6].startswith("StatefulSet/lost in prod: problem"), "the worst is shown in full"
+    assert lines[6].startswith("statefulset/lost in prod: problem"), "the worst is shown in full"
     assert lines[-1] == "The next one: statefulset/other-0 -n prod; -v shows all"
     live = shown([*others, well, lost], width=120, one=False, live=True)
     assert live[-1] == "quorate diagnose statefulset/other-0 -n prod   # the next one; -v shows all"

@@ -1,6 +1,6 @@
 """The plan of --fix, its execution and its result. Each step first checks that its object has not changed."""
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable
 from dataclasses import dataclass, field
 from difflib import unified_diff
 from typing import Any, Literal, assert_never
@@ -9,7 +9,7 @@ from quorate.checks.resources import CLAIMS, VOLUMES
 from quorate.kube import Obj, go_yaml
 from quorate.kube.budgets import BUDGETS
 from quorate.kube.clock import SECOND, Duration, Instant
-from quorate.kube.objects import field_at, metadata_of, name_of, spec_of, status_of
+from quorate.kube.objects import metadata_of, name_of, spec_of, status_of
 from quorate.kube.pod import is_ready, is_terminating
 from quorate.kube.times import human_duration
 from quorate.model.disruption import WITH_PODS, gate
@@ -402,12 +402,7 @@ def _wait_for(action: Wait, writer: ClusterWriter, until: Instant) -> None:
         writer.wait(POLL_INTERVAL)
 
 
-# The result of --fix, and its report for -o json and -o yaml. docs/fix.md describes the fields.
-#
-# Fields are added, never renamed or removed, within one apiVersion.
-
-Data = dict[str, Any]
-API_VERSION, KIND = "quorate.dev/v1", "FixReport"
+# The result of --fix.
 
 FixState = Literal["needless", "refused", "planned", "declined", "failed", "partly", "done", "fixed"]
 """needless: nothing is wrong. refused: nothing was done, see the message. planned: --dry-run. declined: the user said no.
@@ -434,7 +429,11 @@ class FixResult:
 
     @property
     def label(self) -> str:
-        return f"{self.kind}/{self.name}" if self.kind else self.source
+        return self.ref.full_name if self.kind else self.source
+
+    @property
+    def ref(self) -> ObjectRef:
+        return ObjectRef(self.kind, self.namespace, self.name)
 
     @property
     def left(self) -> tuple[StepResult, ...]:
@@ -452,68 +451,3 @@ class FixResult:
                 return 1
             case _:
                 return 2
-
-
-def report_all(results: Sequence[FixResult]) -> Data:
-    """Return the report of one fix, or a list of reports if several causes were independent."""
-    if len(results) == 1:
-        return report(results[0])
-    return {"apiVersion": API_VERSION, "kind": f"{KIND}List", "items": [report(r) for r in results]}
-
-
-def report(result: FixResult) -> Data:
-    fix = result.fix
-    return {
-        "apiVersion": API_VERSION,
-        "kind": KIND,
-        "source": result.source,
-        "object": {"kind": result.kind, "namespace": result.namespace, "name": result.name},
-        "cause": result.cause or None,
-        "state": result.state,
-        "why": "; ".join(result.message.splitlines()),
-        "plan": None if fix is None else _plan(fix),
-        "steps": [_step(s) for s in result.steps],
-        "left": [s.step.summary for s in result.left if result.state in ("failed", "partly")],
-        "before": result.before or None,
-        "after": result.after or None,
-        "headline": result.headline,
-        "exitCode": result.exit_code,
-    }
-
-
-def _plan(fix: Plan) -> Data:
-    return {
-        "remedy": fix.remedy,
-        "says": fix.summary,
-        "risks": list(fix.risks),
-        "shows": list(fix.facts),
-        "needsYes": fix.needs_yes,
-    }
-
-
-def _step(result: StepResult) -> Data:
-    action = result.step.action
-    out: Data = {
-        "says": result.step.summary,
-        "verb": verb(action),
-        "object": action.ref.data,
-        "uid": field_at(result.step.expected, "metadata").get("uid"),
-        "state": result.state,
-        "diff": result.changes,
-        "why": result.message,
-    }
-    if isinstance(action, Create) and result.state != "done":
-        # After the old object was deleted this is the only copy.
-        out["manifest"] = action.obj
-    return out
-
-
-def verb(action: Action) -> str:
-    """Return the API verb of an action."""
-    if isinstance(action, Patch):
-        return "patch"
-    if isinstance(action, Evict):
-        return "evict"
-    if isinstance(action, Create):
-        return "create"
-    return "watch" if isinstance(action, Wait) else "delete"

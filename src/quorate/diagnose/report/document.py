@@ -9,17 +9,20 @@ from quorate.diagnose.hypothesis import EvidenceItem, Hypothesis
 from quorate.diagnose.playbook_run import PlaybookRun
 from quorate.diagnose.report.data import report
 from quorate.diagnose.request import DiagnosisResult
-from quorate.diagnose.shared_causes import SharedCause, by_importance
+from quorate.diagnose.shared_causes import SharedCause, by_importance, independent
 from quorate.diagnose.workload import KINDS, OTHERS
 from quorate.kube.clock import SECOND, Instant
 from quorate.kube.times import human_duration, time_text
 from quorate.model.command import Command, quorate
 from quorate.model.evidence import UnreadResource
 from quorate.model.kubectl import shell_lines
+from quorate.model.not_judged import shown_name
 from quorate.model.wording import plural, some
+from quorate.report.coverage import not_judged_sections
 from quorate.report.document import (
     Block,
     Document,
+    Fold,
     Gap,
     Item,
     Paragraph,
@@ -37,8 +40,8 @@ from quorate.report.document import (
 )
 from quorate.report.formats import Formats
 
-MORE = "The text can tell no more. If something does not work, send the output of:"
-COUNTED = {"healthy": "healthy", "progressing": "in progress", "problem": "with a problem", "unknown": "unclear"}
+MORE = "The text shows no more. If something does not work, send the output of:"
+COUNTED = {"healthy": "healthy", "progressing": "in progress", "problem": "with a problem", "unknown": "unknown"}
 DETAILED = 3
 """Up to this many objects with problems are shown in full; of more only the first, below a table of all."""
 MAX_NAMES = 5
@@ -54,24 +57,55 @@ class View:
     verbose   all objects, all evidence, the playbook and the timeline
     full      the whole playbook
     live      `--fix` can reach the cluster, so it is offered
+    simulated manifests were diagnosed in a simulated cluster
+    arguments the words that give a further command the same input
     """
 
     one: bool = False
     verbose: bool = False
     full: bool = False
     live: bool = False
+    simulated: bool = False
+    arguments: tuple[str, ...] = ()
 
 
-def incident_report(diagnoses: Sequence[Diagnosis], source: str = "") -> Document:
-    """Return everything that is known about each object, for Markdown and HTML."""
+def incident_report(result: DiagnosisResult, view: View) -> Document:
+    """Return what to do, and then everything that is known about each object, for Markdown and HTML."""
+    diagnoses, evidence = result.diagnoses, result.evidence
     sections = []
-    for diagnosis in diagnoses:
-        section = _diagnosis(diagnosis, View(verbose=True))
+    for number, diagnosis in enumerate(diagnoses):
+        section = _diagnosis(diagnosis, replace(view, verbose=True))
         headline = [Paragraph(diagnosis.headline)] if diagnosis.verdict == "problem" else []
-        as_of = Paragraph(f"As of {time_text(diagnosis.at)}.", "dim")
-        remarks = map(Item, (*(f"not read: {unread}" for unread in diagnosis.unread), *diagnosis.remarks))
-        sections.append(replace(section, blocks=[*headline, as_of, *section.blocks, *remarks]))
-    return Document(f"Diagnosis of {source}" if source else "Diagnosis", sections)
+        unread = (Item(f"not read: {unread}") for unread in diagnosis.unread)
+        fold: Fold = "closed" if number else "open"
+        sections.append(replace(section, blocks=[*headline, *section.blocks, *unread], fold=fold))
+    blocks = [
+        *([_counts(diagnoses)] if diagnoses else nothing_found(result.is_blind)),
+        Paragraph(result.node.message if result.node else ""),
+        *notes(evidence.remarks, ()),
+        *optional("What to do", _what_to_do(result)),
+        *not_judged_sections(evidence.not_judged, verbose=True),
+        *optional(f"Details, as of {time_text(evidence.now)}", sections),
+    ]
+    title = f"Diagnosis of {evidence.source}" if evidence.source else "Diagnosis"
+    return Document(title, blocks, ("healthy", "problem", "unknown")[result.exit_code])
+
+
+def _what_to_do(result: DiagnosisResult) -> Iterator[Block]:
+    """Yield each independent cause with its advice, the most urgent first."""
+    shared = {dependent.diagnosis.ref: cause for cause in result.shared for dependent in cause.dependents}
+    advice: dict[str, list[Block]] = {}
+    for diagnosis in independent(result.diagnoses):
+        if (cause := shared.get(diagnosis.ref)) is not None:
+            names = some([d.diagnosis.title for d in cause.dependents], MAX_NAMES)
+            advice[cause.heading] = [Paragraph(f"It affects {names}."), *_advice(cause.finding)]
+        elif (first := diagnosis.first) is not None and diagnosis.verdict == "problem":
+            heading = f"{diagnosis.title}{_in(diagnosis.namespace)}: {first.title} ({first.likelihood})"
+            advice[heading] = [Paragraph(first.sentence), *_advice(first)]
+    for diagnosis in (d for d in result.diagnoses if d.verdict == "unknown"):
+        advice[f"{diagnosis.title}{_in(diagnosis.namespace)}: cause unknown"] = list(_state(diagnosis))
+    for number, (heading, blocks) in enumerate(advice.items(), 1):
+        yield Section(heading, blocks, mark=f"{number}. ")
 
 
 def overview(
@@ -110,16 +144,15 @@ def overview(
         yield _line("-v shows all evidence, every step of the playbook, and the timeline", "dim")
     yield from _healthy([d for d in diagnoses if d not in shown], "other " if shown else "")
     if not verbose and (others := [d for d in causes if d not in detailed] or dependents):
-        again = _command(others[0])
-        live, offline = f"{again}   # the next one", f"The next one: {Command(again.words[2:])}"
-        yield from code([f"{live if view.live else offline}; -v shows all"], indent=0)
+        yield Paragraph("Diagnose the next one (-v shows all):", "dim")
+        yield from code([_command(others[0], view)])
 
 
 def nothing_found(is_blind: bool) -> list[Block]:
     """Return what is shown if there is no object. `is_blind`: what was read cannot show any."""
     if not is_blind:
-        return [Paragraph("There are no workloads, pods or claims here: -n chooses another namespace, -A all")]
-    text = "Could not tell: what was read has no workloads, pods or claims. Send more, such as the output of:"
+        return [Paragraph("There are no workloads, pods or PVCs here: use -n for another namespace, or -A for all")]
+    text = "Unknown: the input has no workloads, pods or PVCs. Send more, such as the output of:"
     return [Paragraph(text), *code(["kubectl get all,pvc,events -n <namespace>"])]
 
 
@@ -148,8 +181,8 @@ def _since(now: Instant, then: Instant | None) -> Span:
     return Span("" if then is None else f"  since {time_text(then)} ({_ago(now, then)})", "dim")
 
 
-def _command(diagnosis: Diagnosis) -> Command:
-    return quorate("diagnose", f"{diagnosis.kind.lower()}/{diagnosis.name}", n=diagnosis.namespace)
+def _command(diagnosis: Diagnosis, view: View) -> Command:
+    return quorate("diagnose", diagnosis.ref.argument, n=diagnosis.namespace).followed_by(*view.arguments)
 
 
 # -- many objects
@@ -193,12 +226,12 @@ def _table(diagnoses: Sequence[Diagnosis]) -> Block:
         first = _first(d)
         title = first.title if first and d.verdict != "unknown" else d.headline
         if (by := d.caused_by) is not None:
-            title = f"caused by {by.label}" + ("" if (by.label, by.namespace) in known else f": {title}")
+            title = f"caused by {shown_name(by)}" + ("" if (by.label, by.namespace) in known else f": {title}")
         text: Text = title if d.verdict == "problem" else (verdict, f": {title}")
         if first is None and d.verdict == "healthy":
             text = verdict
         namespace = Span(d.namespace if has_namespaces else "", "dim")
-        rows.append((namespace, Span(d.label, verdict.style), ready, Span(age, "dim"), text))
+        rows.append((namespace, Span(d.title, verdict.style), ready, Span(age, "dim"), text))
     return table((), rows, prose=20)
 
 
@@ -210,9 +243,9 @@ def _shared_cause(cause: SharedCause) -> Section:
     rows = []
     for dependent in cause.dependents:
         found = dependent.diagnosis
-        held = (("there", dependent.pods), ("claims", dependent.claims)) if is_node else ()
+        held = (("pods there", dependent.pods), ("PVCs", dependent.claims)) if is_node else ()
         effects = (found.blast_radius.text(), *(f"{label}: {some(names, MAX_NAMES)}" for label, names in held if names))
-        cells = (found.namespace if has_namespaces else "", Span(found.label, "strong"), "; ".join(effects))
+        cells = (found.namespace if has_namespaces else "", Span(found.title, "strong"), "; ".join(effects))
         rows.append(Row(cells, [Span(f"also: {p.sentence}", "warning") for p in dependent.other_problems]))
     sentence = Paragraph("" if is_node else finding.sentence, hang=2)
     blocks = [Table((), rows, prose=20), sentence, *_evidence(finding, now, verbose=False), *_advice(finding)]
@@ -227,10 +260,11 @@ def _first(diagnosis: Diagnosis) -> Hypothesis | None:
 
 
 def _diagnosis(diagnosis: Diagnosis, view: View, affected: Sequence[Diagnosis] = ()) -> Section:
-    head = Span(f"{diagnosis.label}{_in(diagnosis.namespace)}: {diagnosis.summary}", status(diagnosis.verdict).style)
+    summary = diagnosis.summary + " (simulated)" * view.simulated
+    head = Span(f"{diagnosis.title}{_in(diagnosis.namespace)}: {summary}", status(diagnosis.verdict).style)
     blocks = list(_state(diagnosis))
     if affected:
-        blocks.append(_line(f"It is the cause of problems of {some([d.label for d in affected], MAX_NAMES)}"))
+        blocks.append(_line(f"It also affects {some([d.title for d in affected], MAX_NAMES)}"))
     for number, finding in enumerate(diagnosis.findings, 1):
         blocks += _finding(number, finding, diagnosis, view)
     if diagnosis.playbook is not None:
@@ -255,7 +289,7 @@ def _state(diagnosis: Diagnosis) -> Iterator[Block]:
     if is_unknown:
         yield _line(diagnosis.headline, "strong")
     if diagnosis.next_steps:
-        yield _line("Look here next:" if is_unknown else MORE, blocks=code(shell_lines(diagnosis.next_steps)))
+        yield _line("Next, run:" if is_unknown else MORE, blocks=code(shell_lines(diagnosis.next_steps)))
 
 
 def _finding(number: int, finding: Hypothesis, diagnosis: Diagnosis, view: View) -> list[Block]:
@@ -270,7 +304,7 @@ def _finding(number: int, finding: Hypothesis, diagnosis: Diagnosis, view: View)
     to_set = next((r.to_set for r in finding.advice.remedies if r.to_set is not None), None)
     if view.live and is_first and to_set is not None and diagnosis.kind != "PersistentVolumeClaim":
         offer.append(
-            _command(diagnosis).followed_by("--fix", *(word for value in to_set for word in ("--param", value)))
+            _command(diagnosis, view).followed_by("--fix", *(word for value in to_set for word in ("--param", value)))
         )
     blocks += (*_evidence(finding, diagnosis.at, view.verbose), *_advice(finding, offer))
     return [Section(title, blocks, mark=f"{number}. ")]
@@ -321,19 +355,32 @@ def _playbook(run: PlaybookRun, whole: bool) -> list[Block]:
 # A diagnosis in all formats.
 
 
-def diagnosis_formats(
-    result: DiagnosisResult, *, one: bool = False, verbose: bool = False, full: bool = False
-) -> Formats:
-    """The options are for the terminal: see View."""
-    diagnoses, evidence = result.diagnoses, result.evidence
+def diagnosis_formats(result: DiagnosisResult, view: View | None = None, warnings: Sequence[str] = ()) -> Formats:
+    diagnoses, evidence, about = result.diagnoses, result.evidence, result.node.message if result.node else ""
+    shown = replace(view or View(), live=result.requests > 0)
 
     def document(format: str) -> Document:
         if format != "text":
-            return incident_report(diagnoses, evidence.source)
-        view, about = View(one, verbose, full, live=result.requests > 0), result.node.message if result.node else ""
-        shown = (
-            overview(diagnoses, view, result.shared, about) if diagnoses or about else nothing_found(result.is_blind)
+            return incident_report(result, shown)
+        blocks = (
+            overview(diagnoses, shown, result.shared, about) if diagnoses or about else nothing_found(result.is_blind)
         )
-        return Document("", [*shown, *notes(evidence.remarks, evidence.unread)])
+        assumed = shown.simulated  # the first remark then says what was assumed
+        return Document(
+            "",
+            [
+                *(Paragraph(remark, "warning") for remark in evidence.remarks[:assumed]),
+                *blocks,
+                *notes(evidence.remarks[assumed:], evidence.unread),
+                *not_judged_sections(evidence.not_judged, shown.verbose),
+            ],
+        )
 
-    return Formats(lambda: report(diagnoses, evidence.source, result.shared, result.exit_code), document)
+    return Formats(
+        kind="DiagnosisReport",
+        exit_code=result.exit_code,
+        data=lambda: report(result, shown.simulated),
+        document=document,
+        warnings=warnings,
+        findings=result.findings,
+    )

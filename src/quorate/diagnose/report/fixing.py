@@ -1,15 +1,18 @@
 """What `quorate diagnose --fix` prints: the plan as a diff, the question, the steps as they happen, and the result."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 
-from quorate.diagnose.fixing.executor import FixResult, StepResult
+from quorate.diagnose.fixing.executor import FixResult, Plan, StepResult
 from quorate.kube import go_yaml
-from quorate.model.fix import Create
+from quorate.kube.objects import field_at
+from quorate.model.fix import Create, Delete, Evict, Patch, Wait
 from quorate.model.redaction import redact
 from quorate.report import output
-from quorate.report.document import Block, Code, Item, Paragraph, Span, Style, labelled
-from quorate.report.terminal import UNLIMITED
+from quorate.report.document import Block, Code, Document, Item, Paragraph, Span, Style, labelled
+from quorate.report.formats import Formats
+from quorate.report.shapes import Data, object_data
 
+VERBS = {Patch: "patch", Evict: "evict", Create: "create", Wait: "watch", Delete: "delete"}
 DIFF_STYLES: Mapping[str, Style] = {"+": "good", "-": "bad"}
 
 
@@ -36,14 +39,14 @@ class FixPrinter:
         self._plan_printed = False  # there may be another cause
 
     def _show(self, *blocks: Block) -> None:
-        output.show(*blocks, err=self._err, width=UNLIMITED)
+        output.show(*blocks, err=self._err)
 
 
 def _plan(result: FixResult) -> Iterator[Block]:
     if (fix := result.fix) is None:
         return
     cause = Span(f" ({result.cause})" if result.cause else "", "dim")
-    yield Paragraph((Span(f"{result.label} in {result.namespace}: ", "strong"), result.headline, cause))
+    yield Paragraph((Span(f"{result.label}: ", "strong"), result.headline, cause))
     steps: list[Block] = []
     for number, done in enumerate(result.steps, 1):
         lines = redact(done.changes).splitlines()  # as a whole: the name of a variable and its value have a line each
@@ -62,7 +65,7 @@ def _result(result: FixResult) -> Iterator[Block]:
         case "needless":
             yield Paragraph(f"{headline}: there is nothing to fix", "good")
         case "refused":
-            yield Paragraph(f"{result.label} was left as it is{f': {headline}' if headline else ''}", "warning")
+            yield Paragraph(f"{result.label} was not changed{f': {headline}' if headline else ''}", "warning")
             yield from (Item([line], mark="  ") for line in result.message.splitlines())
         case "planned":
             yield Paragraph("--dry-run: nothing was changed", "dim")
@@ -82,3 +85,63 @@ def _result(result: FixResult) -> Iterator[Block]:
                 if isinstance(action := left.step.action, Create):
                     yield Item(Span("If it is deleted, create it again by applying this:", "strong"), mark="  ")
                     yield Code(go_yaml.dump(action.obj), "yaml", indent=0)
+
+
+def fix_formats(results: Sequence[FixResult], warnings: Sequence[str] = ()) -> Formats:
+    """The text is empty, because `FixPrinter` has printed it as it happened."""
+
+    def document(format: str) -> Document:
+        blocks = [block for result in results for block in (*_plan(result), *_result(result))]
+        return Document("", []) if format == "text" else Document(f"Fix in {results[0].source}", blocks)
+
+    return Formats(
+        kind="FixReport",
+        exit_code=max(result.exit_code for result in results),
+        data=lambda: {"fixes": list(map(_result_data, results))},
+        document=document,
+        warnings=warnings,
+    )
+
+
+def _result_data(result: FixResult) -> Data:
+    fix = result.fix
+    return {
+        "source": result.source,
+        "object": object_data(result.ref),
+        "cause": result.cause or None,
+        "state": result.state,
+        "message": "; ".join(result.message.splitlines()),
+        "plan": None if fix is None else _plan_data(fix),
+        "steps": [_step_data(s) for s in result.steps],
+        "left": [s.step.summary for s in result.left if result.state in ("failed", "partly")],
+        "before": result.before or None,
+        "after": result.after or None,
+        "headline": result.headline,
+    }
+
+
+def _plan_data(fix: Plan) -> Data:
+    return {
+        "remedy": fix.remedy,
+        "title": fix.summary,
+        "risks": list(fix.risks),
+        "notes": list(fix.facts),
+        "needsYes": fix.needs_yes,
+    }
+
+
+def _step_data(result: StepResult) -> Data:
+    action = result.step.action
+    out: Data = {
+        "title": result.step.summary,
+        "verb": VERBS[type(action)],
+        "object": action.ref.data,
+        "uid": field_at(result.step.expected, "metadata").get("uid"),
+        "state": result.state,
+        "diff": result.changes,
+        "message": result.message,
+    }
+    if isinstance(action, Create) and result.state != "done":
+        # After the old object was deleted this is the only copy.
+        out["manifest"] = action.obj
+    return out

@@ -43,6 +43,7 @@ finding:
     evidence: {ref: strings, description: The facts that it is based on.}
     proof: {ref: proof}
     fix: {ref: fix}
+    assessment: {ref: assessment, optional: true}
 
 proof:
   description: How a finding is known.
@@ -131,3 +132,30 @@ restoreTest:
     sizeBytes: {type: integer, nullable: true, description: The requested size of the pod's PVCs.}
     summary: {type: string, description: The result in one line.}
 drillVerdict: {enum: [pass, degraded, fail, skipped]}
+
+concerned: {items: {type: string}, description: "The objects that it concerns, as Kind/name."}
+
+observations:
+  items:
+    properties:
+      message: {type: string, description: The fact.}
+      where: {type: string, description: "The object and field, event or log that shows it."}
+      weight: {type: number, minimum: 0, maximum: 1, description: The confidence that it gives alone.}
+      at: {ref: time, nullable: true, description: "When it began, if known."}
+
+assessment:
+  description: How a diagnosis has weighed a cause.
+  properties:
+    state: {enum: [problem, notice, progress], description: "notice: nothing is wrong yet. progress: a change is in progress."}
+    for: {ref: observations, description: The evidence for it.}
+    against: {ref: observations, description: The evidence against it.}
+    missing: {ref: strings, description: Evidence that was not available.}
+    objects: {ref: concerned}
+    explainedBy: {type: string, nullable: true, description: Another cause of which this one is a consequence.}
+    remedies:
+      description: What --fix tries, in order.
+      items:
+        properties:
+          name: {type: string, description: As --remedy takes it.}
+          target: {type: string, description: "The object, as Kind/name."}
+          parameters: {type: object, description: As --param takes them.}
