@@ -49,13 +49,13 @@ def test_exit_codes(run: Run) -> None:
         (("dbx",), "nothing that can be diagnosed is named dbx (did you mean db"),
         (("db", "-n", "prd"), "nothing is named db in namespace prd; there is statefulset/db -n prod"),
         (("kafka/db",), "no such kind: kafka (neither built in nor among what was read)"),
-        (("sts",), "say which StatefulSet, e.g. sts/db"),
+        (("sts",), "specify the StatefulSet's name, e.g. sts/db"),
         (("sts/db", "--playbook", "KubePodCrashLoping"), "no such playbook: KubePodCrashLoping (KubePodCrashLooping"),
         (("sts/db", "--playbooks", "/nowhere"), "/nowhere: no such folder"),
         (("sts/db", "--now", "yesterday"), "--now: not a time: 'yesterday' (write it like 2026-01-01T12:00:00Z)"),
-        (("sts/db", "-o", "xml"), "no such output format: xml (text, json, yaml, markdown, html)"),
-        (("sts/db", "--watch"), "--watch follows a cluster on the terminal"),
-        (("sts/db", "--fix"), "--fix changes a cluster, not a dump"),
+        (("sts/db", "-o", "xml"), "no such output format: xml (text, json, yaml, markdown, html, sarif, junit)"),
+        (("sts/db", "--watch"), "--watch needs a live cluster"),
+        (("sts/db", "--fix"), "--fix needs a live cluster"),
         (("sts/db", "--yes"), "--yes requires --fix"),
     ],
 )
@@ -92,3 +92,34 @@ def test_a_partly_damaged_dump(run: Run, folder: Path) -> None:
 def test_files_that_are_not_dumps(run: Run, path: str, message: str, tmp_path: Path) -> None:
     code, out, err = run("-A", "--dump", str(tmp_path) if path == "." else path)
     assert (code, out) == (2, "") and err.count("\n") == 1 and message in err
+
+
+MANIFEST = """
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: NAME, namespace: NAME, labels: {app: NAME}}
+spec:
+  selector: {matchLabels: {app: NAME}}
+  template:
+    metadata: {labels: {app: NAME}}
+    spec: {containers: [{name: main, image: "web:1"}]}
+---
+"""
+
+
+def test_manifests_are_diagnosed_in_a_simulated_cluster(run: Run, tmp_path: Path) -> None:
+    quota = "{apiVersion: v1, kind: ResourceQuota, metadata: {name: q, namespace: api}, spec: {hard: {pods: '0'}}}"
+    file = tmp_path / "app.yaml"
+    file.write_text(MANIFEST.replace("NAME", "web") + MANIFEST.replace("NAME", "api") + quota)
+    code, out, _ = run(str(file), "--report", str(tmp_path / "report.json"))
+    assert code == 1 and out.startswith("simulated: ") and "deployment/api in api: problem (simulated)" in out
+    report = json.loads((tmp_path / "report.json").read_text())
+    assert report["simulated"] and report["diagnoses"][0]["findings"][0]["check"] == "quota-exceeded"
+    code, out, _ = run(str(file), "-l", "app=web")
+    assert code == 0 and "deployment/api" not in out
+
+
+def test_a_selector_that_matches_nothing_is_an_error(run: Run) -> None:
+    assert run("--dump", str(DUMP), "-l", "app=db")[0] == 1
+    code, _, err = run("--dump", str(DUMP), "-l", "app=other")
+    assert code == 2 and "no object matches the selector" in err

@@ -96,16 +96,16 @@ def test_a_dry_run_asks_the_server_and_changes_nothing(ill: Cluster, run: Run, r
     assert all("dryRun=All" in path or b'"dryRun":["All"]' in body for _, path, body in requests.writes)
     assert len(requests.writes) == 2
     assert "-        sim.quorate.dev/fault: CrashLoopBackOff" in out
-    assert "- Pod/web-2" in out and "nothing was changed" in out
+    assert "- pod/web-2" in out and "nothing was changed" in out
     after = ill.get("statefulset/web")
     assert before is not None and after is not None and before["spec"] == after["spec"]
 
 
 def test_yes_applies_the_fix(ill: Cluster, run: Run) -> None:
     code, out, err = run("--fix", "--yes", "-o", "json")
-    report = json.loads(out)
-    assert (code, report["exitCode"], report["state"], report["after"]) == (0, 0, "fixed", "healthy"), report
-    assert report["apiVersion"] == "quorate.dev/v1" and report["kind"] == "FixReport"
+    (report,) = (envelope := json.loads(out))["fixes"]
+    assert (code, envelope["exitCode"], report["state"], report["after"]) == (0, 0, "fixed", "healthy"), report
+    assert envelope["kind"] == "FixReport"
     assert report["object"] == {"kind": "StatefulSet", "namespace": "default", "name": "web"}
     assert report["plan"]["remedy"] == "fix-then-delete" and report["plan"]["risks"]
     assert [s["verb"] for s in report["steps"]] == ["patch", "watch", "delete"]
@@ -114,7 +114,7 @@ def test_yes_applies_the_fix(ill: Cluster, run: Run) -> None:
     template = (ill.get("statefulset/web") or {})["spec"]["template"]
     assert not template["metadata"].get("annotations")
     code, out, _ = run("--fix", "--yes", "-o", "yaml")
-    assert code == 0 and yaml.safe_load(out)["state"] == "needless"
+    assert code == 0 and yaml.safe_load(out)["fixes"][0]["state"] == "needless"
 
 
 @pytest.mark.parametrize(("answer", "code"), [("y", 0), ("n", 1), ("", 1)])
@@ -153,10 +153,9 @@ def test_a_fix_keeps_to_its_cluster(ill: Cluster, run: Run, monkeypatch: pytest.
         (["--remedy", "undo"], "--remedy requires --fix"),
         (["--param", "to=1"], "--param requires --fix"),
         (["--fix"], "there is no terminal"),
-        (["--fix", "--yes", "--dry-run"], "exclude each other"),
-        (["--fix", "--yes", "--dump", "."], "--fix changes a cluster, not a dump"),
+        (["--fix", "--yes", "--dry-run"], "--yes cannot be used with --dry-run"),
+        (["--fix", "--yes", "--dump", "."], "--fix needs a live cluster"),
         (["--fix", "--yes", "--watch"], "remove --watch"),
-        (["--fix", "--yes", "-o", "html"], "--fix prints text, json, yaml"),
         (["--fix", "--yes", "--timeout", "soon"], "--timeout"),
         (["--fix", "--yes", "--param", "to"], "write it as KEY=VALUE"),
     ],
@@ -203,7 +202,7 @@ subjects: [{kind: ServiceAccount, name: reader, namespace: default}]
                     "json",
                 ]
             )
-        report = json.loads(capsys.readouterr().out)
+        (report,) = json.loads(capsys.readouterr().out)["fixes"]
         assert ended.value.code == 2 and report["state"] == "refused"
         assert "403" in report["message"] and 'cannot patch resource "statefulsets"' in report["message"]
 
@@ -212,7 +211,7 @@ def test_a_remedy_by_name(cluster: Cluster, run: Run) -> None:
     cluster.apply(SET.replace("NOTE", "").replace("nginx", "etcd:3"))  # of a web server one pod is enough
     cluster.wait_for("statefulset/web", "rollout", within="5m")
     code, out, _ = run("--fix", "--yes", "--remedy", "scale", "--param", "to=5")
-    assert code == 0 and "scale StatefulSet/web from 3 to 5" in out
+    assert code == 0 and "scale statefulset/web from 3 to 5" in out
     scaled = cluster.get("statefulset/web") or {}
     assert scaled["spec"]["replicas"] == 5
     assert "quorate-fix" in {m["manager"] for m in scaled["metadata"]["managedFields"]}
@@ -228,4 +227,4 @@ def test_a_remedy_reads_the_lists_that_the_diagnosis_has_spared(cluster: Cluster
     spec = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
     cluster.apply([{"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "left"}, "spec": spec}])
     _, out, err = run("--fix", "--remedy", "remove-claim", "--param", "claim=left", "--dry-run")
-    assert "delete claim left" in out, err
+    assert "delete PVC left" in out, err

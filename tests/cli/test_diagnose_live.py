@@ -146,7 +146,7 @@ def test_a_custom_resource(ill: Cluster, run: Run, requests: list[tuple[str, str
     requests.clear()
     assert run(ill.kubeconfig, "gg/spinner")[:2] == (
         0,
-        "gadget/spinner in default: healthy\n  gadget/spinner is healthy\n",
+        "gadget.example.com/spinner in default: healthy\n  gadget.example.com/spinner is healthy\n",
     )
     assert ("GET", "/apis/example.com/v1/namespaces/default/gadgets") in requests and len(requests) <= 25
     assert "no gadget other in namespace default" in run(ill.kubeconfig, "gadget/other")[2]
@@ -341,7 +341,7 @@ def test_no_permission_at_all(ill: Cluster, robot: Path, run: Run) -> None:
             "no statefulset crashes in namespace elsewhere; there is statefulset/crashes -n d",
         ),
         (("deploy/crashes",), "no deployment crashes in namespace default; there is statefulset/crashes"),
-        (("stateful/crashes",), "no such kind: stateful (did you mean statefulset, statefulsets, statefulsets.apps?)"),
+        (("stateful/crashes",), "no such kind: stateful (did you mean statefulset, statefulsets, statefulset.apps?)"),
         (
             ("kafkas.kafka.strimzi.io/x",),
             "no such kind: kafkas.kafka.strimzi.io (neither built in nor among what was read)",
@@ -379,11 +379,7 @@ UNREACHABLE: list[tuple[str, Change, str]] = [
         lambda c, u: c.update(server=f"https://127.0.0.1:{free_port()}"),
         "connection refused: is the cluster up",
     ),
-    (
-        "unknown host",
-        lambda c, u: c.update(server="https://nowhere.invalid:1"),
-        "its name cannot be resolved: is the VPN up",
-    ),
+    ("unknown host", lambda c, u: c.update(server="https://nowhere.invalid:1"), "DNS lookup failed: is the VPN up"),
     (
         "other authority",
         lambda c, u: c.pop("certificate-authority-data"),
@@ -397,7 +393,7 @@ UNREACHABLE: list[tuple[str, Change, str]] = [
     (
         "plain http",
         lambda c, u: c.update(server=c["server"].replace("https", "http")),
-        "it closes the connection: is it restarting, or does it speak",
+        "connection closed by the server: is it restarting, or does it use TLS",
     ),
     ("a port that cannot be", lambda c, u: c.update(server="https://127.0.0.1:99999"), "Port out of range"),
     (
@@ -411,7 +407,7 @@ UNREACHABLE: list[tuple[str, Change, str]] = [
         "the proxy does not connect: check proxy-url and HTTPS_PROXY (Failed to establish a new connection: [Errno ",
     ),
     ("no credentials", lambda c, u: u.clear(), "authentication failed (the request was anonymous): log in again"),
-    ("a wrong token", lambda c, u: u.update(token="x"), "authentication failed (401)"),
+    ("a wrong token", lambda c, u: u.update(token="x"), "authentication failed (401 Unauthorized)"),
     (
         "no plugin",
         lambda c, u: (u.clear(), u.update(exec={**EXEC, "command": "no-such-plugin"})),
@@ -441,7 +437,7 @@ def test_a_token_that_has_expired(cluster_factory: Callable[..., Cluster], run: 
     kubeconfig = cluster.kubeconfig_of("robot")
     cluster.advance("61m")
     code, _, err = run(kubeconfig, "-A")
-    assert code == 2 and "they are missing, wrong or expired" in err
+    assert code == 2 and "your credentials are missing, wrong or expired" in err
 
 
 @pytest.mark.parametrize(

@@ -82,15 +82,15 @@ def test_changes_are_printed() -> None:
     ill = look(play, f"sts/{db}")
     assert list(changes(well, well)) == list(changes(ill, ill)) == []
     lines = list(changes(well, ill))
-    assert lines[0] == "StatefulSet/db: problem, was healthy"
-    assert "StatefulSet/db: 2 of 3 ready; majority of 2 holds" in lines
+    assert lines[0] == "statefulset/db: problem, was healthy"
+    assert "statefulset/db: 2 of 3 ready; majority of 2 holds" in lines
     assert any(
-        s.startswith("StatefulSet/db: found: The application exits with an error: db-2 crashes") for s in lines
+        s.startswith("statefulset/db: found: The application exits with an error: db-2 crashes") for s in lines
     ), lines
     assert main_cause_changed(well, ill) and not main_cause_changed(ill, ill) and not main_cause_changed(ill, well)
-    assert list(changes(ill, well)) == [f"StatefulSet/db: healthy, was problem: {well[0].headline}"]
-    assert list(changes(ill, [])) == ["StatefulSet/db: deleted"]
-    assert list(changes([], well)) == [] and next(iter(changes([], ill))).startswith("StatefulSet/db: problem: ")
+    assert list(changes(ill, well)) == [f"statefulset/db: healthy, was problem: {well[0].headline}"]
+    assert list(changes(ill, [])) == ["statefulset/db: deleted"]
+    assert list(changes([], well)) == [] and next(iter(changes([], ill))).startswith("statefulset/db: problem: ")
 
 
 # -- in a process of its own
@@ -139,7 +139,7 @@ def test_watch_ends_when_everything_is_healthy(cluster: Cluster) -> None:
         rest = lines.read()
         assert watch.wait(300) == 0, rest
     last = rest.strip().splitlines()[-1]
-    assert "StatefulSet/web: healthy, was " in last and "Z (+" in last
+    assert "statefulset/web: healthy, was " in last and "Z (+" in last
 
 
 def test_watch_waits_for_trouble(cluster: Cluster) -> None:
@@ -156,7 +156,7 @@ def test_watch_waits_for_trouble(cluster: Cluster) -> None:
         replace(BAD)
         until(lines, "crash-application")
         replace("")
-        assert "StatefulSet/web: healthy, was " in lines.read() and watch.wait(300) == 0
+        assert "statefulset/web: healthy, was " in lines.read() and watch.wait(300) == 0
 
 
 def test_ctrl_c_ends_it_silently(cluster: Cluster) -> None:

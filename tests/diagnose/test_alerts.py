@@ -195,7 +195,7 @@ def test_documents_without_an_alert(document: Any) -> None:
 
 
 def test_resolved_alerts_are_refused() -> None:
-    with pytest.raises(TargetError, match=r"no alert in it fires \(any more\): KubePodNotReady$"):
+    with pytest.raises(TargetError, match=r"none of its alerts is firing: KubePodNotReady$"):
         alerts_in(
             {"status": "resolved", "alerts": [{"status": "resolved", "labels": {"alertname": "KubePodNotReady"}}]}
         )
@@ -224,7 +224,7 @@ def test_end_to_end(
     out, err = capsys.readouterr()
     assert ended.value.code == 1
     assert "statefulset/db in prod" in out and "KubeStatefulSetReplicasMismatch" in out and "Compare the desired" in out
-    assert err == "quorate: left out: no playbook handles the alert Watchdog (add your own with --playbooks DIR)\n"
+    assert err == "warning: alert skipped: no playbook handles the alert Watchdog (add your own with --playbooks DIR)\n"
 
 
 @pytest.mark.parametrize(

@@ -211,7 +211,7 @@ def test_a_healthy_workload_is_only_called_so_if_its_pods_events_and_logs_were_r
     only_workloads = [o for o in cluster.objects() if o["kind"] == "Deployment"]
     found = answer(evidence_from(only_workloads, cluster.world.now), f"deployment/{name}")
     assert found.exit_code == 0
-    assert found.headline.endswith("ready as far as was seen; not read: pods, events, logs")
+    assert found.headline.endswith("ready in what was read; not read: pods, events, logs")
     assert "is healthy: " in answer(cluster.evidence(), f"deployment/{name}").headline
 
 

@@ -87,7 +87,7 @@ def test_a_service_that_answers_no_ping_is_not_blamed(tmp_path: Path) -> None:
     )
     result = diagnose_dump([tmp_path / "issue.md"], DiagnosisRequest())
     assert result.exit_code == 2
-    assert "answers no ping" in result.diagnoses[0].headline
+    assert "does not answer ping" in result.diagnoses[0].headline
 
 
 def test_ready_pods_in_a_table_come_with_what_would_tell_more(tmp_path: Path) -> None:

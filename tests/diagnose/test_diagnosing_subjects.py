@@ -158,7 +158,7 @@ def test_the_cause_stands_above_its_consequences(evidence: Evidence, monkeypatch
         assert "deployment/caller in shop: " in (
             text := diagnosis_formats(DiagnosisResult(evidence, (caller,))).render(output)
         )
-        assert "problem, caused by Service/front" in text
+        assert "problem, caused by service/front" in text
 
 
 def test_two_objects_that_blame_each_other(evidence: Evidence, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -82,7 +82,7 @@ def test_a_node_is_diagnosed_with_all_its_workloads(world: World) -> None:
     assert printed(lost)[0].startswith("Node/node-0 does not answer (for ") and lost.exit_code == 1
     assert "calm" in {d.name for d in well.diagnoses}
     assert printed(well)[0].startswith("Node/node-1 is ready; pods of ")
-    assert any(line.startswith("Deployment/calm ") and line.endswith("1/1 ready  healthy") for line in printed(well))
+    assert any(line.startswith("deployment/calm ") and line.endswith("1/1 ready  healthy") for line in printed(well))
 
 
 def test_correlated_rules_do_not_contradict_the_diagnosis(world: World) -> None:

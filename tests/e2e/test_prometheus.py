@@ -144,7 +144,7 @@ def test_the_alert_leads_to_the_remedy(watched: MonitoredCluster, tmp_path: Path
         "json",
     ]
     done = CliRunner().invoke(app, words)
-    found = json.loads(done.stdout)
+    (found,) = json.loads(done.stdout)["fixes"]
     assert found["state"] == ("planned" if trouble.remedy else "refused"), found["message"]
     assert trouble.remedy == (found["plan"] or {"remedy": ""})["remedy"]
     assert trouble.remedy or "manual fix" in found["message"] or "--param" in found["message"]

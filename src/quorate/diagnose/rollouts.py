@@ -113,7 +113,7 @@ def last_healthy(case: Case) -> Revision | None:
 def choose_revision(case: Case, to: str) -> Revision:
     """Return the revision with this number or name; for "" the last healthy one. Raises RemedyError if there is none."""
     if case.unobserved:
-        raise RemedyError(f"the newest spec of {case.label} has not been processed: the faulty revision is unknown")
+        raise RemedyError(f"the newest spec of {case.resource} has not been processed: the faulty revision is unknown")
     numbers = ", ".join(str(r.number) for r in case.revisions) or "none"
     if not to:
         old_pods = [p for p in unhealthy_pods(case) if not case.updated(p)]
@@ -124,14 +124,14 @@ def choose_revision(case: Case, to: str) -> Revision:
         healthy = last_healthy(case)
         if healthy is None:
             raise RemedyError(
-                f"no earlier revision of {case.label} is known to have been healthy: specify one with --param to=NUMBER (known: {numbers})"
+                f"no earlier revision of {case.resource} is known to have been healthy: specify one with --param to=NUMBER (known: {numbers})"
             )
         return healthy
     revision = next((r for r in case.revisions if to in (str(r.number), r.name)), None)
     if revision is None:
-        raise RemedyError(f"{case.label} has no revision {to} (known: {numbers})")
+        raise RemedyError(f"{case.resource} has no revision {to} (known: {numbers})")
     if template_of(case.kind, revision) == (case.spec.get("template") or {}):
-        raise RemedyError(f"{case.label} is already at revision {to}")
+        raise RemedyError(f"{case.resource} is already at revision {to}")
     return revision
 
 
@@ -177,7 +177,7 @@ def suggest_rollback(remedy: str, case: Case, finding: Hypothesis) -> Remedy | N
 
 
 def revert(case: Case, to: Revision) -> PlanStep:
-    summary = f"roll back the template of {case.label} to revision {to.number} ({to.name})"
+    summary = f"roll back the template of {case.resource} to revision {to.number} ({to.name})"
     return PlanStep(summary, undo_patch(case, to), case.obj)
 
 
@@ -205,7 +205,7 @@ def delete_blocking_pods(case: Case, keep: str = "") -> tuple[PlanStep, ...]:
         return ()
     wait = Wait(case.ref, "observed")
     return (
-        PlanStep(f"wait until the controller has observed the template of {case.label}", wait),
+        PlanStep(f"wait until the controller has observed the template of {case.resource}", wait),
         *(
             PlanStep(
                 f"delete {p.name}: it never became ready, and blocks the rollout",

@@ -159,7 +159,7 @@ def test_a_failed_task_that_a_later_try_has_done_is_no_problem() -> None:
     failed = task("sales-load-a1b2c3d4", "1", "Failed", "2026-03-02T03:00:00Z")
     done = task("sales-load-k9x8w7v6", "2", "Succeeded", "2026-03-02T03:05:00Z")
     diagnosis = answer(failed, done)
-    assert diagnosis.verdict == "healthy" and "sales-load-k9x8w7v6 has done the same" in diagnosis.headline
+    assert diagnosis.verdict == "healthy" and "sales-load-k9x8w7v6 has succeeded" in diagnosis.headline
     again = task("sales-load-k9x8w7v6", "2", "Failed", "2026-03-02T03:05:00Z")
     other = task("sales-load-k9x8w7v6", "1", "Succeeded", "2026-03-02T03:05:00Z", run_id="tuesday")
     assert answer(failed, again).verdict == answer(failed, other).verdict == "problem"

@@ -35,10 +35,10 @@ def test_status_and_metadata_may_change(now: Obj) -> None:
 @pytest.mark.parametrize(
     ("now", "message"),
     [
-        (None, "is gone"),
-        (with_meta(SET, uid="b"), "another object"),
-        (with_meta(SET, deletionTimestamp="2026-01-01T00:00:00Z"), "being deleted"),
-        (with_meta(SET, ownerReferences=[{"uid": "k"}]), "other owners"),
+        (None, "was deleted"),
+        (with_meta(SET, uid="b"), "re-created"),
+        (with_meta(SET, deletionTimestamp="2026-01-01T00:00:00Z"), "terminating"),
+        (with_meta(SET, ownerReferences=[{"uid": "k"}]), "changed owners"),
         ({**SET, "spec": {**SET["spec"], "replicas": 5}}, "spec: replicas"),
         ({**SET, "spec": {"replicas": 3}}, "spec: template"),
     ],

@@ -214,7 +214,7 @@ class Majority:
 
 def test_resources(play: ScenarioCluster) -> None:
     target = of_cause("crash-out-of-memory")(play)
-    assert "say how much app should get" in repair(play, target).message
+    assert "specify the resources of app" in repair(play, target).message
     result = repair(play, target, memory="512Mi")
     assert result.fix is not None and result.fix.remedy == "resources", result.message
     name = target.partition("/")[2]
@@ -244,11 +244,11 @@ def test_expand(play: ScenarioCluster) -> None:
             "",
         )
     claim = f"data-{name}-0"
-    assert repair(play, f"pvc/{claim}", "expand").message.startswith("say to which size")
+    assert repair(play, f"pvc/{claim}", "expand").message.startswith("specify the size")
     result = repair(play, f"pvc/{claim}", "expand", size="2Gi")
     assert result.state == "fixed", result.message
     assert play.get(CLAIMS, claim)["spec"]["resources"]["requests"]["storage"] == "2Gi"
-    assert "never shrinks" in repair(play, f"pvc/{claim}", "expand", size="1Gi").message
+    assert "cannot shrink" in repair(play, f"pvc/{claim}", "expand", size="1Gi").message
 
 
 def test_what_a_new_replica_claims_is_changed_by_recreating(play: ScenarioCluster) -> None:
@@ -284,7 +284,7 @@ def test_pause_and_scale(play: ScenarioCluster) -> None:
     name = play.deployment()
     assert repair(play, f"deploy/{name}", "pause").state == "fixed"
     assert play.get(DEPLOY, name)["spec"]["paused"] is True
-    assert "paused already" in repair(play, f"deploy/{name}", "pause").message
+    assert "already paused" in repair(play, f"deploy/{name}", "pause").message
     assert repair(play, f"deploy/{name}", "scale", to="5").state == "fixed"
     assert len(play.pods(name)) == 5
 
@@ -389,7 +389,7 @@ def test_a_refusal_is_a_few_short_lines(play: ScenarioCluster, capsys: pytest.Ca
     result = repair(play, of_cause("node-lost")(play))
     FixPrinter("", asks_user=False, err=False).end(result)
     left, reason, by_hand, *commands = capsys.readouterr().out.splitlines()
-    assert left == f"{result.label} was left as it is: {result.headline}"
+    assert left == f"{result.label} was not changed: {result.headline}"
     assert reason == "  no remedy for node-lost can be run automatically"
     assert by_hand.startswith("  manual fix: ") and any(c.startswith("    kubectl ") for c in commands)
     assert "automatically; manual fix: " in report(result)["message"]
@@ -465,7 +465,7 @@ def test_pods_without_dns_names_are_not_started_together(play: ScenarioCluster) 
     play.edit("services", name, lambda o: o["metadata"].update(labels={"argocd.argoproj.io/instance": "shop"}))
     stopped(repair(play, target), "Argo CD owns")
     play.client.delete("services", NAMESPACE, name)
-    stopped(repair(play, target, "start-together"), f"Service/{name} does not exist")
+    stopped(repair(play, target, "start-together"), f"service/{name} does not exist")
     assert play.get(STS, name)["spec"]["podManagementPolicy"] == "OrderedReady"
     fresh = {k: v for k, v in service["metadata"].items() if k in ("name", "namespace")}
     play.client.create("services", {"metadata": fresh, "spec": {**service["spec"], "publishNotReadyAddresses": True}})
@@ -514,7 +514,7 @@ def test_a_recreated_pod_of_the_same_name(play: ScenarioCluster) -> None:
 
     uid_before = play.get("pods", f"{name}-2")["metadata"]["uid"]
     result = repair(play, target, meanwhile=again)
-    assert result.state == "failed" and "another object" in result.message
+    assert result.state == "failed" and "deleted and re-created" in result.message
     assert play.get("pods", f"{name}-2")["metadata"]["uid"] != uid_before
 
 
@@ -616,26 +616,26 @@ def test_independent_causes_are_fixed_one_after_the_other(play: ScenarioCluster)
         ("delet-pod", {}, "no such remedy: delet-pod (delete-pod"),
         ("scale", {"to": "many"}, "not a whole number"),
         ("scale", {"to": "-1"}, "must not be negative"),
-        ("scale", {"replicas": "4"}, "scale does not take that"),
-        ("scale", {"to": "3"}, "wants 3 replicas already"),
+        ("scale", {"replicas": "4"}, "scale has no such parameter"),
+        ("scale", {"to": "3"}, "already has 3 replicas"),
         ("resources", {"memory": "lots"}, "not a quantity"),
         ("resources", {"memory": "1Mi"}, "more than its limit"),
-        ("partition", {"to": "0"}, "is 0 already"),
+        ("partition", {"to": "0"}, "is already 0"),
         ("undo", {"to": "7"}, "has no revision 7"),
         ("undo", {}, "no earlier revision"),
         ("resume", {}, "this is for a Deployment"),
         ("delete-pod", {"pod": "db-9"}, "has no pod db-9"),
-        ("delete-pod", {}, "say which Pod"),
+        ("delete-pod", {}, "specify the Pod"),
         ("uncordon", {"node": "node-9"}, "does not exist"),
-        ("drain", {}, "say which Node"),
-        ("expand", {"claim": "data-db-0", "size": "1Gi"}, "never shrinks"),
-        ("recreate", {}, "say what to change"),
-        ("recreate", {"spec.selector.matchLabels.app": "x"}, "no longer be its own"),
+        ("drain", {}, "specify the Node"),
+        ("expand", {"claim": "data-db-0", "size": "1Gi"}, "cannot shrink"),
+        ("recreate", {}, "specify the change"),
+        ("recreate", {"spec.selector.matchLabels.app": "x"}, "would be orphaned"),
         ("recreate", {"metadata.name": "x"}, "only fields under spec can be changed"),
         ("recreate", {"spec.volumeClaimTemplates.logs.spec": "x"}, "volumeClaimTemplates holds data"),
         ("recreate", {"spec.volumeClaimTemplates.data": "x"}, "write volumeClaimTemplates.NAME.FIELD"),
-        ("remove-claim", {}, "say which PersistentVolumeClaim"),
-        ("budget", {"budget": "x"}, "no budget x selects"),
+        ("remove-claim", {}, "specify the PersistentVolumeClaim"),
+        ("budget", {"budget": "x"}, "no PDB x selects"),
         ("quota", {"quota": "x"}, "does not exist"),
         ("fix-then-delete", {}, "no earlier revision"),
     ],
@@ -683,7 +683,7 @@ def test_nothing_is_written_without_consent(play: ScenarioCluster, dry_run: bool
     assert play.world.store.revision == before
     steps = report(result)["steps"]
     assert "+" in steps[0]["diff"] and "CrashLoopBackOff" in steps[0]["diff"]
-    assert steps[2]["diff"].startswith("- Pod/")
+    assert steps[2]["diff"].startswith("- pod/")
 
 
 def test_a_server_that_does_not_answer_for_a_while_is_asked_again(play: ScenarioCluster) -> None:
@@ -712,4 +712,4 @@ def test_it_waits_no_longer_once_another_cause_is_certain(play: ScenarioCluster)
 
 
 def test_a_value_must_follow_the_equals_sign(play: ScenarioCluster) -> None:
-    stopped(repair(play, of_cause("crash-out-of-memory")(play), memory=""), "--param memory=: say a value")
+    stopped(repair(play, of_cause("crash-out-of-memory")(play), memory=""), "--param memory=: the value is missing")

@@ -43,13 +43,13 @@ def config_map(name: str, text: str) -> Obj:
     ("log", "title"),
     [
         ("Error: failed to decrypt the vault of credentials", "Its data was encrypted"),
-        ("Expected step 3 to be finished, but it is running\nsee the full log for more", "Work that has to come first"),
+        ("Expected step 3 to be finished, but it is running\nsee the full log for more", "A prerequisite task"),
         (
             "RuntimeError: window (90) is larger than the maximum of the store (30)\nexit code 1",
-            "It is set up for more",
+            "A configured value exceeds",
         ),
-        ("the saved cursor 4711 is no longer available", "The place from which it wants to read on"),
-        ("extension geo requires core 7.2 or newer", "A plugin is missing, or"),
+        ("the saved cursor 4711 is no longer available", "Its read position is out of range"),
+        ("extension geo requires core 7.2 or newer", "A plugin is missing or"),
     ],
 )
 def test_the_words_say_what_is_wrong(log: str, title: str) -> None:

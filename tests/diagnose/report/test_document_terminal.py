@@ -1,6 +1,7 @@
 """The terminal output: the first screen has the problem, its start, cause and confidence, and the commands."""
 
 from dataclasses import replace
+from typing import Any
 
 import pytest
 from scenarios.catalogue import SCENARIOS
@@ -34,9 +35,9 @@ def answer(case: Scenario) -> Diagnosis:
 
 
 def shown(
-    found: list[Diagnosis], *, width: int | None = 80, one: bool = True, verbose: bool = False, live: bool = False
+    found: list[Diagnosis], *, width: int | None = 80, one: bool = True, verbose: bool = False, **view: Any
 ) -> list[str]:
-    return terminal.render(Document("", [*overview(found, View(one, verbose, live=live))]), width).splitlines()
+    return terminal.render(Document("", [*overview(found, View(one, verbose, **view))]), width).splitlines()
 
 
 @pytest.mark.parametrize("case", SCENARIOS, ids=lambda c: c.id)
@@ -45,7 +46,7 @@ def test_the_first_screen(case: Scenario) -> None:
     lines = shown([found])
     commands = {c for f in found.findings for c in shell_lines(f.advice.steps)}
     assert all(len(line) <= 80 or line.strip() in commands for line in lines), lines
-    assert lines[0].startswith(f"{found.label} in {found.namespace}: {found.verdict}")
+    assert lines[0].startswith(f"{found.title} in {found.namespace}: {found.verdict}")
     if found.first is None:
         return
     screen = lines[:SCREEN]
@@ -91,12 +92,12 @@ def test_many_problems_are_a_table_with_the_worst_first() -> None:
     well = replace(found, name="well", verdict="healthy", findings=(), symptoms=())
     lines = shown([*others, well, lost], width=120, one=False)
     assert lines[0] == "4 workloads: 4 with a problem"
-    assert lines[1].startswith("StatefulSet/lost ") and found.findings[0].title in lines[1]
+    assert lines[1].startswith("statefulset/lost ") and found.findings[0].title in lines[1]
     assert "1 other workload healthy" in lines and sum("Do:" in line for line in lines) == 1
     assert lines[6].startswith("statefulset/lost in prod: problem"), "the worst is shown in full"
-    assert lines[-1] == "The next one: statefulset/other-0 -n prod; -v shows all"
-    live = shown([*others, well, lost], width=120, one=False, live=True)
-    assert live[-1] == "quorate diagnose statefulset/other-0 -n prod   # the next one; -v shows all"
+    assert lines[-2:] == ["Diagnose the next one (-v shows all):", "  quorate diagnose statefulset/other-0 -n prod"]
+    dumped = shown([*others, well, lost], width=120, one=False, arguments=("--dump", "a b"))
+    assert dumped[-1] == "  quorate diagnose statefulset/other-0 -n prod --dump 'a b'"
     few = shown([*others[:2], well], width=120, one=False)
     assert sum("Do:" in line for line in few) == 2
 
@@ -110,14 +111,14 @@ def test_the_object_at_fault_stands_above_what_it_affects() -> None:
     caller = replace(found, name="caller", findings=(first,), blast_radius=replace(found.blast_radius, ready=0))
     other = replace(found, kind="CronJob", name="backup", blast_radius=bare)
     lines = shown([other, policy, caller], width=None, one=False)
-    assert [line.split()[0] for line in lines[1:4]] == ["NetworkPolicy/closed", "StatefulSet/caller", "CronJob/backup"]
-    assert lines[2].endswith("  caused by NetworkPolicy/closed")
+    assert [line.split()[0] for line in lines[1:4]] == ["networkpolicy/closed", "statefulset/caller", "cronjob/backup"]
+    assert lines[2].endswith("  caused by networkpolicy/closed")
 
 
 def test_healthy_objects_are_not_repeated_below_the_table() -> None:
     found = answer(next(c for c in SCENARIOS if c.cause == "crash-application"))
     well = replace(found, name="well", verdict="healthy", findings=(), symptoms=(), playbook=None)
-    assert len([line for line in shown([found, well]) if "StatefulSet/well" in line]) == 1
+    assert len([line for line in shown([found, well]) if "statefulset/well" in line]) == 1
 
 
 def test_progress_is_shown_too() -> None:

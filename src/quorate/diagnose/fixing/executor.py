@@ -9,7 +9,7 @@ from quorate.checks.resources import CLAIMS, VOLUMES
 from quorate.kube import Obj, go_yaml
 from quorate.kube.budgets import BUDGETS
 from quorate.kube.clock import SECOND, Duration, Instant
-from quorate.kube.objects import metadata_of, name_of, spec_of, status_of
+from quorate.kube.objects import metadata_of, spec_of, status_of
 from quorate.kube.pod import is_ready, is_terminating
 from quorate.kube.times import human_duration
 from quorate.model.disruption import WITH_PODS, gate
@@ -81,17 +81,17 @@ def forbidden_reason(remedy: str, action: Action) -> str | None:
     match action:
         case Patch(ref, body, "merge" | "json" as type):
             if any(map(_touches_finalizers, body)) if type == "json" else "finalizers" in metadata_of(body):
-                return f"the finalizers of {ref.label} protect against data loss"
+                return f"the finalizers of {ref.argument} protect against data loss"
         case Delete(ref):
             if ref.resource == VOLUMES:
-                return f"{ref.label} may be the only copy of its data"
+                return f"{ref.argument} may be the only copy of its data"
             if ref.resource == CLAIMS and remedy != CLAIM_REMEDY:
-                return f"{ref.label} may be the only copy of its data: only {CLAIM_REMEDY} deletes a PVC, and only with --yes"
+                return f"{ref.argument} may be the only copy of its data: only {CLAIM_REMEDY} deletes a PVC, and only with --yes"
             if ref.resource not in (CLAIMS, "pods") and not action.orphan:
-                return f"deleting {ref.label} would delete its pods with it"
+                return f"deleting {ref.argument} would delete its pods with it"
         case Create(ref, obj):
             if metadata_of(obj).get("ownerReferences"):
-                return f"{ref.label} belongs to a controller that creates it"
+                return f"{ref.argument} belongs to a controller that creates it"
         case _:
             pass
     return None
@@ -112,7 +112,7 @@ def diff(old: Obj | None, new: Obj | None) -> str:
     if old is None and new is None:
         return ""
     obj = new or old or {}
-    label = f"{obj.get('kind')}/{name_of(obj)}"
+    label = ObjectRef.of(obj).argument
     if new is None:
         uid = (old or {}).get("metadata", {}).get("uid")
         return f"- {label} (uid {uid})\n"
@@ -141,7 +141,7 @@ CONTROLLER_FIELDS = {"Node": ("taints", "podCIDR", "podCIDRs", "providerID"), "P
 
 def find_drift(old: Obj, new: Obj | None) -> str | None:
     """Describe how the object has changed since the diagnosis; None if it has not. Status, labels and annotations are ignored."""
-    label = f"{old['kind']}/{name_of(old)}"
+    label = ObjectRef.of(old).argument
     if new is None:
         return f"{label} was deleted after the diagnosis"
     meta, old_meta = new["metadata"], old["metadata"]
@@ -311,7 +311,7 @@ def _execute_step(
             latest[action.ref] = new
             return diff(old, new)
         return diff(old, None)
-    raise StepError(f"{action.ref.label} keeps changing")
+    raise StepError(f"{action.ref.argument} keeps changing")
 
 
 def _current_object(fix: Plan, step: PlanStep, writer: ClusterWriter, expected: Obj | None) -> Obj:
@@ -325,9 +325,9 @@ def _current_object(fix: Plan, step: PlanStep, writer: ClusterWriter, expected: 
         if change is not None:
             raise StepError(change)
     if obj is None:
-        raise StepError(f"{step.action.ref.label} does not exist")
+        raise StepError(f"{step.action.ref.argument} does not exist")
     if step.unready and is_ready(obj):
-        raise StepError(f"{step.action.ref.label} has become ready since it was diagnosed")
+        raise StepError(f"{step.action.ref.argument} has become ready since it was diagnosed")
     return obj
 
 
@@ -368,7 +368,7 @@ def _wait_until_allowed(step: PlanStep, writer: ClusterWriter, pod: Obj, until: 
         writer.wait(POLL_INTERVAL)
         obj = writer.read(step.action.ref)
         if obj is None or obj["metadata"].get("uid") != pod["metadata"].get("uid"):
-            raise StepError(f"{step.action.ref.label} disappeared during the wait")
+            raise StepError(f"{step.action.ref.argument} disappeared during the wait")
         pod = obj
 
 
@@ -398,7 +398,9 @@ def _wait_for(action: Wait, writer: ClusterWriter, until: Instant) -> None:
     while not is_met(action, writer.read(action.ref)):
         if writer.now >= limit:
             waited = human_duration(writer.now - started)
-            raise StepError(f"timed out after {waited} waiting for {action.ref.label} {CONDITION_TEXTS[action.until]}")
+            raise StepError(
+                f"timed out after {waited} waiting for {action.ref.argument} {CONDITION_TEXTS[action.until]}"
+            )
         writer.wait(POLL_INTERVAL)
 
 

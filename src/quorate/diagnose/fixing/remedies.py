@@ -70,7 +70,7 @@ class RemedyContext:
         found = self.case.evidence.get(resource, namespace, name)
         if found is None:
             problem = "does not exist" if self.case.evidence.was_read(resource, namespace) else "was not read"
-            raise RemedyError(f"{kind}/{name} {problem}{f' in {namespace}' if namespace else ''}")
+            raise RemedyError(f"{kind.lower()}/{name} {problem}{f' in {namespace}' if namespace else ''}")
         return found
 
     def text(self, key: str) -> str:
@@ -86,7 +86,7 @@ class RemedyContext:
     def workload(self, *kinds: str) -> Obj:
         """Return the workload of the case. Raises RemedyError if it is of another kind."""
         if self.case.kind not in kinds:
-            raise RemedyError(f"{self.case.label} is a {self.case.kind}: this is for a {' or '.join(kinds)}")
+            raise RemedyError(f"{self.case.resource} is a {self.case.kind}: this is for a {' or '.join(kinds)}")
         return self.case.obj
 
     def pod(self) -> PodState:
@@ -96,7 +96,7 @@ class RemedyContext:
             if pod.name == name:
                 return pod
         known = ", ".join(p.name for p in self.case.pods) or "none"
-        raise RemedyError(f"{self.case.label} has no pod {name} (it has: {known})")
+        raise RemedyError(f"{self.case.resource} has no pod {name} (it has: {known})")
 
     def number(self, key: str) -> int | None:
         """Return a whole number; None if it was not given. Raises RemedyError."""
@@ -170,21 +170,21 @@ def _plan_undo(context: RemedyContext) -> Plan:
     case = context.case
     context.workload(*KINDS_WITH_REVISIONS)
     if case.kind == "Deployment" and case.spec.get("paused"):
-        raise RemedyError(f"{case.label} is paused: nothing would be rolled out; resume it first (--remedy resume)")
+        raise RemedyError(f"{case.resource} is paused: nothing would be rolled out; resume it first (--remedy resume)")
     if case.ordered and any(not p.is_healthy and p.stage not in ("terminating", "lost") for p in case.pods):
         raise RemedyError(
-            f"{case.label} is OrderedReady and a pod of it is not ready: a rollback alone would wait for it forever "
+            f"{case.resource} is OrderedReady and a pod of it is not ready: a rollback alone would wait for it forever "
             "(--remedy fix-then-delete)"
         )
     to = choose_revision(case, context.text("to"))
     first = max((p for p in case.pods if case.hash_of(p) != to.hash), key=lambda p: p.ordinal, default=None)
     if first is not None and first.stage == "ready" and (broken := reached_too_late(case)):
         raise RemedyError(
-            f"a rollback of {case.label} would not reach its broken pods first, but restart {first.name}, which still serves: "
+            f"a rollback of {case.resource} would not reach its broken pods first, but restart {first.name}, which still serves: "
             f"set updateStrategy OnDelete, roll back, delete {names(broken)}, and set it back when all are ready"
         )
     return Plan(
-        f"roll back {case.label} to revision {to.number}",
+        f"roll back {case.resource} to revision {to.number}",
         (revert(case, to),),
         (ONLY_THE_TEMPLATE, "all pods of the current revision are replaced"),
     )
@@ -208,10 +208,10 @@ def _plan_fix_then_delete(context: RemedyContext) -> Plan:
     deletions = delete_blocking_pods(case, to.hash)
     if not deletions:
         raise RemedyError(
-            f"no pod of {case.label} blocks a rollout: only the template needs a rollback (--remedy undo)"
+            f"no pod of {case.resource} blocks a rollout: only the template needs a rollback (--remedy undo)"
         )
     return Plan(
-        f"roll back {case.label} to revision {to.number}, then delete the pods that block it",
+        f"roll back {case.resource} to revision {to.number}, then delete the pods that block it",
         (revert(case, to), *deletions),
         (ONLY_THE_TEMPLATE, "data that the bad revision wrote to its volumes stays there"),
     )
@@ -222,8 +222,8 @@ def _plan_pause(context: RemedyContext) -> Plan:
     """Pauses a Deployment to stop a bad rollout. Running pods keep running."""
     obj = context.workload("Deployment")
     if obj["spec"].get("paused"):
-        raise RemedyError(f"{context.case.label} is already paused")
-    summary = f"pause {context.case.label}"
+        raise RemedyError(f"{context.case.resource} is already paused")
+    summary = f"pause {context.case.resource}"
     return Plan.of(
         summary,
         Patch(context.case.ref, {"spec": {"paused": True}}),
@@ -237,8 +237,8 @@ def _plan_resume(context: RemedyContext) -> Plan:
     """Resumes a paused Deployment, which rolls out its pending changes."""
     obj = context.workload("Deployment")
     if not obj["spec"].get("paused"):
-        raise RemedyError(f"{context.case.label} is not paused")
-    summary = f"resume {context.case.label}"
+        raise RemedyError(f"{context.case.resource} is not paused")
+    summary = f"resume {context.case.resource}"
     return Plan.of(
         summary,
         Patch(context.case.ref, {"spec": {"paused": None}}),
@@ -253,12 +253,12 @@ def _plan_partition(context: RemedyContext) -> Plan:
     case = context.case
     obj = context.workload("StatefulSet")
     if case.strategy != "RollingUpdate":
-        raise RemedyError(f"{case.label} has the strategy {case.strategy}: a partition is for RollingUpdate")
+        raise RemedyError(f"{case.resource} has the strategy {case.strategy}: a partition is for RollingUpdate")
     to = context.number("to")
     if to is None:
         raise MissingValueError(f"specify the ordinal: --param to=N (it is {case.partition} now)")
     if to == case.partition:
-        raise RemedyError(f"the partition of {case.label} is already {to}")
+        raise RemedyError(f"the partition of {case.resource} is already {to}")
     unhealthy = [p for p in case.pods if not case.held_back(p) and case.updated(p) and not p.is_healthy]
     if to < case.partition and unhealthy:
         raise RemedyError(
@@ -271,7 +271,7 @@ def _plan_partition(context: RemedyContext) -> Plan:
         risks = [f"{names(reached) or 'no pod'} will be replaced, highest ordinal first; PDBs do not limit a rollout"]
     else:
         risks = ["updated pods stay updated; once deleted, those below the partition come back on the old revision"]
-    summary = f"set the partition of {case.label} from {case.partition} to {to}"
+    summary = f"set the partition of {case.resource} from {case.partition} to {to}"
     return Plan.of(summary, Patch(case.ref, body), obj, *risks)
 
 
@@ -284,7 +284,7 @@ def _plan_scale(context: RemedyContext) -> Plan:
     if to is None:
         raise MissingValueError(f"specify the replicas: --param to=N (it has {case.desired} now)")
     if to == case.desired:
-        raise RemedyError(f"{case.label} already has {to} replicas")
+        raise RemedyError(f"{case.resource} already has {to} replicas")
     if reason := _autoscaled(case):
         raise RemedyError(reason)
     risks = []
@@ -294,7 +294,7 @@ def _plan_scale(context: RemedyContext) -> Plan:
             risks.append("the PVCs of the deleted pods remain, and still cost money")
     if to > case.desired:
         risks.append("the new pods need node capacity and quota")
-    summary = f"scale {case.label} from {case.desired} to {to}"
+    summary = f"scale {case.resource} from {case.desired} to {to}"
     return Plan.of(summary, scale(case.ref, to), obj, *risks)
 
 
@@ -303,10 +303,10 @@ def _autoscaled(case: Case) -> str | None:
     for scaler in case.evidence.list(AUTOSCALERS, case.namespace):
         target = scaler["spec"].get("scaleTargetRef") or {}
         if (target.get("kind"), target.get("name")) == (case.kind, case.name):
-            return f"autoscaler {name_of(scaler)} sets the replicas of {case.label}: change its limits instead"
+            return f"autoscaler {name_of(scaler)} sets the replicas of {case.resource}: change its limits instead"
     for write in managed_fields_of(case.obj):
         if write.subresource == "scale" and write.manager in ("kube-controller-manager", "keda", "keda-operator"):
-            return f"an autoscaler sets the replicas of {case.label}: change its limits instead"
+            return f"an autoscaler sets the replicas of {case.resource}: change its limits instead"
     return None
 
 
@@ -349,11 +349,13 @@ def _plan_resources(context: RemedyContext) -> Plan:
         raise RemedyError(f"{container['name']} already has these values")
     if come_back_unchanged(case) or reached_too_late(case):
         raise RemedyError(
-            f"an update of {case.label} would not reach its broken pods first: use the commands of the diagnosis"
+            f"an update of {case.resource} would not reach its broken pods first: use the commands of the diagnosis"
         )
     path = f"/spec/template/spec/containers/{index}/resources"
     body = [{"op": "replace" if "resources" in container else "add", "path": path, "value": new}]
-    summary = f"give container {container['name']} of {case.label} " + ", ".join(f"{k}={v}" for k, v in amounts.items())
+    summary = f"give container {container['name']} of {case.resource} " + ", ".join(
+        f"{k}={v}" for k, v in amounts.items()
+    )
     step = PlanStep(summary, Patch(case.ref, body, "json"), obj)
     return Plan(summary, (step, *delete_blocking_pods(case)), ("all its pods are replaced, one at a time",))
 
@@ -366,7 +368,7 @@ def _container(context: RemedyContext) -> tuple[int, Obj]:
             return index, container
     known = ", ".join(str(c.get("name")) for c in containers)
     raise RemedyError(
-        f"{context.case.label} has no container {name} ({known})"
+        f"{context.case.resource} has no container {name} ({known})"
         if name
         else f"specify the container: --param container=NAME ({known})"
     )
@@ -394,12 +396,12 @@ def _plan_recreate(context: RemedyContext) -> Plan:
         raise MissingValueError("specify the change: --param spec.FIELD=VALUE, e.g. spec.podManagementPolicy=Parallel")
     if meta.get("finalizers"):
         raise RemedyError(
-            f"{case.label} has finalizers ({', '.join(meta['finalizers'])}): their controllers have to remove them first"
+            f"{case.resource} has finalizers ({', '.join(meta['finalizers'])}): their controllers have to remove them first"
         )
     retention = case.spec.get("persistentVolumeClaimRetentionPolicy") or {}
     if retention.get("whenDeleted") == "Delete":
         raise RemedyError(
-            f"{case.label} deletes its PVCs when it is deleted (persistentVolumeClaimRetentionPolicy.whenDeleted is Delete): "
+            f"{case.resource} deletes its PVCs when it is deleted (persistentVolumeClaimRetentionPolicy.whenDeleted is Delete): "
             "set that to Retain first"
         )
     spec: Obj = obj["spec"]
@@ -410,7 +412,7 @@ def _plan_recreate(context: RemedyContext) -> Plan:
             )
         spec = _set(spec, path.split(".")[1:], _value(value), path)
     if spec == obj["spec"]:
-        raise RemedyError(f"{case.label} already has these values")
+        raise RemedyError(f"{case.resource} already has these values")
     new = {
         "apiVersion": obj["apiVersion"],
         "kind": obj["kind"],
@@ -420,13 +422,15 @@ def _plan_recreate(context: RemedyContext) -> Plan:
     ref = ObjectRef.of(obj)
     changes = ", ".join(f"{p} = {v}" for p, v in context.parameters.items())
     return Plan(
-        f"re-create {case.label} without deleting its pods, with {changes}",
+        f"re-create {case.resource} without deleting its pods, with {changes}",
         (
             PlanStep(
-                f"delete {case.label} alone: its pods and PVCs stay (--cascade=orphan)", Delete(ref, orphan=True), obj
+                f"delete {case.resource} alone: its pods and PVCs stay (--cascade=orphan)",
+                Delete(ref, orphan=True),
+                obj,
             ),
-            PlanStep(f"wait until {case.label} is gone", Wait(ref, "gone", meta["uid"])),
-            PlanStep(f"re-create {case.label} with {changes}", Create(ref, new)),
+            PlanStep(f"wait until {case.resource} is gone", Wait(ref, "gone", meta["uid"])),
+            PlanStep(f"re-create {case.resource} with {changes}", Create(ref, new)),
         ),
         (
             "until it is re-created, failed pods are not replaced",
@@ -483,12 +487,12 @@ def _plan_start_together(context: RemedyContext) -> Plan:
     service = case.evidence.get("services", case.namespace, name)
     if service is None:
         problem = "does not exist" if case.evidence.was_read("services", case.namespace) else "was not read"
-        raise RemedyError(f"Service/{name} {problem}: without it the pods of {case.label} have no DNS names")
+        raise RemedyError(f"service/{name} {problem}: without it the pods of {case.resource} have no DNS names")
     steps: list[PlanStep] = []
     summaries: list[str] = []
     risks: tuple[str, ...] = ()
     if not service["spec"].get("publishNotReadyAddresses"):
-        summaries.append(f"publish the addresses of pods that are not ready in Service/{name}")
+        summaries.append(f"publish the addresses of pods that are not ready in service/{name}")
         change = Patch(ObjectRef.of(service), PUBLISH)
         steps.append(PlanStep(summaries[0], change, service))
         risks = (f"clients that resolve {name} also get pods that are not ready",)
@@ -498,7 +502,7 @@ def _plan_start_together(context: RemedyContext) -> Plan:
         steps += recreation.steps
         risks += (*recreation.risks, "a Parallel StatefulSet starts and stops pods without waiting for each other")
     if not steps:
-        raise RemedyError(f"{case.label} already starts its pods in parallel, and Service/{name} publishes them")
+        raise RemedyError(f"{case.resource} already starts its pods in parallel, and service/{name} publishes them")
     return Plan("; ".join(summaries), tuple(steps), risks)
 
 
@@ -522,7 +526,7 @@ def _plan_delete_pod(context: RemedyContext) -> Plan:
         raise RemedyError(f"the node of {pod.name} is unreachable, so the pod may still run there")
     if case.strategy == "OnDelete" and case.outdated:
         return _drift(case)
-    summary = f"delete {pod.name}, of {case.label}"
+    summary = f"delete {pod.name}, of {case.resource}"
     step = PlanStep(summary, Delete(ObjectRef.of(pod.pod)), pod.pod, unready=not pod.is_healthy)
     return Plan(summary, (step,), _risks(case, pod))
 
@@ -548,7 +552,7 @@ def _drift(case: Case) -> Plan:
         if case.kind == "StatefulSet":
             uid = str(pod.pod["metadata"].get("uid") or "")
             steps.append(PlanStep(f"wait until {pod.name} is replaced and ready", Wait(ref, "replaced", uid)))
-    summary = f"replace {names(pods)} of {case.label}, one at a time"
+    summary = f"replace {names(pods)} of {case.resource}, one at a time"
     return Plan(summary, tuple(steps), ("check that the members are in sync: the fix only waits until they are ready",))
 
 
@@ -560,7 +564,7 @@ def _plan_evict_pod(context: RemedyContext) -> Plan:
         raise RemedyError(f"{pod.name} has no controller that would re-create it")
     if pod.stage == "terminating":
         raise RemedyError(f"{pod.name} is already terminating")
-    summary = f"evict {pod.name}, of {context.case.label}"
+    summary = f"evict {pod.name}, of {context.case.resource}"
     return Plan.of(summary, Evict(ObjectRef.of(pod.pod)), pod.pod, "the new pod has the same template")
 
 
@@ -665,7 +669,7 @@ def _plan_budget(context: RemedyContext) -> Plan:
     name = context.chosen("PodDisruptionBudget", "budget")
     budget = next((b for b in case.budgets if b.name == name), None)
     if budget is None:
-        raise RemedyError(f"no PDB {name} selects the pods of {case.label}")
+        raise RemedyError(f"no PDB {name} selects the pods of {case.resource}")
     if not budget.never_allows:
         raise RemedyError(
             f"PDB {name} allows a disruption while all pods are healthy ({budget.summary}): fix the pods instead"
@@ -721,12 +725,12 @@ def _plan_quota(context: RemedyContext) -> Plan:
         limits = _needed(case, quota, context.text("missing"))
     raised = {k: v for k, v in limits.items() if compare(v, hard[k]) > 0}
     if not raised:
-        raise RemedyError(f"quota {name} has room for the missing pods of {case.label}: raising it would not help")
+        raise RemedyError(f"quota {name} has room for the missing pods of {case.resource}: raising it would not help")
     used = status_of(quota).get("used") or {}
     summary = f"raise quota {name}: " + ", ".join(f"{k} from {hard[k]} to {v}" for k, v in sorted(raised.items()))
     step = PlanStep(summary, Patch(ObjectRef.of(quota), {"spec": {"hard": raised}}), quota)
     facts = tuple(
-        f"{k}: {used.get(k, '?')} of {hard[k]} used, {plural(case.missing_count, 'pod')} of {case.label} missing"
+        f"{k}: {used.get(k, '?')} of {hard[k]} used, {plural(case.missing_count, 'pod')} of {case.resource} missing"
         for k in sorted(raised)
     )
     return Plan(summary, (step,), ("a quota may be there to protect other tenants: ask its owner",), facts)
@@ -785,7 +789,7 @@ def _plan_expand(context: RemedyContext) -> Plan:
     if made_from is not None:
         field = f"spec.volumeClaimTemplates.{made_from}.spec.resources.requests.storage"
         risks.append(
-            f"the template of {case.label} keeps the old size for new replicas: change it afterwards with --remedy recreate "
+            f"the template of {case.resource} keeps the old size for new replicas: change it afterwards with --remedy recreate "
             f"--param {field}={size}"
         )
     return Plan.of(summary, Patch(ObjectRef.of(claim), body), claim, *risks)

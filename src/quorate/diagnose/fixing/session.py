@@ -125,7 +125,7 @@ def _plan(case: Case, remedy: RemedyKind, target: str, parameters: dict[str, Any
             name, namespace = release
             rollback, history = (command("helm", verb, name, n=namespace) for verb in ("rollback", "history"))
             raise RemedyError(
-                f"Helm release {name} has installed {step.action.ref.label}, and its next upgrade would revert this: change its values, "
+                f"Helm release {name} has installed {step.action.ref.argument}, and its next upgrade would revert this: change its values, "
                 f"or roll back with {rollback} ({history} lists the revisions)"
             )
     return fix
@@ -168,7 +168,7 @@ def select(result: DiagnosisResult, request: DiagnosisRequest, remedy: str) -> t
     if len(diagnoses) > 1 and len(unhealthy) == 1 and not remedy:
         return unhealthy[0], unhealthy[0].label
     if len(diagnoses) > 1:
-        labels = ", ".join(d.label for d in (unhealthy or diagnoses)[:5])
+        labels = ", ".join(d.title for d in (unhealthy or diagnoses)[:5])
         raise RemedyError(f"--fix handles one workload at a time: choose one ({labels})")
     if not diagnoses:
         raise RemedyError("there is no workload to fix")
@@ -187,7 +187,7 @@ def plan_fix(
     if obj is None and subject.kind not in KINDS:
         raise RemedyError(f"there is no remedy for a {subject.kind}")
     if obj is None:
-        raise RemedyError(f"{diagnosis.label} itself was not read")
+        raise RemedyError(f"{diagnosis.title} itself was not read")
     finding = diagnosis.first
     case = Case(evidence, obj)
     if remedy:

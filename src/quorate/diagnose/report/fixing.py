@@ -46,7 +46,9 @@ def _plan(result: FixResult) -> Iterator[Block]:
     if (fix := result.fix) is None:
         return
     cause = Span(f" ({result.cause})" if result.cause else "", "dim")
-    yield Paragraph((Span(f"{result.label}: ", "strong"), result.headline, cause))
+    yield Paragraph(
+        (Span(f"{result.label}: ", "strong"), result.headline.removeprefix(f"{result.ref.argument} is "), cause)
+    )
     steps: list[Block] = []
     for number, done in enumerate(result.steps, 1):
         lines = redact(done.changes).splitlines()  # as a whole: the name of a variable and its value have a line each
