@@ -1,4 +1,4 @@
-# Alerts as they are often written. `quorate alerts test --rules examples/rules/alerts.yaml` finds what is wrong with three of them.
+# Typical alerting rules, three of them with mistakes: quorate alerts test --sample --rules examples/rules/alerts.yaml
 groups:
 - name: kafka
   rules:

@@ -1,9 +1,9 @@
-# Objectives in OpenSLO: quorate alerts rules --slo examples/slos/openslo.yaml
+# SLOs in OpenSLO's format: quorate alerts rules --slo examples/slos/openslo.yaml
 apiVersion: openslo/v1
 kind: SLI
 metadata: {name: etcd-fsync}
 spec:
-  description: The share of writes to etcd's log that reach the disk within 32 ms.
+  description: The fraction of etcd WAL writes that reach the disk within 32 ms.
   ratioMetric:
     counter: true
     good:
@@ -31,7 +31,7 @@ metadata:
   name: etcd-leader
   annotations: {watch.quorate.dev/page: "false"}
 spec:
-  description: The share of minutes in which every member knows a leader.
+  description: The fraction of minutes in which every member has a leader.
   service: etcd
   indicator:
     metadata: {name: etcd-leader}

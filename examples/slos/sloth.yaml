@@ -1,4 +1,4 @@
-# Objectives in Sloth's format: quorate alerts rules --slo examples/slos/sloth.yaml
+# SLOs in Sloth's format: quorate alerts rules --slo examples/slos/sloth.yaml
 version: prometheus/v1
 service: default
 labels: {team: storage}
@@ -13,7 +13,7 @@ slos:
       name: QuorateErrorBudgetBurn
       page_alert: {labels: {severity: critical}}
       ticket_alert: {labels: {severity: warning}}
-  # Ready is not serving: this one counts what the clients get, from etcd's own metrics.
+  # Ready pods can still fail requests. This SLO counts failed requests, from etcd's own metrics.
   - name: etcd-requests
     objective: 99.5
     sli:
@@ -22,7 +22,7 @@ slos:
         total_query: sum(rate(grpc_server_handled_total{job="etcd"}[{{.window}}]))
     alerting:
       name: QuorateErrorBudgetBurn
-      # With these labels it is grouped with the other alerts of the set, and `quorate diagnose --alert` finds the set.
+      # With these labels it is grouped with the other alerts of the StatefulSet, and `quorate diagnose --alert` finds it.
       labels: {namespace: default, statefulset: etcd}
       page_alert: {labels: {severity: critical}}
       ticket_alert: {labels: {severity: warning}}

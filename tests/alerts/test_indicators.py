@@ -89,23 +89,23 @@ def test_every_indicator_is_measured_or_says_by_what(cluster: Cluster) -> None:
     def since(minutes: int) -> Any:
         return pytest.approx(minutes * 60 + 140, abs=150)  # the world's clock runs on while the test does
 
-    assert found.keys() == METHODS.keys() - {"M13"}, "simulated kubelets have no file systems"
-    assert found["M1"] == {"broken/db": 0, "waiting/db": 0, "good/db": 1, "slow/db": 1}
-    assert found["M2"] == {"broken/db": 0, "slow/db": 1}
-    assert found["M5"] == {"broken/db": None, "slow/db": None, "waiting/db": None, "good/db": since(9)}
-    assert found["M6"] == {"slow/db": pytest.approx(2 / 3)}
-    assert found["M7"] == {"slow": 1, "broken": 0, "good": 0, "waiting": 0}
+    assert found.keys() == METHODS.keys() - {"disk-usage"}, "simulated kubelets have no file systems"
+    assert found["availability"] == {"broken/db": 0, "waiting/db": 0, "good/db": 1, "slow/db": 1}
+    assert found["attach-success"] == {"broken/db": 0, "slow/db": 1}
+    assert found["backup-age"] == {"broken/db": None, "slow/db": None, "waiting/db": None, "good/db": since(9)}
+    assert found["rollout-success"] == {"slow/db": pytest.approx(2 / 3)}
+    assert found["pvc-deletions"] == {"slow": 1, "broken": 0, "good": 0, "waiting": 0}
     slow = {f"slow/db (data-db-{ordinal})": pytest.approx(42, abs=1) for ordinal in (0, 1)}
-    assert found["M9"] == {"broken/db (data-db-0)": since(30), **slow}
-    assert next(iter(found["M11"].items())) == ("waiting/db (db-0)", since(30))
-    assert found["M14"] == {"good/db": 80}
+    assert found["attach-latency"] == {"broken/db (data-db-0)": since(30), **slow}
+    assert next(iter(found["pending-time"].items())) == ("waiting/db (db-0)", since(30))
+    assert found["restore-time"] == {"good/db": 80}
 
 
 def test_a_good_namespace_passes(cluster: Cluster) -> None:
     done = run(cluster, "-n", "good")
     assert done.exit_code == 0, done.output
     assert re.findall(r"^M\d+", done.stdout, re.M) == [indicator.id for indicator in INDICATORS]
-    assert re.search(r"^M14 +Restore time +< 1h +80s +met\n.*: good/db 80s$", done.stdout, re.M)
+    assert re.search(r"^restore-time +Restore time +< 1h +80s +met\n.*: good/db 80s$", done.stdout, re.M)
     assert done.stdout.endswith("namespace good: 5 met, 3 nothing to measure, 7 not measurable here.\n")
 
 
@@ -116,16 +116,19 @@ def test_what_was_not_read_is_a_gap(cluster: Cluster) -> None:
         m.indicator.id: m
         for m in measure_objects(replace(given, unread=[UnreadResource(VOLUME_ATTACHMENTS, "", "forbidden")]))
     }
-    assert (found["M2"].result, found["M2"].gaps) == ("not-measurable", (f"{VOLUME_ATTACHMENTS}: forbidden",))
-    assert found["M13"].missed == (Value("slow/db (data-db-0)", 0.9),)
-    assert found["M13"].gaps == ("a kubelet does not report a claim",)
+    assert (found["attach-success"].result, found["attach-success"].gaps) == (
+        "not-measurable",
+        (f"{VOLUME_ATTACHMENTS}: forbidden",),
+    )
+    assert found["disk-usage"].missed == (Value("slow/db (data-db-0)", 0.9),)
+    assert found["disk-usage"].gaps == ("a kubelet does not report a claim",)
 
 
 @pytest.mark.parametrize(
     ("words", "message"),
     [
-        (("--query", "M3=lag"), "with --prometheus URL"),
-        (("--prometheus", "http://127.0.0.1:1", "--query", "M16=lag"), "write one of M1 to M15"),
+        (("--query", "replication-lag=lag"), "with --prometheus URL"),
+        (("--prometheus", "http://127.0.0.1:1", "--query", "M16=lag"), "write one of availability to burn-rate"),
         (("--prometheus", "http://127.0.0.1:1"), "no response"),
         (("--prometheus", "http://me:secret@127.0.0.1:1"), "not in the address"),
         (("-o", "html"), "no such output format"),
@@ -217,26 +220,33 @@ OF_CLAIM, OF_POD = "ns/db (data-db-0)", "ns/db (db-0)"
 # (indicator, trap, seconds between two scrapes, scrapes, series, subject -> value)
 CASES: list[tuple[str, str, int, int, InputSeries, dict[str, float]]] = [
     (
-        "M1",
+        "availability",
         "a slow first start is no outage; 3 of 30 minutes later are",
         MINUTE,
         45,
         members("3+0x44", "0+0x9 3+0x19 1+0x2 3+0x11"),
         {"ns/db": 0.9},
     ),
-    ("M1", "a set that wants no members is not down", MINUTE, 20, members("0+0x19", "0+0x19"), {}),
+    ("availability", "a set that wants no members is not down", MINUTE, 20, members("0+0x19", "0+0x19"), {}),
     (
-        "M2",
+        "attach-success",
         "a status that is born with its only failure",
         HOUR,
         31,
         attempts("success", "0+0x20 9+0x9") | attempts("fail-unknown", "_x25 1+0x5"),
         {"volume_plugin=csi": 0.9},
     ),
-    ("M2", "no failure ever, so no series of them", HOUR, 31, attempts("success", "0+1x30"), {"volume_plugin=csi": 1}),
-    ("M2", "no attempt is not 0 %", HOUR, 31, attempts("success", "5+0x30"), {}),
     (
-        "M4",
+        "attach-success",
+        "no failure ever, so no series of them",
+        HOUR,
+        31,
+        attempts("success", "0+1x30"),
+        {"volume_plugin=csi": 1},
+    ),
+    ("attach-success", "no attempt is not 0 %", HOUR, 31, attempts("success", "5+0x30"), {}),
+    (
+        "commit-latency",
         "one slow member among fast ones, and an idle one",
         MINUTE,
         10,
@@ -247,7 +257,7 @@ CASES: list[tuple[str, str, int, int, InputSeries, dict[str, float]]] = [
         {OF_POD: 0.199, "ns/x": 0.0099},
     ),
     (
-        "M5",
+        "backup-age",
         "a schedule that never succeeded has no time",
         HOUR,
         3,
@@ -257,7 +267,7 @@ CASES: list[tuple[str, str, int, int, InputSeries, dict[str, float]]] = [
         {"schedule=bad": math.inf, "schedule=good": HOUR},
     ),
     (
-        "M5",
+        "backup-age",
         "a failed VolumeSnapshot does not make the backup younger",
         HOUR,
         1,
@@ -267,7 +277,7 @@ CASES: list[tuple[str, str, int, int, InputSeries, dict[str, float]]] = [
         {OF_CLAIM: 2 * DAY},
     ),
     (
-        "M5",
+        "backup-age",
         "only failed ones",
         HOUR,
         1,
@@ -275,16 +285,16 @@ CASES: list[tuple[str, str, int, int, InputSeries, dict[str, float]]] = [
         {OF_CLAIM: math.inf},
     ),
     (
-        "M6",
+        "rollout-success",
         "the first revert counts, across a restart of the exporter",
         DAY,
         6,
         rollouts(completed="0 1 2 0 1 1", reverted="0 0 1 0 0 0", superseded="0 5 5 0 0 0"),
         {"ns/db": 0.75},
     ),
-    ("M6", "no rollout is not 0 %", DAY, 6, rollouts(completed="0+0x5", reverted="0+0x5"), {}),
+    ("rollout-success", "no rollout is not 0 %", DAY, 6, rollouts(completed="0+0x5", reverted="0+0x5"), {}),
     (
-        "M7",
+        "pvc-deletions",
         "two exporters see one deletion; series that vanish are none, nor are the claims of drills",
         DAY,
         31,
@@ -293,7 +303,7 @@ CASES: list[tuple[str, str, int, int, InputSeries, dict[str, float]]] = [
         {"ns": 1},
     ),
     (
-        "M8",
+        "storage-iops",
         "reads and writes",
         MINUTE,
         10,
@@ -302,7 +312,7 @@ CASES: list[tuple[str, str, int, int, InputSeries, dict[str, float]]] = [
         {"device=sda, instance=n": 3},
     ),
     (
-        "M9",
+        "attach-latency",
         "failed attempts end quickly, and must not improve it",
         MINUTE,
         10,
@@ -314,9 +324,16 @@ CASES: list[tuple[str, str, int, int, InputSeries, dict[str, float]]] = [
         | twice("quorate_volume_attach_seconds", 7, CLAIM),
         {"volume_plugin=csi": 44, OF_CLAIM: 7},
     ),
-    ("M10", "three members count the same two elections", DAY, 8, elections("1 1 2 2 3 3 3 3") | owned(), {"ns/db": 2}),
     (
-        "M10",
+        "leader-elections",
+        "three members count the same two elections",
+        DAY,
+        8,
+        elections("1 1 2 2 3 3 3 3") | owned(),
+        {"ns/db": 2},
+    ),
+    (
+        "leader-elections",
         "the first leader after a restart is no election",
         DAY,
         8,
@@ -324,16 +341,16 @@ CASES: list[tuple[str, str, int, int, InputSeries, dict[str, float]]] = [
         {"ns/db": 0},
     ),
     (
-        "M10",
+        "leader-elections",
         "nor is that of a replaced pod",
         DAY,
         8,
         elections("1 1 1 2 2 2 2 2") | owned(0, "old", "1 1 1 stale") | owned(0, "new", "_x3 1+0x4"),
         {"ns/db": 0},
     ),
-    ("M10", "sets without etcd have no value", DAY, 8, owned(), {}),
+    ("leader-elections", "sets without etcd have no value", DAY, 8, owned(), {}),
     (
-        "M11",
+        "pending-time",
         "a pod that still waits",
         MINUTE,
         11,
@@ -346,16 +363,16 @@ CASES: list[tuple[str, str, int, int, InputSeries, dict[str, float]]] = [
         {OF_POD: 540, "ns/db (db-1)": 5},
     ),
     (
-        "M12",
+        "controller-errors",
         "no response counts, also the first time; a conflict does not",
         DAY,
         10,
         requests("200", "0+99x9") | requests("409", "0+9x9") | requests("<error>", "_x6 1+0x3"),
         {"the cluster": 1},
     ),
-    ("M12", "requests, and no error", DAY, 10, requests("200", "0+99x9"), {"the cluster": 0}),
+    ("controller-errors", "requests, and no error", DAY, 10, requests("200", "0+99x9"), {"the cluster": 0}),
     (
-        "M13",
+        "disk-usage",
         "few bytes, many inodes",
         MINUTE,
         1,
@@ -363,7 +380,7 @@ CASES: list[tuple[str, str, int, int, InputSeries, dict[str, float]]] = [
         {OF_CLAIM: 0.85},
     ),
     (
-        "M13",
+        "disk-usage",
         "no limit of inodes, and no set",
         MINUTE,
         1,
@@ -371,7 +388,7 @@ CASES: list[tuple[str, str, int, int, InputSeries, dict[str, float]]] = [
         {"ns/data-db-0": 0.75},
     ),
     (
-        "M14",
+        "restore-time",
         "verified counts, not ready",
         MINUTE,
         1,
@@ -381,7 +398,7 @@ CASES: list[tuple[str, str, int, int, InputSeries, dict[str, float]]] = [
         {"ns/db": 90},
     ),
     (
-        "M14",
+        "restore-time",
         "a member that was ready quickly, with wrong data",
         MINUTE,
         1,
@@ -390,7 +407,7 @@ CASES: list[tuple[str, str, int, int, InputSeries, dict[str, float]]] = [
         {"ns/db": math.inf},
     ),
     (
-        "M15",
+        "burn-rate",
         "three minutes of an hour without a majority",
         MINUTE,
         80,
@@ -415,7 +432,7 @@ def results() -> list[EngineResult]:
     ]
     tasks = [
         EngineTask(
-            ({"name": "g", "rules": rules},) if id in ("M1", "M15") else (),
+            ({"name": "g", "rules": rules},) if id in ("availability", "burn-rate") else (),
             {name: values if isinstance(values, str) else f"{values}+0x{scrapes}" for name, values in given.items()},
             scrapes,
             interval,
@@ -446,7 +463,7 @@ def test_all_fifteen_are_there_and_each_expression_has_a_case() -> None:
 
 def test_an_absent_metric_is_missing_and_never_0(results: list[EngineResult]) -> None:
     assert not any(results[-1].answers)
-    for measurement in measure_series(lambda _: [], "", {"M3": "max(pg_lag)"}):
+    for measurement in measure_series(lambda _: [], "", {"replication-lag": "max(pg_lag)"}):
         needs = ", ".join(measurement.indicator.needs) or "pg_lag"
         assert (measurement.result, measurement.gaps) == ("not-measurable", (f"missing: {needs}",))
 
@@ -473,8 +490,8 @@ def test_one_slow_expression_does_not_stop_the_others() -> None:
 
     first, second, *_ = measure_series(query, "", {})
     assert (first.gaps, second.result) == (("timed out",), "met")
-    with pytest.raises(QueryError, match="--query M3: timed out"):
-        measure_series(query, "", {"M3": "max_over_time(lag[30d])"})
+    with pytest.raises(QueryError, match="--query replication-lag: timed out"):
+        measure_series(query, "", {"replication-lag": "max_over_time(lag[30d])"})
 
 
 def test_a_near_miss_is_not_rounded_to_the_target() -> None:

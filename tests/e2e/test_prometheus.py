@@ -227,15 +227,23 @@ def test_only_the_lost_nodes_kubelet_is_unreachable(watched: MonitoredCluster) -
 
 def test_indicators_are_measured_or_missing(watched: MonitoredCluster) -> None:
     words = ["alerts", "indicators", "--prometheus", watched.prometheus.url, "-n", "no-room", "-o", "json"]
-    done = CliRunner().invoke(app, [*words, "--query", "M3=max by (namespace) (kube_statefulset_replicas) / 100"])
+    done = CliRunner().invoke(
+        app, [*words, "--query", "replication-lag=max by (namespace) (kube_statefulset_replicas) / 100"]
+    )
     found = {row["id"]: row for row in json.loads(done.stdout)["indicators"]}
     assert done.exit_code == 1
-    assert found["M3"]["values"] == [{"subject": "no-room", "value": 0.03, "met": True}]
-    (waiting,) = found["M11"]["values"]
+    assert found["replication-lag"]["values"] == [{"subject": "no-room", "value": 0.03, "met": True}]
+    (waiting,) = found["pending-time"]["values"]
     assert waiting["subject"] == "no-room/db (db-0)" and waiting["value"] >= LASTS.total_seconds()
-    assert (found["M6"]["result"], found["M12"]["result"]) == ("nothing-to-measure", "not-measurable")
+    assert (found["rollout-success"]["result"], found["controller-errors"]["result"]) == (
+        "nothing-to-measure",
+        "not-measurable",
+    )
     assert all(gap.startswith("missing: ") for row in found.values() for gap in row["gaps"])
-    for query, message in (("M3=rate(", "--query M3: "), ("M3=1", "not a number for each series")):
+    for query, message in (
+        ("replication-lag=rate(", "--query replication-lag: "),
+        ("replication-lag=1", "not a number for each series"),
+    ):
         assert message in str(CliRunner().invoke(app, [*words, "--query", query]).exception)
 
 

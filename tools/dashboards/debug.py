@@ -22,7 +22,7 @@ NODE_EXPORTER = "Needs node-exporter"
 ETCD = "For etcd; other software has its own metrics"
 SOURCES = {
     "kube-state-metrics": "kube_statefulset_replicas",
-    "quorate metrics": "quorate_statefulset_info",
+    "quorate watch": "quorate_statefulset_info",
     "quorate alerts rules": "quorate:members_wanted:min15m",
     "kubelet volume stats": "kubelet_volume_stats_capacity_bytes",
     "kube-controller-manager": "workqueue_retries_total",
@@ -32,13 +32,13 @@ SOURCES = {
 }
 """Exporter -> a metric by which it is known."""
 LOGS = """\
-Prometheus has no logs. Those of the pod that is chosen above:
+Logs of the selected pod:
 
 ```
 kubectl logs -n $namespace $pod --all-containers --tail 100
 ```
 
-Before its last restart, and its events:
+Logs before its last restart, and its events:
 
 ```
 kubectl logs -n $namespace $pod --previous
@@ -55,7 +55,7 @@ def build() -> model.Dashboard:
         "Disks and commits": _disks(),
         "Scheduler and controller": _control_plane(),
         "Nodes": _nodes(),
-        "Why a panel is empty": [_sources()],
+        "Data sources": [_sources()],
     }
     about = "The pods of one StatefulSet, and the storage, scheduler, controller and nodes that they depend on."
     pod = variable("pod", "Logs of", f"kube_pod_info{{{MEMBERS}}}").sort(model.VariableSort.NUMERICAL_ASC)
@@ -73,7 +73,7 @@ def _p95(metric: str, by: str, more: str = "") -> str:
 
 
 def _on_nodes(expr: str) -> str:
-    """Name series of node-exporter by their node, and keep the members' nodes. Its instance may be an address."""
+    """Name series of node-exporter by their node, and keep the pods' nodes. Its instance may be an address."""
     names = (
         f'label_replace(max by (instance, nodename) (node_uname_info{{{CLUSTER}}}), "node", "$1", "nodename", "(.*)")'
     )
@@ -94,20 +94,20 @@ def _pods() -> list[Panel]:
     return [
         counts(
             "Restarts by exit code",
-            "Restarts in the 10 minutes before, by the code of the last exit. 137: killed, for memory or "
-            "by a probe; 143: it ended on SIGTERM.",
+            "Restarts in the previous 10 minutes, by last exit code. 137: SIGKILL (OOM or a failed probe); "
+            "143: SIGTERM.",
             {"{{pod}} {{container}}: exit {{code}}": by_code},
             f"No container has restarted. {KSM}",
         ).span(8),
         states(
-            "Why containers wait",
-            f"Empty: none had to wait. {KSM}.",
+            "Container waiting reasons",
+            f"Empty if no container was waiting. {KSM}.",
             "{{pod}} {{container}}: {{reason}}",
             f"0 * ({waiting})",
             f"No container has waited. {KSM}",
             [("waiting", "orange")],
         ).span(8),
-        markdown("Logs", "Commands for what Prometheus does not have.", LOGS).span(8),
+        markdown("Logs", "Commands for data that Prometheus does not have.", LOGS).span(8),
     ]
 
 
@@ -125,15 +125,15 @@ def _attaching() -> list[Panel]:
             "Attach and detach, p95 by driver",
             f"{whole} {CONTROLLER}.",
             {legend: _p95(metric, by, f'{attach}, status="success"')},
-            f"None in this time. {CONTROLLER}",
+            f"None in this time range. {CONTROLLER}",
             unit="s",
-            steps=line_at("M9"),
+            steps=line_at("attach-latency"),
         ),
         graph(
             "Mount and unmount, p95 by driver",
             f"{whole} Needs the kubelets' metrics.",
             {legend: _p95(metric, by, f'{mount}, status="success"')},
-            "None in this time. Needs the kubelets' metrics",
+            "None in this time range. Needs the kubelets' metrics",
             unit="s",
         ),
         graph(
@@ -144,12 +144,12 @@ def _attaching() -> list[Panel]:
             unit="ops",
         ),
         graph(
-            "Time to attach, by claim",
-            f"Of the newest attachment of each claim. {QUORATE}.",
+            "Attach time by PVC",
+            f"The latest attach operation of each PVC. {QUORATE}.",
             {f"{{{{{claim}}}}}": own},
-            f"No attachment was seen. {QUORATE}",
+            f"No attach operation observed. {QUORATE}",
             unit="s",
-            steps=line_at("M9"),
+            steps=line_at("attach-latency"),
         ),
     ]
 
@@ -173,7 +173,11 @@ def _driver() -> list[Panel]:
             unit="ops",
         ).span(8),
         graph(
-            "CSI calls, p95 by method", about, {legend: _p95(metric, by)}, f"None in this time. {SIDECARS}", unit="s"
+            "CSI calls, p95 by method",
+            about,
+            {legend: _p95(metric, by)},
+            f"None in this time range. {SIDECARS}",
+            unit="s",
         ).span(8),
     ]
 
@@ -190,22 +194,22 @@ def _disks() -> list[Panel]:
     return [
         graph(
             "Disk IOPS",
-            f"Of all devices of the members' nodes: no metric says which is a claim's. {NODE_EXPORTER}.",
+            f"All devices of the pods' nodes: no metric maps a device to a PVC. {NODE_EXPORTER}.",
             iops,
             NODE_EXPORTER,
             unit="iops",
         ).span(8),
         graph(
-            "Log fsync, p99",
-            f"A part of the time that a commit takes. {ETCD}.",
+            "WAL fsync, p99",
+            f"Part of the commit latency. {ETCD}.",
             {"{{pod}}": f"histogram_quantile(0.99, {fsync}) > 0"},
             "Needs etcd's metrics",
             unit="s",
-            steps=line_at("M4"),
+            steps=line_at("commit-latency"),
         ).span(8),
         counts(
             "Leader changes",
-            f"In the hour before. A rollout causes some. {ETCD}.",
+            f"In the previous hour. A rollout causes some. {ETCD}.",
             {"changes": elections},
             "Needs etcd's metrics",
         ).span(8),
@@ -215,8 +219,8 @@ def _disks() -> list[Panel]:
 def _control_plane() -> list[Panel]:
     created, unscheduled = of_members("kube_pod_created"), of_members("kube_pod_status_scheduled", 'condition="false"')
     pending = {
-        "{{pod}} waits": f"time() - {created} and ({unscheduled} == 1)",
-        "{{pod}} had waited": f"{of_members('kube_pod_status_scheduled_time')} - {created} >= 0",
+        "{{pod}} is pending": f"time() - {created} and ({unscheduled} == 1)",
+        "{{pod}} waited": f"{of_members('kube_pod_status_scheduled_time')} - {created} >= 0",
     }
     errors = _rate("rest_client_requests_total", "code", 'job=~".*controller-manager.*", code!~"[1-4].."')
     behind = (
@@ -224,36 +228,36 @@ def _control_plane() -> list[Panel]:
     )
     return [
         graph(
-            "Time pending",
-            "From the creation of each pod until it has a node.",
+            "Pending time",
+            "From the creation of each pod until it is scheduled.",
             pending,
             KSM,
             unit="s",
-            steps=line_at("M11"),
+            steps=line_at("pending-time"),
         ),
         histogram(
-            "Time to schedule, all pods",
-            "In the whole cluster, and only pods that got a node in the end.",
+            "Scheduling latency, all pods",
+            "In the whole cluster, and only pods that were scheduled.",
             _rate("scheduler_pod_scheduling_sli_duration_seconds_bucket", "le"),
             "Needs the metrics of kube-scheduler, which many managed clusters hide",
         ),
         graph(
-            "Retries of the StatefulSet controller",
-            f"For all sets of the cluster. {CONTROLLER}.",
+            "StatefulSet controller retries",
+            f"For all StatefulSets of the cluster. {CONTROLLER}.",
             {"retries": _rate("workqueue_retries_total", "name", 'name="statefulset"')},
             CONTROLLER,
             unit="ops",
         ).span(8),
         graph(
-            "API errors of the controllers",
-            f"5xx, and requests without an answer. {CONTROLLER}.",
+            "Controller API errors",
+            f"5xx, and requests without a response. {CONTROLLER}.",
             {"{{code}}": errors},
             f"No error. {CONTROLLER}",
             unit="reqps",
         ).span(8),
         counts(
-            "Generations not observed",
-            "Above 0 for long: the controller does not process this set. Failing pods do not cause that.",
+            "Unobserved generations",
+            "Above 0 for long: the controller is not processing this StatefulSet. Failing pods do not cause that.",
             {"generations": behind},
             KSM,
         ).span(8),
@@ -265,7 +269,7 @@ def _nodes() -> list[Panel]:
         return f"(max by (node) (kube_node_status_condition{{{CLUSTER}, {matchers}}}) == 1)"
 
     worst_first = (
-        ("no answer", "dark-red", holds('condition="Ready", status="unknown"')),
+        ("unknown", "dark-red", holds('condition="Ready", status="unknown"')),
         ("not ready", "red", holds('condition="Ready", status="false"')),
         ("memory pressure", "orange", holds('condition="MemoryPressure", status="true"')),
         ("disk pressure", "yellow", holds('condition="DiskPressure", status="true"')),
@@ -283,7 +287,7 @@ def _nodes() -> list[Panel]:
     return [
         states(
             "Node conditions",
-            f"The worst condition of each node that has had a member in the hour before. {KSM}.",
+            f"The worst condition of each node that ran one of the pods in the previous hour. {KSM}.",
             "{{node}}",
             f"(\n{state}\n) and on (node) {NODES}",
             KSM,
@@ -291,7 +295,7 @@ def _nodes() -> list[Panel]:
         ),
         graph(
             "Node pressure",
-            "The share of time in which some process of the node waited for the resource.",
+            "The fraction of time in which a process on the node was stalled on the resource (PSI).",
             pressure,
             f"{NODE_EXPORTER}, and a kernel with pressure stall information",
             unit="percentunit",
@@ -304,7 +308,7 @@ def _sources() -> Panel:
         f'label_replace(group({metric}{{{CLUSTER}}}) or vector(0), "source", "{name}", "", "")'
         for name, metric in SOURCES.items()
     )
-    about = "Which exporters this Prometheus has for the cluster. A panel is also empty while what it shows does not happen."
+    about = "Which exporters this Prometheus has for the cluster. A panel is also empty if it has no events to show."
     return states(
-        "Exporters", about, "{{source}}", found, "Needs Prometheus", [("missing", "red"), ("there", "green")]
+        "Exporters", about, "{{source}}", found, "Needs Prometheus", [("missing", "red"), ("present", "green")]
     ).span(24)

@@ -1,4 +1,4 @@
-"""The executive dashboard: whether the StatefulSets keep their objectives, and which do not."""
+"""The executive dashboard: whether the StatefulSets meet their SLOs, and which do not."""
 
 from grafana_foundation_sdk.models import dashboard as model
 from tools.dashboards.frame import framed
@@ -17,7 +17,7 @@ from tools.dashboards.queries import (
 )
 
 QUORUM = f"1 - max by ({SET}) (avg_over_time(quorate:without_quorum:bool{{{SETS}}}[30d]))"
-QUORUM_STEPS = ("red", 0.99, "orange", limit("M1"), "green")
+QUORUM_STEPS = ("red", 0.99, "orange", limit("availability"), "green")
 WATCHED = f"quorate:without_quorum:bool{{{SETS}}}"
 ALERTS = f'METRIC{{{SETS}, statefulset!=""}} or METRIC{{{SETS}, slo!=""}}'
 NO_DRILL = 'namespace!~"restore-drill-.*"'
@@ -29,8 +29,13 @@ ON_CALL = (
 
 
 def build() -> model.Dashboard:
-    sections = {"Now": _now(), "Who is affected": _affected(), "Over time": _history(), "Backups and changes": _care()}
-    about = "Whether the StatefulSets keep their objectives, and which do not."
+    sections = {
+        "Now": _now(),
+        "Affected workloads": _affected(),
+        "Over time": _history(),
+        "Backups and changes": _care(),
+    }
+    about = "Whether the StatefulSets meet their SLOs, and which do not."
     return framed("executive", about, sections, since="7d", refresh="5m")
 
 
@@ -48,16 +53,16 @@ def _now() -> list[Panel]:
     return [
         number(
             "Time with quorum, 30 days",
-            "The share of the observed time in which a majority of the members was ready, "
-            "averaged over the sets. Ready is not always serving.",
+            "The fraction of the observed time in which a majority of the members was ready, "
+            "averaged over the StatefulSets. A ready pod may still fail requests.",
             f"avg({QUORUM})",
             RULES,
             unit="percentunit",
             steps=QUORUM_STEPS,
         ).decimals(3),
         number(
-            "Least error budget left",
-            "Of the objective that has least. Below 0 it is missed.",
+            "Lowest error budget remaining",
+            "The lowest of all SLOs. Below 0 the SLO is violated.",
             f"min(quorate:slo_budget_left:ratio{{{SETS}}})",
             RULES,
             unit="percentunit",
@@ -65,7 +70,7 @@ def _now() -> list[Panel]:
         ).decimals(0),
         *(
             number(
-                f"Fastest burn, {window}",
+                f"Highest burn rate, {window}",
                 BURN,
                 f"max(quorate:slo_burn:rate_{window}{{{SETS}}})",
                 RULES,
@@ -75,7 +80,7 @@ def _now() -> list[Panel]:
             for window in ("1h", "6h")
         ),
         number(
-            "Sets without quorum",
+            "StatefulSets without quorum",
             "StatefulSets in which no majority of the members is ready.",
             f"sum(max by ({SET}) ({WATCHED}))",
             RULES,
@@ -83,7 +88,7 @@ def _now() -> list[Panel]:
         ),
         number(
             "Open incidents",
-            "Sets for which a critical alert fires, silenced or not. Objectives of no set count as one.",
+            "StatefulSets with a critical alert, silenced or not. SLOs without a StatefulSet count as one.",
             f"count(max by ({SET}) ({pages})) or 0 * count({WATCHED})",
             RULES,
             steps=("green", 1, "red"),
@@ -92,12 +97,12 @@ def _now() -> list[Panel]:
 
 
 def _affected() -> list[Panel]:
-    alert_labels = {"alertname": "Alert", "severity": "Severity", **SET_COLUMNS, "slo": "Objective"}
+    alert_labels = {"alertname": "Alert", "severity": "Severity", **SET_COLUMNS, "slo": "SLO"}
     return [
         _linked(
             rows(
-                "Worst five sets",
-                "By their time with a ready majority in the last 30 days. A name leads to the on-call dashboard.",
+                "Least available StatefulSets",
+                "By their time with a ready majority in the last 30 days. Names link to the on-call dashboard.",
                 SET_COLUMNS,
                 [Column("With quorum", f"bottomk(5, {QUORUM})", "percentunit", 3, QUORUM_STEPS)],
                 RULES,
@@ -106,28 +111,28 @@ def _affected() -> list[Panel]:
         ).span(10),
         _linked(
             rows(
-                "Alerts that fire",
-                "Critical is a page, all else a ticket. Prometheus knows nothing of silences.",
+                "Firing alerts",
+                "Critical alerts page; the others are tickets. Silenced alerts are included.",
                 alert_labels,
                 [Column("For", firing_for(ALERTS, ", ".join(alert_labels)), "s", 0)],
-                "No alert fires",
+                "No firing alerts",
                 sort="Severity",
             )
         ).span(14),
         _linked(
             rows(
-                "Objectives",
-                f"The least budget first. {BURN}",
-                {"slo": "Objective", **SET_COLUMNS},
+                "SLOs",
+                f"Lowest error budget first. {BURN}",
+                {"slo": "SLO", **SET_COLUMNS},
                 [
                     Column("Target", _objectives("slo_objective:ratio"), "percentunit", 3),
-                    Column("Reached", f"1 - {_objectives('slo_error:ratio_period')}", "percentunit", 3),
-                    Column("Budget left", _objectives("slo_budget_left:ratio"), "percentunit", 0, BUDGET_STEPS),
-                    Column("Burn, 1h", _objectives("slo_burn:rate_1h"), "suffix:x", 1, BURN_STEPS),
-                    Column("Burn, 6h", _objectives("slo_burn:rate_6h"), "suffix:x", 1, BURN_STEPS),
+                    Column("Actual", f"1 - {_objectives('slo_error:ratio_period')}", "percentunit", 3),
+                    Column("Budget remaining", _objectives("slo_budget_left:ratio"), "percentunit", 0, BUDGET_STEPS),
+                    Column("Burn rate, 1h", _objectives("slo_burn:rate_1h"), "suffix:x", 1, BURN_STEPS),
+                    Column("Burn rate, 6h", _objectives("slo_burn:rate_6h"), "suffix:x", 1, BURN_STEPS),
                 ],
                 RULES,
-                sort="Budget left",
+                sort="Budget remaining",
             )
         ).span(24),
     ]
@@ -149,14 +154,14 @@ def _history() -> list[Panel]:
             [("firing", "red")],
         ).span(24),
         graph(
-            "Least error budget left over time",
-            "Of the objective that had least at each time.",
-            {"budget left": f"min(quorate:slo_budget_left:ratio{{{SETS}}})"},
+            "Lowest error budget remaining over time",
+            "The lowest of all SLOs at each time.",
+            {"budget remaining": f"min(quorate:slo_budget_left:ratio{{{SETS}}})"},
             RULES,
             unit="percentunit",
             steps=("transparent", 0, "red"),
         ).axis_soft_max(1),
-        graph("Fastest burn over time", BURN, burn, RULES, unit="suffix:x", steps=BURN_STEPS).axis_soft_max(2),
+        graph("Highest burn rate over time", BURN, burn, RULES, unit="suffix:x", steps=BURN_STEPS).axis_soft_max(2),
     ]
 
 
@@ -178,28 +183,28 @@ def _care() -> list[Panel]:
     return [
         number(
             "Oldest backup",
-            "The age of the newest VolumeSnapshot, of the claim for which it is greatest. Claims without any, "
-            "and backups of other kinds, do not count: quorate audit knows them.",
+            "The highest age of a PVC's latest VolumeSnapshot. PVCs without one, and other kinds of backup, "
+            "are not counted: quorate audit checks those.",
             f"time() - min({newest} and on ({claims}) ({owned}))",
             f"No VolumeSnapshot. {QUORATE}",
             unit="s",
-            steps=("green", limit("M5"), "orange"),
+            steps=("green", limit("backup-age"), "orange"),
         ).span(6),
         with_failure(
             number(
                 "Slowest restore",
-                "How long the newest restore drill took, of the set for which it took longest.",
+                "The longest duration of a StatefulSet's latest restore test.",
                 f"-1 * max({failed} == 1) or max(quorate_restore_drill_seconds{{{SETS}}})",
-                f"No restore drill. {QUORATE}",
+                f"No restore test. {QUORATE}",
                 unit="s",
-                steps=("green", limit("M14"), "orange"),
+                steps=("green", limit("restore-time"), "orange"),
             ),
             -1,
-            "A drill failed",
+            "Restore test failed",
         ).span(6),
         number(
             "Rollouts completed",
-            "Of those that ended in the time range, the share that was not reverted.",
+            "The fraction of finished rollouts in the time range that were not rolled back.",
             f"{completed} / ({ended} > 0)",
             f"No rollout. {QUORATE}",
             unit="percentunit",
@@ -208,8 +213,8 @@ def _care() -> list[Panel]:
         .decimals(0)
         .span(6),
         number(
-            "Claims deleted",
-            "In the time range, in the chosen namespaces, whoever had used them.",
+            "PVCs deleted",
+            "In the time range, in the selected namespaces, of any workload.",
             f"round(sum({deleted}))",
             QUORATE,
             steps=("green", 1, "orange"),

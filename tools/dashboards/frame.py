@@ -74,12 +74,12 @@ def _variables(several: bool) -> list[dashboard.QueryVariable]:
         matchers.append(f'{name}{"=~" if several else "="}"${name}"')
         if several:
             out[-1].multi(True).include_all(True).all_value(".*").current(model.VariableOption(True, "All", "$__all"))
-    out[0].description("Empty if the metrics have no label cluster.")
+    out[0].description("Empty if the metrics have no cluster label.")
     return out
 
 
 def _link(source: str, target: str) -> dashboard.DashboardLink:
-    """The executive dashboard has another time range, and several sets."""
+    """The executive dashboard has another time range, and several StatefulSets."""
     alike = "executive" not in (source, target)
     url = f"/d/quorate-{target}" + ("" if alike else "?${datasource:queryparam}")
     return dashboard.DashboardLink(TITLES[target]).url(url).icon("dashboard").include_vars(alike).keep_time(alike)
@@ -91,7 +91,7 @@ def _annotations(sign: str) -> list[dashboard.AnnotationQuery]:
     namespace = f'{cluster}, namespace{sign}"$namespace"'
     sets = f'{namespace}, statefulset{sign}"$statefulset"'
     update, current = (f"kube_statefulset_status_{which}_revision{{{sets}}}" for which in ("update", "current"))
-    # The revisions differ for ever under a partition or OnDelete, so a rollout lasts only while it makes progress.
+    # The revisions differ forever under a partition or OnDelete, so a rollout lasts only while it makes progress.
     rollouts = f"""\
 (max by ({SET}, revision) ({update}) unless on ({SET}, revision) {update} offset $__interval)
   and on ({SET}) {update} offset $__interval
@@ -107,8 +107,8 @@ and on (cluster, node) max_over_time({members}[1h])"""
     name = "{{namespace}}/{{statefulset}}"
     return [
         _annotation("Rollouts", "blue", rollouts, f"Rollout of {name}", "To revision {{revision}}"),
-        _annotation("Drains", "orange", drains, "Node {{node}} is cordoned", "It has had a member in the last hour"),
-        _annotation("Drills", "purple", drills, f"Restore drill of {name}", "By quorate claims restore-test"),
+        _annotation("Drains", "orange", drains, "Node {{node}} is cordoned", "It ran one of the pods in the last hour"),
+        _annotation("Restore tests", "purple", drills, f"Restore test of {name}", "By quorate claims restore-test"),
         _annotation("Planned changes", "green", planned, f"Planned change of {name}", "By quorate {{kind}}"),
     ]
 

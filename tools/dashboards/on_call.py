@@ -1,4 +1,4 @@
-"""The on-call dashboard: what is wrong with one StatefulSet, member by member."""
+"""The on-call dashboard: what is wrong with one StatefulSet, pod by pod."""
 
 from grafana_foundation_sdk.models import dashboard as model
 from tools.dashboards.frame import framed
@@ -30,15 +30,15 @@ WANTED, READY = of_set("kube_statefulset_replicas"), of_set("kube_statefulset_st
 MAJORITY = f"floor(({WANTED} > 0) / 2) + 1"
 PARTITION = of_set("quorate_statefulset_partition")
 VOLUME_STATS = "Needs the kubelets' metrics, and a driver that reports usage"
-DISK_STEPS = ("red", 0.1, "orange", round(1 - limit("M13"), 6), "green")
+DISK_STEPS = ("red", 0.1, "orange", round(1 - limit("disk-usage"), 6), "green")
 NEXT = """\
-The cause, and what to do about it:
+Find the cause and the fix:
 
 ```
 quorate diagnose statefulset/$statefulset -n $namespace
 ```
 
-Prometheus has no events. The recent ones, newest last:
+Recent events, newest last:
 
 ```
 kubectl events -n $namespace
@@ -47,14 +47,12 @@ kubectl events -n $namespace
 
 
 def build() -> model.Dashboard:
-    sections = {"Now": _now(), "Members": _members(), "Replication": _replication(), "Volumes": _volumes()}
-    return framed(
-        "on-call", "What is wrong with one StatefulSet, member by member.", sections, since="3h", refresh="30s"
-    )
+    sections = {"Now": _now(), "Pods": _members(), "Replication": _replication(), "Volumes": _volumes()}
+    return framed("on-call", "What is wrong with one StatefulSet, pod by pod.", sections, since="3h", refresh="30s")
 
 
 def _left(free: str, total: str) -> str:
-    """The free share of each claim's volume."""
+    """The free fraction of each PVC's volume."""
     return (
         f"min by ({CLAIM}) (kubelet_volume_stats_{free}{{{NAMESPACE}}})"
         f" / (max by ({CLAIM}) (kubelet_volume_stats_{total}{{{NAMESPACE}}}) > 0)\nand on ({CLAIM}) {CLAIMS}"
@@ -63,36 +61,36 @@ def _left(free: str, total: str) -> str:
 
 def _now() -> list[Panel]:
     alerts = f"METRIC{{{ONE_SET}}} or METRIC{{{MEMBERS}}} or METRIC{{{NAMESPACE}}} and on ({CLAIM}) {CLAIMS}"
-    labels = {"alertname": "Alert", "severity": "Severity", "pod": "Pod", CLAIM: "Claim"}
+    labels = {"alertname": "Alert", "severity": "Severity", "pod": "Pod", CLAIM: "PVC"}
     return [
-        number("Members ready", "Pods that are ready.", READY, KSM),
+        number("Ready replicas", "Pods that are ready.", READY, KSM),
         number(
-            "Members not ready",
-            "Those wanted, less those ready.",
+            "Unready replicas",
+            "Desired minus ready replicas.",
             f"clamp_min({WANTED} - {READY}, 0)",
             KSM,
             steps=("green", 1, "orange"),
         ),
         number(
-            "Ready beyond a majority",
-            "How many more members may fail, if they vote. At 0 restart nothing; below 0 the quorum is lost.",
+            "Failure tolerance",
+            "How many more members can fail before quorum is lost. At 0 restart nothing; below 0 it is lost.",
             f"{READY} - ({MAJORITY})",
-            f"No member wanted. {KSM}",
+            f"Scaled to 0. {KSM}",
             steps=("red", 0, "orange", 1, "green"),
         ),
         number(
-            "Error budget left",
-            "Of the set's objective that has least.",
+            "Error budget remaining",
+            "The lowest of the StatefulSet's SLOs.",
             f"min(quorate:slo_budget_left:ratio{{{ONE_SET}}})",
             RULES,
             unit="percentunit",
             steps=BUDGET_STEPS,
         ).decimals(0),
-        number("Burn, 1h", BURN, of_set("quorate:slo_burn:rate_1h"), RULES, unit="suffix:x", steps=BURN_STEPS).decimals(
-            1
-        ),
         number(
-            "Least disk left",
+            "Burn rate, 1h", BURN, of_set("quorate:slo_burn:rate_1h"), RULES, unit="suffix:x", steps=BURN_STEPS
+        ).decimals(1),
+        number(
+            "Lowest free disk space",
             "Of the fullest volume.",
             f"min({_left('available_bytes', 'capacity_bytes')})",
             "Needs the kubelets' metrics",
@@ -100,16 +98,16 @@ def _now() -> list[Panel]:
             steps=DISK_STEPS,
         ).decimals(0),
         rows(
-            "Alerts that fire",
-            "About the set, its pods and its claims. Critical is a page, all else a ticket.",
+            "Firing alerts",
+            "For the StatefulSet, its pods and its PVCs. Critical alerts page; the others are tickets.",
             labels,
             [Column("For", firing_for(alerts, ", ".join(labels)), "s", 0)],
-            "No alert fires",
+            "No firing alerts",
             sort="Severity",
         )
         .span(14)
         .height(7),
-        markdown("Cause and events", "Commands for what Prometheus does not have.", NEXT).span(10).height(7),
+        markdown("Cause and events", "Commands for data that Prometheus does not have.", NEXT).span(10).height(7),
     ]
 
 
@@ -117,14 +115,14 @@ def _members() -> list[Panel]:
     pending, ready = of_members("kube_pod_status_phase", 'phase="Pending"'), 'condition="true"'
     state = f"0 * {of_members('kube_pod_deletion_timestamp')} + 3\nor 2 * ({pending} == 1)\nor {of_members('kube_pod_status_ready', ready)}"
     ordinal = f"quorate_statefulset_pod_ordinal{{{ONE_SET}}}"
-    # The partition counts members from the first ordinal on.
+    # The partition counts pods from the first ordinal on.
     held = f"{PARTITION} + ({of_set('kube_statefulset_ordinals_start')} or vector(0))"
     revision = (
         f"0 * max by (pod) ({ordinal} and on (revision) kube_statefulset_status_update_revision{{{ONE_SET}}})\n"
         f"or 0 * (max by (pod) ({ordinal}) < scalar({held})) + 2\nor 0 * max by (pod) ({ordinal}) + 1"
     )
     lines = {
-        "wanted": WANTED,
+        "desired": WANTED,
         "ready": READY,
         "majority": MAJORITY,
         "updated": of_set("kube_statefulset_status_replicas_updated"),
@@ -139,7 +137,7 @@ def _members() -> list[Panel]:
     )
     return [
         states(
-            "Members by ordinal",
+            "Pods by ordinal",
             f"In a gap the pod did not exist. {KSM}.",
             "{{pod}}",
             by_ordinal(state),
@@ -149,22 +147,22 @@ def _members() -> list[Panel]:
         states(
             "Revision by ordinal",
             "Whether each pod has the revision that was the newest at that time. An update does not "
-            f"reach the members below the partition. {QUORATE}.",
+            f"reach the pods below the partition. {QUORATE}.",
             "{{pod}}",
             by_ordinal(revision),
             QUORATE,
             [("newest", "green"), ("old", "orange"), ("old, below the partition", "blue")],
         ),
         counts(
-            "Members and partition",
-            "If the members vote, the group stops while fewer than a majority are ready. The "
-            "partition is from quorate metrics.",
+            "Replicas and partition",
+            "A quorum-based application stops while less than a majority is ready. The "
+            "partition is from quorate watch.",
             lines,
             KSM,
         ).span(8),
         rows(
-            "Where the members are",
-            "The revision is from quorate metrics.",
+            "Pod placement",
+            "The revision is from quorate watch.",
             {"pod": "Pod", "node": "Node", "revision": "Revision"},
             [Column("Age", where, "s", 0)],
             KSM,
@@ -172,7 +170,7 @@ def _members() -> list[Panel]:
         ).span(8),
         counts(
             "Disruptions allowed",
-            "At 0 a drain waits. These are all budgets of the namespace: no metric says which pods a budget selects.",
+            "At 0 drains are blocked. Shows all PDBs of the namespace: no metric has a PDB's selector.",
             {"{{poddisruptionbudget}}": allowed},
             f"No PodDisruptionBudget in this namespace. {KSM}",
         ).span(8),
@@ -185,15 +183,15 @@ def _replication() -> list[Panel]:
     return [
         graph(
             LAG,
-            f"How far each member is behind, in seconds. {lag}, or a recording rule quorate:replication_lag:seconds.",
+            f"How far each replica is behind, in seconds. {lag}, or a recording rule quorate:replication_lag:seconds.",
             {"{{pod}}": of_members("quorate:replication_lag:seconds")},
             lag,
             unit="s",
-            steps=line_at("M3"),
+            steps=line_at("replication-lag"),
         ),
         states(
             LEADER,
-            f"Which member says that it leads. {leader}.",
+            f"The role that each member reports. {leader}.",
             "{{pod}}",
             by_ordinal(of_members("etcd_server_is_leader")),
             leader,
@@ -239,11 +237,11 @@ min by ({CLAIM}, node) (
             f"have an attachment. {KSM}.",
             f"{{{{{CLAIM}}}}}",
             state,
-            f"No claims. {KSM}",
+            f"No PVCs. {KSM}",
             names,
         ),
         graph(
-            "Disk left",
+            "Free disk space",
             f"Free bytes and inodes of each mounted volume. {VOLUME_STATS}.",
             lines,
             VOLUME_STATS,

@@ -3,7 +3,7 @@
 from quorate.monitoring.alerting import SET as SET
 from quorate.monitoring.indicators import INDICATORS
 
-# The executive dashboard shows any number of sets. "All" is .*, which also matches a series without the label.
+# The executive dashboard shows any number of StatefulSets. "All" is .*, which also matches a series without the label.
 CLUSTERS = 'cluster=~"$cluster"'
 NAMESPACES = f'{CLUSTERS}, namespace=~"$namespace"'
 SETS = f'{NAMESPACES}, statefulset=~"$statefulset"'
@@ -14,13 +14,13 @@ NAMESPACE = f'{CLUSTER}, namespace="$namespace"'
 ONE_SET = f'{NAMESPACE}, statefulset="$statefulset"'
 MEMBERS = f'{NAMESPACE}, pod=~"${{statefulset}}-[0-9]+"'
 CLAIMS = f"max_over_time(kube_pod_spec_volumes_persistentvolumeclaims_info{{{MEMBERS}}}[10m])"
-"""The claims of the members, also while a pod is replaced."""
+"""The pods' PVCs, also while a pod is replaced."""
 NODES = f'max_over_time(kube_pod_info{{{MEMBERS}, node!=""}}[1h])'
-"""The nodes that have had a member in the last hour."""
+"""The nodes that ran one of the pods in the last hour."""
 
 KSM = "Needs kube-state-metrics"
-RULES = "Needs the rules of: quorate alerts rules"
-QUORATE = "Needs the exporter: quorate metrics"
+RULES = "Needs the recording rules: quorate alerts rules"
+QUORATE = "Needs the exporter: quorate watch"
 
 BUDGET_STEPS = ("red", 0, "orange", 0.25, "green")
 BURN_STEPS = ("green", 1, "orange", 6, "red")
@@ -28,7 +28,7 @@ BURN = "At 1 the error budget lasts exactly one period. With 30 days, 14.4 for a
 
 
 def limit(indicator: str) -> float:
-    """The limit that `quorate watch` has for an indicator, e.g. "M9"."""
+    """The limit of `quorate alerts indicators` for an indicator, e.g. "attach-latency"."""
     (good,) = (each.good for each in INDICATORS if each.id == indicator)
     assert good is not None
     return good[1]
@@ -40,12 +40,12 @@ def line_at(indicator: str) -> tuple[str, float, str]:
 
 
 def of_set(metric: str) -> str:
-    """One value of the chosen set."""
+    """One value of the selected StatefulSet."""
     return f"max({metric}{{{ONE_SET}}})"
 
 
 def of_members(metric: str, more: str = "", by: str = "pod") -> str:
-    """A value for each member. `more`: further matchers."""
+    """A value for each pod. `more`: further matchers."""
     return f"max by ({by}) ({metric}{{{MEMBERS}{more and ', ' + more}}})"
 
 

@@ -82,7 +82,7 @@ def worst_first(indicator: Indicator, values: Iterable[Value]) -> tuple[Value, .
 MORE_RESOURCES = (VOLUME_ATTACHMENTS, REVISIONS)
 """What must be read besides the input of an audit."""
 ATTACH_PATIENCE = 30
-"""Seconds for which an attachment without an error may be under way: the target of M9."""
+"""Seconds for which an attachment without an error may be under way: the target of attach-latency."""
 
 
 class _Cluster:
@@ -233,27 +233,27 @@ class Method:
 
 
 METHODS: Mapping[str, Method] = {
-    "M1": Method(_availability, (PODS,), "share of the wanted members that are ready now"),
-    "M2": Method(
+    "availability": Method(_availability, (PODS,), "share of the wanted members that are ready now"),
+    "attach-success": Method(
         _attach_success, (PODS, CLAIMS, VOLUME_ATTACHMENTS), "share of the present VolumeAttachments that are attached"
     ),
-    "M5": Method(_backup_age, ()),
-    "M6": Method(
+    "backup-age": Method(_backup_age, ()),
+    "rollout-success": Method(
         _rollout_success,
         (REVISIONS,),
         "share of the kept changes of the template that were no return to an earlier one",
     ),
-    "M7": Method(
+    "pvc-deletions": Method(
         _deleted_claims, (CLAIMS, VOLUMES), "claims that are being deleted, and Released volumes of deleted ones"
     ),
-    "M9": Method(
+    "attach-latency": Method(
         _attach_latency, (PODS, CLAIMS, VOLUME_ATTACHMENTS), "time that a present VolumeAttachment took, or has waited"
     ),
-    "M11": Method(_pending, (PODS,)),
-    "M13": Method(
+    "pending-time": Method(_pending, (PODS,)),
+    "disk-usage": Method(
         _disk_usage, (PODS,), advice="the right to get nodes/proxy, or --prometheus URL; and a driver that reports it"
     ),
-    "M14": Method(_restore_time, ("configmaps",), advice="`quorate claims restore-test statefulset/NAME`"),
+    "restore-time": Method(_restore_time, ("configmaps",), advice="`quorate drill restore statefulset/NAME`"),
 }
 
 

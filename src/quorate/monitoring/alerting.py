@@ -2,8 +2,9 @@
 
 import json
 import re
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
+from difflib import get_close_matches
 from fnmatch import fnmatchcase
 from functools import lru_cache
 from importlib import resources
@@ -11,16 +12,16 @@ from textwrap import dedent, indent
 from typing import Any
 
 from quorate.kube import Obj, go_yaml
-from quorate.kube.clock import SECOND, Duration
+from quorate.kube.clock import MINUTE, SECOND, Duration
 from quorate.kube.regexes import lazy_regex
 from quorate.monitoring.promql import duration_text
 
-# Adds the label `statefulset` to series about pods, claims and budgets, so that alerts can be grouped and inhibited by it.
+# Macros add the label `statefulset` to series about pods, PVCs and PDBs, so that alerts can be grouped and inhibited by it.
 #
-# Expressions write `with_set_of_pod(X)`, `with_set_of_claim(X)` or `with_set_of_budget(X)`. Each becomes plain PromQL with the
+# `with_statefulset_of_pod(X)`, `with_statefulset_of_pvc(X)` and `with_statefulset_of_pdb(X)` expand to plain PromQL with the
 # same series and values as X. A series that belongs to no StatefulSet stays as it is.
 
-# Five minutes bridge the time in which a member is replaced, or its set is created again: a label that changes restarts "for".
+# Five minutes bridge the time in which a pod is replaced or its StatefulSet is re-created: a changed label resets "for".
 # With exported_pod, the scrape does not honor labels, and `pod` names kube-state-metrics itself.
 _OWNERS = """\
 max by (cluster, namespace, pod, statefulset) (label_replace(
@@ -30,7 +31,7 @@ max by (cluster, namespace, pod, statefulset) (label_replace(
 _OF_POD = f"topk by (cluster, namespace, pod) (1, {_OWNERS})"
 _JOINS = {
     "pod": f"(\nSERIES\n)\n* on (cluster, namespace, pod) group_left (statefulset) {_OF_POD}",
-    "claim": f"""\
+    "pvc": f"""\
 (
 SERIES
 )
@@ -40,15 +41,15 @@ SERIES
 {indent(f"* on (cluster, namespace, pod) group_left (statefulset) {_OF_POD}", "    ")}
   )
 )""",
-    # kube-state-metrics does not tell which pods a budget selects. Charts name it as the set, some with a suffix.
-    "budget": """\
+    # kube-state-metrics does not export a PDB's selector. Charts name a PDB after its StatefulSet, some with a suffix.
+    "pdb": """\
 label_replace(
 SERIES,
   "statefulset", "$1", "poddisruptionbudget", "(.*?)(-pdb|-budget)?"
 )
 and on (cluster, namespace, statefulset) max_over_time(kube_statefulset_replicas{job="kube-state-metrics"}[5m])""",
 }
-_CALL = r"with_set_of_(pod|claim|budget)\("
+_CALL = r"with_statefulset_of_(pod|pvc|pdb)\("
 
 
 def expand(expr: str) -> str:
@@ -77,26 +78,24 @@ def _closing(expr: str, start: int) -> int:
     raise ValueError(f"a parenthesis is not closed: {expr}")
 
 
-# Alerting rules: those of the runbook, of the kubernetes-mixin, and Quorate's own for problems that these miss.
+# Alerting rules.
 
-SETS = ("source", "mixin", "quorate")
-"""The files in `rules/`, in the order of the output."""
+SETS = ("awesome-prometheus-alerts", "kubernetes-mixin", "quorate")
+"""The rule sets: the files in `rules/`, in output order."""
 JOB = "kube-state-metrics"
 """The job label in the selectors of the mixin's rules."""
-PAGES = "docs/alerts"
-"""Folder of the alerts' runbook pages in this repository."""
+DIAGNOSE = (
+    "quorate diagnose {{ with $labels.statefulset }}statefulset/{{ . }} {{ end }}"
+    "{{ with $labels.namespace }}-n {{ . }}{{ else }}-A{{ end }}"
+)
+"""The `runbook` annotation of an alert that has no `runbook_url`."""
 
 _JOB = lazy_regex(r'(, )?job="kube-state-metrics"')
 
 
 @dataclass(frozen=True, slots=True)
 class Rule:
-    """One alerting rule.
-
-    set             name of its file in `rules/`
-    for_            Prometheus' "for", e.g. "15m"
-    needs_quorate   whether it uses metrics that only Quorate exports
-    """
+    """One alerting rule. `set` is its rule set, `for_` its duration, e.g. "15m"."""
 
     set: str
     group: str
@@ -106,7 +105,6 @@ class Rule:
     severity: str
     summary: str
     description: str
-    needs_quorate: bool
 
 
 @lru_cache(maxsize=1)
@@ -126,32 +124,33 @@ def rules() -> tuple[Rule, ...]:
                     rule["severity"],
                     rule["summary"],
                     rule["description"],
-                    rule.get("needs") == "quorate",
                 )
             )
     return tuple(out)
 
 
-def select_rules(
-    sets: Iterable[str] = SETS, only: Iterable[str] = (), *, plain: bool = False, job: str = JOB
-) -> tuple[Rule, ...]:
-    """Return the rules of these sets.
+def select_rules(sets: Collection[str] = SETS, job: str = JOB) -> tuple[Rule, ...]:
+    """Return the rules of these sets, for the job label of kube-state-metrics; "" selects any job."""
+    return tuple(replace(rule, expr=with_job(rule.expr, job)) for rule in rules() if rule.set in sets)
 
-    only    patterns for alert names, e.g. "Kube*"; empty: all rules
-    plain   omit rules that need metrics which kube-state-metrics does not have
-    job     the job label in the selectors; "": select any job
 
-    Raises ValueError if no rule remains, or if a pattern matches no rule.
+def only_alerts(groups: Sequence[Obj], patterns: Sequence[str]) -> list[Obj]:
+    """Return the groups with the alerts that match a pattern such as "Kube*", and with all recording rules.
+
+    Raises ValueError if a pattern matches no alert.
     """
-    candidates = [rule for rule in rules() if rule.set in set(sets) and not (plain and rule.needs_quorate)]
-    patterns = list(only)
+    names = matching([rule["alert"] for group in groups for rule in group["rules"] if "alert" in rule], patterns)
+    kept = ({**g, "rules": [r for r in g["rules"] if "record" in r or r["alert"] in names]} for g in groups)
+    return [group for group in kept if group["rules"]]
+
+
+def matching(names: Sequence[str], patterns: Sequence[str]) -> set[str]:
+    """Return the alert names that match a pattern; without patterns, all. Raises ValueError if a pattern matches none."""
     for pattern in patterns:
-        if not any(fnmatchcase(rule.alert, pattern) for rule in candidates):
-            raise ValueError(f"no rule is named {pattern}")
-    selected = [rule for rule in candidates if not patterns or any(fnmatchcase(rule.alert, p) for p in patterns)]
-    if not selected:
-        raise ValueError("no rule remains")
-    return tuple(replace(rule, expr=with_job(rule.expr, job)) for rule in selected)
+        if not any(fnmatchcase(name, pattern) for name in names):
+            hint = "".join(f": did you mean {similar}?" for similar in get_close_matches(pattern, names, n=1))
+            raise ValueError(f"no alert is named {pattern}{hint}")
+    return {name for name in names if not patterns or any(fnmatchcase(name, pattern) for pattern in patterns)}
 
 
 def with_job(expr: str, job: str) -> str:
@@ -164,8 +163,7 @@ def with_job(expr: str, job: str) -> str:
 def rule_groups(rules: Iterable[Rule], runbooks: str = "") -> dict[str, Any]:
     """Return the contents of a Prometheus rule file, which are also the spec of a PrometheusRule.
 
-    `runbooks` is the URL that serves the pages of docs/alerts. Without it the rules have the annotation `runbook` with the path of
-    the page instead of `runbook_url`.
+    `runbooks` is the base URL of the runbook pages, for the annotation `runbook_url`.
     """
     groups: dict[str, list[dict[str, Any]]] = {}
     for rule in rules:
@@ -186,35 +184,24 @@ def rule_groups(rules: Iterable[Rule], runbooks: str = "") -> dict[str, Any]:
 
 
 def runbook_annotation(alert: str, runbooks: str) -> dict[str, str]:
-    page = f"{alert}.md"
-    return {"runbook_url": f"{runbooks.rstrip('/')}/{page}"} if runbooks else {"runbook": f"{PAGES}/{page}"}
+    return {"runbook_url": f"{runbooks.rstrip('/')}/{alert}.md"} if runbooks else {"runbook": DIAGNOSE}
 
 
-def prometheus_rule(
-    rules: Iterable[Rule], name: str, namespace: str = "", labels: dict[str, str] | None = None, runbooks: str = ""
-) -> dict[str, Any]:
+def prometheus_rule(groups: Sequence[Obj], name: str, namespace: str, labels: Mapping[str, str]) -> Obj:
     """Return a PrometheusRule, the custom resource of the Prometheus operator."""
-    meta: dict[str, Any] = {"name": name}
-    if namespace:
-        meta["namespace"] = namespace
-    if labels:
-        meta["labels"] = labels
+    meta = {key: value for key, value in {"name": name, "namespace": namespace, "labels": labels}.items() if value}
     return {
         "apiVersion": "monitoring.coreos.com/v1",
         "kind": "PrometheusRule",
         "metadata": meta,
-        "spec": rule_groups(rules, runbooks),
+        "spec": {"groups": groups},
     }
 
 
-def to_yaml(document: dict[str, Any]) -> str:
-    return go_yaml.dump(document)
-
-
-# Recording rules about StatefulSets, on which objectives, alerts and dashboards build.
+# Recording rules about StatefulSets, on which SLOs, alerts and dashboards build.
 #
-# Each aggregates by `max`, so that two kube-state-metrics at once do no harm, and keeps `cluster`, so that a healthy set does
-# not hide a lost one of the same name.
+# Each aggregates by `max`, so that two kube-state-metrics at once do no harm, and keeps `cluster`, so that a healthy
+# StatefulSet does not hide a failed one of the same name.
 
 INTERVAL = 30 * SECOND
 SET = "cluster, namespace, statefulset"
@@ -224,10 +211,14 @@ WANTED, WITHOUT_QUORUM, WITHOUT_MEMBER = (
     "quorate:without_quorum:bool",
     "quorate:without_member:bool",
 )
+LOST_NODE = "quorate:lost_node:info"
+"""Has the label `lost_node` throughout an outage of a single replica that began on a NotReady node."""
+RECOVERY = 2 * MINUTE
+"""An outage is over when the StatefulSet has been available for so long. A shorter recovery is part of the same incident."""
 
 
 def quoted(text: str) -> str:
-    """Return a string of PromQL."""
+    """Return a PromQL string literal."""
     return json.dumps(text, ensure_ascii=False)
 
 
@@ -241,11 +232,34 @@ def group(name: str, interval: Duration, rules: list[Obj]) -> Obj:
     return {"name": name, "interval": duration_text(interval), "rules": rules}
 
 
+def in_outage(series: str, interval: Duration, offset: Duration = 0) -> str:
+    """Return an expression that is 1 until RECOVERY after `series` was last 1, and has no value otherwise."""
+    earlier = f" offset {duration_text(offset)}" if offset else ""
+    return f"max_over_time({series}[{duration_text(max(RECOVERY, 2 * interval))}]{earlier}) == 1"
+
+
+def _lost_node(job: str, interval: Duration) -> str:
+    """The rule reads its own last result: a label that changed during the outage would resolve the alert and page again."""
+    pods = of_job("kube_pod_info", job, 'created_by_kind="StatefulSet"')
+    ready = of_job("kube_node_status_condition", job, 'condition="Ready"', 'status="true"')
+    return f"""\
+max by ({SET}, lost_node) (
+  {LOST_NODE}
+  or on ({SET}) (
+    label_replace(label_replace({pods}, "statefulset", "$1", "created_by_name", "(.*)"), "lost_node", "$1", "node", "(.*)")
+    and on (cluster, node) {ready} == 0
+    unless on ({SET}) {in_outage(WITHOUT_QUORUM, interval, 2 * interval)}
+  )
+)
+and on ({SET}) {WANTED} == 1
+and on ({SET}) {in_outage(WITHOUT_QUORUM, interval)}"""
+
+
 def recording_groups(job: str = JOB, interval: Duration = INTERVAL) -> list[Obj]:
     """Return the groups, as a rule file has them under `groups`.
 
-    The members wanted are the fewest of the last 15 minutes, and a younger set has none: a first start, a start from 0 and a
-    growth are no outage.
+    The desired replicas are the minimum of the last 15 minutes, and a younger StatefulSet has none: a first start and a
+    scale-up are not outages.
     """
     replicas = of_job("kube_statefulset_replicas", job)
     ready = f"max by ({SET}) ({of_job('kube_statefulset_status_replicas_ready', job)})"
@@ -255,6 +269,7 @@ def recording_groups(job: str = JOB, interval: Duration = INTERVAL) -> list[Obj]
         f"  and max by ({SET}) (max_over_time({replicas}[15m] offset 15m))",
         WITHOUT_QUORUM: f"{ready}\n  < bool floor(({WANTED} > 0) / 2) + 1",
         WITHOUT_MEMBER: f"({ready} < bool 1)\n  and {WANTED} > 0",
+        LOST_NODE: _lost_node(job, interval),
         "quorate:pod_owner:info": "max by (cluster, namespace, pod, statefulset) (\n"
         f'  label_replace({owner}, "statefulset", "$1", "owner_name", "(.*)")\n)',
     }

@@ -15,18 +15,17 @@ Comparison = Literal[">=", "<", "<="]
 
 @dataclass(frozen=True, slots=True)
 class Indicator:
-    """One row of the guide's table.
+    """One health indicator. `id` is its name, e.g. "replication-lag".
 
     expr       PromQL; "" if only the user knows the metric. No series means no measurement, and +Inf that something never succeeded
     needs      the metrics that it measures; the ones for labels and for the time are left out
     source     what exports them
-    target     the guide's starting target, in words
+    target     a common starting target, in words
     measures   what a value of `expr` is
     good       (comparison, limit in `unit`) that a good value meets; None if there is no limit to compare with
     """
 
     id: str
-    title: str
     expr: str
     needs: tuple[str, ...]
     source: str

@@ -1,21 +1,19 @@
-# The indicators M1 to M15 of the guide. `indicators.Indicator` describes the fields.
-# An expression may use with_set_of_pod(X) and its like, see alerting.py. It selects any job of kube-state-metrics. An absent metric
+# Health indicators of StatefulSets. `indicators.Indicator` describes the fields.
+# An expression may use the macros of alerting.py. It selects any job of kube-state-metrics. An absent metric
 # gives no series, never 0. `(X unless X offset W) and up offset W == 1 or increase(X[W])` is an increase that also counts the first
-# event of a series that is born with it, such as that of a new status.
+# event of a series that starts with it, such as that of a new status.
 
-- id: M1
-  title: Pod availability
+- id: availability
   expr: |-
     1 - max by (cluster, namespace, statefulset) (avg_over_time(quorate:without_quorum:bool[30d]))
   needs: ['quorate:without_quorum:bool']
   source: the rules of `quorate alerts rules`
   target: 99.9% a month
-  measures: share of the last 30 days with a ready majority
+  measures: fraction of the last 30 days with a ready majority
   unit: ratio
   good: ['>=', 0.999]
 
-- id: M2
-  title: Attach success
+- id: attach-success
   expr: |-
     1 - (
       sum by (cluster, volume_plugin) ((storage_operation_duration_seconds_count{operation_name="volume_attach", status!="success"} unless storage_operation_duration_seconds_count{operation_name="volume_attach", status!="success"} offset 1d) and on (cluster, job, instance) up offset 1d == 1 or increase(storage_operation_duration_seconds_count{operation_name="volume_attach", status!="success"}[1d]))
@@ -24,41 +22,38 @@
   needs: [storage_operation_duration_seconds_count]
   source: kube-controller-manager, which managed clusters may not let you scrape
   target: 99.95%
-  measures: share of the last day's attempts to attach that succeeded
+  measures: success rate of volume attach operations in the last day
   unit: ratio
   good: ['>=', 0.9995]
 
-- id: M3
-  title: Replication lag
+- id: replication-lag
   expr: ""
   needs: []
-  source: the application's exporter, and `--query M3=EXPR` in seconds
+  source: the application's exporter, and `--query replication-lag=EXPR` in seconds
   target: < 200ms
-  measures: time by which a replica is behind its leader
+  measures: time that a replica is behind its primary
   unit: seconds
   good: [<, 0.2]
 
-- id: M4
-  title: Commit latency
+- id: commit-latency
   expr: |-
-    with_set_of_pod(
+    with_statefulset_of_pod(
       histogram_quantile(0.99, sum by (cluster, namespace, pod, le) (rate(etcd_disk_wal_fsync_duration_seconds_bucket[5m]))) >= 0
     )
   needs: [etcd_disk_wal_fsync_duration_seconds_bucket]
-  source: etcd; for the whole commit, the client's metric with `--query M4=EXPR` in seconds
+  source: etcd; for the whole commit, the client's metric with `--query commit-latency=EXPR` in seconds
   target: < 50ms
-  measures: 99th percentile of etcd's fsync in 5 minutes, which is only a part of a commit
+  measures: p99 of etcd's WAL fsync over 5 minutes, which is only part of a commit
   unit: seconds
   good: [<, 0.05]
 
-- id: M5
-  title: Backup success
+- id: backup-age
   expr: |-
     time() - max by (cluster, schedule) (velero_backup_last_successful_timestamp{schedule!=""})
     or Inf * max by (cluster, schedule) (
       velero_backup_failure_total{schedule!=""} > 0 or velero_backup_partial_failure_total{schedule!=""} > 0
     )
-    or with_set_of_claim(
+    or with_statefulset_of_pvc(
       (
         min by (cluster, namespace, persistentvolumeclaim) (
           quorate_world_time_seconds - on (cluster, job, instance) group_right () quorate_claim_last_volumesnapshot_time_seconds
@@ -68,66 +63,61 @@
       and on (cluster, namespace, persistentvolumeclaim) kube_persistentvolumeclaim_info
     )
   needs: [velero_backup_last_successful_timestamp, quorate_claim_last_volumesnapshot_time_seconds]
-  source: Velero, or `quorate metrics` for VolumeSnapshots
-  target: 99.9%; here < 26h old
+  source: Velero, or `quorate watch` for VolumeSnapshots
+  target: <= 26h
   measures: age of the newest successful backup
   unit: seconds
   good: [<=, 93600]
 
-- id: M6
-  title: Rollout success
+- id: rollout-success
   expr: |-
     sum by (cluster, namespace, statefulset) (increase(quorate_rollout_total{result="completed"}[30d]))
     / (sum by (cluster, namespace, statefulset) (increase(quorate_rollout_total{result=~"completed|reverted"}[30d])) > 0)
   needs: [quorate_rollout_total]
-  source: '`quorate metrics`'
+  source: '`quorate watch`'
   target: 100%
-  measures: completed rollouts of 30 days, as a share of the completed and the reverted ones
+  measures: fraction of rollouts in 30 days that completed and were not rolled back
   unit: ratio
   good: ['>=', 1]
 
-- id: M7
-  title: Deleted claims
+- id: pvc-deletions
   expr: |-
     max by (cluster, namespace) (round(increase(quorate_claims_deleted_total{namespace!~"restore-drill-.*"}[30d])))
   needs: [quorate_claims_deleted_total]
-  source: '`quorate metrics`'
+  source: '`quorate watch`'
   target: 0 a month
-  measures: claims deleted in 30 days, on purpose or not
+  measures: PVCs deleted in 30 days, intentionally or not
   unit: count
   good: [<=, 0]
 
-- id: M8
-  title: Storage IOPS
+- id: storage-iops
   expr: |-
     max by (cluster, instance, device) (rate(node_disk_reads_completed_total[5m]) + rate(node_disk_writes_completed_total[5m]))
   needs: [node_disk_reads_completed_total, node_disk_writes_completed_total]
-  source: node-exporter; for a volume, its driver's or cloud's metric with `--query M8=EXPR`
+  source: node-exporter; for a volume, its driver's or cloud's metric with `--query storage-iops=EXPR`
   target: baseline + 50%
   measures: reads and writes of a device; Kubernetes does not know its limit
   unit: per-second
   good: null
 
-- id: M9
-  title: Attach latency
+- id: attach-latency
   expr: |-
-    with_set_of_claim(max by (cluster, namespace, persistentvolumeclaim) (quorate_volume_attach_seconds))
+    with_statefulset_of_pvc(max by (cluster, namespace, persistentvolumeclaim) (quorate_volume_attach_seconds))
     or histogram_quantile(0.95,
       sum by (cluster, volume_plugin, le) (rate(storage_operation_duration_seconds_bucket{operation_name="volume_attach", status="success"}[1h]))
     ) >= 0
   needs: [quorate_volume_attach_seconds, storage_operation_duration_seconds_bucket]
-  source: '`quorate metrics`, or kube-controller-manager'
+  source: '`quorate watch`, or kube-controller-manager'
   target: < 30s
-  measures: last attachment of a claim, and 95th percentile of a driver in the last hour
+  measures: last attach time of a PVC, and p95 of a driver in the last hour
   unit: seconds
   good: [<, 30]
 
-- id: M10
-  title: Leader elections
+- id: leader-elections
   expr: |-
     clamp_min(sum by (cluster, namespace, statefulset) (
       max by (cluster, namespace, statefulset) (
-        with_set_of_pod(
+        with_statefulset_of_pod(
           round(increase(etcd_server_leader_changes_seen_total[7d])) - resets(etcd_server_leader_changes_seen_total[7d])
         )
       )
@@ -136,14 +126,13 @@
         and on (cluster, namespace, pod) max_over_time(etcd_server_leader_changes_seen_total[7d])
     ), 0)
   needs: [etcd_server_leader_changes_seen_total]
-  source: etcd; for other software, its exporter with `--query M10=EXPR`
+  source: etcd; for other software, its exporter with `--query leader-elections=EXPR`
   target: < 1 a week
-  measures: elections in 7 days, less one for each replaced pod
+  measures: elections in 7 days, minus one for each replaced pod
   unit: count
   good: [<, 1]
 
-- id: M11
-  title: Time pending
+- id: pending-time
   expr: |-
     max by (cluster, namespace, statefulset, pod) (
       (
@@ -157,26 +146,24 @@
   needs: [kube_pod_created, kube_pod_status_scheduled_time]
   source: kube-state-metrics
   target: < 60s
-  measures: time for which a present member waited, or still waits, for a node
+  measures: time that a current pod waited, or has been waiting, to be scheduled
   unit: seconds
   good: [<, 60]
 
-- id: M12
-  title: Controller errors
+- id: controller-errors
   expr: |-
     round(sum by (cluster) ((rest_client_requests_total{job="kube-controller-manager", code!~"[1-4].."} unless rest_client_requests_total{job="kube-controller-manager", code!~"[1-4].."} offset 7d) and on (cluster, job, instance) up offset 7d == 1 or increase(rest_client_requests_total{job="kube-controller-manager", code!~"[1-4].."}[7d])))
     or 0 * count by (cluster) (rest_client_requests_total{job="kube-controller-manager"})
   needs: ['rest_client_requests_total{job="kube-controller-manager"}']
   source: kube-controller-manager, which managed clusters may not let you scrape
   target: 0 a week
-  measures: requests of the controllers in 7 days that got a 5xx or no response
+  measures: controller requests in 7 days that got a 5xx or no response
   unit: count
   good: [<=, 0]
 
-- id: M13
-  title: Disk usage
+- id: disk-usage
   expr: |-
-    with_set_of_claim(
+    with_statefulset_of_pvc(
       max by (cluster, namespace, persistentvolumeclaim) (
         1 - kubelet_volume_stats_available_bytes / (kubelet_volume_stats_capacity_bytes > 0)
         or label_replace(kubelet_volume_stats_inodes_used / (kubelet_volume_stats_inodes > 0), "of", "inodes", "", "")
@@ -185,29 +172,27 @@
   needs: [kubelet_volume_stats_available_bytes, kubelet_volume_stats_capacity_bytes]
   source: the kubelets, if the CSI driver has NodeGetVolumeStats
   target: < 80%
-  measures: used share of the bytes or inodes of a mounted claim, whichever is larger
+  measures: byte or inode usage of a mounted PVC, whichever is larger
   unit: ratio
   good: [<, 0.8]
 
-- id: M14
-  title: Restore time
+- id: restore-time
   expr: |-
     Inf * max by (cluster, namespace, statefulset) (quorate_restore_drill_verdict{verdict="failed"} == 1)
     or max by (cluster, namespace, statefulset) (quorate_restore_drill_seconds)
   needs: [quorate_restore_drill_verdict]
-  source: '`quorate metrics`, after `quorate claims restore-test`'
+  source: '`quorate watch`, after `quorate claims restore-test`'
   target: < 1h
-  measures: time until the member of the newest restore drill was ready, or verified
+  measures: duration of the latest restore test
   unit: seconds
   good: [<, 3600]
 
-- id: M15
-  title: Error budget burn
+- id: burn-rate
   expr: |-
     max by (cluster, namespace, statefulset, slo) (quorate:slo_burn:rate_1h)
   needs: ['quorate:slo_burn:rate_1h']
   source: the rules of `quorate alerts rules`
-  target: by policy; here <= 3x
-  measures: burn rate of the last hour; at 1x the budget lasts exactly its period
+  target: <= 3x
+  measures: burn rate of the last hour; at 1x the error budget lasts exactly its period
   unit: factor
   good: [<=, 3]

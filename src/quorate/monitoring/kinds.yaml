@@ -23,10 +23,10 @@
     status_last_schedule_time: {help: When a job was last scheduled., time: status.lastScheduleTime}
     status_last_successful_time: {help: When a job last completed successfully., time: status.lastSuccessfulTime}
     spec_suspend: {help: Whether further executions are suspended., number: spec.suspend}
-    spec_starting_deadline_seconds: {help: How late a job may be started., optional: spec.startingDeadlineSeconds}
-    spec_successful_job_history_limit: {help: How many completed jobs are kept., optional: spec.successfulJobsHistoryLimit}
-    spec_failed_job_history_limit: {help: How many failed jobs are kept., optional: spec.failedJobsHistoryLimit}
-    next_schedule_time: {help: When it is due next., function: next_schedule_time}
+    spec_starting_deadline_seconds: {help: The starting deadline of a job in seconds., optional: spec.startingDeadlineSeconds}
+    spec_successful_job_history_limit: {help: The history limit for successful jobs., optional: spec.successfulJobsHistoryLimit}
+    spec_failed_job_history_limit: {help: The history limit for failed jobs., optional: spec.failedJobsHistoryLimit}
+    next_schedule_time: {help: The next scheduled time of the CronJob., function: next_schedule_time}
     metadata_resource_version: *metadata_resource_version
 
 # DaemonSets.
@@ -112,9 +112,9 @@
     metadata_generation: *metadata_generation
     spec_max_replicas: {help: Upper limit for the number of pods., number: spec.maxReplicas}
     spec_min_replicas: {help: Lower limit for the number of pods., optional: spec.minReplicas}
-    spec_target_metric: {help: What this autoscaler aims at., function: autoscaler_metrics, arguments: [spec.metrics, target]}
+    spec_target_metric: {help: The target metrics of this autoscaler., function: autoscaler_metrics, arguments: [spec.metrics, target]}
     status_target_metric:
-      help: What this autoscaler last saw of its metrics.
+      help: The current metrics of this autoscaler.
       function: autoscaler_metrics
       arguments: [status.currentMetrics, current]
     status_current_replicas: {help: Current number of pods managed by this autoscaler., number: status.currentReplicas}
@@ -134,7 +134,7 @@
     created: *created
     spec_parallelism: {help: The maximum desired number of pods the job should run at any given time., optional: spec.parallelism}
     spec_completions: {help: The desired number of successfully finished pods., optional: spec.completions}
-    spec_active_deadline_seconds: {help: How long the job may be active before it is ended., optional: spec.activeDeadlineSeconds}
+    spec_active_deadline_seconds: {help: The active deadline of the job in seconds., optional: spec.activeDeadlineSeconds}
     status_succeeded: {help: The number of pods which reached Phase Succeeded., number: status.succeeded}
     status_failed: {help: The number of pods which reached Phase Failed and the reason for failure., function: job_failed}
     status_active: {help: The number of actively running pods., number: status.active}
@@ -269,7 +269,7 @@
       help: When a condition of a persistent volume claim last changed.
       function: claim_condition_times
     volume_attributes_class:
-      help: The VolumeAttributesClass that the claim asks for.
+      help: The VolumeAttributesClass that the PVC requests.
       requires: spec.volumeAttributesClassName
       labels: {volume_attributes_class: spec.volumeAttributesClassName}
     status_current_volume_attributes_class:
@@ -398,11 +398,11 @@
       labels: {container: name}
       number: restartCount
     container_resource_requests:
-      help: What the container requests of a resource.
+      help: The resource requests of the container.
       function: container_amounts
       arguments: [containers, requests]
     container_resource_limits:
-      help: The limit of the container on a resource.
+      help: The resource limits of the container.
       function: container_amounts
       arguments: [containers, limits]
     container_state_started: {help: Start time in unix timestamp for a pod container., function: container_start_times}
@@ -461,11 +461,11 @@
       labels: {container: name}
       number: restartCount
     init_container_resource_requests:
-      help: What the init container requests of a resource.
+      help: The resource requests of the init container.
       function: container_amounts
       arguments: [initContainers, requests]
     init_container_resource_limits:
-      help: The limit of the init container on a resource.
+      help: The resource limits of the init container.
       function: container_amounts
       arguments: [initContainers, limits]
 
@@ -563,9 +563,9 @@
     status_current_revision: {help: The revision of the pods below currentReplicas., labels: {revision: status.currentRevision}}
     status_update_revision: {help: The revision that pods are updated to., labels: {revision: status.updateRevision}}
     quorate_statefulset_info:
-      help: How pods of a StatefulSet are made and updated.
+      help: The pod management policy and update strategy of a StatefulSet.
       labels: {pod_management_policy: spec.podManagementPolicy, update_strategy: spec.updateStrategy.type, service_name: spec.serviceName}
-    quorate_statefulset_partition: {help: The lowest ordinal that an update reaches., function: stateful_set_partition}
+    quorate_statefulset_partition: {help: The partition of a rolling update., function: stateful_set_partition}
 
 # StorageClasses.
 - resource: storageclasses.storage.k8s.io

@@ -45,14 +45,10 @@ def _running_drills(reader: Reader) -> Iterator[Sample]:
 JOINED = (
     (
         "quorate_claim_last_volumesnapshot_time_seconds",
-        "Unix time at which the newest ready VolumeSnapshot of a claim was taken.",
+        "Unix time at which the newest ready VolumeSnapshot of a PVC was taken.",
         _last_volume_snapshots,
     ),
-    (
-        "quorate_restore_drill_running",
-        "1 while the namespace of a StatefulSet's restore drill exists.",
-        _running_drills,
-    ),
+    ("quorate_restore_drill_running", "1 while the namespace of a StatefulSet's restore test exists.", _running_drills),
 )
 """Gauges: the name, the help text, and the function that returns all samples with all their labels."""
 
@@ -76,9 +72,9 @@ class Exposition:
         self._cache: dict[str, dict[Key, tuple[Obj, Row]]] = {}
 
     def render(self, reader: Reader, now: Instant) -> bytes:
-        """Return the metrics of all objects. `now` is the world's time."""
+        """Return the metrics of all objects. `now` is the cluster's time."""
         out = [
-            b"# HELP quorate_world_time_seconds The time in the world, in seconds since 1970.\n"
+            b"# HELP quorate_world_time_seconds The cluster's time, in Unix seconds.\n"
             b"# TYPE quorate_world_time_seconds gauge\n"
             b"quorate_world_time_seconds %.3f\n" % (now / SECOND)
         ]
@@ -138,9 +134,9 @@ def _escaped(text: str) -> str:
     return text
 
 
-# Metrics that no object holds, and that follow from changes: results of rollouts, deleted claims, times to attach.
+# Metrics that no object holds, and that follow from changes: results of rollouts, deleted PVCs, attach latency.
 
-# How the rollouts of a StatefulSet end. It has no condition or deadline that tells, so this follows its revisions.
+# How the rollouts of a StatefulSet end. It has no condition or deadline for that, so this follows its revisions.
 
 Result = Literal["completed", "reverted", "superseded"]
 RESULTS: tuple[Result, ...] = ("completed", "reverted", "superseded")
@@ -148,11 +144,11 @@ RESULTS: tuple[Result, ...] = ("completed", "reverted", "superseded")
 
 @dataclass(frozen=True, slots=True)
 class Rollout:
-    """The newest rollout of a set.
+    """The newest rollout of a StatefulSet.
 
     revision   its status.updateRevision; "" until the controller has set one
     before     the revision to which a revert returns; "" if there is none
-    running    whether it has no result yet. The first start of a set, and the way back after a revert, are not rollouts
+    running    whether it has no result yet. The first start and a rollback are not rollouts
     """
 
     revision: str = ""
@@ -161,12 +157,12 @@ class Rollout:
 
 
 def follow(rollout: Rollout, stateful_set: Obj) -> tuple[Rollout, tuple[Result, ...]]:
-    """Return the rollout after a change of its set, and the results that the change brings."""
+    """Return the rollout after a change of its StatefulSet, and the results that the change brings."""
     status = status_of(stateful_set)
     revision, current = status.get("updateRevision") or "", status.get("currentRevision") or ""
     results: tuple[Result, ...] = ()
     if not rollout.revision:
-        # Under OnDelete currentRevision stays behind for ever, so the members decide.
+        # Under OnDelete currentRevision never advances, so the pod counts decide.
         return Rollout(revision, current, current != revision and not _is_rolled_out(stateful_set)), ()
     if revision and revision != rollout.revision:
         if revision == rollout.before:  # a revert re-uses the ControllerRevision
@@ -188,7 +184,7 @@ RESOURCES = (SETS, CLAIMS, VOLUMES, VOLUME_ATTACHMENTS, "namespaces")
 """Changes of other resources are ignored."""
 ROLLOUTS, DELETED, ATTACH = "quorate_rollout_total", "quorate_claims_deleted_total", "quorate_volume_attach_seconds"
 KEPT_NAMESPACES = 100
-"""Deleted namespaces whose deleted claims are still shown. Without that, no scrape would see the worst case."""
+"""Deleted namespaces whose deleted PVCs are still shown. Without that, no scrape would see the worst case."""
 
 
 class ChangeMetrics:
@@ -242,13 +238,13 @@ class ChangeMetrics:
             if volume in self._attach_seconds
         )
         return (
-            family_text(ROLLOUTS, "Rollouts of a StatefulSet, by how they ended.", rollouts)
-            + family_text(DELETED, "Deleted claims, without those of ephemeral volumes.", deleted)
-            + family_text(ATTACH, "How long the last attachment of a claim's volume took.", attached)
+            family_text(ROLLOUTS, "Rollouts of a StatefulSet, by result.", rollouts)
+            + family_text(DELETED, "Deleted PVCs, excluding those of ephemeral volumes.", deleted)
+            + family_text(ATTACH, "Duration of the last attach operation of a PVC's volume.", attached)
         )
 
     def _count_deletion(self, claim: Obj) -> None:
-        """Count a claim, unless its deletion was counted when it began."""
+        """Count a PVC, unless its deletion was counted when it began."""
         meta = claim["metadata"]
         pods = (ref["name"] for ref in meta.get("ownerReferences") or () if ref.get("kind") == "Pod")
         is_ephemeral = any(meta["name"].startswith(f"{pod}-") for pod in pods)
@@ -279,5 +275,5 @@ def ends_attaching(resource: str, old: Obj | None, new: Obj | None) -> bool:
 
 
 def _is_deleted(old: Obj, new: Obj | None) -> bool:
-    """A claim with finalizers gets a deletionTimestamp first. If it just vanishes, the right to list claims may have been lost."""
+    """A PVC with finalizers gets a deletionTimestamp first. If it just vanishes, the permission to list PVCs may have been lost."""
     return not old["metadata"].get("finalizers") if new is None else is_terminating(new)

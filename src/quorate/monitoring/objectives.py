@@ -1,4 +1,4 @@
-"""Read files of service level objectives, and let Prometheus' own parser check their queries."""
+"""Read SLO files, and validate their queries with promtool."""
 
 import re
 from collections.abc import Iterable, Sequence
@@ -15,7 +15,7 @@ from quorate.system.files import read_documents
 
 
 def read_objectives(paths: Iterable[Path | str], period: Duration | None = None) -> tuple[Objective, ...]:
-    """Return the objectives in these files and folders; none for no path. Raises ConfigError.
+    """Return the SLOs in these files and folders; none for no path. Raises ConfigError.
 
     period   for files that name none, such as Sloth's; by default 30 days
     """
@@ -24,7 +24,7 @@ def read_objectives(paths: Iterable[Path | str], period: Duration | None = None)
 
 
 def check_queries(objectives: Sequence[Objective]) -> list[str]:
-    """Raise ConfigError if promtool refuses the queries or templates that a file has brought. Return warnings."""
+    """Raise ConfigError if promtool rejects the queries or templates of an SLO file. Return warnings."""
     own = [o for o in objectives if o.indicator or o.page.annotations or o.ticket.annotations]
     if not own:
         return []
@@ -32,12 +32,12 @@ def check_queries(objectives: Sequence[Objective]) -> list[str]:
         promtool = Promtool()
     except PromtoolError:
         return [
-            "there is no promtool here to check your queries: run `promtool check rules` before Prometheus loads them"
+            "promtool not found, so your queries were not validated: run `promtool check rules` before Prometheus loads them"
         ]
     try:
-        promtool.check([(f"objective {o.name}", slo_groups([o], default=None)) for o in own])
+        promtool.check([(f"SLO {o.name}", slo_groups([o], default=None)) for o in own])
     except PromtoolError as error:
         # A query is part of a dozen rules, and promtool reports each.
-        first = re.split(r" (?=objective \S+:)", str(error))[0]
+        first = re.split(r" (?=SLO \S+:)", str(error))[0]
         raise ConfigError(re.sub(r' group ".*?", rule \d+, ".*?":', "", first)) from None
     return []

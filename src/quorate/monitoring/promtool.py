@@ -22,8 +22,8 @@ CHECKOUT = Path(__file__).parents[3]
 FOLDERS = (Path(".tools/bin"), CHECKOUT / ".tools" / "bin")
 """Where promtool is looked for besides $PATH; tools/prometheus.sh puts it there."""
 HOW_TO_GET_IT = (
-    "install Prometheus' promtool (apt install promtool, or prometheus before Debian 13; brew install prometheus; "
-    "https://prometheus.io/download), so that it is on the PATH or in .tools/bin"
+    "install it with `apt install promtool` (before Debian 13: prometheus) or `brew install prometheus`, "
+    "or from https://prometheus.io/download"
 )
 BATCH_EVALUATIONS = 3000
 """So many evaluations of a rule take ten times as long as the start of promtool."""
@@ -37,7 +37,7 @@ _RULE_ERROR = lazy_regex(r"^ *rule: (.*?), time: .*?, err: (.*)$", re.M)
 
 
 class PromtoolError(Exception):
-    """promtool is missing, or refuses the rules. The message has one line."""
+    """promtool is missing, or rejects the rules. The message has one line."""
 
 
 class Promtool:
@@ -48,7 +48,7 @@ class Promtool:
         path = os.pathsep.join([os.environ.get("PATH", os.defpath), *map(str, FOLDERS)])
         found = shutil.which("promtool", path=path)
         if found is None:
-            raise PromtoolError(f"no promtool found: {HOW_TO_GET_IT}")
+            raise PromtoolError(f"promtool not found: {HOW_TO_GET_IT}")
         self._program = os.path.abspath(found)
 
     def check(self, files: Sequence[tuple[str, Sequence[Obj]]]) -> None:
@@ -59,7 +59,7 @@ class Promtool:
             done = self._run("check", "rules", *(f"{n}.json" for n in range(len(files))), folder=folder)
         if done.returncode:
             text = " ".join((done.stdout.partition("FAILED:")[2] or done.stdout).split())
-            # Each group stands on the one line of its file, so the position there says nothing.
+            # The temporary file has one line, so positions in it are useless.
             raise PromtoolError(
                 re.sub(r"\b(\d+)\.json:( \d+:\d+:)?", lambda match: f"{files[int(match[1])][0]}:", text)
             )

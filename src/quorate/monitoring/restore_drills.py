@@ -1,4 +1,4 @@
-"""The newest restore drill of each StatefulSet. It stands in annotations, as of ConfigMaps only the metadata is read."""
+"""The newest restore test of each StatefulSet. It is stored in annotations, because only the metadata of ConfigMaps is read."""
 
 import hashlib
 from collections.abc import Callable, Iterable, Iterator
@@ -19,13 +19,13 @@ Values = Callable[[Obj], Iterable[Sample]]
 
 
 def drill_namespace(namespace: str, set_name: str) -> str:
-    """Return the namespace for drills of a StatefulSet. It is always the same, so that leftovers are found."""
+    """Return the namespace for restore tests of a StatefulSet. It is always the same, so that leftovers are found."""
     digest = hashlib.sha256(f"{namespace}/{set_name}".encode()).hexdigest()[:8]
     return f"{DRILL_PREFIX}{set_name.replace('.', '-')[:40].rstrip('-')}-{digest}"
 
 
 def newest_results(config_map: Obj) -> Iterator[tuple[str, Obj]]:
-    """Yield (StatefulSet, result). What cannot be read is left out: anybody may edit a ConfigMap."""
+    """Yield (StatefulSet, result). Invalid entries are skipped: users can edit the ConfigMap."""
     meta = config_map["metadata"]
     for key, text in sorted((meta.get("annotations") or {}).items()) if meta["name"] == HISTORY else ():
         try:
@@ -65,16 +65,16 @@ def _verdicts(result: Obj) -> Iterable[Sample]:
 
 
 FAMILIES = (
-    _family("seconds", "How long the newest restore drill took until its member was ready, and verified.", _durations),
-    _family("verdict", "The result of the newest restore drill.", _verdicts),
-    _family("time_seconds", "Unix time of the newest restore drill.", partial(_time, "at")),
+    _family("seconds", "How long the newest restore test took until its pod was ready, and verified.", _durations),
+    _family("verdict", "The result of the newest restore test.", _verdicts),
+    _family("time_seconds", "Unix time of the newest restore test.", partial(_time, "at")),
     _family(
-        "success_time_seconds", "Unix time of the newest restore drill that did not fail.", partial(_time, "restoredAt")
+        "success_time_seconds", "Unix time of the newest restore test that did not fail.", partial(_time, "restoredAt")
     ),
     _family(
-        "data_age_seconds", "The age of the backup at the newest restore drill.", partial(_number, "dataAgeSeconds")
+        "data_age_seconds", "The age of the backup at the newest restore test.", partial(_number, "dataAgeSeconds")
     ),
     _family(
-        "size_bytes", "The size of the claims that the newest restore drill asked for.", partial(_number, "sizeBytes")
+        "size_bytes", "The size of the PVCs that the newest restore test requested.", partial(_number, "sizeBytes")
     ),
 )

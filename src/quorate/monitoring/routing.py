@@ -1,4 +1,4 @@
-"""The configuration of an Alertmanager: who is paged, who gets a ticket, and when nobody is disturbed."""
+"""Generate an Alertmanager configuration: receivers, routes for pages and tickets, inhibition and mute times."""
 
 from collections.abc import Iterable, Sequence
 from copy import deepcopy
@@ -30,7 +30,7 @@ def time_intervals(text: str) -> list[Obj]:
     start, end = _minutes(hours) if hours else (0, _MIDNIGHT)
     if start < end:
         return [_interval(days, start, end, zone)]
-    # Alertmanager refuses hours that end before they start.
+    # Alertmanager rejects hours that end before they start.
     return [_interval(days, start, _MIDNIGHT, zone), _interval({(day + 1) % 7 for day in days}, 0, end, zone)]
 
 
@@ -47,7 +47,7 @@ def _day(word: str) -> int:
     for number, name in enumerate(DAYS):
         if word.lower() in (name, name[:3]):
             return number
-    raise ValueError(f"{word!r} is no day: {FORM}")
+    raise ValueError(f"{word!r} is not a day: {FORM}")
 
 
 def _minutes(text: str) -> tuple[int, int]:
@@ -56,12 +56,12 @@ def _minutes(text: str) -> tuple[int, int]:
         raise ValueError(FORM)
     start, end = int(found[1]) * 60 + int(found[2]), int(found[3]) * 60 + int(found[4])
     if start == end:
-        raise ValueError("it ends when it starts: for whole days leave out the hours")
+        raise ValueError("start and end are equal: for whole days omit the hours")
     return start, end or _MIDNIGHT
 
 
 def _interval(days: set[int], start: int, end: int, zone: str) -> Obj:
-    # Single days: Alertmanager's week begins on Sunday, so that it refuses the range "saturday:sunday".
+    # Single days: Alertmanager's week begins on Sunday, so it rejects the range "saturday:sunday".
     weekdays = {"weekdays": [DAYS[day] for day in sorted(days)]} if len(days) < 7 else {}
     return {**weekdays, "times": [{"start_time": _clock(start), "end_time": _clock(end)}], "location": zone}
 
@@ -75,14 +75,15 @@ def _clock(minutes: int) -> str:
 FORMS = "https://HOST/PATH, webhook:/FILE, slack:/FILE[#CHANNEL], pagerduty:/FILE or mailto:ADDRESS"
 WATCH_PATH = "/api/alerts"
 TITLE = (
-    '{{ if eq .Status "resolved" }}Resolved: {{ end }}'
-    "{{ with .GroupLabels.cluster }}{{ . }} {{ end }}{{ with .GroupLabels.namespace }}{{ . }}{{ end }}"
+    '{{ if eq .Status "resolved" }}Resolved: {{ end }}{{ with .GroupLabels.cluster }}{{ . }} {{ end }}'
+    "{{ with .GroupLabels.lost_node }}Node {{ . }} is NotReady{{ else }}{{ .GroupLabels.namespace }}"
     "{{ with .GroupLabels.statefulset }}/{{ . }}{{ end }}{{ if or .GroupLabels.cluster .GroupLabels.namespace }}: {{ end }}"
     "{{ with .CommonLabels.alertname }}{{ . }}{{ else }}"
-    "{{ range $i, $a := or .Alerts.Firing .Alerts }}{{ if $i }}, {{ end }}{{ $a.Labels.alertname }}{{ end }}{{ end }}"
+    "{{ range $i, $a := or .Alerts.Firing .Alerts }}{{ if $i }}, {{ end }}{{ $a.Labels.alertname }}{{ end }}{{ end }}{{ end }}"
 )
 DIAGNOSE = (
     "{{ with .GroupLabels.statefulset }}quorate diagnose statefulset/{{ . }} -n {{ $.GroupLabels.namespace }}{{ end }}"
+    "{{ with .GroupLabels.lost_node }}quorate diagnose node/{{ . }}{{ end }}"
 )
 TEXT = (
     "{{ range .Alerts.Firing }}{{ or .Annotations.description .Annotations.summary .Labels.alertname }}"
@@ -94,7 +95,7 @@ _SERVER = lazy_regex(r"[^\s@/]+:[0-9]+")
 
 @dataclass(frozen=True, slots=True)
 class MailServer:
-    """`address` is HOST:PORT. Alertmanager insists on TLS."""
+    """`address` is HOST:PORT. Alertmanager requires TLS."""
 
     address: str = ""
     sender: str = ""
@@ -114,7 +115,7 @@ def receiver(name: str, destinations: Iterable[str], mail: MailServer) -> Obj:
 def watch_receiver(url: str, token_file: str) -> Obj:
     """Return the receiver for the `quorate watch` at this address. Raises ValueError."""
     if not is_url(url) or _has_secret(url):
-        raise ValueError("write the address as http://HOST:9747, without the token")
+        raise ValueError("write the URL as http://HOST:9747, without the token")
     if not token_file:
         raise ValueError("add --watch-token-file FILE, from which Alertmanager reads the token")
     config = {
@@ -130,17 +131,17 @@ def _integration(text: str, name: str, mail: MailServer) -> tuple[str, Obj]:
     match kind:
         case "http" | "https" if is_url(text):
             if urlsplit(text).hostname == "hooks.slack.com":
-                raise ValueError("Slack's address is a secret: put it into a file, and write slack:/FILE")
+                raise ValueError("a Slack webhook URL is a secret: put it in a file and use slack:/FILE")
             if _has_secret(text):
                 raise ValueError(
-                    "a login or a query may be a secret: put the address into a file, and write webhook:/FILE"
+                    "a URL with credentials or a query may be a secret: put it in a file and use webhook:/FILE"
                 )
             return "webhook_configs", {"url": text}
         case "webhook":
-            return "webhook_configs", {"url_file": _file(rest, "the address")}
+            return "webhook_configs", {"url_file": _file(rest, "the URL")}
         case "slack":
             file, _, channel = rest.partition("#")
-            config = {"api_url_file": _file(file, "the address"), "title": TITLE, "text": TEXT}
+            config = {"api_url_file": _file(file, "the URL"), "title": TITLE, "text": TEXT}
             return "slack_configs", {**config, **({"channel": f"#{channel}"} if channel else {})}
         case "pagerduty":
             return "pagerduty_configs", {
@@ -164,7 +165,7 @@ def _mail(server: MailServer) -> Obj:
     ):
         raise ValueError("mailto: needs --smtp HOST:PORT and --smtp-from ADDRESS")
     if bool(server.user) != bool(server.password_file):
-        raise ValueError("--smtp-user and --smtp-password-file need each other")
+        raise ValueError("--smtp-user and --smtp-password-file must be used together")
     config = {"from": server.sender, "smarthost": server.address}
     if server.user:
         config |= {"auth_username": server.user, "auth_password_file": _file(server.password_file, "the password")}
@@ -172,14 +173,14 @@ def _mail(server: MailServer) -> Obj:
 
 
 def _file(path: str, secret: str) -> str:
-    # A path from the root cannot be mistaken for the secret itself.
+    # An absolute path cannot be mistaken for the secret itself.
     if not path.startswith("/") or path.startswith("//"):
-        raise ValueError(f"put {secret} into a file, and give its absolute path on Alertmanager's machine")
+        raise ValueError(f"put {secret} in a file, and give its absolute path on the Alertmanager host")
     return path
 
 
 def is_url(text: str) -> bool:
-    """Whether it is an address of HTTP with a host, and with a valid port, if any."""
+    """Whether it is an HTTP URL with a host and, if any, a valid port."""
     try:
         url = urlsplit(text)
         return url.scheme in ("http", "https") and bool(url.hostname) and url.port != 0 and len(text.split()) == 1
@@ -195,11 +196,11 @@ def _has_secret(text: str) -> bool:
 # Alertmanager's routes and inhibition. The order of routes and what they inherit: dispatch/route.go.
 
 NEVER_SILENCED = ("QuorateQuorumLost", "QuorateClaimLost", "QuorateMemberOnLostNode", "QuorateVolumeNotAttached")
-"""No change that goes as planned raises them, so neither a silence nor a mute time of ours holds them back."""
+"""A successful planned change never raises these alerts, so Quorate's silences and mute times exclude them."""
 MAINTENANCE, NIGHTS = "maintenance", "nights"
 """The names of the time intervals."""
-_OF_A_SET = 'statefulset =~ ".+"'
-_SET_LABELS = ("cluster", "namespace", "statefulset")
+_HAS_STATEFULSET = 'statefulset =~ ".+"'
+_STATEFULSET_LABELS = ("cluster", "namespace", "statefulset")
 
 
 def configuration(
@@ -213,8 +214,8 @@ def configuration(
     intervals = {name: list(given) for name, given in ((MAINTENANCE, maintenance), (NIGHTS, nights)) if given}
     routes = [
         # kube-prometheus has these two, which always fire.
-        {"receiver": "nobody", "matchers": ['alertname =~ "Watchdog|InfoInhibitor"']},
-        *([_copy()] if watch else []),
+        {"receiver": "null", "matchers": ['alertname =~ "Watchdog|InfoInhibitor"']},
+        *([_to_watch()] if watch else []),
         _pages(muted=bool(maintenance)),
         _tickets(list(intervals)),
     ]
@@ -225,15 +226,15 @@ def configuration(
                 # One rule, and only over tickets: with a rule for each source, the two would inhibit each other.
                 "source_matchers": ['alertname =~ "QuorateQuorumLost|QuorateMemberOnLostNode"'],
                 # A label in `equal` that both alerts lack counts as equal.
-                "target_matchers": ['severity =~ "warning|info"', _OF_A_SET],
-                "equal": list(_SET_LABELS),
+                "target_matchers": ['severity =~ "warning|info"', _HAS_STATEFULSET],
+                "equal": list(_STATEFULSET_LABELS),
             }
         ],
         "receivers": [
             page if sends(page) else {**deepcopy(ticket), "name": "page"},
             ticket,
             *([watch] if watch else []),
-            {"name": "nobody"},
+            {"name": "null"},
         ],
     }
     if intervals:
@@ -246,32 +247,35 @@ def sends(receiver: Obj) -> bool:
 
 
 def gaps(page: Obj, ticket: Obj, watch: Obj | None) -> str:
-    """Return a line about the alerts that reach nobody, or not the right people; "" if there are none."""
+    """Return a line about the alerts that are not delivered, or to the wrong receiver; "" if there are none."""
     if not sends(page) and not sends(ticket):
-        who = "only quorate watch gets the alerts" if watch else "NOBODY IS NOTIFIED, not even of a lost quorum"
+        who = "only quorate watch gets the alerts" if watch else "NO ALERT IS DELIVERED, not even a lost quorum"
         return f"{who}: add --page DEST and --ticket DEST"
     if not sends(page):
-        return "nobody is paged, a lost quorum goes where tickets go: add --page DEST"
-    return "" if sends(ticket) else "nobody is notified of alerts that are not critical: add --ticket DEST"
+        return "critical alerts go to the ticket receiver: add --page DEST"
+    return "" if sends(ticket) else "non-critical alerts are not delivered: add --ticket DEST"
 
 
-def _copy() -> Obj:
+def _to_watch() -> Obj:
     waits = {"group_wait": "10s", "group_interval": "1m", "repeat_interval": "1h"}
-    return {"receiver": "watch", "continue": True, **waits, "routes": [_by_set()]}
+    return {"receiver": "watch", "continue": True, **waits, "routes": [_by_statefulset()]}
 
 
 def _pages(*, muted: bool) -> Obj:
-    # The first alert of an incident pages at once. Those of the next five minutes are one update of the same group.
-    waits = {"group_wait": "30s", "group_interval": "5m", "repeat_interval": "4h"}
-    routes = [_by_set()]
-    if muted:
+    """Return the route of critical alerts: one group for each lost node, and one for each StatefulSet's other alerts.
+
+    QuorateQuorumLost never has the label `lost_node`, so it is never a mere update of a node's open incident.
+    """
+    # Alertmanager sends "resolved" only at a group_interval, and until then a second outage does not open an incident.
+    waits = {"group_wait": "30s", "group_interval": "1m", "repeat_interval": "4h"}
+    groups: list[Obj] = [{"matchers": ['lost_node =~ ".+"'], "group_by": ["cluster", "lost_node"]}, _by_statefulset()]
+    for group in groups if muted else ():
         # Each route has its own groups. So the second is active only while the first is muted, or an incident would page twice.
-        exceptions = _by_set(f'alertname =~ "{"|".join(NEVER_SILENCED)}"')
-        routes = [
-            {**_by_set(), "mute_time_intervals": [MAINTENANCE], "continue": True},
-            {**exceptions, "active_time_intervals": [MAINTENANCE]},
+        group["routes"] = [
+            {"mute_time_intervals": [MAINTENANCE], "continue": True},
+            {"matchers": [f'alertname =~ "{"|".join(NEVER_SILENCED)}"'], "active_time_intervals": [MAINTENANCE]},
         ]
-    return {"receiver": "page", "matchers": ['severity =~ "critical|page"'], **waits, "routes": routes}
+    return {"receiver": "page", "matchers": ['severity =~ "critical|page"'], **waits, "routes": groups}
 
 
 def _tickets(intervals: Sequence[str]) -> Obj:
@@ -282,11 +286,11 @@ def _tickets(intervals: Sequence[str]) -> Obj:
 
     # The first wait gives QuorateMemberOnLostNode the time to inhibit them.
     waits = {"group_wait": "5m", "group_interval": "30m", "repeat_interval": "24h"}
-    return {**muted({"receiver": "ticket", **waits}), "routes": [muted(_by_set())]}
+    return {**muted({"receiver": "ticket", **waits}), "routes": [muted(_by_statefulset())]}
 
 
-def _by_set(*more: str) -> Obj:
-    return {"matchers": [_OF_A_SET, *more], "group_by": list(_SET_LABELS)}
+def _by_statefulset() -> Obj:
+    return {"matchers": [_HAS_STATEFULSET], "group_by": list(_STATEFULSET_LABELS)}
 
 
 def operator_secret(text: str, name: str, namespace: str) -> Obj:

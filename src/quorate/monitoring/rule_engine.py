@@ -1,4 +1,4 @@
-"""What evaluates alerting rules: Prometheus' own engine. `quorate.monitoring.promtool` runs it."""
+"""The interface of Prometheus' rule engine. `quorate.monitoring.promtool` implements it."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass

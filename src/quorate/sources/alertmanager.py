@@ -1,4 +1,4 @@
-"""The routes, the receivers and the silences of an Alertmanager. Silences are all that is written."""
+"""A client for Alertmanager's routes, receivers and silences. It writes only silences."""
 
 import json
 import time
@@ -30,7 +30,7 @@ class Alertmanager(MonitoringServer):
             loaded = go_yaml.load(answer["config"]["original"].encode())
             return {"route": dict(loaded["route"]), "receivers": list(map(dict, loaded["receivers"]))}
         except (AttributeError, KeyError, TypeError, ValueError, go_yaml.YamlError):
-            raise NoResponseError(f"{self.label} does not tell its routes") from None
+            raise NoResponseError(f"{self.label} returned no valid routes") from None
 
     def silences(self) -> tuple[Instant, list[Obj]]:
         """Return the time by Alertmanager's clock, and all its silences. Raises InputError, NoResponseError."""
@@ -71,4 +71,4 @@ class Alertmanager(MonitoringServer):
         response = self._request(method, path, **content)
         if response.status != 200:
             message = " ".join(response.data.decode(errors="replace").split())[:160]
-            raise InputError(f"{self.label}: it refuses the change of a silence ({response.status}): {message}")
+            raise InputError(f"{self.label}: the silence was rejected ({response.status}): {message}")

@@ -14,7 +14,7 @@ from quorate.sources.monitoring_server import MonitoringServer
 from quorate.system.http_client import NoResponseError
 
 MALFORMED = (AttributeError, KeyError, TypeError, ValueError)
-"""What the reading of a response of another form raises."""
+"""The errors that parsing an unexpected response raises."""
 
 
 class Prometheus(MonitoringServer):
@@ -26,7 +26,7 @@ class Prometheus(MonitoringServer):
     NAME, KEY = "Prometheus", "status"
 
     def get(self, path: str, **fields: str) -> Any:
-        """Return the response for a path below /api/v1, also if it refuses a query. Raises InputError, NoResponseError."""
+        """Return the response for a path below /api/v1, also for a rejected query. Raises InputError, NoResponseError."""
         return self._get(f"/api/v1/{path}", fields)
 
     def objection(self, query: str) -> str:
@@ -46,7 +46,7 @@ class Prometheus(MonitoringServer):
         try:
             return list(answer["data"]["result"] or ())
         except MALFORMED:
-            raise NoResponseError(f"{self.label} refuses a query: {str(answer.get('error'))[:160]}") from None
+            raise NoResponseError(f"{self.label} rejected a query: {str(answer.get('error'))[:160]}") from None
 
     def rule_groups(self) -> tuple[dict[str, Any], ...]:
         """Return the rules that it has loaded, as in a rule file. Raises InputError, NoResponseError."""
@@ -55,7 +55,7 @@ class Prometheus(MonitoringServer):
             groups = answer["data"]["groups"] or ()
             return tuple({"name": g["name"], "rules": list(map(_as_written, g["rules"] or ()))} for g in groups)
         except MALFORMED:
-            raise NoResponseError(f"{self.label} does not tell its rules: {str(answer.get('error'))[:160]}") from None
+            raise NoResponseError(f"{self.label} returned no valid rules: {str(answer.get('error'))[:160]}") from None
 
 
 def _as_written(loaded: dict[str, Any]) -> dict[str, Any]:
@@ -116,7 +116,7 @@ def stats_queries(namespace: str | None) -> dict[str, str]:
 
 
 def stats_of_series(results: Mapping[str, Any]) -> dict[ClaimKey, VolumeStats]:
-    """Return the claims in the instant vectors of `stats_queries`, by field."""
+    """Return the PVCs in the instant vectors of `stats_queries`, by field."""
     fields: dict[ClaimKey, dict[str, float]] = {}
     for field, vector in results.items():
         for series in vector:

@@ -65,7 +65,7 @@ def _rules_of(source: str, document: Any) -> Iterator[RuleDocument]:
     spec = document.get("spec") if document.get("kind") == "PrometheusRule" else document
     groups = spec.get("groups") if isinstance(spec, dict) else None
     if isinstance(groups, list) and all(isinstance(group, dict) for group in groups):
-        # The operator takes this field of Thanos; Prometheus does not.
+        # The operator accepts this Thanos field; Prometheus does not.
         yield RuleDocument(
             source, tuple({k: v for k, v in g.items() if k != "partial_response_strategy"} for g in groups)
         )

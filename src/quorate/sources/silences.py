@@ -26,16 +26,16 @@ LENGTH = 10 * MINUTE
 RENEWAL = 2 * MINUTE
 RETRY = MINUTE // 2
 TAIL = 6 * MINUTE
-"""The short window of the fast burn alert, and a scrape and an evaluation: so long it fires after an outage."""
+"""The short window of the fast burn rate, plus a scrape and an evaluation: how long a burn alert can outlast an outage."""
 
 
 def tail_after_restarts(members: int) -> Duration:
-    """Return how long a silence outlasts a change that went well. With one or two members, a restart can be an outage."""
+    """Return how long a silence outlasts a successful change. With one or two replicas, a restart can be an outage."""
     return TAIL if members < 3 else 0
 
 
 def sets_on(nodes: Collection[str], pods: Iterable[Obj]) -> set[SetKey]:
-    """Return the StatefulSets that have a member on one of the nodes."""
+    """Return the StatefulSets that have a pod on one of the nodes."""
     return {
         (pod["metadata"]["namespace"], owner["name"])
         for pod in pods
@@ -46,7 +46,7 @@ def sets_on(nodes: Collection[str], pods: Iterable[Obj]) -> set[SetKey]:
 
 
 def alert_labels(key: SetKey, cluster: str) -> dict[str, str]:
-    """Return the labels that the alerts of a set have."""
+    """Return the labels that the alerts of a StatefulSet have."""
     return {**({"cluster": cluster} if cluster else {}), "namespace": key[0], "statefulset": key[1]}
 
 
@@ -60,7 +60,7 @@ def open_page(alerts: Iterable[Mapping[str, str]]) -> str:
 
 
 def matchers(key: SetKey, cluster: str) -> list[Obj]:
-    """Return the matchers of a set's silence, as Alertmanager's API has them. Without `cluster` they match in every cluster."""
+    """Return the matchers of a StatefulSet's silence, as Alertmanager's API has them. Without `cluster` they match in every cluster."""
     equal = alert_labels(key, cluster)
     return [
         *({"name": name, "value": value, "isRegex": False, "isEqual": True} for name, value in equal.items()),
@@ -69,7 +69,7 @@ def matchers(key: SetKey, cluster: str) -> list[Obj]:
 
 
 def own_silences(silences: Iterable[Obj], author: str, key: SetKey, cluster: str) -> list[Obj]:
-    """Return the silences of this author for this set that have not expired, also those of an earlier process."""
+    """Return the silences of this author for this StatefulSet that have not expired, also those of an earlier process."""
     wanted = _as_set(matchers(key, cluster))
     return [
         silence
@@ -91,12 +91,12 @@ TICK = SECOND
 
 
 class Silencer:
-    """Silences sets on the real clock. It never raises: `log` gets a line when requests begin to fail, or work again.
+    """Silences StatefulSets on the real clock. It never raises: `log` gets a line when requests begin to fail, or work again.
 
     One thread at a time may call it. A call that is due waits for Alertmanager, up to 20 s for each request.
 
     cluster   the label `cluster` of the alerts; None: $QUORATE_CLUSTER_LABEL, or else any cluster
-    author    of the silences. Those that an earlier process of this author has left are taken over; others are never touched
+    author    of the silences. Those that an earlier process of this author has left are adopted; others are never touched
     failure   why the last requests have failed; "" if they have not
     """
 
@@ -114,7 +114,7 @@ class Silencer:
         self.failure = ""
 
     def keep(self, wanted: Mapping[SetKey, str]) -> None:
-        """Silence these sets, each with its comment, and no others. Call it at least every few minutes; it is cheap."""
+        """Silence these StatefulSets, each with its comment, and no others. Call it at least every few minutes; it is cheap."""
         is_due = not 0 < self._due - wall_microseconds() <= RENEWAL  # The clock may have been set back.
         if (wanted or self._held) and (is_due or (wanted != self._held and not self.failure)):
             self._send(wanted, LENGTH)
@@ -142,7 +142,7 @@ class Silencer:
             self.failure, self._due = str(error), wall_microseconds() + RETRY
         else:
             if self.failure:
-                self._log(f"{self._alertmanager.label} responds again")
+                self._log(f"{self._alertmanager.label} is reachable again")
             self.failure, self._due = "", wall_microseconds() + RENEWAL
 
     def _write(self, wanted: Mapping[SetKey, str], length: Duration) -> None:
@@ -155,7 +155,9 @@ class Silencer:
                 self._held[key] = wanted[key]  # Before the request: its response may get lost.
                 if not own and (alert := open_page(self._alertmanager.active_alerts(alert_labels(key, self._cluster)))):
                     if is_new:
-                        self._log(f"{'/'.join(key)} is not silenced while {alert} pages, so that its end is not missed")
+                        self._log(
+                            f"{'/'.join(key)} is not silenced because {alert} is firing: a silence would hide its resolution"
+                        )
                     continue
                 silence = own.pop() if own else {"matchers": matchers(key, self._cluster), "createdBy": self._author}
                 self._alertmanager.write_silence({**silence, "comment": wanted[key]}, now, now + length)
@@ -174,13 +176,13 @@ class Ending:
 
 @contextmanager
 def silenced(silencer: Silencer, wanted: Mapping[SetKey, str], limit: Duration | None = None) -> Iterator[Ending]:
-    """Silence these sets while the block runs, but not for longer than `limit`. A thread renews the silences."""
+    """Silence these StatefulSets while the block runs, but not for longer than `limit`. A thread renews the silences."""
     ending, ended, began = Ending(), threading.Event(), wall_microseconds()
 
     def renew() -> None:
         while not ended.wait(TICK / SECOND):
             if limit is not None and wall_microseconds() - began >= limit:
-                silencer.give_up(f"not done after {human_duration(limit)}")
+                silencer.give_up(f"timed out after {human_duration(limit)}")
                 return
             silencer.keep(wanted)
 

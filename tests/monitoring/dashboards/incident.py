@@ -160,7 +160,7 @@ MADE_UP = {
     **_stuck_member(7, attached=0, node="node-0"),
     **_stuck_member(8, attached=1, node="node-2"),
     **_stuck_member(9, bound=0),
-    # What `quorate metrics` counts while it watches, and what only other commands cause.
+    # What `quorate watch` counts while it watches, and what only other commands cause.
     f'quorate_rollout_total{{{_SET},result="completed"}}': "0x60 3x40",
     f'quorate_rollout_total{{{_SET},result="reverted"}}': "0x60 1x40",
     'quorate_claims_deleted_total{namespace="default"}': "0x60 2x40",

@@ -111,7 +111,7 @@ def test_what_the_panels_show_of_the_world(shown: Shown) -> None:
         if (setup, title) != ("crowded", "Exporters") and (found := shown(setup, name, title, minute)) != expected
     ]
     assert not wrong, "\n".join(wrong)
-    assert set(shown("crowded", "debug", "Exporters", END).values()) == {"there"}
+    assert set(shown("crowded", "debug", "Exporters", END).values()) == {"present"}
 
 
 @needs_promtool

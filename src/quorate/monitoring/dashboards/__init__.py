@@ -12,7 +12,7 @@ SCHEMAS = ("classic", "v2")
 LAG, LEADER = "Replication lag", "Leader"
 """Titles of the panels that take a query of the user."""
 SIDECAR_LABELS = {"grafana_dashboard": "1"}
-"""By which the sidecar of Grafana's chart, as kube-prometheus-stack configures it, finds ConfigMaps."""
+"""The labels that the Grafana sidecar of kube-prometheus-stack looks for."""
 
 _MEMBERS = 'kube_pod_info{cluster="$cluster", namespace="$namespace", pod=~"${statefulset}-[0-9]+"}'
 _VARIABLE = lazy_regex(r"\$\{?(namespace|statefulset)\b")
@@ -25,15 +25,13 @@ def dashboard(name: str, schema: str = "classic", queries: Mapping[str, str] | N
         if expr := (queries or {}).get(panel["title"]):
             query["expr"] = member_query(expr)
             query["legendFormat"] = "__auto" if _VARIABLE.search(expr) else "{{pod}}"
-            panel["description"] = (
-                f"{panel['description'].partition('. ')[0]}. The query was given to quorate alerts dashboards."
-            )
-            defaults["noValue"] = "The query has no result for this set: is the application's exporter scraped?"
+            panel["description"] = f"{panel['description'].partition('. ')[0]}. Uses your own query."
+            defaults["noValue"] = "No data for this StatefulSet: is the application's exporter scraped?"
     return document
 
 
 def member_query(expr: str) -> str:
-    """Restrict a query to the members of the chosen set, by its labels namespace and pod, unless it uses the variables itself."""
+    """Restrict a query to the pods of the selected StatefulSet, by its labels namespace and pod, unless it uses the variables itself."""
     if _VARIABLE.search(expr):
         return expr
     return f"max by (pod) ((\n{expr}\n) and on (cluster, namespace, pod) {_MEMBERS})"

@@ -1,1 +1,1 @@
-"""The alerting rules that Quorate prints: one YAML file for each place that they come from."""
+"""The built-in alerting rules: one YAML file for each rule set."""

@@ -1,11 +1,9 @@
-# Rules for problems that the others miss. Rules with "needs: quorate" use metrics that only `quorate sim up` and `quorate metrics`
-# export; the others need kube-state-metrics, and the last three an exporter of their own.
-# Each `by` and `on` keeps the cluster, and no join fails while two kube-state-metrics are scraped. `with_set_of_pod` and its like
-# are not PromQL: see set_label.py.
+# Rules for problems that the other sets miss. Metrics named quorate_* come from `quorate watch`; the last three rules also read
+# etcd, Velero and the kubelets. Every `by` and `on` keeps the cluster label, and no join fails while two kube-state-metrics are
+# scraped. `with_statefulset_of_pod` and similar macros are not PromQL: see alerting.py.
 group: quorate
 rules:
   - alert: QuorateStatefulSetRolloutBlocked
-    needs: quorate
     expr: |
       bottomk by (cluster, namespace, statefulset) (1,
         max by (cluster, namespace, statefulset, pod, revision) (
@@ -21,14 +19,13 @@ rules:
       )
     for: 10m
     severity: warning
-    summary: A pod with an old revision that never becomes ready blocks the rollout.
+    summary: An unready pod with an old revision blocks a StatefulSet rollout.
     description: >-
-      Pod {{ $labels.namespace }}/{{ $labels.pod }} has revision {{ $labels.revision }}, not the newest one of StatefulSet
-      {{ $labels.statefulset }}, and it is not ready. Under OrderedReady the controller waits for it, even after the template was
-      corrected or rolled back. Delete the pod when the template is correct.
+      Pod {{ $labels.namespace }}/{{ $labels.pod }} of StatefulSet {{ $labels.statefulset }} has the old revision
+      {{ $labels.revision }} and is not ready. With OrderedReady the controller waits for it, even after a fix or a rollback.
+      Fix the template, then delete the pod.
 
   - alert: QuorateStatefulSetPartitionForgotten
-    needs: quorate
     expr: |
       max by (cluster, namespace, statefulset) (quorate_statefulset_partition{job="kube-state-metrics"} > 0)
       and on (cluster, namespace, statefulset) (
@@ -47,7 +44,6 @@ rules:
       so pods with lower ordinals are not updated.
 
   - alert: QuorateStatefulSetOnDeleteDrift
-    needs: quorate
     expr: |
       count by (cluster, namespace, statefulset) (
         max by (cluster, namespace, statefulset, pod, revision) (quorate_statefulset_pod_ordinal{job="kube-state-metrics"})
@@ -57,10 +53,10 @@ rules:
       and on (cluster, namespace, statefulset) quorate_statefulset_info{update_strategy="OnDelete", job="kube-state-metrics"}
     for: 24h
     severity: info
-    summary: Pods of an OnDelete StatefulSet have had an old revision for a day.
+    summary: An OnDelete StatefulSet has had outdated pods for a day.
     description: >-
-      {{ $value }} pods of StatefulSet {{ $labels.namespace }}/{{ $labels.statefulset }} do not have the newest revision. Its
-      update strategy is OnDelete: a pod is updated only after it is deleted manually.
+      {{ $value }} pods of StatefulSet {{ $labels.namespace }}/{{ $labels.statefulset }} have an old revision. With the
+      OnDelete update strategy, a pod is updated only when it is deleted.
 
   - alert: QuorateStatefulSetCreationRefused
     expr: |
@@ -79,10 +75,11 @@ rules:
       )
     for: 10m
     severity: warning
-    summary: The API server refuses new pods of a StatefulSet.
+    summary: A StatefulSet cannot create pods.
     description: >-
-      StatefulSet {{ $labels.namespace }}/{{ $labels.statefulset }} has fewer than its {{ $value }} replicas, although all existing
-      pods are ready. The API server refuses the next pod or its claim: quota, LimitRange, admission or a missing ServiceAccount.
+      StatefulSet {{ $labels.namespace }}/{{ $labels.statefulset }} has fewer than {{ $value }} pods, although all of them
+      are ready. The API server rejects the next pod or its PVC: check quotas, LimitRanges, admission webhooks and the
+      ServiceAccount.
 
   - alert: QuorateDeploymentCreationRefused
     expr: |
@@ -91,10 +88,10 @@ rules:
       )
     for: 5m
     severity: warning
-    summary: The API server refuses new pods of a Deployment.
+    summary: A Deployment cannot create pods.
     description: >-
-      The API server refuses new pods of Deployment {{ $labels.namespace }}/{{ $labels.deployment }}: quota, LimitRange, admission
-      or a missing ServiceAccount.
+      The API server rejects new pods of Deployment {{ $labels.namespace }}/{{ $labels.deployment }}: check quotas,
+      LimitRanges, admission webhooks and the ServiceAccount.
 
   - alert: QuorateQuorumAtRisk
     expr: |
@@ -109,10 +106,10 @@ rules:
       and on (cluster, namespace, statefulset) kube_statefulset_replicas{job="kube-state-metrics"} >= 3
     for: 10m
     severity: warning
-    summary: A StatefulSet loses its majority if one more member fails.
+    summary: A StatefulSet is one failure away from losing quorum.
     description: >-
-      StatefulSet {{ $labels.namespace }}/{{ $labels.statefulset }} has {{ $value }} ready members, a bare majority. If its
-      members vote, the next loss stops writes. Do not drain, restart or update anything now.
+      StatefulSet {{ $labels.namespace }}/{{ $labels.statefulset }} has {{ $value }} ready members, a bare majority. If it
+      needs a quorum, the next failure stops writes. Do not drain, restart or update anything now.
 
   - alert: QuorateQuorumLost
     expr: |
@@ -125,12 +122,12 @@ rules:
       ) / 2) + 1
     for: 3m
     severity: critical
-    summary: A StatefulSet has no majority of its members.
+    summary: A StatefulSet has lost quorum.
     description: >-
-      StatefulSet {{ $labels.namespace }}/{{ $labels.statefulset }} has {{ $value }} ready members, less than a majority. If its
-      members vote, the group accepts no writes.
+      StatefulSet {{ $labels.namespace }}/{{ $labels.statefulset }} has {{ $value }} ready members, less than a majority. If
+      it needs a quorum, it accepts no writes.
 
-  # A start, a growth and a rollout create one member after the other. Each new one restarts the 20 minutes.
+  # A startup, a scale-up and a rollout create pods one at a time. Each new pod resets the 20 minutes.
   - alert: QuorateMemberMissing
     expr: |
       (
@@ -145,30 +142,31 @@ rules:
       )
     for: 20m
     severity: warning
-    summary: A StatefulSet has lacked a member for longer than the replacement of a node takes.
+    summary: A StatefulSet has had an unready or missing pod for 20 minutes.
     description: >-
-      StatefulSet {{ $labels.namespace }}/{{ $labels.statefulset }} has lacked {{ $value }} of its members for 20 minutes, and no
-      start or update makes progress.
+      StatefulSet {{ $labels.namespace }}/{{ $labels.statefulset }} has had {{ $value }} unready or missing pods for 20
+      minutes, and no startup or rollout is progressing.
 
+  # The routes group by lost_node. Other alerts have a label `node` for nodes that are healthy.
   - alert: QuorateMemberOnLostNode
     expr: |
-      max by (cluster, namespace, statefulset, pod, node) (
-        label_replace(
+      max by (cluster, namespace, statefulset, pod, node, lost_node) (
+        label_replace(label_replace(
           kube_pod_info{created_by_kind="StatefulSet", job="kube-state-metrics"},
           "statefulset", "$1", "created_by_name", "(.*)"
-        )
+        ), "lost_node", "$1", "node", "(.*)")
       )
       and on (cluster, node) (kube_node_status_condition{condition="Ready", status="true", job="kube-state-metrics"} == 0)
     for: 5m
     severity: critical
-    summary: A member of a StatefulSet is on a node that does not respond.
+    summary: A StatefulSet pod is on a NotReady node.
     description: >-
-      Node {{ $labels.node }} does not respond. Pod {{ $labels.namespace }}/{{ $labels.pod }} of StatefulSet
-      {{ $labels.statefulset }} is not replaced until the node is back or has the out-of-service taint.
+      Node {{ $labels.node }} is NotReady. Pod {{ $labels.namespace }}/{{ $labels.pod }} of StatefulSet
+      {{ $labels.statefulset }} is not replaced until the node recovers or has the out-of-service taint.
 
   - alert: QuoratePodStuckTerminating
     expr: |
-      with_set_of_pod(
+      with_statefulset_of_pod(
         max by (cluster, namespace, pod) (
           quorate_world_time_seconds{job="kube-state-metrics"}
             - on (cluster, job, instance) group_right ()
@@ -183,14 +181,14 @@ rules:
       )
     for: 5m
     severity: warning
-    summary: A pod is still Terminating long after its grace period.
+    summary: A pod is stuck in Terminating.
     description: >-
-      Pod {{ $labels.namespace }}/{{ $labels.pod }} should have terminated {{ $value | humanizeDuration }} ago. Its node does
-      not respond, it has a finalizer, or a volume cannot be unmounted.
+      Pod {{ $labels.namespace }}/{{ $labels.pod }} should have terminated {{ $value | humanizeDuration }} ago. Its node is
+      unreachable, it has a finalizer, or a volume cannot be unmounted.
 
   - alert: QuorateClaimNotBound
     expr: |
-      with_set_of_claim(
+      with_statefulset_of_pvc(
         max by (cluster, namespace, persistentvolumeclaim) (
           kube_persistentvolumeclaim_status_phase{phase="Pending", job="kube-state-metrics"} == 1
         )
@@ -204,30 +202,29 @@ rules:
       )
     for: 15m
     severity: warning
-    summary: A claim has had no volume for 15 minutes.
+    summary: A PVC has been Pending for 15 minutes.
     description: >-
-      PersistentVolumeClaim {{ $labels.namespace }}/{{ $labels.persistentvolumeclaim }} is Pending, and not only until its
-      first pod is scheduled. Its class is missing, its provisioner fails or does not respond, no volume matches, or its pod is
-      unschedulable.
+      PVC {{ $labels.namespace }}/{{ $labels.persistentvolumeclaim }} is Pending. Its StorageClass is missing, provisioning
+      fails, no PersistentVolume matches, or its pod is unschedulable.
 
   - alert: QuorateClaimLost
     expr: |
-      with_set_of_claim(
+      with_statefulset_of_pvc(
         max by (cluster, namespace, persistentvolumeclaim) (
           kube_persistentvolumeclaim_status_phase{phase="Lost", job="kube-state-metrics"} == 1
         )
       )
     for: 1m
     severity: critical
-    summary: The volume of a claim no longer exists.
+    summary: A PVC has lost its PersistentVolume.
     description: >-
-      PersistentVolumeClaim {{ $labels.namespace }}/{{ $labels.persistentvolumeclaim }} was bound to a PersistentVolume that no
-      longer exists. Its data may still be in the storage system.
+      PVC {{ $labels.namespace }}/{{ $labels.persistentvolumeclaim }} is bound to a PersistentVolume that no longer exists.
+      The data may still be in the storage system.
 
   # The volume has a VolumeAttachment, but no finished one for the pod's node. After a Multi-Attach error it has none for that node.
   - alert: QuorateVolumeNotAttached
     expr: |
-      with_set_of_pod(
+      with_statefulset_of_pod(
         max by (cluster, namespace, pod, persistentvolumeclaim, node) (
           (
             kube_pod_spec_volumes_persistentvolumeclaims_info{job="kube-state-metrics"}
@@ -252,10 +249,10 @@ rules:
       )
     for: 10m
     severity: critical
-    summary: A pod cannot start, as its volume is not attached to its node.
+    summary: A pod cannot start because its volume is not attached.
     description: >-
-      Pod {{ $labels.namespace }}/{{ $labels.pod }} has waited for 10 minutes until the volume of claim
-      {{ $labels.persistentvolumeclaim }} is attached to node {{ $labels.node }}. The driver fails, or another node still has the volume.
+      Pod {{ $labels.namespace }}/{{ $labels.pod }} has waited 10 minutes for PVC {{ $labels.persistentvolumeclaim }} to
+      attach to node {{ $labels.node }}. The CSI driver fails, or the volume is still attached to another node.
 
   - alert: QuorateControllerNotRenewing
     expr: |
@@ -272,10 +269,10 @@ rules:
       ) > 60
     for: 2m
     severity: critical
-    summary: The control plane has no leader.
+    summary: The controller manager or the scheduler has no leader.
     description: >-
-      The Lease of {{ $labels.lease }} was last renewed {{ $value | humanizeDuration }} ago. Until a process renews it, nothing is
-      created, scheduled, rolled out or replaced.
+      The Lease of {{ $labels.lease }} was last renewed {{ $value | humanizeDuration }} ago. Until it is renewed, pods are
+      not created, scheduled, updated or replaced.
 
   - alert: QuorateSpecRewritten
     expr: |
@@ -298,13 +295,13 @@ rules:
       )
     for: 24h
     severity: info
-    summary: A paused Deployment has held back a change for a day.
+    summary: A Deployment has been paused for a day with pending changes.
     description: >-
       Deployment {{ $labels.namespace }}/{{ $labels.deployment }} has been paused for a day, and its template has changed.
 
   - alert: QuorateBudgetNeverAllows
     expr: |
-      with_set_of_budget(
+      with_statefulset_of_pdb(
         max by (cluster, namespace, poddisruptionbudget) (
           kube_poddisruptionbudget_status_expected_pods{job="kube-state-metrics"} > 0
         )
@@ -317,13 +314,12 @@ rules:
       )
     for: 1h
     severity: info
-    summary: A disruption budget allows no eviction although all its pods are healthy.
+    summary: A PodDisruptionBudget blocks all evictions.
     description: >-
-      PodDisruptionBudget {{ $labels.namespace }}/{{ $labels.poddisruptionbudget }} allows no eviction although all of its
-      {{ $value }} pods are healthy. No node with one of them can be drained.
+      PodDisruptionBudget {{ $labels.namespace }}/{{ $labels.poddisruptionbudget }} allows no disruption although all
+      {{ $value }} pods are healthy. Their nodes cannot be drained.
 
   - alert: QuorateHeadlessServiceMissing
-    needs: quorate
     expr: |
       max by (cluster, namespace, statefulset, service_name) (
         quorate_statefulset_info{service_name!="", job="kube-state-metrics"}
@@ -335,8 +331,8 @@ rules:
     severity: warning
     summary: The headless Service of a StatefulSet does not exist.
     description: >-
-      StatefulSet {{ $labels.namespace }}/{{ $labels.statefulset }} names Service {{ $labels.service_name }}, which does not
-      exist. So its pods have no DNS names, and its members cannot find each other.
+      Service {{ $labels.service_name }} of StatefulSet {{ $labels.namespace }}/{{ $labels.statefulset }} does not exist. The
+      pods have no DNS names, so peer discovery fails.
 
   # Every member counts the same election, and its first leader after a restart. The outer sum only subtracts: one election for each
   # pod that was replaced, as in a rollout or a drain.
@@ -344,7 +340,7 @@ rules:
     expr: |
       sum by (cluster, namespace, statefulset) (
         max by (cluster, namespace, statefulset) (
-          with_set_of_pod(
+          with_statefulset_of_pod(
             round(increase(etcd_server_leader_changes_seen_total[15m])) - resets(etcd_server_leader_changes_seen_total[15m])
           )
         )
@@ -358,12 +354,13 @@ rules:
       ) >= 4
     for: 3m
     severity: critical
-    summary: The leader of an etcd cluster changes again and again.
+    summary: An etcd cluster has frequent leader elections.
     description: >-
-      The leader of etcd{{ if $labels.statefulset }} {{ $labels.namespace }}/{{ $labels.statefulset }}{{ end }} changed {{ $value }}
-      times in 15 minutes, more than replaced pods explain. Writes stall at each election. Look for slow disks, CPU limits and packet loss.
+      The leader of etcd{{ if $labels.statefulset }} {{ $labels.namespace }}/{{ $labels.statefulset }}{{ end }} changed
+      {{ $value }} times in 15 minutes, not counting replaced pods. Writes stall at each election. Check for slow disks, CPU
+      throttling and packet loss.
 
-  # What has never succeeded has no time of its last success, so its failures stand in for it.
+  # A backup that has never succeeded has no last-success time, so its failures are used instead.
   - alert: QuorateBackupOld
     expr: |
       time() - max by (cluster, namespace, schedule) (velero_backup_last_successful_timestamp{schedule!=""}) > 26 * 3600
@@ -373,7 +370,7 @@ rules:
         )
         unless on (cluster, namespace, schedule) velero_backup_last_successful_timestamp
       )
-      or with_set_of_claim(
+      or with_statefulset_of_pvc(
         (
           min by (cluster, namespace, persistentvolumeclaim) (
             quorate_world_time_seconds{job="kube-state-metrics"}
@@ -391,12 +388,13 @@ rules:
     severity: warning
     summary: No backup has succeeded for more than a day.
     description: >-
-      {{ if $labels.schedule }}Velero's schedule {{ $labels.schedule }} has no successful backup{{ else }}Claim
-      {{ $labels.namespace }}/{{ $labels.persistentvolumeclaim }} has no ready VolumeSnapshot{{ end }} of the last 26 hours.
+      {{ if $labels.schedule }}Velero schedule {{ $labels.schedule }} has no successful backup{{ else }}PVC
+      {{ $labels.namespace }}/{{ $labels.persistentvolumeclaim }} has no ready VolumeSnapshot{{ end }} from the last 26
+      hours.
 
   - alert: QuorateVolumeFillsUp
     expr: |
-      with_set_of_claim(
+      with_statefulset_of_pvc(
         max by (cluster, namespace, persistentvolumeclaim) (
           1 - kubelet_volume_stats_available_bytes / (kubelet_volume_stats_capacity_bytes > 0) > 0.95
           or
@@ -412,5 +410,5 @@ rules:
     severity: warning
     summary: A volume is nearly full, or will be full within four days.
     description: >-
-      The volume of claim {{ $labels.namespace }}/{{ $labels.persistentvolumeclaim }} has used {{ $value | humanizePercentage }} of its
-      bytes or inodes. Enlarge it before writes fail.
+      PVC {{ $labels.namespace }}/{{ $labels.persistentvolumeclaim }} has used {{ $value | humanizePercentage }} of its bytes
+      or inodes. Expand it before writes fail.

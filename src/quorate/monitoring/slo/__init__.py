@@ -1,1 +1,1 @@
-"""Service level objectives: their files, their windows, and the rules that Prometheus needs for them."""
+"""Service level objectives (SLOs): file formats, burn-rate windows and Prometheus rules."""

@@ -1,4 +1,4 @@
-"""Read the objectives of some files, in any of the formats."""
+"""Read SLO files in Sloth's or OpenSLO's format."""
 
 from collections.abc import Iterable, Iterator
 
@@ -12,7 +12,7 @@ from quorate.monitoring.slo.sloth import read_sloth
 
 
 def objectives_in(files: Iterable[tuple[str, str]], period: Duration | None = None) -> tuple[Objective, ...]:
-    """Return the objectives of these (name, text). `period` is for those whose file has none. Raises ConfigError."""
+    """Return the SLOs in these (name, text). `period` is for those that specify none. Raises ConfigError."""
     period = DEFAULT_PERIOD if period is None else period
     if problem := period_problem(period):
         raise ConfigError(problem)
@@ -22,19 +22,19 @@ def objectives_in(files: Iterable[tuple[str, str]], period: Duration | None = No
     for document in every:
         for place, objective in _read(document, every, period):
             if first := places.get(objective.name):
-                raise place.error(f"{first.place} also has an objective {objective.name}: rename one of them")
+                raise place.error(f"{first.place} also has an SLO {objective.name}: rename one of them")
             _check_labels(place, objective)
             places[objective.name] = place
             out.append(objective)
     if every and not out:
-        raise ConfigError(f"{every[0].file}: there is no document of kind SLO: also give the file that has it")
+        raise ConfigError(f"{every[0].file}: no document of kind SLO: also pass the file that has it")
     return tuple(out)
 
 
 def _documents(name: str, text: str) -> Iterator[Field]:
     read = documents(text, name)
     if not read:
-        raise ConfigError(f"{name}: it is empty; `quorate alerts slos` writes a file of objectives")
+        raise ConfigError(f"{name}: the file is empty; generate one with `quorate alerts slos`")
     for field in read:
         if isinstance(field.value, dict) and field.value.get("kind") == "List":
             yield from field["items"].items()
@@ -49,14 +49,14 @@ def _read(document: Field, every: list[Field], period: Duration) -> Iterator[tup
         return read_sloth(document, period)
     if api_version.startswith("openslo"):
         return read_openslo(document, every, period)
-    raise document.error("is neither Sloth's prometheus/v1 nor OpenSLO; `quorate alerts slos` writes such a file")
+    raise document.error("is neither Sloth's prometheus/v1 nor OpenSLO; generate a file with `quorate alerts slos`")
 
 
 def _check_labels(place: Field, objective: Objective) -> None:
-    """Refuse labels that would make the series of this objective look like those of another."""
+    """Reject labels that would make the series of this SLO look like those of another."""
     own = {"slo": objective.name}
     if availability := objective.availability:
         own |= {"namespace": availability.namespace, "statefulset": availability.statefulset}
     for key, value in (*objective.labels, *objective.page.labels, *objective.ticket.labels):
         if own.get(key, value) != value:
-            raise place.error(f"its rules set the label {key} to {own[key]}, not {value}: give your label another name")
+            raise place.error(f"its rules set the label {key} to {own[key]}, not {value}: rename your label")

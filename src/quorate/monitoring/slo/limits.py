@@ -1,4 +1,4 @@
-"""Objectives whose alerts can never fire are refused; those that page for one sample get a warning."""
+"""Reject SLOs whose alerts can never fire, and warn about those that page for a single sample."""
 
 import math
 from collections.abc import Iterable
@@ -15,16 +15,16 @@ def period_problem(period: Duration) -> str:
     """Return why the period cannot be used, or ""."""
     if SHORTEST <= period <= LONGEST:
         return ""
-    return f"a period of {period / DAY:.3g} days has no windows for burn rates: write 7d to 90d"
+    return f"a period of {period / DAY:.3g} days is not supported: use 7d to 90d"
 
 
 def target_problem(objective: Objective, no_page: str, no_ticket: str) -> str:
     """Return why the target cannot be used, or "". `no_page` and `no_ticket` say how the file disables these alerts."""
     target = objective.target
     if not 0 < target < 100 or objective.budget <= 0:
-        return f"{target:g} % leaves no budget to spend: write more than 0 and less than 100 %, such as 99.9 %"
+        return f"{target:g} % leaves no error budget: use a target between 0 and 100 %, such as 99.9 %"
     if target < 1:
-        return f"{target:g} % is hardly meant: this is in percent, so write {target * 100:g}"
+        return f"{target:g} % looks like a ratio, but the target is in percent: write {target * 100:g}"
     for severity, is_on, kind, how in (
         ("critical", objective.pages, "page", no_page),
         ("warning", objective.tickets, "ticket", no_ticket),
@@ -46,11 +46,11 @@ def pages_after(objective: Objective) -> Duration:
 
 
 def warnings_about(objectives: Iterable[Objective], interval: Duration = INTERVAL) -> list[str]:
-    """Return what would be a surprise on call. Objectives with the same warning share a line."""
+    """Return warnings about surprising alerts. SLOs with the same warning share a line."""
     names: dict[str, list[str]] = {}
     for objective in objectives:
         for warning in _warnings(objective, interval):
-            names.setdefault(warning, []).append(objective.name or "the default objective")
+            names.setdefault(warning, []).append(objective.name or "the default SLO")
     return [f"{who[0]}{f' and {len(who) - 1} more' if who[1:] else ''}: {warning}" for warning, who in names.items()]
 
 

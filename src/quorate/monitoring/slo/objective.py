@@ -1,4 +1,4 @@
-"""A service level objective, whatever file it is from, and the windows of its burn-rate alerts."""
+"""A service level objective (SLO), independent of its file format, and the windows of its burn-rate alerts."""
 
 from dataclasses import dataclass
 from typing import Literal
@@ -18,7 +18,7 @@ BURN_ALERT = "QuorateErrorBudgetBurn"
 
 @dataclass(frozen=True, slots=True)
 class Availability:
-    """An indicator that needs no Prometheus: the share of time in which too few members of a StatefulSet are ready."""
+    """An indicator that needs no Prometheus: the fraction of time in which too few pods of a StatefulSet are ready."""
 
     namespace: str
     statefulset: str
@@ -40,7 +40,7 @@ class Events:
 
 @dataclass(frozen=True, slots=True)
 class Ratio:
-    """An indicator of one query with the placeholder {{.window}}, which returns the share of errors."""
+    """An indicator of one query with the placeholder {{.window}}, which returns the error ratio."""
 
     query: str
 
@@ -73,7 +73,7 @@ class Objective:
 
     pages, tickets   whether its fast and its slow burn raise alerts
     indicator        the queries, if `availability` is None. With neither, it is about the quorum of every StatefulSet that
-                     no other objective is about
+                     no other SLO covers
     labels           for its series and alerts
     warnings         what its file says that the rules do not follow exactly
     """
@@ -93,12 +93,12 @@ class Objective:
 
     @property
     def budget(self) -> float:
-        """The share of errors that is allowed."""
+        """The allowed error ratio."""
         return round(1 - self.target / 100, 12)
 
 
 DEFAULT = Objective("")
-"""For every StatefulSet without an objective of its own. Its series and alerts have no label `slo`."""
+"""For every StatefulSet without an SLO of its own. Its series and alerts have no label `slo`."""
 
 
 # The windows of burn-rate alerts. Source: Google's SRE Workbook, "Alerting on SLOs"; the shares for 7 days are Sloth's.

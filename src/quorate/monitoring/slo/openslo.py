@@ -23,7 +23,7 @@ from quorate.monitoring.slo.queries import (
     summed,
 )
 
-# Turn an SLI of OpenSLO, whose queries know no window, into queries over a window.
+# Turn an OpenSLO SLI, whose queries have no window, into queries over a window.
 
 _RATIO_FIELDS = ("counter", "good", "bad", "total", "raw", "rawType")
 _VIOLATES = {"lt": ">=", "lte": ">", "gt": "<=", "gte": "<"}
@@ -58,7 +58,7 @@ def alpha_indicator(entry: Field) -> Indicator:
     """Return the indicator of an objective of v1alpha. Raises ConfigError."""
     ratio = entry["ratioMetrics"].only("good", "total", "counter", "incremental")
     if not ratio.is_set:
-        raise ratio.error("is missing, and nothing else of v1alpha is read: convert the file to openslo/v1")
+        raise ratio.error("is missing, and v1alpha is supported only with it: convert the file to openslo/v1")
     counter = ratio["counter"] if ratio["counter"].is_set else ratio["incremental"]
     queries = []
     for key in ("good", "total"):
@@ -75,7 +75,7 @@ def referenced(reference: Field, kind: str, every: Sequence[Field]) -> Field:
     if name not in names:
         raise reference.error(f"no {kind} is named {name} in the files given ({suggestion(name, names)})")
     if names.count(name) > 1:
-        raise reference.error(f"several of kind {kind} are named {name}: rename all but one")
+        raise reference.error(f"several {kind} documents are named {name}: rename all but one")
     return candidates[names.index(name)]
 
 
@@ -92,7 +92,7 @@ def _query_field(metric: Field, every: Sequence[Field]) -> Field:
 def _check_source(kind: Field, *also: str) -> None:
     if kind.read(Text).strip().lower() not in ("prometheus", "thanos", "mimir", "cortex", "victoriametrics", *also):
         raise kind.error(
-            f"rules for Prometheus cannot query {kind.read(Text).strip()}: write Prometheus, and the query in PromQL"
+            f"Prometheus rules cannot query {kind.read(Text).strip()}: write Prometheus, and the query in PromQL"
         )
 
 
@@ -151,7 +151,7 @@ def _sliced(indicator: Indicator, entry: Field, is_all_or_nothing: bool) -> Samp
     if is_all_or_nothing:
         target = entry["timeSliceTarget"].read(Number)
         if not 0 < target <= 1:
-            raise entry["timeSliceTarget"].error("write a share above 0 and up to 1, like 0.95")
+            raise entry["timeSliceTarget"].error("write a ratio above 0 and up to 1, like 0.95")
         # A slice that just meets its target must not fail by a rounding error.
         ratio = f"({ratio}) > bool {round(1 - target + 1e-9, 12)!r}"
     return Sampled(Ratio(ratio), measure.source())
@@ -188,7 +188,7 @@ def read_openslo(document: Field, every: Sequence[Field], period: Duration) -> I
         spec.only(*shared, "indicatorRef", "timeWindow", "alertPolicies")
     labels, warnings = _labels(metadata["labels"])
     if spec["alertPolicies"].value:
-        warnings.append("its alertPolicies are not read: it has the usual page and ticket")
+        warnings.append("its alertPolicies are ignored: it gets the standard burn-rate alerts")
     common = Objective(
         metadata["name"].read(Name),
         period=_period(spec["timeWindows" if is_alpha else "timeWindow"], is_alpha) or period,
@@ -229,13 +229,13 @@ def _sli(spec: Field, every: Sequence[Field]) -> Field:
 def _refuse_composite(entry: Field) -> None:
     for key in ("indicator", "indicatorRef", "compositeWeight"):
         if entry[key].is_set:
-            raise entry[key].error("a composite SLO has no single ratio of errors: write one SLO for each indicator")
+            raise entry[key].error("a composite SLO has no single error ratio: write one SLO for each indicator")
 
 
 def _percent(target: Field, key: str) -> float:
     number = target.read(Number)
     if key == "target" and number > 1:
-        raise target.error(f"is a share of 1: write {number / 100:.10g}, or targetPercent")
+        raise target.error(f"is a ratio: write {number / 100:.10g}, or targetPercent")
     return round(number * 100, 10) if key == "target" else number
 
 
@@ -254,7 +254,7 @@ def _labels(labels: Field) -> tuple[tuple[tuple[str, str], ...], list[str]]:
     }
     several = [key for key, value in plain.items() if isinstance(value, list)]
     kept = {re.sub(r"\W", "_", key): value for key, value in plain.items() if key not in several}
-    warnings = [f"the label {key} is left out: a label of Prometheus has one value" for key in several]
+    warnings = [f"the label {key} is ignored: a Prometheus label has one value" for key in several]
     return tuple(label_pairs(replace(labels, value=kept)).items()), warnings
 
 
@@ -266,7 +266,7 @@ def _period(windows: Field, is_alpha: bool) -> Duration | None:
         raise more[0].error("an SLO has one time window")
     window.only(*(("unit", "count") if is_alpha else ("duration",)), "isRolling", "calendar")
     if window["calendar"].is_set or (window["isRolling"].is_set and not window["isRolling"].read(bool | None)):
-        raise window.error("rules cannot look back to a date of the calendar: write isRolling: true, without calendar")
+        raise window.error("calendar windows are not supported: write isRolling: true, without calendar")
     if is_alpha:
         period = round(
             window["count"].read(Number) * DAY * (7 if window["unit"].choice("Day", "Week", "day") == "Week" else 1)

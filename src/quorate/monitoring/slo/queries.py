@@ -1,4 +1,4 @@
-"""The PromQL of objectives: what is refused in the queries of an indicator, and the expressions that measure it over a window."""
+"""The PromQL of SLOs: validate an indicator's queries, and build the expressions that measure it over a window."""
 
 import re
 from collections.abc import Callable, Sequence
@@ -13,7 +13,7 @@ from quorate.monitoring.alerting import WITHOUT_MEMBER, WITHOUT_QUORUM, quoted
 from quorate.monitoring.promql import duration_text, functions, is_plain_call, parse, selectors, summed_by, windows
 from quorate.monitoring.slo.objective import Availability, Events, Indicator, Needs, Objective, Ratio, Sampled
 
-# The queries of an indicator: what is refused in them, and which ones are the availability of a StatefulSet.
+# Validate queries, and recognize those for the availability of a StatefulSet.
 
 WINDOW = "{{.window}}"
 METRIC_OF: dict[Needs, str] = {"majority": WITHOUT_QUORUM, "one": WITHOUT_MEMBER}
@@ -36,7 +36,7 @@ def label_pairs(field: Field) -> dict[str, str]:
 
 
 def read_query(field: Field, *, needs_window: bool = True) -> str:
-    """Return the query, with the placeholder in one spelling. Raises ConfigError for what is plainly no PromQL."""
+    """Return the query, with the placeholder in one spelling. Raises ConfigError if it is clearly not PromQL."""
     query = re.sub(r"\{\{-?\s*\.window\s*-?}}", WINDOW, field.read(Text).strip())
     try:
         parse(over(query, "5m"))
@@ -44,9 +44,9 @@ def read_query(field: Field, *, needs_window: bool = True) -> str:
         if "{{" in over(query, ""):
             raise field.error(f"the only placeholder is {WINDOW}") from None
         if str(error).startswith(("unclosed", "unterminated", "unexpected right")) or re.search(r"[=~]\s*[,}]", query):
-            raise field.error(f"is no PromQL: {error}") from None
+            raise field.error(f"is not valid PromQL: {error}") from None
         if WINDOW in query or not needs_window:
-            # It may be of another dialect, such as MetricsQL. promtool decides, unless --no-check is given.
+            # It may be of another dialect, such as MetricsQL. promtool decides, unless --no-validate is given.
             return query
     if needs_window and _MARK not in windows(over(query, "1234m")):
         raise field.error(f"has no {WINDOW}: write it as the range, like rate(requests_total[{WINDOW}])")
@@ -76,7 +76,7 @@ def events_of(place: Field, counted: str, total: str, *, counts_good: bool = Fal
 
 
 def selector_of(availability: Availability) -> str:
-    """Return the series that is 1 while the set does not serve."""
+    """Return the series that is 1 while the StatefulSet is unavailable."""
     matchers = f"namespace={quoted(availability.namespace)}, statefulset={quoted(availability.statefulset)}"
     return f"{METRIC_OF[availability.needs]}{{{matchers}}}"
 
@@ -99,7 +99,7 @@ def availability_of(query: str) -> Availability | None:
     return None
 
 
-# The expressions that measure an objective over a window. Each reads the source itself, never the result for a shorter window.
+# The expressions that measure an SLO over a window. Each reads the source itself, never the result for a shorter window.
 #
 # error ratio   the share of errors in what was observed
 # spent         the errors as a share of the whole window. Time before a series began counts as good, so that 30 s of outage in
@@ -121,7 +121,7 @@ class ByTime:
         return self._over("avg_over_time", window, "")
 
     def spent(self, window: Duration) -> str:
-        # Samples are counted, so that a gap is no outage either.
+        # Samples are counted, so that a gap is not an outage either.
         samples = f" * {self.interval / SECOND:g} / {window // SECOND}"
         return self._over("sum_over_time", window, samples)
 
@@ -196,7 +196,7 @@ def summed(sample: Events | Ratio, samples_in_window: Callable[[str, str], str])
 
 
 def sets_of(objectives: Sequence[Objective], needs: Needs) -> list[str]:
-    """Return matchers in braces for the StatefulSets whose objectives need this many members.
+    """Return matchers in braces for the StatefulSets whose SLOs need this many members.
 
     A query of the user's own counts if it reads the recorded series, e.g. for a whole namespace.
     """

@@ -1,4 +1,4 @@
-"""The rule groups for Prometheus: the recording rules and alerts of objectives, and all of Quorate's together."""
+"""Prometheus rule groups: the recording rules and alerts of SLOs, and the complete rule file."""
 
 from collections.abc import Sequence
 from dataclasses import replace
@@ -9,11 +9,14 @@ from quorate.monitoring import alerting
 from quorate.monitoring.alerting import (
     INTERVAL,
     JOB,
+    LOST_NODE,
+    SET,
     WANTED,
     WITHOUT_MEMBER,
     WITHOUT_QUORUM,
     Rule,
     group,
+    in_outage,
     of_job,
     quoted,
     recording_groups,
@@ -21,16 +24,16 @@ from quorate.monitoring.alerting import (
 )
 from quorate.monitoring.promql import duration_text
 from quorate.monitoring.slo.objective import BURN_ALERT, DEFAULT, Objective, windows
-from quorate.monitoring.slo.queries import ByQuery, ByTime, measure_of, samples_of, sets_of
+from quorate.monitoring.slo.queries import ByQuery, ByTime, measure_of, samples_of, selector_of, sets_of
 
-# The alerts of objectives: the budget burns, or it cannot be measured.
+# The alerts of SLOs: the error budget is burning, or it cannot be measured.
 
 MISSING_ALERT, MISLABELED_ALERT = "QuorateMetricsMissing", "QuorateMetricsMislabeled"
 ALERTS = (BURN_ALERT, MISSING_ALERT, MISLABELED_ALERT)
 
 
 def recorded(name: str, objective: Objective) -> str:
-    """Return the selector for the objective's series "quorate:slo_NAME"."""
+    """Return the selector for the SLO's series "quorate:slo_NAME"."""
     return f"quorate:slo_{name}{{slo={quoted(objective.name)}}}"
 
 
@@ -38,14 +41,10 @@ def rule_labels(objective: Objective) -> dict[str, str]:
     return ({"slo": objective.name} if objective.name else {}) | dict(objective.labels)
 
 
-def burn_alerts(objective: Objective, runbooks: str) -> list[Obj]:
+def burn_alerts(objective: Objective, interval: Duration, runbooks: str) -> list[Obj]:
     """Return one rule for the page and one for the ticket, so that two windows that are exceeded are one alert."""
     is_set = objective.indicator is None
-    subject = (
-        "StatefulSet {{ $labels.namespace }}/{{ $labels.statefulset }}" if is_set else f"Objective {objective.name}"
-    )
-    # Without samples in the last five minutes the set is deleted or scaled to 0, and would otherwise burn on for hours.
-    exists = f"\nand {recorded('error:ratio_5m', objective)}" if is_set else ""
+    subject = "StatefulSet {{ $labels.namespace }}/{{ $labels.statefulset }}" if is_set else f"SLO {objective.name}"
     out: list[Obj] = []
     for severity, is_on, text, pace in (
         ("critical", objective.pages, objective.page, "fast"),
@@ -59,16 +58,16 @@ def burn_alerts(objective: Objective, runbooks: str) -> list[Obj]:
             for window in windows(objective.period)
             if window.severity == severity
         )
-        held = _unless_paged(objective) if severity == "warning" and is_set and objective.pages else ""
+        condition = _while_down(objective, interval) if severity == "critical" else _unless_paged(objective)
         description = (
-            f'{subject} spends its error budget at {{{{ $value | printf "%.1f" }}}} times the rate that '
+            f'{subject} is burning its error budget at {{{{ $value | printf "%.1f" }}}} times the rate that '
             f"{objective.target:.10g} % in {duration_text(objective.period)} allows."
         )
-        annotations = _annotations(BURN_ALERT, f"An error budget burns {pace}.", description, runbooks)
+        annotations = _annotations(BURN_ALERT, f"An error budget is burning {pace}.", description, runbooks)
         out.append(
             {
                 "alert": objective.alert,
-                "expr": f"(\n{exceeded}\n){exists}{held}",
+                "expr": f"(\n{exceeded}\n){condition if is_set else ''}",
                 "labels": {"severity": severity} | rule_labels(objective) | dict(text.labels),
                 "annotations": annotations | dict(text.annotations),
             }
@@ -76,27 +75,42 @@ def burn_alerts(objective: Objective, runbooks: str) -> list[Obj]:
     return out
 
 
+def _while_down(objective: Objective, interval: Duration) -> str:
+    """Return the clause that ends a page with its outage, and adds the label `lost_node` if there is one.
+
+    The windows stay exceeded for up to 30 minutes. Alertmanager would keep the incident open, and not page for the next outage.
+    """
+    series = selector_of(objective.availability) if objective.availability else WITHOUT_QUORUM
+    return (
+        f"\n* on ({SET}) group_left (lost_node) topk by ({SET}) (1,\n"
+        f"  {LOST_NODE} or on ({SET}) {in_outage(series, interval)}\n)"
+    )
+
+
 def _unless_paged(objective: Objective) -> str:
-    """The slow windows outlast an outage by hours. A ticket would follow each page, and each restart under a silence."""
+    """Return the clause that keeps a ticket from following each page: the slow windows outlast an outage by hours."""
+    # Without samples in the last five minutes the StatefulSet is deleted or scaled to 0.
+    exists = f"\nand {recorded('error:ratio_5m', objective)}"
     fast, *_, slowest = windows(objective.period)
     rate = recorded(f"burn:rate_{duration_text(fast.long)}", objective)
-    return f"\nunless max_over_time({rate}[{duration_text(slowest.short)}]) > {fast.factor:g}"
+    paged = f"\nunless max_over_time({rate}[{duration_text(slowest.short)}]) > {fast.factor:g}"
+    return exists + paged if objective.pages else exists
 
 
 def absence_alerts(objective: Objective, measure: ByTime | ByQuery, runbooks: str) -> list[Obj]:
-    """Return the ticket for an objective of a file whose indicator has no series."""
+    """Return the ticket for an SLO whose indicator has no data."""
     if not (objective.availability or objective.indicator) or not (objective.pages or objective.tickets):
         return []
     if isinstance(measure, ByQuery):
-        expr, why = f"absent{measure.source()}", "Its query returns nothing"
+        expr, why = f"absent{measure.source()}", "Its query returns no data"
     else:
-        # Without any set the exporter is missing, which has one alert for all. A set that is scaled to 0 is not missing.
+        # If no StatefulSet has data, the exporter's alert fires instead. One that is scaled to 0 is not missing.
         wanted = WANTED + measure.series[measure.series.index("{") :]
         expr, why = f"absent({wanted}) and on () {WANTED}", "Its StatefulSet does not exist"
-    description = f"Objective {objective.name} is not measured, so its alerts cannot fire. {why}."
+    description = f"SLO {objective.name} has no data, so its alerts cannot fire. {why}."
     labels = {"severity": "warning"} | rule_labels(objective) | dict(objective.ticket.labels)
-    # A new set has its first sample after 15 minutes.
-    return [_alert(MISSING_ALERT, expr, "20m", labels, "An objective is not measured.", description, runbooks)]
+    # A new StatefulSet has its first sample after 15 minutes.
+    return [_alert(MISSING_ALERT, expr, "20m", labels, "An SLO has no data.", description, runbooks)]
 
 
 def exporter_alerts(job: str, runbooks: str) -> list[Obj]:
@@ -115,8 +129,8 @@ def exporter_alerts(job: str, runbooks: str) -> list[Obj]:
             missing,
             "10m",
             labels,
-            "No StatefulSet is measured.",
-            f"Prometheus has no metrics of StatefulSets{where}, so no alert about them can fire. kube-state-metrics is "
+            "StatefulSet metrics are missing.",
+            f"Prometheus has no StatefulSet metrics{where}, so no alert about them can fire. kube-state-metrics is "
             "down, is not scraped, or has another job label.",
             runbooks,
         ),
@@ -125,9 +139,9 @@ def exporter_alerts(job: str, runbooks: str) -> list[Obj]:
             f"group by (cluster) ({renamed})",
             "10m",
             labels,
-            "StatefulSets have the wrong namespace.",
+            "StatefulSet metrics have the wrong namespace label.",
             f"kube-state-metrics is scraped without honor_labels{where}. All StatefulSets seem to be in its namespace, "
-            "and a healthy one hides a lost one of the same name.",
+            "and a healthy one hides a failed one of the same name.",
             runbooks,
         ),
     ]
@@ -142,7 +156,7 @@ def _annotations(page: str, summary: str, description: str, runbooks: str) -> di
     return {"summary": summary, "description": description, **runbook_annotation(page, runbooks)}
 
 
-# The rule groups for Prometheus: those of the objectives, and all of Quorate's together.
+# Rule groups.
 
 PERIOD_INTERVAL = 2 * MINUTE
 """A whole period is many samples to read. Much longer, and one missed evaluation would leave the series stale (5 minutes)."""
@@ -157,12 +171,12 @@ def all_groups(
     alerts: Sequence[Rule] | None = None,
     default: Objective | None = DEFAULT,
 ) -> list[Obj]:
-    """Return the recordings, the alerts of `quorate rules` and the objectives, as a rule file has them under `groups`.
+    """Return the recording rules, the alerting rules and the SLO rules, as a rule file has them under `groups`.
 
     interval   outages are counted in samples, so the groups must be evaluated at this interval. promtool's tests ignore a
                group's own: give them the same `evaluation_interval`
-    alerts     a selection of `quorate rules`, for this job; by default all
-    default    the objective of the StatefulSets that have none; None: they have none
+    alerts     the alerting rules, for this job; by default all
+    default    the SLO of StatefulSets that no other SLO covers; None: no default
     """
     selected = alerting.select_rules(job=job) if alerts is None else alerts
     return [
@@ -180,26 +194,26 @@ def slo_groups(
     runbooks: str = "",
     default: Objective | None = DEFAULT,
 ) -> list[Obj]:
-    """Return two groups for each objective: its windows and alerts, and its period. They need `recording_groups`."""
+    """Return two groups for each SLO: its windows and alerts, and its period. They need `recording_groups`."""
     out = []
     needs_default = all(objective.availability or objective.indicator for objective in objectives)
     for objective in (*objectives, *([default] if default and needs_default else [])):
         measure = measure_of(objective, objectives, interval)
         name = f"quorate-slo:{objective.name}" if objective.name else "quorate-slo"
-        alerts = [*burn_alerts(objective, runbooks), *absence_alerts(objective, measure, runbooks)]
+        alerts = [*burn_alerts(objective, interval, runbooks), *absence_alerts(objective, measure, runbooks)]
         out.append(group(name, interval, [*_window_rules(objective, measure), *alerts]))
         out.append(group(f"{name}/period", max(interval, PERIOD_INTERVAL), _period_rules(objective, measure)))
     return out
 
 
 def with_needs(rules: Sequence[Rule], objectives: Sequence[Objective]) -> list[Rule]:
-    """Return the rules, so that a set that serves with one member lacks a quorum only when none is ready."""
+    """Return the rules, so that a StatefulSet that needs one replica loses quorum only when none is ready."""
     voting = [f"{WITHOUT_QUORUM}{sets}" for sets in sets_of(objectives, "majority")]
     serving = [f"{WITHOUT_MEMBER}{sets} == 0" for sets in sets_of(objectives, "one")]
     if not serving:
         return list(rules)
     exempt = "(\n  " + "\n  or ".join(serving) + "\n)"
-    if voting:  # A set with objectives of both kinds keeps its alerts.
+    if voting:  # A StatefulSet with SLOs of both kinds keeps its alerts.
         exempt = f"({exempt} unless ({' or '.join(voting)}))"
 
     def changed(rule: Rule) -> Rule:

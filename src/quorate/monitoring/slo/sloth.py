@@ -15,7 +15,7 @@ Spelling = Callable[[str], str]
 
 
 def read_sloth(document: Field, period: Duration) -> Iterator[tuple[Field, Objective]]:
-    """Yield each objective with its place. It is named SERVICE-NAME, like Sloth's `sloth_id`. Raises ConfigError."""
+    """Yield each SLO with its place. It is named SERVICE-NAME, like Sloth's `sloth_id`. Raises ConfigError."""
     spelled: Spelling = str
     if document["apiVersion"].is_set:
         document["apiVersion"].choice("sloth.slok.dev/v1")

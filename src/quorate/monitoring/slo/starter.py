@@ -1,4 +1,4 @@
-"""Write a first file of objectives, one for each StatefulSet, for people to edit."""
+"""Generate a starter SLO file, with one availability SLO for each StatefulSet."""
 
 import json
 from collections.abc import Iterable, Iterator, Sequence
@@ -12,22 +12,22 @@ from quorate.monitoring.slo.objective import BURN_ALERT, DEFAULT_TARGET, Availab
 from quorate.monitoring.slo.queries import query_of, selector_of
 
 RESTARTING_TARGET = 99.5
-"""For sets in which each restart is an outage: a restart of a few minutes does not page."""
+"""For StatefulSets in which each restart is an outage: a restart of a few minutes does not page."""
 _NAME_LENGTH = 63
 
 
 @dataclass(frozen=True, slots=True)
 class Candidate:
-    """A StatefulSet. `needed`: how many of the `wanted` members it needs to serve. `software` is "" if it is not known."""
+    """A StatefulSet. `needed`: how many of its `replicas` must be ready. `software` is "" if it is not known."""
 
     availability: Availability
-    wanted: int
+    replicas: int
     needed: int
     software: str
 
     @property
     def has_no_spare(self) -> bool:
-        return 0 < self.wanted <= self.needed
+        return 0 < self.replicas <= self.needed
 
     def objective(self, target: float | None, period: Duration) -> Objective:
         usual = RESTARTING_TARGET if self.has_no_spare else DEFAULT_TARGET
@@ -35,7 +35,7 @@ class Candidate:
 
 
 def sloth_file(candidates: Iterable[Candidate], target: float | None, period: Duration) -> str:
-    """Return one document for each namespace. `target` None: one that suits each set."""
+    """Return one document for each namespace. `target` None: a default for each StatefulSet."""
     option = "" if duration_text(period) == "30d" else f" --period {duration_text(period)}"
     documents = []
     for namespace, named in groupby(_named(candidates), lambda pair: pair[1].availability.namespace):
@@ -59,7 +59,7 @@ def sloth_file(candidates: Iterable[Candidate], target: float | None, period: Du
 
 
 def openslo_file(candidates: Iterable[Candidate], target: float | None, period: Duration) -> str:
-    """Return one document for each set. `target` None: one that suits each set."""
+    """Return one document for each StatefulSet. `target` None: a default for each StatefulSet."""
     documents = []
     taken: set[str] = set()
     for own, candidate in _named(candidates):
@@ -93,8 +93,8 @@ def openslo_file(candidates: Iterable[Candidate], target: float | None, period: 
 
 def _file(form: str, option: str, documents: Sequence[list[str]]) -> str:
     head = (
-        f"# Service level objectives in {form}. Rules for Prometheus: quorate alerts rules --slo FILE{option}\n"
-        "# without_quorum counts the time without a majority of ready members, without_member the time without any.\n"
+        f"# SLOs in {form}. Generate Prometheus rules with: quorate alerts rules --slo FILE{option}\n"
+        "# without_quorum counts the time without a majority of ready pods, without_member the time without any.\n"
     )
     return head + "---\n".join("".join(f"{line}\n" for line in lines) for lines in documents)
 
@@ -114,14 +114,14 @@ def _unused(name: str, prefix: str, taken: set[str]) -> str:
 
 
 def _remarks(candidate: Candidate, objective: Objective) -> Iterator[str]:
-    wanted, is_voting = candidate.wanted, candidate.availability.needs == "majority"
+    replicas, is_voting = candidate.replicas, candidate.availability.needs == "majority"
     what = candidate.software or "Unknown software"
-    if wanted < 2:
-        yield f"{what}, {'1 member' if wanted else 'scaled to 0: it is measured when it runs again'}."
+    if replicas < 2:
+        yield f"{what}, {'1 replica' if replicas else 'scaled to 0: it is measured when it runs again'}."
     else:
-        yield f"{what}, {wanted} members; it needs {f'{candidate.needed}, a majority' if is_voting else 'one'}."
-    if wanted > 1 and is_voting and not candidate.software:
-        yield "If one member is enough, write without_member for without_quorum."
+        yield f"{what}, {replicas} replicas; it needs {f'{candidate.needed}, a majority' if is_voting else 'one'}."
+    if replicas > 1 and is_voting and not candidate.software:
+        yield "If one replica is enough, replace without_quorum with without_member."
     if candidate.has_no_spare:
         minutes = pages_after(objective) / MINUTE
         yield f"Each restart is an outage. At {objective.target:.10g} % it pages after {minutes:.1f} minutes."

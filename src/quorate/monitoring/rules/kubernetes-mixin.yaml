@@ -1,7 +1,7 @@
 # Alerts of the kubernetes-mixin (github.com/kubernetes-monitoring/kubernetes-mixin, Apache-2.0): expressions, durations and
-# severities are the mixin's, with its default selector; the texts are Quorate's. `with_set_of_pod` and `with_set_of_budget` only
-# add the label statefulset: see set_label.py.
-group: quorate-mixin
+# severities are the mixin's, with its default selector; the texts are Quorate's. `with_statefulset_of_pod` and similar
+# macros only add the label statefulset: see alerting.py.
+group: quorate-kubernetes-mixin
 rules:
   - alert: KubeStatefulSetGenerationMismatch
     expr: |
@@ -10,11 +10,11 @@ rules:
       kube_statefulset_metadata_generation{job="kube-state-metrics"}
     for: 15m
     severity: warning
-    summary: The StatefulSet controller has not processed the newest spec.
+    summary: The StatefulSet controller has not processed the latest spec.
     description: >-
-      The newest spec of StatefulSet {{ $labels.namespace }}/{{ $labels.statefulset }} has not been processed for 15 minutes. The
-      controller is down or far behind, the API server refuses its writes, or clients change the spec all the time. Failing pods
-      do not cause this.
+      The latest spec of StatefulSet {{ $labels.namespace }}/{{ $labels.statefulset }} has not been processed for 15 minutes.
+      The controller is down or overloaded, the API server rejects its writes, or the spec keeps changing. Failing pods do
+      not cause this.
 
   - alert: KubeDeploymentGenerationMismatch
     expr: |
@@ -23,11 +23,11 @@ rules:
       kube_deployment_metadata_generation{job="kube-state-metrics"}
     for: 15m
     severity: warning
-    summary: The Deployment controller has not processed the newest spec.
+    summary: The Deployment controller has not processed the latest spec.
     description: >-
-      The newest spec of Deployment {{ $labels.namespace }}/{{ $labels.deployment }} has not been processed for 15 minutes. The
-      controller is down or far behind, the API server refuses the new ReplicaSet, or clients change the spec all the time.
-      Failing pods do not cause this.
+      The latest spec of Deployment {{ $labels.namespace }}/{{ $labels.deployment }} has not been processed for 15 minutes.
+      The controller is down or overloaded, the API server rejects the new ReplicaSet, or the spec keeps changing. Failing
+      pods do not cause this.
 
   - alert: KubeStatefulSetReplicasMismatch
     expr: |
@@ -42,10 +42,10 @@ rules:
       )
     for: 15m
     severity: warning
-    summary: The number of ready pods of a StatefulSet differs from its replicas.
+    summary: A StatefulSet does not have the desired number of ready replicas.
     description: >-
-      StatefulSet {{ $labels.namespace }}/{{ $labels.statefulset }} has had {{ $value }} ready pods for 15 minutes. That differs
-      from its replicas, and no update makes progress.
+      StatefulSet {{ $labels.namespace }}/{{ $labels.statefulset }} has {{ $value }} ready replicas. It has not had the
+      desired number for 15 minutes, and no rollout is progressing.
 
   - alert: KubeStatefulSetUpdateNotRolledOut
     expr: |
@@ -68,10 +68,10 @@ rules:
       )
     for: 15m
     severity: warning
-    summary: The update of a StatefulSet makes no progress.
+    summary: A StatefulSet rollout is stuck.
     description: >-
-      The update of StatefulSet {{ $labels.namespace }}/{{ $labels.statefulset }} has made no progress for 15 minutes. A partition
-      or the strategy OnDelete looks the same.
+      The rollout of StatefulSet {{ $labels.namespace }}/{{ $labels.statefulset }} has not progressed for 15 minutes. A
+      partition or the OnDelete strategy also causes this.
 
   - alert: KubeDeploymentReplicasMismatch
     expr: |
@@ -86,10 +86,10 @@ rules:
       )
     for: 15m
     severity: warning
-    summary: A Deployment has fewer available pods than replicas.
+    summary: A Deployment has unavailable replicas.
     description: >-
-      Deployment {{ $labels.namespace }}/{{ $labels.deployment }} has {{ $value }} replicas. Fewer pods have been available
-      for 15 minutes, and no rollout makes progress.
+      Deployment {{ $labels.namespace }}/{{ $labels.deployment }} has had fewer than {{ $value }} available replicas for 15
+      minutes, and no rollout is progressing.
 
   - alert: KubeDeploymentRolloutStuck
     expr: |
@@ -98,25 +98,26 @@ rules:
       0
     for: 15m
     severity: warning
-    summary: The rollout of a Deployment has made no progress within its deadline.
+    summary: A Deployment rollout has exceeded its progress deadline.
     description: >-
-      The rollout of Deployment {{ $labels.namespace }}/{{ $labels.deployment }} has not progressed within its deadline
-      ({{ $labels.reason }}). The old pods continue to serve. Kubernetes does not roll back by itself.
+      The rollout of Deployment {{ $labels.namespace }}/{{ $labels.deployment }} is stuck ({{ $labels.reason }}). The old
+      pods keep serving. Kubernetes does not roll back automatically.
 
   - alert: KubePodCrashLooping
     expr: |
-      with_set_of_pod(
+      with_statefulset_of_pod(
         max_over_time(kube_pod_container_status_waiting_reason{reason="CrashLoopBackOff", job="kube-state-metrics"}[5m]) >= 1
       )
     for: 15m
     severity: warning
-    summary: A container crashes again and again.
+    summary: A container is in CrashLoopBackOff.
     description: >-
-      Container {{ $labels.container }} of pod {{ $labels.namespace }}/{{ $labels.pod }} has been crashing for 15 minutes.
+      Container {{ $labels.container }} of pod {{ $labels.namespace }}/{{ $labels.pod }} has been crash looping for 15
+      minutes.
 
   - alert: KubePodNotReady
     expr: |
-      with_set_of_pod(
+      with_statefulset_of_pod(
         sum by (namespace, pod, cluster) (
           max by (namespace, pod, cluster) (
             kube_pod_status_phase{phase=~"Pending|Unknown", job="kube-state-metrics"}
@@ -134,7 +135,7 @@ rules:
 
   - alert: KubeContainerWaiting
     expr: |
-      with_set_of_pod(
+      with_statefulset_of_pod(
         kube_pod_container_status_waiting_reason{reason!="CrashLoopBackOff", job="kube-state-metrics"} > 0
       )
     for: 1h
@@ -149,14 +150,14 @@ rules:
       kube_persistentvolume_status_phase{phase=~"Failed|Pending", job="kube-state-metrics"} > 0
     for: 5m
     severity: critical
-    summary: A PersistentVolume could not be created or reclaimed.
+    summary: A PersistentVolume could not be provisioned or reclaimed.
     description: >-
-      PersistentVolume {{ $labels.persistentvolume }} has been {{ $labels.phase }} for 5 minutes. For claims that wait for a
-      volume see QuorateClaimNotBound.
+      PersistentVolume {{ $labels.persistentvolume }} has been {{ $labels.phase }} for 5 minutes. For Pending PVCs see
+      QuorateClaimNotBound.
 
   - alert: KubePdbNotEnoughHealthyPods
     expr: |
-      with_set_of_budget(
+      with_statefulset_of_pdb(
         (
           kube_poddisruptionbudget_status_desired_healthy{job="kube-state-metrics"}
             -
@@ -166,7 +167,7 @@ rules:
       )
     for: 15m
     severity: warning
-    summary: A disruption budget has fewer healthy pods than it requires.
+    summary: A PodDisruptionBudget has too few healthy pods.
     description: >-
-      PodDisruptionBudget {{ $labels.namespace }}/{{ $labels.poddisruptionbudget }} lacks {{ $value }} healthy pods, so the API
-      server refuses to evict the others.
+      PodDisruptionBudget {{ $labels.namespace }}/{{ $labels.poddisruptionbudget }} needs {{ $value }} more healthy pods, so
+      evictions are blocked.
