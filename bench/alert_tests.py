@@ -8,7 +8,7 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 
 from quorate.alerts.rule_tests.report import summary
-from quorate.alerts.rule_tests.suite import Selection, play_suite, read_suite, write_unit_tests
+from quorate.alerts.rule_tests.suite import Selection, run_suite, read_suite, write_unit_tests
 from quorate.monitoring.promtool import FOLDERS
 
 
@@ -18,10 +18,10 @@ def main() -> None:
         print("no promtool here: tools/prometheus.sh fetches it")
         return
     start, used = time.perf_counter(), sum(os.times()[:4])
-    result = play_suite(read_suite(Selection(is_strict=True)))
+    result = run_suite(read_suite(Selection(is_strict=True)))
     print(summary(result))
     print(f"{time.perf_counter() - start:.1f} s, {sum(os.times()[:4]) - used:.1f} s of processor time")
-    assert not result.has_failed, [(v.rule.title, v.faults) for v in result.verdicts if v.faults]
+    assert not result.has_failed, [(v.rule.title, v.failures) for v in result.verdicts if v.failures]
     with TemporaryDirectory() as folder:
         number, start = write_unit_tests(result, Path(folder)), time.perf_counter()
         tests = sorted(Path(folder).glob("*.test.yaml"))

@@ -12,7 +12,7 @@ from pathlib import Path
 
 import yaml
 
-from quorate.drills.alerts.evaluation import AlertRules, Inputs, as_played, engine_task, judge_alerts, sort_rules
+from quorate.drills.alerts.evaluation import AlertRules, Inputs, as_simulated, engine_task, judge_alerts, sort_rules
 from quorate.drills.alerts.report import DrillKey
 from quorate.drills.alerts.rule import groups_of
 from quorate.drills.alerts.series import SCRAPE
@@ -33,13 +33,15 @@ WITH_LABELS = f'min_over_time(timestamp(ALERTS{{alertstate="firing"}})[2d:{SCRAP
 
 def fired(rules: AlertRules, key: DrillKey, samples: Samples) -> list[Obj]:
     """Return the alerts of a drill, each with the seconds after which it first fires."""
-    report, played = judge_alerts(rules, {key: samples}, Promtool()), as_played(key, samples)
+    report, simulated = judge_alerts(rules, {key: samples}, Promtool()), as_simulated(key, samples)
     assert not report.always, report.always
     firing = [rule for rule in rules.alerts if any(alert.name == rule.name for alert in report.firing[key])]
     if not firing:
         return []
     start = max(rule.history(SCRAPE) for rule in firing)
-    cases = [replace(Inputs().case(rule, played), step=SCRAPE, history=start, length=played.length) for rule in firing]
+    cases = [
+        replace(Inputs().case(rule, simulated), step=SCRAPE, history=start, length=simulated.length) for rule in firing
+    ]
     groups = groups_of([definition for rule in firing for definition in rule.definitions])
     [result] = Promtool()([engine_task(cases, groups, [WITH_LABELS])])
     [found] = result.answers

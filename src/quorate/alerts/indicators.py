@@ -1,50 +1,79 @@
-"""Measures the indicators of `quorate alerts indicators`: from the objects of a cluster, or from the series of Prometheus."""
+"""`quorate alerts indicators`: measure health indicators from Kubernetes objects or from Prometheus."""
 
-import math
 from collections import Counter
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
+from collections.abc import Callable
+from collections.abc import Iterable
+from collections.abc import Iterator
+from collections.abc import Mapping
+from collections.abc import Sequence
+from dataclasses import dataclass
+from dataclasses import replace
 from functools import partial
-from typing import Any, Literal
-
 from quorate.checks.backups import newest_backup
-from quorate.checks.resources import CLAIMS, PODS, SETS, VOLUMES
-from quorate.checks.scope import AuditedWorkload, scopes_of
+from quorate.checks.resources import CLAIMS
+from quorate.checks.resources import PODS
+from quorate.checks.resources import SETS
+from quorate.checks.resources import VOLUMES
+from quorate.checks.scope import AuditedWorkload
+from quorate.checks.scope import scopes_of
 from quorate.checks.storage.claims import own_volumes
 from quorate.inputs.cluster import read_cluster
+from quorate.inputs.given import Input
 from quorate.kube import Obj
-from quorate.kube.claims import VOLUME_ATTACHMENTS, is_attached, volume_of
+from quorate.kube.claims import VOLUME_ATTACHMENTS
+from quorate.kube.claims import is_attached
+from quorate.kube.claims import volume_of
 from quorate.kube.clock import SECOND
-from quorate.kube.objects import conditions_of, name_of
-from quorate.kube.pod import claim_names, is_ready, is_terminating, phase
+from quorate.kube.objects import conditions_of
+from quorate.kube.objects import name_of
+from quorate.kube.pod import claim_names
+from quorate.kube.pod import is_ready
+from quorate.kube.pod import is_terminating
+from quorate.kube.pod import phase
 from quorate.kube.stateful_sets import REVISIONS
 from quorate.kube.times import human_duration
-from quorate.model.evidence import Evidence, ListRequest, UnreadResource
+from quorate.model.evidence import Evidence
+from quorate.model.evidence import ListRequest
+from quorate.model.evidence import UnreadResource
+from quorate.model.fix import ObjectRef
 from quorate.model.wording import some
-from quorate.monitoring.family import seconds, text
-from quorate.monitoring.indicators import INDICATORS, Indicator, Unit
+from quorate.monitoring.family import seconds
+from quorate.monitoring.family import text
+from quorate.monitoring.indicators import INDICATORS
+from quorate.monitoring.indicators import Indicator
+from quorate.monitoring.indicators import Unit
 from quorate.monitoring.promql import selectors
-from quorate.monitoring.restore_drills import DRILL_PREFIX, HISTORY, newest_results
-from quorate.report.document import Document, Gap, Paragraph, Row, Table
+from quorate.monitoring.restore_drills import DRILL_PREFIX
+from quorate.monitoring.restore_drills import HISTORY
+from quorate.monitoring.restore_drills import newest_results
+from quorate.report.document import Document
+from quorate.report.document import Gap
+from quorate.report.document import Paragraph
+from quorate.report.document import Row
+from quorate.report.document import Table
 from quorate.report.formats import Formats
 from quorate.sources.alerts import InputError
-from quorate.sources.cluster.client import ClusterClient
 from quorate.sources.cluster.reader import UnreadError
 from quorate.sources.prometheus import Prometheus
 from quorate.system.http_client import NoResponseError
+from typing import Any
+from typing import Literal
+from typing import get_args
+import math
 
 # The values of one indicator, and how they compare with its target.
 
-Result = Literal["missed", "met", "measured", "nothing-to-measure", "not-measurable"]
-"""measured: there are values, but no limit. nothing-to-measure: the source is there, but e.g. no rollout has happened."""
+Result = Literal["missed", "met", "measured", "no-data", "unknown"]
+"""measured: there are values, but no limit. no-data: the source is there, but e.g. no rollout has happened."""
 
 
 @dataclass(frozen=True, slots=True)
 class Value:
-    """`subject` is e.g. "prod/db" or "prod/db (data-db-0)". `number` is in the indicator's unit; infinite: it never succeeded."""
+    """`subject` is e.g. "statefulset/db in prod (data-db-0)". `number` is in the indicator's unit; infinite: never succeeded."""
 
     subject: str
     number: float
+    workload: ObjectRef | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -53,7 +82,7 @@ class Measurement:
 
     values   the worst first
     gaps     why there are no values, or why some may be missing
-    advice   by what it could be measured; "" if nothing is missing
+    advice   what is needed to measure it; "" if nothing is missing
     """
 
     indicator: Indicator
@@ -68,7 +97,7 @@ class Measurement:
     @property
     def result(self) -> Result:
         if not self.values:
-            return "not-measurable" if self.gaps else "nothing-to-measure"
+            return "unknown" if self.gaps else "no-data"
         return "measured" if self.indicator.good is None else "missed" if self.missed else "met"
 
 
@@ -77,20 +106,27 @@ def worst_first(indicator: Indicator, values: Iterable[Value]) -> tuple[Value, .
     return tuple(sorted(values, key=lambda value: (sign * value.number, value.subject)))
 
 
-# Measures what the objects of a cluster tell of the indicators. They have no past, so some values are only stand-ins.
+# Measurements from Kubernetes objects. They have no history, so some values are approximations.
 
 MORE_RESOURCES = (VOLUME_ATTACHMENTS, REVISIONS)
 """What must be read besides the input of an audit."""
-ATTACH_PATIENCE = 30
-"""Seconds for which an attachment without an error may be under way: the target of attach-latency."""
+ATTACH_TIMEOUT = 30
+"""Seconds for which an attachment without an error may be in progress: the target of attach-latency."""
+
+
+Select = Callable[[list[Obj]], list[Obj]]
+"""Returns the workloads that the user has asked about."""
 
 
 class _Cluster:
-    """The workloads of the input, and the attachments by volume."""
+    """The selected workloads, and the attachments by volume."""
 
-    def __init__(self, given: Evidence) -> None:
+    def __init__(self, given: Evidence, select: Select) -> None:
         self.evidence, self.now = given, given.now // SECOND
-        self.workloads = [workload for scope in scopes_of(given) for workload in scope.workloads]
+        workloads = [workload for scope in scopes_of(given) for workload in scope.workloads]
+        selected = set(map(id, select([workload.obj for workload in workloads])))
+        self.workloads = [workload for workload in workloads if id(workload.obj) in selected]
+        self.excluded = {workload.ref for workload in workloads if id(workload.obj) not in selected}
         self._attachments: dict[str, list[Obj]] = {}
         for attachment in self.evidence.list(VOLUME_ATTACHMENTS):
             if not is_terminating(attachment) and (volume := volume_of(attachment)):
@@ -119,7 +155,7 @@ def _attach_success(cluster: _Cluster) -> Found:
         ended = [
             is_attached(a)
             for _, a in cluster.attachments(workload)
-            if is_attached(a) or text(a, "status.attachError") or cluster.now - _created(a) >= ATTACH_PATIENCE
+            if is_attached(a) or text(a, "status.attachError") or cluster.now - _created(a) >= ATTACH_TIMEOUT
         ]
         if ended:
             yield _value(workload, sum(ended) / len(ended))
@@ -130,13 +166,13 @@ def _backup_age(cluster: _Cluster) -> Found:
         if workload.keeps_data if workload.application is not None else own_volumes(workload):
             status = newest_backup(workload)
             if status.state == "unknown":
-                yield f"{_name(workload)}: {status.reason}"
+                yield f"{workload.ref.full_name}: {status.reason}"
             elif status.age is not None or status.state == "none":
                 yield _value(workload, math.inf if status.age is None else status.age // SECOND)
 
 
 def _rollout_success(cluster: _Cluster) -> Found:
-    """A return to an earlier template re-uses its revision under a new number, which leaves a gap in the numbers."""
+    """A rollback reuses its revision under a new number, which leaves a gap in the numbers."""
     for workload in (w for w in cluster.workloads if w.is_stateful_set):
         numbers = [revision["revision"] for revision in cluster.evidence.owned(REVISIONS, workload.obj)] or [1]
         is_untruncated = len(numbers) <= workload.obj["spec"].get("revisionHistoryLimit", 10)
@@ -153,7 +189,7 @@ def _deleted_claims(cluster: _Cluster) -> Found:
             counts[text(volume, "spec.claimRef.namespace")] += 1
     for namespace, count in counts.items():
         if namespace in (cluster.evidence.namespaces or (namespace,)) and not namespace.startswith(DRILL_PREFIX):
-            yield Value(namespace, count)
+            yield Value(f"namespace/{namespace}", count)
 
 
 def _attach_latency(cluster: _Cluster) -> Found:
@@ -190,20 +226,22 @@ def _disk_usage(cluster: _Cluster) -> Found:
                     yield _value(workload, max(stats.share, stats.inode_share), claim)
                 else:
                     node = pod["spec"].get("nodeName")
-                    yield given.unread_stats.get(node, "a kubelet does not report a claim").replace(
+                    yield given.unread_stats.get(node, "a kubelet reports no usage for a PVC").replace(
                         f" node {node}", " them"
                     )
 
 
 def _restore_time(cluster: _Cluster) -> Found:
-    drilled = False
+    tested = False
     for history in (obj for obj in cluster.evidence.list("configmaps") if name_of(obj) == HISTORY):
         for name, result in newest_results(history):
             times = [result[f] for f in ("readySeconds", "verifiedSeconds") if type(result.get(f)) is int]
-            has_failed, drilled = result.get("verdict") == "failed" or not times, True
-            yield Value(f"{history['metadata']['namespace']}/{name}", math.inf if has_failed else max(times))
-    if not drilled:
-        yield "no restore drill has run"
+            ref = ObjectRef("StatefulSet", history["metadata"]["namespace"], name)
+            if ref not in cluster.excluded:
+                has_failed, tested = result.get("verdict") == "failed" or not times, True
+                yield Value(ref.full_name, math.inf if has_failed else max(times), ref)
+    if not tested:
+        yield "no restore test has run"
 
 
 def _claims(workload: AuditedWorkload) -> dict[str, None]:
@@ -214,17 +252,13 @@ def _created(obj: Obj) -> int:
     return seconds(obj["metadata"]["creationTimestamp"])
 
 
-def _name(workload: AuditedWorkload) -> str:
-    return f"{workload.ref.namespace}/{workload.ref.name}"
-
-
 def _value(workload: AuditedWorkload, number: float, part: str = "") -> Value:
-    return Value(_name(workload) + (f" ({part})" if part else ""), max(0, number))
+    return Value(workload.ref.full_name + (f" ({part})" if part else ""), max(0, number), workload.ref)
 
 
 @dataclass(frozen=True, slots=True)
 class Method:
-    """How the objects tell of an indicator. `measures` "": the same as its expression. `advice` is for gaps."""
+    """How to measure an indicator from objects. `measures` "": the same as its expression. `advice` is for gaps."""
 
     measure: Callable[[_Cluster], Found]
     reads: tuple[str, ...]
@@ -233,33 +267,35 @@ class Method:
 
 
 METHODS: Mapping[str, Method] = {
-    "availability": Method(_availability, (PODS,), "share of the wanted members that are ready now"),
+    "availability": Method(_availability, (PODS,), "fraction of the desired replicas that are ready now"),
     "attach-success": Method(
-        _attach_success, (PODS, CLAIMS, VOLUME_ATTACHMENTS), "share of the present VolumeAttachments that are attached"
+        _attach_success,
+        (PODS, CLAIMS, VOLUME_ATTACHMENTS),
+        "fraction of the current VolumeAttachments that are attached",
     ),
     "backup-age": Method(_backup_age, ()),
     "rollout-success": Method(
-        _rollout_success,
-        (REVISIONS,),
-        "share of the kept changes of the template that were no return to an earlier one",
+        _rollout_success, (REVISIONS,), "fraction of the rollouts in the revision history that were not rollbacks"
     ),
-    "pvc-deletions": Method(
-        _deleted_claims, (CLAIMS, VOLUMES), "claims that are being deleted, and Released volumes of deleted ones"
-    ),
+    "pvc-deletions": Method(_deleted_claims, (CLAIMS, VOLUMES), "Terminating PVCs and Released PersistentVolumes"),
     "attach-latency": Method(
-        _attach_latency, (PODS, CLAIMS, VOLUME_ATTACHMENTS), "time that a present VolumeAttachment took, or has waited"
+        _attach_latency,
+        (PODS, CLAIMS, VOLUME_ATTACHMENTS),
+        "time that a current VolumeAttachment took, or has been waiting",
     ),
     "pending-time": Method(_pending, (PODS,)),
     "disk-usage": Method(
-        _disk_usage, (PODS,), advice="the right to get nodes/proxy, or --prometheus URL; and a driver that reports it"
+        _disk_usage,
+        (PODS,),
+        advice="permission to get nodes/proxy or --prometheus URL, and a CSI driver that reports usage",
     ),
-    "restore-time": Method(_restore_time, ("configmaps",), advice="`quorate drill restore statefulset/NAME`"),
+    "restore-time": Method(_restore_time, ("configmaps",), advice="`quorate claims restore-test statefulset/NAME`"),
 }
 
 
-def measure_objects(given: Evidence) -> tuple[Measurement, ...]:
+def measure_objects(given: Evidence, select: Select = list) -> tuple[Measurement, ...]:
     """Measure every indicator."""
-    cluster = _Cluster(given)
+    cluster = _Cluster(given, select)
     return tuple(_measure(indicator, cluster) for indicator in INDICATORS)
 
 
@@ -271,24 +307,24 @@ def _measure(indicator: Indicator, cluster: _Cluster) -> Measurement:
     indicator = replace(indicator, measures=method.measures or indicator.measures)
     if lacking := [resource for resource in method.reads if cluster.evidence.why_unread(resource)]:
         reasons = tuple(f"{resource}: {cluster.evidence.why_unread(resource)}" for resource in lacking)
-        return Measurement(indicator, gaps=reasons, advice=f"the right to list {', '.join(lacking)}")
+        return Measurement(indicator, gaps=reasons, advice=f"permission to list {', '.join(lacking)}")
     found = list(method.measure(cluster))
     gaps = tuple(dict.fromkeys(item for item in found if isinstance(item, str)))
     values = worst_first(indicator, (item for item in found if isinstance(item, Value)))
     return Measurement(indicator, values, gaps, method.advice if gaps else "")
 
 
-# Measures the indicators with their expressions.
+# Measurements from Prometheus.
 
 Series = tuple[Mapping[str, str], float]
 Query = Callable[[str], Sequence[Series]]
 """Returns the present series of an expression. Raises QueryError."""
 PARTS = ("persistentvolumeclaim", "pod", "slo")
-"""Labels for a part of a workload, the most telling first."""
+"""Labels for a part of a workload, the most specific first."""
 
 
 class QueryError(Exception):
-    """An expression was refused, or not answered in time. The message has one line."""
+    """An expression was rejected or timed out. The message has one line."""
 
 
 def measure_series(query: Query, namespace: str, own: Mapping[str, str]) -> tuple[Measurement, ...]:
@@ -315,7 +351,7 @@ def measure_series(query: Query, namespace: str, own: Mapping[str, str]) -> tupl
 
 def _measure_series(indicator: Indicator, query: Query, namespace: str) -> Measurement:
     if not indicator.expr:
-        return Measurement(indicator, gaps=("every exporter has its own name for it",), advice=indicator.source)
+        return Measurement(indicator, gaps=("the metric depends on the exporter",), advice=indicator.source)
     if values := worst_first(indicator, _values(query(indicator.expr), namespace)):
         return Measurement(indicator, values)
     needs = indicator.needs or dict.fromkeys(s.metric for s in selectors(indicator.expr) if s.metric)
@@ -327,40 +363,66 @@ def _measure_series(indicator: Indicator, query: Query, namespace: str) -> Measu
 def _values(series: Sequence[Series], namespace: str) -> Iterator[Value]:
     for labels, number in series:
         if not math.isnan(number) and (not namespace or labels.get("namespace", namespace) == namespace):
-            yield Value(_subject(labels), number)
+            yield _series_value(labels, number)
 
 
-def _subject(labels: Mapping[str, str]) -> str:
-    """Return e.g. "prod/db (data-db-0)", "eu: prod/db" or "schedule=nightly"."""
-    names = [labels[label] for label in ("statefulset", *PARTS) if labels.get(label)]
-    text = "/".join(filter(None, (labels.get("namespace"), *names[:1]))) + "".join(f" ({name})" for name in names[1:2])
-    others = ", ".join(f"{label}={value}" for label, value in labels.items() if label not in ("cluster", "__name__"))
-    return ": ".join(filter(None, (labels.get("cluster"), text or others))) or "the cluster"
+def _series_value(labels: Mapping[str, str], number: float) -> Value:
+    """The subject is e.g. "statefulset/db in prod (data-db-0)", "eu: pod/x in prod" or "schedule=nightly"."""
+    named = [(label, labels[label]) for label in ("statefulset", *PARTS) if labels.get(label)]
+    namespace = labels.get("namespace", "")
+    if named:
+        text = "/".join(named[0]) + f" in {namespace}" * bool(namespace) + "".join(f" ({n})" for _, n in named[1:2])
+    else:
+        others = ", ".join(f"{key}={value}" for key, value in labels.items() if key not in ("cluster", "__name__"))
+        text = f"namespace/{namespace}" if namespace else others
+    workload = ObjectRef("StatefulSet", namespace, labels["statefulset"]) if labels.get("statefulset") else None
+    return Value(": ".join(filter(None, (labels.get("cluster"), text))) or "the cluster", number, workload)
 
 
-# Measure the indicators of a live cluster, or in Prometheus: `quorate alerts indicators`. Nothing is written.
+# From the input to the report.
 
 MAX_REQUESTS = 200
 """About 25 lists; the rest is for kubelets."""
 
 
-def measure_cluster(cluster: ClusterClient, namespace: str) -> tuple[Measurement, ...]:
-    """`namespace` "": all. Raises ClusterError, also if the StatefulSets cannot be read."""
-    cluster.max_requests = MAX_REQUESTS
-    evidence = read_cluster(cluster, namespace or None, more=[ListRequest(resource) for resource in MORE_RESOURCES])
+def measure_input(given: Input, own: Mapping[str, str]) -> Formats:
+    """Measure in the input's Prometheus, or else its objects. `own`: indicator -> the user's PromQL. Raises QuorateError."""
+    if given.prometheus:
+        source, namespace, found = given.prometheus, given.namespace, _measure_prometheus(given, given.prometheus, own)
+    else:
+        source, namespace, found = given.cluster.source, given.scope, _measure_cluster(given)
+    source += f", namespace {namespace}" if namespace else ""
+    return Formats(
+        kind="IndicatorReport",
+        exit_code=1 if any(m.missed for m in found) else 0 if any(m.values for m in found) else 2,
+        warnings=() if given.is_live else given.snapshot.remarks,
+        data=lambda: measurements_data(found, source),
+        document=lambda _: measurements_document(found, source),
+    )
+
+
+def _measure_cluster(given: Input) -> Sequence[Measurement]:
+    given.cluster.max_requests = MAX_REQUESTS
+    evidence = read_cluster(given.cluster, given.scope, more=[ListRequest(resource) for resource in MORE_RESOURCES])
     if refusal := evidence.why_unread(SETS):
-        raise UnreadError(cluster.source, UnreadResource(SETS, namespace, refusal))
-    return measure_objects(evidence)
+        raise UnreadError(given.cluster.source, UnreadResource(SETS, given.scope or "", refusal))
+    return measure_objects(evidence, given.select)
 
 
-def measure_prometheus(url: str, namespace: str, own: Mapping[str, str]) -> tuple[Measurement, ...]:
-    """`own`: id -> the user's expression. Raises InputError for a wrong address or login, and if one of those fails."""
+def _measure_prometheus(given: Input, url: str, own: Mapping[str, str]) -> Sequence[Measurement]:
+    names = [indicator.id for indicator in INDICATORS]
+    for name in own.keys() - names:
+        raise InputError(f"--query: no such indicator: {name} ({', '.join(names)})")
     query = partial(_query, Prometheus(url))
     try:
         query("vector(1)")  # a server that is down is an error, not fifteen gaps
-        return measure_series(query, namespace, own)
+        found = measure_series(query, given.namespace or "", own)
     except QueryError as error:
         raise InputError(str(error)) from None
+    refs = {value.workload for measurement in found for value in measurement.values if value.workload}
+    known = ({"kind": ref.kind, "metadata": {"namespace": ref.namespace, "name": ref.name}} for ref in refs)
+    selected = {None, *map(ObjectRef.of, replace(given, everywhere=True).select(known, "series for"))}
+    return [replace(m, values=tuple(value for value in m.values if value.workload in selected)) for m in found]
 
 
 def _query(prometheus: Prometheus, expr: str) -> list[Series]:
@@ -377,14 +439,7 @@ def _query(prometheus: Prometheus, expr: str) -> list[Series]:
 # Measurements as a document and as data.
 
 NAMED = 3
-"""Values and gaps that the text names for one indicator."""
-WORDS: dict[Result, str] = {
-    "missed": "missed",
-    "met": "met",
-    "measured": "measured",
-    "nothing-to-measure": "nothing to measure",
-    "not-measurable": "not measurable here",
-}
+"""The number of values and gaps that the text lists for one indicator."""
 
 
 def number_text(number: float, unit: Unit) -> str:
@@ -398,22 +453,22 @@ def number_text(number: float, unit: Unit) -> str:
 
 
 def measurements_document(measurements: Sequence[Measurement], source: str) -> Document:
-    """Return a row for each indicator, and below it what was measured of whom."""
+    """Return a row for each indicator, and its details below it."""
     rows = [Row(_row(measurement), list(_details(measurement))) for measurement in measurements]
     counts = Counter(measurement.result for measurement in measurements)
-    summary = ", ".join(f"{counts[result]} {words}" for result, words in WORDS.items() if counts[result])
-    headings = ("ID", "Indicator", "Target", "Worst", "Result")
+    summary = ", ".join(f"{counts[result]} {result.replace('-', ' ')}" for result in get_args(Result) if counts[result])
+    headings = ("Indicator", "Target", "Worst", "Result")
     return Document("", [Table(headings, rows), Gap(), Paragraph(f"{source}: {summary}.")])
 
 
 def _row(measurement: Measurement) -> tuple[str, ...]:
-    indicator, values, result = measurement.indicator, measurement.values, WORDS[measurement.result]
+    indicator, values, result = measurement.indicator, measurement.values, measurement.result.replace("-", " ")
     if measurement.missed:
         result = f"MISSED by {len(measurement.missed)} of {len(values)}"
     elif values and measurement.gaps:
-        result += ", as far as measured"
+        result += ", partly unknown"
     worst = number_text(values[0].number, indicator.unit) if values else "-"
-    return indicator.id, indicator.title, indicator.target, worst, result
+    return indicator.id, indicator.target, worst, result
 
 
 def _details(measurement: Measurement) -> Iterator[str]:
@@ -429,19 +484,23 @@ def _details(measurement: Measurement) -> Iterator[str]:
 
 
 def measurements_data(measurements: Sequence[Measurement], source: str) -> dict[str, Any]:
-    """Return what -o json prints. A value is null if it is infinite, which JSON cannot say."""
+    """Return what -o json prints. A value is null if it is infinite, which JSON cannot express."""
     return {"source": source, "indicators": list(map(_data, measurements))}
 
 
 def _data(measurement: Measurement) -> dict[str, Any]:
     indicator = measurement.indicator
     values = [
-        {"subject": v.subject, "value": None if math.isinf(v.number) else v.number, "met": indicator.meets(v.number)}
+        {
+            "subject": v.subject,
+            "object": v.workload and v.workload.data,
+            "value": None if math.isinf(v.number) else v.number,
+            "met": indicator.meets(v.number),
+        }
         for v in measurement.values
     ]
     return {
         "id": indicator.id,
-        "title": indicator.title,
         "target": indicator.target,
         "result": measurement.result,
         "measures": indicator.measures,
@@ -451,7 +510,3 @@ def _data(measurement: Measurement) -> dict[str, Any]:
         "needs": measurement.advice,
         "expr": indicator.expr,
     }
-
-
-def measurements_formats(found: Sequence[Measurement], source: str) -> Formats:
-    return Formats(lambda: measurements_data(found, source), lambda _: measurements_document(found, source))

@@ -4,6 +4,7 @@ from collections.abc import Iterable, Sequence
 from copy import deepcopy
 from dataclasses import dataclass
 from urllib.parse import urlsplit
+from zoneinfo import ZoneInfo, ZoneInfoNotFoundError
 
 from quorate.kube import Obj
 from quorate.kube.regexes import lazy_regex
@@ -19,13 +20,18 @@ _HOURS = lazy_regex(r"([01]?[0-9]|2[0-3]):([0-5][0-9])-([01]?[0-9]|2[0-3]|24(?=:
 def time_intervals(text: str) -> list[Obj]:
     """Parse days ("sat,sun", "mon-fri"), hours, or both, and a time zone; by default UTC. Raises ValueError.
 
-    Hours that go past midnight begin on the named days. Whether the zone exists is not checked.
+    Hours that go past midnight begin on the named days.
     """
     words = text.split()
     zone = words.pop() if words and ("/" in words[-1] or words[-1] == "UTC") else "UTC"
     hours = words.pop() if words and words[-1][0].isdigit() else ""
     if len(words) > 1 or not (words or hours):
         raise ValueError(FORM)
+    try:
+        if zone != "UTC":
+            ZoneInfo(zone)
+    except (OSError, ValueError, ZoneInfoNotFoundError):
+        raise ValueError(f"unknown time zone {zone}: write it like Europe/Berlin") from None
     days = _days(words[0]) if words else set(range(7))
     start, end = _minutes(hours) if hours else (0, _MIDNIGHT)
     if start < end:

@@ -48,19 +48,20 @@ def _documents(file: str) -> Iterator[RuleDocument]:
     try:
         raw = sys.stdin.buffer.read() if file == "-" else Path(file).read_bytes()
         for document in go_yaml.documents(go_yaml.decode(raw)):
-            yield from _rules_of(f"{file}:{document.line}", document.value)
+            yield from rules_in(f"{file}:{document.line}", document.value)
     except OSError as error:
         raise RuleFileError(f"{file}: {error.strerror}") from None
     except YamlError as error:
         raise RuleFileError(f"{file}{f':{error.line}' if error.line else ''}: {error}") from None
 
 
-def _rules_of(source: str, document: Any) -> Iterator[RuleDocument]:
+def rules_in(source: str, document: Any) -> Iterator[RuleDocument]:
+    """Yield the rules of a rule file, a PrometheusRule or a list of them; nothing for other documents."""
     if not isinstance(document, dict):
         return
     if isinstance(items := document.get("items"), list):
         for item in items:
-            yield from _rules_of(source, item)
+            yield from rules_in(source, item)
         return
     spec = document.get("spec") if document.get("kind") == "PrometheusRule" else document
     groups = spec.get("groups") if isinstance(spec, dict) else None

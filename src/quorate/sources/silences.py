@@ -110,8 +110,14 @@ class Silencer:
         self._alertmanager, self._log, self._author = alertmanager, log, author
         self._cluster = os.environ.get(CLUSTER_VARIABLE, "") if cluster is None else cluster
         self._held: dict[SetKey, str] = {}
+        self._written: set[SetKey] = set()
         self._due: Instant = 0
         self.failure = ""
+
+    @property
+    def active(self) -> tuple[SetKey, ...]:
+        """The StatefulSets whose silence is known to exist."""
+        return () if self.failure else tuple(key for key in self._held if key in self._written)
 
     def keep(self, wanted: Mapping[SetKey, str]) -> None:
         """Silence these StatefulSets, each with its comment, and no others. Call it at least every few minutes; it is cheap."""
@@ -150,6 +156,7 @@ class Silencer:
         silences = [silence for silence in silences if silence["createdBy"] == self._author]
         for key in {**self._held, **wanted}:
             own = own_silences(silences, self._author, key, self._cluster)
+            self._written.discard(key)
             if key in wanted:
                 is_new = key not in self._held
                 self._held[key] = wanted[key]  # Before the request: its response may get lost.
@@ -161,6 +168,7 @@ class Silencer:
                     continue
                 silence = own.pop() if own else {"matchers": matchers(key, self._cluster), "createdBy": self._author}
                 self._alertmanager.write_silence({**silence, "comment": wanted[key]}, now, now + length)
+                self._written.add(key)
             for needless in own:
                 self._alertmanager.expire_silence(needless["id"])
             if key not in wanted:

@@ -9,6 +9,7 @@ import threading
 from collections.abc import Callable, Sequence
 from functools import partial
 from pathlib import Path
+from typing import IO
 
 from quorate.system.signals import handle_signals
 
@@ -72,12 +73,12 @@ class ChildProcess:
 FORWARDED = ("SIGINT", "SIGTERM", "SIGHUP", "SIGQUIT", "SIGUSR1", "SIGUSR2")
 
 
-async def run_command(command: Sequence[str], environment: dict[str, str]) -> int:
+async def run_command(command: Sequence[str], environment: dict[str, str], stdout: IO[str] | None = None) -> int:
     """Run a command and pass signals on to it. Return its exit code; 128 + N if signal N has ended it, as shells do.
 
     Raises OSError if it cannot be started. If cancelled, it terminates the command and waits for it.
     """
-    process = await asyncio.create_subprocess_exec(*command, env={**os.environ, **environment})
+    process = await asyncio.create_subprocess_exec(*command, env={**os.environ, **environment}, stdout=stdout)
     with handle_signals(FORWARDED, partial(_forward, process)):
         try:
             code = await process.wait()

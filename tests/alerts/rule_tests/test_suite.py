@@ -13,7 +13,7 @@ from click.testing import CliRunner
 from tests.programs import program
 
 from quorate.alerts.rule_tests.report import report_data, result_formats
-from quorate.alerts.rule_tests.suite import Result, Selection, check_folder, play_suite, read_suite, write_unit_tests
+from quorate.alerts.rule_tests.suite import Result, Selection, check_folder, run_suite, read_suite, write_unit_tests
 from quorate.alerts.rule_tests.verdicts import outages
 from quorate.cli.main import app
 from quorate.sources.manifests.reader import read_manifests
@@ -60,7 +60,7 @@ RULES = [
 def result(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Result]:
     file = tmp_path_factory.mktemp("rules") / "rules.json"
     file.write_text(json.dumps({"groups": [{"name": "g", "rules": RULES}]}, ensure_ascii=False))
-    yield play_suite(read_suite(Selection([str(file)], drills=["rolling-update", "quorum-loss", "member-unready"])))
+    yield run_suite(read_suite(Selection([str(file)], drills=["rolling-update", "quorum-loss", "member-unready"])))
 
 
 @pytest.mark.parametrize(
@@ -68,22 +68,22 @@ def result(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Result]:
     [
         ("Lost", "fires", False, ""),
         ("Late", "fires", True, "after 11m, not within 5m"),
-        ("Noisy", "noisy", True, "in a good change: rolling-update after 30s"),
+        ("Noisy", "noisy", True, "in a normal operation: rolling-update after 30s"),
         ("Always", "always", True, "while nothing is wrong"),
         ("Watchdog", "always", False, ""),
         ("Patient", "silent", False, "holds for at most 29m (in quorum-loss), and its `for` is 2h"),
         ("Misspelt", "silent", False, f"did you mean {READY}?"),
         ("WrongValue", "silent", False, 'has condition="ready" (did you mean Ready?)'),
         ("WrongLabel", "silent", False, "has no label sts here (there is namespace, statefulset)"),
-        ("OtherExporter", "unplayable", False, "pg_up (postgres-exporter)"),
-        ("OtherJob", "unplayable", False, 'up{job="api"}'),
+        ("OtherExporter", "untestable", False, "pg_up (postgres-exporter)"),
+        ("OtherJob", "untestable", False, 'up{job="api"}'),
         ("Ambiguous", "error", True, "many-to-many"),
     ],
 )
 def test_the_verdict_on_a_rule(result: Result, name: str, status: str, fails: bool, text: str) -> None:
     (verdict,) = (v for v in result.verdicts if v.rule.name == name)
-    assert (verdict.status, bool(verdict.faults)) == (status, fails)
-    assert text in " ".join((verdict.why, *verdict.faults))
+    assert (verdict.status, bool(verdict.failures)) == (status, fails)
+    assert text in " ".join((verdict.why, *verdict.failures))
 
 
 def test_an_outage_must_page(result: Result) -> None:
@@ -100,7 +100,7 @@ def test_an_outage_must_page(result: Result) -> None:
 
 def test_the_formats_agree(result: Result) -> None:
     summary = report_data(result)["summary"]
-    assert summary.startswith("1 of 12 alerts fires in its drill and stays silent in 1 good change; 1 fires in a good")
+    assert summary.startswith("1 of 12 alerts fires in its drill and stays silent in 1 normal operation; 1 fires in a good")
     assert result_formats(result).render("text").splitlines()[0] == summary
     assert "| quorum-loss | Lost | 4m | within 5m |" in result_formats(result).render("markdown")
     failed = [
@@ -129,16 +129,16 @@ def test_unit_tests_pass_until_the_rule_changes(result: Result, tmp_path: Path) 
 def test_our_rules_on_a_day_and_on_made_up_series() -> None:
     names = ["QuorateDeploymentPausedForgotten", "QuorateLeaderChurn", "QuorateQuorumLost"]
     drills = ["slow-first-start", "deployment-paused", "leader-churn"]
-    played = play_suite(read_suite(Selection(only=names, drills=drills)))
-    found = {v.rule.name: (v.main and v.main.after // 3600, v.is_made_up) for v in played.verdicts}
+    simulated = run_suite(read_suite(Selection(only=names, drills=drills)))
+    found = {v.rule.name: (v.main and v.main.after // 3600, v.is_synthetic) for v in simulated.verdicts}
     assert found == dict(zip(names, [(24, False), (0, True), (None, False)], strict=True))
-    assert not played.has_failed and not any(drill.skipped for drill in played.drills)
+    assert not simulated.has_failed and not any(drill.skipped for drill in simulated.drills)
 
 
 def test_manifests_keep_their_names_and_their_faults() -> None:
-    suite = read_suite(Selection(only=["QuorateQuorumLost"], drills=["node-crash"]), is_built_in=False)
-    played = play_suite(suite, read_manifests([str(EXAMPLES / "spoiled" / "etcd-no-anti-affinity.yaml")]))
-    assert report_data(played)["rules"][0]["fires"] == [
+    suite = read_suite(Selection(only=["QuorateQuorumLost"], drills=["node-crash"]), is_sample=False)
+    simulated = run_suite(suite, read_manifests([str(EXAMPLES / "spoiled" / "etcd-no-anti-affinity.yaml")]))
+    assert report_data(simulated)["rules"][0]["fires"] == [
         {"drill": "node-crash", "workload": "etcd", "afterSeconds": 240, "stepSeconds": 30}
     ]
 

@@ -6,7 +6,7 @@ import pytest
 
 from quorate.alerts.rule_tests import reasons
 from quorate.alerts.rule_tests.built_in import Names, names_for, renamed
-from quorate.alerts.rule_tests.verdicts import our_expectations
+from quorate.alerts.rule_tests.verdicts import built_in_expectations
 from quorate.drills.alerts.rule import AlertRule, alert_rules, definitions_of
 from quorate.drills.alerts.series import Piece, notation
 from quorate.monitoring.slo.rules import all_groups
@@ -19,7 +19,7 @@ def rule_of(expr: str, *recordings: dict[str, Any], hold: str = "0s") -> AlertRu
 
 def test_each_of_our_rules_has_a_drill_and_all_that_it_reads() -> None:
     rules = alert_rules(definitions_of([("ours", all_groups())]))
-    assert sorted(rule.title for rule in rules) == sorted(our_expectations())
+    assert sorted(rule.title for rule in rules) == sorted(built_in_expectations())
     jobs = reasons.jobs_of(rules)
     assert [rule.title for rule in rules if reasons.missing(rule, jobs) or reasons.too_long(rule)] == []
 
@@ -47,7 +47,7 @@ def test_a_long_step_does_not_change_what_a_rule_sees(expr: str, step: int) -> N
     ],
 )
 def test_the_built_in_workload_takes_the_names_that_a_rule_selects(expr: str, names: Names) -> None:
-    assert names_for(rule_of(expr), is_built_in=True) == names
+    assert names_for(rule_of(expr), is_sample=True) == names
 
 
 def test_renaming() -> None:

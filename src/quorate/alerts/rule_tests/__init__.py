@@ -1,4 +1,4 @@
-"""Tests of alerting rules: Prometheus' engine plays each one on the metrics of drills and of good changes.
+"""`quorate alerts test`: evaluate alerting rules with promtool on the metrics of simulated failures and normal operations.
 
-rules -> the metrics that they read -> drills in simulated worlds -> the engine -> a verdict for each rule, and unit tests
+rules -> the metrics that they read -> drills in simulated clusters -> promtool -> a verdict for each rule, and unit tests
 """

@@ -1,6 +1,6 @@
-"""The workload for rules that come without manifests, and the names that it takes for each rule.
+"""The sample workload of `--sample`, and the names under which each rule sees it.
 
-The drills are simulated once. A rule that selects a namespace or a set then sees their series under the names that it selects.
+The drills are simulated once. A rule that selects a namespace or a StatefulSet then sees their series under the names that it selects.
 """
 
 import re
@@ -22,12 +22,12 @@ _OF_SET = {
     "persistentvolumeclaim": "data-{}-0",
     "poddisruptionbudget": "{}",
 }
-"""The labels that can name the set, each with the form of its values."""
+"""The labels that can name the StatefulSet, each with the form of its values."""
 
 
 @dataclass(frozen=True, slots=True)
 class Names:
-    """What a rule selects; "" where the built-in name will do. `cluster` is a label that all series then get."""
+    """What a rule selects; "" where the sample's name matches. `cluster` is a label that all series then get."""
 
     namespace: str = ""
     statefulset: str = ""
@@ -40,12 +40,12 @@ class Names:
 
 
 def objects() -> list[Obj]:
-    """Return a well-made set of three members with its Service and budget, and last a Deployment."""
+    """Return a StatefulSet of three replicas with its Service and PDB, and last a Deployment."""
     text = resources.files("quorate.alerts.rule_tests").joinpath("built_in.yaml").read_text("utf-8")
     return [document.value for document in go_yaml.documents(text)]
 
 
-def names_for(rule: AlertRule, *, is_built_in: bool) -> Names:
+def names_for(rule: AlertRule, *, is_sample: bool) -> Names:
     """Return the names under which the rule finds the workload. Manifests keep theirs."""
     matchers = [m for selector in rule.required for m in selector.matchers if m[1] in ("=", "=~") and m[2]]
 
@@ -56,7 +56,7 @@ def names_for(rule: AlertRule, *, is_built_in: bool) -> Names:
         return "" if best == default else best
 
     cluster = name("", {"cluster": "{}"})
-    if not is_built_in:
+    if not is_sample:
         return Names(cluster=cluster)
     return Names(
         name(NAMESPACE, {"namespace": "{}"}),

@@ -1,4 +1,4 @@
-# The workload on which `quorate alerts test` plays rules that come without manifests: three members in three zones, and a Deployment.
+# The workload of `quorate alerts test --sample`: three replicas in three zones, and a Deployment.
 apiVersion: v1
 kind: Service
 metadata: {name: db, namespace: shop}
@@ -26,7 +26,7 @@ spec:
   template:
     metadata:
       labels: {app: db}
-      # A member takes longer to start than one scrape, so that rules see each one that is replaced.
+      # A pod takes longer to start than one scrape, so that rules see each one that is replaced.
       annotations: {sim.quorate.dev/start-after: 45s}
     spec:
       topologySpreadConstraints:

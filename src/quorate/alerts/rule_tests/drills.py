@@ -1,4 +1,4 @@
-"""The drills in which alerts are tested: good changes, in which none should fire, and troubles that last until they can."""
+"""The drills in which alerts are tested: normal operations, in which none should fire, and failures that last long enough."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass
@@ -8,7 +8,7 @@ from typing import Any
 
 from quorate.alerts.rule_tests import built_in, synthetic
 from quorate.drills import steps
-from quorate.drills.alerts.evaluation import AlertDrill, PlayedDrill
+from quorate.drills.alerts.evaluation import AlertDrill, SimulatedDrill
 from quorate.drills.alerts.series import SCRAPE, Piece, metric_of, pieces_of
 from quorate.drills.deploy import Deployed
 from quorate.drills.drill import Step
@@ -31,7 +31,7 @@ from quorate.simulator.checkpoint import Checkpoint
 from quorate.simulator.faults.fault import FaultError
 from quorate.simulator.world import World
 
-# What the drills for alerts do beyond the steps of a rehearsal. A step that does not apply raises NotApplicableError.
+# Steps in addition to those of a rehearsal. A step that does not apply raises NotApplicableError.
 
 SETS, DEPLOYMENTS = "statefulsets.apps", "deployments.apps"
 FAULT = "sim.quorate.dev/fault"
@@ -42,12 +42,12 @@ def inject(run: DrillRunner, fault: str, **arguments: Any) -> None:
     run.world.inject(fault, **arguments)
 
 
-# -- the set
+# -- the StatefulSet
 
 
 def patch_spec(run: DrillRunner, **spec: Any) -> None:
     if run.workload.kind != "StatefulSet":
-        raise NotApplicableError("it is no StatefulSet")
+        raise NotApplicableError("it is not a StatefulSet")
     run.patch_workload({"spec": spec})
 
 
@@ -76,7 +76,7 @@ def wait_until_ready(run: DrillRunner, within: str) -> None:
 
 
 def delete_set(run: DrillRunner) -> None:
-    """Delete it with its claims, and wait until they are gone. `create_set` creates it again."""
+    """Delete it with its PVCs, and wait until they are gone. `create_set` creates it again."""
     patch_spec(run)
     workload, claims = run.workload, {name for pod in run.member_pods().values() for name in claims_of(pod)}
     run.old_template = run.workload_object()
@@ -95,7 +95,7 @@ def create_set(run: DrillRunner) -> None:
 
 
 def create_other_set(run: DrillRunner) -> None:
-    """Create a set without members, so that the cluster still has one if the workload is deleted."""
+    """Create a StatefulSet without replicas, so that the cluster still has one if the workload is deleted."""
     labels = {"quorate.dev/built-in": "other"}
     template = {"metadata": {"labels": labels}, "spec": {"containers": [{"name": "other", "image": "other:1"}]}}
     spec = {"replicas": 0, "selector": {"matchLabels": labels}, "template": template}
@@ -132,11 +132,11 @@ def exhaust_quota(run: DrillRunner) -> None:
     run.world.run_for(SECOND)
 
 
-# -- its members
+# -- its pods
 
 
 def crash_loop(run: DrillRunner, of: Any) -> None:
-    """The containers of these members run out of memory soon after each start."""
+    """The containers of these pods run out of memory soon after each start."""
     pods = run.member_pods()
     for name in run.select(of):
         meta = pods[name]["metadata"]
@@ -144,7 +144,7 @@ def crash_loop(run: DrillRunner, of: Any) -> None:
 
 
 def brief_outages(run: DrillRunner, times: int, pause: str) -> None:
-    """All members stall again and again, each time until they have been unready for one scrape."""
+    """All pods hang repeatedly, each time until they have been unready for one scrape."""
     for _ in range(times):
         start = run.world.now
         steps.hang(run, "all")
@@ -160,7 +160,7 @@ def lose_claims_volume(run: DrillRunner) -> None:
 
 
 def fail_attachment(run: DrillRunner) -> None:
-    """The last member moves to another node, to which its volume cannot be attached."""
+    """The last pod moves to another node, to which its volume cannot be attached."""
     pod = _last_pod(run)
     run.annotate(CLAIMS, _last_claim(run), FAULT, "AttachFailed", run.workload.namespace)
     run.client.patch("nodes", "", pod["spec"]["nodeName"], {"spec": {"unschedulable": True}})
@@ -168,7 +168,7 @@ def fail_attachment(run: DrillRunner) -> None:
 
 
 def fail_reclaim(run: DrillRunner) -> None:
-    """Release a volume that was made by hand, which no provisioner can delete."""
+    """Release a volume that was created manually, which no provisioner can delete."""
     both = {"accessModes": ["ReadWriteOnce"], "storageClassName": "by-hand"}
     volume = {
         "capacity": {"storage": "1Gi"},
@@ -189,7 +189,7 @@ def _last_pod(run: DrillRunner) -> Obj:
 
 def _last_claim(run: DrillRunner) -> str:
     if (name := next(iter(claims_of(_last_pod(run))), None)) is None:
-        raise NotApplicableError("it has no claims")
+        raise NotApplicableError("it has no PVCs")
     return name
 
 
@@ -223,22 +223,22 @@ def _object(version: str, kind: str, name: str, namespace: str, spec: Obj) -> Ob
     return {"apiVersion": version, "kind": kind, "metadata": meta, "spec": spec}
 
 
-# The drills in which alerts are simulated: good changes, in which none should fire, and troubles that last until they can.
+# The drills of drills.yaml.
 
 ROLLOUT, ONE_UNREADY = "rolling-update", "member-unready"
 
 
 @lru_cache(maxsize=1)
 def alert_drills() -> tuple[AlertDrill, ...]:
-    """Return all drills, the good changes first."""
+    """Return all drills, the normal operations first."""
     return tuple(_drill(**row) for row in go_yaml.load(Path(__file__).with_suffix(".yaml").read_bytes()))
 
 
-def _drill(name: str, about: str = "", make_up: str = "", **fields: Any) -> AlertDrill:
+def _drill(name: str, about: str = "", synthesize: str = "", **fields: Any) -> AlertDrill:
     fields |= {key: tuple(map(_step, fields.get(key, ()))) for key in ("before", "steps")}
     if not about and (rehearsed := drill_named(name)):
         about, fields["steps"] = rehearsed.about, (*rehearsed.steps, *fields["steps"])
-    return AlertDrill(name, about, make_up=getattr(synthetic, make_up) if make_up else None, **fields)
+    return AlertDrill(name, about, synthesize=getattr(synthetic, synthesize) if synthesize else None, **fields)
 
 
 def _step(written: Obj) -> Step:
@@ -246,14 +246,14 @@ def _step(written: Obj) -> Step:
     return Step(name, globals().get(name) or getattr(steps, name), arguments)
 
 
-# Plays one drill in a copy of the deployed world, and keeps its series and its outages.
+# Run one drill in a copy of the simulated cluster, and record its series and its outages.
 
 
 @dataclass(frozen=True, slots=True)
-class PlayTask:
-    """Plain data, as another process may play it.
+class DrillTask:
+    """Plain data, because another process may run it.
 
-    deployed, index  the world with its applications, and the one against which the drill runs
+    deployed, index  the simulated cluster with its applications, and the one against which the drill runs
     metrics          what to sample
     jobs             exporter -> its job label
     """
@@ -266,7 +266,7 @@ class PlayTask:
 
 
 def with_deployments(deployed: Deployed) -> Deployed:
-    """Return the deployed world with a Deployment beside each workload, for the rules about Deployments."""
+    """Return the cluster with a Deployment beside each workload, for the rules about Deployments."""
     world, applications = deployed.load()
     _renew_leases(world, False)
     world.run_for(MINUTE)
@@ -277,18 +277,18 @@ def with_deployments(deployed: Deployed) -> Deployed:
             try:
                 world.client().create(DEPLOYMENTS, {**deployment, "metadata": meta})
             except StatusError:
-                continue  # the name is taken, or a policy refuses it: the drills that need it say so
+                continue  # the name is taken, or a policy rejects it: the drills that need it say so
             world.run_for(MINUTE)
     return Checkpoint((world, applications))
 
 
-def play(task: PlayTask) -> PlayedDrill:
+def run_alert_drill(task: DrillTask) -> SimulatedDrill:
     world, applications = task.deployed.load()
     application: SimulatedApplication = applications[task.index]
     drill, title = task.drill, application.spec.title
     run = DrillRunner(world, application)
     pods = list(run.member_pods().values())
-    invented = synthetic.steady(
+    generated = synthetic.steady(
         run.workload.namespace,
         [name_of(pod) for pod in pods],
         list(dict.fromkeys(claim for pod in pods for claim in claims_of(pod))),
@@ -301,34 +301,34 @@ def play(task: PlayTask) -> PlayedDrill:
         start = world.now
         sampler = Sampler(world, Scrape(task.metrics - {WORLD_TIME}, task.jobs[JOB]))
         application.measure_from(start)
-        _play_steps(run, drill)
+        _run_steps(run, drill)
     except (NotApplicableError, StepError, FaultError, StatusError) as error:
-        return PlayedDrill(drill, title, skipped=str(error))
+        return SimulatedDrill(drill, title, skipped=str(error))
     outages = () if drill.stops_serving else application.model.report(world.now).outages
     begin, end = max(outages, key=lambda outage: outage[1] - outage[0], default=(start, start))
-    if drill.is_good and end - begin > MAX_UNPLANNED_OUTAGE:
-        return PlayedDrill(drill, title, skipped=f"it takes no writes for {short_duration(end - begin)}")
+    if drill.is_normal and end - begin > MAX_UNPLANNED_OUTAGE:
+        return SimulatedDrill(drill, title, skipped=f"writes fail for {short_duration(end - begin)}")
     samples = sampler.samples()
     series = {
         name: pieces_of(name, changes, drill.renews_leases) for name, changes in samples.series.items()
-    } | invented
+    } | generated
     series[f'{WORLD_TIME}{{job="{task.jobs[JOB]}",instance="{INSTANCE}"}}'] = (Piece(0, 0, 1),)
     series = {name: pieces for name, pieces in series.items() if metric_of(name) in task.metrics}
-    return PlayedDrill(
+    return SimulatedDrill(
         drill,
         title,
         (samples.scrapes - 1) * SCRAPE,
-        drill.make_up(series) if drill.make_up else series,
+        drill.synthesize(series) if drill.synthesize else series,
         ((begin - start) // SECOND, (end - start) // SECOND),
     )
 
 
-def _play_steps(run: DrillRunner, drill: AlertDrill) -> None:
-    """A trouble from which the workload does not recover is still a trouble; a good change must complete."""
+def _run_steps(run: DrillRunner, drill: AlertDrill) -> None:
+    """A failure from which the workload does not recover is still a valid drill; a normal operation must complete."""
     try:
         run.play(drill.steps)
     except StepError:
-        if drill.is_good:
+        if drill.is_normal:
             raise
         run.world.run_for(30 * MINUTE)
 

@@ -1,20 +1,20 @@
-# The drills of `quorate alerts test`, the good changes first. `AlertDrill` describes the fields. A step is a function of drills.py or
+# The drills of `quorate alerts test`, the normal operations first. `AlertDrill` describes the fields. A step is a function of drills.py or
 # of the steps of a rehearsal, with its arguments. A drill without `about` is the rehearsal's of its name, followed by its steps.
 
 - name: healthy
   about: Nothing happens.
-  is_good: true
+  is_normal: true
   steps:
     - sleep: {duration: 15m}
 
 - name: rolling-update
-  is_good: true
+  is_normal: true
   steps:
     - sleep: {duration: 15m}
 
 - name: slow-first-start
-  about: The set is created, and each member takes three minutes to start.
-  is_good: true
+  about: The StatefulSet is created, and each pod takes three minutes to start.
+  is_normal: true
   stops_serving: true
   before:
     - delete_set: {}
@@ -25,8 +25,8 @@
     - sleep: {duration: 15m}
 
 - name: growth
-  about: The set grows to more than twice its size, and each new member takes a minute more to start.
-  is_good: true
+  about: The StatefulSet is scaled to more than twice its size, and each new pod takes a minute longer to start.
+  is_normal: true
   steps:
     - slow_start: {takes: 1m}
     - resize: {times: 2, plus: 1}
@@ -34,8 +34,8 @@
     - sleep: {duration: 15m}
 
 - name: scale-to-zero
-  about: The set is scaled to 0, and back after half an hour.
-  is_good: true
+  about: The StatefulSet is scaled to 0, and back after half an hour.
+  is_normal: true
   stops_serving: true
   steps:
     - resize: {times: 0}
@@ -46,7 +46,7 @@
 
 - name: drain
   about: The leader's node is drained, and is back after five minutes.
-  is_good: true
+  is_normal: true
   steps:
     - drain: {nodes: leader}
     - sleep: {duration: 5m}
@@ -56,7 +56,7 @@
 
 - name: deployment-update
   about: The Deployment is updated.
-  is_good: true
+  is_normal: true
   steps:
     - update_deployment: {}
     - sleep: {duration: 15m}
@@ -70,32 +70,32 @@
     - sleep: {duration: 5m}
 
 - name: quorum-loss
-  about: The nodes of two members are without power, for 30m.
+  about: The nodes of two members are down for 30m.
   steps:
     - crash: {nodes: 2}
     - sleep: {duration: 30m}
 
 - name: full-outage
-  about: All members crash at every start, for 1h.
+  about: All pods crash loop for 1h.
   steps:
     - crash_loop: {of: all}
     - sleep: {duration: 1h}
 
 - name: slow-burn
-  about: All members stall for a minute, ten times and 105 minutes apart; then all is well, for 10m.
+  about: All pods hang for a minute, ten times, 105 minutes apart.
   steps:
     - brief_outages: {times: 9, pause: 104m}
     - brief_outages: {times: 1, pause: 0s}
     - sleep: {duration: 10m}
 
 - name: crash-loop
-  about: One member runs out of memory at every start, for 40m.
+  about: One pod is OOMKilled repeatedly for 40m.
   steps:
     - crash_loop: {of: follower}
     - sleep: {duration: 40m}
 
 - name: member-unready
-  about: One member runs, but is not ready, for 40m.
+  about: One pod is running but not ready for 40m.
   steps:
     - break_: {}
     - sleep: {duration: 40m}
@@ -107,7 +107,7 @@
     - sleep: {duration: 70m}
 
 - name: blocked-revert
-  about: An update never becomes ready, and its pod blocks the revert, for 30m.
+  about: An update never becomes ready, and its pod blocks the rollback, for 30m.
   steps:
     - update_to: {fault: NeverReady}
     - sleep: {duration: 5m}
@@ -128,7 +128,7 @@
     - sleep: {duration: 26h}
 
 - name: quota-refusal
-  about: The set and the Deployment grow, and a quota refuses their pods, for 35m.
+  about: The StatefulSet and the Deployment scale up, and a ResourceQuota rejects their pods, for 35m.
   steps:
     - exhaust_quota: {}
     - resize: {times: 1, plus: 1}
@@ -136,13 +136,13 @@
     - sleep: {duration: 35m}
 
 - name: spec-rewritten
-  about: Two clients change the spec back and forth for half an hour; then it rests, for 5m.
+  about: Two clients change the spec back and forth for 30m.
   steps:
     - rewrite_spec: {times: 60}
     - sleep: {duration: 5m}
 
 - name: no-controller
-  about: The controller manager has no leader, while the set and the Deployment are updated, for 20m.
+  about: The controller manager has no leader, while the StatefulSet and the Deployment are updated, for 20m.
   renews_leases: true
   steps:
     - inject: {fault: lease-lost}
@@ -158,7 +158,7 @@
     - sleep: {duration: 20m}
 
 - name: set-deleted
-  about: The set is missing, for 45m.
+  about: The StatefulSet is missing for 45m.
   stops_serving: true
   steps:
     - create_other_set: {}
@@ -166,26 +166,26 @@
     - sleep: {duration: 45m}
 
 - name: tight-budget
-  about: A disruption budget allows no eviction, for 70m.
+  about: A PodDisruptionBudget blocks all evictions for 70m.
   steps:
     - forbid_evictions: {}
     - sleep: {duration: 70m}
 
 - name: claim-lost
-  about: The PersistentVolume of a claim is missing, for 20m.
+  about: The PersistentVolume of a PVC is missing for 20m.
   steps:
     - lose_claims_volume: {}
     - sleep: {duration: 20m}
 
 - name: claim-pending
-  about: The provisioner fails, while a member needs a new volume, for 70m.
+  about: The provisioner fails, while a pod needs a new volume, for 70m.
   steps:
     - inject: {fault: provisioner-failing}
     - lose_volume: {of: follower}
     - sleep: {duration: 70m}
 
 - name: volume-not-attached
-  about: A member has moved, and its volume cannot be attached, for 30m.
+  about: A pod has moved, and its volume cannot be attached, for 30m.
   steps:
     - fail_attachment: {}
     - sleep: {duration: 30m}
@@ -211,30 +211,30 @@
 
 - name: leader-churn
   about: etcd elects a leader every two minutes, for 30m.
-  make_up: elect_often
+  synthesize: elect_often
   steps:
     - sleep: {duration: 30m}
 
 - name: backup-stops
   about: Velero's daily backups fail, and no VolumeSnapshot is taken, for 50h.
-  make_up: stop_backups
+  synthesize: stop_backups
   steps:
     - sleep: {duration: 50h}
 
 - name: volume-fills
   about: A volume that is 40 % full gets 6 GiB a day, for 26h.
-  make_up: fill_volume
+  synthesize: fill_volume
   steps:
     - sleep: {duration: 26h}
 
 - name: exporter-down
-  about: kube-state-metrics does not answer, for 30m.
-  make_up: stop_exporter
+  about: kube-state-metrics is down for 30m.
+  synthesize: stop_exporter
   steps:
     - sleep: {duration: 30m}
 
 - name: exporter-mislabeled
   about: kube-state-metrics is scraped without honor_labels, for 30m.
-  make_up: drop_honor_labels
+  synthesize: drop_honor_labels
   steps:
     - sleep: {duration: 30m}

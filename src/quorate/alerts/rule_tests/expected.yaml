@@ -1,4 +1,4 @@
-# The drill of each of Quorate's own alerts, and the time that it may take there. The format is that of `quorate alerts test --expect`.
+# The drill in which each built-in alert must fire, and its deadline. The format is that of `quorate alerts test --expect`.
 KubernetesDeploymentGenerationMismatch: {drill: no-controller, within: 12m}
 KubeStatefulSetGenerationMismatch: {drill: no-controller, within: 17m}
 KubeDeploymentGenerationMismatch: {drill: no-controller, within: 17m}

@@ -1,4 +1,4 @@
-"""Why a rule cannot be simulated, and why it may fire in no drill."""
+"""Why a rule cannot be tested, and why it may fire in no drill."""
 
 import re
 from collections import Counter
@@ -19,7 +19,7 @@ EXPORTERS = {
     "kubelet_": KUBELET_JOB,
     "etcd_": "etcd",
     "velero_": "velero",
-    "quorate_": "quorate metrics",
+    "quorate_": "quorate watch",
     "node_": "node-exporter",
     "container_": "cAdvisor",
     "machine_": "cAdvisor",
@@ -87,17 +87,13 @@ def misspelling(metrics: Iterable[str], recorded: Iterable[str]) -> str:
     for metric in metrics:
         for similar in get_close_matches(metric, [*available(), *recorded], n=1, cutoff=0.94):
             if re.sub(r"\d+[a-z]?", "", similar) != re.sub(r"\d+[a-z]?", "", metric):  # not another window
-                return f"there is no metric {metric}: did you mean {similar}?"
+                return f"unknown metric {metric}: did you mean {similar}?"
     return ""
 
 
 def too_long(rule: AlertRule) -> str:
     days = max(rule.history(rule.step()), rule.hold) / 86400
-    return (
-        f"it needs {days:.0f} days of samples; at most {MAX_LOOKBACK_DAYS} are simulated"
-        if days > MAX_LOOKBACK_DAYS
-        else ""
-    )
+    return f"it needs {days:.0f} days of samples; the limit is {MAX_LOOKBACK_DAYS}" if days > MAX_LOOKBACK_DAYS else ""
 
 
 def unmatched(selector: Selector, series: Sequence[str]) -> str:
@@ -119,4 +115,4 @@ def unmatched(selector: Selector, series: Sequence[str]) -> str:
 
 def _choice(wanted: str, known: list[str]) -> str:
     similar = [name for name in known if name.lower() == wanted.lower()] or get_close_matches(wanted, known, 1, 0.8)
-    return f"did you mean {similar[0]}?" if similar else f"there is {', '.join(known[:6])}{', ...' * (len(known) > 6)}"
+    return f"did you mean {similar[0]}?" if similar else f"found: {', '.join(known[:6])}{', ...' * (len(known) > 6)}"

@@ -1,4 +1,4 @@
-"""The result of the tests of alerts: as data, as a document, and as JUnit XML."""
+"""The result of `quorate alerts test`: as data, as a document, and as JUnit XML."""
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
@@ -9,38 +9,38 @@ from quorate.alerts.rule_tests.suite import Result
 from quorate.alerts.rule_tests.verdicts import Outage, Verdict, seconds_text
 from quorate.drills.alerts.evaluation import HEALTHY, AlertDrill, Firing
 from quorate.kube import Obj
-from quorate.model.wording import plural
+from quorate.model.wording import plural, some
 from quorate.report.document import Document, Gap, Item, Paragraph, Section, table
 from quorate.report.formats import Formats
 from quorate.report.junit import Case, Suite, Suites
 
 HEADER = ("Drill", "Alert", "After", "Expected", "Also in")
-NOISE_ADVICE = "In a good change: a longer `for`, or leave out sets that start. docs/watch-test.md shows how."
+NOISE_ADVICE = "For a noisy alert, raise `for`, or exclude StatefulSets that are starting or scaling up."
 
 
 def summary(result: Result) -> str:
     """Return the result in one sentence."""
     verdicts = result.verdicts
     statuses = Counter(verdict.status for verdict in verdicts)
-    late = sum(v.status == "fires" and bool(v.faults) for v in verdicts)
+    late = sum(v.status == "fires" and bool(v.failures) for v in verdicts)
     good = statuses["fires"] - late
-    changes = {p.drill.name for p in result.drills if p.drill.is_good and not p.skipped} - {HEALTHY}
-    made_up = sum(v.is_made_up for v in verdicts if v.status == "fires" and not v.faults)
+    changes = {p.drill.name for p in result.drills if p.drill.is_normal and not p.skipped} - {HEALTHY}
+    synthetic_count = sum(v.is_synthetic for v in verdicts if v.status == "fires" and not v.failures)
     is_one = good == 1
     who = plural(len(verdicts), "alert")
     who = f"{good} of {who}" if good < len(verdicts) else "The alert" if is_one else f"All {who}"
     parts = [
-        f"{who} {'fires in its drill' if is_one else 'fire in their drills'}{f' ({made_up} on made-up series)' * bool(made_up)}"
-        + f" and stay{'s' * is_one} silent in {plural(len(changes), 'good change')}" * bool(changes)
+        f"{who} {'fires in its drill' if is_one else 'fire in their drills'}{f' ({synthetic_count} on synthetic series)' * bool(synthetic_count)}"
+        + f" and stay{'s' * is_one} silent in {plural(len(changes), 'normal operation')}" * bool(changes)
     ]
     for number, one, several in (
-        (statuses["noisy"], "fires in a good change", "fire in a good change"),
-        (late, "misses what is expected", "miss what is expected"),
+        (statuses["noisy"], "fires in a normal operation", "fire in a normal operation"),
+        (late, "misses its expectation", "miss their expectations"),
         (statuses["error"], "cannot be evaluated", "cannot be evaluated"),
         (statuses["always"], "always fires", "always fire"),
         (statuses["silent"], "fires in no drill", "fire in no drill"),
-        (statuses["unplayable"], "cannot be simulated", "cannot be simulated"),
-        (len(result.gaps), "outage pages nobody", "outages page nobody"),
+        (statuses["untestable"], "cannot be tested", "cannot be tested"),
+        (len(result.gaps), "outage does not page", "outages do not page"),
     ):
         parts += [plural(number, one, several)] * bool(number)
     if result.outages and not result.gaps:
@@ -49,9 +49,9 @@ def summary(result: Result) -> str:
 
 
 def gap_text(outage: Outage, result: Result) -> str:
-    text = f"{outage.workload} takes no writes for {seconds_text(outage.length)}, and nothing pages"
-    unknown = sum(v.status == "unplayable" and v.rule.severity == "critical" for v in result.verdicts)
-    return text + f" ({plural(unknown, 'critical alert')} could not be simulated)" * bool(unknown)
+    text = f"{outage.workload} is down for {seconds_text(outage.length)}, and no alert pages"
+    unknown = sum(v.status == "untestable" and v.rule.severity == "critical" for v in result.verdicts)
+    return text + f" ({plural(unknown, 'critical alert')} could not be tested)" * bool(unknown)
 
 
 def expected_text(verdict: Verdict) -> str:
@@ -61,38 +61,43 @@ def expected_text(verdict: Verdict) -> str:
         return "silence"
     if expected is None:
         return "-"
-    if main is None or main.case.played.drill.name not in expected.drills:
+    if main is None or main.case.simulated.drill.name not in expected.drills:
         return f"in {expected.drills[0]}"
     return "yes" if expected.within is None else f"within {seconds_text(expected.within)}"
 
 
 def skipped_drills(result: Result) -> Iterator[str]:
-    for played in (p for p in result.drills if p.skipped):
-        what = "is no good change for" if played.drill.is_good else "does not apply to"
-        yield f"{played.drill.name} {what} {played.workload}: {played.skipped}"
+    for simulated in (p for p in result.drills if p.skipped):
+        what = "causes an outage of" if simulated.drill.is_normal else "does not apply to"
+        yield f"{simulated.drill.name} {what} {simulated.workload}: {simulated.skipped}"
 
 
 def drill_data(drill: AlertDrill) -> Obj:
-    return {"drill": drill.name, "about": drill.about, "good": drill.is_good, "madeUp": drill.make_up is not None}
+    return {
+        "drill": drill.name,
+        "about": drill.about,
+        "normal": drill.is_normal,
+        "synthetic": drill.synthesize is not None,
+    }
 
 
 def report_data(result: Result) -> Obj:
     return {
         "summary": summary(result),
-        "passed": not result.has_failed,
-        "builtInWorkload": result.is_built_in,
+        "passed": result.exit_code == 0,
+        "sample": result.is_sample,
         "rules": [_rule(verdict) for verdict in result.verdicts],
         "outages": [
             {
-                "drill": outage.played.drill.name,
-                "workload": outage.workload,
+                "drill": outage.simulated.drill.name,
+                "application": outage.workload,
                 "seconds": outage.length,
                 "page": outage.page and {"alert": outage.page.case.rule.name, "afterSeconds": outage.page.after},
             }
             for outage in result.outages
         ],
         "drills": [
-            drill_data(p.drill) | {"workload": p.workload, "seconds": p.length, "skipped": p.skipped}
+            {"drill": p.drill.name, "application": p.workload, "seconds": p.length, "skipped": p.skipped}
             for p in result.drills
         ],
     }
@@ -106,20 +111,20 @@ def _rule(verdict: Verdict) -> Obj:
         "severity": rule.severity,
         "source": rule.definition.source,
         "status": verdict.status,
-        "madeUp": verdict.is_made_up,
+        "synthetic": verdict.is_synthetic,
         "expected": expected and {"drills": list(expected.drills), "withinSeconds": expected.within},
         "fires": [_firing(firing) for firing in verdict.firings],
-        "why": verdict.why,
-        "faults": list(verdict.faults),
+        "reason": verdict.why,
+        "failures": list(verdict.failures),
         "missing": [{"metric": metric, "from": exporter} for metric, exporter in verdict.missing.items()],
     }
 
 
 def _firing(firing: Firing) -> Obj:
-    played = firing.case.played
+    simulated = firing.case.simulated
     return {
-        "drill": played.drill.name,
-        "workload": played.workload,
+        "drill": simulated.drill.name,
+        "application": simulated.workload,
         "afterSeconds": firing.after,
         "stepSeconds": firing.case.step,
     }
@@ -131,9 +136,14 @@ def result_document(result: Result) -> Document:
 
 
 def drill_formats(drills: Sequence[AlertDrill]) -> Formats:
-    rows = [(d.name, "good" if d.is_good else "made up" if d.make_up else "trouble", d.about) for d in drills]
+    rows = [(d.name, "normal" if d.is_normal else "synthetic" if d.synthesize else "failure", d.about) for d in drills]
     document = Document("", [table(("Drill", "Kind", "What happens"), rows)])
-    return Formats(lambda: list(map(drill_data, drills)), lambda _: document)
+    return Formats(
+        kind="AlertDrillList",
+        exit_code=0,
+        data=lambda: {"drills": list(map(drill_data, drills))},
+        document=lambda _: document,
+    )
 
 
 def _rows(result: Result) -> list[tuple[str, ...]]:
@@ -141,16 +151,16 @@ def _rows(result: Result) -> list[tuple[str, ...]]:
     order = [drill.name for drill in result.suite.drills]
     shown = [(v, main) for v in result.verdicts if v.status != "always" and (main := v.noise or v.main) is not None]
     rows: list[tuple[str, ...]] = []
-    for verdict, main in sorted(shown, key=lambda s: (order.index(s[1].case.played.drill.name), s[1].after)):
-        drill = main.case.played.drill.name
-        others = list(dict.fromkeys(n for f in verdict.firings if (n := f.case.played.drill.name) != drill))
+    for verdict, main in sorted(shown, key=lambda s: (order.index(s[1].case.simulated.drill.name), s[1].after)):
+        drill = main.case.simulated.drill.name
+        others = list(dict.fromkeys(n for f in verdict.firings if (n := f.case.simulated.drill.name) != drill))
         also = ", ".join(others) if len(others) < 3 else plural(len(others), "other")
         rows.append(
             (
-                drill + " (made up)" * verdict.is_made_up,
+                drill + " (synthetic)" * verdict.is_synthetic,
                 verdict.rule.title,
                 seconds_text(main.after),
-                expected_text(verdict) + " (FAILS)" * bool(verdict.faults),
+                expected_text(verdict) + " (FAILS)" * bool(verdict.failures),
                 also,
             )
         )
@@ -159,46 +169,50 @@ def _rows(result: Result) -> list[tuple[str, ...]]:
 
 def _sections(result: Result) -> list[tuple[str, list[str]]]:
     """Return what the table does not say. What fails and what helps come last, where a terminal shows it."""
-    quiet = [verdict for verdict in result.verdicts if not verdict.faults]
+    quiet = [verdict for verdict in result.verdicts if not verdict.failures]
     sections = [
-        ("Simulated on", [_setting(result), *skipped_drills(result)]),
+        ("Simulated", [_setting(result), *skipped_drills(result)]),
         (
             "Outages",
             [
-                f"{o.played.drill.name}: {o.workload} takes no writes for {seconds_text(o.length)}; "
+                f"{o.simulated.drill.name}: {o.workload} is down for {seconds_text(o.length)}; "
                 f"{o.page.case.rule.name} pages after {seconds_text(o.page.after)}"
                 for o in result.outages
                 if o.page is not None
             ],
         ),
-        ("Always fire, as they should", [v.rule.title for v in quiet if v.status == "always"]),
-        ("Cannot be simulated", list(_unplayable([v for v in quiet if v.status == "unplayable"]))),
-        ("Fire in no drill", [f"{v.rule.title}: {v.why}" for v in quiet if v.status == "silent"]),
+        ("Always firing, as intended", [v.rule.title for v in quiet if v.status == "always"]),
+        ("Cannot be tested", list(_untestable([v for v in quiet if v.status == "untestable"]))),
+        ("Never firing", [f"{v.rule.title}: {v.why}" for v in quiet if v.status == "silent"]),
         (
             "Failed",
             [
                 *(
                     f"{v.rule.title} ({v.rule.definition.source}): {fault}"
                     for v in result.verdicts
-                    for fault in v.faults
+                    for fault in v.failures
                 ),
-                *(f"{gap.played.drill.name}: {gap_text(gap, result)}" for gap in result.gaps),
+                *(f"{gap.simulated.drill.name}: {gap_text(gap, result)}" for gap in result.gaps),
             ],
         ),
-        ("What helps", [NOISE_ADVICE] * any(v.status == "noisy" for v in result.verdicts)),
+        ("Hint", [NOISE_ADVICE] * any(v.status == "noisy" for v in result.verdicts)),
     ]
     return [(title, lines) for title, lines in sections if lines]
 
 
 def _setting(result: Result) -> str:
-    ran = {played.drill.name: played.drill for played in result.drills if not played.skipped}
-    good = [name for name, drill in ran.items() if drill.is_good and name != HEALTHY]
-    workload = "a built-in set of three members" if result.is_built_in else ", ".join(result.workloads)
-    troubles = plural(sum(not drill.is_good for drill in ran.values()), "trouble")
-    return f"{workload}: {troubles}" + f", {plural(len(good), 'good change')} ({', '.join(good)})" * bool(good)
+    ran = {simulated.drill.name: simulated.drill for simulated in result.drills if not simulated.skipped}
+    good = [name for name, drill in ran.items() if drill.is_normal and name != HEALTHY]
+    workload = "sample StatefulSet" if result.is_sample else ", ".join(result.workloads)
+    failures = plural(sum(not drill.is_normal for drill in ran.values()), "failure")
+    sources = dict.fromkeys(verdict.rule.definition.source for verdict in result.verdicts)
+    return (
+        f"{workload}, with the rules of {some(list(sources), 3)}: {failures}"
+        + f", {plural(len(good), 'normal operation')} ({', '.join(good)})" * bool(good)
+    )
 
 
-def _unplayable(verdicts: Sequence[Verdict]) -> Iterator[str]:
+def _untestable(verdicts: Sequence[Verdict]) -> Iterator[str]:
     """Yield a line for each rule, or for each exporter that more than three rules need."""
     by_exporter: dict[str, list[Verdict]] = {}
     for verdict in verdicts:
@@ -215,13 +229,20 @@ def _suites(result: Result) -> Suites:
     """Return a case for each rule and each long outage. Rules that were not seen to fire are skipped ones."""
     rules, outages = [], []
     for v in result.verdicts:
-        firings = [f"fires in {f.case.played.drill.name} after {seconds_text(f.after)}" for f in v.firings]
+        firings = [f"fires in {f.case.simulated.drill.name} after {seconds_text(f.after)}" for f in v.firings]
         case = Case(v.rule.definition.group["name"], v.rule.title, "passed" if firings else "skipped", v.why, firings)
-        rules.append(replace(case, result="failure", message="; ".join(v.faults)) if v.faults else case)
+        rules.append(replace(case, result="failure", message="; ".join(v.failures)) if v.failures else case)
     for o in result.outages:
-        outages.append(Case(o.workload, o.played.drill.name, "passed" if o.page else "failure", gap_text(o, result)))
+        outages.append(Case(o.workload, o.simulated.drill.name, "passed" if o.page else "failure", gap_text(o, result)))
     return Suites("quorate alerts test", [Suite("alerts", rules), Suite("outages", outages)])
 
 
 def result_formats(result: Result) -> Formats:
-    return Formats(partial(report_data, result), lambda _: result_document(result), partial(_suites, result))
+    return Formats(
+        kind="AlertTestReport",
+        exit_code=result.exit_code,
+        warnings=result.warnings,
+        data=partial(report_data, result),
+        document=lambda _: result_document(result),
+        suites=partial(_suites, result),
+    )

@@ -1,16 +1,22 @@
-"""`quorate alerts test`: reads rules and expectations, deploys the workload, plays the drills on all cores, writes unit tests."""
+"""Read rules and expectations, deploy the workloads, run the drills on all cores, and write unit tests."""
 
 import json
 import re
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
-from fnmatch import fnmatchcase
 from pathlib import Path
 
 from quorate.alerts.rule_tests import built_in, reasons, verdicts
 from quorate.alerts.rule_tests.built_in import names_for
-from quorate.alerts.rule_tests.drills import ONE_UNREADY, ROLLOUT, PlayTask, alert_drills, play, with_deployments
+from quorate.alerts.rule_tests.drills import (
+    ONE_UNREADY,
+    ROLLOUT,
+    DrillTask,
+    alert_drills,
+    run_alert_drill,
+    with_deployments,
+)
 from quorate.alerts.rule_tests.verdicts import (
     AlertTestError,
     Expectation,
@@ -19,9 +25,10 @@ from quorate.alerts.rule_tests.verdicts import (
     judge,
     outages,
     seconds_text,
-    unplayable,
+    untestable,
 )
-from quorate.drills.alerts.evaluation import HEALTHY, AlertDrill, Case, Inputs, PlayedDrill, engine_task, evaluate
+from quorate.checks.resources import SETS
+from quorate.drills.alerts.evaluation import HEALTHY, AlertDrill, Case, Inputs, SimulatedDrill, engine_task, evaluate
 from quorate.drills.alerts.rule import AlertRule, Definition, alert_rules, definitions_of, groups_of
 from quorate.drills.alerts.series import last_change, notation
 from quorate.drills.deploy import DeployedWorld, deploy
@@ -29,14 +36,20 @@ from quorate.drills.errors import RehearsalError
 from quorate.drills.preparation import prepare
 from quorate.drills.trial import Mapper
 from quorate.errors import ConfigError
+from quorate.inputs.given import Input, Progress
 from quorate.kube import Obj, go_yaml
-from quorate.kube.objects import without
+from quorate.kube.objects import namespace_of, without
+from quorate.model.discovery import not_judged_in
 from quorate.model.manifests import Manifest
+from quorate.monitoring.alerting import matching
 from quorate.monitoring.objectives import read_objectives
 from quorate.monitoring.promtool import Promtool, PromtoolError
 from quorate.monitoring.rule_engine import Engine, EngineTask, FiringAlert
 from quorate.monitoring.slo.rules import all_groups
-from quorate.sources.rule_files import RuleFileError, read_rules
+from quorate.report.coverage import sentence
+from quorate.sources.cluster.client import ClusterError
+from quorate.sources.cluster.manifests import read_cluster
+from quorate.sources.rule_files import RuleFileError, read_rules, rules_in
 from quorate.system.parallel import ParallelMap, WorkerError
 
 # A test of rules from start to end: what can be simulated, the drills, the engine, the verdicts.
@@ -47,7 +60,7 @@ class Suite:
     """What to test.
 
     definitions   all rules that were given
-    rules         the alerts to play
+    rules         the alerts to test
     expected      position of a rule -> what it must do
     drills        with the healthy one
     is_strict     whether a rule that fires in no drill fails
@@ -66,14 +79,15 @@ class Suite:
 
 @dataclass(frozen=True, slots=True)
 class Result:
-    """`outages` is empty if only some rules were simulated. `drills` includes the skipped ones."""
+    """`outages` is empty if only some rules were tested. `drills` includes the skipped ones."""
 
     suite: Suite
-    is_built_in: bool
+    is_sample: bool
     verdicts: tuple[Verdict, ...]
     outages: tuple[Outage, ...]
-    drills: tuple[PlayedDrill, ...]
+    drills: tuple[SimulatedDrill, ...]
     inputs: Inputs
+    warnings: tuple[str, ...] = ()
 
     @property
     def gaps(self) -> list[Outage]:
@@ -81,50 +95,53 @@ class Result:
 
     @property
     def workloads(self) -> list[str]:
-        return list(dict.fromkeys(played.workload for played in self.drills))
+        return list(dict.fromkeys(simulated.workload for simulated in self.drills))
 
     @property
-    def has_failed(self) -> bool:
-        return bool(self.gaps) or any(verdict.faults for verdict in self.verdicts)
+    def exit_code(self) -> int:
+        """1 if a rule fails or an outage does not page; 2 if no rule could be tested."""
+        if self.gaps or any(verdict.failures for verdict in self.verdicts):
+            return 1
+        return 2 if all(verdict.status == "untestable" for verdict in self.verdicts) else 0
 
 
-def run_suite(
+def _evaluate_suite(
     suite: Suite,
     deployed: DeployedWorld,
     workloads: Sequence[int],
     *,
-    is_built_in: bool,
+    is_sample: bool,
     engine: Engine,
     mapper: Mapper,
     on_progress: Callable[[str], None],
 ) -> Result:
-    """Play the rules in each drill against these workloads of the world."""
+    """Evaluate the rules in each drill against these workloads."""
     jobs = reasons.jobs_of(suite.rules)
     recorded = [d.body["record"] for d in suite.definitions if "record" in d.body]
-    verdicts = {r.position: unplayable(r, suite.expected.get(r.position), jobs, recorded) for r in suite.rules}
-    playable = [rule for rule in suite.rules if verdicts[rule.position] is None]
-    metrics = frozenset(selector.metric for rule in playable for selector in rule.inputs)
+    verdicts = {r.position: untestable(r, suite.expected.get(r.position), jobs, recorded) for r in suite.rules}
+    testable = [rule for rule in suite.rules if verdicts[rule.position] is None]
+    metrics = frozenset(selector.metric for rule in testable for selector in rule.inputs)
     checkpoint = with_deployments(deployed.checkpoint)
-    tasks = [PlayTask(checkpoint, index, drill, metrics, jobs) for index in workloads for drill in suite.drills]
-    drills: list[PlayedDrill] = []
-    for played in mapper(play, tasks):
-        drills.append(played)
+    tasks = [DrillTask(checkpoint, index, drill, metrics, jobs) for index in workloads for drill in suite.drills]
+    drills: list[SimulatedDrill] = []
+    for simulated in mapper(run_alert_drill, tasks):
+        drills.append(simulated)
         on_progress(f"{len(drills)} of {len(tasks)} drills done")
-    ran = [played for played in drills if not played.skipped]
-    inputs = Inputs({rule.position: names_for(rule, is_built_in=is_built_in) for rule in playable})
-    evaluation = evaluate(playable, ran, inputs, engine)
+    ran = [simulated for simulated in drills if not simulated.skipped]
+    inputs = Inputs({rule.position: names_for(rule, is_sample=is_sample) for rule in testable})
+    evaluation = evaluate(testable, ran, inputs, engine)
     judged = tuple(
         verdicts[rule.position] or judge(rule, suite.expected.get(rule.position), evaluation, ran, inputs)
         for rule in suite.rules
     )
     if suite.is_strict:
         judged = tuple(
-            replace(v, faults=(f"it fires in no drill: {v.why}",)) if v.status == "silent" and not v.faults else v
+            replace(v, failures=(f"it fires in no drill: {v.why}",)) if v.status == "silent" and not v.failures else v
             for v in judged
         )
     # Rules that read only other exporters may well page: nothing is known about them.
-    long = tuple(outages(judged, ran, inputs)) if suite.has_all_rules and any(r.inputs for r in playable) else ()
-    return Result(suite, is_built_in, judged, long, tuple(drills), inputs)
+    long = tuple(outages(judged, ran, inputs)) if suite.has_all_rules and any(r.inputs for r in testable) else ()
+    return Result(suite, is_sample, judged, long, tuple(drills), inputs)
 
 
 # Unit tests for promtool, from the drills: a rule does not fire just before its time, fires then, and is silent in a rollout.
@@ -135,18 +152,18 @@ SUFFIX = ".test.yaml"
 
 
 def unit_tests(result: Result, engine: Engine) -> dict[str, str]:
-    """Return name of a file -> its text: the rules, and a test for each one that fires in a trouble.
+    """Return name of a file -> its text: the rules, and a test for each one that fires in a failure.
 
     Each rule has its own file, as a file has one interval. The labels and annotations are those that the engine gives.
     """
     every = alert_rules(result.suite.definitions)
     shown = [v.main for v in result.verdicts if v.main is not None and v.status in ("fires", "noisy")]
-    cases = [replace(f.case, length=f.after) for f in shown if not f.case.played.drill.is_good]
+    cases = [replace(f.case, length=f.after) for f in shown if not f.case.simulated.drill.is_normal]
     # promtool compares all alerts of a name, whichever rule they are from.
-    namesakes = [[rule for rule in every if rule.name == case.rule.name] for case in cases]
-    tasks = [_task(case, rules) for case, rules in zip(cases, namesakes, strict=True)]
+    same_name = [[rule for rule in every if rule.name == case.rule.name] for case in cases]
+    tasks = [_task(case, rules) for case, rules in zip(cases, same_name, strict=True)]
     files = {RULES: f"{HEADER}\n{go_yaml.dump({'groups': list(groups_of(result.suite.definitions))})}"}
-    for case, rules, task, answer in zip(cases, namesakes, tasks, engine(tasks), strict=True):
+    for case, rules, task, answer in zip(cases, same_name, tasks, engine(tasks), strict=True):
         tests = [_fires(case, task, answer.alerts), *_stays_silent(case, result)]
         order = [group["name"] for group in task.groups]
         document = {
@@ -158,24 +175,24 @@ def unit_tests(result: Result, engine: Engine) -> dict[str, str]:
         name = re.sub(r"[^\w.-]+", "-", case.rule.title if len(rules) > 1 else case.rule.name).strip("-.")
         while f"{name}{SUFFIX}" in files:
             name += "+"
-        about = f"# {case.played.drill.about} It begins at {seconds_text(case.history)}."
+        about = f"# {case.simulated.drill.about} It begins at {seconds_text(case.history)}."
         files[name + SUFFIX] = (
             f"{HEADER} Run: promtool test rules {name}{SUFFIX}\n{about}\n{go_yaml.dump(document, width=1000)}"
         )
     return files
 
 
-def _task(case: Case, namesakes: Sequence[AlertRule]) -> EngineTask:
-    task = engine_task([case], groups_of([d for rule in namesakes for d in rule.definitions]), ())
+def _task(case: Case, same_name: Sequence[AlertRule]) -> EngineTask:
+    task = engine_task([case], groups_of([d for rule in same_name for d in rule.definitions]), ())
     # Series that begin later are of no use here.
     series = {name: values for name, values in task.series.items() if not re.fullmatch(r"_x\d+", values)}
     return replace(task, series=series, alerts=((case.rule.name, task.scrapes - 2), (case.rule.name, task.scrapes - 1)))
 
 
 def _fires(case: Case, task: EngineTask, alerts: Sequence[Sequence[FiringAlert]]) -> Obj:
-    played = case.played
+    simulated = case.simulated
     return {
-        "name": f"fires after {seconds_text(case.length)} of {played.drill.name}{' (made-up series)' * bool(played.drill.make_up)}",
+        "name": f"fires after {seconds_text(case.length)} of {simulated.drill.name}{' (synthetic series)' * bool(simulated.drill.synthesize)}",
         "interval": seconds_text(case.step),
         "input_series": [{"series": name, "values": values} for name, values in task.series.items()],
         "alert_rule_test": [
@@ -201,23 +218,25 @@ def _stays_silent(fired: Case, result: Result) -> Iterator[Obj]:
     """
     rule, step = fired.rule, fired.step
     expected = result.suite.expected.get(rule.position)
-    fires = {f.case.played.drill.name for v in result.verdicts if v.rule is rule for f in v.firings}
+    fires = {f.case.simulated.drill.name for v in result.verdicts if v.rule is rule for f in v.firings}
     may_fire = rule.severity == "none" or (expected is not None and ROLLOUT in expected.drills)
     silent = {ROLLOUT: not may_fire, ONE_UNREADY: ONE_UNREADY not in fires}
-    for played in result.drills:
-        if not silent.get(played.drill.name) or played.workload != fired.played.workload or played.skipped:
+    for simulated in result.drills:
+        if not silent.get(simulated.drill.name) or simulated.workload != fired.simulated.workload or simulated.skipped:
             continue
-        series = result.inputs.case(rule, played).series
-        if played.drill.name == ONE_UNREADY and not last_change(series):
+        series = result.inputs.case(rule, simulated).series
+        if simulated.drill.name == ONE_UNREADY and not last_change(series):
             continue
-        length = min(played.length, last_change(series) + rule.hold + rule.lookback + 2 * step) // step * step or step
+        length = (
+            min(simulated.length, last_change(series) + rule.hold + rule.lookback + 2 * step) // step * step or step
+        )
         # Of all the alerts of this name, those with the rule's own labels.
         own = {"alertname": rule.name, "alertstate": "firing"} | {
             k: v for k, v in rule.definition.labels.items() if "{{" not in v
         }
         matchers = ", ".join(f"{label}={json.dumps(value, ensure_ascii=False)}" for label, value in own.items())
         yield {
-            "name": f"is silent in {played.drill.name}",
+            "name": f"is silent in {simulated.drill.name}",
             "interval": seconds_text(step),
             "input_series": [
                 {"series": n, "values": v} for n, v in notation(series, step, fired.history, length).items()
@@ -232,81 +251,94 @@ def _stays_silent(fired: Case, result: Result) -> Iterator[Obj]:
         }
 
 
-OURS = "quorate alerts rules"
+BUILT_IN = "quorate alerts rules"
 
 
 @dataclass(frozen=True, slots=True)
 class Selection:
-    """Which rules to play in which drills.
+    """Which rules to test in which drills.
 
-    rules       files and folders; none: Quorate's own
-    with_ours   whether Quorate's own are simulated beside them
-    objectives  files of objectives, whose rules are among Quorate's own
+    rules       files and folders; none: the PrometheusRules of the manifests, or else the built-in rules
+    with_built_in  whether the built-in rules are tested too
+    objectives  SLO files, whose rules are added to the built-in ones
     expect      a file of expectations
-    only        patterns for the names of alerts; none: all
+    alerts      patterns for the names of alerts; none: all
     drills      names; none: all
     is_strict   whether an alert that fires in no drill fails
     """
 
     rules: Sequence[str] = ()
-    with_ours: bool = False
+    with_built_in: bool = False
     objectives: Sequence[Path] = ()
     expect: Path | None = None
-    only: Sequence[str] = ()
+    alerts: Sequence[str] = ()
     drills: Sequence[str] = ()
     is_strict: bool = False
 
 
-def check_manifests(paths: Sequence[str], selection: Selection) -> None:
-    """Raise AlertTestError for a file of rules in the place of manifests, which would test Quorate's rules instead."""
+def run_tests(given: Input | None, selection: Selection, on_progress: Progress) -> Result:
+    """Test the rules on the workloads of the input; None: on the sample. Raises QuorateError."""
+    if given is None:
+        return run_suite(read_suite(selection), on_progress=on_progress)
+    _check_manifests(given.paths, selection)
+    manifests, warnings = _manifests(given, on_progress)
+    result = run_suite(read_suite(selection, manifests), manifests, given.select, on_progress)
+    return replace(result, warnings=tuple(warnings))
+
+
+def _check_manifests(paths: Sequence[str], selection: Selection) -> None:
+    """Raise AlertTestError for a file of rules in the place of manifests, which is a common mistake."""
     for path in () if selection.rules else filter(lambda path: Path(path).is_file(), paths):
         if not re.search(rb"\bkind\W+(StatefulSet|Deployment)", Path(path).read_bytes()):
             with suppress(RuleFileError):
                 read_rules([path])
-                raise AlertTestError(f"{path} has rules, and no workload: write --rules {path}")
+                raise AlertTestError(f"{path} has rules, but no workload: use --rules {path}")
 
 
-def untested_rules(manifests: Sequence[Manifest], selection: Selection) -> str:
-    """Return a warning if the manifests bring rules of their own, whose owner would take the verdict to be about them; else ""."""
-    own = next((m.obj for m in manifests if m.obj["kind"] == "PrometheusRule"), None)
-    if own is None or selection.rules:
-        return ""
-    return (
-        f"these were Quorate's rules, not PrometheusRule {own['metadata'].get('name')} of the manifests: "
-        "give it with --rules, e.g. helm template ... | quorate alerts test --rules - --chart ..."
-    )
-
-
-def read_suite(selection: Selection, *, is_built_in: bool = True) -> Suite:
-    """Read and check all that is to be tested. Raises AlertTestError, also if promtool is missing."""
+def _manifests(given: Input, on_progress: Progress) -> tuple[Sequence[Manifest], list[str]]:
+    """Return the objects to deploy, and warnings about what is left out. Raises QuorateError."""
+    if given.has_manifests:
+        read = given.read(on_progress)
+        return read.documents, [sentence(entry) for entry in not_judged_in(read) if entry.is_blocking]
     try:
-        documents: list[tuple[str, Sequence[Obj]]] = []
-        if selection.with_ours or selection.objectives or not selection.rules:
-            documents.append((OURS, all_groups(read_objectives(selection.objectives))))
-        documents += [(document.source, document.groups) for document in read_rules(selection.rules)]
+        namespaces = [given.scope] if given.scope else map(namespace_of, given.select(given.cluster.list(SETS, "")))
+        return [m for name in dict.fromkeys(namespaces) for m in read_cluster(given.cluster, name)], []
+    except ClusterError as error:
+        raise AlertTestError(f"{error}. To test without a cluster, give manifests or --sample") from None
+
+
+def read_suite(selection: Selection, manifests: Sequence[Manifest] | None = None) -> Suite:
+    """Read and check the rules. `manifests` None: the sample workload. Raises AlertTestError, also if promtool is missing."""
+    try:
+        embedded = (document for m in manifests or () for document in rules_in(m.source, m.obj))
+        own = read_rules(selection.rules) or list(embedded)
+        documents: list[tuple[str, Sequence[Obj]]] = [(document.source, document.groups) for document in own]
+        if selection.with_built_in or selection.objectives or not own:
+            documents.insert(0, (BUILT_IN, all_groups(read_objectives(selection.objectives))))
         Promtool().check(documents)
     except (ConfigError, PromtoolError, RuleFileError) as error:
         raise AlertTestError(str(error)) from None
     definitions = definitions_of(documents)
     rules = alert_rules(definitions)
     if not rules:
-        raise AlertTestError(f"{', '.join(selection.rules)}: there are only recording rules, and no alert to test")
+        raise AlertTestError(f"{own[0].source}: no alert to test, only recording rules")
     for name in selection.drills:
         verdicts.check_drill(name, "--drill")
     drills = tuple(d for d in alert_drills() if not selection.drills or d.name in (HEALTHY, *selection.drills))
-    expected = _expected(rules, selection, is_built_in)
-    return Suite(definitions, _named(rules, selection.only), expected, drills, selection.is_strict)
+    expected = _expected(rules, selection, is_sample=manifests is None)
+    return Suite(definitions, _named(rules, selection.alerts), expected, drills, selection.is_strict)
 
 
 def _named(rules: tuple[AlertRule, ...], patterns: Sequence[str]) -> tuple[AlertRule, ...]:
-    for pattern in patterns:
-        if not any(fnmatchcase(rule.name, pattern) for rule in rules):
-            verdicts.check_names([pattern], [rule.name for rule in rules], "--only")
-    return tuple(rule for rule in rules if not patterns or any(fnmatchcase(rule.name, p) for p in patterns))
+    try:
+        names = matching([rule.name for rule in rules], patterns)
+    except ValueError as error:
+        raise AlertTestError(f"--alert: {error}") from None
+    return tuple(rule for rule in rules if rule.name in names)
 
 
-def _expected(rules: Sequence[AlertRule], selection: Selection, is_built_in: bool) -> dict[int, Expectation]:
-    """The file counts before the annotations. Quorate's own expectations are not about other workloads and objectives."""
+def _expected(rules: Sequence[AlertRule], selection: Selection, is_sample: bool) -> dict[int, Expectation]:
+    """The file overrides the annotations. The built-in expectations hold only for the sample workload and the default SLO."""
     stated: dict[str, Expectation] = {}
     if selection.expect is not None:
         try:
@@ -315,24 +347,24 @@ def _expected(rules: Sequence[AlertRule], selection: Selection, is_built_in: boo
             raise AlertTestError(f"{selection.expect}: {error.strerror}") from None
         stated = verdicts.parse_expectations(text, str(selection.expect))
         verdicts.check_names(stated, [n for rule in rules for n in (rule.name, rule.title)], str(selection.expect))
-    ours = verdicts.our_expectations() if is_built_in else {}
+    ours = verdicts.built_in_expectations() if is_sample else {}
     out = {}
     for rule in rules:
         expected = stated.get(rule.title) or stated.get(rule.name) or verdicts.annotated(rule)
-        if expected is None and rule.definition.source == OURS and "slo" not in rule.definition.labels:
+        if expected is None and rule.definition.source == BUILT_IN and "slo" not in rule.definition.labels:
             expected = ours.get(rule.name) or ours.get(f"{rule.name} ({rule.severity})")
         if expected is not None:
             out[rule.position] = expected
     return out
 
 
-def play_suite(
+def run_suite(
     suite: Suite,
     manifests: Sequence[Manifest] | None = None,
-    workloads: Sequence[str] = (),
+    select: Callable[[list[Obj]], list[Obj]] = list,
     on_progress: Callable[[str], None] = lambda text: None,
 ) -> Result:
-    """Play it against these workloads of the manifests, by default all; None: the built-in one. Raises AlertTestError."""
+    """Run it against the workloads of the manifests that `select` returns; None: the sample. Raises AlertTestError."""
     on_progress("deploying the workload")
     try:
         given = [Manifest("built-in", obj) for obj in built_in.objects()] if manifests is None else manifests
@@ -340,11 +372,11 @@ def play_suite(
         deployed = deploy(replace(prepared.factory, monitored=True)(prepared.manifests), prepared.manifests)
         engine = Promtool(lambda done, total: on_progress(f"Prometheus evaluates the rules: {done} of {total} runs"))
         with ParallelMap() as mapper:
-            return run_suite(
+            return _evaluate_suite(
                 suite,
                 deployed,
-                _indexes(deployed, workloads),
-                is_built_in=manifests is None,
+                _indexes(deployed, select),
+                is_sample=manifests is None,
                 engine=engine,
                 mapper=mapper,
                 on_progress=on_progress,
@@ -353,21 +385,21 @@ def play_suite(
         raise AlertTestError(str(error)) from None
 
 
-def _indexes(deployed: DeployedWorld, names: Sequence[str]) -> list[int]:
-    titles = [workload.title for workload in deployed.workloads]
-    known = [(title, title.rpartition("/")[2]) for title in titles]
-    if unknown := [name for name in names if not any(name in own for own in known)]:
-        raise AlertTestError(f"--workload: there is no {unknown[0]} (there are {', '.join(titles)})")
-    return [index for index, own in enumerate(known) if not names or not set(names).isdisjoint(own)]
+def _indexes(deployed: DeployedWorld, select: Callable[[list[Obj]], list[Obj]]) -> list[int]:
+    """Return the positions of the applications that have a selected workload."""
+    selected = select([workload.obj for application in deployed.workloads for workload in application.workloads])
+    return [n for n, app in enumerate(deployed.workloads) if any(w.obj in selected for w in app.workloads)]
 
 
 def check_folder(folder: Path) -> None:
     """Raise AlertTestError if unit tests cannot go there, or could replace a file that an earlier run has not written."""
     if folder.exists() and not folder.is_dir():
-        raise AlertTestError(f"--unit-tests {folder}: it is no folder")
+        raise AlertTestError(f"--unit-tests {folder}: not a folder")
     for file in (folder / RULES, *sorted(folder.glob(f"*{SUFFIX}"))):
         if file.is_file() and not file.read_bytes().startswith(HEADER.encode()):
-            raise AlertTestError(f"--unit-tests: {file} is no earlier output: choose another folder")
+            raise AlertTestError(
+                f"--unit-tests: {file} would be overwritten, but was not generated by this command: choose another folder"
+            )
 
 
 def write_unit_tests(result: Result, folder: Path) -> int:

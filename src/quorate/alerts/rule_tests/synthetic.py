@@ -1,6 +1,6 @@
-"""Series that no simulated world has: etcd, Velero, backups, the kubelet's statistics of volumes; and broken scrapes.
+"""Series that a simulated cluster does not have: etcd, Velero, backups, kubelet volume statistics, and broken scrapes.
 
-Their names and labels are those of the exporters, their values are invented: steady in every drill but their own.
+Their names and labels are those of the exporters, their values are generated: steady in every drill but their own.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -33,7 +33,7 @@ FILL_RATE = 75_000
 
 
 def steady(namespace: str, pods: Sequence[str], claims: Sequence[str], jobs: Mapping[str, str]) -> dict[str, Pieces]:
-    """Return the series while all is well. `jobs`: exporter -> its job label."""
+    """Return the series of a healthy cluster. `jobs`: exporter -> its job label."""
 
     def label_sets(metric: str) -> Iterator[str]:
         if metric == ELECTIONS:
@@ -64,7 +64,7 @@ def stop_backups(series: Series) -> Series:
 
 
 def fill_volume(series: Series) -> Series:
-    """The first claim fills steadily, and then stays full."""
+    """The first PVC fills steadily, and then stays full."""
     full = 6 * GI // FILL_RATE // 300 * 300
     changed = {
         _VOLUME + "used_bytes": (Piece(0, 4 * GI), Piece(1, 4 * GI, FILL_RATE), Piece(full, 10 * GI)),
@@ -74,7 +74,7 @@ def fill_volume(series: Series) -> Series:
 
 
 def stop_exporter(series: Series) -> Series:
-    """kube-state-metrics does not answer from the first scrape on."""
+    """kube-state-metrics is down from the first scrape on."""
     return {
         name: (pieces[0], Piece(1, 0 if metric_of(name) == "up" else None)) if _is_of_objects(name) else pieces
         for name, pieces in series.items()

@@ -11,7 +11,7 @@ from msgspec import Meta
 from quorate.alerts.rule_tests import reasons, synthetic
 from quorate.alerts.rule_tests.built_in import NAMESPACE, Names
 from quorate.alerts.rule_tests.drills import alert_drills
-from quorate.drills.alerts.evaluation import HEALTHY, Evaluation, Firing, Inputs, PlayedDrill
+from quorate.drills.alerts.evaluation import HEALTHY, Evaluation, Firing, Inputs, SimulatedDrill
 from quorate.drills.alerts.rule import AlertRule, pages
 from quorate.drills.alerts.series import accepts
 from quorate.errors import ConfigError
@@ -42,7 +42,7 @@ def check_drill(name: str, source: str) -> None:
     if name not in known:
         similar = get_close_matches(name, known, n=1)
         hint = f"did you mean {similar[0]}?" if similar else "quorate alerts test --list shows them"
-        raise AlertTestError(f"{source}: there is no drill {name}: {hint}")
+        raise AlertTestError(f"{source}: unknown drill {name}: {hint}")
 
 
 def annotated(rule: AlertRule) -> Expectation | None:
@@ -61,8 +61,8 @@ def parse_expectations(text: str, source: str) -> dict[str, Expectation]:
     return {name: _expectation(file[name]) for name in names}
 
 
-def our_expectations() -> dict[str, Expectation]:
-    """Return those of Quorate's own rules, for the built-in workload and the default objective."""
+def built_in_expectations() -> dict[str, Expectation]:
+    """Return those of the built-in rules, for the sample workload and the default SLO."""
     file = resources.files("quorate.alerts.rule_tests").joinpath("expected.yaml")
     return parse_expectations(file.read_text("utf-8"), file.name)
 
@@ -87,7 +87,7 @@ def _expectation(entry: Field) -> Expectation:
     return Expectation(tuple(drills), entry["within"].duration(0) // SECOND if entry["within"].is_set else None)
 
 
-Status = Literal["fires", "noisy", "always", "silent", "unplayable", "error"]
+Status = Literal["fires", "noisy", "always", "silent", "untestable", "error"]
 MAX_UNPAGED_OUTAGE = 300
 """Seconds. A longer outage must page before it ends."""
 
@@ -96,11 +96,11 @@ MAX_UNPAGED_OUTAGE = 300
 class Verdict:
     """What a rule does.
 
-    status    fires: in a trouble. noisy: in a good change. always: in a healthy cluster. silent: in no drill.
-              unplayable: drills lack what it reads. error: the engine cannot evaluate it
+    status    fires: in a failure. noisy: in a normal operation. always: in a healthy cluster. silent: in no drill.
+              untestable: drills lack what it reads. error: the engine cannot evaluate it
     firings   in the order of the drills
-    why       for silent and unplayable rules
-    faults    what makes the test fail
+    why       for silent and untestable rules
+    failures    what makes the test fail
     missing   metric that no drill has -> where it is from
     """
 
@@ -109,44 +109,48 @@ class Verdict:
     expected: Expectation | None = None
     firings: tuple[Firing, ...] = ()
     why: str = ""
-    faults: tuple[str, ...] = ()
+    failures: tuple[str, ...] = ()
     missing: Mapping[str, str] = field(default_factory=dict)
 
     @property
     def main(self) -> Firing | None:
-        """Where it fires in its drill; without one where it fires first, if possible on the series of a world."""
+        """Where it fires in its drill; without one where it fires first, if possible on simulated series."""
         wanted = self.expected.drills if self.expected else ()
 
         def rank(firing: Firing) -> tuple[bool, bool, bool, int]:
-            drill = firing.case.played.drill
-            return drill.name not in wanted, drill.is_good, drill.make_up is not None, firing.after
+            drill = firing.case.simulated.drill
+            return drill.name not in wanted, drill.is_normal, drill.synthesize is not None, firing.after
 
         return min(self.firings, key=rank, default=None)
 
     @property
     def noise(self) -> Firing | None:
-        """The first good change in which it should not have fired."""
+        """The first normal operation in which it should not have fired."""
         wanted = self.expected.drills if self.expected else ()
-        good = (f for f in self.firings if f.case.played.drill.is_good and f.case.played.drill.name not in wanted)
+        good = (
+            f for f in self.firings if f.case.simulated.drill.is_normal and f.case.simulated.drill.name not in wanted
+        )
         return next(good, None) if self.status == "noisy" else None
 
     @property
-    def is_made_up(self) -> bool:
-        """Whether it was seen to fire only on series that no world has produced."""
-        return self.status == "fires" and self.main is not None and self.main.case.played.drill.make_up is not None
+    def is_synthetic(self) -> bool:
+        """Whether it was seen to fire only on series that are synthetic."""
+        return (
+            self.status == "fires" and self.main is not None and self.main.case.simulated.drill.synthesize is not None
+        )
 
 
 @dataclass(frozen=True, slots=True)
 class Outage:
     """A long outage of `workload`. `page`: the first one before it ends; None: it is a gap."""
 
-    played: PlayedDrill
+    simulated: SimulatedDrill
     workload: str
     page: Firing | None
 
     @property
     def length(self) -> int:
-        return self.played.outage[1] - self.played.outage[0]
+        return self.simulated.outage[1] - self.simulated.outage[0]
 
 
 def seconds_text(seconds: int) -> str:
@@ -155,95 +159,103 @@ def seconds_text(seconds: int) -> str:
     return "".join(f"{number}{unit}" for number, unit in parts if number) or "0s"
 
 
-def unplayable(
+def untestable(
     rule: AlertRule, expected: Expectation | None, jobs: Mapping[str, str], recorded: Sequence[str]
 ) -> Verdict | None:
-    """Return the verdict on a rule that no drill can play; None for others."""
+    """Return the verdict on a rule that no drill can test; None for others."""
     missing = reasons.missing(rule, jobs)
     listed = ", ".join(f"{metric} ({exporter})" for metric, exporter in missing.items())
     misspelt = reasons.misspelling(missing, recorded)
     why = misspelt or (f"no drill has {listed}" if missing else reasons.too_long(rule))
     if not why:
         return None
-    faults = (f"it should fire in {', '.join(expected.drills)}, but {why}",) if expected else ()
-    return Verdict(rule, "silent" if misspelt else "unplayable", expected, (), why, faults, missing)
+    failures = (f"it should fire in {', '.join(expected.drills)}, but {why}",) if expected else ()
+    return Verdict(rule, "silent" if misspelt else "untestable", expected, (), why, failures, missing)
 
 
 def judge(
-    rule: AlertRule, expected: Expectation | None, evaluation: Evaluation, drills: Sequence[PlayedDrill], inputs: Inputs
+    rule: AlertRule,
+    expected: Expectation | None,
+    evaluation: Evaluation,
+    drills: Sequence[SimulatedDrill],
+    inputs: Inputs,
 ) -> Verdict:
     if rule.position in evaluation.errors:
-        error, played = evaluation.errors[rule.position]
+        error, simulated = evaluation.errors[rule.position]
         if "too many samples" in error:
-            return Verdict(rule, "unplayable", expected, why="it reads more samples at once than promtool allows")
+            return Verdict(rule, "untestable", expected, why="it reads more samples at once than promtool allows")
         return Verdict(
-            rule, "error", expected, faults=(f"Prometheus cannot evaluate it in {played.drill.name}: {error}",)
+            rule, "error", expected, failures=(f"Prometheus cannot evaluate it in {simulated.drill.name}: {error}",)
         )
-    order = [id(played) for played in drills]
-    firings = tuple(sorted(evaluation.firings.get(rule.position, ()), key=lambda f: order.index(id(f.case.played))))
+    order = [id(simulated) for simulated in drills]
+    firings = tuple(sorted(evaluation.firings.get(rule.position, ()), key=lambda f: order.index(id(f.case.simulated))))
     wanted = expected.drills if expected else ()
-    unwanted = [f for f in firings if f.case.played.drill.is_good and f.case.played.drill.name not in wanted]
-    is_always = any(f.case.played.drill.name == HEALTHY for f in firings)
+    unwanted = [f for f in firings if f.case.simulated.drill.is_normal and f.case.simulated.drill.name not in wanted]
+    is_always = any(f.case.simulated.drill.name == HEALTHY for f in firings)
     if is_always and unwanted and rule.calls("absent|absent_over_time") and (why := _unmatched(rule, drills, inputs)):
-        return Verdict(rule, "unplayable", expected, why=f"it reports what is absent, and {why}")
+        return Verdict(rule, "untestable", expected, why=f"it reports what is absent, and {why}")
     if is_always and unwanted and (history := rule.history(rule.step())) < rule.lookback:
-        return Verdict(rule, "unplayable", expected, why=f"it counts samples of more than {seconds_text(history)}")
-    if rule.severity == "none" or not rule.inputs:  # it reaches nobody, or is a heartbeat such as Watchdog
+        return Verdict(rule, "untestable", expected, why=f"it counts samples of more than {seconds_text(history)}")
+    if rule.severity == "none" or not rule.inputs:  # it is not delivered, or is a heartbeat such as Watchdog
         unwanted = []
     why = "" if firings else _why_silent(rule, evaluation, drills, inputs)
-    faults = (*_noise(unwanted), *(_misses(expected, firings, drills, why) if expected else ()))
+    failures = (*_noise(unwanted), *(_misses(expected, firings, drills, why) if expected else ()))
     status: Status = "always" if is_always else "noisy" if unwanted else "fires" if firings else "silent"
-    return Verdict(rule, status, expected, firings, why, faults)
+    return Verdict(rule, status, expected, firings, why, failures)
 
 
 def _noise(unwanted: Sequence[Firing]) -> Iterator[str]:
-    changes = {f.case.played.drill.name: f.after for f in reversed(unwanted)}
+    changes = {f.case.simulated.drill.name: f.after for f in reversed(unwanted)}
     if HEALTHY in changes:
-        yield "it fires while nothing is wrong"
+        yield "it fires in a healthy cluster"
     elif changes:
         where = ", ".join(f"{name} after {seconds_text(after)}" for name, after in reversed(changes.items()))
-        yield f"it fires in a good change: {where}"
+        yield f"it fires in a normal operation: {where}"
 
 
-def _misses(expected: Expectation, firings: Sequence[Firing], drills: Sequence[PlayedDrill], why: str) -> Iterator[str]:
+def _misses(
+    expected: Expectation, firings: Sequence[Firing], drills: Sequence[SimulatedDrill], why: str
+) -> Iterator[str]:
     """With several workloads it must fire for one of them: a rule may be about that one only."""
     for name in expected.drills:
-        times = [f.after for f in firings if f.case.played.drill.name == name]
-        if not times and any(played.drill.name == name for played in drills):
+        times = [f.after for f in firings if f.case.simulated.drill.name == name]
+        if not times and any(simulated.drill.name == name for simulated in drills):
             yield f"it does not fire in {name}{f': {why}' if why else ''}"
         elif times and expected.within is not None and min(times) > expected.within:
             yield f"it fires in {name} after {seconds_text(min(times))}, not within {seconds_text(expected.within)}"
 
 
-def _why_silent(rule: AlertRule, evaluation: Evaluation, drills: Sequence[PlayedDrill], inputs: Inputs) -> str:
+def _why_silent(rule: AlertRule, evaluation: Evaluation, drills: Sequence[SimulatedDrill], inputs: Inputs) -> str:
     if rule.position in evaluation.holds:
-        held, played = evaluation.holds[rule.position]
-        longest = f"at most {seconds_text(held)}" if held else "one evaluation"
-        return f"its condition holds for {longest} (in {played.drill.name}), and its `for` is {seconds_text(rule.hold)}"
+        held, simulated = evaluation.holds[rule.position]
+        longest = f"only {seconds_text(held)}" if held else "one evaluation"
+        return (
+            f"its condition holds for {longest} (in {simulated.drill.name}), and its `for` is {seconds_text(rule.hold)}"
+        )
     if why := _unmatched(rule, drills, inputs):
         return why
-    invented = any(selector.metric in synthetic.METRICS for selector in rule.inputs)
-    return f"its series exist{', some made up' * invented}, but no drill meets its condition{' for long enough' * bool(rule.hold)}"
+    is_generated = any(selector.metric in synthetic.METRICS for selector in rule.inputs)
+    return f"its series exist{', some synthetic' * is_generated}, but no drill meets its condition{' for long enough' * bool(rule.hold)}"
 
 
-def _unmatched(rule: AlertRule, drills: Sequence[PlayedDrill], inputs: Inputs) -> str:
+def _unmatched(rule: AlertRule, drills: Sequence[SimulatedDrill], inputs: Inputs) -> str:
     for selector in (s for s in rule.required if s in rule.inputs):
-        series = {name: None for played in drills for name in inputs.of_metric(selector.metric, rule, played)}
+        series = {name: None for simulated in drills for name in inputs.of_metric(selector.metric, rule, simulated)}
         if why := reasons.unmatched(selector, list(series)):
             return why
     return ""
 
 
-def outages(verdicts: Sequence[Verdict], drills: Sequence[PlayedDrill], inputs: Inputs) -> Iterator[Outage]:
-    """Yield the long outages. If rules name sets, each of them has every outage, as a page for one says nothing of another."""
+def outages(verdicts: Sequence[Verdict], drills: Sequence[SimulatedDrill], inputs: Inputs) -> Iterator[Outage]:
+    """Yield the long outages. If rules name StatefulSets, each of them has every outage, as a page for one says nothing of another."""
     named = {(n.namespace, n.statefulset): n for n in inputs.names.values() if isinstance(n, Names) and n.statefulset}
     paging = [f for v in verdicts if v.status != "always" for f in v.firings if pages(f.severity)]
-    for played in (p for p in drills if p.outage[1] - p.outage[0] > MAX_UNPAGED_OUTAGE):
+    for simulated in (p for p in drills if p.outage[1] - p.outage[0] > MAX_UNPAGED_OUTAGE):
         for names in named.values() or [Names()]:
-            own = [f for f in paging if f.case.played is played and f.after <= played.outage[1]]
+            own = [f for f in paging if f.case.simulated is simulated and f.after <= simulated.outage[1]]
             first = min((f for f in own if _is_about(f.case.rule, names)), key=lambda f: f.after, default=None)
-            title = f"{names.namespace or NAMESPACE}/{names.statefulset}" if names.statefulset else played.workload
-            yield Outage(played, title, first)
+            title = f"{names.namespace or NAMESPACE}/{names.statefulset}" if names.statefulset else simulated.workload
+            yield Outage(simulated, title, first)
 
 
 def _is_about(rule: AlertRule, names: Names) -> bool:

@@ -10,7 +10,7 @@ from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
-from quorate.drills.alerts.report import Alert, AlertReport, DrillKey
+from quorate.drills.alerts.report import Alert
 from quorate.drills.alerts.rule import AlertRule, Definition, alert_rules, definitions_of, groups_of
 from quorate.drills.alerts.series import (
     SCRAPE,
@@ -27,10 +27,10 @@ from quorate.drills.drill import Step
 from quorate.drills.sampling import JOB, KUBELET_JOB, KUBELET_METRICS, UP, Samples, Scrape, known_metrics
 from quorate.kube import Obj
 from quorate.kube.clock import HOUR, SECOND, Duration
-from quorate.monitoring.promql import Selector, selector_text, selectors
+from quorate.monitoring.promql import Selector, selectors
 from quorate.monitoring.rule_engine import Engine, EngineResult, EngineTask
 
-# The series of a drill that a rule reads, and the task with which the engine plays rules on them.
+# The series of a drill that a rule reads, and the task with which the engine evaluates rules on them.
 
 
 HEALTHY = "healthy"
@@ -43,29 +43,29 @@ Names = Callable[[str], str]
 class AlertDrill:
     """One drill.
 
-    is_good        whether it is a change that goes well, or nothing at all
+    is_normal        whether it is a normal operation, in which no alert should fire
     before         steps before the first scrape
     stops_serving  whether the workload is meant not to serve for a while
     renews_leases  whether the Leases are really renewed, at a write per second; else their series follow the clock
-    make_up        changes the series of the world
+    synthesize        changes the simulated series
     """
 
     name: str
     about: str
     steps: tuple[Step, ...]
-    is_good: bool = False
+    is_normal: bool = False
     before: tuple[Step, ...] = ()
     stops_serving: bool = False
     renews_leases: bool = False
-    make_up: Callable[[Series], Series] | None = None
+    synthesize: Callable[[Series], Series] | None = None
 
 
 @dataclass(frozen=True, slots=True)
-class PlayedDrill:
+class SimulatedDrill:
     """A drill against one workload. Times are seconds since its start.
 
     outage     (start, end) of the longest time in which the workload took no writes, though it should have
-    skipped    why the drill does not apply to the workload, or is no good change for it
+    skipped    why the drill does not apply to the workload, or why it is not a normal operation for it
     """
 
     drill: AlertDrill
@@ -81,7 +81,7 @@ class Case:
     """One rule in one drill: it is evaluated every `step` seconds, from `history` before the start until `length` after it."""
 
     rule: AlertRule
-    played: PlayedDrill
+    simulated: SimulatedDrill
     names: Names
     series: Series
     step: int
@@ -96,33 +96,33 @@ class Inputs:
     names: Mapping[int, Names] = field(default_factory=dict)
     _by_metric: dict[tuple[str, str, Names], dict[str, dict[str, Pieces]]] = field(default_factory=dict)
 
-    def case(self, rule: AlertRule, played: PlayedDrill) -> Case:
+    def case(self, rule: AlertRule, simulated: SimulatedDrill) -> Case:
         series = {
             name: pieces
             for selector in rule.inputs
-            for name, pieces in self.of_metric(selector.metric, rule, played).items()
+            for name, pieces in self.of_metric(selector.metric, rule, simulated).items()
             if selects(selector, name)
         }
-        # What is made up for a day drifts slowly, and a longer step sees it as well.
-        step = rule.step(played.length if played.drill.make_up else 0)
+        # What is synthetic for a day drifts slowly, and a longer step sees it as well.
+        step = rule.step(simulated.length if simulated.drill.synthesize else 0)
         history = rule.history(step)
-        if played.drill.name == HEALTHY:
+        if simulated.drill.name == HEALTHY:
             length = rule.hold + 2 * step
         elif rule.calls("time|timestamp") or any(piece.slope for pieces in series.values() for piece in pieces):
-            length = played.length
+            length = simulated.length
         else:  # after that nothing new can fire
-            length = min(played.length, last_change(series) + rule.hold + history + step)
+            length = min(simulated.length, last_change(series) + rule.hold + history + step)
         return Case(
-            rule, played, self.names.get(rule.position, str), series, step, history, max(1, length // step) * step
+            rule, simulated, self.names.get(rule.position, str), series, step, history, max(1, length // step) * step
         )
 
-    def of_metric(self, metric: str, rule: AlertRule, played: PlayedDrill) -> Series:
+    def of_metric(self, metric: str, rule: AlertRule, simulated: SimulatedDrill) -> Series:
         """Return all series of the metric, as the rule sees them."""
         names = self.names.get(rule.position, str)
-        key = played.workload, played.drill.name, names
+        key = simulated.workload, simulated.drill.name, names
         if key not in self._by_metric:
             self._by_metric[key] = {}
-            for name, pieces in played.series.items():
+            for name, pieces in simulated.series.items():
                 own = names(name)
                 self._by_metric[key].setdefault(metric_of(name), {})[own] = pieces
         return self._by_metric[key].get(metric, {})
@@ -138,7 +138,7 @@ def engine_task(cases: Sequence[Case], groups: tuple[Obj, ...], queries: Sequenc
 NEVER = 10**8
 """More seconds than any drill has."""
 MAX_SAMPLES = 4000
-"""promtool refuses a query that holds 10,000 samples at once, with those of its results. So long drills are queried in parts."""
+"""promtool rejects a query that holds 10,000 samples at once, with those of its results. So long drills are queried in parts."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -159,36 +159,38 @@ class Evaluation:
     """
 
     firings: dict[int, list[Firing]] = field(default_factory=dict)
-    holds: dict[int, tuple[int, PlayedDrill]] = field(default_factory=dict)
-    errors: dict[int, tuple[str, PlayedDrill]] = field(default_factory=dict)
+    holds: dict[int, tuple[int, SimulatedDrill]] = field(default_factory=dict)
+    errors: dict[int, tuple[str, SimulatedDrill]] = field(default_factory=dict)
 
 
-def evaluate(rules: Sequence[AlertRule], drills: Sequence[PlayedDrill], inputs: Inputs, engine: Engine) -> Evaluation:
-    """`drills` must have the healthy one of each workload. A rule that fires there is not simulated in others of that workload."""
+def evaluate(
+    rules: Sequence[AlertRule], drills: Sequence[SimulatedDrill], inputs: Inputs, engine: Engine
+) -> Evaluation:
+    """`drills` must have the healthy one of each workload. A rule that fires there is not evaluated in others of that workload."""
     out = Evaluation()
     healthy = {(r.position, p.workload): inputs.case(r, p) for p in drills if p.drill.name == HEALTHY for r in rules}
     _fire(_that_hold(list(healthy.values()), engine, out), engine, out)
-    always = {(position, f.case.played.workload) for position, firings in out.firings.items() for f in firings}
+    always = {(position, f.case.simulated.workload) for position, firings in out.firings.items() for f in firings}
     cases = [
         case
-        for played in drills
+        for simulated in drills
         for rule in rules
-        if played.drill.name != HEALTHY and rule.position not in out.errors
-        if (key := (rule.position, played.workload)) not in always
-        if (case := inputs.case(rule, played)).series != healthy[key].series
+        if simulated.drill.name != HEALTHY and rule.position not in out.errors
+        if (key := (rule.position, simulated.workload)) not in always
+        if (case := inputs.case(rule, simulated)).series != healthy[key].series
     ]
     _fire(_that_record_changes(_that_hold(cases, engine, out), engine), engine, out)
     return out
 
 
 def _together(cases: Iterable[Case]) -> list[list[Case]]:
-    """Group the cases that one task can play, each with the longest history and length of its group."""
+    """Group the cases that one task can evaluate, each with the longest history and length of its group."""
     groups: dict[object, list[Case]] = {}
     for case in cases:
         # What a long step shows depends on all series of the task.
         alone = case.rule.position if case.step > SCRAPE else None
         size = max(256, (case.history + case.length) // case.step).bit_length()
-        key = case.played.workload, case.played.drill.name, case.names, case.step, alone, size
+        key = case.simulated.workload, case.simulated.drill.name, case.names, case.step, alone, size
         groups.setdefault(key, []).append(case)
     return [
         [replace(c, history=max(c.history for c in group), length=max(c.length for c in group)) for c in group]
@@ -199,14 +201,14 @@ def _together(cases: Iterable[Case]) -> list[list[Case]]:
 def _that_hold(cases: Sequence[Case], engine: Engine, out: Evaluation) -> list[Case]:
     """Return the cases in which the expression holds long enough, each until then. Range queries know no recording rules."""
     kept = [case for case in cases if case.rule.recordings]
-    own = {(id(c.played), c.rule.position): c for c in cases}
+    own = {(id(c.simulated), c.rule.position): c for c in cases}
     groups = _together(case for case in cases if not case.rule.recordings)
     queries = {id(case): list(_best_attempts(case)) for group in groups for case in group}
     tasks = [engine_task(group, (), [query for case in group for query in queries[id(case)]]) for group in groups]
     for group, task, result in zip(groups, tasks, engine(tasks), strict=True):
         answers = dict(zip(task.queries, result.answers, strict=True))
         for case in group:
-            alone, parts = own[id(case.played), case.rule.position], [answers[query] for query in queries[id(case)]]
+            alone, parts = own[id(case.simulated), case.rule.position], [answers[query] for query in queries[id(case)]]
             if any(isinstance(part, str) for part in parts):  # not all can be a subquery: the rule itself decides
                 kept.append(alone)
             elif numbers := [number for part in parts if not isinstance(part, str) for _, number in part]:
@@ -215,7 +217,7 @@ def _that_hold(cases: Sequence[Case], engine: Engine, out: Evaluation) -> list[C
                 if not lacking:
                     kept.append(replace(alone, length=min(alone.length, at - case.history + 2 * case.step)))
                 elif held > out.holds.get(case.rule.position, (-1,))[0]:
-                    out.holds[case.rule.position] = held, case.played
+                    out.holds[case.rule.position] = held, case.simulated
     return kept
 
 
@@ -247,7 +249,7 @@ def _that_record_changes(cases: Sequence[Case], engine: Engine) -> list[Case]:
     keys: list[object] = []
     for case in cases:
         probe = probes[case.rule.position]
-        key = probe and (id(case.played), case.names, case.step, tuple(d.position for d in probe.recordings))
+        key = probe and (id(case.simulated), case.names, case.step, tuple(d.position for d in probe.recordings))
         if probe is not None:
             short[key] = replace(case, rule=probe, history=probe.history(case.step) + case.step)
         keys.append(key)
@@ -284,14 +286,14 @@ def _has_answer(result: EngineResult) -> bool:
 
 
 def _fire(cases: Sequence[Case], engine: Engine, out: Evaluation) -> None:
-    """Play the rules as Prometheus does. The engine stops at the first error, so the others are then simulated again."""
+    """Evaluate the rules as Prometheus does. The engine stops at the first error, so the others are then evaluated again."""
     while cases:
-        own = {(id(c.played), c.rule.position): c for c in cases}
+        own = {(id(c.simulated), c.rule.position): c for c in cases}
         groups = _together(cases)
         tasks = [engine_task(g, groups_of([d for c in g for d in _numbered(c.rule)]), _fired(g)) for g in groups]
         again: list[Case] = []
         for group, result in zip(groups, engine(tasks), strict=True):
-            original = {f"a{c.rule.position}": own[id(c.played), c.rule.position] for c in group}
+            original = {f"a{c.rule.position}": own[id(c.simulated), c.rule.position] for c in group}
             refused = {name: answer for answer in result.answers if isinstance(answer, str) for name in original}
             if errors := result.failed_rules or refused:
                 again += _without_failed(list(original.values()), errors.get, out)
@@ -321,14 +323,14 @@ def _without_failed(cases: list[Case], error_of: Callable[[str], str | None], ou
     for case in cases:
         names = [d.body.get("alert") or d.body["record"] for d in _numbered(case.rule)]
         if error := next(filter(None, map(error_of, names)), None):
-            out.errors.setdefault(case.rule.position, (error, case.played))
+            out.errors.setdefault(case.rule.position, (error, case.simulated))
         else:
             left.append(case)
     assert len(left) < len(cases)
     return left
 
 
-# Which rules a rehearsal can judge, and which of them fire in its drills.
+# Which rules an audit can evaluate, and which of them fire in one drill.
 
 MAX_HISTORY: Duration = 6 * HOUR
 """Healthy time before a drill to which rules can look back. More would take the engine too long."""
@@ -336,47 +338,36 @@ MAX_HISTORY: Duration = 6 * HOUR
 
 @dataclass(frozen=True, slots=True)
 class AlertRules:
-    """Alerting rules.
-
-    alerts     those that can be judged
-    unjudged   alert -> why it cannot be judged here
-    scrape     the metrics that the rules name
-    """
+    """The alerting rules that can be evaluated in a simulated cluster, and the metrics to sample for them."""
 
     alerts: tuple[AlertRule, ...]
-    unjudged: Mapping[str, str]
     scrape: Scrape
 
 
-def sort_rules(groups: Sequence[Obj]) -> AlertRules:
-    """Find out which rules can be judged, and what to sample for them. The rules must be valid."""
+def evaluable_rules(groups: Sequence[Obj]) -> AlertRules:
+    """Find the rules that can be evaluated. They must be valid."""
     definitions = definitions_of([("", groups)])
-    job, rules = _state_metrics_job(definitions), alert_rules(definitions)
-    obstacles = [(rule, _obstacle(rule, job)) for rule in rules]
-    judged = tuple(rule for rule, obstacle in obstacles if not obstacle)
-    metrics = frozenset(selector.metric for rule in judged for selector in rule.inputs) & known_metrics()
-    return AlertRules(judged, {rule.name: obstacle for rule, obstacle in obstacles if obstacle}, Scrape(metrics, job))
+    job = _state_metrics_job(definitions)
+    rules = tuple(
+        rule
+        for rule in alert_rules(definitions)
+        if rule.lookback * SECOND <= MAX_HISTORY and _has_inputs(rule.definition, rule.recordings, job, ())
+    )
+    metrics = frozenset(selector.metric for rule in rules for selector in rule.inputs) & known_metrics()
+    return AlertRules(rules, Scrape(metrics, job))
 
 
-def _obstacle(rule: AlertRule, job: str) -> str:
-    """Return why the rule cannot be judged; "" if it can. `job` is the job label of kube-state-metrics."""
-    if (back := rule.lookback * SECOND) > MAX_HISTORY:
-        return f"it looks back {back / HOUR:.3g} hours"
-    missing = dict.fromkeys(_missing(rule.definition, rule.recordings, job, ()))
-    return f"the simulated cluster has no {', '.join(missing)}" if missing else ""
+def _has_inputs(rule: Definition, recordings: Sequence[Definition], job: str, within: tuple[str, ...]) -> bool:
+    """Whether a simulated cluster has all series that the rule reads. `job` is the job label of kube-state-metrics."""
 
-
-def _missing(rule: Definition, recordings: Sequence[Definition], job: str, within: tuple[str, ...]) -> Iterator[str]:
-    for selector in selectors(rule.expr):
+    def exists(selector: Selector) -> bool:
         name = selector.metric
         if recorders := [recording for recording in recordings if recording.body["record"] == name]:
-            if name not in within:  # several rules may record one name: one that works is enough
-                missing = [[*_missing(recorder, recordings, job, (*within, name))] for recorder in recorders]
-                yield from missing[0] if all(missing) else ()
-        elif name not in known_metrics():
-            yield name or selector_text(selector)
-        elif not any(has_job(selector, one) for one in _jobs(name, job)):
-            yield selector_text(selector)
+            # Several rules may record one name: one that works is enough.
+            return name in within or any(_has_inputs(one, recordings, job, (*within, name)) for one in recorders)
+        return name in known_metrics() and any(has_job(selector, one) for one in _jobs(name, job))
+
+    return all(map(exists, selectors(rule.expr)))
 
 
 def _jobs(metric: str, state_metrics: str) -> tuple[str, ...]:
@@ -405,30 +396,17 @@ def _state_metrics_job(definitions: Sequence[Definition]) -> str:
     return jobs.most_common(1)[0][0] if jobs else JOB
 
 
-def as_played(key: DrillKey, samples: Samples) -> PlayedDrill:
-    """Return the drill with its name in `about`: one of the user may be named as the healthy one is."""
+def as_simulated(samples: Samples) -> SimulatedDrill:
     series = {name: pieces_of(name, changes, renews_leases=True) for name, changes in samples.series.items()}
-    return PlayedDrill(AlertDrill(f"drill {key[1]}", key[1], ()), key[0], (samples.scrapes - 1) * SCRAPE, series)
+    return SimulatedDrill(AlertDrill("sampled", "", ()), "", (samples.scrapes - 1) * SCRAPE, series)
 
 
-def judge_alerts(rules: AlertRules, drills: Mapping[DrillKey, Samples], engine: Engine) -> AlertReport:
-    """Evaluate the rules for all drills. The state at the start of a workload's first drill stands for the healthy one."""
-    played, healthy = [], {}
-    for (workload, name), samples in drills.items():
-        played.append(as_played((workload, name), samples))
-        if workload not in healthy:
-            steady = {one: pieces[:1] for one, pieces in played[-1].series.items() if pieces[0].value is not None}
-            healthy[workload] = PlayedDrill(AlertDrill(HEALTHY, "", ()), workload, series=steady)
-    found = evaluate(rules.alerts, [*healthy.values(), *played], Inputs(), engine)
-    errors = {rule.name: found.errors[rule.position][0] for rule in rules.alerts if rule.position in found.errors}
-    firing: dict[DrillKey, dict[tuple[str, str], Alert]] = {key: {} for key in drills}
-    always = set()
-    for one in sorted((one for own in found.firings.values() for one in own), key=lambda one: one.after):
-        name, where = one.case.rule.name, one.case.played
-        if where.drill.name == HEALTHY:
-            always.add(name)
-        else:  # several rules may have one name
-            alert = Alert(one.after * SECOND, name, one.severity)
-            firing[where.workload, where.drill.about].setdefault((name, one.severity), alert)
-    alerts = {key: tuple(sorted(own.values())) for key, own in firing.items()}
-    return AlertReport(alerts, tuple(sorted(always)), dict(sorted({**rules.unjudged, **errors}.items())))
+def alerts_in(rules: AlertRules, samples: Samples, engine: Engine) -> list[Alert]:
+    """Return the alerts that begin to fire in a drill, the earliest first. The state at its start counts as healthy."""
+    drill = as_simulated(samples)
+    steady = {name: pieces[:1] for name, pieces in drill.series.items() if pieces[0].value is not None}
+    healthy = SimulatedDrill(AlertDrill(HEALTHY, "", ()), "", series=steady)
+    found = evaluate(rules.alerts, [healthy, drill], Inputs(), engine)
+    firings = (firing for own in found.firings.values() for firing in own if firing.case.simulated is drill)
+    alerts = sorted(Alert(f.after * SECOND, f.case.rule.name, f.severity) for f in firings)
+    return sorted({(alert.name, alert.severity): alert for alert in reversed(alerts)}.values())  # names may repeat

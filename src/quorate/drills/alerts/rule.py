@@ -1,4 +1,4 @@
-"""An alerting rule with the recording rules that it needs, and at which step it is simulated."""
+"""An alerting rule with the recording rules that it needs, and at which step it is evaluated."""
 
 import re
 from collections.abc import Iterator, Mapping, Sequence
@@ -18,7 +18,7 @@ MAX_EVALUATIONS = 1000
 MAX_COUNTED_HISTORY = 2 * HOUR + 1800
 """A rule that counts samples needs its real step, so it gets at most this much time before a drill."""
 NO_PAGE = frozenset({"warning", "warn", "info", "none", "ticket", "low", "minor", "notice", "medium"})
-"""Severities that wake nobody. Any other one, or no severity, counts as a page."""
+"""Severities that do not page. Any other one, or no severity, counts as a page."""
 _OF_TWO = lazy_regex(r"\b(?:i?rate|increase|i?delta|changes|resets|deriv|predict_linear)\s*\([^[]*\[\s*(\w+)")
 """The windows of functions that need two samples."""
 
@@ -45,7 +45,7 @@ class Definition:
 class AlertRule:
     """Times are in seconds.
 
-    title        its name; with the labels that tell it from others of that name
+    title        its name; with the labels that distinguish it from others of that name
     recordings   the recording rules that it reads, directly or not
     inputs       the selectors of all these rules for metrics that no rule records
     lookback     how far it looks back, through all of them
@@ -164,7 +164,7 @@ def _lookback(
 
 
 def _recorders(selector: Selector, candidates: list[Definition]) -> list[Definition]:
-    """Return those whose series the selector may select. Files of objectives record one name many times, with other labels."""
+    """Return those whose series the selector may select. SLO rules record one name many times, with other labels."""
     for label, operator, wanted in selector.matchers:
         if fitting := [d for d in candidates if label in d.labels and accepts(operator, wanted, d.labels[label])]:
             return _recorders(
@@ -176,20 +176,20 @@ def _recorders(selector: Selector, candidates: list[Definition]) -> list[Definit
 
 
 def _title(alert: Definition, alerts: Sequence[Definition]) -> str:
-    namesakes = [d for d in alerts if d.body["alert"] == alert.body["alert"]]
-    own = list(_distinctive(alert, namesakes))
-    if len(twins := [d for d in namesakes if d.labels == alert.labels]) > 1:
+    same_name = [d for d in alerts if d.body["alert"] == alert.body["alert"]]
+    own = list(_distinctive(alert, same_name))
+    if len(twins := [d for d in same_name if d.labels == alert.labels]) > 1:
         own.append(str([d.position for d in twins].index(alert.position) + 1))
     return f"{alert.body['alert']} ({', '.join(own)})" if own else str(alert.body["alert"])
 
 
-def _distinctive(alert: Definition, namesakes: Sequence[Definition]) -> Iterator[str]:
-    """Yield the values of as few labels as tell the alert from its namesakes."""
+def _distinctive(alert: Definition, same_name: Sequence[Definition]) -> Iterator[str]:
+    """Yield the values of as few labels as distinguish the alert from others of its name."""
     for label in sorted(alert.labels, key=lambda label: (label != "slo", label != "severity")):
-        alike = [d for d in namesakes if d.labels.get(label) == alert.labels[label]]
-        if len(alike) < len(namesakes):
+        alike = [d for d in same_name if d.labels.get(label) == alert.labels[label]]
+        if len(alike) < len(same_name):
             yield alert.labels[label]
-            namesakes = alike
+            same_name = alike
 
 
 def _seconds(text: object) -> int:

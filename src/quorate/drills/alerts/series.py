@@ -86,7 +86,7 @@ def _moments(series: Series, step: int, length: int) -> Iterator[int]:
     """Yield for each sample of the drill the moment whose state it shows.
 
     A long step shows the state that lasted longest in it. Shorter states are shown once they add up to a whole step: so a blip
-    does not count as five minutes, and many of them burn as much of a budget as they should.
+    does not count as five minutes, and many of them burn as much of an error budget as they should.
     """
     if step <= SCRAPE:
         yield from range(step, length + 1, step)

@@ -1,11 +1,13 @@
 """The dashboards for Grafana. Their JSON is made by `python -m tools.dashboards`; nothing here needs Grafana's SDK."""
 
 import json
+import re
 from collections.abc import Iterator, Mapping
 from importlib import resources
 
 from quorate.kube import Obj
 from quorate.kube.regexes import lazy_regex
+from quorate.monitoring.promtool import Promtool, PromtoolError
 
 NAMES = ("executive", "on-call", "debug")
 SCHEMAS = ("classic", "v2")
@@ -28,6 +30,28 @@ def dashboard(name: str, schema: str = "classic", queries: Mapping[str, str] | N
             panel["description"] = f"{panel['description'].partition('. ')[0]}. Uses your own query."
             defaults["noValue"] = "No data for this StatefulSet: is the application's exporter scraped?"
     return document
+
+
+def validated(expr: str | None) -> str:
+    """Return the user's query, or "" for none. Raises ValueError if it is empty, or promtool is installed and rejects it."""
+    if expr is None:
+        return ""
+    if not expr.strip() or re.search(r'\bnamespace\s*=~?\s*""', expr):
+        raise ValueError("the query or its namespace is empty: use single quotes, or the shell expands $namespace")
+    try:
+        promtool = Promtool()
+    except PromtoolError:
+        return expr
+    plain = re.sub(r"\$\{?__(rate_interval|interval|range)\b\}?", "5m", expr)
+    if "$__" in plain:  # Other Grafana variables can appear anywhere.
+        return expr
+    try:
+        for text in (plain, f"abs(\n{plain}\n)"):  # The second fails unless it is an instant vector.
+            promtool.check([("query", [{"name": "query", "rules": [{"record": "query", "expr": text}]}])])
+    except PromtoolError as error:
+        reason = str(error).rpartition("parse error: ")[2].replace(' in call to function "abs"', "")
+        raise ValueError(f"invalid PromQL: {reason}") from None
+    return expr
 
 
 def member_query(expr: str) -> str:
