@@ -8,7 +8,7 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 
 from quorate.alerts.rule_tests.report import summary
-from quorate.alerts.rule_tests.suite import Selection, run_suite, read_suite, write_unit_tests
+from quorate.alerts.rule_tests.suite import Selection, read_suite, run_suite, write_unit_tests
 from quorate.monitoring.promtool import FOLDERS
 
 

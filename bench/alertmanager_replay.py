@@ -1,6 +1,6 @@
 """Replays alerts and silences into a real Alertmanager in fast motion, and returns what it sends.
 
-No route and no inhibition joins the alerts of two StatefulSets. So all sets are simulated at once, each on a clock of its own that skips
+Each StatefulSet gets its own `cluster` label, so that no group joins two. All are replayed at once, each on its own clock that skips
 the time in which Alertmanager has nothing to do for it.
 """
 
@@ -71,7 +71,7 @@ def replay(folder: Path, alerts: Sequence[Firing], silences: Silences) -> list[M
     hook.shutdown()
     messages, opened = [], set()
     for real, body in posted:
-        clock = clocks[workload := body["groupLabels"].get("statefulset", "")]
+        clock = clocks[workload := body["groupLabels"].get("cluster", "")]
         then, at = clock[bisect(clock, (real,)) - 1]
         kind = "resolved" if body["status"] == "resolved" else "update" if body["groupKey"] in opened else "new"
         (opened.discard if kind == "resolved" else opened.add)(body["groupKey"])
@@ -104,7 +104,8 @@ def _play(server: RunningAlertmanager, alerts: list[Firing], silences: Silences)
             for number, alert in enumerate(alerts):
                 if at in (alert.start, alert.end):
                     end = now if at == alert.end else "2100-01-01T00:00:00Z"
-                    changed.append({"labels": alert.labels, "startsAt": began.setdefault(number, now), "endsAt": end})
+                    labels = {**alert.labels, "cluster": alert.workload}
+                    changed.append({"labels": labels, "startsAt": began.setdefault(number, now), "endsAt": end})
             if changed:
                 server.call("alerts", changed)
             firing, gap = [alert for alert in alerts if alert.start <= at < alert.end], following - at

@@ -1,7 +1,8 @@
 """Evaluates rules over days of samples, in a real Prometheus and within seconds.
 
 promtool's tests make a query for each rule and scrape, which takes many minutes. Here the samples arrive by remote write, and each
-rule is one range query, in the order of the file; what a recording rule returns is written back. Only `for` is applied outside.
+rule is one range query, in the order of the file; what a recording rule returns is written back. Only `for`, and the one rule that reads
+itself, are applied outside.
 """
 
 import json
@@ -20,6 +21,7 @@ from tests.e2e.prometheus import PROMETHEUS, Prometheus, free_port, running
 from quorate.drills.sampling import INTERVAL, Samples
 from quorate.kube import Obj
 from quorate.kube.clock import MILLISECOND, SECOND, Duration
+from quorate.monitoring.alerting import LOST_NODE, WITHOUT_QUORUM, in_outage
 from quorate.monitoring.promql import duration
 
 Labels = Mapping[str, str]
@@ -66,6 +68,8 @@ def evaluate(folder: Path, groups: Sequence[Obj], samples: Samples, query: str) 
                 assert "keep_firing_for" not in rule, rule
                 for found, points in _range(server, rule["expr"], end, step):
                     labels = {**found, **rule.get("labels", {})}
+                    if rule.get("record") == LOST_NODE:
+                        points = _while_down(server, labels, points, end, step)
                     if "record" in rule:
                         _write(server, {**labels, "__name__": rule["record"]}, _recorded(points, step))
                     else:
@@ -81,6 +85,13 @@ def _range(server: Prometheus, expr: str, end: Duration, step: Duration) -> Iter
         labels = frozenset(pair for pair in series["metric"].items() if pair[0] != "__name__")
         merged.setdefault(labels, []).extend((round(at) * SECOND, float(value)) for at, value in series["values"])
     return ((dict(labels), sorted(points)) for labels, points in merged.items())
+
+
+def _while_down(server: Prometheus, labels: Labels, starts: Points, end: Duration, step: Duration) -> Points:
+    """LOST_NODE reads its own last result, which a range query cannot: extend its first samples to the end of their outage."""
+    down = in_outage(f'{WITHOUT_QUORUM}{{statefulset="{labels["statefulset"]}"}}', step)
+    runs = (run for _, points in _range(server, down, end, step) for run in _runs(points, step))
+    return [point for run in runs if not set(starts).isdisjoint(run) for point in run]
 
 
 def _runs(points: Points, step: Duration) -> Iterator[Points]:

@@ -69,9 +69,9 @@ def quorate(*words: str) -> str:
 def setups_of(world: World, folder: Path) -> list[Setup]:
     manifests, file = folder / "sets.yaml", folder / "slos.yaml"
     manifests.write_text("\n---\n".join(map(json.dumps, world.reader.list(SETS))))
-    quorate("alerts", "slos", str(manifests), "--output-file", str(file))
+    file.write_text(quorate("alerts", "slos", str(manifests)))
     plain, with_file = (yaml.safe_load(quorate("alerts", "rules", *o))["groups"] for o in ((), ("--slo", str(file))))
-    return [Setup("without a file", (), plain), Setup("with the file of init", read_objectives([file]), with_file)]
+    return [Setup("without a file", (), plain), Setup("with generated SLOs", read_objectives([file]), with_file)]
 
 
 def rules_of(groups: Sequence[Obj]) -> list[Obj]:
@@ -148,7 +148,7 @@ def report(days: ThreeDays, setup: Setup, messages: list[Message]) -> None:
 def report_incident(incident: Incident, messages: list[Message], setup: Setup) -> None:
     """It is right if it opens one group, at its route and in time."""
     opened = [m for m in messages if m.kind == "new"]
-    # The objective that init gives a single member allows it more time than the scenario does.
+    # The generated SLO of a single replica allows it more time than the scenario does.
     within = max(incident.within, pages_after(setup.objective(incident.workload)))
     limit = incident.at + within + DELAY + (incident.route == "ticket") * 270 * SECOND
     is_right = [m.route for m in opened] == [incident.route] and opened[0].at <= limit

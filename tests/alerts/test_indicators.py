@@ -5,6 +5,7 @@ import math
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
+from pathlib import Path
 from typing import Any
 
 import pytest
@@ -26,6 +27,7 @@ from quorate.cli.main import app
 from quorate.inputs.cluster import read_cluster
 from quorate.kube.claims import VOLUME_ATTACHMENTS
 from quorate.model.evidence import UnreadResource
+from quorate.model.fix import ObjectRef
 from quorate.model.measurements import VolumeStats
 from quorate.monitoring.indicators import INDICATORS
 from quorate.monitoring.promql import selectors
@@ -80,9 +82,9 @@ def run(cluster: Cluster, *words: str) -> Any:
 
 
 def test_every_indicator_is_measured_or_says_by_what(cluster: Cluster) -> None:
-    done = run(cluster, "-o", "json")
+    done = run(cluster, "-A", "-o", "json")
     rows = json.loads(done.stdout)["indicators"]
-    assert done.exit_code == 1 and [row["id"] for row in rows] == [f"M{n}" for n in range(1, 16)]
+    assert done.exit_code == 1 and [row["id"] for row in rows] == list(BY_ID)
     assert all(row["values"] or (row["gaps"] and row["needs"]) for row in rows)
     found = {row["id"]: {value["subject"]: value["value"] for value in row["values"]} for row in rows if row["values"]}
 
@@ -90,23 +92,55 @@ def test_every_indicator_is_measured_or_says_by_what(cluster: Cluster) -> None:
         return pytest.approx(minutes * 60 + 140, abs=150)  # the world's clock runs on while the test does
 
     assert found.keys() == METHODS.keys() - {"disk-usage"}, "simulated kubelets have no file systems"
-    assert found["availability"] == {"broken/db": 0, "waiting/db": 0, "good/db": 1, "slow/db": 1}
-    assert found["attach-success"] == {"broken/db": 0, "slow/db": 1}
-    assert found["backup-age"] == {"broken/db": None, "slow/db": None, "waiting/db": None, "good/db": since(9)}
-    assert found["rollout-success"] == {"slow/db": pytest.approx(2 / 3)}
-    assert found["pvc-deletions"] == {"slow": 1, "broken": 0, "good": 0, "waiting": 0}
-    slow = {f"slow/db (data-db-{ordinal})": pytest.approx(42, abs=1) for ordinal in (0, 1)}
-    assert found["attach-latency"] == {"broken/db (data-db-0)": since(30), **slow}
-    assert next(iter(found["pending-time"].items())) == ("waiting/db (db-0)", since(30))
-    assert found["restore-time"] == {"good/db": 80}
+    assert found["availability"] == {
+        "statefulset/db in broken": 0,
+        "statefulset/db in waiting": 0,
+        "statefulset/db in good": 1,
+        "statefulset/db in slow": 1,
+    }
+    assert found["attach-success"] == {"statefulset/db in broken": 0, "statefulset/db in slow": 1}
+    assert found["backup-age"] == {
+        "statefulset/db in broken": None,
+        "statefulset/db in slow": None,
+        "statefulset/db in waiting": None,
+        "statefulset/db in good": since(9),
+    }
+    assert found["rollout-success"] == {"statefulset/db in slow": pytest.approx(2 / 3)}
+    assert found["pvc-deletions"] == {
+        f"namespace/{name}": int(name == "slow") for name in ("slow", "broken", "good", "waiting")
+    }
+    slow = {f"statefulset/db in slow (data-db-{ordinal})": pytest.approx(42, abs=1) for ordinal in (0, 1)}
+    assert found["attach-latency"] == {"statefulset/db in broken (data-db-0)": since(30), **slow}
+    assert next(iter(found["pending-time"].items())) == ("statefulset/db in waiting (db-0)", since(30))
+    assert found["restore-time"] == {"statefulset/db in good": 80}
 
 
 def test_a_good_namespace_passes(cluster: Cluster) -> None:
     done = run(cluster, "-n", "good")
     assert done.exit_code == 0, done.output
-    assert re.findall(r"^M\d+", done.stdout, re.M) == [indicator.id for indicator in INDICATORS]
-    assert re.search(r"^restore-time +Restore time +< 1h +80s +met\n.*: good/db 80s$", done.stdout, re.M)
-    assert done.stdout.endswith("namespace good: 5 met, 3 nothing to measure, 7 not measurable here.\n")
+    assert re.findall(r"^([a-z-]+)  ", done.stdout, re.M) == list(BY_ID)
+    assert re.search(r"^restore-time +< 1h +80s +met\n.*: statefulset/db in good 80s$", done.stdout, re.M)
+    assert done.stdout.endswith("namespace good: 5 met, 3 no data, 7 unknown.\n")
+
+
+def test_a_name_selects_a_workload(cluster: Cluster) -> None:
+    assert run(cluster, "sts/db", "-n", "good").exit_code == 0
+    assert "found: statefulset/db" in str(run(cluster, "sts/other", "-n", "good").exception)
+
+
+def test_manifests_are_measured_in_a_simulated_cluster() -> None:
+    examples = Path(__file__).parents[2] / "examples"
+    words = [
+        "alerts",
+        "indicators",
+        str(examples / "etcd.yaml"),
+        str(examples / "zookeeper.yaml"),
+        "sts/etcd",
+        "-o",
+        "json",
+    ]
+    found = json.loads(CliRunner().invoke(app, words, catch_exceptions=False).stdout)
+    assert [value["object"]["name"] for value in found["indicators"][0]["values"]] == ["etcd"] and found["warnings"]
 
 
 def test_what_was_not_read_is_a_gap(cluster: Cluster) -> None:
@@ -117,21 +151,23 @@ def test_what_was_not_read_is_a_gap(cluster: Cluster) -> None:
         for m in measure_objects(replace(given, unread=[UnreadResource(VOLUME_ATTACHMENTS, "", "forbidden")]))
     }
     assert (found["attach-success"].result, found["attach-success"].gaps) == (
-        "not-measurable",
+        "unknown",
         (f"{VOLUME_ATTACHMENTS}: forbidden",),
     )
-    assert found["disk-usage"].missed == (Value("slow/db (data-db-0)", 0.9),)
-    assert found["disk-usage"].gaps == ("a kubelet does not report a claim",)
+    assert found["disk-usage"].missed == (
+        Value("statefulset/db in slow (data-db-0)", 0.9, ObjectRef("StatefulSet", "slow", "db")),
+    )
+    assert found["disk-usage"].gaps == ("a kubelet reports no usage for a PVC",)
 
 
 @pytest.mark.parametrize(
     ("words", "message"),
     [
-        (("--query", "replication-lag=lag"), "with --prometheus URL"),
-        (("--prometheus", "http://127.0.0.1:1", "--query", "M16=lag"), "write one of availability to burn-rate"),
+        (("--query", "replication-lag=lag"), "needs --prometheus URL"),
+        (("--prometheus", "http://127.0.0.1:1", "--query", "lag=lag"), "no such indicator: lag (availability, "),
         (("--prometheus", "http://127.0.0.1:1"), "no response"),
-        (("--prometheus", "http://me:secret@127.0.0.1:1"), "not in the address"),
-        (("-o", "html"), "no such output format"),
+        (("--prometheus", "http://me:secret@127.0.0.1:1"), "not in the URL"),
+        (("--prometheus", "http://127.0.0.1:1", "--context", "a"), "replaces the input"),
     ],
 )
 def test_bad_input_is_one_line(words: tuple[str, ...], message: str) -> None:
@@ -215,7 +251,7 @@ MOUNTED = owned() | twice(
 SNAPSHOTTED = (
     MOUNTED | twice("kube_persistentvolumeclaim_info", 1, CLAIM) | twice("quorate_world_time_seconds", 9 * DAY)
 )
-OF_CLAIM, OF_POD = "ns/db (data-db-0)", "ns/db (db-0)"
+OF_CLAIM, OF_POD = "statefulset/db in ns (data-db-0)", "statefulset/db in ns (db-0)"
 
 # (indicator, trap, seconds between two scrapes, scrapes, series, subject -> value)
 CASES: list[tuple[str, str, int, int, InputSeries, dict[str, float]]] = [
@@ -225,7 +261,7 @@ CASES: list[tuple[str, str, int, int, InputSeries, dict[str, float]]] = [
         MINUTE,
         45,
         members("3+0x44", "0+0x9 3+0x19 1+0x2 3+0x11"),
-        {"ns/db": 0.9},
+        {"statefulset/db in ns": 0.9},
     ),
     ("availability", "a set that wants no members is not down", MINUTE, 20, members("0+0x19", "0+0x19"), {}),
     (
@@ -254,7 +290,7 @@ CASES: list[tuple[str, str, int, int, InputSeries, dict[str, float]]] = [
         | buckets("etcd_disk_wal_fsync_duration_seconds", {"0.1": 0, "0.2": 100, "+Inf": 100}, POD)
         | buckets("etcd_disk_wal_fsync_duration_seconds", {"0.01": 9000, "+Inf": 9000}, {**POD, "pod": "x"})
         | buckets("etcd_disk_wal_fsync_duration_seconds", {"0.01": 0, "+Inf": 0}, {**POD, "pod": "idle"}),
-        {OF_POD: 0.199, "ns/x": 0.0099},
+        {OF_POD: 0.199, "pod/x in ns": 0.0099},
     ),
     (
         "backup-age",
@@ -290,7 +326,7 @@ CASES: list[tuple[str, str, int, int, InputSeries, dict[str, float]]] = [
         DAY,
         6,
         rollouts(completed="0 1 2 0 1 1", reverted="0 0 1 0 0 0", superseded="0 5 5 0 0 0"),
-        {"ns/db": 0.75},
+        {"statefulset/db in ns": 0.75},
     ),
     ("rollout-success", "no rollout is not 0 %", DAY, 6, rollouts(completed="0+0x5", reverted="0+0x5"), {}),
     (
@@ -300,7 +336,7 @@ CASES: list[tuple[str, str, int, int, InputSeries, dict[str, float]]] = [
         31,
         twice("quorate_claims_deleted_total", "0+0x9 _x3 0 1+0x16", namespace="ns")
         | series("quorate_claims_deleted_total", "0+1x30", namespace="restore-drill-db-1"),
-        {"ns": 1},
+        {"namespace/ns": 1},
     ),
     (
         "storage-iops",
@@ -330,7 +366,7 @@ CASES: list[tuple[str, str, int, int, InputSeries, dict[str, float]]] = [
         DAY,
         8,
         elections("1 1 2 2 3 3 3 3") | owned(),
-        {"ns/db": 2},
+        {"statefulset/db in ns": 2},
     ),
     (
         "leader-elections",
@@ -338,7 +374,7 @@ CASES: list[tuple[str, str, int, int, InputSeries, dict[str, float]]] = [
         DAY,
         8,
         elections("4 4 4 1 1 1 1 1") | owned(),
-        {"ns/db": 0},
+        {"statefulset/db in ns": 0},
     ),
     (
         "leader-elections",
@@ -346,7 +382,7 @@ CASES: list[tuple[str, str, int, int, InputSeries, dict[str, float]]] = [
         DAY,
         8,
         elections("1 1 1 2 2 2 2 2") | owned(0, "old", "1 1 1 stale") | owned(0, "new", "_x3 1+0x4"),
-        {"ns/db": 0},
+        {"statefulset/db in ns": 0},
     ),
     ("leader-elections", "sets without etcd have no value", DAY, 8, owned(), {}),
     (
@@ -360,7 +396,7 @@ CASES: list[tuple[str, str, int, int, InputSeries, dict[str, float]]] = [
         | owned(1)
         | twice("kube_pod_created", 60, {**POD, "pod": "db-1"}, uid="1")
         | twice("kube_pod_status_scheduled_time", 65, {**POD, "pod": "db-1"}, uid="1"),
-        {OF_POD: 540, "ns/db (db-1)": 5},
+        {OF_POD: 540, "statefulset/db in ns (db-1)": 5},
     ),
     (
         "controller-errors",
@@ -385,7 +421,7 @@ CASES: list[tuple[str, str, int, int, InputSeries, dict[str, float]]] = [
         MINUTE,
         1,
         disk(available_bytes=25, capacity_bytes=100, inodes_used=9, inodes=0),
-        {"ns/data-db-0": 0.75},
+        {"persistentvolumeclaim/data-db-0 in ns": 0.75},
     ),
     (
         "restore-time",
@@ -395,7 +431,7 @@ CASES: list[tuple[str, str, int, int, InputSeries, dict[str, float]]] = [
         twice("quorate_restore_drill_seconds", 60, DB, until="ready")
         | twice("quorate_restore_drill_seconds", 90, DB, until="verified")
         | twice("quorate_restore_drill_verdict", 0, DB, verdict="failed"),
-        {"ns/db": 90},
+        {"statefulset/db in ns": 90},
     ),
     (
         "restore-time",
@@ -404,7 +440,7 @@ CASES: list[tuple[str, str, int, int, InputSeries, dict[str, float]]] = [
         1,
         twice("quorate_restore_drill_seconds", 60, DB, until="ready")
         | twice("quorate_restore_drill_verdict", 1, DB, verdict="failed"),
-        {"ns/db": math.inf},
+        {"statefulset/db in ns": math.inf},
     ),
     (
         "burn-rate",
@@ -412,7 +448,7 @@ CASES: list[tuple[str, str, int, int, InputSeries, dict[str, float]]] = [
         MINUTE,
         80,
         members("3+0x79", "3+0x59 1+0x2 3+0x16"),
-        {"ns/db": 50},
+        {"statefulset/db in ns": 50},
     ),
 ]
 
@@ -455,7 +491,7 @@ def test_an_expression_avoids_its_trap(results: list[EngineResult], number: int)
 
 
 def test_all_fifteen_are_there_and_each_expression_has_a_case() -> None:
-    assert list(BY_ID) == [f"M{n}" for n in range(1, 16)]
+    assert len(BY_ID) == 15
     assert {case[0] for case in CASES if case[-1]} == {i.id for i in INDICATORS if i.expr}
     for indicator in INDICATORS:
         assert {selectors(need)[0].metric for need in indicator.needs} <= {s.metric for s in selectors(indicator.expr)}
@@ -465,7 +501,7 @@ def test_an_absent_metric_is_missing_and_never_0(results: list[EngineResult]) ->
     assert not any(results[-1].answers)
     for measurement in measure_series(lambda _: [], "", {"replication-lag": "max(pg_lag)"}):
         needs = ", ".join(measurement.indicator.needs) or "pg_lag"
-        assert (measurement.result, measurement.gaps) == ("not-measurable", (f"missing: {needs}",))
+        assert (measurement.result, measurement.gaps) == ("unknown", (f"missing: {needs}",))
 
 
 def test_a_namespace_keeps_what_concerns_the_whole_cluster() -> None:
@@ -477,8 +513,8 @@ def test_a_namespace_keeps_what_concerns_the_whole_cluster() -> None:
     ]
     data = measurements_data(measure_series(lambda _: answer, "b", {}), "")["indicators"][4]
     assert json.loads(json.dumps(data, allow_nan=False))["values"] == [
-        {"subject": "eu: b", "value": None, "met": False},
-        {"subject": "the cluster", "value": 0, "met": True},
+        {"subject": "eu: namespace/b", "object": None, "value": None, "met": False},
+        {"subject": "the cluster", "object": None, "value": 0, "met": True},
     ]
 
 

@@ -46,7 +46,7 @@ def test_a_folder_gets_the_dashboards_and_their_provider(tmp_path: Path, monkeyp
 
 @pytest.mark.parametrize("schema", SCHEMAS)
 def test_config_maps_can_be_applied(schema: str) -> None:
-    maps = list(yaml.safe_load_all(run("-o", "configmap", "-n", "default", "--schema", schema)))
+    maps = list(yaml.safe_load_all(run("--format", "configmap", "-n", "default", "--grafana-schema", schema)))
     for name, sent, stored in zip(NAMES, maps, apply(in_memory_world(nodes=1), maps), strict=True):
         assert stored["metadata"]["labels"] == {"grafana_dashboard": "1"}
         assert json.loads(stored["data"][f"quorate-{name}.json"]) == dashboard(name, schema)
@@ -54,7 +54,7 @@ def test_config_maps_can_be_applied(schema: str) -> None:
 
 
 def test_config_maps_as_files_and_with_another_label(tmp_path: Path) -> None:
-    run("maps", "-o", "configmap", "--label", "board=true")
+    run("maps", "--format", "configmap", "--label", "board=true")
     metas = [yaml.safe_load(file.read_text())["metadata"] for file in sorted((tmp_path / "maps").iterdir())]
     assert metas == [{"name": f"quorate-dashboard-{name}", "labels": {"board": "true"}} for name in sorted(NAMES)]
 
@@ -68,7 +68,7 @@ def _exprs(value: Any) -> set[str]:
 @pytest.mark.parametrize("schema", SCHEMAS)
 def test_queries_of_the_user_replace_two(schema: str) -> None:
     own = 'max by (topic) (rate(lag{namespace="$namespace"}[$__rate_interval]))'
-    text = run("on-call", "--schema", schema, "--lag-query", own, "--leader-query", "patroni_primary")
+    text = run("on-call", "--grafana-schema", schema, "--lag-query", own, "--leader-query", "patroni_primary")
     before, after = _exprs(dashboard("on-call", schema)), _exprs(json.loads(text))
     (leader,) = after - before - {own}
     assert own in after and "patroni_primary" in leader and "$namespace" in leader and len(before - after) == 2
@@ -80,15 +80,17 @@ def test_queries_of_the_user_replace_two(schema: str) -> None:
     [
         ([], "name a folder"),
         (["oncall"], "Write on-call, or ./oncall"),
-        (["out", "-o", "yaml"], "no such output format"),
-        (["out", "--schema", "v3"], "no such schema"),
-        (["out", "-n", "prod"], "are for -o configmap"),
-        (["debug", "--mounted-at", "/x"], "is for the provisioning file"),
-        (["-o", "configmap", "--label", "a"], "KEY=VALUE"),
+        (["out", "--format", "yaml"], "no such format"),
+        (["out", "--grafana-schema", "v3"], "no such schema"),
+        (["out", "-n", "prod"], "need --format configmap"),
+        (["debug", "--mounted-at", "/x"], "needs a folder"),
+        (["--format", "configmap", "--label", "a"], "KEY=VALUE"),
         (["out", "--lag-query", 'lag{namespace=""}'], "single quotes"),
         (["out", "--leader-query", " "], "is empty"),
         (["file"], "cannot write to file: it is a file"),
-        pytest.param(["out", "--lag-query", "max(lag"], "refuses it: unclosed left parenthesis", marks=needs_promtool),
+        pytest.param(
+            ["out", "--lag-query", "max(lag"], "invalid PromQL: unclosed left parenthesis", marks=needs_promtool
+        ),
         pytest.param(
             ["out", "--lag-query", "lag[5m]"], "expected type instant vector, got range", marks=needs_promtool
         ),

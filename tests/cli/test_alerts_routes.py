@@ -16,9 +16,9 @@ from quorate.monitoring.routing import time_intervals
 
 Run = Callable[[str], tuple[int, str, str]]
 BOTH = "--page https://example.com/page --ticket webhook:/etc/hook"
-WATCH = "--watch http://quorate:9747 --watch-token-file /etc/token"
+WATCH = "--watch-url http://quorate:9747 --watch-token-file /etc/token"
 MAIL = "--ticket mailto:a@example.com,b@example.com --smtp mail:587 --smtp-from c@example.com"
-TIMES = "--mute 'fri-mon 23:30-0:00 Europe/Berlin' --mute sat,sun --quiet-nights '22:00-07:00 UTC'"
+TIMES = "--mute 'fri-mon 23:30-0:00 Europe/Berlin' --mute sat,sun --mute-tickets '22:00-07:00 UTC'"
 VARIANTS = (
     "",
     BOTH,
@@ -26,7 +26,7 @@ VARIANTS = (
     MAIL,
     f"{MAIL} --smtp-user me --smtp-password-file /etc/password",
     f"{BOTH} {WATCH} {TIMES}",
-    "--page pagerduty:/etc/key --page slack:/etc/hook --ticket slack:/etc/hook#ops --quiet-nights sun",
+    "--page pagerduty:/etc/key --page slack:/etc/hook --ticket slack:/etc/hook#ops --mute-tickets sun",
 )
 
 
@@ -59,10 +59,10 @@ def test_amtool_accepts_each_variant(run: Run, tmp_path: Path) -> None:
     [
         (BOTH, Delivery("yes", ("page",)), Delivery("yes", ("ticket",)), ""),
         (f"{BOTH} {WATCH} {TIMES}", Delivery("yes", ("page", "watch")), Delivery("yes", ("ticket", "watch")), ""),
-        ("", Delivery("no", ("page",)), Delivery("no", ("ticket",)), "NOBODY IS NOTIFIED"),
+        ("", Delivery("no", ("page",)), Delivery("no", ("ticket",)), "NO ALERT IS DELIVERED"),
         (WATCH, Delivery("yes", ("watch",)), Delivery("yes", ("watch",)), "only quorate watch gets"),
-        (MAIL, Delivery("yes", ("page",)), Delivery("yes", ("ticket",)), "nobody is paged"),
-        ("--page webhook:/a", Delivery("yes", ("page",)), Delivery("no", ("ticket",)), "that are not critical"),
+        (MAIL, Delivery("yes", ("page",)), Delivery("yes", ("ticket",)), "go to the ticket receiver"),
+        ("--page webhook:/a", Delivery("yes", ("page",)), Delivery("no", ("ticket",)), "non-critical alerts"),
     ],
 )
 def test_the_audit_agrees_on_who_is_notified(
@@ -83,7 +83,7 @@ def test_the_copy_for_watch_has_its_path_and_token(run: Run) -> None:
 
 
 def test_the_operator_gets_the_same_file_in_a_secret(run: Run) -> None:
-    secret = yaml.safe_load(run(f"{BOTH} -o operator -n monitoring")[1])
+    secret = yaml.safe_load(run(f"{BOTH} --format operator -n monitoring")[1])
     assert secret["metadata"] == {"name": "quorate-routes", "namespace": "monitoring"}
     assert secret["stringData"] == {"alertmanager.yaml": run(BOTH)[1]}
 
@@ -98,24 +98,24 @@ def test_hours_past_midnight_begin_on_the_named_days() -> None:
 @pytest.mark.parametrize(
     ("words", "message"),
     [
-        ("--page pagerduty:s3cret", "put the integration key into a file"),
-        ("--page slack:https://hooks.slack.com/s3cret", "put the address into a file"),
-        ("--page https://hooks.slack.com/services/s3cret", "write slack:/FILE"),
-        ("--ticket https://me:s3cret@example.com/", "write webhook:/FILE"),
-        ("--ticket https://example.com/?key=s3cret", "write webhook:/FILE"),
+        ("--page pagerduty:s3cret", "put the integration key in a file"),
+        ("--page slack:https://hooks.slack.com/s3cret", "put the URL in a file"),
+        ("--page https://hooks.slack.com/services/s3cret", "use slack:/FILE"),
+        ("--ticket https://me:s3cret@example.com/", "use webhook:/FILE"),
+        ("--ticket https://example.com/?key=s3cret", "use webhook:/FILE"),
         ("--page s3cret", "--page: write a destination as"),
         ("--page http://[s3cret", "--page: write a destination as"),
         ("--page mailto:a@example.com", "needs --smtp HOST:PORT"),
-        (f"{MAIL} --smtp-user me", "need each other"),
-        ("--watch http://quorate:9747", "add --watch-token-file"),
-        ("--watch http://quorate:9747/?token=s3cret --watch-token-file /a", "without the token"),
-        ("--mute 'sat 02:00-04:00 Europe/Bonn'", "no time zone Europe/Bonn"),
+        (f"{MAIL} --smtp-user me", "must be used together"),
+        ("--watch-url http://quorate:9747", "add --watch-token-file"),
+        ("--watch-url http://quorate:9747/?token=s3cret --watch-token-file /a", "without the token"),
+        ("--mute 'sat 02:00-04:00 Europe/Bonn'", "unknown time zone Europe/Bonn"),
         ("--mute 'sat 02:00-04:00 CET'", "write it as [DAYS]"),
         ("--mute 'sat 02:00-24:30'", "write it as [DAYS]"),
         ("--mute ''", "write it as [DAYS]"),
-        ("--mute weekend", "'weekend' is no day"),
-        ("--quiet-nights 07:00-07:00", "it ends when it starts"),
-        ("-n monitoring", "are for -o operator"),
+        ("--mute weekend", "'weekend' is not a day"),
+        ("--mute-tickets 07:00-07:00", "start and end are equal"),
+        ("-n monitoring", "need --format operator"),
     ],
 )
 def test_bad_input_is_one_line_without_the_secret(run: Run, words: str, message: str) -> None:

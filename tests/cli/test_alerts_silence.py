@@ -1,8 +1,11 @@
 """Planned changes silence their set in a real Alertmanager: quorate rollout, resize and alerts silence against a served cluster."""
 
+import json
 import os
 import shutil
 import signal
+import subprocess
+import sys
 import threading
 from collections.abc import Callable, Iterator
 from pathlib import Path
@@ -12,6 +15,7 @@ import pytest
 from tests.change.cluster import NAMESPACE, statefulset
 from tests.e2e.alertmanager import RunningAlertmanager, alertmanager_with, minutes_left, needs_alertmanager
 from tests.e2e.prometheus import free_port, until
+from tests.envelopes import validated
 
 from quorate.change.report import ChangePrinter
 from quorate.cli.main import main
@@ -111,16 +115,20 @@ def test_a_change_goes_on_without_its_alertmanager(run: Run) -> None:
     code, out = run("resize", "sts/db", "--field", "serviceName=other", "--yes", *down)
     assert (code, out.count("no response"), "silenced meanwhile" in out) == (0, 1, False), out
     code, out = run("alerts", "silence", "sts/db", *down, "--", "sh", "-c", "exit 7")
-    assert (code, out.count("\n")) == (7, 1) and "alerts are not silenced" in out
+    assert (
+        code == 1
+        and "alerts are not silenced" in out
+        and "Silenced nothing. The command failed with exit code 7" in out
+    )
 
 
 @pytest.mark.skipif(shutil.which("kubectl") is None, reason="no kubectl here")
 def test_a_drain_silences_the_sets_on_its_node(run: Run, cluster: Cluster, server: RunningAlertmanager) -> None:
     nodes = {name: cluster.get(f"pod/{name}", namespace=NAMESPACE)["spec"]["nodeName"] for name in PODS}
     node = next(node for node in nodes.values() if node != nodes["single-0"])
-    code, out = run("alerts", "silence", "--node", node, "--", "kubectl", "drain", node, "--ignore-daemonsets")
+    code, out = run("alerts", "silence", f"node/{node}", "--", "kubectl", "drain", node, "--ignore-daemonsets")
     assert (code, silences(server)) == (0, [("db", 10)]), out
-    assert out == "quorate: silenced shop/db\nquorate: the silence ends in 10m\n"
+    assert out == "Silenced statefulset/db in shop. The silences end in 10m.\n"
     assert cluster.get(f"node/{node}")["spec"]["unschedulable"]
 
 
@@ -140,18 +148,38 @@ def test_a_signal_goes_to_the_command_and_its_failure_ends_the_silence(
     script = f"trap 'exit 9' TERM; touch {started}; while :; do sleep 0.05; done"
     code, out = run("alerts", "silence", "sts/db", "sts/single", "-n", NAMESPACE, "--", "sh", "-c", script)
     thread.join()
-    assert (code, during, silences(server)) == (9, [("db", 10), ("single", 10)], [("db", 0), ("single", 0)]), out
+    assert (code, during, silences(server)) == (1, [("db", 10), ("single", 10)], [("db", 0), ("single", 0)]), out
+
+
+def test_manifests_and_a_dry_run_only_plan(run: Run, server: RunningAlertmanager, tmp_path: Path) -> None:
+    etcd, touched = str(Path(__file__).parents[2] / "examples" / "etcd.yaml"), tmp_path / "touched"
+    for words, name in (
+        ((etcd, "sts/etcd"), "etcd in default"),
+        (("-A", "-l", "app=single", "--dry-run"), "single in shop"),
+    ):
+        code, out = run("alerts", "silence", *words, "--", "touch", str(touched))
+        assert code == 0 and f"Would silence statefulset/{name}." in out
+    assert not touched.exists() and server.call("silences") == []
+
+
+def test_json_is_all_that_is_on_stdout(cluster: Cluster, server: RunningAlertmanager) -> None:
+    words = ["sts/db", "-n", NAMESPACE, "--alertmanager", server.url, "-o", "json", "--", "echo", "-o", "noise"]
+    command = [sys.executable, "-m", "quorate", "alerts", "silence", *words]
+    done = subprocess.run(command, env=cluster.env, capture_output=True, text=True, check=True)
+    found = validated(json.loads(done.stdout))
+    assert found["silenced"] == [{"kind": "StatefulSet", "namespace": NAMESPACE, "name": "db"}]
+    assert (found["commandExitCode"], found["endsInSeconds"], done.stderr) == (0, 600, "-o noise\n")
 
 
 def test_nothing_is_silenced_or_run_on_bad_input(run: Run, server: RunningAlertmanager) -> None:
     for words, message in (
-        ("-- true", "say what to silence"),
-        ("sts/db", "name the command after --"),
+        ("-- true", "name what to silence"),
+        ("sts/db", "write the command after --"),
         ("sts/db -- no-such-program", "no such command"),
-        ("sts/db -- true", "there is no statefulset/db in default"),
-        ("--node node-99 -- true", "there is no node node-99"),
-        ("--node node-0 --tail long -- true", "--tail: "),
-        ("--node node-0 --alertmanager localhost:9093 -- true", "write the address with http://"),
+        ("sts/db -- true", "statefulset/db in namespace default"),
+        ("node/node-99 -- true", "no object node/node-99"),
+        ("node/node-0 --extend long -- true", "--extend: "),
+        ("node/node-0 --alertmanager localhost:9093 -- true", "write the address with http://"),
     ):
         code, out = run("alerts", "silence", *words.split())
         assert (code, out.count("\n")) == (2, 1) and message in out, out

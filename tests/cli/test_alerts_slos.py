@@ -36,7 +36,7 @@ SETS = [  # namespace, name, image, replicas; what it needs, its target
 
 @pytest.fixture
 def run(capsys: pytest.CaptureFixture[str], tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Run:
-    """Run `quorate watch` in a folder that has sets.json and service.yaml."""
+    """Run `quorate alerts` in a folder that has sets.json and service.yaml."""
     monkeypatch.chdir(tmp_path)
     Path("sets.json").write_text("\n".join(json.dumps(stateful_set(*row[:4])) for row in reversed(SETS)))
     Path("service.yaml").write_text("{apiVersion: v1, kind: Service, metadata: {name: a}}\n")
@@ -61,7 +61,7 @@ def stateful_set(namespace: str, name: str, image: str, replicas: int) -> dict[s
 
 
 @pytest.mark.parametrize("form", ["sloth", "openslo"])
-def test_what_init_writes_is_read_back(run: Run, form: str) -> None:
+def test_what_slos_writes_is_read_back(run: Run, form: str) -> None:
     code, text, _ = run("slos", "sets.json", "--format", form, "--period", "14d")
     assert code == 0 and text.count("# Each restart is an outage.") == 2
     Path("slos.yaml").write_text(text)
@@ -74,19 +74,17 @@ def test_what_init_writes_is_read_back(run: Run, form: str) -> None:
     assert form == "sloth" or max(len(o.name) for o in objectives) <= 63
 
 
-def test_init_overwrites_only_if_asked(run: Run) -> None:
-    assert run("slos", "sets.json", "--output-file", "slos.yaml") == (0, "", "Wrote 6 objectives to slos.yaml.\n")
-    again = ("slos", "sets.json", "--output-file", "slos.yaml", "--objective", "99.99")
-    assert run(*again)[::2] == (2, "quorate: slos.yaml exists: name another file, or add --overwrite\n")
-    assert run("slos", "service.yaml", "--output-file", "slos.yaml", "--overwrite")[0] == 2
-    assert {o.target for o in read_objectives(["slos.yaml"])} == {99.5, 99.9}
-    assert "a single sample" in run(*again, "--overwrite")[2]
-    assert {o.target for o in read_objectives(["slos.yaml"])} == {99.99}
+def test_a_name_selects_and_the_target_can_be_set(run: Run) -> None:
+    code, out, err = run("slos", "sets.json", "sts/pg", "--target", "99.99", "-o", "json")
+    (file,) = json.loads(out)["files"]
+    Path(file["name"]).write_text(file["content"])
+    assert [(o.name, o.target) for o in read_objectives(["slos.yaml"])] == [("no-pg-availability", 99.99)]
+    assert code == 0 and "a single sample" in err
 
 
-def test_init_says_when_it_guesses_the_namespace(run: Run) -> None:
+def test_slos_says_when_it_guesses_the_namespace(run: Run) -> None:
     etcd = str(ROOT / "examples" / "etcd.yaml")
-    assert "default is assumed: give the real one with -n" in run("slos", etcd)[2]
+    assert "default is assumed: set it with -n" in run("slos", etcd)[2]
     _, text, warnings = run("slos", etcd, "-n", "prod")
     assert 'namespace="prod"' in text and not warnings
 
@@ -94,18 +92,17 @@ def test_init_says_when_it_guesses_the_namespace(run: Run) -> None:
 @pytest.mark.parametrize(
     ("words", "message"),
     [
-        ("init service.yaml", "there is no StatefulSet in service.yaml"),
-        ("init sets.json --objective 90", "can never fire: write 93.1 % or more"),
-        ("init sets.json --format nobl9", "no such format"),
+        ("slos service.yaml", "no StatefulSet in service.yaml"),
+        ("slos sets.json --target 90", "can never fire: write 93.1 % or more"),
+        ("slos sets.json --format nobl9", "no such format"),
         ("rules --slo none.yaml", "none.yaml: no such file"),
         ("rules --slo sets.json", "is neither Sloth's"),
         ("rules --period 30", "write days or weeks"),
-        ("rules --period 6d", "write 7d to 90d"),
+        ("rules --period 6d", "use 7d to 90d"),
         ("rules --interval 5m", "write 5s to 2m"),
         ("rules --interval 30", "write 5s to 2m"),
-        ("rules --no-default", "leaves no objective"),
-        ("rules --objectives-only --plain", "that --objectives-only omits"),
-        ("rules -n monitoring", "are for -o operator"),
+        ("slos sets.json sts/none", "no StatefulSet statefulset/none"),
+        ("rules -n monitoring", "need --format operator"),
     ],
 )
 def test_unusable_input(run: Run, words: str, message: str) -> None:
@@ -117,15 +114,15 @@ def test_unusable_input(run: Run, words: str, message: str) -> None:
 def test_promtool_checks_the_queries_of_a_file(run: Run) -> None:
     Path("slos.yaml").write_text(Path(EXAMPLES, "sloth.yaml").read_text().replace("sum(rate(", "sum(rat("))
     code, out, err = run("rules", "--slo", "slos.yaml")
-    assert (code, out) == (2, "") and err.startswith("quorate: objective default-etcd-requests: could not parse")
+    assert (code, out) == (2, "") and err.startswith("quorate: SLO default-etcd-requests: could not parse")
     assert err.count('unknown function with name "rat"') == 1
-    assert run("rules", "--slo", "slos.yaml", "--no-check")[0] == 0
+    assert run("rules", "--slo", "slos.yaml", "--no-validate")[0] == 0
 
 
 @needs_promtool
 def test_the_options_reach_every_rule(run: Run) -> None:
-    run("slos", "sets.json", "--output-file", "slos.yaml")
-    options = "--period 7d --interval 1m --runbooks https://wiki -o operator -n monitoring --objectives-only"
+    Path("slos.yaml").write_text(run("slos", "sets.json")[1])
+    options = "--period 7d --interval 1m --runbooks https://wiki --format operator -n monitoring --alert QuorateE* --alert QuorateMet*"
     code, text, warnings = run("rules", "--slo", "slos.yaml", "--job", 'odd"one', *options.split())
     groups = yaml.safe_load(text)["spec"]["groups"]
     Promtool().check([("rules", groups)])
@@ -134,12 +131,12 @@ def test_the_options_reach_every_rule(run: Run) -> None:
     assert all(rule["annotations"]["runbook_url"] == f"https://wiki/{rule['alert']}.md" for rule in alerts)
     assert {group["interval"] for group in groups} == {"1m", "2m"}
     assert "* 60 / 3600" in text and "30d" not in text and 'job="kube-state-metrics"' not in text
-    assert "a single sample" in warnings and "pages sets that need only one member" in warnings
+    assert "a single sample" in warnings
 
 
 @pytest.mark.skipif(PROMETHEUS is None, reason="no Prometheus here")
 def test_prometheus_loads_and_evaluates_the_rules(run: Run, tmp_path: Path) -> None:
-    run("slos", "sets.json", "--output-file", "slos.yaml")
+    Path("slos.yaml").write_text(run("slos", "sets.json")[1])
     code, text, _ = run("rules", "--slo", "slos.yaml", "--slo", EXAMPLES)
     groups = yaml.safe_load(text)["groups"]
     assert code == 0 and {r.alert for r in rules()} < {r.get("alert") for group in groups for r in group["rules"]}

@@ -74,7 +74,7 @@ def run(program: Sequence[str], line: str, code: int, **env: str) -> str:
         (f"diagnose -A {DUMP} -o yaml", 1, "verdict: problem"),
         ("diagnose --list", 0, "pod-pending"),
         ("rules", 0, "QuorateQuorumLost"),
-        ("alerts rules --slo examples/slos/sloth.yaml --no-check", 0, "record:"),
+        ("alerts rules --slo examples/slos/sloth.yaml --no-validate", 0, "record:"),
         (f"watch what-if pod-delete prod/db-0 {DUMP}", 1, "db"),
     ],
 )

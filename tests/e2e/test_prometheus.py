@@ -15,7 +15,8 @@ import yaml
 from click.testing import CliRunner
 
 from quorate.cli.main import app
-from quorate.monitoring.alerting import Rule, rule_groups, rules, to_yaml
+from quorate.kube import go_yaml
+from quorate.monitoring.alerting import Rule, rule_groups, rules
 from quorate.testing.cluster import Cluster
 
 from .alertmanager import alertmanager
@@ -78,7 +79,7 @@ def watched(tmp_path_factory: pytest.TempPathFactory) -> Iterator[MonitoredClust
         cluster = stack.enter_context(Cluster(nodes=6, zones=3, start=start))
         play(cluster)
         address, posted = stack.enter_context(alertmanager(folder)) if ALERTMANAGER else ("", [])
-        text = hurried(to_yaml(rule_groups(rules(), "https://wiki.example.com/alerts")))
+        text = hurried(go_yaml.dump(rule_groups(rules(), "https://wiki.example.com/alerts")))
         made = MonitoredCluster(cluster, stack.enter_context(prometheus(folder, scrapes(cluster), text, address)))
         wanted = {(alert, trouble.name) for trouble in TROUBLES for alert in trouble.alerts}
 

@@ -505,7 +505,7 @@ CASES: list[Case] = [
             ("kube_pod_info", {**POD, "node": "n1", "created_by_kind": "StatefulSet", "created_by_name": "db"}, 1),
             ("kube_node_status_condition", {"node": "n1", "condition": "Ready", "status": "true"}, 0),
         ],
-        [{**POD, "node": "n1", "statefulset": "db"}],
+        [{**POD, "node": "n1", "lost_node": "n1", "statefulset": "db"}],
     ),
     (
         "QuorateMemberOnLostNode",

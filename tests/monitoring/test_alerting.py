@@ -16,7 +16,7 @@ from quorate.cli.main import app
 from quorate.diagnose.alerts import playbook_for, target_of, targets_of_alerts
 from quorate.diagnose.telemetry import Alert
 from quorate.kube.clock import SECOND
-from quorate.monitoring.alerting import Rule, prometheus_rule, rule_groups, rules, select_rules, to_yaml
+from quorate.monitoring.alerting import SETS, Rule, rule_groups, rules, select_rules
 from quorate.monitoring.kinds import all_metrics
 from quorate.monitoring.metrics import JOINED, render
 from quorate.monitoring.slo.rules import ALERTS
@@ -52,7 +52,7 @@ def promtool(*words: str) -> str:
 @pytest.mark.parametrize("job", ["kube-state-metrics", "quorate", 'odd"one', ""])
 def test_prometheus_takes_them(tmp_path: Path, job: str) -> None:
     file = tmp_path / "rules.yaml"
-    file.write_text(to_yaml(rule_groups(select_rules(job=job))))
+    file.write_text(yaml.safe_dump(rule_groups(select_rules(job=job))))
     assert f"{len(rules())} rules found" in promtool("check", "rules", str(file))
 
 
@@ -93,7 +93,7 @@ def test_each_fires_when_it_should(tmp_path: Path, alert: str) -> None:
     for group in bare["groups"]:
         for rule in group["rules"]:
             del rule["annotations"]  # promtool compares them word for word
-    (tmp_path / "rules.yaml").write_text(to_yaml(bare))
+    (tmp_path / "rules.yaml").write_text(yaml.safe_dump(bare))
     given = [case for case in CASES if case[0] == alert]
     if alert.startswith("Quorate"):  # those of a day take too long to be simulated in both ways
         given = [*(case for case in given if case[2] <= 30), *map(with_two_exporters, given)]
@@ -114,7 +114,7 @@ def test_what_it_says_of_a_rewritten_spec(tmp_path: Path) -> None:
         'kube_statefulset_metadata_generation{namespace="ns",statefulset="db",job="kube-state-metrics"}': "0+1x200"
     }
     (rule,) = [rule for rule in rules() if rule.alert == "QuorateSpecRewritten"]
-    (tmp_path / "rules.yaml").write_text(to_yaml(rule_groups([rule], "https://here")))
+    (tmp_path / "rules.yaml").write_text(yaml.safe_dump(rule_groups([rule], "https://here")))
     description = (
         "The spec of StatefulSet ns/db changed 20 times in ten minutes. Several clients change the same fields, such as an "
         "operator, a GitOps tool or an autoscaler."
@@ -168,8 +168,6 @@ def test_what_a_rule_reads_is_served(rule: Rule) -> None:
     served |= {name for name, *_ in JOINED}
     read = set(METRIC.findall(rule.expr))
     assert read <= served
-    own = {name for name in read if name.startswith("quorate_statefulset")}
-    assert rule.needs_quorate == bool(own), "says whether kube-state-metrics alone can feed it"
 
 
 @pytest.mark.parametrize("rule", rules(), ids=lambda rule: rule.alert)
@@ -188,61 +186,62 @@ def test_an_alert_of_the_control_plane_is_about_no_object() -> None:
 
 
 def test_no_page_is_left_over() -> None:
-    assert {page.stem for page in PAGES.glob("*.md")} == {rule.alert for rule in rules()} | set(ALERTS)
+    assert {page.stem for page in PAGES.glob("[A-Z]*.md")} == {rule.alert for rule in rules()} | set(ALERTS)
 
 
 # -- the command
 
 
 def run(*words: str) -> Any:
-    return CliRunner().invoke(app, ["rules", *words])
+    return CliRunner().invoke(app, ["alerts", "rules", *words])
+
+
+def alerts_in(file: Any) -> list[Any]:
+    return [rule for group in file["groups"] for rule in group["rules"] if "alert" in rule]
+
+
+def test_the_shortcut_prints_all_sets_and_the_default_slo() -> None:
+    text = CliRunner().invoke(app, ["rules"]).stdout
+    assert text == run(*(f"--select={name}" for name in SETS)).stdout
+    assert {rule["alert"] for rule in alerts_in(yaml.safe_load(text))} == {rule.alert for rule in rules()} | set(ALERTS)
+    assert "quorate:slo_" not in run("--no-default-slo").stdout
 
 
 def test_a_rule_file() -> None:
-    found = yaml.safe_load(run("--select", "source").stdout)
-    (group,) = found["groups"]
-    (rule,) = group["rules"]
+    (rule,) = alerts_in(yaml.safe_load(run("--select", SETS[0], "--alert", "Kube*").stdout))
     assert rule["alert"] == "KubernetesDeploymentGenerationMismatch"
     assert (rule["for"], rule["labels"]) == ("10m", {"severity": "critical"})
     assert rule["expr"] == "kube_deployment_status_observed_generation != kube_deployment_metadata_generation"
-    page = rule["annotations"]["runbook"]
-    assert "runbook_url" not in rule["annotations"]
-    assert (PAGES.parents[1] / page).is_file()
+    assert "runbook_url" not in rule["annotations"] and rule["annotations"]["runbook"].startswith("quorate diagnose")
 
 
 def test_for_the_operator() -> None:
-    done = run("-o", "operator", "-n", "monitoring", "--label", "release=prometheus", "--only", "KubePod*")
+    done = run("--format", "operator", "-n", "monitoring", "--label", "release=prometheus", "--alert", "KubePod*")
     found = yaml.safe_load(done.stdout)
     assert (found["apiVersion"], found["kind"]) == ("monitoring.coreos.com/v1", "PrometheusRule")
     assert found["metadata"] == {"name": "quorate", "namespace": "monitoring", "labels": {"release": "prometheus"}}
-    names = [rule["alert"] for group in found["spec"]["groups"] for rule in group["rules"]]
-    assert names == ["KubePodCrashLooping", "KubePodNotReady"]
+    assert [rule["alert"] for rule in alerts_in(found["spec"])] == ["KubePodCrashLooping", "KubePodNotReady"]
 
 
-def test_what_kube_state_metrics_alone_can_feed() -> None:
-    found = yaml.safe_load(run("--plain", "--job", "ksm", "--runbooks", "https://wiki/alerts/").stdout)
+def test_the_job_and_the_runbooks() -> None:
+    found = yaml.safe_load(run("--job", "ksm", "--runbooks", "https://wiki/alerts/").stdout)
     held = [rule for group in found["groups"] for rule in group["rules"]]
-    assert not any("quorate_statefulset" in rule["expr"] for rule in held)
     assert all('job="kube-state-metrics"' not in rule["expr"] for rule in held)
-    assert held[0]["annotations"]["runbook_url"].startswith("https://wiki/alerts/Kube")
+    assert alerts_in(found)[0]["annotations"]["runbook_url"].startswith("https://wiki/alerts/Kube")
 
 
 @pytest.mark.parametrize(
     ("words", "message"),
     [
-        (("--only", "KubeNothing"), "no rule is named KubeNothing"),
-        (("--select", "mine"), "no such set: mine"),
+        (("--alert", "KubeNothing"), "no alert is named KubeNothing"),
+        (("--select", "mine"), "no such rule set: mine"),
         (("--runbooks", "wiki/alerts"), "write a URL, https://..., not 'wiki/alerts'"),
-        (("-o", "json"), "no such output format: json"),
-        (("--label", "a=b"), "are for -o operator"),
-        (("-o", "operator", "--label", "ab"), "write it as KEY=VALUE"),
+        (("--format", "json"), "no such format: json"),
+        (("--label", "a=b"), "need --format operator"),
+        (("--format", "operator", "--label", "ab"), "write it as KEY=VALUE"),
     ],
 )
 def test_bad_input_is_one_line(words: tuple[str, ...], message: str) -> None:
     done = run(*words)
     assert done.exit_code != 0
     assert message in str(done.exception)
-
-
-def test_the_custom_resource_holds_the_same_rules() -> None:
-    assert prometheus_rule(rules(), "x")["spec"] == rule_groups(rules())

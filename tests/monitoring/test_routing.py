@@ -1,10 +1,12 @@
 """The output of quorate alerts routes in a real Alertmanager, with the alerts that drills raise. Only the waits are shorter."""
 
 import json
+from collections import Counter
 from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
+from itertools import groupby
 from pathlib import Path
 from typing import Any
 from urllib.parse import quote
@@ -14,11 +16,16 @@ import yaml
 from click.testing import CliRunner
 from tests.e2e.alertmanager import RunningAlertmanager, alertmanager_with, needs_alertmanager
 from tests.e2e.prometheus import until, webhooks
+from tests.monitoring.slo.evaluation import members, needs_promtool
 
 from quorate.cli.main import app
 from quorate.kube.clock import SECOND
+from quorate.kube.objects import without
 from quorate.kube.times import parse_duration
+from quorate.monitoring.alerting import only_alerts
+from quorate.monitoring.promtool import Promtool
 from quorate.monitoring.routing import NEVER_SILENCED
+from quorate.monitoring.rule_engine import EngineTask
 from quorate.monitoring.slo.rules import all_groups
 
 Labels = dict[str, str]
@@ -69,7 +76,9 @@ class Routed:
 
     def groups(self, receiver: str, namespace: str) -> list[Labels]:
         """Return the labels of each group that was notified. PagerDuty opens one incident for each."""
-        posts = (p for p in self.posted if p["receiver"] == receiver and p["groupLabels"].get("namespace") == namespace)
+        posts = (
+            p for p in self.posted if p["receiver"] == receiver and p["commonLabels"].get("namespace") == namespace
+        )
         return list({post["groupKey"]: post["groupLabels"] for post in posts}.values())
 
     def wait_until_muted(self, alerts: list[Labels]) -> None:
@@ -88,7 +97,7 @@ class Routed:
 def routed(folder: Path, *words: str) -> Iterator[Routed]:
     (folder / "token").write_text("secret")
     with webhooks() as (url, posted):
-        watch = ("--watch", url, "--watch-token-file", str(folder / "token"))
+        watch = ("--watch-url", url, "--watch-token-file", str(folder / "token"))
         configuration = routes("--page", url, "--ticket", url, *watch, *words)
         with alertmanager_with(folder, {**configuration, "route": hurried(configuration["route"])}) as server:
             yield Routed(server, posted)
@@ -98,7 +107,7 @@ def routed(folder: Path, *words: str) -> Iterator[Routed]:
 def by_day(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Routed]:
     """It has mute times, but they are three days away."""
     day = f"{datetime.now(UTC) + timedelta(days=3):%a}"
-    with routed(tmp_path_factory.mktemp("routes"), "--mute", day, "--quiet-nights", day) as running:
+    with routed(tmp_path_factory.mktemp("routes"), "--mute", day, "--mute-tickets", day) as running:
         yield running
 
 
@@ -107,11 +116,11 @@ def test_the_recorded_alerts_are_those_of_the_rules() -> None:
     assert {(a["alertname"], a["severity"]) for drill in DRILLS for a in alerts_of(drill)} <= rules
 
 
-def test_the_waits_make_a_crash_one_page_and_one_update() -> None:
-    page, ticket = (route for route in routes()["route"]["routes"] if route["receiver"] != "nobody")
-    wait, interval = (parse_duration(page[key]) // SECOND for key in ("group_wait", "group_interval"))
+def test_a_crash_pages_within_three_minutes() -> None:
+    page, ticket = (route for route in routes()["route"]["routes"] if route["receiver"] != "null")
+    wait = parse_duration(page["group_wait"]) // SECOND
     pages = [a["after"] for a in DRILLS["node-crash"] if a["labels"]["severity"] == "critical"]
-    assert len(set(pages)) >= 3 and pages[0] + wait <= 180 and pages[-1] <= pages[0] + wait + interval
+    assert pages[0] + wait <= 180
     # A member that goes with its node leaves a bare majority: the ticket for that waits until the node is known to be lost.
     after = {a["labels"]["alertname"]: a["after"] for a in DRILLS["crash-during-drain"]}
     assert after[NODE] < after["QuorateQuorumAtRisk"] + parse_duration(ticket["group_wait"]) // SECOND
@@ -119,9 +128,12 @@ def test_the_waits_make_a_crash_one_page_and_one_update() -> None:
 
 @needs_alertmanager
 @pytest.mark.parametrize(("drill", "paging"), [("node-crash", {BURN, QUORUM, NODE}), ("crash-during-drain", {NODE})])
-def test_an_incident_is_one_group_of_pages_and_no_ticket(by_day: Routed, drill: str, paging: set[str]) -> None:
+def test_a_lost_node_and_a_lost_quorum_are_one_group_each_and_no_ticket(
+    by_day: Routed, drill: str, paging: set[str]
+) -> None:
     # An earlier slow burn, as the rules raise none after a page.
-    alerts = [*alerts_of(drill, namespace=drill), alert(BURN, "warning", namespace=drill, statefulset="etcd")]
+    own = {"cluster": drill, "namespace": drill}
+    alerts = [*alerts_of(drill, **own), alert(BURN, "warning", **own, statefulset="etcd")]
     pages = [labels for labels in alerts if labels["severity"] == "critical"]
     for labels in alerts:  # in their order; each page is sent before the next alert fires
         by_day.server.fire([labels])
@@ -129,7 +141,8 @@ def test_an_incident_is_one_group_of_pages_and_no_ticket(by_day: Routed, drill: 
             by_day.wait_for("page", [labels])
     assert names(by_day.received("page", drill)) == paging
     assert not any(by_day.server.status(labels)["inhibitedBy"] for labels in pages), "not even by each other"
-    assert by_day.groups("page", drill) == [{"namespace": drill, "statefulset": "etcd"}]
+    node = {"cluster": drill, "lost_node": pages[-1]["node"]}
+    assert by_day.groups("page", drill) == [*[{**own, "statefulset": "etcd"}] * (QUORUM in paging), node]
     tickets = [labels for labels in alerts if labels not in pages and "statefulset" in labels]
     assert tickets and all(by_day.server.status(labels)["inhibitedBy"] for labels in tickets)
     by_day.server.fire([later := alert("Later", "warning", namespace=drill, statefulset="other")])
@@ -178,17 +191,18 @@ def test_maintenance_mutes_all_but_what_no_plan_includes(tmp_path: Path) -> None
         crash = alerts_of("node-crash", namespace="crash")
         urgent = [labels for labels in crash if labels["alertname"] in (QUORUM, NODE)]
         more = [alert(name, "critical", namespace="more", statefulset="db") for name in NEVER_SILENCED]
+        planned += [alert(BURN, "critical", namespace="planned", statefulset="single", lost_node="rebooted")]
         more += [alert("KubeAPIDown", "critical", namespace="more")]
         muted.server.fire([*planned, *crash, *more])
         muted.wait_for("page", urgent + more)
         muted.wait_until_muted(planned)
         assert muted.received("page", "planned") == muted.received("ticket", "planned") == []
-        assert len(muted.groups("page", "crash")) == 1 and names(muted.received("page", "crash")) == {QUORUM, NODE}
+        assert len(muted.groups("page", "crash")) == 2 and names(muted.received("page", "crash")) == {QUORUM, NODE}
 
 
 @needs_alertmanager
 def test_quiet_nights_hold_back_tickets_only(tmp_path: Path) -> None:
-    with routed(tmp_path, "--quiet-nights", "12:00-11:00", "--quiet-nights", "11:00-12:00") as night:
+    with routed(tmp_path, "--mute-tickets", "12:00-11:00", "--mute-tickets", "11:00-12:00") as night:
         tickets = [*alerts_of("disk-full"), alert("Other", "warning", namespace="default")]
         night.server.fire([*tickets, burn := alert(BURN, "critical", namespace="default", statefulset="db")])
         night.wait_for("page", [burn])
@@ -208,6 +222,8 @@ def test_slack_and_pagerduty_say_what_is_wrong_and_what_to_run(tmp_path: Path) -
             server.call("alerts", [{"labels": labels, "annotations": {"description": "It has 1 ready member."}}])
             slack = until(lambda: next((post for post in posted if "attachments" in post), None), "Slack")
             duty = until(lambda: next((post for post in posted if "routing_key" in post), None), "PagerDuty")
+            server.fire([alert(NODE, "critical", cluster="eu", namespace="prod", statefulset="db", lost_node="n1")])
+            of_node = until(lambda: next((p for p in posted if "routing_key" in p and p != duty), None), "the node")
     title, command = "eu prod/db: QuorateQuorumLost", "quorate diagnose statefulset/db -n prod"
     [message] = slack["attachments"]
     assert (slack["channel"], message["title"], message["text"]) == (
@@ -221,3 +237,89 @@ def test_slack_and_pagerduty_say_what_is_wrong_and_what_to_run(tmp_path: Path) -
         "critical",
     )
     assert duty["payload"]["custom_details"]["diagnose"] == command
+    assert of_node["payload"]["summary"] == "eu Node n1 is NotReady"
+    assert of_node["payload"]["custom_details"]["diagnose"] == "quorate diagnose node/n1"
+
+
+# From the metrics to the pages: promtool says when each alert fires, and Alertmanager gets these changes in order.
+
+
+def pages_over_time(series: dict[str, str], minutes: int) -> list[tuple[int, list[Labels]]]:
+    """Return (seconds for which it lasts, the critical alerts that fire) for each state, in order."""
+    rules = [rule for group in only_alerts(all_groups(), [BURN, QUORUM, NODE]) for rule in group["rules"]]
+    queries = tuple(f'ALERTS{{alertstate="firing", severity="critical"}} @ {30 * n}' for n in range(2 * minutes))
+    (result,) = Promtool()([EngineTask(({"name": "all", "rules": rules},), series, 2 * minutes, 30, queries)])
+    assert not result.failed_rules
+    states = (
+        [without(labels, "__name__", "alertstate") for labels, _ in answer]
+        for answer in result.answers
+        if not isinstance(answer, str)
+    )
+    return [(30 * len(list(same)), alerts) for alerts, same in groupby(states)]
+
+
+def incidents(running: Routed, name: str, series: dict[str, str], minutes: int) -> list[str]:
+    """Return the StatefulSet or node of each incident that is opened. A state shorter than group_interval may never be sent."""
+    page = next(route for route in routes()["route"]["routes"] if route["receiver"] == "page")
+    before: list[Labels] = []
+
+    def posts() -> list[dict[str, Any]]:
+        return [
+            post for post in running.posted if post["receiver"] == "page" and post["groupLabels"].get("cluster") == name
+        ]
+
+    def is_sent() -> bool:
+        latest = {post["groupKey"]: post["alerts"] for post in posts()}.values()
+        firing = [alert["labels"] for alerts in latest for alert in alerts if alert["status"] == "firing"]
+        return len(firing) == len(before) and all(labels in firing for labels in before)
+
+    for seconds, state in pages_over_time(series, minutes):
+        if seconds * SECOND > parse_duration(page["group_interval"]):
+            alerts, now = [{**labels, "cluster": name} for labels in state], datetime.now(UTC).isoformat()
+            running.server.call(
+                "alerts", [{"labels": labels, "endsAt": now} for labels in before if labels not in alerts]
+            )
+            running.server.fire(before := alerts)
+            until(is_sent, f"notified of {alerts}")
+    opened, status = [], {}
+    for post in posts():
+        if status.get(post["groupKey"]) != "firing":
+            opened.append(post["groupLabels"].get("lost_node") or post["groupLabels"]["statefulset"])
+        status[post["groupKey"]] = post["status"]
+    return opened
+
+
+def on_node(*names: str, ready: str) -> dict[str, str]:
+    """Return the series of a node with the first pod of these StatefulSets."""
+    job = 'job="kube-state-metrics", node="n1"'
+    pods = (
+        f'namespace="prod", pod="{name}-0", created_by_kind="StatefulSet", created_by_name="{name}"' for name in names
+    )
+    node = {f'kube_node_status_condition{{{job}, condition="Ready", status="true"}}': ready}
+    return node | {f"kube_pod_info{{{job}, {pod}}}": "1x200" for pod in pods}
+
+
+@needs_alertmanager
+@needs_promtool
+def test_a_second_outage_pages_again(by_day: Routed) -> None:
+    """Five minutes down, four up, five down. A recovery of one minute is part of the same incident."""
+    twice = "{0}x39 0x9 {0}x7 0x9 {0}x60"
+    series = members("flaps", "1x200", "1x39 0x9 1 1 0x15 1x60")
+    for replicas in (1, 2, 3):
+        series |= members(f"of-{replicas}", f"{replicas}x200", twice.format(replicas))
+    assert Counter(incidents(by_day, "twice", series, 40)) == {"of-1": 2, "of-2": 2, "of-3": 2, "flaps": 1}
+
+
+@needs_alertmanager
+@needs_promtool
+def test_a_dead_node_is_one_incident_and_hides_no_other(by_day: Routed) -> None:
+    """The node is down from minute 20 to 45."""
+    series = on_node("slow", "moved", "earlier", "a", "b", ready="1x39 0x49 1x60")
+    series |= members("slow", "1x200", "1x39 0x59 1x60")  # starts five minutes after the node is back
+    series |= members("moved", "1x200", "1x39 0x9 1x9 0x5 1x90")  # recovers, and fails again
+    series |= members("earlier", "1x200", "1x33 0x55 1x60")  # was down before the node
+    series |= members("a", "3x200", "3x39 2x49 3x60") | members(
+        "b", "3x200", "3x39 2x29 1x19 3x60"
+    )  # b loses quorum later
+    series = {name: "1x49 stale" if "moved-0" in name else values for name, values in series.items()}
+    assert incidents(by_day, "node", series, 55) == ["earlier", "n1", "moved", "b"]

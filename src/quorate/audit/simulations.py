@@ -15,7 +15,7 @@ from quorate.audit.normalization import BUDGET, Normalizer, as_manifests, fewest
 from quorate.checks.check import MALFORMED, MALFORMED_ERRORS
 from quorate.checks.scope import Scope
 from quorate.checks.trial import Simulation, Simulator, Trial, trial_objects
-from quorate.drills.alerts.report import Alert
+from quorate.drills.alerts.alert import Alert
 from quorate.drills.deploy import Deployed, DeployedWorld, create_manifest, deploy
 from quorate.drills.drill import Drill
 from quorate.drills.errors import RehearsalError
@@ -186,17 +186,17 @@ class WorldSimulator:
         return self.deploy(objects).workloads
 
     def alerts(self, objects: Sequence[Obj], workload: str, drill: Drill, groups: Sequence[Obj]) -> Sequence[Alert]:
-        from quorate.drills.alerts.evaluation import judge_alerts, sort_rules  # they load all metrics
+        from quorate.drills.alerts.evaluation import alerts_in, evaluable_rules  # they load all metrics
         from quorate.monitoring.promtool import Promtool, PromtoolError
 
         self.used_promtool = True
         try:
-            engine, rules, deployed = Promtool(), sort_rules(groups), self.deploy(objects)
+            engine, rules, deployed = Promtool(), evaluable_rules(groups), self.deploy(objects)
             task = deployed.checkpoint, _index_of(deployed, workload), drill, Recording(scrape=rules.scrape)
-            result, key = run_drill(task), (workload, drill.name)
+            result = run_drill(task)
             if result.samples is None:
                 raise RehearsalError(f"the drill {drill.name} does not apply: {result.outcome.why}")
-            return judge_alerts(rules, {key: result.samples}, engine).firing[key]
+            return alerts_in(rules, result.samples, engine)
         except PromtoolError as error:
             raise RehearsalError(str(error)) from None
 

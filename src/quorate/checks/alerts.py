@@ -10,7 +10,7 @@ from typing import Literal
 from quorate.checks.check import check
 from quorate.checks.scope import AuditedWorkload, Scope, command_for
 from quorate.checks.trial import Trial, built_in_drill
-from quorate.drills.alerts.report import QUIET_SEVERITIES, Alert
+from quorate.drills.alerts.alert import QUIET_SEVERITIES, Alert
 from quorate.drills.errors import RehearsalError
 from quorate.kube import Obj
 from quorate.kube.objects import labels_of, name_of, spec_of
@@ -365,9 +365,9 @@ def _uncovered(workload: AuditedWorkload) -> Finding:
     replayed = scope.evidence.cache.setdefault("replayed against the rules", [])
     replayed += [workload.ref] if len(replayed) < MAX_REPLAYS and workload.ref not in replayed else []
     has_operator = scope.is_live and bool(scope.evidence.list(RULES))
-    load = quorate("alerts", "rules", plain=True).followed_by(TO_FILE, "quorate.rules.yaml")
+    load = quorate("alerts", "rules").followed_by(TO_FILE, "quorate.rules.yaml")
     if has_operator:
-        load = quorate("alerts", "rules", plain=True, format="operator", n=scope.namespace) | kubectl("apply", f="-")
+        load = quorate("alerts", "rules", format="operator", n=scope.namespace) | kubectl("apply", f="-")
     commands = (Manual(load), replay_command(scope, "quorate.rules.yaml"))
     caveat = "the rules need kube-state-metrics and cover all namespaces: load them once"
     caveat += "; use --label to match the ruleSelector of your Prometheus" if has_operator else ""

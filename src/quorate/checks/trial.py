@@ -35,7 +35,7 @@ from quorate.simulator.nodes.simulated.containers import name_error
 from quorate.simulator.world import World
 
 if TYPE_CHECKING:
-    from quorate.drills.alerts.report import Alert  # it loads all metrics, which few trials need
+    from quorate.drills.alerts.alert import Alert  # it loads all metrics, which few trials need
 
 T = TypeVar("T")
 

@@ -3,7 +3,7 @@
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from quorate.drills.drill import Drill
 from quorate.drills.errors import RehearsalError
@@ -24,10 +24,6 @@ from quorate.rehearse.cautions import cautions, operator_cautions, warning_text
 from quorate.rehearse.fix_evaluation import EvaluatedFix, FixEvaluation, evaluate_fixes
 from quorate.rehearse.operator_fixes import for_resources
 
-if TYPE_CHECKING:
-    from quorate.drills.alerts.report import DrillKey
-    from quorate.drills.sampling import Samples
-
 
 @dataclass(frozen=True, slots=True)
 class Report:
@@ -39,7 +35,6 @@ class Report:
     other_seeds      seed -> its outcomes without facts, or why it could not be simulated
     timelines        one for each outcome, if they were requested
     places           title of a StatefulSet or Deployment -> its place
-    samples          metrics of the drills that ran, if they were requested
     cautions         findings about the manifests that no drill shows; `warnings` has them as text
     translations     of the resources from which operators make workloads
     """
@@ -53,7 +48,6 @@ class Report:
     trace: tuple[dict[str, Any], ...] = ()
     timelines: tuple[Timeline, ...] = ()
     places: Mapping[str, str] = field(default_factory=dict)
-    samples: "Mapping[DrillKey, Samples]" = field(default_factory=dict)
     cautions: tuple[Finding, ...] = ()
     translations: tuple[Translation, ...] = ()
     other_seeds: Mapping[int, tuple[Outcome, ...] | str] = field(default_factory=dict)
@@ -175,7 +169,7 @@ def rehearse_prepared(
 ) -> Report:
     """Run the drills; with `prove`, also with the fixes. Raises RehearsalError if the manifests cannot be deployed."""
     manifests = prepared.manifests
-    make_world = replace(prepared.factory, seed=seed, observed=recording.trace or recording.scrape is not None)
+    make_world = replace(prepared.factory, seed=seed, observed=recording.trace)
     trial = Trial(make_world, judgement)
     on_progress("deploying the workload")
     try:
@@ -201,7 +195,6 @@ def rehearse_prepared(
         trace=tuple(line for r in results for line in r.trace),
         timelines=tuple(r.timeline for r in results if r.timeline is not None),
         places={title_of(m.obj): m.source for m in manifests if is_rehearsed(m.obj)},
-        samples={(r.outcome.workload, r.outcome.drill): r.samples for r in results if r.samples is not None},
         cautions=found,
         translations=prepared.translations,
     )

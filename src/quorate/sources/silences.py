@@ -60,7 +60,7 @@ def open_page(alerts: Iterable[Mapping[str, str]]) -> str:
 
 
 def matchers(key: SetKey, cluster: str) -> list[Obj]:
-    """Return the matchers of a StatefulSet's silence, as Alertmanager's API has them. Without `cluster` they match in every cluster."""
+    """Return the matchers of a StatefulSet's silence, for Alertmanager's API. Without `cluster` they match every cluster."""
     equal = alert_labels(key, cluster)
     return [
         *({"name": name, "value": value, "isRegex": False, "isEqual": True} for name, value in equal.items()),

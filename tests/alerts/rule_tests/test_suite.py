@@ -13,10 +13,10 @@ from click.testing import CliRunner
 from tests.programs import program
 
 from quorate.alerts.rule_tests.report import report_data, result_formats
-from quorate.alerts.rule_tests.suite import Result, Selection, check_folder, run_suite, read_suite, write_unit_tests
+from quorate.alerts.rule_tests.suite import Result, Selection, check_folder, read_suite, run_suite, write_unit_tests
 from quorate.alerts.rule_tests.verdicts import outages
 from quorate.cli.main import app
-from quorate.sources.manifests.reader import read_manifests
+from quorate.monitoring.alerting import prometheus_rule
 
 PROMTOOL = program("promtool") or ""
 pytestmark = pytest.mark.skipif(not PROMTOOL, reason="no promtool here: tools/prometheus.sh fetches it")
@@ -69,12 +69,12 @@ def result(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Result]:
         ("Lost", "fires", False, ""),
         ("Late", "fires", True, "after 11m, not within 5m"),
         ("Noisy", "noisy", True, "in a normal operation: rolling-update after 30s"),
-        ("Always", "always", True, "while nothing is wrong"),
+        ("Always", "always", True, "in a healthy cluster"),
         ("Watchdog", "always", False, ""),
-        ("Patient", "silent", False, "holds for at most 29m (in quorum-loss), and its `for` is 2h"),
+        ("Patient", "silent", False, "holds for only 29m (in quorum-loss), and its `for` is 2h"),
         ("Misspelt", "silent", False, f"did you mean {READY}?"),
         ("WrongValue", "silent", False, 'has condition="ready" (did you mean Ready?)'),
-        ("WrongLabel", "silent", False, "has no label sts here (there is namespace, statefulset)"),
+        ("WrongLabel", "silent", False, "has no label sts here (found: namespace, statefulset)"),
         ("OtherExporter", "untestable", False, "pg_up (postgres-exporter)"),
         ("OtherJob", "untestable", False, 'up{job="api"}'),
         ("Ambiguous", "error", True, "many-to-many"),
@@ -88,19 +88,19 @@ def test_the_verdict_on_a_rule(result: Result, name: str, status: str, fails: bo
 
 def test_an_outage_must_page(result: Result) -> None:
     (outage,) = report_data(result)["outages"]
-    assert (outage["workload"], outage["page"]) == ("prod/kafka", {"alert": "Lost", "afterSeconds": 240})
+    assert (outage["application"], outage["page"]) == ("prod/kafka", {"alert": "Lost", "afterSeconds": 240})
     tickets = result.verdicts[1:]
     gaps = tuple(outages(tickets, result.drills, result.inputs))
     unpaged = replace(result, verdicts=(), outages=gaps)
-    assert unpaged.has_failed
-    assert "quorum-loss: prod/kafka takes no writes for 30m, and nothing pages" in result_formats(unpaged).render(
-        "text"
-    )
+    assert unpaged.exit_code == 1
+    assert "quorum-loss: prod/kafka is down for 30m, and no alert pages" in result_formats(unpaged).render("text")
 
 
 def test_the_formats_agree(result: Result) -> None:
     summary = report_data(result)["summary"]
-    assert summary.startswith("1 of 12 alerts fires in its drill and stays silent in 1 normal operation; 1 fires in a good")
+    assert summary.startswith(
+        "1 of 12 alerts fires in its drill and stays silent in 1 normal operation; 1 fires in a normal"
+    )
     assert result_formats(result).render("text").splitlines()[0] == summary
     assert "| quorum-loss | Lost | 4m | within 5m |" in result_formats(result).render("markdown")
     failed = [
@@ -129,29 +129,51 @@ def test_unit_tests_pass_until_the_rule_changes(result: Result, tmp_path: Path) 
 def test_our_rules_on_a_day_and_on_made_up_series() -> None:
     names = ["QuorateDeploymentPausedForgotten", "QuorateLeaderChurn", "QuorateQuorumLost"]
     drills = ["slow-first-start", "deployment-paused", "leader-churn"]
-    simulated = run_suite(read_suite(Selection(only=names, drills=drills)))
+    simulated = run_suite(read_suite(Selection(alerts=names, drills=drills)))
     found = {v.rule.name: (v.main and v.main.after // 3600, v.is_synthetic) for v in simulated.verdicts}
     assert found == dict(zip(names, [(24, False), (0, True), (None, False)], strict=True))
-    assert not simulated.has_failed and not any(drill.skipped for drill in simulated.drills)
+    assert simulated.exit_code == 0 and not any(drill.skipped for drill in simulated.drills)
+
+
+def run(*words: str) -> Any:
+    done = CliRunner().invoke(app, ["alerts", "test", *words, "-o", "json"], catch_exceptions=False)
+    return json.loads(done.stdout)
 
 
 def test_manifests_keep_their_names_and_their_faults() -> None:
-    suite = read_suite(Selection(only=["QuorateQuorumLost"], drills=["node-crash"]), is_sample=False)
-    simulated = run_suite(suite, read_manifests([str(EXAMPLES / "spoiled" / "etcd-no-anti-affinity.yaml")]))
-    assert report_data(simulated)["rules"][0]["fires"] == [
-        {"drill": "node-crash", "workload": "etcd", "afterSeconds": 240, "stepSeconds": 30}
+    manifests = str(EXAMPLES / "spoiled" / "etcd-no-anti-affinity.yaml")
+    assert run(manifests, "--alert", "QuorateQuorumLost", "--drill", "node-crash")["rules"][0]["fires"] == [
+        {"drill": "node-crash", "application": "etcd", "afterSeconds": 240, "stepSeconds": 30}
     ]
+
+
+@pytest.mark.parametrize(("rule", "code"), [(alert("Down", f"{READY} < 2", "2m", "critical"), 0), (RULES[-3], 2)])
+def test_the_rules_in_the_manifests_are_tested(rule: Any, code: int, tmp_path: Path) -> None:
+    resource = prometheus_rule([{"name": "g", "rules": [rule]}], "own", "", {})
+    (tmp_path / "rules.json").write_text(json.dumps(resource))
+    found = run(str(EXAMPLES / "etcd.yaml"), str(tmp_path / "rules.json"), "sts/etcd", "--drill", "quorum-loss")
+    assert ([one["alert"] for one in found["rules"]], found["exitCode"]) == ([rule["alert"]], code)
+
+
+def test_the_drills_are_listed_without_a_cluster() -> None:
+    assert run("--list")["drills"][0] == {
+        "drill": "healthy",
+        "about": "Nothing happens.",
+        "normal": True,
+        "synthetic": False,
+    }
 
 
 @pytest.mark.parametrize(
     ("words", "message"),
     [
-        (["--only", "QuorateQuorumLots"], "did you mean QuorateQuorumLost?"),
-        (["--drill", "node-crush"], "did you mean node-crash?"),
-        (["--expect", "{}/rules.yaml"], "there is no drill"),
-        (["--unit-tests", "{}"], "is no earlier output"),
-        ([str(EXAMPLES / "rules" / "alerts.yaml")], "write --rules"),
-        (["-n", "prod"], "belong to --from-cluster"),
+        (["--sample", "--alert", "QuorateQuorumLots"], "did you mean QuorateQuorumLost?"),
+        (["--sample", "--drill", "node-crush"], "did you mean node-crash?"),
+        (["--sample", "--expect", "{}/rules.yaml"], "unknown drill"),
+        (["--unit-tests", "{}"], "was not generated"),
+        ([str(EXAMPLES / "rules" / "alerts.yaml")], "use --rules"),
+        (["--sample", "-n", "prod"], "--sample replaces"),
+        ([str(EXAMPLES / "etcd.yaml"), "sts/db"], "found: statefulset/etcd"),
     ],
 )
 def test_unusable_input(words: list[str], message: str, tmp_path: Path) -> None:

@@ -39,7 +39,9 @@ CASES = [(*panel, minute, series) for panel, moments in IN_THE_WORLD.items() for
 def shown() -> Shown:
     """What a panel shows at a minute. "plain": the world alone, without the label cluster. "crowded": with that label, the
     made-up exporters, and a second kube-state-metrics that is one scrape late."""
-    groups = all_groups(alerts=select_rules(only=["QuorateQuorumLost", "QuorateMemberOnLostNode"]))
+    groups = all_groups(
+        alerts=[r for r in select_rules() if r.alert in ("QuorateQuorumLost", "QuorateMemberOnLostNode")]
+    )
     exprs = [
         *(interpolated(query, "") for query in QUERIES),
         *(rule["expr"] for group in groups for rule in group["rules"]),

@@ -128,14 +128,14 @@ def test_references_several_objectives_labels_and_disabled_alerts() -> None:
 @pytest.mark.parametrize(
     ("old", "new", "message"),
     [
-        ('"isRolling": true', '"isRolling": false', "spec.timeWindow[0]: rules cannot look back to a date"),
-        ('"isRolling": true', '"calendar": {"timeZone": "UTC"}', "rules cannot look back to a date"),
+        ('"isRolling": true', '"isRolling": false', "spec.timeWindow[0]: calendar windows are not supported"),
+        ('"isRolling": true', '"calendar": {"timeZone": "UTC"}', "calendar windows are not supported"),
         ('"4w"', '"1M"', "months and quarters have no fixed length"),
-        ('"4w"', '"1d"', "write 7d to 90d"),
-        ('"4w"', '"91d"', "write 7d to 90d"),
-        ('"Prometheus"', '"Datadog"', "good.metricSource.type: rules for Prometheus cannot query Datadog"),
+        ('"4w"', '"1d"', "use 7d to 90d"),
+        ('"4w"', '"91d"', "use 7d to 90d"),
+        ('"Prometheus"', '"Datadog"', "good.metricSource.type: Prometheus rules cannot query Datadog"),
         ('"type": "Prometheus"', '"metricSourceRef": "main"', "no DataSource is named main"),
-        ("0.99", "99", "objectives[0].target: is a share of 1: write 0.99, or targetPercent"),
+        ("0.99", "99", "objectives[0].target: is a ratio: write 0.99, or targetPercent"),
         ("0.99", "0.9", 'can never fire: write 92.6 % or more, or annotate it with watch.quorate.dev/page: "false"'),
         ("0.99", '0.99, "targetPercent": 99', "write only one of target, targetPercent"),
         ("0.99", '0.99, "compositeWeight": 2', "a composite SLO"),
@@ -150,7 +150,7 @@ def test_references_several_objectives_labels_and_disabled_alerts() -> None:
         ),
         ('"Occurrences"', '"Timeslices"', "timeSliceWindow: is missing"),
         ("openslo/v1", "openslo.com/v2alpha", "write openslo/v1 or openslo/v1alpha"),
-        ('"SLO"', '"Service"', "there is no document of kind SLO"),
+        ('"SLO"', '"Service"', "no document of kind SLO"),
     ],
 )
 def test_what_is_refused(old: str, new: str, message: str) -> None:

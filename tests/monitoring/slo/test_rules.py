@@ -104,7 +104,7 @@ def test_each_set_is_paged_by_one_objective_and_for_what_it_needs() -> None:
     for name, number in ready.items():
         series |= members(name, "3x80", f"3x39 {number}x40")
     paged, lost, at_risk, targets = evaluate(
-        all_groups(objectives, alerts=select_rules(only=["QuorateQuorum*"])),
+        all_groups(objectives, alerts=[rule for rule in select_rules() if rule.alert.startswith("QuorateQuorum")]),
         series,
         35,
         fired(BURN_ALERT, "namespace, slo, statefulset"),

@@ -62,8 +62,8 @@ def test_the_custom_resource_is_read_alike() -> None:
         ("page_alert", "pageAlert", "alerting.pageAlert: unknown field (did you mean page_alert?)"),
         ("    objective: 99.5\n", "", "slos[0].objective: is missing: write a number"),
         ("99.5", "'99.5 %'", "write a number, not '99.5 %'"),
-        ("99.5", "100", "leaves no budget"),
-        ("99.5", "0.995", "in percent, so write 99.5"),
+        ("99.5", "100", "leaves no error budget"),
+        ("99.5", "0.995", "in percent: write 99.5"),
         ("99.5", "93", "page at 14.4x can never fire: write 93.1 % or more, or set alerting.page_alert.disable: true"),
         ("disable: true", "disable: never", "write true or false"),
         ("prometheus/v1", "prometheus/v2", "version: write prometheus/v1"),
@@ -72,9 +72,9 @@ def test_the_custom_resource_is_read_alike() -> None:
         ("slos:", "slo_plugins: {chain: [{id: x}]}\nslos:", "slo_plugins: plugins are Go code"),
         ("{{ .window }}", "5m", "error_query: has no {{.window}}"),
         ("errors[", "errors{job={{.job}}}[", "the only placeholder is {{.window}}"),
-        ("sum(rate(errors", "sum((rate(errors", "is no PromQL: unclosed left parenthesis"),
-        ("errors[", 'errors{a="b}[', "is no PromQL: unterminated quoted string"),
-        ("errors[", "errors{a=}[", "error_query: is no PromQL"),
+        ("sum(rate(errors", "sum((rate(errors", "is not valid PromQL: unclosed left parenthesis"),
+        ("errors[", 'errors{a="b}[', "is not valid PromQL: unterminated quoted string"),
+        ("errors[", "errors{a=}[", "error_query: is not valid PromQL"),
         ("errors[", "requests[", "both queries are the same"),
         (
             "sum(rate(errors",
@@ -85,8 +85,8 @@ def test_the_custom_resource_is_read_alike() -> None:
         ("team: b", "slo: c", "set the label slo to shop-web, not c"),
         ("service: shop", "service: shop\nservice: shop", "slos.yaml:3: service is written twice"),
         ("service: shop", "service: [", "not YAML"),
-        (FILE, f"{FILE}---\n{FILE}", "slos.yaml:5 also has an objective shop-web"),
-        (FILE, "# nothing\n", "it is empty"),
+        (FILE, f"{FILE}---\n{FILE}", "slos.yaml:5 also has an SLO shop-web"),
+        (FILE, "# nothing\n", "the file is empty"),
         (FILE, "apiVersion: v1\nkind: Pod\n", "is neither Sloth's prometheus/v1 nor OpenSLO"),
         (FILE, "text\n", "is neither"),
     ],
@@ -112,7 +112,7 @@ def test_a_page_for_one_sample_gets_a_warning() -> None:
     (strict,) = warnings_about([Objective("a", 99.95), Objective("b", 99.95)])
     assert strict.startswith("a and 1 more: at 99.95 % an outage of 25.9 s pages, which is a single sample")
     (coarse,) = warnings_about([DEFAULT, Objective("low", 99)], MINUTE)
-    assert coarse.startswith("the default objective: at 99.9 % an outage of 51.8 s pages, which is a single sample")
+    assert coarse.startswith("the default SLO: at 99.9 % an outage of 51.8 s pages, which is a single sample")
 
 
 @pytest.mark.parametrize(

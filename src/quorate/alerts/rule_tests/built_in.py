@@ -1,6 +1,6 @@
 """The sample workload of `--sample`, and the names under which each rule sees it.
 
-The drills are simulated once. A rule that selects a namespace or a StatefulSet then sees their series under the names that it selects.
+The drills are simulated once. Each rule sees their series under the namespace and names that it selects.
 """
 
 import re

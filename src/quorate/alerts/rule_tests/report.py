@@ -30,7 +30,8 @@ def summary(result: Result) -> str:
     who = plural(len(verdicts), "alert")
     who = f"{good} of {who}" if good < len(verdicts) else "The alert" if is_one else f"All {who}"
     parts = [
-        f"{who} {'fires in its drill' if is_one else 'fire in their drills'}{f' ({synthetic_count} on synthetic series)' * bool(synthetic_count)}"
+        f"{who} {'fires in its drill' if is_one else 'fire in their drills'}"
+        + f" ({synthetic_count} on synthetic series)" * bool(synthetic_count)
         + f" and stay{'s' * is_one} silent in {plural(len(changes), 'normal operation')}" * bool(changes)
     ]
     for number, one, several in (

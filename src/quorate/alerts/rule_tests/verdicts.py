@@ -234,8 +234,8 @@ def _why_silent(rule: AlertRule, evaluation: Evaluation, drills: Sequence[Simula
         )
     if why := _unmatched(rule, drills, inputs):
         return why
-    is_generated = any(selector.metric in synthetic.METRICS for selector in rule.inputs)
-    return f"its series exist{', some synthetic' * is_generated}, but no drill meets its condition{' for long enough' * bool(rule.hold)}"
+    note = ", some synthetic" * any(selector.metric in synthetic.METRICS for selector in rule.inputs)
+    return f"its series exist{note}, but no drill meets its condition{' for long enough' * bool(rule.hold)}"
 
 
 def _unmatched(rule: AlertRule, drills: Sequence[SimulatedDrill], inputs: Inputs) -> str:
@@ -247,7 +247,7 @@ def _unmatched(rule: AlertRule, drills: Sequence[SimulatedDrill], inputs: Inputs
 
 
 def outages(verdicts: Sequence[Verdict], drills: Sequence[SimulatedDrill], inputs: Inputs) -> Iterator[Outage]:
-    """Yield the long outages. If rules name StatefulSets, each of them has every outage, as a page for one says nothing of another."""
+    """Yield the long outages. Each StatefulSet that the rules name has every outage: a page for one does not cover another."""
     named = {(n.namespace, n.statefulset): n for n in inputs.names.values() if isinstance(n, Names) and n.statefulset}
     paging = [f for v in verdicts if v.status != "always" for f in v.firings if pages(f.severity)]
     for simulated in (p for p in drills if p.outage[1] - p.outage[0] > MAX_UNPAGED_OUTAGE):

@@ -10,7 +10,7 @@ from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
-from quorate.drills.alerts.report import Alert
+from quorate.drills.alerts.alert import Alert
 from quorate.drills.alerts.rule import AlertRule, Definition, alert_rules, definitions_of, groups_of
 from quorate.drills.alerts.series import (
     SCRAPE,

@@ -55,7 +55,7 @@ def validated(expr: str | None) -> str:
 
 
 def member_query(expr: str) -> str:
-    """Restrict a query to the pods of the selected StatefulSet, by its labels namespace and pod, unless it uses the variables itself."""
+    """Restrict a query to the pods of the selected StatefulSet, by namespace and pod, unless it uses the variables."""
     if _VARIABLE.search(expr):
         return expr
     return f"max by (pod) ((\n{expr}\n) and on (cluster, namespace, pod) {_MEMBERS})"
