@@ -91,7 +91,7 @@ def test_a_rollout_is_silent_only_while_it_runs(
     with monkeypatch.context() as patch:
         patch.setattr(ChangePrinter, "step", interrupt)
         code, out = run("rollout", "promote", "sts/db", "-n", NAMESPACE, "--yes")
-    assert (code, silences(server)) == (1, [("db", 0)] * 2), out
+    assert (code, silences(server)) == (130, [("db", 0)] * 2), out
     code, out = run("rollout", "promote", "sts/db", "-n", NAMESPACE, "--yes")
     assert (code, silences(server)) == (0, [("db", 0)] * 3), out
 

@@ -52,5 +52,5 @@ def test_rules_that_prometheus_would_not_load() -> None:
 def test_without_promtool(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
     monkeypatch.setattr(promtool, "FOLDERS", ())
     monkeypatch.setitem(os.environ, "PATH", str(tmp_path))
-    with pytest.raises(PromtoolError, match="no promtool found: install"):
+    with pytest.raises(PromtoolError, match="promtool not found: install"):
         Promtool()

@@ -129,7 +129,7 @@ def test_errors_say_what_to_do(tmp_path: Path) -> None:
     Thread(target=server.serve_forever, daemon=True).start()
     url = f"http://127.0.0.1:{server.server_port}"
     try:
-        with pytest.raises(InputError, match=r"refuses the login .401.: set PROMETHEUS_TOKEN"):
+        with pytest.raises(InputError, match=r"authentication failed .401.: set PROMETHEUS_TOKEN"):
             read_signs(Prometheus(url, {"PROMETHEUS_USER": "anna", "PROMETHEUS_PASSWORD": "x"}), None, 0)
         (tmp_path / "token").write_text("right\n")
         with pytest.raises(InputError, match="this is not Prometheus' API"):

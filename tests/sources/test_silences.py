@@ -62,7 +62,7 @@ def test_a_set_is_not_silenced_while_it_pages(server: RunningAlertmanager, clock
         keeper.keep({("paged", "db"): "of db", ("paged", "mq"): "of mq"})
         clock[0] += RENEWAL
     assert [silence["comment"] for silence in server.silences("paged")] == ["of mq"]
-    assert len(lines) == 1 and lines[0].startswith("paged/db is not silenced while QuorateErrorBudgetBurn pages")
+    assert len(lines) == 1 and lines[0].startswith("paged/db is not silenced because QuorateErrorBudgetBurn is firing")
 
 
 def test_one_silence_is_renewed_when_it_is_due(server: RunningAlertmanager, clock: list[int]) -> None:
@@ -122,7 +122,7 @@ def test_an_alertmanager_that_is_down_is_reported_once_and_tried_again(tmp_path:
     assert len(lines) == 1 and lines[0].endswith("; alerts are not silenced") and "secret" not in lines[0]
     with alertmanager_with(tmp_path, port=port) as server:
         keeper.keep(wanted)
-        assert states(server, "down") == ["active"] and lines[1].endswith("responds again")
+        assert states(server, "down") == ["active"] and lines[1].endswith("is reachable again")
     keeper.close()
     assert lines[2].endswith("; its silences end within 10 minutes")
 
@@ -148,4 +148,4 @@ def test_a_block_is_silenced_until_its_limit(
         clock[0] += 60 * MINUTE
         until(lambda: states(server, "limit") == ["expired"], "the limit")
         ending.tail = MINUTE
-    assert (states(server, "limit"), lines) == (["expired"], ["not done after 60m: alerts are no longer silenced"])
+    assert (states(server, "limit"), lines) == (["expired"], ["timed out after 60m: alerts are no longer silenced"])

@@ -1,65 +1,38 @@
 """`quorate alerts indicators`: measure health indicators from Kubernetes objects or from Prometheus."""
 
+import math
 from collections import Counter
-from collections.abc import Callable
-from collections.abc import Iterable
-from collections.abc import Iterator
-from collections.abc import Mapping
-from collections.abc import Sequence
-from dataclasses import dataclass
-from dataclasses import replace
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
 from functools import partial
+from typing import Any, Literal, get_args
+
 from quorate.checks.backups import newest_backup
-from quorate.checks.resources import CLAIMS
-from quorate.checks.resources import PODS
-from quorate.checks.resources import SETS
-from quorate.checks.resources import VOLUMES
-from quorate.checks.scope import AuditedWorkload
-from quorate.checks.scope import scopes_of
+from quorate.checks.resources import CLAIMS, PODS, SETS, VOLUMES
+from quorate.checks.scope import AuditedWorkload, scopes_of
 from quorate.checks.storage.claims import own_volumes
 from quorate.inputs.cluster import read_cluster
 from quorate.inputs.given import Input
 from quorate.kube import Obj
-from quorate.kube.claims import VOLUME_ATTACHMENTS
-from quorate.kube.claims import is_attached
-from quorate.kube.claims import volume_of
+from quorate.kube.claims import VOLUME_ATTACHMENTS, is_attached, volume_of
 from quorate.kube.clock import SECOND
-from quorate.kube.objects import conditions_of
-from quorate.kube.objects import name_of
-from quorate.kube.pod import claim_names
-from quorate.kube.pod import is_ready
-from quorate.kube.pod import is_terminating
-from quorate.kube.pod import phase
+from quorate.kube.objects import conditions_of, name_of
+from quorate.kube.pod import claim_names, is_ready, is_terminating, phase
 from quorate.kube.stateful_sets import REVISIONS
 from quorate.kube.times import human_duration
-from quorate.model.evidence import Evidence
-from quorate.model.evidence import ListRequest
-from quorate.model.evidence import UnreadResource
+from quorate.model.evidence import Evidence, ListRequest, UnreadResource
 from quorate.model.fix import ObjectRef
 from quorate.model.wording import some
-from quorate.monitoring.family import seconds
-from quorate.monitoring.family import text
-from quorate.monitoring.indicators import INDICATORS
-from quorate.monitoring.indicators import Indicator
-from quorate.monitoring.indicators import Unit
+from quorate.monitoring.family import seconds, text
+from quorate.monitoring.indicators import INDICATORS, Indicator, Unit
 from quorate.monitoring.promql import selectors
-from quorate.monitoring.restore_drills import DRILL_PREFIX
-from quorate.monitoring.restore_drills import HISTORY
-from quorate.monitoring.restore_drills import newest_results
-from quorate.report.document import Document
-from quorate.report.document import Gap
-from quorate.report.document import Paragraph
-from quorate.report.document import Row
-from quorate.report.document import Table
+from quorate.monitoring.restore_drills import DRILL_PREFIX, HISTORY, newest_results
+from quorate.report.document import Document, Gap, Paragraph, Row, Table
 from quorate.report.formats import Formats
 from quorate.sources.alerts import InputError
 from quorate.sources.cluster.reader import UnreadError
 from quorate.sources.prometheus import Prometheus
 from quorate.system.http_client import NoResponseError
-from typing import Any
-from typing import Literal
-from typing import get_args
-import math
 
 # The values of one indicator, and how they compare with its target.
 
