@@ -14,7 +14,9 @@ nav:
       - On call:
           - guides/diagnose.md
           - guides/watch.md
+          - guides/notifications.md
           - guides/prometheus.md
+          - guides/test-alerts.md
       - Change a cluster:
           - guides/drain-a-node.md
           - guides/rollout.md
@@ -40,6 +42,7 @@ nav:
       - File formats: formats.md
       - reference/catalogue-entries.md
       - annotations.md
+      - metrics.md
   - Runbooks:
       - reference/alerts.md
       - alerts/*.md

@@ -31,7 +31,7 @@ from quorate.software.recognition import as_software
 
 FOLDER = ROOT / "docs" / "reference"
 SHARED_BY = 5
-"""An option that so many commands have, with the same help, is described once."""
+"""An option that so many top-level commands have, with the same help, is described once."""
 FIELDS = tuple(field_rows(entry.Entry))
 Blocks = Iterator[str]
 
@@ -106,8 +106,8 @@ def command_row(context: click.Context) -> tuple[str, ...]:
 def commands() -> Blocks:
     root = click.Context(app, info_name="quorate")
     tree = list(command_tree(root))
-    counts = Counter(option for context in tree for option in options_of(context))
-    shared = [option for option, count in counts.items() if count >= SHARED_BY and option[0].startswith("-")]
+    counts = Counter(option for context in tree if context.parent is root for option in options_of(context))
+    shared = [option for option, count in counts.items() if count >= SHARED_BY]
     yield "# Commands"
     yield (
         "Input *all* means manifests, a chart, a cluster or a dump, by the [common options](#common-options). "
@@ -117,6 +117,7 @@ def commands() -> Blocks:
     yield from ("## Common options", options_list([*shared, *options_of(root)]))
     for context in tree:
         yield f"{'#' * len(path_of(context).split())} {path_of(context)}"
+        yield f"`{' '.join((path_of(context), *context.command.collect_usage_pieces(context)))}`"
         yield from map(text, cleandoc(context.command.help or "").split("\n\n"))
         if own := [option for option in options_of(context) if option not in shared]:
             yield options_list(own)
@@ -218,7 +219,7 @@ def faults() -> Blocks:
 def alerts() -> Blocks:
     yield from ("# Alert runbooks", "One for each alert of [`quorate alerts rules`](../guides/prometheus.md).")
     rules = {rule.alert: (rule.severity, rule.for_) for rule in alerting.rules()}
-    names = sorted(page.stem for page in (ROOT / alerting.PAGES).glob("*.md"))
+    names = sorted(page.stem for page in (FOLDER.parent / "alerts").glob("*.md"))
     yield table("Alert | Severity | For", ((f"[{n}](../alerts/{n}.md)", *rules.get(n, ("", ""))) for n in names))
 
 

@@ -16,7 +16,7 @@ QUESTIONS = {
     "fail CI only on new findings": "guides/ci",
     "resize a PVC": "guides/resize",
     "can I drain this node": "guides/drain-a-node",
-    "Slack alerts": "guides/watch",
+    "Slack alerts": "guides/notifications",
     "which permissions": "concepts/permissions",
     "private Helm chart": "guides/audit-a-repository",
     "unknown database": "guides/unknown-software",
