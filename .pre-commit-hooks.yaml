@@ -1,6 +1,6 @@
 - id: quorate-audit
   name: quorate audit
-  description: Find the known mistakes of stateful workloads, each proven by simulation
+  description: Find misconfigurations of stateful workloads that cause outages or data loss
   entry: quorate audit --changed
   language: python
   files: \.(ya?ml|json|tpl)$

@@ -35,12 +35,12 @@ def rehearsed(example: str, jobs: int | None = None) -> dict[str, str]:
     formats = rehearsal_formats(result)
     warnings = "".join(f"warning: {warning}\n" for warning in result.warnings)
     name = example.removeprefix("examples/").removesuffix(".yaml").replace("/", "-")
-    return {f"{name}.txt": warnings + formats.render("table", COLUMNS), f"{name}.json": formats.render("json")}
+    return {f"{name}.txt": warnings + formats.render("text", COLUMNS), f"{name}.json": formats.render("json")}
 
 
 def audited() -> dict[str, str]:
     """The expected file of the example repository. The working directory must be its folder."""
-    return {"gitops-audit.txt": audit_formats(Report(api.audit("."))).render("table", COLUMNS)}
+    return {"gitops-audit.txt": audit_formats(Report(api.audit("."))).render("text", COLUMNS)}
 
 
 def main() -> None:

@@ -48,7 +48,11 @@ def cluster() -> Iterator[Cluster]:
 
 @pytest.mark.parametrize(
     "command",
-    ["audit db.json --check members-even", "inventory db.json", "rehearse db.json --drill pod-delete --no-fixes"],
+    [
+        "audit db.json --check members-even",
+        "audit --inventory db.json",
+        "rehearse db.json --drill pod-delete --no-fixes",
+    ],
 )
 def test_manifests_are_judged_by_a_user_s_entry(run: Run, command: str) -> None:
     assert "Example DB" in run(f"{command} --software-dir own")[1]

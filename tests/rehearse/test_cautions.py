@@ -53,7 +53,7 @@ def headed(etcd) -> None:
         ),
         (
             lambda e: e.pod["topologySpreadConstraints"][0].pop("labelSelector"),
-            "a.yaml:3: StatefulSet etcd: its spread constraint over zones selects no pod",
+            "a.yaml:3: StatefulSet etcd: the labelSelector of its spread constraint across zones matches no pods",
         ),
         (
             lambda e: e.spec.pop("podManagementPolicy"),
@@ -92,7 +92,7 @@ def test_members_that_look_for_each_other_need_the_governing_service(etcd) -> No
     """Whatever the names are that a script in the image makes. Without any Service the manifests are a part of something."""
     etcd.container.update({"image": "zookeeper:3.9", "command": ["start"], "args": [], "env": []})
     etcd.service["metadata"]["name"] = "clients"
-    assert any("Service etcd is not in these manifests" in w for w in warnings_for(etcd))
+    assert any("Service etcd in its serviceName is not in these manifests" in w for w in warnings_for(etcd))
     etcd.container["image"] = "nginx:1.27"
     assert not any("Service etcd" in w for w in warnings_for(etcd))
     etcd.container["image"], etcd.service = "zookeeper:3.9", {}

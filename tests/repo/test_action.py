@@ -53,7 +53,7 @@ def test_an_audit_that_fails_has_its_summary_and_its_file_for_code_scanning(tmp_
     manifests.write_text(yaml.safe_dump_all(objects))
     done = run(AUDIT, {"paths": f"{manifests}\n", "sarif-file": str(sarif)}, tmp_path)
     assert done.returncode == 1 and "budget-missing" in done.stdout and "1 ignored" in done.stdout, done.stderr
-    assert "| ❌ error | budget-missing |" in (tmp_path / "summary.md").read_text()
+    assert "**Problem (budget-missing):**" in (tmp_path / "summary.md").read_text()
     assert (tmp_path / "output").read_text() == f"sarif-file={sarif}\n"
     alerts = [result["ruleId"] for result in json.loads(sarif.read_text())["runs"][0]["results"]]
     assert "budget-missing" in alerts and "spread-missing" not in alerts

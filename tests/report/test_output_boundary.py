@@ -187,7 +187,7 @@ def test_audits_inventories_and_checklists(path: Path) -> None:
     evidence = evidence_of(path)
     report = Report(run_audit(evidence, jobs=1), verbose=True)
     assert "marker" in check(audit_formats(report), "text", "json", "yaml", "markdown", "html", "junit", "sarif")
-    check(inventory_formats(InventoryReport(inventory_of(evidence), (), MARK)), "text", "json", "markdown", "html")
+    check(inventory_formats(InventoryReport(inventory_of([evidence]), (), MARK)), "text", "json", "markdown", "html")
     checklist = ChecklistReport(fill_in("incident", evidence, Configuration()), MARK, KubeconfigOptions(MARK))
     check(checklist_formats(checklist), "text", "json", "markdown")
 

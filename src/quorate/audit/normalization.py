@@ -83,9 +83,9 @@ class Normalized:
     probes_are_idle: bool = False
 
     def for_steps(self, steps: Set[str]) -> list[list[Obj]]:
-        """Return the objects without the budgets and readiness probes that do not affect these steps of a drill.
+        """Return the objects without the PDBs and readiness probes that do not affect these steps of a drill.
 
-        If there are two variants, the last one counts unless the first passes: a probe only makes a budget wait longer.
+        If there are two variants, the last one counts unless the first passes: a probe only makes a PDB wait longer.
         """
         objects = [o for o in self.objects if o["kind"] != BUDGET or steps & EVICTING]
         if not (self.probes_are_idle and steps <= NODE_STEPS):

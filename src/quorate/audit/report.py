@@ -600,7 +600,7 @@ def _next_steps(report: Report) -> Iterator[Block]:
     if report.can_fix and any(writable):
         yield Item("Preview the verified fixes: add --fix --dry-run. Apply them: add --fix.")
     if findings:
-        yield Item(f"Learn about a check: quorate audit --explain {findings[0].check}")
+        yield Item(f"Learn about a check: {quorate('audit').followed_by('--explain', findings[0].check)}")
         yield Item(f"Ignore a finding with the annotation {ANNOTATION}CHECK: REASON")
 
 

@@ -59,9 +59,9 @@ class Overlap:
 def budgets_overlap(
     scope: Scope, labels: Mapping[str, str], peers: set[ObjectRef], is_partial: bool = False
 ) -> Overlap | None:
-    """Several budgets select the pods with these labels. `peers` are the workloads of their application.
+    """Several PDBs select the pods with these labels. `peers` are the workloads of their application.
 
-    `is_partial`: the budgets may count pods whose workloads were not read.
+    `is_partial`: the PDBs may count pods whose workloads were not read.
     """
     selecting = set(map(id, scope.model.budget_index.matching(labels)))
     budgets = [budget for budget in counted(scope) if id(budget.obj) in selecting] if len(selecting) > 1 else []
@@ -85,7 +85,7 @@ def budgets_overlap(
 
 
 def _unsuitability(budget: Budget, peers: set[ObjectRef]) -> tuple[int, ...]:
-    """The best budget was written for the application, counts all its members and no other pods, and allows few evictions."""
+    """The best PDB was written for the application, counts all its members and no other pods, and allows few evictions."""
     selected = {group.ref for group in budget.groups}
     terms = len(selector(budget.obj["spec"].get("selector")).requirements)
     fit = len(peers - selected), len(selected - peers)
@@ -96,7 +96,7 @@ def _narrowed(wide: Budget, kept: Budget, is_partial: bool) -> Edit | None:
     """Take the pods of `kept` out of `wide` by a label; None if it has no other pods, or no label distinguishes them."""
     own, common = (field_at(budget.obj, "spec", "selector", "matchLabels") for budget in (kept, wide))
     if is_partial:
-        # With several further labels, or expressions, pods that have only some of them would be left without any budget.
+        # With several further labels, or expressions, pods that have only some of them would be left without any PDB.
         further = [(key, [value]) for key, value in own.items() if key not in common]
         is_exact = len(further) == 1 and not field_at(kept.obj, "spec", "selector").get("matchExpressions")
         return Patch.between(wide.obj, _leaving_out(wide.obj, *further[0])) if is_exact else None
@@ -149,7 +149,7 @@ def bootstrap_deadlock(scope: Scope, stateful_set: Obj) -> Fix | None:
 
 
 def headless_service_missing(scope: Scope, workload: Obj) -> Fix | None:
-    """The Service that spec.serviceName names does not exist. The new one selects all sets that name it."""
+    """The Service that spec.serviceName names does not exist. The new one selects all StatefulSets that name it."""
     name, service = _governing(scope, workload)
     if not name or service is not None or not scope.was_read(SERVICES):
         return None

@@ -177,7 +177,7 @@ def _next_time(workload: AuditedWorkload) -> str:
 
 
 def _simulate_partition(trial: Trial) -> Simulated:
-    """The drill itself skips a set of which an update changes nothing, which is the worst case here."""
+    """The drill itself skips a StatefulSet of which an update changes nothing, which is the worst case here."""
     before, after = (_left_behind(trial, objects) for objects in (trial.objects, trial.fixed))
     if not before:
         return refuted("an update reaches all pods", "forgotten-partition")
@@ -433,7 +433,7 @@ def _simulate_creation(ref: ObjectRef, trial: Trial) -> Simulated:
 
 
 def _stored(ref: ObjectRef, trial: Trial, objects: Sequence[Obj]) -> Obj:
-    """Return the rolling update of the set as the simulated API server stores it. Raises StatusError."""
+    """Return the rolling update of the StatefulSet as the simulated API server stores it. Raises StatusError."""
     obj = next(o for o in objects if ObjectRef.of(o) == ref)
     created = (
         trial.simulator.empty().client().create(SETS, {**obj, "metadata": {"name": ref.name, "namespace": "default"}})

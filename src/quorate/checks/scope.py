@@ -20,7 +20,7 @@ from quorate.model.operators.translation import Translation, is_made_by
 from quorate.model.workload import Workload
 from quorate.software.operator_entry import Operator, operator_of_pods
 
-# A stateful workload with what belongs to it: its application, pods, budgets, Services and configuration.
+# A stateful workload with what belongs to it: its application, pods, PDBs, Services and configuration.
 
 
 class AuditedWorkload(Workload):

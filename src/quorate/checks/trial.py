@@ -89,7 +89,7 @@ class Simulator(Protocol):
 class Trial:
     """What a Simulation gets.
 
-    objects         the workloads of the application with their budgets, Services, configuration, claims and classes, as manifests.
+    objects         the workloads of the application with their PDBs, Services, configuration, claims and classes, as manifests.
                     Empty if the finding has no workload
     workload        the title of the finding's workload
     changes         those of the finding's fix
@@ -246,7 +246,7 @@ def trial_objects(workload: AuditedWorkload, changes: Iterable[Edit] = ()) -> tu
 
 
 def _sharing_a_budget(workload: AuditedWorkload) -> list[AuditedWorkload]:
-    """Return the peers, and the workloads whose pods their budgets count, too."""
+    """Return the peers, and the workloads whose pods their PDBs count, too."""
     budgets = {id(b) for peer in workload.peers for b in peer.budgets}
     others = (w for w in workload.scope.workloads if budgets and w not in workload.peers)
     return [*workload.peers, *(w for w in others if not budgets.isdisjoint(map(id, w.budgets)))]

@@ -90,7 +90,7 @@ def test_a_cluster_can_show_that_several_nodes_mount_the_volume() -> None:
 
 def test_the_update_of_a_single_server_never_ends() -> None:
     (finding,) = audited(input_of_file(STORIES / "postgres-deployment.yaml"), DEPLOYMENT).findings
-    assert finding.severity == "error" and "cannot attach the volume" in finding.proof.text
+    assert finding.severity == "error" and "Multi-Attach error" in finding.proof.text
     assert finding.has_simulated_fix and finding.fix.edits[0].new["spec"]["strategy"] == {"type": "Recreate"}
 
 

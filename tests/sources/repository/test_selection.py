@@ -73,12 +73,12 @@ def test_an_environment_keeps_its_name_if_it_is_the_only_one_that_is_rendered() 
     assert replicas(found) == {"blue": {"cache": 1}}
 
 
-@pytest.mark.parametrize(
-    ("command", "option"), [("audit --checklist production", "--only"), ("alerts test", "--application")]
-)
+@pytest.mark.parametrize(("command", "option"), [("audit --checklist production", "--only"), ("alerts test", "--only")])
 def test_a_command_for_one_environment_says_how_to_select_it(
     command: str, option: str, capsys: pytest.CaptureFixture[str]
 ) -> None:
     with pytest.raises(SystemExit, match="2"):
         main([*command.split(), "."])
-    assert capsys.readouterr().err == f"quorate: this takes one environment: select it with {option} (dev, prod)\n"
+    assert (
+        capsys.readouterr().err == f"quorate: this command reads one environment: select it with {option} (dev, prod)\n"
+    )

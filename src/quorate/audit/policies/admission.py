@@ -160,7 +160,7 @@ def _conditions(policy: Policy) -> Iterator[tuple[str, str]]:
         # The way back from a change that leaves a member Pending may well be to a template with the mistake.
         yield "no-repair", "oldObject == null || oldObject.?status.?readyReplicas.orValue(0) >= oldObject.spec.replicas"
     if policy.resource == SETS:
-        # quorate resize deletes the set, and creates it again with this partition.
+        # quorate resize deletes the StatefulSet, and creates it again with this partition.
         yield "no-resize", f"object.spec.updateStrategy.?rollingUpdate.?partition.orValue(0) != {FROZEN}"
 
 

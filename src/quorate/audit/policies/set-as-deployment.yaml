@@ -1,4 +1,4 @@
-# The access mode of the claim is not in the object. So only software counts of which no two servers can share their data.
+# The access mode of the PVC is not in the object. So only software counts of which no two servers can share their data.
 resource: deployments.apps
 only_if: object.spec.replicas > 0 && $runs_sole_server && !has($pod.containers[0].command) && !$may_have_a_role_without_data
 mistake: >-

@@ -1,4 +1,4 @@
-# Only a set without any rule is reported: how much a rule keeps apart depends on the nodes.
+# Only a StatefulSet without any rule is reported: how much a rule keeps apart depends on the nodes.
 resource: statefulsets.apps
 only_if: object.spec.replicas > 1 && $keeps_data
 mistake: >-

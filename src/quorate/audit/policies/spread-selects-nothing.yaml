@@ -1,4 +1,4 @@
-# One rule may well name another application. The set is reported if none of its rules selects its own pods.
+# One rule may well name another application. The StatefulSet is reported if none of its rules selects its own pods.
 resource: statefulsets.apps
 only_if: object.spec.replicas > 1
 mistake: >-

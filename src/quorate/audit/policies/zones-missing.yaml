@@ -1,4 +1,4 @@
-# An object does not show whether the cluster has zones, unless it names one. A set for each zone has fewer than three voters.
+# An object does not show whether the cluster has zones, unless it names one. A StatefulSet for each zone has fewer than three voters.
 resource: statefulsets.apps
 only_if: object.spec.replicas > 2 && $runs_voter
 mistake: $pod.?nodeSelector[?'topology.kubernetes.io/zone'].hasValue()

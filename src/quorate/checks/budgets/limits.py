@@ -53,7 +53,7 @@ class HealthyPods:
         raise RehearsalError(f"{total} pods did not become ready")
 
     def set_budgets(self, budgets: Sequence[Obj]) -> list[Obj]:
-        """Replace all budgets, and return the status of each. Raises StatusError."""
+        """Replace all PDBs, and return the status of each. Raises StatusError."""
         for old in self._client.list(BUDGETS):
             self._client.delete(BUDGETS, NAMESPACE, name_of(old))
         names = [f"budget-{number}" for number in range(len(budgets))]
@@ -99,7 +99,7 @@ def simulate_eviction(
 ) -> Simulated:
     """The finding stands if the API server rejects the eviction of a pod of the first group while all pods are ready.
 
-    fixed   the budgets after the fix; `fixed_groups`: the pods then, if it changes them
+    fixed   the PDBs after the fix; `fixed_groups`: the pods then, if it changes them
     """
     code, message = _eviction(trial, groups, budgets)
     if not code:
@@ -141,7 +141,7 @@ class Drains:
 
     nodes           how many are drained then
     is_unlikely     whether harm that needs so many is only a warning
-    harmless        the text of the proof if the budget changes nothing
+    harmless        the text of the proof if the PDB changes nothing
     """
 
     nodes: int
@@ -354,7 +354,7 @@ def _has_quorum(application: Application) -> bool:
 
 def _too_loose(budget: Budget, workload: AuditedWorkload, application: Application, away: int) -> Finding:
     scope = workload.scope
-    # The pods of stateless workloads count for the budget, too.
+    # The pods of stateless workloads count for the PDB, too.
     stateless = (scope.get(DEPLOYMENTS, g.ref.name) for g in budget.groups if scope.workload(g.ref) is None)
     setup = tuple(Create.of(without_server_fields(obj)) for obj in stateless if obj is not None)
     evidence = [f"it selects {g.ref.argument} with replicas: {g.replicas}" for g in budget.groups]
@@ -411,7 +411,7 @@ def _together(budgets: list[Budget], first: AuditedWorkload, application: Applic
 
 
 def _as_one(budgets: list[Budget], selector: Obj | None) -> tuple[Edit, ...]:
-    """A change cannot delete an object, so it is only simulated: the first budget selects all, the others nothing."""
+    """A change cannot delete an object, so it is only simulated: the first PDB selects all, the others nothing."""
     first, *others = (b.obj for b in budgets)
     spec = {"maxUnavailable": 1, "selector": selector or {}}
     return (Patch.between(first, {**first, "spec": spec}), *(edit(b, {"spec": {"selector": None}}) for b in others))

@@ -18,7 +18,7 @@ from quorate.model.fix import Create, Edit, ObjectRef, edit
 from quorate.model.manifests import is_custom
 from quorate.model.workload import namespace_field, namespace_of, pod_labels
 
-# What the checks of PodDisruptionBudgets share: which pods a budget counts, and how many evictions it allows.
+# What the checks of PodDisruptionBudgets share: which pods a PDB counts, and how many evictions it allows.
 
 _ROLE = lazy_regex(r"role|active|leader|primary|master|sealed|initialized|pod-name|pod-index")
 """Keys of labels that pods get while they run."""
@@ -79,7 +79,7 @@ class Budget:
 
 
 def budgets_of(scope: Scope, *, at_minimum: bool = False) -> list[Budget]:
-    """Return the valid budgets. `at_minimum`: with as few pods as autoscalers may leave."""
+    """Return the valid PDBs. `at_minimum`: with as few pods as autoscalers may leave."""
     if not (scope.workloads and scope.list(BUDGETS)):
         return []
     return [
@@ -138,7 +138,7 @@ def one_at_a_time(budget: Obj) -> Edit:
 
 
 def is_covered(workload: AuditedWorkload) -> bool:
-    """Whether a budget selects its members, or some of them by a label that they get while they run."""
+    """Whether a PDB selects its members, or some of them by a label that they get while they run."""
     scope = workload.scope
     if workload.budgets_with_roles:
         return True
@@ -177,9 +177,9 @@ _AFFIX = lazy_regex(r"^pdb-|-(?:pdb|(?:pod-?)?(?:disruption-?)?budget)$")
 
 
 def misdirected_budgets(scope: Scope) -> Iterator[tuple[Budget, AuditedWorkload]]:
-    """Yield each budget that selects nothing although it was meant for a stateful workload that has no other one.
+    """Yield each PDB that selects nothing although it was meant for a stateful workload that has no other one.
 
-    Any other budget without pods belongs to a part that is turned off, or to pods that come from elsewhere.
+    Any other PDB without pods belongs to a part that is turned off, or to pods that come from elsewhere.
     """
     empty = [b for b in budgets_of(scope) if not b.groups and not b.is_of_operator]
     if not empty:

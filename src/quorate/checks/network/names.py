@@ -123,7 +123,7 @@ def selector_for(scope: Scope, workload: Obj) -> dict[str, str]:
 
 
 def one_for_each_fix(findings: Iterable[Finding]) -> Iterator[Finding]:
-    """Yield the worst of the findings of sets that share a Service, and so the fix."""
+    """Yield the worst of the findings of StatefulSets that share a Service, and so the fix."""
     kept: dict[str, Finding] = {}
     for finding in by_severity(findings):
         kept.setdefault(finding.key if finding.fix.immutable == "spec.serviceName" else finding.fix.title, finding)

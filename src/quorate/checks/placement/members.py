@@ -344,7 +344,7 @@ def members_even(scope: Scope) -> Iterator[Finding]:
 
 
 def _votes_by_majority(application: Application, voters: list[Member]) -> bool:
-    """Whether the number of these members is chosen for their votes. A Deployment beside the sets may be a mere gateway."""
+    """Whether the number of these members is chosen for their votes. A Deployment beside the StatefulSets may be a mere gateway."""
     software = application.software
     if not software.known or application.rules.votes != majority(len(voters)):
         return False

@@ -134,7 +134,7 @@ def claims_unprotected(scope: Scope) -> Iterator[Finding]:
 
 
 def _claim_of(workload: AuditedWorkload) -> Claim | None:
-    """The controller gives the claims of a set the labels of its selector, except to those that were there before."""
+    """The controller gives the claims of a StatefulSet the labels of its selector, except to those that were there before."""
     spec, scope = workload.spec, workload.scope
     if workload.application is not None and workload.application.is_known and not workload.application.holds_data:
         return None

@@ -25,7 +25,7 @@ from quorate.model.workload import Workload, claims_of, named_claims, title_of
 class ClaimSource:
     """A claim template, or a claim that the pod template names.
 
-    holder   the object in which it is written: the set, or the claim itself
+    holder   the object in which it is written: the StatefulSet, or the claim itself
     claims   the claims of the present members that exist; for manifests none of a template
     wanted   how many claims the present members need
     """
@@ -258,7 +258,7 @@ def has_own_size(storage_class: Obj) -> bool:
     return provisioner != NO_PROVISIONER and not _FOLDERS.search(provisioner)
 
 
-# What deletes the claims of a set, and what becomes of their volumes.
+# What deletes the claims of a StatefulSet, and what becomes of their volumes.
 
 RETENTION = "persistentVolumeClaimRetentionPolicy"
 

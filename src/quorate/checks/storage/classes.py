@@ -471,7 +471,7 @@ def _some_nodes(scope: Scope, pod_spec: Obj, members: int) -> Iterator[Obj]:
 
 @dataclass(frozen=True, slots=True)
 class EarlyBinding:
-    """A Simulation. Without `nodes` the cluster has those that the set needs; without `zones` the driver uses all of theirs."""
+    """A Simulation. Without `nodes` the cluster has those that the StatefulSet needs; without `zones` the driver uses all of theirs."""
 
     stateful_set: Obj
     storage_class: Obj
@@ -481,7 +481,7 @@ class EarlyBinding:
     def __call__(self, trial: Trial) -> Simulated:
         members, nodes = self.stateful_set["spec"]["replicas"], self.nodes or self._assumed_nodes(trial)
         zones = list(self.zones) or sorted({label_of(node, ZONE) for node in nodes})
-        # The zone of the first member follows from a hash of the set's name.
+        # The zone of the first member follows from a hash of the StatefulSet's name.
         for first in range(0, len(zones), members):
             chosen = (zones * 2)[first : first + min(members, len(zones))]
             if (pod := self._first_start(trial, nodes, "Immediate", chosen)) is not None:

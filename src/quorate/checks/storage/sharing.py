@@ -250,7 +250,7 @@ EXPLAINS = (
     "budget-missing",
     "budget-too-loose",
 )
-"""Their drills replace pods, and a replaced pod does harm here whatever the probes, the placement and the budgets are."""
+"""Their drills replace pods, and a replaced pod does harm here whatever the probes, the placement and the PDBs are."""
 MIGRATION = "a new StatefulSet starts with empty volumes: migrate the data with the software's own tools, and keep the Deployment until then"
 
 

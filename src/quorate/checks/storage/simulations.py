@@ -101,7 +101,7 @@ def with_classes(world: World, classes: Iterable[Obj]) -> World:
 
 
 def first_start(world: World, stateful_set: Obj) -> Obj | None:
-    """Create the set. Return the first pod that has no node after five minutes; None if all start. Raises RehearsalError."""
+    """Create the StatefulSet. Return the first pod that has no node after five minutes; None if all start. Raises RehearsalError."""
     world.client().create(SETS, stateful_set)
     return waiting_pod(world, stateful_set["spec"]["replicas"])
 
@@ -123,7 +123,7 @@ def scheduler_message(pod: Obj) -> str:
 
 
 def started(trial: Trial, stateful_set: Obj, classes: Sequence[Obj]) -> World:
-    """Return a simulated cluster with these classes in which the set runs. Raises RehearsalError."""
+    """Return a simulated cluster with these classes in which the StatefulSet runs. Raises RehearsalError."""
     world = with_classes(trial.simulator.empty(1), classes)
     if (pod := first_start(world, stateful_set)) is not None:
         raise RehearsalError(f"{name_of(pod)} does not start in the simulated cluster")
@@ -148,7 +148,7 @@ def bound_claim(trial: Trial, storage_class: Obj) -> tuple[World, Obj]:
 def simulate_never_bound(
     stateful_set: Obj, classes: tuple[Obj, ...], repaired: tuple[Obj, ...], trial: Trial
 ) -> Simulated:
-    """`classes` are those of the cluster, `repaired` the same with one that serves the claims of the set."""
+    """`classes` are those of the cluster, `repaired` the same with one that serves the claims of the StatefulSet."""
     pod = first_start(with_classes(trial.simulator.empty(1), classes), stateful_set)
     if pod is None:
         return refuted("a new pod gets its volume", FIRST_START, "pass", "pass")
