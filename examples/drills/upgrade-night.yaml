@@ -4,6 +4,6 @@ steps:
 - replace-nodes: {of: 1, within: 10m}
 - hang: follower
 - sleep: 2m
-- go-on
+- resume
 - wait-until-healthy
 - replace-nodes: {of: [follower], within: 10m}

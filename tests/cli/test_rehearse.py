@@ -166,7 +166,7 @@ def test_the_cluster_s_size(rehearse) -> None:
         (
             [ETCD, "--replicas", "2000000000"],
             None,
-            "StatefulSet etcd has 2000000000 replicas: a rehearsal takes at most ",
+            "StatefulSet etcd has 2000000000 replicas: a rehearsal supports up to ",
         ),
         (
             [ETCD, "--zones", "2000"],
@@ -176,7 +176,7 @@ def test_the_cluster_s_size(rehearse) -> None:
         (
             ["examples/kafka.yaml", "--drills", "examples/experiments", "--drill", "friday"],
             None,
-            "chooses no StatefulSet",
+            "matches no StatefulSet",
         ),
         ([ETCD, "--nodes", "1"], None, "(0 of 3 after 30m): Pod etcd-1: FailedScheduling: 0/1 nodes are available"),
     ],

@@ -76,7 +76,7 @@ def test_workers_get_the_entries_of_the_user(dask: DaskProcesses, tmp_path: Path
     dask.start_worker()
     (tmp_path / "own").mkdir()
     (tmp_path / "own" / "example.yaml").write_text("name: Example DB\nleadership: elected")
-    words = ["sweep", "examples/etcd.yaml", "--as", "example", "--drill", "pod-delete", "--seeds", "2"]
+    words = ["sweep", "examples/etcd.yaml", "--software", "example", "--drill", "pod-delete", "--seeds", "2"]
     words += ["--software-dir", str(tmp_path / "own"), "--scheduler", dask.address]
     done = subprocess.run([*forked_quorate(), *words], cwd=ROOT, capture_output=True, text=True, timeout=300)
     assert done.returncode == 0, done.stdout + done.stderr

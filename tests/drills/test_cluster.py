@@ -161,7 +161,7 @@ def test_the_budget_keeps_two_members_from_waiting_for_their_nodes(etcd: Etcd, r
     report = rehearse(on_local_disks(etcd).without_budget(), "node-drain", prove=True)
     (outcome,) = report.outcomes
     assert outcome.verdict == "fail" and 5 * 60e6 < outcome.longest_outage < 6 * 60e6
-    assert "etcd-0 and etcd-1 down (volume on a node that is away)" in outcome.why
+    assert "etcd-0 and etcd-1 down (volume on an unavailable node)" in outcome.why
     assert [f.proposal.id for f in report.fix_evaluation.fixes] == ["budget"]
 
 

@@ -196,7 +196,7 @@ def test_skipped_objects_get_a_warning(etcd, rehearse) -> None:
         "a.yaml:1: ServiceMonitor m is skipped: monitoring.coreos.com/v1 is not supported",
         "a.yaml:2: PodSecurityPolicy old is skipped: policy/v1beta1 is not supported",
         "a.yaml:3: HorizontalPodAutoscaler h is skipped: drills use a fixed number of members",
-        "a.yaml:4: Pod t is skipped: it belongs to the tests of a Helm chart",
+        "a.yaml:4: Pod t is skipped: it is a Helm test",
     )
 
 

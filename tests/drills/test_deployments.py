@@ -61,7 +61,7 @@ POSTGRES, MYSQL = deployment("postgres:16"), with_probe(deployment("mysql:8"))
             ONE_NODE,
             "another server wrote to the volume of claim files, too, for 3s: PostgreSQL does not notice that",
         ),
-        (MYSQL, ONE_NODE, "still runs on the data of claim files"),
+        (MYSQL, ONE_NODE, "still runs on the data of PVC files"),
         (deployment("redis:7", replicas=3), ONE_NODE, "Redis does not notice that"),
         (deployment("example.org/shop:1"), ClusterOptions(), "Multi-Attach error"),
     ],
@@ -96,7 +96,7 @@ def test_data_without_a_claim_is_gone_with_the_pod(rehearse: Any) -> None:
     server["spec"]["template"]["spec"]["containers"][0]["ports"] = [{"containerPort": 5432}]
     report = rehearse([server], "pod-delete", prove=True)
     (outcome,) = report.outcomes
-    assert outcome.lost_writes and "lost with the pods, since they have no volumes" in outcome.why
+    assert outcome.lost_writes and "lost with the pods, which have no volumes" in outcome.why
     (fix,) = report.fix_evaluation.fixes
     claim, workload = (c.new for c in fix.proposal.fix.edits)
     assert claim["kind"] == "PersistentVolumeClaim" and "emptyDir" not in str(workload)

@@ -93,7 +93,7 @@ def test_topologies_that_nodes_lack(etcd, rehearse, key: str) -> None:
     report = rehearse(etcd, "node-crash")
     assert report.outcomes[0].verdict == "pass"
     assert report.warnings == (
-        (f"a.yaml:3: each node is assumed to have a value of its own for the label {key}",) if "rack" in key else ()
+        (f"a.yaml:3: each node is assumed to have a unique value for the label {key}",) if "rack" in key else ()
     )
 
 
@@ -106,7 +106,7 @@ def test_volumes_that_somebody_makes_by_hand(etcd, rehearse) -> None:
 
 def test_another_scheduler_is_replaced(etcd, rehearse) -> None:
     etcd.pod["schedulerName"] = "stork"
-    assert rehearse(etcd, "pod-delete").warnings == ("a.yaml:3: default-scheduler places the pods instead of stork",)
+    assert rehearse(etcd, "pod-delete").warnings == ("a.yaml:3: default-scheduler schedules the pods instead of stork",)
 
 
 def test_sets_that_want_different_nodes_both_get_them(etcd, rehearse) -> None:
@@ -284,4 +284,4 @@ def test_a_claim_may_name_a_volume_that_is_not_there(etcd, rehearse) -> None:
     etcd.more.append({"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": meta, "spec": spec})
     report = rehearse(etcd, "pod-delete")
     assert report.outcomes[0].verdict == "pass"
-    assert "a.yaml:1: PersistentVolume pv-7 is not in these manifests: a new one takes its place" in report.warnings
+    assert "a.yaml:1: PersistentVolume pv-7 is not in these manifests: a new one is used" in report.warnings

@@ -25,7 +25,7 @@ def application(name: str, image: str, replicas: int, **env: str) -> dict[str, A
     [
         (
             application("ledger", "patroni", 2, PATRONI_ETCD3_HOSTS="store-0.store:2379"),
-            "ledger, which depends on it, accepted none for 9m",
+            "ledger, which depends on it, rejected writes for 9m",
         ),
         (application("events", "clickhouse", 2, KEEPER_HOST="other"), ""),
     ],
@@ -121,16 +121,12 @@ def test_time_without_writes(
 @pytest.mark.parametrize(
     ("replicas", "drill", "why"),
     [
-        (
-            6,
-            "node-crash",
-            r"no writes to one of 3 shards for 2\d(\.\d)?s, until a copy took over: db-0 down .*lost power\)",
-        ),
-        (6, "leader-killed", r"no writes to one of 3 shards for 11s, until it was back: db-0 down \(starting\)"),
+        (6, "node-crash", r"no writes to one of 3 shards for 2\d(\.\d)?s, until failover: db-0 down .*lost power\)"),
+        (6, "leader-killed", r"no writes to one of 3 shards for 11s, until it restarted: db-0 down \(starting\)"),
         (
             3,
             "node-crash",
-            r"no writes for 1\dm(\d+s)?: db-0 down \(node-\d lost power\); without a member of each shard all stop",
+            r"no writes for 1\dm(\d+s)?: db-0 down \(node-\d lost power\); all shards stop when one has no member",
         ),
     ],
 )
@@ -163,16 +159,16 @@ def test_what_group_replication_leaves_to_a_person(on_boot: str, drill: str, ver
     assert found is not None
     report = rehearse_manifests(manifests_in(text), [found], seed=1, prove=False, jobs=1)
     assert report.outcomes[0].verdict == verdict and why in report.outcomes[0].why
-    waits = "a restarted member waits for a person" in report.workloads[0].judged_as
+    waits = "a restart needs manual intervention" in report.workloads[0].judged_as
     assert waits == (on_boot == "off")
 
 
 @pytest.mark.parametrize(
     ("image", "replicas", "command", "verdict", "why"),
     [
-        ("etcd", 3, "etcd", "pass", "it came back by itself after 1.*s, with all data"),
-        ("postgres", 1, "postgres", "pass", "it came back by itself after 1.*s, with all data"),
-        ("memcached", 2, "memcached", "pass", "the others went on without it for 1.*s"),
+        ("etcd", 3, "etcd", "pass", "recovered by itself after 1.*s, with all data"),
+        ("postgres", 1, "postgres", "pass", "recovered by itself after 1.*s, with all data"),
+        ("memcached", 2, "memcached", "pass", "other workloads ran without it for 1.*s"),
         ("mariadb-galera", 3, "mysqld", "fail", "wait for a person: start the member first whose grastate.dat"),
         ("vault", 3, 'echo storage "raft"', "fail", "wait for a person: unseal it"),
     ],

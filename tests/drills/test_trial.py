@@ -30,7 +30,7 @@ def test_the_good_example_passes_every_drill(etcd, rehearse) -> None:
     assert set(verdicts(report).values()) == {"pass"}
     assert list(verdicts(report)) == [d.name for d in default_drills()]
     assert all(0.9 < o.availability <= 1 and o.longest_outage < 5 * SECOND for o in report.outcomes)
-    assert why(report, "node-drain") == "the budget delayed evictions until they were safe"
+    assert why(report, "node-drain") == "the PDB delayed evictions until they were safe"
     crash = next(o for o in report.outcomes if o.drill == "node-crash")
     assert crash.recovery is not None and 15 * MINUTE < crash.recovery < 17 * MINUTE
     assert crash.at_risk > 15 * MINUTE, "one member was away all that time"
@@ -40,7 +40,7 @@ def test_unavailable_members_are_named(etcd, rehearse) -> None:
     report = rehearse(etcd.without_spread().without_budget(), "node-drain", "zone-loss")
     assert why(report, "node-drain").startswith("no writes for 17")
     assert "etcd-0, etcd-1 and etcd-2 down (evicted); 2 of 3 must serve" in why(report, "node-drain")
-    assert "etcd-0, etcd-1 and etcd-2 down (node-0 lost power)" in why(report, "zone-loss")
+    assert "etcd-0, etcd-1 and etcd-2 down (node-0 failed)" in why(report, "zone-loss")
 
 
 def test_the_zone_with_too_many_members_is_lost(etcd, rehearse) -> None:
@@ -52,7 +52,7 @@ def test_the_zone_with_too_many_members_is_lost(etcd, rehearse) -> None:
 def test_a_zone_is_named_if_several_of_its_nodes_fail(etcd, rehearse) -> None:
     etcd.pod["nodeSelector"] = {"topology.kubernetes.io/zone": "eu-1b"}
     report = rehearse(etcd, "zone-loss")
-    assert "etcd-0, etcd-1 and etcd-2 down (eu-1b lost power)" in why(report)
+    assert "etcd-0, etcd-1 and etcd-2 down (eu-1b failed)" in why(report)
 
 
 def test_two_nodes_are_drained_even_if_leader_and_follower_share_one(etcd, rehearse) -> None:
@@ -103,7 +103,7 @@ def test_scale_down_is_skipped_for_one_member(etcd, rehearse) -> None:
     etcd.spec["replicas"] = 1
     (outcome,) = rehearse(etcd, "scale-down-up").outcomes
     assert (outcome.verdict, outcome.facts) == ("skipped", ())
-    assert outcome.why == "the workload has only one member: without it nothing serves"
+    assert outcome.why == "the workload has only one member"
 
 
 def test_a_member_in_each_of_two_sets(etcd, rehearse) -> None:
@@ -131,8 +131,8 @@ def test_the_first_member_begins_as_the_primary_that_others_copy(etcd, rehearse)
     synchronous = [{"name": "POSTGRESQL_NUM_SYNCHRONOUS_REPLICAS", "value": "1"}]
     etcd.container.update({"image": "postgresql-repmgr:17", "command": [], "env": synchronous})
     reports = [rehearse(etcd, "scale-down-up", "pod-delete", seed=seed) for seed in range(4)]
-    assert {why(r, "scale-down-up") for r in reports} == {"it accepted writes throughout"}
-    assert all("until another member took over: etcd-0 down" in why(r, "pod-delete") for r in reports)
+    assert {why(r, "scale-down-up") for r in reports} == {"no outage"}
+    assert all("until failover: etcd-0 down" in why(r, "pod-delete") for r in reports)
 
 
 def test_one_member_has_no_follower(etcd, rehearse) -> None:
@@ -140,7 +140,7 @@ def test_one_member_has_no_follower(etcd, rehearse) -> None:
     etcd.budget["spec"] = {"maxUnavailable": 1, "selector": etcd.budget["spec"]["selector"]}
     report = rehearse(etcd, "node-drain", "pod-delete")
     assert verdicts(report) == {"node-drain": "degraded", "pod-delete": "degraded"}
-    assert "etcd-0 down (evicted); a single server: nobody takes over" in why(report, "node-drain")
+    assert "etcd-0 down (evicted); a single server without failover" in why(report, "node-drain")
 
 
 def test_updates_are_skipped_if_the_partition_keeps_all_members(etcd, rehearse) -> None:
@@ -212,9 +212,7 @@ def test_without_claims_and_spread_a_dead_node_takes_the_data(etcd, rehearse) ->
     report = rehearse(etcd.without_claims().without_spread(), "node-crash", prove=True)
     (outcome,) = report.outcomes
     assert outcome.verdict == "fail" and outcome.lost_writes > 0
-    assert (
-        outcome.why == f"{outcome.lost_writes} acknowledged writes were lost with the pods, since they have no volumes"
-    )
+    assert outcome.why == f"{outcome.lost_writes} acknowledged writes were lost with the pods, which have no volumes"
     assert report.fix_evaluation.fixes[0].proposal.id == "spread+storage"
 
 

@@ -76,12 +76,12 @@ A, B, C = (UnavailableMember(f"db-{i}", "evicted") for i in range(3))
 @pytest.mark.parametrize(
     ("outcome", "verdict", "why"),
     [
-        (judged(), "pass", "it accepted writes throughout"),
-        (judged(of=spec("nginx")), "pass", "it served throughout"),
-        (judged(1234 * MILLISECOND), "pass", "another member took over after 1.2s"),
-        (judged(1, of=spec(replicas=1)), "pass", "it served again after 100ms"),
-        (judged(refused_evictions=["x"]), "pass", "the budget delayed evictions until they were safe"),
-        (judged(notes=["a", "b"]), "pass", "it accepted writes throughout; a"),
+        (judged(), "pass", "no outage"),
+        (judged(of=spec("nginx")), "pass", "no outage"),
+        (judged(1234 * MILLISECOND), "pass", "failover in 1.2s"),
+        (judged(1, of=spec(replicas=1)), "pass", "restart in 100ms"),
+        (judged(refused_evictions=["x"]), "pass", "the PDB delayed evictions until they were safe"),
+        (judged(notes=["a", "b"]), "pass", "no outage; a"),
         (judged(manual_steps=["help"]), "degraded", "help"),
         (judged(timeouts=["stuck"], manual_steps=["help"]), "fail", "stuck"),
         (
@@ -94,18 +94,14 @@ A, B, C = (UnavailableMember(f"db-{i}", "evicted") for i in range(3))
             "fail",
             "no writes for 1m35s: db-0, db-1 and db-2 down (evicted); 2 of 3 must serve",
         ),
-        (
-            judged(9 * SECOND, away=(A,)),
-            "fail",
-            "no writes for 9s, until another member took over: db-0 down (evicted)",
-        ),
+        (judged(9 * SECOND, away=(A,)), "fail", "no writes for 9s, until failover: db-0 down (evicted)"),
         (judged(9 * SECOND), "fail", "no writes for 9s; 2 of 3 must serve"),
         (
             judged(9 * SECOND, away=(A,), of=spec(replicas=1)),
             "degraded",
-            "no writes for 9s: db-0 down (evicted); a single server: nobody takes over",
+            "no writes for 9s: db-0 down (evicted); a single server without failover",
         ),
-        (judged(9 * SECOND, away=(A,), of=spec("nginx", 1)), "degraded", "nothing served for 9s: db-0 down (evicted)"),
+        (judged(9 * SECOND, away=(A,), of=spec("nginx", 1)), "degraded", "unavailable for 9s: db-0 down (evicted)"),
         (
             judged(9 * SECOND, away=(A, B), of=spec("x")),
             "degraded",
@@ -114,32 +110,32 @@ A, B, C = (UnavailableMember(f"db-{i}", "evicted") for i in range(3))
         (
             judged(95 * SECOND, away=(A, B, C), of=spec("x")),
             "fail",
-            "no member ran for 1m35s: db-0, db-1 and db-2 down (evicted)",
+            "no member was running for 1m35s: db-0, db-1 and db-2 down (evicted)",
         ),
         (judged(lost=7, timeouts=["stuck"]), "fail", "7 acknowledged writes were lost with the volumes"),
         (
             judged(lost=7, of=spec(claims=False)),
             "fail",
-            "7 acknowledged writes were lost with the pods, since they have no volumes",
+            "7 acknowledged writes were lost with the pods, which have no volumes",
         ),
         (
             judged(lost=7, of=spec("x")),
             "fail",
             "data were lost with the volumes; whether other members have a copy is not known",
         ),
-        (judged(newest=2), "degraded", "the newest writes were lost (2 at 100 a second): copies lag behind"),
+        (judged(newest=2), "degraded", "the newest writes were lost (2 at 100 a second): replication lag"),
         (
             judged(newest=6001),
             "fail",
-            "the newest writes were lost (6001 at 100 a second): two members took writes at once",
+            "the newest writes were lost (6001 at 100 a second): split brain: two members accepted writes",
         ),
         (
             judged(2 * MINUTE, newest=6001, away=(A, B)),
             "fail",
             "no writes for 2m: db-0 and db-1 down (evicted); 2 of 3 must serve; "
-            "the newest writes were lost (6001 at 100 a second): two members took writes at once",
+            "the newest writes were lost (6001 at 100 a second): split brain: two members accepted writes",
         ),
-        (judged(newest=6001, of=spec("nginx")), "pass", "it served throughout"),
+        (judged(newest=6001, of=spec("nginx")), "pass", "no outage"),
         (
             judged(2 * MINUTE, of=sentinel(), away=(A, B)),
             "fail",
@@ -148,7 +144,7 @@ A, B, C = (UnavailableMember(f"db-{i}", "evicted") for i in range(3))
         (
             judged(31 * SECOND, of=sentinel(), away=(A,)),
             "fail",
-            "no writes for 31s, until another member took over: db-0 down (evicted)",
+            "no writes for 31s, until failover: db-0 down (evicted)",
         ),
         (
             judged(30 * SECOND, of=spec("stolon"), away=(A, B, C)),
@@ -158,17 +154,17 @@ A, B, C = (UnavailableMember(f"db-{i}", "evicted") for i in range(3))
         (
             judged(30 * SECOND, of=spec("stolon"), away=(A,)),
             "degraded",
-            "no writes for 30s, until another member took over: db-0 down (evicted)",
+            "no writes for 30s, until failover: db-0 down (evicted)",
         ),
         (
             judged(30 * SECOND, of=spec("couchbase"), away=(A,)),
             "degraded",
-            "no writes to part of the data for 30s, until it was back: db-0 down (evicted)",
+            "no writes to part of the data for 30s, until it restarted: db-0 down (evicted)",
         ),
         (
             judged(9 * SECOND, of=spec("rethinkdb"), away=(A,)),
             "fail",
-            "no writes to part of the data for 9s: db-0 down (evicted); 3 of 3 must serve for all data (each piece has one copy)",
+            "no writes to part of the data for 9s: db-0 down (evicted); 3 of 3 must serve for all data (replication factor 1)",
         ),
         (judged(skipped="no need"), "skipped", "no need"),
     ],
@@ -180,15 +176,19 @@ def test_why(outcome, verdict: str, why: str) -> None:
 def test_it_says_that_nobody_could_have_taken_over() -> None:
     report = GroupReport(1.0, (), 0, 0, 0, 0, (), undecided=2 * MINUTE)
     outcome = judge(sentinel(), Drill("x", "", True, ()), DrillLog(), report, 0, [])
-    assert outcome.why == "it accepted writes throughout; for 2m nobody could have taken over: that needs 2 of 3"
+    assert outcome.why == "no outage; for 2m no failover was possible: that needs 2 of 3"
 
 
 @pytest.mark.parametrize(
     ("outage", "verdict", "why"),
     [
-        (0, "pass", "it served throughout"),
-        (15 * SECOND, "pass", "the others went on without it for 15s: nobody sees its pages"),
-        (20 * MINUTE, "degraded", "the others went on without it for 20m: nobody sees its pages; db-0 down (evicted)"),
+        (0, "pass", "no outage"),
+        (15 * SECOND, "pass", "other workloads ran without it for 15s: its pages are unavailable"),
+        (
+            20 * MINUTE,
+            "degraded",
+            "other workloads ran without it for 20m: its pages are unavailable; db-0 down (evicted)",
+        ),
     ],
 )
 def test_the_others_go_on_without_a_helper(outage: int, verdict: str, why: str) -> None:
@@ -214,11 +214,11 @@ def on(name, node, zone):
     ("away", "description"),
     [
         ((), ""),
-        ((on("a", "n1", "z1"),), "a down (n1 lost power)"),
-        ((on("a", "n1", "z1"), on("b", "n1", "z1")), "a and b down (n1 lost power)"),
-        ((on("a", "n1", "z1"), on("b", "n2", "z1")), "a and b down (z1 lost power)"),
-        ((on("a", "n1", "z1"), on("b", "n2", "z2")), "a and b down (z1 and z2 lost power)"),
-        ((on("a", "n1", ""), on("b", "n2", "")), "a and b down (n1 and n2 lost power)"),
+        ((on("a", "n1", "z1"),), "a down (n1 failed)"),
+        ((on("a", "n1", "z1"), on("b", "n1", "z1")), "a and b down (n1 failed)"),
+        ((on("a", "n1", "z1"), on("b", "n2", "z1")), "a and b down (z1 failed)"),
+        ((on("a", "n1", "z1"), on("b", "n2", "z2")), "a and b down (z1 and z2 failed)"),
+        ((on("a", "n1", ""), on("b", "n2", "")), "a and b down (n1 and n2 failed)"),
         (
             (UnavailableMember("a", "evicted"), UnavailableMember("b", "deleted"), UnavailableMember("c", "evicted")),
             "a and c down (evicted) and b down (deleted)",

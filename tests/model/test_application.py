@@ -57,7 +57,7 @@ RS = "mongod --replSet rs0"
             [stateful_set("a", "etcd")],
             "etcd; 2 of 3 must serve, failover after 1s to 1.9s (election timeout 1s by default)",
         ),
-        ([stateful_set("a", "etcd", 1)], "etcd; a single server: nobody takes over"),
+        ([stateful_set("a", "etcd", 1)], "etcd; a single server without failover"),
         ([stateful_set("a", "patroni", 2, env={"PATRONI_TTL": "20"})], "Patroni; one of 2 is enough, failover after "),
         (
             [stateful_set("a", "redis", command="redis-server --sentinel"), CONFIG],
@@ -69,45 +69,45 @@ RS = "mongod --replSet rs0"
         ),
         (
             [stateful_set("a", "redis", command="redis-server --cluster-enabled yes --maxmemory-policy allkeys-lru")],
-            "Redis Cluster; 3 shards, without copies: nobody takes over there, a cache",
+            "Redis Cluster; 3 shards, without replicas: no failover there, a cache",
         ),
         (
             [stateful_set("a", "redis", 6, command="redis-server --cluster-enabled yes")],
-            "Redis Cluster; 3 shards, each with a primary and one copy: one of them is enough, and 2 of 3 primaries for a failover, ",
+            "Redis Cluster; 3 shards, each with a primary and one replica: one of them is enough, and 2 of 3 primaries for a failover, ",
         ),
         (
             [stateful_set("a", "redis", 1, "redis-server --save --appendonly yes")],
-            "Redis; a single server: nobody takes over",
+            "Redis; a single server without failover",
         ),
         (
             [stateful_set("a", "rabbitmq")],
-            "RabbitMQ; 2 of 3 must serve, failover after 200ms to 500ms, 5.5s to 9.6s if its machine is lost "
-            "(copies 3 by default). Assumed: quorum queues; classic ones live on one member and are away with it (--set copies=1)",
+            "RabbitMQ; 2 of 3 must serve, failover after 200ms to 500ms, 5.5s to 9.6s if its node fails "
+            "(copies 3 by default). Assumed: quorum queues; classic queues are on one member and unavailable without it (--assume replication-factor=1)",
         ),
         (
             [stateful_set("a", "aerospike-server")],
-            "Aerospike; 2 of 3 must serve for all data (each piece has 2 copies), failover after 1.5s to 2.8s (heartbeat "
+            "Aerospike; 2 of 3 must serve for all data (replication factor 2), failover after 1.5s to 2.8s (heartbeat "
             "interval 150ms",
         ),
-        ([stateful_set("a", "apache/nifi")], "NiFi or NSQ; one of 3 is enough for new data (each piece has one copy)"),
-        ([stateful_set("a", "bookkeeper", 4)], "BookKeeper; 2 of 4 must serve for new data (each piece has 2 copies)"),
+        ([stateful_set("a", "apache/nifi")], "NiFi or NSQ; one of 3 is enough for new data (replication factor 1)"),
+        ([stateful_set("a", "bookkeeper", 4)], "BookKeeper; 2 of 4 must serve for new data (replication factor 2)"),
         (
             [stateful_set("a", "kafka:4", env={"KAFKA_DEFAULT_REPLICATION_FACTOR": "3"})],
             "Kafka; one of 3 is enough (2 for a failover), ",
         ),
         ([stateful_set("a", "weaviate", env={"REPLICATION_MINIMUM_FACTOR": "3"})], "Weaviate; 2 of 3 must serve "),
         ([stateful_set("a", "nginx")], "a web server or gateway; one of 3 is enough, without data"),
-        ([stateful_set("a", "memcached")], "memcached; it holds no data, and the others go on without it"),
-        ([stateful_set("a", "postgres")], "PostgreSQL; 3 separate servers, each with data of its own"),
+        ([stateful_set("a", "memcached")], "memcached; it holds no data, and other workloads run without it"),
+        ([stateful_set("a", "postgres")], "PostgreSQL; 3 separate servers, each with its own data"),
         (
             [stateful_set("a", "mysql", command="sh -c super-read-only")],
-            "MySQL source with copies; only a-0 takes writes, and nobody takes over",
+            "MySQL with replicas; only a-0 accepts writes, without automatic failover",
         ),
         (
             [stateful_set("a", "mariadb-galera")],
             "Galera; a majority of 3 must serve, without those that stopped cleanly, ",
         ),
-        ([stateful_set("a", "example.org/x:1")], "unknown software: only by whether its members run"),
+        ([stateful_set("a", "example.org/x:1")], "unknown software: judged only by whether its members run"),
     ],
 )
 def test_judged_as(objects: list[Obj], text: str) -> None:
@@ -142,7 +142,7 @@ def test_redis_and_the_sentinels_that_watch_it_are_one_application(data: Obj, wa
     (spec,) = specs(sentinels, data)
     assert (spec.title, len(spec.members), spec.needed_for_writes) == ("redis", 6, 1)
     assert spec.judged_as.startswith(
-        "Redis, watched by Sentinels beside it; one of 3 is enough (2 of 3 in sentinel for a failover)"
+        "Redis with separate Sentinels; one of 3 is enough (2 of 3 in sentinel for a failover)"
     )
     assert spec.rules.failover["killed"][0] == 5.4 * SECOND
     assert spec.are_enough_without(["redis-0", "redis-1", "sentinel-0"])
@@ -212,7 +212,7 @@ def test_managers_and_nodes_with_data_are_one_group() -> None:
 def test_a_guess_from_ports_is_called_one() -> None:
     gateway = stateful_set("gate", "example.org/gate:1", 1)
     gateway["spec"]["template"]["spec"]["containers"][0]["ports"] = [{"containerPort": p} for p in (2379, 2380)]
-    assert specs(gateway)[0].judged_as == "etcd, as its ports 2379, 2380 suggest; a single server: nobody takes over"
+    assert specs(gateway)[0].judged_as == "etcd, as its ports 2379, 2380 suggest; a single server without failover"
 
 
 def test_brokers_on_the_image_of_another_are_told_by_their_ports() -> None:

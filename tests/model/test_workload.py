@@ -115,7 +115,7 @@ def test_a_folder_of_a_node_stays_there(etcd, rehearse) -> None:
     etcd.without_claims().spec["replicas"] = 1
     etcd.pod["volumes"] = [{"name": "data", "hostPath": {"path": "/data/etcd"}}]
     (outcome,) = rehearse(etcd, "node-drain").outcomes
-    assert outcome.why.endswith("were lost with the nodes that the pods have left, since they are in a hostPath")
+    assert outcome.why.endswith("were lost with the hostPath volumes of the nodes that the pods left")
 
 
 def test_budgets_match_by_selector_and_namespace(etcd) -> None:

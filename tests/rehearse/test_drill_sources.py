@@ -29,7 +29,7 @@ def test_experiments_come_from_folders_or_manifests() -> None:
     assert from_folder.drills[-1].name == from_manifests.drills[-1].name == "friday"
     assert from_folder.drills[-1].steps == from_manifests.drills[-1].steps
     assert from_manifests.manifests == tuple(etcd), "no experiment is applied"
-    assert known_drills([EXPERIMENT]).warnings[0].endswith("chooses no StatefulSet: left out")
+    assert known_drills([EXPERIMENT]).warnings[0].endswith("matches no StatefulSet: skipped")
 
 
 def test_experiments_also_choose_databases_that_are_deployments(tmp_path: Path) -> None:

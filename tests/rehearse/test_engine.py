@@ -83,9 +83,7 @@ def test_live_objects_give_the_same_outcomes_as_manifests(etcd, rehearse) -> Non
         (o.drill, o.verdict, o.why) for o in from_manifests.outcomes
     ]
     (left_out,) = report.warnings
-    assert left_out.startswith(
-        "objects that the cluster creates are omitted, as they are created again: 1 ControllerRevision, "
-    )
+    assert left_out.startswith("objects that controllers create are omitted and recreated: 1 ControllerRevision, ")
     assert "3 PersistentVolumeClaim, 3 Pod" in left_out
 
 

@@ -83,7 +83,7 @@ def test_chaos_mesh_selectors() -> None:
     own_namespace = chaos_mesh("PodChaos", spec.format("{}"), ", namespace: prod")
     assert played(own_namespace)[0]["a"][0] == ["prod/db"]
     nobody = chaos_mesh("PodChaos", spec.format("{labelSelectors: {app: web}}"))
-    assert played(nobody) == ({}, ["a: its selector chooses no StatefulSet: left out"])
+    assert played(nobody) == ({}, ["a: its selector matches no StatefulSet: skipped"])
 
 
 def test_a_workflow_is_played_in_its_order() -> None:
@@ -103,7 +103,7 @@ def test_a_workflow_is_played_in_its_order() -> None:
 """,
         )
     )
-    assert missing == ["a: Task has no counterpart: left out"]
+    assert missing == ["a: Task is not supported: skipped"]
     assert steps == {
         "a/prod/db": (
             ["prod/db"],
@@ -160,7 +160,7 @@ spec:
             ],
         )
     }
-    assert missing == ["engine: pod-cpu-hog has no counterpart: left out"]
+    assert missing == ["engine: pod-cpu-hog is not supported: skipped"]
 
 
 @pytest.mark.parametrize(
@@ -205,8 +205,8 @@ def test_krkn(text: str, workloads: list[str], steps: list[str]) -> None:
 def test_krkn_names_what_it_leaves_out() -> None:
     text = "node_scenarios: [{actions: [stop_kubelet_scenario]}]\ntime_scenarios: [{action: skew_time}]\n"
     assert played(text)[1] == [
-        "a: stop_kubelet_scenario has no counterpart: left out",
-        "a: time_scenarios has no counterpart: left out",
+        "a: stop_kubelet_scenario is not supported: skipped",
+        "a: time_scenarios is not supported: skipped",
     ]
 
 
@@ -234,7 +234,7 @@ rollbacks:
 - {type: action, name: back, provider: {type: python, module: chaosk8s.node.actions, func: uncordon_node}}
 """)
     assert steps == {"a": (["queue"], ["delete pod 2", "sleep 30s", "drain 1", "uncordon"])}
-    assert missing == ["a: script: ./break.sh has no counterpart: left out"]
+    assert missing == ["a: script: ./break.sh is not supported: skipped"]
 
 
 @pytest.mark.parametrize(
@@ -271,7 +271,7 @@ def chaos_toolkit_drain(arguments: str) -> str:
 
 def test_a_malformed_experiment_is_named() -> None:
     assert played(chaos_mesh("Workflow", "{entry: a, templates: [{templateType: Serial}]}"))[1][0].endswith(
-        "it is malformed (KeyError: 'name'): left out"
+        "it is malformed (KeyError: 'name'): skipped"
     )
 
 

@@ -12,7 +12,7 @@ from quorate.rehearse.fixes import PROPOSERS
 
 
 def renamed(docs, name: str):
-    """Copies of the manifests with another name and label."""
+    """Replicas of the manifests with another name and label."""
     docs = copy.deepcopy(docs)
     for doc in docs:
         doc["metadata"]["name"] = name

@@ -31,7 +31,7 @@ def proposed(etcd, id: str):
 def test_fixes_are_found_by_name_in_the_order_of_their_rank() -> None:
     ids = sorted(PROPOSERS, key=lambda id: PROPOSERS[id].rank)
     assert ids == [
-        "handover",
+        "switchover",
         "recreate",
         "budget",
         "spread",
@@ -76,7 +76,7 @@ def rabbitmq(etcd) -> None:
 SPOILT = {
     "recreate": deployed,
     "host-name": rabbitmq,
-    "handover": sentinel,
+    "switchover": sentinel,
     "budget": lambda e: e.without_budget(),
     "spread": lambda e: e.without_spread(),
     "readiness": lambda e: e.without_probe(),
@@ -111,7 +111,7 @@ def test_the_patch_of_a_fix_makes_the_same_change(etcd, id: str) -> None:
             assert apply_strategic_patch(type, old, change.body) == change.new
 
 
-# -- handover
+# -- switchover
 
 
 @pytest.mark.parametrize(
@@ -127,13 +127,13 @@ def test_the_patch_of_a_fix_makes_the_same_change(etcd, id: str) -> None:
 )
 def test_no_hook_where_it_would_not_work(etcd, container) -> None:
     sentinel(etcd, **container)
-    assert proposed(etcd, "handover") is None
+    assert proposed(etcd, "switchover") is None
 
 
 def test_the_hook_has_time_to_end(etcd) -> None:
     sentinel(etcd)
     etcd.pod["terminationGracePeriodSeconds"] = 10
-    (change,) = proposed(etcd, "handover").fix.edits
+    (change,) = proposed(etcd, "switchover").fix.edits
     assert snippet(change)["spec"]["template"]["spec"]["terminationGracePeriodSeconds"] == 30
     assert snippet(change)["spec"]["template"]["spec"]["containers"][0]["lifecycle"]["preStop"]["exec"]["command"][
         :2
@@ -144,7 +144,7 @@ def test_a_planned_stop_costs_no_failover_with_the_hook(etcd, rehearse) -> None:
     sentinel(etcd)
     report = rehearse(etcd, "rolling-update", prove=True)
     assert [(f.proposal.id, [i.after for i in f.improvements]) for f in report.fix_evaluation.fixes] == [
-        ("handover", ["pass"])
+        ("switchover", ["pass"])
     ]
 
 
@@ -511,8 +511,8 @@ def test_combined_changes_say_for_which_drills_one_of_them_is_enough(etcd, rehea
     sentinel(etcd.without_spread().without_budget().without_probe())
     (proven,) = rehearse(etcd, "node-drain", "pod-delete", prove=True).fix_evaluation.fixes
     why = {p.check: p.message for p in proven.proposal.parts}
-    assert why["handover"].endswith(". Alone it is enough for pod-delete")
-    assert set(why) > {"handover", "budget"} and "enough" not in why["budget"]
+    assert why["switchover"].endswith(". Alone it is enough for pod-delete")
+    assert set(why) > {"switchover", "budget"} and "enough" not in why["budget"]
 
 
 def test_independent_problems_get_separate_fixes(etcd, rehearse) -> None:
@@ -559,7 +559,7 @@ def test_fixes_say_what_they_would_do_to_members_that_run(etcd) -> None:
         "zone of another's"
     )
     storage = proposed(etcd, "storage").why
-    assert "Save the data first, as each member begins again with an empty volume" in storage
+    assert "Back up the data first, as each member restarts with an empty volume" in storage
     assert "delete statefulset/etcd --cascade=orphan" in storage
     etcd.set = copy.deepcopy(etcd.set)
     etcd.spec["replicas"] = 1

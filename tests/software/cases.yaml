@@ -2,7 +2,7 @@
   image: quay.io/coreos/etcd:v3.6.8
   command: etcd --election-timeout=5000
   probe: etcdctl endpoint health
-  tells: group
+  checks: group
   settings:
     election-timeout: 5
 - id: zookeeper
@@ -10,7 +10,7 @@
   env:
     ZOO_TICK_TIME: '3000'
   probe: echo ruok | nc 127.0.0.1 2181
-  tells: process
+  checks: process
   settings:
     tick-time: 3
     sync-limit: 5
@@ -43,7 +43,7 @@
   env:
     SPILO_CONFIGURATION: "bootstrap:\n  dcs:\n    ttl: 20\n"
   probe: curl localhost:8008/readiness
-  tells: member
+  checks: member
   settings:
     ttl: 20
 - id: patroni
@@ -60,11 +60,11 @@
   env:
     POSTGRES_PASSWORD: x
   probe: pg_isready
-  tells: member
-- id: postgresql-copies
+  checks: member
+- id: postgresql-replication
   image: postgres:17
   command: pg_basebackup -h db-0 -R -D /data
-- id: postgresql-copies
+- id: postgresql-replication
   image: bitnami/postgresql:17
   env:
     POSTGRES_REPLICATION_MODE: slave
@@ -73,8 +73,8 @@
 - id: redis
   image: localhost:5000/cache/redis:7
   probe: redis-cli ping
-  tells: process
-- id: redis-copies
+  checks: process
+- id: redis-replication
   image: redis:7
   command: redis-server --replicaof redis-0.redis 6379
 - id: redis-sentinel
@@ -86,7 +86,7 @@
   hands_over: true
   settings:
     down-after: 60
-- id: redis-copies
+- id: redis-replication
   image: bitnami/keydb:6
   env:
     KEYDB_REPLICATION_MODE: replica
@@ -103,7 +103,7 @@
   image: mongo:7
   command: mongod --replSet rs0 --bind_ip_all
   probe: mongosh --eval db.hello()
-  tells: member
+  checks: member
   settings:
     election-timeout: 10
 - id: mongodb-single
@@ -117,7 +117,7 @@
       performance_multiplier = 1
     }
   probe: vault status
-  tells: member
+  checks: member
   settings:
     multiplier: 1
 - id: vault-storage-elsewhere
@@ -132,7 +132,7 @@
     wsrep_cluster_address=gcomm://a,b
     wsrep_provider_options=evs.suspect_timeout=PT10S
   probe: mysqladmin status
-  tells: process
+  checks: process
   settings:
     suspect-timeout: 10
 - id: galera
@@ -165,10 +165,10 @@
     NEO4J_dbms_cluster_raft_leader__failure__detection__window: 5s-8s
   settings:
     detection-window: 5
-- id: mysql-copies
+- id: mysql-replication
   image: mysql:8.4
   command: mysql -e "CHANGE REPLICATION SOURCE TO SOURCE_HOST='db-0.db'"
-- id: mysql-copies
+- id: mysql-replication
   image: mysql:8.4
   file: |
     [mysqld]
@@ -182,12 +182,12 @@
 - id: rabbitmq
   image: rabbitmq:4-management
   probe: rabbitmq-diagnostics check_running
-  tells: process
+  checks: process
 - id: rabbitmq
   env:
     RABBITMQ_ERLANG_COOKIE: x
   probe: rabbitmq-diagnostics check_if_node_is_quorum_critical
-  tells: group
+  checks: group
 - id: nats
   image: nats:2.12-alpine
   command: nats-server -c /etc/nats.conf
@@ -196,14 +196,14 @@
       store_dir: /data
     }
   probe: wget localhost:8222/healthz?js-server-only=true
-  tells: process
+  checks: process
 - id: nats-core
   image: nats:2.12-alpine
   command: nats-server -c /etc/nats.conf
 - id: cassandra
   image: cassandra:5
   probe: nodetool status | grep UN
-  tells: member
+  checks: member
 - id: elasticsearch
   image: docker.elastic.co/elasticsearch/elasticsearch:8.17.0
   env:
@@ -217,21 +217,21 @@
     REPMGR_RECONNECT_ATTEMPTS: "3"
     REPMGR_RECONNECT_INTERVAL: "5"
   probe: pg_isready
-  tells: member
+  checks: member
   settings:
     reconnect-attempts: 3
     reconnect-interval: 5
 - id: cockroachdb
   image: cockroachdb/cockroach:v25.2.0
   probe: curl localhost:8080/health?ready=1
-  tells: member
+  checks: member
   settings:
     copies: 3
 - id: minio
   image: minio/minio:latest
   command: minio server http://minio-{0...3}.minio/data
   probe: curl localhost:9000/minio/health/cluster
-  tells: group
+  checks: group
 - id: minio
   image: minio/minio:latest
   command: minio server http://minio-0.minio/data http://minio-1.minio/data http://minio-2.minio/data http://minio-3.minio/data
@@ -244,7 +244,7 @@
   file: |
     {"performance": {"raft_multiplier": 1}}
   probe: curl localhost:8500/v1/status/leader
-  tells: group
+  checks: group
   settings:
     raft-multiplier: 1
 - id: consul-leaving
@@ -259,7 +259,7 @@
     election-timeout: 4
 - id: clickhouse
   image: clickhouse/clickhouse-server:25.3
-- id: clickhouse-copies
+- id: clickhouse-replication
   image: clickhouse/clickhouse-server:25.3
   file: |
     <zookeeper><node><host>keeper-0.keeper</host></node></zookeeper>
@@ -305,7 +305,7 @@
     ingester:
       lifecycler: {ring: {replication_factor: 2}}
   probe: curl localhost:3100/ready
-  tells: member
+  checks: member
   settings:
     replication-factor: 2
 - id: loki-without-data
@@ -386,12 +386,12 @@
   image: atlassian/jira-software:11.3.1
   env:
     CLUSTERED: "true"
-- id: redis-copies
+- id: redis-replication
   image: bitnami/valkey:8
   env:
     VALKEY_REPLICATION_MODE: replica
   probe: /health/ping_liveness_local_and_primary.sh 5
-  tells: group
+  checks: group
 - id: gitaly
   image: registry.gitlab.com/gitlab-org/build/cng/gitaly:v17.7.0
 - id: sonarqube
@@ -447,12 +447,12 @@
     cluster-node-timeout 5000
   settings:
     node-timeout: 5
-- id: redis-copies
+- id: redis-replication
   name: fast-master
   image: bitnami/redis:7.4
   env: {REDIS_REPLICATION_MODE: master}
   group: fast
-- id: redis-copies
+- id: redis-replication
   name: fast-replicas
   image: bitnami/redis:7.4
   env: {REDIS_REPLICATION_MODE: replica, REDIS_MASTER_HOST: fast-master-0.fast-headless.default.svc.cluster.local}

@@ -142,7 +142,7 @@
     defaults: &default-claim {templates: {dataVolumeClaimTemplate: data}}
     templates: &claims {volumeClaimTemplates: [{name: data, spec: *claim}, {name: unused, spec: *claim}]}
     configuration: {zookeeper: {nodes: [{host: keeper}]}, clusters: [{name: c, layout: {shardsCount: 2, replicasCount: 2}}]}
-  sets: {chi-a-c-0: 2 clickhouse-copies 5Gi, chi-a-c-1: 2 clickhouse-copies 5Gi}
+  sets: {chi-a-c-0: 2 clickhouse-replication 5Gi, chi-a-c-1: 2 clickhouse-replication 5Gi}
   budgets: {chi-a-c: max 1}
   fixes: {spread-missing: templates.podTemplates}
 - resource: ClickHouseInstallation.clickhouse.altinity.com/v1
@@ -152,7 +152,7 @@
     configuration:
       clusters:
       - {name: c, zookeeper: {nodes: [{host: keeper}]}, templates: {podTemplate: apart}, layout: {shards: [{replicas: [{}, {}]}]}}
-  sets: {chi-a-c-0-0: 1 clickhouse-copies 5Gi, chi-a-c-0-1: 1 clickhouse-copies 5Gi}
+  sets: {chi-a-c-0-0: 1 clickhouse-replication 5Gi, chi-a-c-0-1: 1 clickhouse-replication 5Gi}
   budgets: {chi-a-c: max 1}
 - resource: ClickHouseInstallation.clickhouse.altinity.com/v1
   spec: {useTemplates: [{name: elsewhere}]}
@@ -178,7 +178,7 @@
   fixes: {retention-deletes: storage.keepAfterDelete}
 - resource: RedisReplication.redis.redis.opstreelabs.in/v1beta2
   spec: {clusterSize: 3, pdb: {enabled: true}}
-  sets: {a: 3 redis-copies}
+  sets: {a: 3 redis-replication}
   budgets: {a-replication: min 2}
   fixes: {spread-missing: affinity}
 - resource: RedisReplication.redis.redis.opstreelabs.in/v1beta2

@@ -98,7 +98,9 @@ def test_settings_that_a_script_writes() -> None:
         == "redis"
     )
     backup = "rm -rf /data/*\npg_basebackup \\\n  -h db-0.db \\\n  -D /data \\\n  -R\n"
-    assert recognise(configuration_of(stateful_set("postgres:17", args=[backup]))).software.id == "postgresql-copies"
+    assert (
+        recognise(configuration_of(stateful_set("postgres:17", args=[backup]))).software.id == "postgresql-replication"
+    )
 
 
 def test_a_container_that_decides_who_leads() -> None:

@@ -31,7 +31,7 @@ class Case:
     pre_stop: str = ""
     settings: dict[str, float] = field(default_factory=dict)
     tells: str = "process"
-    hands_over: bool = False
+    has_switchover: bool = False
     group: str = ""
 
 
@@ -61,8 +61,8 @@ def test_recognition(case: Case) -> None:
     found = recognise(read(case))
     assert found.software.id == case.id
     assert {name: found.settings[name].number for name in case.settings} == case.settings
-    assert found.probe_tells() == (case.tells if case.probe else None)
-    assert found.hands_over == case.hands_over
+    assert found.probe_scope() == (case.tells if case.probe else None)
+    assert found.has_switchover == case.has_switchover
     if case.group:
         group = found.configuration.find(found.software.members.groups_by)
         assert group is not None and case.group in group[0].groups()
@@ -90,7 +90,7 @@ MEASURED = [(id, loss) for id, entry in catalogue().items() for loss in entry.me
 def test_the_range_covers_what_was_measured(id: str, loss: str) -> None:
     """With the default settings, within a second: the measurements ran on a busy machine."""
     entry = catalogue()[id]
-    wait = entry.failover.switchover_takes if loss == "handed over" else entry.failover.takes[loss]  # type: ignore[index]
+    wait = entry.failover.switchover_takes if loss == "switchover" else entry.failover.takes[loss]  # type: ignore[index]
     low, high = as_software(entry, Configuration((), frozenset(), ()), "").seconds(wait)
     lowest, highest = entry.measured[loss]
     assert low == pytest.approx(lowest, abs=1)

@@ -166,7 +166,7 @@ def _facts(application: Application) -> Iterator[object]:
     yield [(m.name, m.arbiter, m.votes) for m in application.members]
     for workload in application.workloads:
         recognised = workload.recognised
-        yield recognised.software.id, workload.own.software.id, workload.probe_tells, workload.service
+        yield recognised.software.id, workload.own.software.id, workload.probe_scope, workload.service
         for pattern in patterns_of(recognised.software):
             yield (found := recognised.configuration.find(pattern)) and found[0].groups()
 
@@ -179,7 +179,7 @@ def _has_idle_probes(workload: Workload) -> bool:
     )
     is_plain = not any(key.startswith(PREFIX) for key in annotations_of(workload.obj["spec"]["template"]))
     is_parallel = workload.is_stateful_set and not workload.ordered
-    return is_parallel and is_plain and workload.probe_tells in ("process", None) and max(delays) <= 60
+    return is_parallel and is_plain and workload.probe_scope in ("process", None) and max(delays) <= 60
 
 
 # The nodes that normalized objects use.

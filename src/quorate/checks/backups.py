@@ -230,7 +230,7 @@ def is_sharded(workload: AuditedWorkload) -> bool:
     application = workload.application
     if application is None or application.rules.leadership != "shared":
         return False
-    return bool(application.rules.shards) or 0 < application.rules.copies < application.replicas
+    return bool(application.rules.shards) or 0 < application.rules.replication_factor < application.replicas
 
 
 def velero_covers(spec: Obj, workload: AuditedWorkload) -> bool:

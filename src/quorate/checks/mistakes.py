@@ -285,7 +285,7 @@ def on_delete_drift(
     if not is_on_delete(workload) or not (old := outdated_pods(workload, pods, newest)):
         return None
     risk = "deleting a pod bypasses PDBs: first check that the others are in sync"
-    if application is not None and application.restart_needs_a_person:
+    if application is not None and application.restart_is_manual:
         risk += f"; after each restart, {application.manual_step('restart')}"
     title = "delete the old pods one at a time, leader last, and wait until all are ready after each"
     return old, Fix(title, (Delete(ObjectRef.of(next_to_replace(old))),), risk)

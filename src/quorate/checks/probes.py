@@ -32,7 +32,7 @@ from quorate.model.wording import join_words, plural, short_duration
 from quorate.model.workload import SETTINGS, Workload, is_rehearsed, title_of
 from quorate.simulator.nodes.simulated import lifecycle
 from quorate.software.configuration import configuration_of, image_name
-from quorate.software.entry import Readiness, Tells, catalogue
+from quorate.software.entry import ProbeScope, Readiness, catalogue
 from quorate.software.recognition import Recognised
 from quorate.software.servers import by_name, watcher_names
 
@@ -445,7 +445,7 @@ def _restart_slowly(trial: Trial, objects: Sequence[Obj], takes: Duration, withi
 # -- a liveness probe that checks the quorum
 
 
-def _liveness_checks(workload: AuditedWorkload, container: Obj) -> Tells | None:
+def _liveness_checks(workload: AuditedWorkload, container: Obj) -> ProbeScope | None:
     """Return what the liveness probe checks, according to the catalog's health checks of this software."""
     application = workload.application
     if (
@@ -459,14 +459,14 @@ def _liveness_checks(workload: AuditedWorkload, container: Obj) -> Tells | None:
     template = {"spec": {**workload.pod_spec, "containers": [as_readiness]}}
     probe = configuration_of({**workload.obj, "spec": {"template": template}}, workload.configuration).probe
     recognised = application.recognised
-    return replace(recognised, configuration=replace(recognised.configuration, probe=probe)).probe_tells()
+    return replace(recognised, configuration=replace(recognised.configuration, probe=probe)).probe_scope()
 
 
 def _checks_quorum(workload: AuditedWorkload, container: Obj) -> Finding:
     assert workload.application is not None
     probe, only_leader = container["livenessProbe"], _liveness_checks(workload, container) == "leader"
     with_others = (
-        "only while the primary responds" if workload.application.has_copies_to_promote else "only with quorum"
+        "only while the primary responds" if workload.application.has_replicas_to_promote else "only with quorum"
     )
     passes = "only on the leader" if only_leader else with_others
     asks = " ".join(" ".join((probe.get("exec") or {}).get("command") or ()).split()) or (

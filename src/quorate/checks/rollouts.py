@@ -312,7 +312,7 @@ def _needs_its_last_member(workload: AuditedWorkload) -> bool:
     if workload.replicas < 2 or not workload.has_readiness_probe or not workload.updated_ordinals:
         return False
     last = [workload.pod_name(workload.ordinals[-1])]
-    lacks_quorum = bool(workload.quorum) or (application.can_take_over and not application.can_decide_without(last))
+    lacks_quorum = bool(workload.quorum) or (application.has_failover and not application.can_decide_without(last))
     return lacks_quorum and not application.are_enough_without(last)
 
 

@@ -1,4 +1,4 @@
-"""The simulated cluster of a rehearsal: what the user says about it, how large it must be, and the disks of its nodes."""
+"""The simulated cluster of a rehearsal: its options, its size, and the disks of its nodes."""
 
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
@@ -17,7 +17,7 @@ from quorate.kube.stateful_sets import claim_templates
 from quorate.model.manifests import Manifest, name_of
 from quorate.model.workload import is_rehearsed, title_of
 
-# What the user says about the cluster of a rehearsal and the number of members, in place of what the manifests say.
+# The user's options for the cluster and the number of replicas. They override the manifests.
 
 ZONES = 3
 
@@ -42,7 +42,7 @@ DEFAULT_CLUSTER = ClusterOptions()
 
 
 def with_replicas(manifests: Sequence[Manifest], replicas: Mapping[str, int]) -> list[Manifest]:
-    """Return the manifests with these numbers of replicas. Raises RehearsalError if it is not clear of which StatefulSet."""
+    """Return the manifests with these numbers of replicas. Raises RehearsalError if the StatefulSet is ambiguous."""
     if titles := [title_of(m.obj) for m in manifests if is_rehearsed(m.obj)]:
         check_replicas(replicas, titles)
     return [
@@ -54,7 +54,7 @@ def with_replicas(manifests: Sequence[Manifest], replicas: Mapping[str, int]) ->
 def check_replicas(replicas: Mapping[str, int], titles: Sequence[str]) -> None:
     """Raise RehearsalError unless each number is for exactly one of the workloads with these titles."""
     if "" in replicas and len(titles) > 1:
-        raise RehearsalError(f"--replicas: say of which StatefulSet, e.g. {titles[0]}={replicas['']}")
+        raise RehearsalError(f"--replicas: name the StatefulSet, e.g. {titles[0]}={replicas['']}")
     for name in (name for name in replicas if name and name not in titles):
         raise RehearsalError(f"--replicas: no StatefulSet {name} (there are {', '.join(titles)})")
 
@@ -69,7 +69,7 @@ def _scaled(stateful_set: Obj, replicas: int | None) -> Obj:
 # How large the simulated cluster must be so that all pods of the manifests have room, also while nodes are lost.
 
 CPU, MEMORY = "4", "16Gi"
-"""The least capacity of a node."""
+"""The minimum capacity of a node."""
 FRAGMENTATION = 1.5
 """How many times the requested resources there must be, as pods do not fill nodes completely."""
 MAX_PODS, MAX_NODES = 1000, 5000
@@ -84,7 +84,7 @@ def check_size(manifests: Sequence[Manifest]) -> None:
         largest = max(manifests, key=lambda m: replicas_of(m.obj))
         raise RehearsalError(
             f"{largest.source}: {largest.obj['kind']} {name_of(largest.obj)} has {replicas_of(largest.obj)} replicas: a rehearsal "
-            f"takes at most {MAX_PODS} pods"
+            f"supports up to {MAX_PODS} pods"
         )
 
 
@@ -145,7 +145,7 @@ def replicas_of(obj: Obj) -> int:
 
 
 def _pods_apart(obj: Obj, manifests: Sequence[Manifest]) -> int:
-    """Return how many pods may have to be on nodes of their own: a set's, and those with which they may share no node."""
+    """Return how many pods may have to be on separate nodes: a StatefulSet's, and those with which they may share no node."""
     own = replicas_of(obj) if obj["kind"] == "StatefulSet" else 0
     ports = host_ports(obj)
     with_ports = sum(replicas_of(m.obj) for m in manifests if ports & host_ports(m.obj)) if ports else 0
@@ -179,12 +179,12 @@ def host_ports(obj: Obj) -> set[Any]:
     return set()
 
 
-# Disks of the nodes: storage classes without a provisioner need PersistentVolumes that are there before the claims.
+# Disks of the nodes: storage classes without a provisioner need PersistentVolumes that exist before the PVCs.
 
 EVERY_ZONE = "standard"
 """A storage class of the simulated cluster whose volumes are available in every zone."""
 PODS_ON_A_NODE = 2
-"""How many pods of a set find disks on one node."""
+"""How many pods of a StatefulSet find disks on one node."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -218,7 +218,7 @@ class Disk:
 
 
 def missing_disks(objects: Sequence[Obj]) -> tuple[Disk, ...]:
-    """Return the disks for claims of classes without a provisioner, unless the manifests have enough volumes for them."""
+    """Return the disks for PVCs of classes without a provisioner, unless the manifests have enough volumes for them."""
     local = {o["metadata"].get("name") for o in objects if o.get("provisioner") == NO_PROVISIONER} - served_by_volumes(
         objects
     )
@@ -236,7 +236,7 @@ def missing_disks(objects: Sequence[Obj]) -> tuple[Disk, ...]:
 
 
 def served_by_volumes(objects: Sequence[Obj]) -> set[str]:
-    """Return the storage classes for whose claims the manifests have enough PersistentVolumes."""
+    """Return the storage classes for whose PVCs the manifests have enough PersistentVolumes."""
     left: Counter[str] = Counter()
     for obj in objects:
         if obj.get("kind") == "PersistentVolume":
@@ -249,12 +249,12 @@ def served_by_volumes(objects: Sequence[Obj]) -> set[str]:
 
 
 def is_volume_without_class(obj: Obj) -> bool:
-    """Whether it is a PersistentVolume to which a claim with storageClassName "" can be bound."""
+    """Whether it is a PersistentVolume to which a PVC with storageClassName "" can be bound."""
     return obj.get("kind") == "PersistentVolume" and isinstance(obj.get("spec"), dict) and not storage_class_name(obj)
 
 
 def with_class_for_all_claims(obj: Obj) -> Obj:
-    """Return a claim or StatefulSet whose claims with storageClassName "" have a class with volumes for every zone."""
+    """Return a PVC or StatefulSet whose PVCs with storageClassName "" have a class with volumes for every zone."""
     with suppress(KeyError, TypeError, AttributeError):  # the API server reports invalid manifests
         if obj["kind"] == "PersistentVolumeClaim" and _needs_class(obj):
             return _with_class(obj)
@@ -275,7 +275,7 @@ def _with_class(claim: Obj) -> Obj:
 
 
 def _claims(objects: Sequence[Obj]) -> Iterator[tuple[str, int, Obj]]:
-    """Yield (owner, how many, claim or its template)."""
+    """Yield (owner, how many, PVC or its template)."""
     for obj in objects:
         with suppress(KeyError, TypeError, AttributeError):  # the API server reports invalid manifests
             owner, count, claims = "claim", 1, [obj] if obj["kind"] == "PersistentVolumeClaim" else []

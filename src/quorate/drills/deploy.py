@@ -1,4 +1,4 @@
-"""Deploys manifests in a new world, with the worst placement that they allow.
+"""Deploys manifests in a new simulated cluster, with the worst placement that they allow.
 
 The scheduler may ignore preferences in a full cluster. So all nodes start cordoned. They are opened one at a time, zone by zone,
 each when no pending pod fits on the nodes before. Only the manifests' own rules then keep members apart.
@@ -97,7 +97,7 @@ Deployed = Checkpoint[tuple[World, list[SimulatedApplication]]]
 
 @dataclass(frozen=True, slots=True)
 class DeployedWorld:
-    """A world in which all workloads serve. Each drill loads its own copy of the checkpoint."""
+    """A simulated cluster in which all workloads serve. Each drill loads the checkpoint."""
 
     checkpoint: Deployed
     workloads: tuple[Application, ...]
@@ -176,11 +176,11 @@ def _cordon_nodes(world: World, opened: int) -> list[str]:
 def create_manifest(world: World, manifest: Manifest) -> str:
     """Create the object as `kubectl apply` would. Return a warning if it is skipped, else "".
 
-    A StorageClass of the manifests replaces the one that the world already has.
+    A StorageClass of the manifests replaces the built-in one.
     """
     obj = with_default_delays(manifest.obj) if is_rehearsed(manifest.obj) else manifest.obj
     if is_helm_test(manifest):
-        return f"{manifest.source}: {obj['kind']} {name_of(obj)} is skipped: it belongs to the tests of a Helm chart"
+        return f"{manifest.source}: {obj['kind']} {name_of(obj)} is skipped: it is a Helm test"
     if obj["kind"] in AUTOSCALERS:
         return f"{manifest.source}: {obj['kind']} {name_of(obj)} is skipped: drills use a fixed number of members"
     resource = world.resource_of(obj)
@@ -202,7 +202,7 @@ def create_manifest(world: World, manifest: Manifest) -> str:
     except StatusError as error:
         if error.reason == "Invalid" and obj["kind"] in WITHOUT_EFFECT:
             return f"{manifest.source}: {obj['kind']} {name_of(obj)} is skipped, as no drill needs it: {error.message}"
-        # Every cluster has some objects of its own, such as the Service "kubernetes". They come along in exports.
+        # Every cluster has some objects of its own, such as the Service "kubernetes". Exports include them.
         if error.reason != "AlreadyExists":
             raise RehearsalError(f"{manifest.source}: {error.message}") from None
     if obj["kind"] == "CustomResourceDefinition":
@@ -223,7 +223,7 @@ def with_default_delays(stateful_set: Obj) -> Obj:
 
 
 def _wait_until_serving(world: World, applications: list[SimulatedApplication], nodes: list[str], opened: int) -> None:
-    """Advance the world until all members serve. Open the next node whenever a pod is unschedulable, at the end all.
+    """Advance the clock until all members serve. Open the next node whenever a pod is unschedulable, at the end all.
 
     With several StatefulSets only one node at a time is open, and the first one again when all pods have a node: else a rule that
     spreads one of them would spread the others, too.

@@ -15,7 +15,7 @@ class Step:
 
     @property
     def text(self) -> str:
-        """The step as a person reads it, e.g. "drain leader, follower"."""
+        """The step as text, e.g. "drain leader, follower"."""
         values = [v for k, v in self.arguments.items() if k not in ("within", "maintenance")]
         words = [str(w) for v in values for w in (v if isinstance(v, list) else [v]) if not isinstance(w, tuple)]
         return f"{self.name.replace('-', ' ')} {', '.join(words)}".rstrip()
@@ -25,7 +25,7 @@ class Step:
 class Drill:
     """One drill.
 
-    planned     whether it is planned work, which should not interrupt the quorum for long, rather than an accident
+    planned     whether it is planned work, which should not interrupt the quorum for long, rather than a failure
     default     whether it runs without being named
     rank        position among the others
     workloads   titles of the workloads against which it runs; None: all

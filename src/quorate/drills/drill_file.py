@@ -20,7 +20,7 @@ T = TypeVar("T")
 class _DrillFile(Section):
     steps: Annotated[list[Any], Meta(min_length=1, description="steps, e.g. [delete-pod: leader, wait-until-healthy]")]
     about: Annotated[str, Meta(title="what happens, in a sentence")] = ""
-    planned: Annotated[bool, Meta(title="planned work may cost the quorum 5 s at most, an accident 60 s")] = False
+    planned: Annotated[bool, Meta(title="planned work may stop writes for 5 s, a failure for 60 s")] = False
     default: Annotated[bool, Meta(title="whether it runs without being named")] = True
     rank: Annotated[int, Meta(title="position among the drills, lowest first")] = 100
 

@@ -44,7 +44,7 @@ def to_manifests(objects: Sequence[Manifest]) -> tuple[tuple[Manifest, ...], lis
     if not omitted_kinds:
         return tuple(manifests), []
     counts = ", ".join(f"{omitted_kinds.count(kind)} {kind}" for kind in sorted(set(omitted_kinds)))
-    return tuple(manifests), [f"objects that the cluster creates are omitted, as they are created again: {counts}"]
+    return tuple(manifests), [f"objects that controllers create are omitted and recreated: {counts}"]
 
 
 def _is_live(obj: Obj) -> bool:
@@ -75,7 +75,7 @@ def _has_selector(obj: Obj) -> bool:
 
 
 def _claim_prefixes(obj: Obj) -> list[tuple[str, str]]:
-    """(namespace, name without the ordinal) of the claims that a StatefulSet creates from its templates."""
+    """(namespace, name without the ordinal) of the PVCs that a StatefulSet creates from its templates."""
     if obj.get("kind") != "StatefulSet" or not isinstance(obj.get("spec"), dict):
         return []
     templates = obj["spec"].get("volumeClaimTemplates") or ()

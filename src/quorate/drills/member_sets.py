@@ -1,4 +1,4 @@
-"""What several fixes ask about the members of an application: their common labels, and the container of the server."""
+"""What several fixes need to know about the members of an application: their common labels, and the container of the server."""
 
 from collections.abc import Sequence
 
@@ -13,7 +13,7 @@ from quorate.software.servers import is_named_after, watcher_names
 def selector_of_members(objects: Sequence[Obj], spec: Application, stateful_set: Obj) -> Obj | None:
     """Return a selector of all the application's pods and no others; None if their labels allow none.
 
-    A rule must concern all of them: two budgets would let two members be evicted at the same time.
+    A rule must concern all of them: two PDBs would let two members be evicted at the same time.
     """
     own = sets_of_members(objects, spec, stateful_set)
     titles = {title_of(o) for o in own}
@@ -51,12 +51,12 @@ def _without(strangers: Sequence[dict[str, str]], selector: Obj, labels: dict[st
 
 
 def sets_of_members(objects: Sequence[Obj], spec: Application, stateful_set: Obj) -> list[Obj]:
-    """Return the StatefulSets that one rule must concern: those of the application whose members this set's can stand in for."""
+    """Return the StatefulSets that one rule must concern: those of the application whose members can stand in for this one's."""
     if spec.software.failover.watchers:
         return [stateful_set]
     titles = {w.title for w in spec.workloads}
     tasks = {m.workload.title: (i in spec.rules.arbiters, i in spec.rules.no_vote) for i, m in enumerate(spec.members)}
-    if (False, False) not in tasks.values():  # nobody both has data and votes
+    if (False, False) not in tasks.values():  # no member both has data and votes
         titles = {title for title, task in tasks.items() if task == tasks.get(title_of(stateful_set))}
     return [o for o in objects if is_rehearsed(o) and title_of(o) in titles]
 

@@ -17,8 +17,8 @@ from quorate.software.entry import Loss
 
 # The conditions that drills set as annotations and that the application's model reads.
 #
-# On a Node: DOWN "true" (no power), NETWORK (the part of a cut network that it is in).
-# On a Pod: HUNG "true" (its processes answer neither peers nor probes, and go on when the annotation goes), DISK_FULL "true".
+# On a Node: DOWN "true" (no power), NETWORK (its network partition).
+# On a Pod: HUNG "true" (it answers neither peers nor probes until the annotation is removed), DISK_FULL "true".
 
 DISK_FULL = "rehearsal.quorate.dev/disk-full"
 """The member's volume is full: it cannot write."""
@@ -58,7 +58,7 @@ def hosts_of_volume(volume: Obj) -> list[str]:
 def data_identity(pod: Obj, volume_of_claim: Callable[[str], str]) -> str:
     """Return the identity of the pod's data: two pods with the same one have the same data.
 
-    `volume_of_claim` returns the name of a claim's volume, or "". Without volumes that outlive it, the data is the pod's own.
+    `volume_of_claim` returns the name of a PVC's volume, or "". Without volumes that outlive it, the data is the pod's own.
     """
     uid = uid_of(pod)
     found = []
@@ -78,7 +78,7 @@ BAD = "bad"
 
 
 class Members:
-    """The members of one application in a world.
+    """The members of one application in a simulated cluster.
 
     workload   its first StatefulSet or Deployment, which has the data
     members    pod name -> member
@@ -94,10 +94,10 @@ class Members:
         self._pod_names: dict[str, str] = {}
         """Member of a Deployment -> the name of its present pod."""
         self._started_by_hand: set[str] | None = None
-        """The processes that a person has started completely, if the software requires that. None: all have been."""
+        """The processes that had their manual step, if the software requires that. None: all have been."""
         self._deployments = [w for w in spec.workloads if w.kind == "Deployment"]
         self._member_pods: tuple[int, dict[str, Obj]] | None = None
-        """(revision of the world, the result of `member_pods` at it)."""
+        """(revision of the cluster, the result of `member_pods` at it)."""
 
     def pods(self, workload: Workload | None = None) -> dict[int, Obj]:
         """The members' pods of one workload, by default the first one, by ordinal."""
@@ -134,7 +134,7 @@ class Members:
         return sorted(pods, key=_age)
 
     def further_pods(self) -> list[tuple[Workload, Obj]]:
-        """The pods of Deployments that are no members yet, since an older one still runs."""
+        """The pods of Deployments that are not members yet, since an older one still runs."""
         if not self._deployments:
             return []
         members = set(self._pod_names.values())
@@ -207,13 +207,13 @@ class Members:
         return min((other for other in others if other < key), default=(0, ""))[1]
 
     def _has_ended(self, pod: Obj) -> bool:
-        """Whether the time is over that it had to stop: its node was lost, and has not reported yet that nothing runs."""
+        """Whether its grace period is over: its node was lost, and has not reported yet that nothing runs."""
         return is_terminating(pod) and parse_time(pod["metadata"]["deletionTimestamp"]) <= self.world.now
 
     def _answers(self, pod: Obj) -> bool:
         return self.is_running(pod) and not is_hung(pod)
 
-    def _waits_for_person(self, pod: Obj) -> bool:
+    def _needs_intervention(self, pod: Obj) -> bool:
         return self._started_by_hand is not None and self._process(pod) not in self._started_by_hand
 
     def _process(self, pod: Obj) -> str:
@@ -249,7 +249,7 @@ class Members:
         return (node := self._node(pod)) is not None and has_power(node)
 
     def _loss(self, name: str, pod: Obj | None) -> Loss:
-        """How a member was lost that has just stopped to take part."""
+        """How a member that has just stopped serving was lost."""
         node = self._node(pod) if pod is not None else None
         if pod is None or node is None:
             return "stopped"  # it was deleted, and perhaps created again

@@ -27,7 +27,7 @@ def nothing_to_rehearse(manifests: Sequence[Manifest]) -> str:
         number, replicas = ("three", 3) if empty[0].obj["kind"] == "StatefulSet" else ("one", 1)
         way = f"{_title(empty[0])} has 0 replicas. To rehearse it with {number}, add --replicas {name}{replicas}"
     elif pods:
-        way = _play_by_hand(pods[0])
+        way = _simulate_manually(pods[0])
     else:
         kinds = ", ".join(sorted({m.obj["kind"] for m in manifests}))
         found = f"these manifests contain no StatefulSet with replicas{f' (found: {kinds})' if kinds else ''}"
@@ -35,19 +35,17 @@ def nothing_to_rehearse(manifests: Sequence[Manifest]) -> str:
     return f"nothing to rehearse: {way}"
 
 
-def _play_by_hand(manifest: Manifest) -> str:
-    """Drills need members that hold data. A simulated cluster plays the failures for all kinds."""
+def _simulate_manually(manifest: Manifest) -> str:
+    """Drills need members that hold data. `quorate sim` injects faults for all kinds."""
     claims = [v["persistentVolumeClaim"]["claimName"] for v in _volumes(manifest.obj) if v.get("persistentVolumeClaim")]
-    text = f"{_title(manifest)} is no StatefulSet"
+    text = f"{_title(manifest)} is not a StatefulSet"
     if manifest.obj["kind"] == "Deployment":
-        text += (
-            f", mounts no claim and runs no software that is known to hold data (if it does, say which: {JUDGED_AS})"
-        )
+        text += f", mounts no PVC and runs no software that is known to hold data (if it does, say which: {JUDGED_AS})"
     elif claims:
-        text += f": its pods share the claim {claims[0]}, and none has a name or a volume of its own"
+        text += f": its pods share PVC {claims[0]}, and none has a name or a volume of its own"
     start = quorate("sim", "up", d=True) & Command((Syntax("export KUBECONFIG=$PWD/quorate.kubeconfig"),))
     commands = start & _apply(manifest) & quorate("sim", "fault", "inject", "node-down", "node-0")
-    return f"{text}. To see how it fares when a node fails: {commands}"
+    return f"{text}. To simulate a node failure: {commands}"
 
 
 def _replicas(obj: Obj) -> Any:

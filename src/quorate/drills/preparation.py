@@ -37,11 +37,11 @@ SPARE = 2
 
 @dataclass(frozen=True, slots=True)
 class WorldFactory:
-    """Creates the world in which manifests are deployed.
+    """Creates the simulated cluster in which manifests are deployed.
 
     nodes         None: as many as they need
     cpu, memory   capacity of each node; "": as much as they need
-    observed      whether somebody looks at the world itself, not only at the result
+    observed      whether its objects and events are read, not only the result
     monitored     whether it has what only monitoring sees: the Leases of the control plane, and attachments of all volumes
     lean, one_full_zone   see WorldConfig
     """
@@ -122,7 +122,7 @@ class WorldFactory:
 
 @lru_cache(maxsize=8)
 def _empty_world(seed: int, config: WorldConfig) -> Checkpoint[World]:
-    """To copy a world takes a third of the time to create it."""
+    """Cloning a simulated cluster takes a third of the time of creating one."""
     return Checkpoint(create_world(seed, config))
 
 

@@ -39,13 +39,13 @@ Rule = tuple[str, str, list[str]]
 
 @dataclass(slots=True)
 class ClusterRequirements:
-    """How the world must look for these manifests.
+    """What the simulated cluster needs for these manifests.
 
     manifests   the manifests, with the objects that were missing
     zones       names of the zones that they mention
     hosts       host names that they mention
     node_kinds  labels of the nodes that the pods require; every zone needs nodes of each kind. None: without this label
-    topologies  other labels whose values tell domains apart, such as racks; each node is a domain of its own
+    topologies  other labels whose values distinguish topology domains, such as racks; each node is a domain of its own
     disks       disks that each node needs
     """
 
@@ -157,7 +157,7 @@ def _add_topologies(out: ClusterRequirements, manifest: Manifest) -> None:
             out.topologies = (*out.topologies, key)
             if key != OLD_ZONE:
                 out.warnings.append(
-                    f"{manifest.source}: each node is assumed to have a value of its own for the label {key}"
+                    f"{manifest.source}: each node is assumed to have a unique value for the label {key}"
                 )
 
 
@@ -205,7 +205,7 @@ def _with_simulated_parts(manifest: Manifest, warnings: list[str]) -> Manifest:
     obj = manifest.obj
     spec = _pod_spec(obj)
     if spec is not None and spec.get("schedulerName") not in (None, "", DEFAULT_SCHEDULER):
-        warnings.append(f"{manifest.source}: {DEFAULT_SCHEDULER} places the pods instead of {spec['schedulerName']}")
+        warnings.append(f"{manifest.source}: {DEFAULT_SCHEDULER} schedules the pods instead of {spec['schedulerName']}")
         spec = {**spec, "schedulerName": DEFAULT_SCHEDULER}
         if obj["kind"] == "Pod":
             return Manifest(manifest.source, {**obj, "spec": spec})
@@ -265,24 +265,22 @@ def _with_empty_volume(manifest: Manifest, warnings: list[str]) -> Manifest:
 
 
 def _with_any_volume(manifest: Manifest, volumes: Collection[Any], warnings: list[str]) -> Manifest:
-    """Let a claim that names a missing PersistentVolume, as claims of an export do, have another one."""
+    """Let a PVC that names a missing PersistentVolume, as exported PVCs do, bind to another one."""
     obj = manifest.obj
     volume = _at(obj, "spec", "volumeName")
     if obj["kind"] != "PersistentVolumeClaim" or not volume or volume in volumes:
         return manifest
-    warnings.append(
-        f"{manifest.source}: PersistentVolume {volume} is not in these manifests: a new one takes its place"
-    )
+    warnings.append(f"{manifest.source}: PersistentVolume {volume} is not in these manifests: a new one is used")
     return Manifest(manifest.source, {**obj, "spec": without(obj["spec"], "volumeName")})
 
 
 def _with_volumes_made_by_hand(manifest: Manifest, warnings: list[str]) -> Manifest:
-    """Give claims with storageClassName "" volumes of the simulated driver: somebody makes theirs before."""
+    """Give PVCs with storageClassName "" simulated volumes: their real ones are provisioned manually."""
     obj = with_class_for_all_claims(manifest.obj)
     if obj is manifest.obj:
         return manifest
     warnings.append(
-        f'{manifest.source}: the PersistentVolumes for its claims with storageClassName "" are not in these manifests: they are '
+        f'{manifest.source}: the PersistentVolumes for its PVCs with storageClassName "" are not in these manifests: they are '
         "assumed to exist and to be available in every zone"
     )
     return Manifest(manifest.source, obj)

@@ -1,4 +1,4 @@
-"""Runs the steps of one drill in one world, with what steps share: the members by role, and waits with time limits."""
+"""Runs the steps of one drill in one simulated cluster, with what steps share: the members by role, and waits with time limits."""
 
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, field
@@ -30,14 +30,14 @@ MAX_LENGTH = 300
 
 
 def not_ready_reason(application: SimulatedApplication) -> str:
-    """Return the reason for the first pod that is not ready, else for the StatefulSet, its claims or its members."""
+    """Return the reason for the first pod that is not ready, else for the StatefulSet, its PVCs or its members."""
     world, workload = application.world, application.workload
     pods = application.member_pods()
     stateful_set = world.reader.get(workload.resource, workload.namespace, workload.name)
     if stateful_set is None:
-        return f"{workload.kind} {workload.title} does not exist any more"
-    if waiting := application.waiting_for_person():
-        return f"{join_words(waiting)} {verb(waiting, 'waits')} for a person: {application.manual_step}"
+        return f"{workload.kind} {workload.title} no longer exists"
+    if waiting := application.needing_intervention():
+        return f"{join_words(waiting)} {verb(waiting, 'needs')} manual intervention: {application.manual_step}"
     if application.members_isolated:
         return (
             f"the members cannot find each other: Service {workload.service} publishes only ready members, "
@@ -51,9 +51,7 @@ def not_ready_reason(application: SimulatedApplication) -> str:
     )
     for pod in not_ready:
         if owner := application.locked_out_by(pod):
-            return (
-                f"Pod {name_of(pod)} cannot start, as {owner} still runs on the data of claim {workload.shared_claim}"
-            )
+            return f"Pod {name_of(pod)} cannot start, as {owner} still runs on the data of PVC {workload.shared_claim}"
     for obj in (*not_ready, stateful_set):
         message = _last_warning(warnings, obj)
         if message.startswith(("FailedAttachVolume", "FailedMount")):
@@ -70,7 +68,7 @@ def not_ready_reason(application: SimulatedApplication) -> str:
         return f"Pod {name_of(not_ready[0])} is {phase} and not ready, and no event gives a reason"
     not_serving = [name for name in pods if not application.serves(name)]
     if not_serving:
-        return f"{not_serving[0]} runs, but does not serve"
+        return f"{not_serving[0]} is running but not serving"
     return f"{len(pods)} of {len(application.members)} pods exist, and no event gives a reason"
 
 
@@ -86,11 +84,11 @@ def _last_warning(warnings: list[Obj], obj: Obj) -> str:
 
 
 def _volume_in_use(pod: Obj, strangers: Iterable[Obj]) -> str:
-    """Return which claim of the pod another workload uses on another node; "" if none. Events may name pods that have gone."""
+    """Return which PVC of the pod another workload uses on another node; "" if none. Events may name pods that have gone."""
     for other in strangers:
         used = set(claims_of(pod)).intersection(claims_of(other))
         if used and other["spec"].get("nodeName") != pod["spec"].get("nodeName"):
-            return f"it waits for the volume of claim {min(used)}, which {name_of(other)} uses on another node"
+            return f"it waits for PVC {min(used)}, which {name_of(other)} uses on another node"
     return ""
 
 
@@ -148,7 +146,7 @@ class DrillRunner:
     old_template                   the pod template before the last update
     updates                        how many there were
     last_node                      highest number of a node that was added
-    startup                        how long a member that starts answers nobody (slow-start)
+    startup                        how long a starting member does not respond (slow-start)
     """
 
     def __init__(self, world: World, application: SimulatedApplication) -> None:
@@ -170,14 +168,14 @@ class DrillRunner:
     def run(self, drill: Drill) -> DrillLog:
         self.log.skipped = annotations_of(self.workload.obj).get(NOT_APPLICABLE + drill.name, "")
         try:
-            self.play(() if self.log.skipped else drill.steps)
+            self.run_steps(() if self.log.skipped else drill.steps)
         except StepError as error:
             self.log.timeouts.append(str(error))
         except NotApplicableError as error:
             self.log.skipped = str(error)
         return self.log
 
-    def play(self, steps: Sequence[Step]) -> None:
+    def run_steps(self, steps: Sequence[Step]) -> None:
         """Run the steps. Raises StepError and NotApplicableError."""
         for step in steps:
             if self.application.recorder is not None:
@@ -300,7 +298,7 @@ class DrillRunner:
         workload = self.workload
         obj = self.world.reader.get(workload.resource, workload.namespace, workload.name)
         if obj is None:
-            raise StepError(f"{workload.kind} {workload.name} does not exist any more")
+            raise StepError(f"{workload.kind} {workload.name} no longer exists")
         return obj
 
     def patch_workload(self, body: Obj) -> None:
@@ -318,7 +316,7 @@ class DrillRunner:
         return next((o for o, p in pods.items() if revision_hash(p) != revision and not is_healthy(p)), None)
 
     def delete_outdated_pods(self, within: str) -> None:
-        """Update an OnDelete set as an operator does: delete the highest ordinal first, the next when all pods are ready."""
+        """Update an OnDelete StatefulSet manually: delete the highest ordinal first, the next when all pods are ready."""
         self.wait(self._is_observed, within)
         for ordinal in sorted(self.workload.updated_ordinals, reverse=True):
             revision = status_of(self.workload_object()).get("updateRevision")
@@ -362,7 +360,7 @@ class DrillRunner:
     # -- waits
 
     def wait_until_healthy(self, within: str) -> None:
-        """Go on after this time if only members are missing whose volumes are on drained or crashed nodes. Raises StepError."""
+        """Continue after this time if only members are missing whose volumes are on drained or crashed nodes. Raises StepError."""
         if not self.wait(self.application.all_serving, within) and not self._only_await_nodes():
             reason = not_ready_reason(self.application)
             raise StepError(f"{self.workload.name} has not recovered after {within}: {reason}")
@@ -381,7 +379,7 @@ class DrillRunner:
         return str(found["metadata"]["labels"][HOSTNAME]) if found is not None else node
 
     def wait(self, condition: Callable[[], bool], within: str) -> bool:
-        """Advance the world until the condition holds, checked every second. False if it does not hold `within` that time.
+        """Advance the clock until the condition holds, checked every second. False if it does not hold `within` that time.
 
         The condition must not read the clock: seconds in which nothing happens are skipped.
         """

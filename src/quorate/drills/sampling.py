@@ -1,4 +1,4 @@
-"""Samples the metrics of a world on virtual time, as Prometheus would scrape them: those that alerting rules name, no others."""
+"""Samples the metrics that alerting rules use on virtual time, as Prometheus would scrape them."""
 
 import re
 from collections.abc import Iterable, Iterator, Mapping
@@ -51,7 +51,7 @@ class Samples:
 
 @lru_cache(maxsize=1)
 def known_metrics() -> frozenset[str]:
-    """The names of all metrics that a world has."""
+    """The names of all metrics that a simulated cluster has."""
     own = {family.name for metrics in all_metrics() for family in metrics.families}
     return KUBELET_METRICS | own | {WORLD_TIME, UP}
 
@@ -63,7 +63,7 @@ def is_time(metric: str) -> bool:
 
 @dataclass(slots=True)
 class Sampler:
-    """Samples a world from its creation on, every INTERVAL. It only reads."""
+    """Samples a simulated cluster from its creation on, every INTERVAL. It only reads."""
 
     world: World
     scrape: Scrape

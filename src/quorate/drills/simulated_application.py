@@ -1,7 +1,7 @@
 """The simulated application: decides which members take part, and sets the readiness of their pods.
 
 A model of the software decides who leads and whether writes are accepted. The readiness probes of the pods report what such a
-probe can tell. The application updates when one of its pods, nodes or volumes changes, when a member has started, and when the
+probe can detect. The application updates when one of its pods, nodes or volumes changes, when a member has started, and when the
 model has an event due.
 """
 
@@ -20,8 +20,8 @@ from quorate.drills.members import (
     revision_of,
     zone_of,
 )
-from quorate.drills.models.copies import MemberState
 from quorate.drills.models.history import Intervals
+from quorate.drills.models.replicas import MemberState
 from quorate.drills.models.sharded import create_group
 from quorate.drills.timeline import MemberSituation, TimelineRecorder
 from quorate.drills.unavailability import Unavailability, UnavailableMember
@@ -42,13 +42,13 @@ READY = "sim.quorate.dev/ready"
 
 
 class SimulatedApplication(Members):
-    """The members of one application. After `start` it updates through the world's simulation loop.
+    """The members of one application. After `start` it updates through the simulation loop.
 
     workload            its first StatefulSet or Deployment, which has the data
     serving_intervals   when all members existed, were ready and took part
     unavailabilities    the unavailable members at each change during an outage
     shared_data         when several servers wrote to one volume, without noticing each other
-    recorder            records the timeline; None: nobody asked for one
+    recorder            records the timeline; None: not requested
     stores              the applications on which it depends
     dependents          the applications that depend on it
     """
@@ -71,7 +71,7 @@ class SimulatedApplication(Members):
         self._deletion_causes: dict[str, str] = {}
         self._holds_data = spec.holds_data
         self._states: dict[str, tuple[Obj, Obj | None, int, MemberState]] = {}
-        """Member -> (pod, node, power cuts, the state that follows from them), until a claim changes."""
+        """Member -> (pod, node, power cuts, the state that follows from them), until a PVC changes."""
         self._update_pending = False
         self._timer: TimerHandle | None = None
 
@@ -113,22 +113,22 @@ class SimulatedApplication(Members):
         pods = self.member_pods()
         return not self._are_resolvable(pods) and any(self.is_running(p) for p in pods.values())
 
-    def waiting_for_person(self) -> list[str]:
-        """The running members that do not take part until a person has done something."""
+    def needing_intervention(self) -> list[str]:
+        """The running members that need manual intervention before they serve."""
         running = {name: p for name, p in self.member_pods().items() if self.is_running(p)}
         if self.model.needs_bootstrap:
             return list(running)
-        return [name for name, pod in running.items() if self._waits_for_person(pod) or self._is_not_admitted(name)]
+        return [name for name, pod in running.items() if self._needs_intervention(pod) or self._is_not_admitted(name)]
 
     @property
     def manual_step(self) -> str:
-        """What the members need for which `waiting_for_person` waits."""
+        """The step that the members of `needing_intervention` wait for."""
         if self.model.needs_bootstrap:
             return self.spec.manual_step("full stop", "lost majority")
         return self.spec.manual_step("restart") or self.spec.manual_step("lost disk")
 
     def _is_not_admitted(self, name: str) -> bool:
-        return name in self._numbers and self.model.waits_for_person(self._numbers[name])
+        return name in self._numbers and self.model.needs_intervention(self._numbers[name])
 
     # -- results
 
@@ -136,7 +136,7 @@ class SimulatedApplication(Members):
         """Forget what happened before `start`: reports cover the time after it."""
         self.model.measure_from(start)
         self.unavailabilities.clear()
-        if self.spec.restart_needs_a_person:
+        if self.spec.restart_is_manual:
             self._started_by_hand = {self._process(p) for p in self.member_pods().values()}
         if with_timeline:
             self.recorder = TimelineRecorder(start)
@@ -211,7 +211,7 @@ class SimulatedApplication(Members):
 
     def _report_readiness(self, member: Member, pod: Obj) -> Instant | None:
         """Set the readiness of the pod. Return when a probe that has begun to fail makes it unready."""
-        if member.workload.probe_tells is None:
+        if member.workload.probe_scope is None:
             return None
         uid = uid_of(pod)
         if self._probe_passes(member, pod):
@@ -228,8 +228,8 @@ class SimulatedApplication(Members):
 
     def _is_further_ready(self, workload: Workload, pod: Obj) -> bool:
         """Whether a pod is ready that is no member yet: beside the others it is a new server."""
-        is_admitted = self.model.admits_empty or workload.probe_tells == "process"
-        return self._answers(pod) and is_admitted and not self._waits_for_person(pod)
+        is_admitted = self.model.admits_empty or workload.probe_scope == "process"
+        return self._answers(pod) and is_admitted and not self._needs_intervention(pod)
 
     def _shares_data(self, pod: Obj) -> bool:
         """Whether its server writes to the data of another one that still runs."""
@@ -243,9 +243,9 @@ class SimulatedApplication(Members):
         """
         if not self._answers(pod):
             return False
-        if self._waits_for_person(pod):
-            return member.workload.probe_tells == "process"
-        match member.workload.probe_tells:
+        if self._needs_intervention(pod):
+            return member.workload.probe_scope == "process"
+        match member.workload.probe_scope:
             case "leader":
                 return self._leads(member.name)
             case "joined":
@@ -328,7 +328,7 @@ class SimulatedApplication(Members):
 
     def _takes_part(self, pod: Obj) -> bool:
         """Whether its process can work with the others."""
-        return self._answers(pod) and not is_disk_full(pod) and not self._waits_for_person(pod)
+        return self._answers(pod) and not is_disk_full(pod) and not self._needs_intervention(pod)
 
     def _are_resolvable(self, pods: dict[str, Obj]) -> bool:
         """Whether running members can find each other through DNS.
@@ -366,14 +366,14 @@ class SimulatedApplication(Members):
             return unavailability.AWAITS_NODE if self.awaits_node(pod) else unavailability.UNSCHEDULABLE
         if not self.is_running(pod):
             return self._deletion_causes.get(name, unavailability.STARTING)
-        if name in self.waiting_for_person():
-            return unavailability.WAITS_FOR_PERSON
+        if name in self.needing_intervention():
+            return unavailability.NEEDS_INTERVENTION
         return unavailability.ISOLATED if self.members_isolated else unavailability.CATCHING_UP
 
     def _report_ready(self, workload: Workload, pod: Obj, ready: bool) -> None:
         """Set the annotation from which the simulated kubelet takes the result of the readiness probe."""
         name, uid = name_of(pod), uid_of(pod)
-        if self._reported_ready.get(uid) == ready or workload.probe_tells is None:
+        if self._reported_ready.get(uid) == ready or workload.probe_scope is None:
             return
         try:
             body = {"metadata": {"uid": uid, "annotations": {READY: "true" if ready else "false"}}}
@@ -390,7 +390,7 @@ NOTICED = 5 * SECOND
 
 
 def effects_on_dependents(store: SimulatedApplication, end: Instant) -> Iterator[str]:
-    """Say for each application that depends on this one what became of it while this one accepted no writes."""
+    """Yield the effect on each dependent application while this one accepted no writes."""
     if store.model.report(end).longest_outage < NOTICED:
         return
     for dependent in store.dependents:
@@ -399,7 +399,7 @@ def effects_on_dependents(store: SimulatedApplication, end: Instant) -> Iterator
             u for u in dependent.unavailabilities if u.stores and spec.are_enough_without([m.name for m in u.members])
         ]
         if stopped and outage >= NOTICED:
-            lacked = "accepted none" if spec.holds_data else "did not serve"
+            lacked = "rejected writes" if spec.holds_data else "was unavailable"
             yield f"{spec.title}, which depends on it, {lacked} for {short_duration(outage)}"
-        elif outage < NOTICED and spec.can_take_over and spec.software.failover.votes == "elsewhere":
-            yield f"{spec.title}, which depends on it, went on, but meanwhile nobody could have taken over there"
+        elif outage < NOTICED and spec.has_failover and spec.software.failover.votes == "elsewhere":
+            yield f"{spec.title}, which depends on it, stayed available, but could not have failed over"

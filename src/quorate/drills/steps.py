@@ -101,11 +101,11 @@ Revision = Annotated[str, GOOD_OR_BAD]
 StepLists = Annotated[Any, STEP_LISTS]
 
 
-# Steps that begin or end a condition: a cut network, a lost registry, members that hang, full disks, slow starts.
+# Steps that begin or end a condition: a network partition, a lost registry, members that hang, full disks, slow starts.
 
 
 def cut_network(run: DrillRunner, around: Members = "leader", zone_of: Members = None) -> None:
-    """Cut off the nodes of these members, each for itself, or their zones, from all others and from the control plane."""
+    """Partition each node of these members, or their zones, from all other nodes and from the control plane."""
     if zone_of is None:
         for name in run.nodes_of(around):
             run.annotate("nodes", name, NETWORK, name)
@@ -115,56 +115,56 @@ def cut_network(run: DrillRunner, around: Members = "leader", zone_of: Members =
 
 
 def restore_network(run: DrillRunner) -> None:
-    """Connect all nodes again."""
+    """End all network partitions."""
     for node in run.nodes():
         if NETWORK in annotations_of(node):
             run.annotate("nodes", name_of(node), NETWORK, None)
 
 
 def registry_down(run: DrillRunner) -> None:
-    """No image registry can be reached: a container starts only where its node has the image, and not with pull policy Always."""
+    """Make all image registries unreachable: a container starts only from a cached image, and not with pull policy Always."""
     for node in run.nodes():
         run.annotate("nodes", name_of(node), REGISTRY_DOWN, "*")
 
 
 def registry_up(run: DrillRunner) -> None:
-    """The image registries can be reached again."""
+    """Make the image registries reachable again."""
     for node in run.nodes():
         run.annotate("nodes", name_of(node), REGISTRY_DOWN, None)
 
 
 def hang(run: DrillRunner, of: Members = "leader") -> None:
-    """The processes of these members hang: they answer neither peers nor probes, until they go on or a probe restarts them."""
+    """Freeze these members: they answer neither peers nor probes until they resume or a probe restarts them."""
     run.watch_restarts()
     for name in run.select(of):
         run.annotate_pod(name, HUNG, "true")
 
 
 def break_(run: DrillRunner, of: Members = "follower") -> None:
-    """These members answer neither peers nor probes until their pods are replaced: a restart of the container does not help."""
+    """Break these members: they answer neither peers nor probes until their pods are replaced."""
     for name in run.select(of):
         run.broken_pods.add(run.member_pods()[name]["metadata"]["uid"])
         run.annotate_pod(name, HUNG, "true")
 
 
-def go_on(run: DrillRunner) -> None:
-    """Members that hang go on where they stopped."""
+def resume(run: DrillRunner) -> None:
+    """Resume the frozen members."""
     _end(run, HUNG)
 
 
 def fill_disk(run: DrillRunner, of: Members = "leader") -> None:
-    """The volumes of these members are full: they cannot write."""
+    """Fill the volumes of these members, so that they cannot write."""
     for name in run.select(of):
         run.annotate_pod(name, DISK_FULL, "true")
 
 
 def free_disk(run: DrillRunner) -> None:
-    """Full volumes have space again."""
+    """Free space on the full volumes."""
     _end(run, DISK_FULL)
 
 
 def slow_start(run: DrillRunner, takes: Time = "5m") -> None:
-    """From now on a member that starts answers neither peers nor probes for this long, e.g. while it reads a long log."""
+    """Make each later start take this long, as in a crash recovery: the member answers neither peers nor probes."""
     run.startup = parse_duration(takes)
     run.watch_restarts()
 
@@ -180,38 +180,38 @@ def _end(run: DrillRunner, annotation: str) -> None:
 
 
 def delete_pod(run: DrillRunner, of: Members = "leader") -> None:
-    """Delete the pods of these members at the same time. Budgets do not prevent that."""
+    """Delete the pods of these members at the same time. PDBs do not prevent that."""
     for name in run.select(of):
         run.delete_pod(name)
 
 
 def kill(run: DrillRunner, of: Members = "leader") -> None:
-    """Kill the containers of these members, as the kernel does without memory. The kubelet restarts them in place."""
+    """Kill the containers of these members, as the OOM killer does. The kubelet restarts them in place."""
     for name in run.select(of):
         run.annotate_pod(name, KILLED_AT, micro_time_text(run.world.now))
     run.world.run_for(SECOND)
 
 
 def lose_volume(run: DrillRunner, of: Members = "leader") -> None:
-    """The disks of these members are gone: an operator deletes their claims and pods, and new ones begin empty.
+    """Lose the volumes of these members: their PVCs and pods are deleted, and new ones start empty.
 
-    If the others do not admit an empty member by themselves, the operator takes care of that, too.
+    If the others do not admit an empty member by themselves, that manual step is included.
     """
     workloads = run.application.spec.workloads
     if run.application.spec.has_volumes and not any(w.claim_templates or w.shared_claim for w in workloads):
-        raise NotApplicableError("its volumes are not from claims, so none can be replaced by an empty one")
+        raise NotApplicableError("its volumes are not PVCs, so none can be replaced by an empty one")
     begin_empty(run, run.select(of))
 
 
 def begin_empty(run: DrillRunner, names: Sequence[str]) -> None:
-    """Delete the claims and the pods of these members, and let the others admit them without data."""
+    """Delete the PVCs and the pods of these members, and let the others admit them without data."""
     pods = run.member_pods()
     shared = {w.shared_claim for w in run.application.spec.workloads}
     for name in names:
         for volume in pods[name]["spec"].get("volumes") or ():
             claim = (volume.get("persistentVolumeClaim") or {}).get("claimName") or ""
             if claim.endswith(f"-{name}") and claim not in shared:
-                with suppress(StatusError):  # a claim that is deleted already
+                with suppress(StatusError):  # the PVC is already deleted
                     _provide_disk(run, run.client.get(CLAIMS, run.workload.namespace, claim))
                     run.client.delete(CLAIMS, run.workload.namespace, claim)
         run.delete_pod(name)
@@ -220,11 +220,11 @@ def begin_empty(run: DrillRunner, names: Sequence[str]) -> None:
             _replace_claim(run, workload)
     if not run.application.model.admits_empty:
         run.application.model.admits_empty = True
-        run.log.notes.append(f"somebody must {run.application.spec.manual_step('lost disk')}")
+        run.log.notes.append(f"manual step: {run.application.spec.manual_step('lost disk')}")
 
 
 def _replace_claim(run: DrillRunner, workload: Workload) -> None:
-    """Delete the claim that all pods share with these pods, and apply its manifest again when it is gone."""
+    """Delete the PVC that all pods share with these pods, and apply its manifest again when it is gone."""
     namespace, name = workload.namespace, workload.shared_claim
     old = run.client.get(CLAIMS, namespace, name)
     _provide_disk(run, old)
@@ -233,14 +233,14 @@ def _replace_claim(run: DrillRunner, workload: Workload) -> None:
         if not is_terminating(pod):
             run.client.delete("pods", namespace, name_of(pod))
     if not run.wait(lambda: run.world.reader.get(CLAIMS, namespace, name) is None, "10m"):
-        raise StepError(f"claim {name} is still in use 10m after it was deleted")
+        raise StepError(f"PVC {name} is still in use 10m after it was deleted")
     spec = without(old["spec"], "volumeName")
     meta = {"name": name, "namespace": namespace}
     run.client.create(CLAIMS, {"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": meta, "spec": spec})
 
 
 def _provide_disk(run: DrillRunner, claim: Obj) -> None:
-    """Add an empty volume like that of the claim if somebody made it by hand and there is no other one of its class."""
+    """Add an empty volume like that of the PVC if it was provisioned manually and there is no other one of its class."""
     volumes = {name_of(v): v for v in run.world.reader.list("persistentvolumes")}
     old = volumes.get(claim["spec"].get("volumeName", ""))
     if old is None or PROVISIONED_BY in annotations_of(old):
@@ -264,12 +264,12 @@ NEW_NODE_AFTER: Duration = MINUTE
 """How long a cloud takes to start a node in place of a reclaimed one."""
 
 LOST_WITH_NODE = (
-    "the volumes go with the nodes: somebody must delete the claim and the pod of each member, which then begins empty"
+    "the volumes are lost with the nodes: delete the PVC and the pod of each member manually; it then starts empty"
 )
 
 
 def drain(run: DrillRunner, nodes: Members, within: Time = "10m", maintenance: Time = "") -> None:
-    """Drain the nodes of these members together, as kubectl drain does: budgets are respected, refused evictions retried.
+    """Drain the nodes of these members together, as kubectl drain does: PDBs are respected, and refused evictions retried.
 
     maintenance   each node is uncordoned this long after its last pod has left; "": the drill does it with `uncordon`
     """
@@ -314,7 +314,7 @@ def replace_nodes(run: DrillRunner, of: Members = "all", within: Time = "10m") -
 
 
 def reclaim(run: DrillRunner, nodes: Members = "leader", notice: Time = "2m") -> None:
-    """Take spot nodes away: they are drained for the time of the notice, then lose power; new ones come a minute later."""
+    """Reclaim spot nodes: they are drained for the time of the notice, then lose power; new ones come a minute later."""
     names = run.nodes_of(nodes)
     cordon(run, names)
     end = run.world.now + parse_duration(notice)
@@ -331,7 +331,7 @@ def reclaim(run: DrillRunner, nodes: Members = "leader", notice: Time = "2m") ->
 
 
 def replace_lost_volumes(run: DrillRunner) -> None:
-    """Let members whose volumes were on deleted nodes begin with empty ones, as an operator does."""
+    """Let members whose volumes were on deleted nodes start with empty ones, as an administrator would."""
     hosts = {"", *(n["metadata"]["labels"].get(HOSTNAME) for n in run.nodes())}
     run.world.run_for(EVICTION_RETRY)  # until the scheduler has tried to place them
     lost = [name for name, pod in run.member_pods().items() if run.application.awaits_node(pod) not in hosts]
@@ -342,14 +342,14 @@ def replace_lost_volumes(run: DrillRunner) -> None:
 
 
 def crash(run: DrillRunner, nodes: Members = "leader", zone_of: Members = None) -> None:
-    """Turn off the power of the nodes of these members, or of all nodes in their zones."""
+    """Power off the nodes of these members, or all nodes in their zones."""
     for name in run.nodes_of(nodes) if zone_of is None else run.nodes_in_zones_of(zone_of):
         run.annotate("nodes", name, DOWN, "true")
         run.crashed_nodes.append(name)
 
 
 def out_of_service(run: DrillRunner) -> None:
-    """Add the out-of-service taint, as an operator does once a node is known to be off: its pods and volumes are released."""
+    """Add the out-of-service taint, as an administrator does once a node is known to be off, to release its pods and volumes."""
     for name in run.crashed_nodes:
         node = run.node(name)
         if node is None:
@@ -360,7 +360,7 @@ def out_of_service(run: DrillRunner) -> None:
 
 
 def power_on(run: DrillRunner) -> None:
-    """Turn on the power of all nodes again, and remove the out-of-service taint."""
+    """Power on all nodes again, and remove the out-of-service taint."""
     for name in run.crashed_nodes:
         node = run.node(name)
         if node is None:
@@ -443,7 +443,7 @@ def evict_all(run: DrillRunner, nodes: list[str], deadline: Instant) -> str | No
 
 
 def _prohibitive_budget(run: DrillRunner, pods: list[Obj]) -> Budget | None:
-    """The budget that lets none of these pods be evicted, even if all are healthy."""
+    """The PDB that lets none of these pods be evicted, even if all are healthy."""
     for meta in (pod["metadata"] for pod in pods):
         for obj in budgets_selecting(run.world.reader.list(BUDGETS, meta["namespace"]), meta.get("labels")):
             budget = Budget(obj, run.workload.replicas)
@@ -486,15 +486,15 @@ def add_node(run: DrillRunner, old: Obj) -> None:
     run.client.create("nodes", node)
 
 
-# The step that plays others in a random order.
+# The step that runs others in a random order.
 
 
 def random(run: DrillRunner, of: StepLists, for_: Time = "24h", pause: Time = "1h") -> None:
-    """Play one of these lists of steps at a time for this long, chosen by the seed. Pauses last half to one and a half as long."""
+    """Run randomly chosen lists of steps for this long. Each pause lasts 0.5 to 1.5 times `pause`."""
     end, average = run.world.now + parse_duration(for_), parse_duration(pause)
     while run.world.now < end:
         try:
-            run.play(run.rng.choice(of))
+            run.run_steps(run.rng.choice(of))
         except NotApplicableError:
             run.world.run_for(MINUTE)
             continue
@@ -548,7 +548,7 @@ def _wait_for_one(run: DrillRunner, within: str) -> None:
 
 
 def update(run: DrillRunner, revision: Revision = "good") -> None:
-    """Change the pod template. Members of a bad revision never serve."""
+    """Change the pod template. Members of a bad revision never become ready."""
     workload = run.workload
     updated = workload.updated_ordinals
     if not updated:
@@ -564,7 +564,7 @@ def update(run: DrillRunner, revision: Revision = "good") -> None:
     run.revision = value
     run.patch_revision(value)
     if workload.on_delete and revision == BAD:
-        # An operator who updates manually starts with one member and stops when it does not become ready.
+        # An administrator who updates manually starts with one member and stops when it does not become ready.
         run.delete_pod(workload.pod_name(max(updated)))
 
 
@@ -593,7 +593,7 @@ def delete_blocking_pods(run: DrillRunner, after: Time = "5m") -> None:
 
 
 def finish_update(run: DrillRunner) -> None:
-    """Set the partition to 0, as an operator must who finds members at an old revision."""
+    """Set the partition to 0, as an administrator must who finds members at an old revision."""
     if not run.workload.partition:
         return
     run.log.manual_steps.append(
@@ -608,7 +608,7 @@ def scale(run: DrillRunner, by: Number) -> None:
     if replicas < 1:
         if len(run.application.members) > 1:
             raise NotApplicableError(f"{run.workload.name} has only one member; the others are in other StatefulSets")
-        raise NotApplicableError("the workload has only one member: without it nothing serves")
+        raise NotApplicableError("the workload has only one member")
     run.patch_workload({"spec": {"replicas": replicas}})
 
 
@@ -631,7 +631,7 @@ STEPS: tuple[Callable[..., None], ...] = (
     registry_up,
     hang,
     break_,
-    go_on,
+    resume,
     fill_disk,
     free_disk,
     slow_start,

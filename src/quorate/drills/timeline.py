@@ -8,7 +8,7 @@ from quorate.drills.models.history import Interval
 from quorate.kube.clock import SECOND, Duration, Instant
 
 MemberStatus = Literal["serving", "running", "down"]
-"""serving: takes its part in the application; running: its process runs, but does not serve; down: it does not run."""
+"""serving: takes its part in the application; running: its process is running but not serving; down: it does not run."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -95,7 +95,7 @@ class TimelineRecorder:
         self._steps.append((now - self._start, text))
 
     def timeline(self, end: Instant, outages: tuple[Interval, ...]) -> Timeline:
-        """Return the timeline up to `end`. `outages` are in the time of the world."""
+        """Return the timeline up to `end`. `outages` are in the time of the simulated cluster."""
         length = end - self._start
         members = {name: (*spans[:-1], replace(spans[-1], end=length)) for name, spans in self._spans.items()}
         return Timeline(

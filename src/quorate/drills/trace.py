@@ -14,7 +14,7 @@ RESULTS = "drillresults.quorate.dev"
 
 
 class Trace:
-    """Records the changes in a world from its creation on."""
+    """Records the changes in a simulated cluster from its creation on."""
 
     def __init__(self, world: World) -> None:
         self.world, self.start = world, world.now

@@ -1,4 +1,4 @@
-"""Runs drills, each in its own copy of the deployed world."""
+"""Runs drills, each in its own clone of the deployed cluster."""
 
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, replace
@@ -34,7 +34,7 @@ class CreateWorld(Protocol):
         ...
 
     def __call__(self, manifests: tuple[Manifest, ...], /) -> World:
-        """Create a world with enough nodes for these manifests."""
+        """Create a simulated cluster with enough nodes for these manifests."""
         ...
 
 
@@ -59,7 +59,7 @@ UNRECOVERED_AFTERMATH: Duration = HOUR
 """How long metrics are sampled after a drill. If the workload has not recovered, alerts may still wait for their "for"."""
 
 DrillTask = tuple[Deployed, int, Drill, Recording]
-"""(the deployed world, index of the workload, drill, what to record). Plain data, as another process may run it."""
+"""(the deployed cluster, index of the workload, drill, what to record). Plain data, as another process may run it."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -12,10 +12,10 @@ from quorate.model.wording import join_words
 
 EVICTED, UPDATED, SCALED_DOWN, DELETED = "evicted", "replaced by the update", "removed by the scale-down", "deleted"
 BROKEN_REVISION = "updated to a revision that never serves"
-AWAITS_NODE = "volume on a node that is away"
+AWAITS_NODE = "volume on an unavailable node"
 STARTING, UNSCHEDULABLE, ISOLATED, CATCHING_UP = "starting", "unschedulable", "cannot find its peers", "catching up"
-WAITS_FOR_PERSON = "waits for a person"
-HUNG, DISK_FULL, CUT_OFF = "hung", "its disk is full", "cut off from the others"
+NEEDS_INTERVENTION = "needs manual intervention"
+HUNG, DISK_FULL, CUT_OFF = "hung", "disk full", "network partition"
 
 
 @dataclass(frozen=True, slots=True)
@@ -84,5 +84,5 @@ def _cause(group: list[UnavailableMember]) -> str:
         return group[0].cause
     zones = list(dict.fromkeys(m.zone for m in group))
     if len(nodes) == 1:
-        return f"{nodes[0]} lost power"
-    return f"{join_words(zones)} lost power" if all(zones) else f"{join_words(nodes)} lost power"
+        return f"{nodes[0]} failed"
+    return f"{join_words(zones)} failed" if all(zones) else f"{join_words(nodes)} failed"

@@ -17,15 +17,15 @@ Verdict = Literal["pass", "degraded", "fail", "skipped"]
 WORST_FIRST = ("fail", "degraded", "pass", "skipped")
 
 MAX_FAILOVER_OUTAGE: Duration = 5 * SECOND
-"""The longest outage that clients which retry hardly notice. Planned work may cause a longer one only if nobody can take over."""
+"""The longest outage that clients which retry hardly notice. Planned work may cause a longer one only without failover."""
 MAX_UNPLANNED_OUTAGE: Duration = MINUTE - 1
-"""The longest outage after an accident that is "degraded" rather than "fail"; after planned work, too, if nobody can take over.
+"""The longest outage after a failure that is "degraded" rather than "fail"; without failover, after planned work too.
 Less than a minute: a server that hangs for one fails, whether its clients need a second more or not."""
 MAX_RESTART_OUTAGE: Duration = 5 * MINUTE
 """The longest outage after a restart of all members at once that is "degraded"; up to MAX_UNPLANNED_OUTAGE it is "pass"."""
 NO_LIMIT: Duration = 1 << 62
 MAX_UNDECIDED: Duration = MINUTE
-"""If nobody can take over for a longer time while writes go on, the reason says so."""
+"""If no failover is possible for longer than this while writes continue, the reason says so."""
 MAX_NEWEST_LOST: Duration = MINUTE
 """If the newest writes of more time are lost, it is "fail"."""
 
@@ -42,9 +42,9 @@ class Outcome:
     why             the reason for the verdict
     facts           other messages, e.g. refused evictions
     total_outage    time in which it accepted no writes, in all outages together
-    lost_newest     number of the newest writes that were lost, since copies lag behind or nothing was on disk yet
+    lost_newest     number of the newest writes that were lost, since replication lag or nothing was on disk yet
     sets            titles of its StatefulSets
-    no_copy_left    whether it has copies that a person could promote, but all members were down at once
+    no_replica_left    whether it has replicas to promote manually, but all members were down at once
     """
 
     workload: str
@@ -60,7 +60,7 @@ class Outcome:
     total_outage: Duration = 0
     lost_newest: int = 0
     sets: tuple[str, ...] = ()
-    no_copy_left: bool = False
+    no_replica_left: bool = False
 
 
 def judge(
@@ -81,7 +81,7 @@ def judge(
     verdict, why = _verdict(spec, drill, log, report, unavailabilities)
     if report.undecided >= MAX_UNDECIDED and verdict != "skipped" and not spec.stores:
         lasted = short_duration(report.undecided)
-        why = f"{why}; for {lasted} nobody could have taken over: that needs {voters_needed(spec)}"
+        why = f"{why}; for {lasted} no failover was possible: that needs {voters_needed(spec)}"
     if shared_data:
         verdict, why = "fail", _shared_data(spec, shared_data)
     if not spec.is_known and not _are_all_down(spec, unavailabilities):
@@ -102,7 +102,7 @@ def judge(
         report.total_outage,
         report.lost_newest,
         tuple(w.title for w in spec.workloads),
-        spec.has_copies_to_promote and _are_all_down(spec, unavailabilities),
+        spec.has_replicas_to_promote and _are_all_down(spec, unavailabilities),
     )
 
 
@@ -137,13 +137,13 @@ def _verdict(
 def _max_outage(spec: Application, drill: Drill, unavailabilities: list[Unavailability]) -> Duration:
     """The longest outage that is no "fail"."""
     if spec.software.clients.without_it:
-        return NO_LIMIT  # the others go on
+        return NO_LIMIT  # other workloads run without it
     if drill.restarts_all:
         return MAX_RESTART_OUTAGE
     if not spec.is_known:
         # It may well serve with the members that are left.
         return MAX_UNPLANNED_OUTAGE if _are_all_down(spec, unavailabilities) else NO_LIMIT
-    if drill.planned and spec.can_take_over:
+    if drill.planned and spec.has_failover:
         are_enough = all(spec.are_enough_without([m.name for m in u.members]) for u in unavailabilities)
         failover = spec.unavoidable_outage if are_enough else 0
         return min(max(MAX_FAILOVER_OUTAGE, failover), MAX_UNPLANNED_OUTAGE)
@@ -159,13 +159,13 @@ def _joined(*parts: str) -> str:
 
 
 def _lost_writes(spec: Application, report: GroupReport) -> str:
-    lost_with = "the volumes" if spec.has_volumes else "the pods, since they have no volumes"
+    lost_with = "the volumes" if spec.has_volumes else "the pods, which have no volumes"
     if any(w.stays_on_nodes for w in spec.workloads):
-        lost_with = "the nodes that the pods have left, since they are in a hostPath"
+        lost_with = "the hostPath volumes of the nodes that the pods left"
     if spec.loses_host_name:
-        lost_with = "the host name: the directory of the data is named after it"
+        lost_with = "the hostname, after which the data directory is named"
     if not spec.is_known:
-        return f"data were lost with {lost_with}; whether other members have a copy is not known"
+        return f"data was lost with {lost_with}; unknown whether other members have a replica"
     return f"{report.lost_writes} acknowledged writes were lost with {lost_with}"
 
 
@@ -177,8 +177,8 @@ def without_counts(why: str) -> str:
 def _shared_data(spec: Application, duration: Duration) -> str:
     claim = next(w.shared_claim for w in spec.workloads if w.shared_claim)
     return (
-        f"another server wrote to the volume of claim {claim}, too, for {short_duration(duration)}: {spec.software.name} does not "
-        "notice that, and its data can be corrupted"
+        f"another server wrote to PVC {claim} for {short_duration(duration)}: {spec.software.name} does not "
+        "detect that, and its data can be corrupted"
     )
 
 
@@ -186,11 +186,13 @@ def _newest_lost(spec: Application, report: GroupReport) -> str:
     if not report.lost_newest:
         return ""
     if report.newest_lost_by == "empty primary":
-        return f"{spec.members[0].name} is back with an empty volume; a copy still has the data: restore it from there by hand"
+        return (
+            f"{spec.members[0].name} restarted with an empty volume; a replica still has the data: restore it manually"
+        )
     saved = short_duration(spec.rules.unsaved) if spec.rules.unsaved else ""
     reason = {
-        "lag": "copies lag behind",
-        "two leaders": "two members took writes at once",
+        "lag": "replication lag",
+        "two leaders": "split brain: two members accepted writes",
         "unsaved": f"its last snapshot can be {saved} old",
     }
     count = f"{report.lost_newest} at {spec.rules.write_rate} a second"
@@ -206,82 +208,82 @@ def _outage_reason(spec: Application, report: GroupReport, unavailabilities: lis
     duration = short_duration(report.longest_outage)
     if not spec.is_known:
         if len(members) == len(spec.members):
-            return f"no member ran for {duration}{down}"
+            return f"no member was running for {duration}{down}"
         return (
-            f"{len(members)} of {len(spec.members)} members at once did not run for {duration}{down}; whether it works with the "
-            "others is not known"
+            f"{len(members)} of {len(spec.members)} members were down for {duration}{down}; "
+            "unknown whether the others are enough"
         )
     if spec.software.clients.without_it:
-        return f"the others went on without it for {duration}: {spec.software.clients.without_it}{down and f'; {down[2:]}'}"
+        return f"other workloads ran without it for {duration}: {spec.software.clients.without_it}{down and f'; {down[2:]}'}"
     if not spec.holds_data:
-        return f"nothing served for {duration}{down}"
+        return f"unavailable for {duration}{down}"
     stores = dict.fromkeys(s for u in unavailabilities if since <= u.at < until for s in u.stores)
     are_enough = spec.are_enough_without([m.name for m in members])
     if spec.rules.shards:
         return _shards_outage(spec, report, are_enough, down)
     extent = " to part of the data" if _concerns_a_part(spec, len(members), are_enough) else ""
     if stores and are_enough:
-        return f"no writes for {duration}: it depends on {join_words(stores)}, which accepted none{down and f'; {down[2:]}'}"
+        return f"no writes for {duration}: it depends on {join_words(stores)}, which rejected writes{down and f'; {down[2:]}'}"
     if (
-        spec.can_take_over
+        spec.has_failover
         and spec.rules.votes > spec.needed_for_writes
         and not spec.can_decide_without([m.name for m in members])
     ):
         return f"no writes for {duration}{down}; a failover needs {voters_needed(spec)}"
-    if spec.can_take_over and members and are_enough:
+    if spec.has_failover and members and are_enough:
         # Enough members were there, but none led yet.
-        return f"no writes{extent} for {duration}, until {_end_of_outage(spec, report, 'another member')}{down}"
+        return f"no writes{extent} for {duration}, until {_end_of_outage(spec, report)}{down}"
     return f"no writes{extent} for {duration}{down}; {who_must_serve(spec)}"
 
 
 def _concerns_a_part(spec: Application, away: int, are_enough: bool) -> bool:
-    """Whether other data took writes: that with other leaders, or with enough copies on the members that were left."""
+    """Whether other data took writes: that with other leaders, or with enough replicas on the members that were left."""
     rules, left = spec.rules, len(spec.members) - away
     if not spec.software.replication.factor_setting or not away:
         return False
-    return are_enough or (left >= rules.votes and left >= rules.copies - (len(spec.members) - rules.quorum) > 0)
+    return are_enough or (
+        left >= rules.votes and left >= rules.replication_factor - (len(spec.members) - rules.quorum) > 0
+    )
 
 
-def _end_of_outage(spec: Application, report: GroupReport, successor: str) -> str:
-    """Say who ended the longest outage: a successor, or the leader that was back before one could take over."""
+def _end_of_outage(spec: Application, report: GroupReport) -> str:
+    """Return what ended the longest outage: a failover, or the restart of the leader before that."""
     fastest = min((low for low, _ in spec.rules.failover.values()), default=0)
-    return "it was back" if spec.rules.resumes and report.longest_outage < fastest else f"{successor} took over"
+    return "it restarted" if spec.rules.resumes and report.longest_outage < fastest else "failover"
 
 
 def _shards_outage(spec: Application, report: GroupReport, are_enough: bool, down: str) -> str:
-    """Say how many shards the longest outage concerned, and why no copy took over, or only then."""
+    """Return how many shards the longest outage concerned, and why the failover was late or impossible."""
     shards, away, duration = spec.rules.shards, report.shards_away, short_duration(report.longest_outage)
     extent = f" to {'one' if away == 1 else away} of {shards} shards" if away < shards else ""
-    if not are_enough and away == shards and not spec.rules.parts_go_on:
-        return f"no writes for {duration}{down}; without a member of each shard all stop"
+    if not are_enough and away == shards and not spec.rules.partial_writes:
+        return f"no writes for {duration}{down}; all shards stop when one has no member"
     if not are_enough:
-        return f"no writes{extent} for {duration}{down}; no copy was left to take over"
+        return f"no writes{extent} for {duration}{down}; no replica was left to promote"
     if 2 * away >= shards:
-        return f"no writes{extent} for {duration}{down}; without most of the {shards} primaries no copy takes over"
-    return f"no writes{extent} for {duration}, until {_end_of_outage(spec, report, 'a copy')}{down}"
+        return f"no writes{extent} for {duration}{down}; without most of the {shards} primaries there is no failover"
+    return f"no writes{extent} for {duration}, until {_end_of_outage(spec, report)}{down}"
 
 
 def _pass_reason(spec: Application, drill: Drill, log: DrillLog, outage: Duration) -> str:
     if log.refused_evictions:
-        return "the budget delayed evictions until they were safe"
+        return "the PDB delayed evictions until they were safe"
     if outage > MAX_FAILOVER_OUTAGE and spec.software.clients.without_it:
-        return f"the others went on without it for {short_duration(outage)}: {spec.software.clients.without_it}"
+        return f"other workloads ran without it for {short_duration(outage)}: {spec.software.clients.without_it}"
     if outage and drill.restarts_all:
         kept = ", with all data" if spec.is_known and spec.holds_data else ""
-        return f"it came back by itself after {short_duration(outage)}{kept}"
+        return f"recovered by itself after {short_duration(outage)}{kept}"
     if outage:
-        return (
-            f"{'another member took over' if spec.can_take_over else 'it served again'} after {short_duration(outage)}"
-        )
+        return f"{'failover' if spec.has_failover else 'restart'} in {short_duration(outage)}"
     if not spec.is_known:
-        return "at most one member at a time did not run"
-    return "it accepted writes throughout" if spec.holds_data else "it served throughout"
+        return "at most one member was down at a time"
+    return "no outage"
 
 
 # How bad the outcome of a drill is, and what a fix changes about it.
 
 LONG_OUTAGE = 5 * MINUTE
-"""A longer outage means that nobody took over until the lost machine was back or given up."""
+"""A longer outage means that there was no failover until the failed node was back or removed."""
 Case = tuple[str, str]
 """(workload, drill)."""
 Outcomes = dict[Case, Outcome]
@@ -292,21 +294,21 @@ def by_drill(outcomes: Sequence[Outcome]) -> Outcomes:
 
 
 def severity(outcome: Outcome) -> int:
-    """Return 0 for pass and skipped, 1 for degraded, 2 for fail, 3 for a long outage, 4 for one that nobody can end.
+    """Return 0 for pass and skipped, 1 for degraded, 2 for fail, 3 for a long outage, 4 for one that cannot be ended.
 
-    That is a failure without recovery, or a long outage in which no copy is left that a person could promote.
+    That is a failure without recovery, or a long outage in which no replica is left to promote.
     """
     if outcome.verdict == "fail":
         is_long = outcome.longest_outage > LONG_OUTAGE
-        return 4 if outcome.recovery is None or (is_long and outcome.no_copy_left) else 3 if is_long else 2
+        return 4 if outcome.recovery is None or (is_long and outcome.no_replica_left) else 3 if is_long else 2
     return 1 if outcome.verdict == "degraded" else 0
 
 
 def verdict_texts(before: Outcome, after: Outcome) -> tuple[str, str]:
-    """Return e.g. ("fail", "pass"). If both fail, they name what has changed: the longest outage, or whether a copy is left."""
+    """Return e.g. ("fail", "pass"). If both fail, they name what has changed: the longest outage, or whether a replica is left."""
     if before.verdict == after.verdict == "fail" and None not in (before.recovery, after.recovery):
-        if before.no_copy_left != after.no_copy_left:
-            return _copies_text(before), _copies_text(after)
+        if before.no_replica_left != after.no_replica_left:
+            return _replicas_text(before), _replicas_text(after)
         return _outage_text(before), _outage_text(after)
     return _verdict_text(before), _verdict_text(after)
 
@@ -315,8 +317,8 @@ def _verdict_text(outcome: Outcome) -> str:
     return "never recovers" if outcome.verdict == "fail" and outcome.recovery is None else outcome.verdict
 
 
-def _copies_text(outcome: Outcome) -> str:
-    return f"fail ({'no copy' if outcome.no_copy_left else 'a copy'} left to promote)"
+def _replicas_text(outcome: Outcome) -> str:
+    return f"fail ({'no replica' if outcome.no_replica_left else 'a replica'} left to promote)"
 
 
 def _outage_text(outcome: Outcome) -> str:

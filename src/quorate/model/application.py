@@ -1,6 +1,6 @@
 """An application: the members of one or several workloads, their software, and which of them it can do without.
 
-Every command asks this model. None counts a majority or recognises software by itself.
+Every command uses this model. None counts a majority or recognises software by itself.
 """
 
 import re
@@ -18,12 +18,12 @@ from quorate.model.replication import (
     GroupRules,
     Member,
     Range,
-    copies_needed,
     depends_on_config_maps,
     majority,
     members_needed,
     members_of,
     needs_names,
+    replicas_needed,
     rules_of,
     shards_of,
 )
@@ -32,7 +32,7 @@ from quorate.model.workload import FAILOVER, START, Workload
 from quorate.software.entry import Software, settings_in
 from quorate.software.recognition import Recognised, SettingError, Value
 
-COPIES_ONLY = r"^\w*REPLICATION_MODE=(?:slave|replica|secondary)"
+REPLICAS_ONLY = r"^\w*REPLICATION_MODE=(?:slave|replica|secondary)"
 """In the configuration of a workload whose primary is in another one."""
 MIN_START = 10.0
 """Seconds from the start of a member's containers until it takes part. Servers with little data need less, but a new pod has a new
@@ -41,9 +41,9 @@ address, which reaches the others only when their DNS answers have expired."""
 
 @dataclass(frozen=True, slots=True)
 class Decision:
-    """Whether pods may go now. It is true if they may.
+    """Whether pods may be disrupted now. It is true if they may.
 
-    reason    why not. With a yes: the outage that no order of restarts avoids, of which the user must be told; mostly ""
+    reason    why not. With a yes: the outage that no order of restarts avoids, as a warning for the user; mostly ""
     """
 
     allowed: bool
@@ -150,8 +150,8 @@ class Application:
         data, voters = tuple(m for m in self.members if not m.arbiter), tuple(m for m in self.members if m.votes)
         if len(data) == len(voters) == self.replicas:
             return (Quorum(self.members, members_needed(self.workloads[0], self.replicas)),)
-        copies = self.workloads[0].quorum or copies_needed(self.recognised, len(data), len(data) < self.replicas)
-        return Quorum(data, copies), Quorum(voters, self.rules.votes)
+        needed = self.workloads[0].quorum or replicas_needed(self.recognised, len(data), len(data) < self.replicas)
+        return Quorum(data, needed), Quorum(voters, self.rules.votes)
 
     def are_enough_without(self, away: Collection[str]) -> bool:
         """Whether the others are enough for all writes, if they are up. `away`: names of members."""
@@ -180,20 +180,20 @@ class Application:
 
     @cached_property
     def up(self) -> frozenset[str]:
-        """The members that were seen ready and not terminating; for manifests all."""
+        """The members that are ready and not terminating; for manifests all."""
         ready = (name for name, pod in self.pods.items() if is_healthy(pod))
         return frozenset((*ready, *(m.name for m in self.members if not m.workload.is_live)))
 
     @property
     def leaders(self) -> list[str]:
-        """The members that lead as the cluster tells, several if each shard has its own; none if it does not tell."""
+        """The leaders according to the cluster, several if each shard has its own; none if that is unknown."""
         return [w.pod_name(ordinal) for w in self.workloads for ordinal in w.leaders.ordinals]
 
     @property
     def leader(self) -> str | None:
-        """The one member that leads, as the cluster tells or because the primary never changes; else None."""
+        """The only leader, according to the cluster or because the primary never changes; else None."""
         main = self.workloads[0]
-        if not self.leaders and self.has_copies_to_promote and not self.recognised.found(COPIES_ONLY):
+        if not self.leaders and self.has_replicas_to_promote and not self.recognised.found(REPLICAS_ONLY):
             return main.pod_name(main.ordinals[0])
         return self.leaders[0] if len(self.leaders) == 1 else None
 
@@ -212,8 +212,8 @@ class Application:
     def can_lose(self, pods: Collection[str], *, evict: bool = False, budgets: bool = True) -> Decision:
         """Decide whether the pods with these names may be restarted or removed now, all at the same time.
 
-        A member that is seen to be down may always go. One that was not seen counts as down if it stays, and as up if it goes.
-        Where no member can go without an outage, as with a single server, one may go while all others are up.
+        A member that is down may always be disrupted. One that was not read counts as down if it stays, else as up.
+        Where every disruption is an outage, as with a single server, one is allowed while all others are up.
 
         evict     they are evicted, not deleted, so the rules of the Eviction API apply
         budgets   False if PodDisruptionBudgets have no say, as in a scale-down
@@ -222,7 +222,7 @@ class Application:
         member_of = {m.name: m.name for m in self.members if m.name not in self.pods}
         member_of |= {name_of(pod): member for member, pod in self.pods.items()}
         if strangers := [name for name in pods if name not in member_of and name not in seen]:
-            return Decision(False, f"{join_words(strangers)} is no known member of {self.title}")
+            return Decision(False, f"{join_words(strangers)} is not a known member of {self.title}")
         unseen = {m.name for m in self.members if not m.workload.pods_read and m.name not in self.pods}
         lost = {member_of[name] for name in pods if name in member_of} & (self.up | unseen)
         decision = self._can_lose_members(lost, join_words(pods)) if lost else Decision(True)
@@ -234,13 +234,15 @@ class Application:
 
     def _can_lose_members(self, lost: set[str], names: str) -> Decision:
         if self.is_single:
-            return Decision(True, f"{self.title} has one member: nothing serves while it restarts{self._data_loss()}")
+            return Decision(
+                True, f"{self.title} has one member: it is unavailable while it restarts{self._data_loss()}"
+            )
         if doubt := next(self._doubts(), ""):
             return Decision(False, doubt)
         left = self.up - lost
         for quorum in (q for q in self._quorums if any(m.name in lost for m in q.members)):
             remaining, total = sum(m.name in left for m in quorum.members), len(quorum.members)
-            # Unknown software may vote, and may have only two copies of a piece of data.
+            # Unknown software may vote, and may have a replication factor of only two.
             needed = max(majority(total), total - 1) if self._is_guess else quorum.needed
             if remaining < needed:
                 rule = f"its majority is {needed}" if needed == majority(total) else f"it needs {needed}"
@@ -248,14 +250,14 @@ class Application:
                 count = f"{remaining} of {total} pods of {self.name}"
                 return Decision(False, f"without {names} {count} would be ready, and {rule}{guess}")
         away = [m.name for m in self.members if m.name not in left]
-        if self.can_take_over and not self.can_decide_without(away):
+        if self.has_failover and not self.can_decide_without(away):
             return Decision(False, f"without {names} no failover is possible: that needs {voters_needed(self)}")
         return self._can_lose_data_of(lost, len(away), names)
 
     def _can_lose_data_of(self, lost: set[str], away: int, names: str) -> Decision:
         """Decide for members whose loss leaves a quorum. Which of them share a piece of data is unknown, so only numbers count."""
         data = [m.name for m in self.members if not m.arbiter]
-        loses_primary = self.has_copies_to_promote and self.leader in lost
+        loses_primary = self.has_replicas_to_promote and self.leader in lost
         too_few = self.is_known and sum(name in self.up - lost for name in data) < self.rules.quorum
         if lost.isdisjoint(data) or not (loses_primary or too_few):
             return Decision(True)
@@ -317,16 +319,14 @@ class Application:
         return self.recognised.holds_data and (self.is_known or self.has_volumes)
 
     @property
-    def restart_needs_a_person(self) -> bool:
-        """Whether a person must complete each restart of a member, such as unseal it."""
+    def restart_is_manual(self) -> bool:
+        """Whether each restart of a member needs manual intervention, such as unsealing."""
         return self.recognised.manual_step("restart") is not None
 
     def manual_step(self, *after: str) -> str:
-        """What a person must do after one of these events, see quorate.software.entry.ManualStep; "" if nothing."""
+        """The manual step after one of these events, see quorate.software.entry.ManualStep; "" if nothing."""
         if self.needs_names and "lost disk" in after:
-            return (
-                "remove the member that is gone from the group and add this one, as the others do not know its new name"
-            )
+            return "remove the old member from the cluster and add this one, as the others do not know its new name"
         step = self.recognised.manual_step(*after)
         return step.do if step is not None else ""
 
@@ -337,8 +337,8 @@ class Application:
         return step.avoid if step is not None else ""
 
     @property
-    def can_take_over(self) -> bool:
-        """Whether the software goes on without any one of its members."""
+    def has_failover(self) -> bool:
+        """Whether the software stays available without any one of its members."""
         return not self.is_single and self.software.leadership in ("elected", "shared")
 
     @property
@@ -347,8 +347,8 @@ class Application:
         return not self.is_single and self.is_known and self.holds_data and self.software.leadership == "separate"
 
     @property
-    def has_copies_to_promote(self) -> bool:
-        """Whether nobody takes over from the primary, but a person can make a copy the new one."""
+    def has_replicas_to_promote(self) -> bool:
+        """Whether there is no automatic failover, but a replica can be promoted manually."""
         return not self.is_single and self.software.leadership == "fixed"
 
     @property
@@ -366,12 +366,12 @@ class Application:
 
     @property
     def needs_other_software(self) -> str:
-        """What would let another member take over, if this software or its settings do not; else ""."""
-        has_copies = self.can_take_over and self.rules.copies != 1
-        if has_copies or self.grows or not self.holds_data:
+        """What would provide failover, if this software or its settings do not; else ""."""
+        is_replicated = self.has_failover and self.rules.replication_factor != 1
+        if is_replicated or self.grows or not self.holds_data:
             return ""
         is_group = self.is_known and self.software.leadership in ("elected", "shared") and self.is_single
-        group = f"three members that form a group, as the manual of {self.software.name} says" if is_group else ""
+        group = f"a cluster of three members, as the manual of {self.software.name} says" if is_group else ""
         return self.software.replication.enable_with or group
 
     @cached_property
@@ -410,17 +410,17 @@ def _mentions(application: Application, store: Application) -> bool:
 def _judged_as(application: Application) -> str:
     if not application.is_known:
         kept = " and keep their volumes" if application.has_volumes else "; without volumes they keep nothing"
-        hint = "--as names it, --quorum says how many must serve"
-        return f"{application.software.name}: only by whether its members run{kept} ({hint})"
+        hint = "set --software, or --quorum"
+        return f"{application.software.name}: judged only by whether its members run{kept} ({hint})"
     if application.software.clients.without_it:
-        return f"{application.software.name}; it holds no data, and the others go on without it"
+        return f"{application.software.name}; it holds no data, and other workloads run without it"
     parts = [who_must_serve(application)]
     if application.recognised.cache_by:
         parts.append(f"a cache, as {application.recognised.cache_by.partition(': ')[0]} lets it drop its data")
     if application.stores:
         parts.append(f"depends on {join_words(application.stores)}")
-    if application.restart_needs_a_person:
-        parts.append("a restarted member waits for a person")
+    if application.restart_is_manual:
+        parts.append("a restart needs manual intervention")
     if failover := _failover(application):
         parts.append(failover)
     settings = _settings(application)
@@ -431,11 +431,11 @@ def _judged_as(application: Application) -> str:
 
 
 def _assumption(application: Application) -> str:
-    """What is assumed of the software since nothing in the manifests and no setting of the user tells it."""
-    copies = application.recognised.settings.get(application.software.replication.factor_setting)
+    """What is assumed of the software where neither the manifests nor the user's settings say it."""
+    factor = application.recognised.settings.get(application.software.replication.factor_setting)
     if (
         application.is_single
-        or (copies is not None and copies.where)
+        or (factor is not None and factor.where)
         or application.recognised.found(application.software.known_if)
     ):
         return ""
@@ -447,12 +447,12 @@ def who_must_serve(application: Application) -> str:
     rules, total = application.rules, len(application.members)
     data = total - len(rules.arbiters)
     if total == 1:
-        return "a single server: nobody takes over" if application.holds_data else "a single server without data"
+        return "a single server without failover" if application.holds_data else "a single server without data"
     if rules.leadership == "fixed":
-        return f"only {application.members[0].name} takes writes, and nobody takes over"
+        return f"only {application.members[0].name} accepts writes, without automatic failover"
     if rules.leadership == "separate":
         if application.holds_data:
-            return f"{total} separate servers, each with data of its own"
+            return f"{total} separate servers, each with its own data"
         return f"one of {total} is enough, without data"
     if rules.shards:
         return _shards(total, rules.shards)
@@ -470,9 +470,9 @@ def who_must_serve(application: Application) -> str:
         text += " for new data"
     if (rules.has_leader or rules.failover) and rules.votes > rules.quorum and not rules.arbiters:
         text += f" ({rules.votes} for a failover)"
-    if rules.copies:
+    if rules.replication_factor:
         whole = "" if application.software.replication.writes_anywhere else " for all data"
-        text += f"{whole} (each piece has {_copies(rules.copies)})"
+        text += f"{whole} (replication factor {rules.replication_factor})"
     return text
 
 
@@ -488,13 +488,13 @@ def voters_needed(application: Application) -> str:
 
 
 def _shards(members: int, shards: int) -> str:
-    """Return e.g. "3 shards, each with a primary and one copy: one of them is enough, and 2 of 3 primaries for a failover"."""
-    copies = members // shards - 1
-    if not copies:
+    """Return e.g. "3 shards, each with a primary and one replica: one of them is enough, and 2 of 3 primaries for a failover"."""
+    replicas = members // shards - 1
+    if not replicas:
         alone = shards - members % shards
-        which = "without copies" if alone == shards else f"{_number(alone)} of them without a copy"
-        return f"{shards} shards, {which}: nobody takes over there"
-    each = f"{shards} shards, each with a primary and {_copies(copies)}"
+        which = "without replicas" if alone == shards else f"{_number(alone)} of them without a replica"
+        return f"{shards} shards, {which}: no failover there"
+    each = f"{shards} shards, each with a primary and {_replicas(replicas)}"
     return f"{each}: one of them is enough, and {majority(shards)} of {shards} primaries for a failover"
 
 
@@ -506,8 +506,8 @@ def _number(number: int) -> str:
     return "one" if number == 1 else str(number)
 
 
-def _copies(number: int) -> str:
-    return "one copy" if number == 1 else f"{number} copies"
+def _replicas(number: int) -> str:
+    return "one replica" if number == 1 else f"{number} replicas"
 
 
 def _failover(application: Application) -> str:
@@ -516,7 +516,7 @@ def _failover(application: Application) -> str:
         return ""
     text = f"failover after {_range(killed)}"
     if hung is not None and hung[0] > 2 * killed[1]:
-        text += f", {_range(hung)} if its machine is lost"
+        text += f", {_range(hung)} if its node fails"
     return text
 
 

@@ -51,7 +51,7 @@ def _recognise_as_primary(one: Workload, replicas: Iterable[Workload]) -> None:
             and one.may_run(other.own.software.recognise)
             and _names_members(other, one)
         ):
-            one.recognised, one.is_copied = as_software(other.own.software, one.own.configuration, other.name), True
+            one.recognised, one.has_replicas = as_software(other.own.software, one.own.configuration, other.name), True
             return
 
 
@@ -148,4 +148,4 @@ def _lists_only_own_members(one: Workload, other: Workload) -> bool:
 
 def _order(one: Workload) -> tuple[bool, bool, int]:
     """The primary first, arbiters last, and those with more members before those with fewer."""
-    return not (one.is_copied or one.plays(one.recognised.software.members.primary_if)), one.is_arbiter, -one.size
+    return not (one.has_replicas or one.has_role(one.recognised.software.members.primary_if)), one.is_arbiter, -one.size

@@ -21,30 +21,30 @@ class GroupRules:
 
     leadership        how writes are led, see quorate.software.entry
     quorum            members with the data that a write needs
-    votes             voters that a failover needs; 0: somebody else decides
-    copies            members that hold each piece of data; 0: all
+    votes             voters that a failover needs; 0: another system decides
+    replication_factor   members that hold each piece of data; 0: all
     risk_level        acknowledged writes are at risk while at most so many members have all of them
     synchronous       whether a write is acknowledged only when `acknowledging` members have it, if so many are there
     acknowledging     see `synchronous`; 0: `quorum`
     arbiters          members that hold no data
     no_vote           members that have no vote
-    shards            into how many shards the members are divided, each with a primary and copies of it; 0: into none
-    parts_go_on       whether the other shards accept writes while one is away as a whole
+    shards            into how many shards the members are divided, each with a primary and its replicas; 0: into none
+    partial_writes    whether the other shards accept writes while one is away as a whole
     watched           whether processes beside the members vote, which need no data
     stops_without_votes   after how long writes stop while too few voters are there for a failover, or the store that decides it
-                      accepts no writes; None: they go on until a leader is lost
+                      accepts no writes; None: they continue until a leader is lost
     failover          time without writes after the leader is lost, by the kind of loss
     form              time until a group that had too few members accepts writes again
     resumes           whether a leader that is back before the failover leads again, or leads its part again
-    by_address        whether the others know a leader by its address, so that its new pod is a stranger to them
+    by_address        whether the others know a leader by its address, so that they do not recognize its new pod
     shrinks           whether a member that stops cleanly no longer counts, so that fewer must remain
-    by_zone           whether the copies of each piece of data are in different zones: then a whole zone counts as one member
-    needs_bootstrap   whether a person must start the group again after all members were stopped cleanly
+    by_zone           whether the replicas of each piece of data are in different zones: then a whole zone counts as one member
+    needs_bootstrap   whether the group must be bootstrapped manually after all members were stopped cleanly
     stays_blocked     whether that is also so after a crash of the majority
-    copies_stay       whether copies keep their data when the primary is back without any
+    replicas_keep_data   whether replicas keep their data when the primary is back without any
     joins_empty       whether a member that has lost its disk joins again by itself
     unsaved           writes of so much time are lost from the disk of a member whose process dies
-    stale_leader      how long a leader that hung and goes on accepts writes that will be lost
+    stale_leader      how long a leader that hung and resumes accepts writes that will be lost
     fences            whether a leader that is cut off from the others stops accepting writes
     write_rate        writes per second
     catch_up_rate     writes per second that a member which is behind receives
@@ -55,14 +55,14 @@ class GroupRules:
     leadership: Leadership = "elected"
     quorum: int = 2
     votes: int = 2
-    copies: int = 0
+    replication_factor: int = 0
     risk_level: int = 2
     synchronous: bool = True
     acknowledging: int = 0
     arbiters: frozenset[int] = frozenset()
     no_vote: frozenset[int] = frozenset()
     shards: int = 0
-    parts_go_on: bool = False
+    partial_writes: bool = False
     watched: bool = False
     stops_without_votes: Duration | None = None
     failover: Mapping[Loss, Range] = field(default_factory=dict)
@@ -74,7 +74,7 @@ class GroupRules:
     needs_bootstrap: bool = False
     stays_blocked: bool = False
     joins_empty: bool = True
-    copies_stay: bool = False
+    replicas_keep_data: bool = False
     unsaved: Duration = 0
     stale_leader: Range = (0, 0)
     fences: bool = True
@@ -120,7 +120,7 @@ def members_of(workloads: Sequence[Workload]) -> tuple[Member, ...]:
     voting = [
         w
         for w in workloads
-        if not w.plays(w.recognised.software.members.no_vote_if) and (w.watches or not others_decide)
+        if not w.has_role(w.recognised.software.members.no_vote_if) and (w.watches or not others_decide)
     ]
     roles = [(w, has_data and w.is_arbiter, w in voting or not voting) for w in workloads]
     return tuple(Member(w.pod_name(o), w, o, arbiter, votes) for w, arbiter, votes in roles for o in w.ordinals)
@@ -138,15 +138,15 @@ def members_needed(workload: Workload, members: int) -> int:
         return 1 if workload.kind == "Deployment" else min(majority(members), members - 1)
     if software.leadership in ("separate", "fixed"):
         return 1
-    # Whoever runs two members of software that goes on without a vote has the voters elsewhere.
+    # With two members of software that stays available without a vote, the voters are elsewhere.
     votes_count = members > 2 or (
-        _stops_without_votes(recognised) == 0 and not workload.plays(software.members.no_vote_if)
+        _stops_without_votes(recognised) == 0 and not workload.has_role(software.members.no_vote_if)
     )
-    return max(copies_needed(recognised, members), _votes(software, members) if votes_count else 0)
+    return max(replicas_needed(recognised, members), _votes(software, members) if votes_count else 0)
 
 
 def depends_on_config_maps(stateful_set: Obj) -> bool:
-    """Whether they may change how many members it needs: only they tell Vault with Raft from Vault with its storage elsewhere."""
+    """Whether they may change how many members it needs: only they distinguish Vault with Raft from Vault with external storage."""
     workload = Workload(with_template(stateful_set))
     if workload.replicas < 2 or not workload.config_map_names or workload.own.by == CHOSEN:
         return False
@@ -155,14 +155,14 @@ def depends_on_config_maps(stateful_set: Obj) -> bool:
     return len({members_needed(variant, workload.replicas) for variant in variants}) > 1
 
 
-def copies_needed(recognised: Recognised, data: int, has_arbiters: bool = False) -> int:
-    """Return how many copies of a piece of data a write needs, if so many members hold data."""
-    software, copies = recognised.software, _copies(recognised, data)
+def replicas_needed(recognised: Recognised, data: int, has_arbiters: bool = False) -> int:
+    """Return how many replicas of a piece of data a write needs, if so many members hold data."""
+    software, factor = recognised.software, _replication_factor(recognised, data)
     if software.replication.needed_setting:
-        return min(copies, round(recognised.settings[software.replication.needed_setting].number))
+        return min(factor, round(recognised.settings[software.replication.needed_setting].number))
     if software.replication.needed == "majority" and has_arbiters:
         return 1
-    return {"majority": majority(copies), "one": 1, "all": copies}[software.replication.needed]
+    return {"majority": majority(factor), "one": 1, "all": factor}[software.replication.needed]
 
 
 def rules_of(main: Workload, members: Sequence[Member]) -> GroupRules:
@@ -171,8 +171,8 @@ def rules_of(main: Workload, members: Sequence[Member]) -> GroupRules:
     arbiters = frozenset(i for i, m in enumerate(members) if m.arbiter)
     no_vote = frozenset(i for i, m in enumerate(members) if not m.votes)
     data = len(members) - len(arbiters)
-    copies, needed = _copies(recognised, data), copies_needed(recognised, data, bool(arbiters))
-    quorum = _write_quorum(recognised, data, copies, needed)
+    factor, needed = _replication_factor(recognised, data), replicas_needed(recognised, data, bool(arbiters))
+    quorum = _write_quorum(recognised, data, factor, needed)
     votes = _votes(software, len(members) - len(no_vote), bool(arbiters))
     stops = _stops_without_votes(recognised)
     if stops == 0 and not arbiters and not no_vote:
@@ -181,24 +181,24 @@ def rules_of(main: Workload, members: Sequence[Member]) -> GroupRules:
     if main.quorum is not None:
         quorum = votes = min(main.quorum, main.size)
     elif software.replication.sharded and data >= MIN_SHARDS:
-        shards = max(MIN_SHARDS, data // copies)
+        shards = max(MIN_SHARDS, data // factor)
         quorum = data + 1 - min(map(len, shards_of(data, shards)))
     may_be_synchronous = software.replication.synchronous or bool(recognised.found(software.replication.synchronous_if))
     synchronous = may_be_synchronous and not (arbiters and needed == 1)
-    every_member_has_all = copies == data
-    risk_level = quorum if every_member_has_all and synchronous else data - copies + 1
+    every_member_has_all = factor == data
+    risk_level = quorum if every_member_has_all and synchronous else data - factor + 1
     return GroupRules(
         software.leadership,
         quorum,
         votes,
-        copies=0 if every_member_has_all and data > 1 else copies,
+        replication_factor=0 if every_member_has_all and data > 1 else factor,
         risk_level=risk_level if recognised.holds_data and software.known else -1,
         synchronous=synchronous,
         acknowledging=data if software.replication.waits_for_all else max(2, quorum) if data > 1 else 1,
         arbiters=arbiters,
         no_vote=no_vote,
         shards=shards,
-        parts_go_on=bool(recognised.found(software.replication.partial_writes_if)),
+        partial_writes=bool(recognised.found(software.replication.partial_writes_if)),
         watched=software.failover.watched,
         stops_without_votes=stops,
         failover=_failover(main),
@@ -210,7 +210,7 @@ def rules_of(main: Workload, members: Sequence[Member]) -> GroupRules:
         needs_bootstrap=recognised.manual_step("full stop", "lost majority") is not None,
         stays_blocked=recognised.manual_step("lost majority") is not None,
         joins_empty=recognised.manual_step("lost disk") is None and not needs_names(main, len(members)),
-        copies_stay=software.leadership == "fixed" and not software.replication.wipes_replicas,
+        replicas_keep_data=software.leadership == "fixed" and not software.replication.wipes_replicas,
         unsaved=0 if recognised.found(software.storage.saved_if) else round(software.storage.unsaved * SECOND),
         stale_leader=_range(recognised, software.failover.stale_leader),
         fences=software.replication.synchronous or software.failover.votes == "elsewhere",
@@ -221,10 +221,10 @@ def rules_of(main: Workload, members: Sequence[Member]) -> GroupRules:
 def shards_of(members: int, shards: int) -> tuple[tuple[int, ...], ...]:
     """Return the ordinals of each shard, the first primary first, as `redis-cli --cluster create` divides them.
 
-    The first members are primaries. The others copy them in turn, the first one of them the last primary.
+    The first members are primaries. The others replicate them in turn, starting with the last primary.
     """
-    copies = [*range(shards + 1, members), *range(shards, members)[:1]]
-    return tuple((shard, *copies[shard::shards]) for shard in range(shards))
+    replicas = [*range(shards + 1, members), *range(shards, members)[:1]]
+    return tuple((shard, *replicas[shard::shards]) for shard in range(shards))
 
 
 def needs_names(main: Workload, members: int) -> bool:
@@ -235,7 +235,7 @@ def needs_names(main: Workload, members: int) -> bool:
 
 
 def _votes(software: Software, voters: int, has_arbiters: bool = False) -> int:
-    """How many voters a failover needs; 0 if there is no group, or somebody else decides."""
+    """How many voters a failover needs; 0 if there is no group, or another system decides."""
     if software.leadership == "separate" or (software.failover.votes == "elsewhere" and not has_arbiters):
         return 0
     return {"one": 1, "all": voters}.get(software.failover.votes, majority(voters))
@@ -246,19 +246,19 @@ def _stops_without_votes(recognised: Recognised) -> Duration | None:
     return None if wait is None else _range(recognised, wait)[1]
 
 
-def _write_quorum(recognised: Recognised, data: int, copies: int, needed: int) -> int:
-    """How many members must serve so that all writes go on."""
+def _write_quorum(recognised: Recognised, data: int, factor: int, needed: int) -> int:
+    """How many members must serve for all writes to succeed."""
     software = recognised.software
     if software.replication.writes_anywhere:
         return needed
     if software.leadership != "separate":
-        return data - (copies - needed)
+        return data - (factor - needed)
     if not software.known:
         return max(1, data - 1)
     return data if recognised.holds_data else 1
 
 
-def _copies(recognised: Recognised, data: int) -> int:
+def _replication_factor(recognised: Recognised, data: int) -> int:
     """How many members hold each piece of data."""
     if recognised.software.leadership == "separate":
         return 1
@@ -269,10 +269,8 @@ def _copies(recognised: Recognised, data: int) -> int:
 def _failover(main: Workload) -> dict[Loss, Range]:
     recognised, software = main.recognised, main.recognised.software
     out: dict[Loss, Range] = {loss: _range(recognised, wait) for loss, wait in software.failover.takes.items()}
-    if recognised.hands_over:
+    if recognised.has_switchover:
         out["stopped"] = _range(recognised, software.failover.switchover_takes)
-    if main.failover:
-        out["hung"] = (main.failover + SECOND, main.failover + 2 * SECOND)
     if (takes := main.stated_duration(FAILOVER)) is not None:
         out |= {"killed": (takes, takes), "hung": (takes, takes)}
     return out

@@ -16,20 +16,17 @@ from quorate.kube.objects import annotations_of, labels_of, metadata_of, name_of
 from quorate.kube.pod import config_references, is_finished
 from quorate.kube.selectors import matches
 from quorate.kube.stateful_sets import is_on_delete, ordinals, partition_of
-from quorate.kube.times import parse_duration
 from quorate.model.leaders import NO_LEADERS, Leaders
 from quorate.software.configuration import SET_NAME, configuration_of, names_server
-from quorate.software.entry import Sign, Software, Tells, catalogue
+from quorate.software.entry import ProbeScope, Sign, Software, catalogue
 from quorate.software.recognition import UNKNOWN, Recognised, SettingError, as_software, number_of, recognise
 
 QUORUM = "quorate.dev/quorum"
 """Annotation on a workload: how many members must serve. Without it the software says so."""
-FAILOVER_ANNOTATION = "quorate.dev/failover"
-"""Annotation on a workload: how long its members wait for a leader whose node has lost power, e.g. "30s"."""
 JUDGED_AS = "quorate.dev/judged-as"
 """Annotation on a workload: its software, an id of the catalogue."""
 SETTINGS = "quorate.dev/settings"
-"""Annotation on a workload: settings of its software, e.g. "failover=10s,start=30s"."""
+"""Annotation on a workload: settings of its software as for --assume, e.g. "failover=10s,start=30s"."""
 MADE_FROM = "quorate.dev/made-from"
 """Annotation on what an operator would create: its custom resource, e.g. "Cluster/invoices". Only a translation sets it."""
 NOT_APPLICABLE = "not-applicable.quorate.dev/"
@@ -38,10 +35,10 @@ REHEARSED = "rehearsal.quorate.dev/rehearsed"
 """Annotation on a Deployment whose pods are members in a simulation."""
 
 FAILOVER, START = "failover", "start"
-"""Settings that all software has."""
+"""Settings of all software: the time without writes after a leader is killed or hangs, and a member's startup time."""
 CHOSEN = "your choice"
 CONSENSUS, INTERCHANGEABLE = "consensus", "interchangeable"
-"""The entries for unknown software of which somebody has said how many members must serve: several, or one."""
+"""The entries for unknown software with a stated quorum: several, or one."""
 RESOURCES = {"StatefulSet": "statefulsets.apps", "Deployment": "deployments.apps"}
 
 REMOTE = frozenset(
@@ -73,7 +70,7 @@ class AnnotationError(ValueError):
 
 @dataclass(frozen=True, slots=True)
 class Judgement:
-    """What the user says about the software of all workloads. It has precedence over their annotations.
+    """The user's assumptions about the software of all workloads. They take precedence over their annotations.
 
     quorum     members that must serve; None: as the annotation or the software says
     software   an id of the catalogue; "": recognise it
@@ -91,7 +88,7 @@ NO_JUDGEMENT = Judgement()
 class Workload:
     """A StatefulSet or Deployment, from manifests (without defaults) or from a cluster. Invalid annotations count as absent.
 
-    context         the objects that tell how its software is set up: Services, ConfigMaps and Secrets
+    context         the objects that show how its software is set up: Services, ConfigMaps and Secrets
     is_equivalent   whether `obj` only stands for pods that an operator makes without a StatefulSet
 
     Known for a cluster, see `discovery.Namespace`:
@@ -105,7 +102,7 @@ class Workload:
     Set when it joins an application:
 
     watches         whether its members only decide on the failovers of the others, like Sentinels
-    is_copied       whether the members of another workload replicate from it
+    has_replicas       whether the members of another workload replicate from it
     """
 
     def __init__(
@@ -115,7 +112,7 @@ class Workload:
         self.kind: str = obj["kind"]
         self.name: str = name_of(obj)
         self.namespace, self.title = namespace_of(obj), title_of(obj)
-        self.is_live = self.pods_read = self.watches = self.is_copied = False
+        self.is_live = self.pods_read = self.watches = self.has_replicas = False
         self.pods: Sequence[Obj] = ()
         self.budgets: Sequence[Obj] = ()
         self.role_budgets: Sequence[Obj] = ()
@@ -240,9 +237,9 @@ class Workload:
         return min((p.get("periodSeconds", 10) * p.get("failureThreshold", 3) * SECOND for p in probes), default=0)
 
     @cached_property
-    def probe_tells(self) -> Tells | None:
-        """What its readiness probe tells, see `Tells`; None without a probe."""
-        return self.own.probe_tells()
+    def probe_scope(self) -> ProbeScope | None:
+        """What its readiness probe checks, see `ProbeScope`; None without a probe."""
+        return self.own.probe_scope()
 
     @cached_property
     def needs_peers(self) -> bool:
@@ -251,7 +248,7 @@ class Workload:
         starts_alone = software.known and (
             software.members.starts_alone or software.failover.votes in ("one", "elsewhere") or not _is_group(software)
         )
-        return self.probe_tells in ("joined", "member", "group") and not starts_alone
+        return self.probe_scope in ("joined", "member", "group") and not starts_alone
 
     # -- Services
 
@@ -316,22 +313,15 @@ class Workload:
 
     @cached_property
     def recognised(self) -> Recognised:
-        """Its software. Other workloads of its application may tell more: that it is their primary, for example."""
+        """Its software. Other workloads of its application may show more: that it is their primary, for example."""
         return self.own
 
     @cached_property
     def quorum(self) -> int | None:
-        """How many members must serve, as the user says; None if nobody has said so."""
+        """How many members must serve, as stated by the user; else None."""
         with suppress(AnnotationError):
             return self._stated_quorum()
         return None
-
-    @cached_property
-    def failover(self) -> Duration:
-        """How long members wait for a leader whose node has lost power, as the user says; 0 if nobody has said so."""
-        with suppress(ValueError):
-            return parse_duration(self._annotation(FAILOVER_ANNOTATION) or "0s")
-        return 0
 
     @cached_property
     def settings(self) -> Mapping[str, str]:
@@ -348,11 +338,6 @@ class Workload:
     def check(self) -> None:
         """Raise AnnotationError or SettingError if the annotations or the judgement have an invalid value."""
         self._stated_quorum()
-        try:
-            if (failover := self._annotation(FAILOVER_ANNOTATION)) is not None:
-                parse_duration(failover)
-        except ValueError as error:
-            raise AnnotationError(f"StatefulSet {self.name}: annotation {FAILOVER_ANNOTATION}: {error}") from None
         if (chosen := self._chosen_software) and chosen not in catalogue():
             raise SettingError(f'software "{chosen}" is not known (there are {", ".join(sorted(catalogue()))})')
         self.own.with_settings(self.settings)
@@ -396,7 +381,7 @@ class Workload:
         images = self.own.configuration.images[:1]
         return any(names_server(image, name) for image in images for sign in signs for name in sign.images)
 
-    def plays(self, pattern: str) -> bool:
+    def has_role(self, pattern: str) -> bool:
         """Whether the configuration or the name shows that its members have the role that the pattern describes."""
         return bool(
             pattern and (self.recognised.configuration.find(pattern, own=True) or re.search(pattern, self.name))
@@ -404,7 +389,7 @@ class Workload:
 
     @property
     def is_arbiter(self) -> bool:
-        return self.watches or self.plays(self.recognised.software.members.arbiter_if)
+        return self.watches or self.has_role(self.recognised.software.members.arbiter_if)
 
     @cached_property
     def own_text(self) -> str:

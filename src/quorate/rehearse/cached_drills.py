@@ -16,7 +16,7 @@ Manifests = tuple[Manifest, ...]
 
 
 class _Deployment(Deployed):
-    """Stands for a deployed world, which is made only for a drill whose outcome is not known."""
+    """Stands for a deployed cluster, which is created only for a drill whose outcome is not known."""
 
     def __init__(self, trial: Trial, manifests: Manifests) -> None:
         self._trial, self._manifests = trial, manifests
@@ -55,7 +55,7 @@ def deploy_once(trial: Trial, manifests: Manifests) -> DeployedWorld:
 
 
 def deploy_all(trial: Trial, variants: Sequence[Manifests], mapper: Mapper) -> list[DeployedWorld | None]:
-    """Return a world for each variant; None if it cannot be deployed."""
+    """Return a deployed cluster for each variant; None if it cannot be deployed."""
     deployments = [_Deployment(trial, manifests) for manifests in variants]
     worlds = [deployment.known() for deployment in deployments]
     unknown = [position for position, world in enumerate(worlds) if world is None]

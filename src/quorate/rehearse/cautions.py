@@ -72,11 +72,11 @@ def _folders_of_nodes(evidence: Evidence) -> Iterator[Finding]:
     """Find volumes whose data is not where the pod is after it was moved."""
     volumes = [v for v in evidence.list(VOLUMES) if v["spec"].get("hostPath") and not v["spec"].get("nodeAffinity")]
     if volumes:
-        others = f"; so it is with {len(volumes) - 1} more" if len(volumes) > 1 else ""
+        others = f"; likewise {len(volumes) - 1} more" if len(volumes) > 1 else ""
         yield Finding(
             check="volume-on-any-node",
             subject=ObjectRef.of(volumes[0]),
-            message="it is a folder of whichever node runs the pod: on another node the pod finds no data, which the "
+            message="it is a hostPath on any node: on another node the pod finds no data, which the "
             f"drills do not show{others}",
             fix=Fix("use local with nodeAffinity"),
         )
@@ -89,7 +89,7 @@ def _is_worth_a_warning(finding: Finding, scope: Scope) -> bool:
 
 
 def _idle_budgets(scope: Scope, reported: Collection[ObjectRef]) -> Iterator[Finding]:
-    """The check reports a budget only if it can tell for which workload it was meant. No drill feels the others either."""
+    """The check reports a PDB only if it is clear for which workload it was meant. The others affect no drill either."""
     for budget in scope.list(BUDGETS) if scope.namespace else ():
         if ObjectRef.of(budget) not in reported and not selects_any(scope, budget):
             yield Finding(
@@ -105,7 +105,7 @@ def _one_volume_for_all(applications: Sequence[Application]) -> Iterator[Finding
         yield Finding(
             check="set-as-deployment",
             subject=ObjectRef(workload.kind, workload.namespace, workload.name),
-            message=f"its {workload.replicas} pods share the volume of claim {workload.shared_claim}, on which only one server "
-            "can work: it is judged as one member",
+            message=f"its {workload.replicas} pods share PVC {workload.shared_claim}, which only one server "
+            "can use: it is judged as one member",
             fix=Fix("set replicas: 1"),
         )

@@ -1,4 +1,4 @@
-"""The drills that a rehearsal can run: Quorate's, people's own, and experiments of other tools."""
+"""The drills that a rehearsal can run: built-in ones, the user's, and experiments of other tools."""
 
 from collections import Counter
 from collections.abc import Sequence
@@ -23,7 +23,7 @@ class DrillsError(QuorateError):
 
 @dataclass(frozen=True, slots=True)
 class KnownDrills:
-    """The drills, and the manifests without the experiments among them. `warnings`: what no drill can play."""
+    """The drills, and the manifests without the experiments among them. `warnings`: what cannot be simulated."""
 
     drills: tuple[Drill, ...]
     manifests: tuple[Manifest, ...] = ()
@@ -63,11 +63,11 @@ def known_drills(folders: Sequence[Path] = (), manifests: Sequence[Manifest] = (
                     errors.append(error)
         if errors:
             raise DrillsError("\n".join(map(str, errors)))
-        played, warnings = drills_of(documents, _workloads(rest) if documents else ())
+        experiments, warnings = drills_of(documents, _workloads(rest) if documents else ())
     except ConfigError as error:
         raise DrillsError(str(error)) from None
     by_name = {d.name: d for d in (*drills(), *own)}
-    return KnownDrills(in_order((*by_name.values(), *_with_own_names(played, by_name))), rest, warnings)
+    return KnownDrills(in_order((*by_name.values(), *_with_own_names(experiments, by_name))), rest, warnings)
 
 
 def _workloads(manifests: Sequence[Manifest]) -> list[Obj]:

@@ -1,4 +1,4 @@
-"""Runs a rehearsal: deploys the manifests once, runs each drill in a copy of that world, and evaluates fixes."""
+"""Runs a rehearsal: deploys the manifests once, runs each drill in a clone of that cluster, and evaluates fixes."""
 
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
@@ -97,7 +97,7 @@ class Report:
 class Part:
     """What was rehearsed in one simulated cluster.
 
-    judged         its workloads as people write them, in all environments in which they are equal
+    judged         its workloads as they are written, in all environments in which they are equal
     applications   the ref of each of these -> the titles of its applications in the report
     """
 

@@ -21,11 +21,11 @@ from quorate.model.workload import is_rehearsed, named_claims, namespace_of, pod
 from quorate.rehearse.cached_drills import deploy_all, run_drills
 from quorate.rehearse.fixes import Manifests, Proposal, can_change, combine, with_edits, with_fixes
 
-# Which StatefulSets a fix for one of them can affect: those that a selector, a governing Service or a claim connects with it.
+# Which StatefulSets a fix for one of them can affect: those that a selector, a governing Service or a PVC connects with it.
 
 
 def related_sets(objects: Sequence[Obj], applications: Iterable[Iterable[str]] = ()) -> list[frozenset[str]]:
-    """Group the titles of the StatefulSets. No Service, budget or scheduling rule concerns the pods of two groups.
+    """Group the titles of the StatefulSets. No Service, PDB or scheduling rule concerns the pods of two groups.
 
     `applications`: titles of StatefulSets that belong together for another reason.
     """
@@ -48,7 +48,7 @@ def _join(groups: list[frozenset[str]], connected: frozenset[str]) -> list[froze
 
 
 def _connected(obj: Obj, stateful_sets: Sequence[Obj]) -> Iterator[frozenset[str]]:
-    """Yield the sets that each of its selectors concerns, those of which it is the governing Service, and those with its claims."""
+    """Yield the StatefulSets that each of its selectors matches, those that it governs, and those with its PVCs."""
     own = {title_of(obj)} if is_rehearsed(obj) else set()
     if own:
         claims = set(named_claims(obj))
@@ -157,7 +157,7 @@ def evaluate_fixes(
     remaining: list[Outcome] = []
     stores = {w.title: w.stores for w in deployed.workloads}
     groups = related_sets([m.obj for m in manifests], {o.sets for o in outcomes})
-    # Unrelated sets only share the nodes. If there are enough, one needs no others to show what its own fixes do.
+    # Unrelated StatefulSets only share nodes. With enough nodes, each can be evaluated alone.
     alone = trial.make_world.has_room and not any(stores.values()) and _failing_groups(groups, outcomes) > 1
     for group in _stores_first(groups, stores):
         needed = {store for title in group for store in stores.get(title, ())} - group
@@ -172,7 +172,7 @@ def evaluate_fixes(
         return FixEvaluation(remaining=tuple(o for o in remaining if (o.workload, o.drill) in chosen))
     fix_ids = frozenset((f.proposal.workload, id) for f in fixes for id in f.proposal.ids)
     if alone or len({f.proposal.workload for f in fixes}) > 1 or any(stores.values()):
-        # Unrelated sets still share the nodes, and one may depend on another: the report promises only what all fixes together
+        # They still share nodes, and one may depend on another: the report promises only what all fixes together
         # have shown.
         remaining = together.remaining(fix_ids)
     remaining = [o for o in remaining if (o.workload, o.drill) in chosen]
@@ -414,8 +414,8 @@ class FixEvaluator:
         for part in fix.parts if len(fix.parts) > 1 else ():
             alone = frozenset(((fix.workload, part.check),))
             cases = [(c.workload, c.drill) for c in improvements]
-            played = [(case, self._tried[alone, case]) for case in cases if (alone, case) in self._tried]
-            enough = [drill for (_, drill), o in played if severity(o) <= severity(after[o.workload, drill])]
+            simulated = [(case, self._tried[alone, case]) for case in cases if (alone, case) in self._tried]
+            enough = [drill for (_, drill), o in simulated if severity(o) <= severity(after[o.workload, drill])]
             parts.append(
                 replace(part, message=f"{part.message}. Alone it is enough for {join_words(enough)}")
                 if enough

@@ -50,7 +50,7 @@ from quorate.model.workload import Workload, budgets_for, is_rehearsed, namespac
 from quorate.software.entry import catalogue
 
 REPLICATE = "replicate"
-"""Id of the fix that only values of a chart can make: another member takes over, or has a copy of the data."""
+"""Id of the fix that only values of a chart can make: failover or replication."""
 
 Manifests = tuple[Manifest, ...]
 
@@ -114,9 +114,9 @@ class Target:
         return Finding(subject=ObjectRef.of(self.obj), severity="warning", message=why, fix=Fix(title, tuple(placed)))
 
     def immutable(self) -> str:
-        """Say how to apply a change that Kubernetes allows only for a new StatefulSet. Its pods run on meanwhile."""
+        """Return how to apply a change that Kubernetes allows only for a new StatefulSet. Its pods run on meanwhile."""
         if self.workload.made_from:
-            return "Its operator makes the StatefulSet"
+            return "Its operator creates the StatefulSet"
         delete = command_for(Delete(ObjectRef.of(self.obj), orphan=True))
         return f"The field is immutable: run {delete}, then apply the manifest"
 
@@ -125,7 +125,7 @@ def combine(manifests: Manifests, title: str, ids: Collection[str] | None = None
     """Combine the fixes with these ids, by default all that the workload with this title needs, into one.
 
     Each is proposed for the manifests that the previous ones have changed. So are those that only a previous one makes
-    necessary: a budget is of use when there are several members.
+    necessary: a PDB is useful when there are several members.
     """
     target, parts = _target(manifests, title), []
     if target is None or target.application.needs_names:
@@ -205,18 +205,18 @@ def _target(manifests: Manifests, title: str) -> Target | None:
 # -- members
 
 HOOK_SECONDS = 20
-"""The hook gives up after this time. A failover takes less than a second, longer if no copy is ready for it."""
+"""The hook gives up after this time. A failover takes less than a second, longer if no replica is ready for it."""
 
 
 GRACE_PERIOD = 30
 """Seconds for the hook and the stop of the server; also what Kubernetes grants by default."""
 
 
-def _handover(target: Target) -> Finding | None:
+def _switchover(target: Target) -> Finding | None:
     """Move the leadership before a member stops, for software whose planned stop costs as much time as a crash."""
     application, container = target.application, main_container(target.obj)
     hook, has_hook = application.software.failover.switchover_hook, (container.get("lifecycle") or {}).get("preStop")
-    if not application.can_take_over or application.recognised.hands_over or has_hook:
+    if not application.has_failover or application.recognised.has_switchover or has_hook:
         return None
     if not hook.script or application.recognised.found(hook.unless):
         return None
@@ -224,8 +224,8 @@ def _handover(target: Target) -> Finding | None:
     edits = [edit_container(target.obj, container["name"], {"lifecycle": {"preStop": pre_stop}})]
     if (target.workload.pod_spec.get("terminationGracePeriodSeconds") or GRACE_PERIOD) < GRACE_PERIOD:
         edits.append(edit_pod_spec(target.obj, {"terminationGracePeriodSeconds": GRACE_PERIOD}))
-    why = f"{application.software.name} notices a planned stop no sooner than a crash"
-    return target.finding(f"Let a member of {application.name} hand over before it stops", why, *edits)
+    why = f"{application.software.name} detects a planned stop no sooner than a crash"
+    return target.finding(f"Add a preStop switchover to {application.name}", why, *edits)
 
 
 def _replicas(target: Target) -> Finding | None:
@@ -233,14 +233,14 @@ def _replicas(target: Target) -> Finding | None:
     application = target.application
     if len(application.workloads) > 1 or not application.grows or target.workload.quorum:
         return None
-    copies = application.recognised.settings.get(application.software.replication.factor_setting)
-    if copies is not None and copies.number < 2:
+    factor = application.recognised.settings.get(application.software.replication.factor_setting)
+    if factor is not None and factor.number < 2:
         return None  # further members would divide the data, so that each of them is missed
     if application.replicas >= 3 or application.replicas > application.needed_for_writes:
         return None
     why = (
-        f"no member may fail now: {who_must_serve(application)}. Let the new members join the one that runs, as the manual of "
-        f"{application.software.name} says: those that begin a group of their own take writes which the others never see"
+        f"no member may fail now: {who_must_serve(application)}. Join the new members to the running one, as the manual of "
+        f"{application.software.name} says: if they bootstrap their own cluster, the others never see their writes"
     )
     return target.finding(f"Run three members of {application.name}", why, edit(target.obj, {"spec": {"replicas": 3}}))
 
@@ -253,9 +253,7 @@ def _publish(target: Target) -> Finding | None:
     if service is None or service["spec"].get("publishNotReadyAddresses"):
         return None
     why = "it publishes only ready members: if none is ready, the members never find each other and stay unready"
-    return target.finding(
-        f"Let Service {workload.service} publish members that are not ready", why, edit(service, PUBLISH)
-    )
+    return target.finding(f"Set publishNotReadyAddresses on Service {workload.service}", why, edit(service, PUBLISH))
 
 
 # -- evictions and placement
@@ -267,10 +265,10 @@ def _budget(target: Target) -> Finding | None:
     if not budgets:
         return _add_budget(target)
     if len(budgets) > 1:
-        return None  # the API server evicts no pod with two budgets; only the user knows which one to delete
+        return None  # the API server evicts no pod with two PDBs; only the user knows which one to delete
     allowed, name = allowed_evictions(budgets[0], replicas), name_of(budgets[0])
     if allowed < 1:
-        title = f"Let PodDisruptionBudget {name} allow one eviction at a time"
+        title = f"Allow one eviction at a time in PodDisruptionBudget {name}"
         required = f"all {replicas} members" if replicas > 1 else "the only member"
         why = f"it requires {required}, so a node with a member can never be drained"
     elif allowed > _tolerated(target):
@@ -285,7 +283,7 @@ def _add_budget(target: Target) -> Finding | None:
     application = target.application
     selector = selector_of_members(target.objects, application, target.obj)
     if application.replicas < 2 or selector is None:
-        return None  # for one member a budget could only block the drain, or do nothing
+        return None  # for one member a PDB could only block the drain, or do nothing
     is_apart = len(sets_of_members(target.objects, application, target.obj)) == 1
     names = [target.workload.name] if is_apart else [w.name for w in application.workloads]
     budget = new_budget(target.obj, names[0], selector, target.of_kind("PodDisruptionBudget"))
@@ -294,7 +292,7 @@ def _add_budget(target: Target) -> Finding | None:
 
 
 def _tolerated(target: Target) -> int:
-    """Return how many members of this set may be away at once, at least one. Those of other sets may have other tasks."""
+    """Return how many members of this StatefulSet may be down at once, at least one. Other StatefulSets may have other roles."""
     application = target.application
     names = [m.name for m in application.members if m.workload is target.workload]
     enough = [n for n in range(1, len(names) + 1) if application.are_enough_without(names[:n])]
@@ -325,14 +323,12 @@ def _spread(target: Target) -> Finding | None:
     if ZONE not in keys:
         edits.append(edit_pod_spec(target.obj, constraint_patch(workload.pod_spec, ZONE, selector, 1)))
         shared.append("zone")
-        pending += [f"without nodes with the label {ZONE}", "if its volume is in the zone of another's"]
+        pending += [f"without nodes with the label {ZONE}", "if two volumes are in one zone"]
     why = (
         f"no required scheduling rule prevents two members from sharing a {' or '.join(shared)}. With the rule a member stays "
         f"Pending {' or '.join(pending)}"
     )
-    return target.finding(
-        f"Keep the members of {application.name if len(sets) > 1 else workload.name} apart", why, *edits
-    )
+    return target.finding(f"Spread the members of {application.name if len(sets) > 1 else workload.name}", why, *edits)
 
 
 def _zones(target: Target) -> Finding | None:
@@ -340,10 +336,10 @@ def _zones(target: Target) -> Finding | None:
     edits = allow_all_zones(target.workload, target.of_kind("StorageClass"))
     if target.workload.replicas < 2 or not edits:
         return None
-    why = "its pods or volumes are restricted to one zone, so all members fail with that zone. Volumes that exist stay there"
+    why = "its pods or volumes are restricted to one zone, so all members fail with that zone. Existing volumes stay there"
     if edits[-1].ref.kind == "StorageClass":
         why += ". A StorageClass is immutable: delete it, which keeps its volumes, and apply it again"
-    return target.finding(f"Let {target.workload.name} use every zone", why, *edits)
+    return target.finding(f"Allow {target.workload.name} in every zone", why, *edits)
 
 
 # -- updates and restarts
@@ -368,8 +364,8 @@ def _startup(target: Target) -> Finding | None:
         if first_killing_probe(container) == "livenessProbe"
         if earliest_kill(probe := container["livenessProbe"]) + period_of(probe) < TOLERATED_START * SECOND
     ]
-    why = "without a startup probe the liveness probe kills a member that reads a long log, and it begins again"
-    return target.finding("Give the members time to start", why, *edits) if edits else None
+    why = "without a startup probe the liveness probe kills a member during a long recovery, again and again"
+    return target.finding("Add a startup probe", why, *edits) if edits else None
 
 
 def _image_pull(target: Target) -> Finding | None:
@@ -379,8 +375,8 @@ def _image_pull(target: Target) -> Finding | None:
         for c in target.workload.pod_spec["containers"]
         if c.get("imagePullPolicy") == "Always" and c.get("image") and not full_name(c["image"]).endswith(":latest")
     ]
-    why = "with imagePullPolicy Always no container restarts while the registry cannot be reached"
-    return target.finding("Use the images that the nodes have already", why, *edits) if edits else None
+    why = "with imagePullPolicy Always no container restarts while the registry is unreachable"
+    return target.finding("Use imagePullPolicy IfNotPresent", why, *edits) if edits else None
 
 
 def _parallel(target: Target) -> Finding | None:
@@ -393,11 +389,13 @@ def _parallel(target: Target) -> Finding | None:
         or application.software.members.starts_in_order
     ):
         return None
-    if not application.can_take_over and application.holds_data:
+    if not application.has_failover and application.holds_data:
         return None
     why = "with OrderedReady a revert waits forever for the broken pod. Do this only if the members may start at the same time"
     change = edit(target.obj, PARALLEL)
-    return target.finding(f"Manage the pods of {workload.name} in parallel", f"{why}. {target.immutable()}", change)
+    return target.finding(
+        f"Use podManagementPolicy Parallel for {workload.name}", f"{why}. {target.immutable()}", change
+    )
 
 
 def _partition(target: Target) -> Finding | None:
@@ -415,12 +413,12 @@ def _recreate(target: Target) -> Finding | None:
     claim, pods = target.application.workloads[0].shared_claim, target.workload.replicas
     title, change = "the old pod before the new one starts", edit(target.obj, RECREATE)
     if claim and pods > target.application.replicas:
-        why = f"its {pods} pods share the volume of claim {claim}, on which one server can work"
+        why = f"its {pods} pods share PVC {claim}, which only one server can use"
         one_pod = edit(target.obj, {"spec": {"replicas": 1}})
         return target.finding(f"Run one pod of {target.application.name}, and stop {title}", why, one_pod, change)
     if not claim or (target.obj["spec"].get("strategy") or {}).get("type") == "Recreate":
         return None
-    why = f"an update starts the new pod first, which waits for the volume of claim {claim}"
+    why = f"an update starts the new pod first, which waits for PVC {claim}"
     return target.finding(f"Stop {title}", why, change)
 
 
@@ -430,7 +428,7 @@ MAX_HOST_NAME = 63
 DATA = lazy_regex(r"data|/var/lib/|/bitnami/|/db\b")
 TEMPORARY = lazy_regex(r"/(?:tmp|run|etc|dev|var/run|var/log|config|scripts)\b")
 LASTING = {"persistentVolumeClaim", "ephemeral", "hostPath", "nfs", "csi", "iscsi", "fc"}
-"""Volumes that somebody has chosen for the data."""
+"""Volumes that were chosen for the data."""
 
 
 def _host_name(target: Target) -> Finding | None:
@@ -439,11 +437,11 @@ def _host_name(target: Target) -> Finding | None:
     if not application.loses_host_name:
         return None
     why = (
-        f"{application.software.name} keeps its data in a directory with the name of the host. Each new pod has another one, "
-        "and begins empty"
+        f"{application.software.name} names its data directory after the hostname. Each new pod has a different one, "
+        "and starts empty"
     )
     change = edit_pod_spec(target.obj, {"hostname": application.name[:MAX_HOST_NAME].replace(".", "-").rstrip("-")})
-    return target.finding(f"Let the pod of {application.name} keep its host name", why, change)
+    return target.finding(f"Set a fixed hostname for {application.name}", why, change)
 
 
 def _storage(target: Target) -> Finding | None:
@@ -454,7 +452,7 @@ def _storage(target: Target) -> Finding | None:
             return None
         change = edit(target.obj, {"spec": {RETENTION: {"whenScaled": "Retain"}}})
         return target.finding(
-            f"Keep the claims of {workload.name} on scale-down", "scaling down deletes the member's data", change
+            f"Retain the PVCs of {workload.name} on scale-down", "scaling down deletes the member's data", change
         )
     if not _needs_claims(target) or (found := _data_volumes(target.obj)) is None:
         return None
@@ -462,7 +460,7 @@ def _storage(target: Target) -> Finding | None:
         return _add_claims(target, *found) if workload.replicas == 1 else None
     templates = [{"metadata": {"name": name}, "spec": claim_spec("10Gi")} for name in found[0]]
     why = (
-        "a member's data is deleted with its pod. Save the data first, as each member begins again with an empty volume"
+        "a member's data is deleted with its pod. Back up the data first, as each member restarts with an empty volume"
     )
     change = edit(target.obj, {"spec": {"template": {"spec": found[1]}, "volumeClaimTemplates": templates}})
     return target.finding(
@@ -488,7 +486,7 @@ def _add_claims(target: Target, volumes: Sequence[str], pod_fields: Obj) -> Find
     )
     sources = [{"name": volume, "persistentVolumeClaim": {"claimName": claim}} for volume, claim in names.items()]
     mounted = edit_pod_spec(target.obj, {**pod_fields, "volumes": [*(pod_fields["volumes"] or ()), *sources]})
-    why = "its data is deleted with its pod. Save the data first, as it begins again with an empty volume"
+    why = "its data is deleted with its pod. Back up the data first, as it restarts with an empty volume"
     return target.finding(f"Give {name} a persistent volume", why, *claims, mounted, edit(target.obj, RECREATE))
 
 
@@ -553,7 +551,7 @@ PLACING = EVICTING | {"crash", "cut-network", "scale"}
 """Where the members are matters when nodes or zones are lost, and when more members need a place."""
 
 PROPOSERS = {
-    "handover": Proposer(_handover, 0),
+    "switchover": Proposer(_switchover, 0),
     "recreate": Proposer(_recreate, 0, DEPLOYMENT),
     "budget": Proposer(_budget, 1, ANY_KIND, EVICTING),
     "spread": Proposer(_spread, 2, steps=PLACING),

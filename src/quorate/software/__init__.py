@@ -1,4 +1,4 @@
-"""What is known about databases, brokers and caches: signs, who leads, who must be there, how long a failover takes.
+"""What is known about databases, brokers and caches: how to recognize them, their leadership, quorum and failover times.
 
-The knowledge is data, an entry each in `catalogue/`. docs/software.md describes the format.
+The knowledge is data, an entry each in `catalogue/`.
 """

@@ -1,4 +1,4 @@
-"""The texts that tell how a StatefulSet's software is configured: commands, environment, ConfigMaps and Secrets."""
+"""The texts that show how a StatefulSet's software is configured: commands, environment, ConfigMaps and Secrets."""
 
 import base64
 import re
@@ -105,7 +105,7 @@ NO_SERVERS = frozenset(
 """Words in the names of images that accompany a server without being one."""
 
 BEFORE_COMMAND = r"(?:^|[;&|(\n]|\b(?:exec|then|do|else|-c|gosu\s+\S+|sudo(?:\s+-u\s+\S+)?))\s*[\"']?(?:[\w./-]*/)?"
-"""What tells a command from the host in "pg_dump -h postgres"."""
+"""What distinguishes a command from the host in "pg_dump -h postgres"."""
 START_SCRIPT = r"[\w.-]*entrypoint\b[\w.-]*|(?:start|run)\b[\w.-]*"
 
 SET_NAME = "the name of the StatefulSet"

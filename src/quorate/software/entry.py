@@ -1,6 +1,6 @@
 """The entries of the catalogue: their format, the built-in ones, and those that a user adds.
 
-tools/make_software_schema.py makes entry.schema.json and the table in docs/software.md of these types and their docstrings.
+tools/make_software_schema.py makes entry.schema.json and the reference from these types and their docstrings.
 """
 
 from collections.abc import Callable, Iterable, Iterator
@@ -20,7 +20,7 @@ R = TypeVar("R")
 
 Leadership = Literal["elected", "fixed", "shared", "separate"]
 Loss = Literal["stopped", "killed", "hung"]
-Tells = Literal["process", "joined", "member", "group", "leader"]
+ProbeScope = Literal["process", "joined", "member", "group", "leader"]
 CallFailure = Literal["refused", "unresolved", "timeout", "dns-timeout"]
 """Nothing listens there; the name does not exist; no answer; no answer of the DNS server."""
 Needed = Literal["majority", "one", "all"]
@@ -47,7 +47,7 @@ class Sign(Section):
 
 
 class Setting(Section):
-    """A number that the manifests may contain, and that `--set` replaces."""
+    """A number that the manifests may contain, and that `--assume` replaces."""
 
     default: Text
     """What the software does without it, such as `30s` or `"3"`."""
@@ -57,7 +57,7 @@ class Setting(Section):
     """The unit of a duration that is written without one. Unset for a plain number."""
     add: float = 0
     """Added to a number that was read, e.g. 1 where the primary is not counted."""
-    least: float = 0
+    minimum: float = 0
     """What the software uses in place of a smaller number, in seconds or as a plain number."""
 
 
@@ -95,21 +95,21 @@ class Server(Section):
     speaks: tuple[Literal["http", "udp"], ...] = ()
     """`http`, `udp`: what it may speak at its port besides a protocol of its own over TCP."""
     starttls: str = ""
-    """The argument of `openssl s_client -starttls`, if it speaks TLS only when asked."""
+    """The argument of `openssl s_client -starttls`, if it upgrades to TLS on request."""
     socket: Pattern = ""
     """In a log: the Unix socket that a client tries without a host."""
     peer_ports: tuple[Port, ...] = ()
-    """The ports on which members speak with each other."""
+    """The ports for traffic between members."""
     peer_ports_if: Pattern = ""
     """In a setting without which they do not."""
     programs: tuple[str, ...] = ()
     """Commands that start it."""
     database_variable: Pattern = ""
-    """The name of a variable that tells its image which database to create."""
+    """The name of a variable with the database that its image creates."""
     keeps: tuple[Literal["passwords", "messages", "cluster ids"], ...] = ()
     """`passwords` of its users, which settings set only on an empty volume; `messages` for consumers; `cluster ids` of others."""
     metrics: dict[Name, str] = field(default_factory=dict)
-    """The first word of its metrics, and who exports them."""
+    """The first word of its metrics, and their exporter."""
 
 
 class Replication(Section):
@@ -124,19 +124,19 @@ class Replication(Section):
     sharded: bool = False
     """Each shard has a primary and replicas, and fails over by itself. A majority of the primaries decides."""
     partial_writes_if: Pattern = ""
-    """The other shards accept writes while one is away as a whole."""
+    """The other shards accept writes while one is completely down."""
     writes_anywhere: bool = False
-    """New data goes to the members that are there, so that writes need no others."""
+    """New data goes to the available members, so that writes need no others."""
     zone_aware_if: Pattern = ""
     """Replicas are spread over zones."""
     waits_for_all: bool = False
-    """A write is acknowledged when all replicas have it that are in sync, not only those that it needs."""
+    """A write is acknowledged when all in-sync replicas have it, not only those that it needs."""
     synchronous: bool = True
     """A write is acknowledged only when the needed members have it."""
     synchronous_if: Pattern = ""
     """A setting that makes it so."""
     wipes_replicas: bool = False
-    """The replicas of a fixed primary that is back without its data drop theirs, too."""
+    """The replicas of a fixed primary that restarts without its data drop theirs, too."""
     enable_with: str = ""
     """What to use for replication if this software alone has none, in words."""
 
@@ -162,7 +162,7 @@ class Lock(Section):
 
 
 class Failover(Section):
-    """What happens when a member that leads is lost."""
+    """What happens when a leader fails."""
 
     votes: Literal[Needed, "elsewhere"] = "majority"
     """Members that a failover needs; `elsewhere` if another system decides."""
@@ -173,29 +173,29 @@ class Failover(Section):
     watchers: EntryId = ""
     """Software that decides from a StatefulSet of its own. If one's configuration names the other, both are one application."""
     stops_without_votes: Time | None = None
-    """Seconds until writes stop when the voters are missing. Without it they go on until a leader is lost."""
+    """Seconds until writes stop when the voters are missing. Without it they continue until a leader is lost."""
     takes: dict[Loss, Time] = field(default_factory=dict)
     """Seconds without writes after the leader is `stopped`, `killed` or `hung`."""
     switchover_if: Pattern = ""
     """In a preStop hook that moves the leadership before the member stops."""
     switchover_takes: Time = 0
-    """Seconds without writes then."""
+    """Seconds without writes during that switchover."""
     switchover_hook: Hook = Hook()
     recovery_takes: Time = (1, 2)
     """Seconds until a group that had too few members accepts writes again."""
     resumes: bool = False
     """A leader that is back before the failover leads again."""
     by_address: bool = False
-    """The members know each other by address: a new pod of the former leader is a stranger to them."""
+    """The members know each other by address: they do not recognize a new pod of the former leader."""
     stale_leader: Time = 0
-    """Seconds for which a leader that hung and goes on accepts writes that will be lost."""
+    """Seconds for which a leader that hung and resumes accepts writes that will be lost."""
     leader_labels: dict[str, str] = field(default_factory=dict)
     """Labels of the leader's pod. A label that ends in `role`, with a value such as `primary`, counts for all software."""
     lock: Lock | None = None
 
 
 class ManualStep(Section):
-    """Something that a person must do."""
+    """A step that needs manual intervention."""
 
     after: Literal["restart", "lost disk", "full stop", "lost majority"]
     """`full stop`: all members were stopped cleanly. `lost majority`: that, or a crash of the majority."""
@@ -210,7 +210,7 @@ class ManualStep(Section):
 
 
 class Bootstrap(Section):
-    """How a person starts the group again when its logs say that no member may do so by itself."""
+    """How to bootstrap the group manually when its logs say that no member may do so by itself."""
 
     position: Capture
     """In a log: the number of a member's last transaction, negative if it is unknown."""
@@ -303,10 +303,10 @@ class Storage(Section):
 
 
 class Clients(Section):
-    """What the software is to those who use it."""
+    """How clients use the software."""
 
     without_it: str = ""
-    """What its absence means if the others go on: `its metrics have a gap`. Then no outage is a failure."""
+    """What its absence means if other workloads run without it: `its metrics have a gap`. Then no outage is a failure."""
     web_application: bool = False
     """A Deployment of it is rehearsed only if there is nothing else: its database matters more."""
     programs: tuple[str, ...] = ()
@@ -324,11 +324,11 @@ class Clients(Section):
 
 
 class Probe(Section):
-    """What a readiness probe tells. The first that matches counts; without one, `process`."""
+    """What a readiness probe checks. The first that matches counts; without one, `process`."""
 
     read: Pattern
     """In the command or path of the probe, or in `port 5432`."""
-    tells: Tells
+    checks: ProbeScope
     """`process`: it answers. `joined`: it found the others at its start. `member`: it has joined and has the data. `group`: the
     group accepts writes, too. `leader`: this member leads."""
     where: Pattern = ""
@@ -341,11 +341,11 @@ class GroupProbe(Section):
     read: Pattern
     """In the command or path of the probe."""
     instead: str = "whether its port is open"
-    """What tells of one member alone, in words."""
+    """A probe for one member alone, in words."""
 
 
 class Waiting(Section):
-    """The diagnosis of a member that runs and is not ready, if nothing else tells why."""
+    """The diagnosis of a member that runs and is not ready, if no other cause is found."""
 
     title: Text
     """The likely cause."""
@@ -373,15 +373,15 @@ class Readiness(Section):
 
 
 class Health(Section):
-    """How a member is asked whether it serves."""
+    """The health checks of a member."""
 
     probes: tuple[Probe, ...] = ()
     readiness: tuple[Readiness, ...] = ()
     group_probes: tuple[GroupProbe, ...] = ()
     without_login: Pattern = ""
-    """In the command of a probe that succeeds although its login is refused."""
+    """In the command of a probe that succeeds although authentication fails."""
     ready_as_replica: bool = False
-    """Members that do not lead are ready, too, when they are well."""
+    """Healthy replicas are ready, too."""
     waiting: Waiting | None = None
 
 
@@ -389,14 +389,14 @@ class Entry(Section):
     """What Quorate knows about a database, broker or cache. The name of the file without .yaml is its id."""
 
     name: Text
-    """As people call it."""
+    """Its usual name."""
     leadership: Leadership
-    """`elected`: one member leads, and another can take over. `fixed`: always the same. `shared`: every member leads a part of the
+    """`elected`: one leader, with automatic failover. `fixed`: always the same. `shared`: every member leads a part of the
     data, or takes all writes. `separate`: the members do not know each other."""
     rank: int = 50
     """Entries with a lower one are tried first: variants before the plain software."""
     known: bool = True
-    """Whether its rules are described. If not, only what Kubernetes can tell counts."""
+    """Whether its rules are described. If not, only the state of its pods counts."""
     recognise: tuple[Sign, ...] = ()
     depends_on: tuple[EntryId, ...] = ()
     """Software that decides on its failovers or has its data. If the configuration names its host, both are judged together."""
@@ -414,8 +414,8 @@ class Entry(Section):
     """Settings with which that need not be assumed."""
     source: str = ""
     """Where the figures are from."""
-    measured: dict[Literal[Loss, "handed over"], tuple[float, float]] = field(default_factory=dict)
-    """The shortest and the longest seconds of real trials, by the kind of loss, or `handed over`."""
+    measured: dict[Literal[Loss, "switchover"], tuple[float, float]] = field(default_factory=dict)
+    """The shortest and the longest seconds of real trials, by the kind of loss, or `switchover`."""
 
 
 class Software(Entry, frozen=True, kw_only=True):

@@ -1,4 +1,4 @@
-"""What an operator makes of a custom resource: the format of the files in `operators/`. docs/operators.md describes it."""
+"""What an operator makes of a custom resource: the format of the files in `operators/`."""
 
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import contextmanager
@@ -57,7 +57,7 @@ class Related(Section):
 class FieldFix(Repeated, kw_only=True):
     """Which fields of the resource (`set`) change a field of a made object (`of`), or make an object of the kind `of`.
 
-    `note` says what to mind; without `set`, how to make the change.
+    `note` is a warning; without `set`, how to make the change.
     """
 
     of: Text
@@ -67,7 +67,7 @@ class FieldFix(Repeated, kw_only=True):
 
 
 class Made(Repeated):
-    """What sets and other objects have in common. `written_in`: the related object that has its fields."""
+    """What StatefulSets and other objects have in common. `written_in`: the related object that has its fields."""
 
     written_in: Template = None
     fixes: tuple[FieldFix, ...] = ()
@@ -118,7 +118,7 @@ class Remark(Repeated, kw_only=True):
 
 
 class Assumption(Remark, kw_only=True):
-    """What no manifest tells. The findings of `checks` rest on it, so they are no errors."""
+    """What no manifest shows. The findings of `checks` rest on it, so they are no errors."""
 
     checks: tuple[Text, ...] = ()
 

@@ -11,10 +11,10 @@ from quorate.software.configuration import Configuration, accompanies, has_patte
 from quorate.software.entry import (
     Catalogue,
     ManualStep,
+    ProbeScope,
     Setting,
     Sign,
     Software,
-    Tells,
     Time,
     Wait,
     catalogue,
@@ -23,7 +23,7 @@ from quorate.software.entry import (
 )
 
 UNKNOWN = "unknown"
-"""The entry for software that is not recognised: only what Kubernetes can tell counts."""
+"""The entry for software that is not recognised: only the state of its pods counts."""
 _UNITS = {"ms": 0.001, "s": 1.0, "m": 60.0, "h": 3600.0, "d": 86400.0}
 
 
@@ -82,25 +82,25 @@ class Recognised:
         return storage.keeps_only if not storage.keeps_only_if or self.found(storage.keeps_only_if) else ""
 
     @property
-    def hands_over(self) -> bool:
+    def has_switchover(self) -> bool:
         """Whether a preStop hook moves the leadership away before a member stops."""
         return has_pattern(self.configuration.pre_stop, self.software.failover.switchover_if)
 
     def manual_step(self, *after: str) -> ManualStep | None:
-        """Return the first step that a person must do after one of these events, with this configuration."""
+        """Return the first manual step after one of these events, with this configuration."""
         for step in self.software.members.manual_steps:
             if step.after in after and (not step.only_if or self.found(step.only_if)) and not self.found(step.unless):
                 return step
         return None
 
-    def probe_tells(self) -> Tells | None:
-        """Return what the readiness probe tells; None without a probe."""
+    def probe_scope(self) -> ProbeScope | None:
+        """Return what the readiness probe checks; None without a probe."""
         text = self.configuration.probe
         if text is None:
             return None
         for probe in self.software.health.probes:
             if re.search(probe.read, text, re.IGNORECASE) and (not probe.where or self.found(probe.where)):
-                return probe.tells
+                return probe.checks
         return "process"
 
     def with_missing_settings(self, configurations: Iterable[Configuration]) -> "Recognised":
@@ -117,7 +117,7 @@ class Recognised:
         """Replace settings by the user's. Names that are no setting of this software are ignored here. Raises SettingError."""
         known = self.software.settings
         values = {
-            name: Value(max(number_of(text, known[name].unit, name), known[name].least), text, "your setting")
+            name: Value(max(number_of(text, known[name].unit, name), known[name].minimum), text, "your setting")
             for name, text in given.items()
             if name in known
         }
@@ -175,7 +175,7 @@ def _value(setting: Setting, configuration: Configuration) -> Value:
     if found is not None:
         text = next((g for g in found[0].groups() if g), "")
         try:
-            number = max(number_of(text, setting.unit) + setting.add, setting.least)
+            number = max(number_of(text, setting.unit) + setting.add, setting.minimum)
             return Value(number, text, found[1].partition(": ")[0])
         except SettingError:
             pass  # e.g. the name of a variable instead of its value

@@ -1,4 +1,4 @@
-"""YAML with CEL expressions in ${...}, in which the files of operators are written. docs/operators.md describes it.
+"""YAML with CEL expressions in ${...}, in which the files of operators are written.
 
 Only the template is evaluated. Values that come from a manifest are data, whatever they contain.
 """

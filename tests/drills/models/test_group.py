@@ -26,9 +26,9 @@ def consensus(size: int = 3) -> GroupRules:
 
 ASYNCHRONOUS = GroupRules(quorum=1, votes=0, risk_level=1, synchronous=False, failover=FAILOVER, resumes=True)
 FIXED = GroupRules("fixed", quorum=1, votes=0, risk_level=1, synchronous=False)
-SHARED = GroupRules("shared", quorum=4, votes=3, copies=3, risk_level=3, failover=FAILOVER, form=(0, 0))
+SHARED = GroupRules("shared", quorum=4, votes=3, replication_factor=3, risk_level=3, failover=FAILOVER, form=(0, 0))
 SHRINKING = GroupRules("shared", shrinks=True, needs_bootstrap=True, failover=FAILOVER, form=(0, 0))
-SEPARATE = GroupRules("separate", quorum=1, votes=0, copies=1, risk_level=3, form=(0, 0))
+SEPARATE = GroupRules("separate", quorum=1, votes=0, replication_factor=1, risk_level=3, form=(0, 0))
 
 
 def member(ordinal: int, volume: str = "", process: str = "", segment: str = "") -> MemberState:
@@ -176,7 +176,7 @@ def test_some_software_admits_no_empty_member_by_itself() -> None:
     follower = others(group)[0]
     group.observe(UP, {**members(group), follower: member(follower, "new")})
     group.advance(UP + 10 * MINUTE)
-    assert group.waits_for_person(follower) and not group.has_joined(follower)
+    assert group.needs_intervention(follower) and not group.has_joined(follower)
     group.admits_empty = True
     group.advance(UP + 11 * MINUTE)
     assert group.has_joined(follower)
@@ -310,7 +310,7 @@ def test_a_fixed_primary_with_an_empty_disk_has_lost_everything() -> None:
 
 
 def test_copies_can_outlive_the_data_of_a_fixed_primary() -> None:
-    group = formed(replace(FIXED, copies_stay=True))
+    group = formed(replace(FIXED, replicas_keep_data=True))
     commit = group.commit
     group.observe(UP, {**members(group), 0: member(0, "new")})
     report = group.report(UP + MINUTE)
@@ -471,7 +471,7 @@ def test_separate_members_lose_their_own_data_only() -> None:
 def with_managers(stops: int | None) -> GroupRules:
     """Members 0 and 1 have the data, 2 to 4 vote."""
     votes = {"arbiters": frozenset({2, 3, 4}), "no_vote": frozenset({0, 1}), "votes": 2, "stops_without_votes": stops}
-    return replace(SHARED, quorum=1, copies=0, **votes)  # type: ignore[arg-type]
+    return replace(SHARED, quorum=1, replication_factor=0, **votes)  # type: ignore[arg-type]
 
 
 @pytest.mark.parametrize(("stops", "goes_on"), [(None, True), (0, False)])

@@ -5,7 +5,7 @@ from dataclasses import replace
 
 import pytest
 
-from quorate.drills.models.copies import MemberState
+from quorate.drills.models.replicas import MemberState
 from quorate.drills.models.sharded import ShardedGroup
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.model.replication import GroupRules, shards_of
@@ -14,7 +14,7 @@ RULES = GroupRules(
     "shared",
     quorum=5,
     votes=4,
-    copies=2,
+    replication_factor=2,
     risk_level=5,
     synchronous=False,
     shards=3,
@@ -94,9 +94,9 @@ def test_nobody_takes_over_without_most_of_the_primaries() -> None:
     assert group.available and group.leads(4)
 
 
-@pytest.mark.parametrize(("go_on", "away"), [(False, 3), (True, 1)])
-def test_without_one_shard_all_stop_unless_the_parts_go_on(go_on: bool, away: int) -> None:
-    group = formed(replace(RULES, parts_go_on=go_on))
+@pytest.mark.parametrize(("resume", "away"), [(False, 3), (True, 1)])
+def test_without_one_shard_all_stop_unless_the_parts_go_on(resume: bool, away: int) -> None:
+    group = formed(replace(RULES, partial_writes=resume))
     group.observe(UP, states("04"))
     group.observe(UP + 5 * MINUTE, states())
     report = group.report(UP + 6 * MINUTE)

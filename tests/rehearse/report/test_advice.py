@@ -36,7 +36,7 @@ def report(image: str, command: str = "", claims: bool = True, replicas: int = 3
         (report("etcd"), "in its pods", False),
         (report("memcached", claims=False), "in its pods", False),
         (report("mysql", "sh -c super-read-only"), "Nobody takes over for db-0", True),
-        (report("zookeeper", replicas=1), "three members that form a group, as the manual of ZooKeeper says.", True),
+        (report("zookeeper", replicas=1), "a cluster of three members, as the manual of ZooKeeper says.", True),
         (report("zookeeper"), "form a group", False),
         (
             report("redis", "redis-server --sentinel down-after-milliseconds main 60000"),
@@ -70,7 +70,10 @@ def test_a_second_member_is_the_remedy_where_no_data_has_to_be_copied(etcd, rehe
     assert "had no data that matters: if it may run twice" in what_to_do(rehearse(etcd, "pod-delete"))
     etcd.without_claims()
     advice = what_to_do(rehearse(etcd, "pod-delete"))
-    assert "etcd has no data to lose: if it may run twice, a second member goes on. Try --replicas etcd=2." in advice
+    assert (
+        "etcd has no data to lose: if it may run twice, a second replica avoids the outage. Try --replicas etcd=2."
+        in advice
+    )
     etcd.spec["replicas"] = 2
     assert "--replicas" not in what_to_do(rehearse(etcd, "pod-delete"))
 
@@ -109,7 +112,7 @@ def test_copies_of_a_fixed_primary_belong_on_other_nodes(etcd, rehearse, apart: 
     report = rehearse(etcd, "node-crash", prove=True)
     assert "All members of etcd can be on one node" not in what_to_do(report)
     assert [(f.proposal.id, c.before, c.after) for f in report.fix_evaluation.fixes for c in f.improvements] == (
-        [] if apart else [("spread", "fail (no copy left to promote)", "fail (a copy left to promote)")]
+        [] if apart else [("spread", "fail (no replica left to promote)", "fail (a replica left to promote)")]
     )
 
 

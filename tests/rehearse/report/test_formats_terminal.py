@@ -64,7 +64,7 @@ def test_the_yaml_of_a_fix_is_valid(ill) -> None:
 def test_no_fixes_section_without_an_evaluation(etcd, rehearse) -> None:
     report = rehearse(etcd.without_budget(), "node-drain")
     assert report.fix_evaluation is None and "Fixes" not in shown(report, 160)
-    assert shown(report, 160).endswith("\n\nTo do: run the drills without --no-fixes to see what helps.\n")
+    assert shown(report, 160).endswith("\n\nTo do: run without --no-fixes to see what helps.\n")
 
 
 def test_the_last_line_says_when_there_is_nothing_to_do(etcd, rehearse) -> None:

@@ -150,7 +150,7 @@ def brief_outages(run: DrillRunner, times: int, pause: str) -> None:
         steps.hang(run, "all")
         run.wait(lambda: not run.workload_object()["status"].get("readyReplicas"), "2m")
         run.world.run_for(30 * SECOND - (run.world.now - start) % (30 * SECOND) + SECOND)
-        steps.go_on(run)
+        steps.resume(run)
         run.world.run_for(29 * SECOND)
         steps.sleep(run, pause)
 
@@ -297,7 +297,7 @@ def run_alert_drill(task: DrillTask) -> SimulatedDrill:
     if drill.renews_leases:
         _renew_leases(world, True)
     try:
-        run.play(drill.before)
+        run.run_steps(drill.before)
         start = world.now
         sampler = Sampler(world, Scrape(task.metrics - {WORLD_TIME}, task.jobs[JOB]))
         application.measure_from(start)
@@ -326,7 +326,7 @@ def run_alert_drill(task: DrillTask) -> SimulatedDrill:
 def _run_steps(run: DrillRunner, drill: AlertDrill) -> None:
     """A failure from which the workload does not recover is still a valid drill; a normal operation must complete."""
     try:
-        run.play(drill.steps)
+        run.run_steps(drill.steps)
     except StepError:
         if drill.is_normal:
             raise

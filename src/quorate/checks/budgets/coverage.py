@@ -80,7 +80,7 @@ def budget_missing(scope: Scope) -> Iterator[Finding]:
             simulation=_drains(peers, application),
             fix=fix,
             severity="error" if application.holds_data else "warning",
-            if_refuted="note" if is_separate or (application.holds_data and application.can_take_over) else None,
+            if_refuted="note" if is_separate or (application.holds_data and application.has_failover) else None,
         )
 
 

@@ -275,7 +275,7 @@ def _cost(budget: Budget, workload: AuditedWorkload) -> str:
         return "with one replica, each drain then causes an outage until the pod is back; only more replicas avoid that"
     if not application.is_known or application.is_single:
         return "check that the application works with one pod down" if budget.pods <= 2 else ""
-    if application.has_copies_to_promote:
+    if application.has_replicas_to_promote:
         is_primary = workload.title == application.title
         return "there is no automatic failover, so draining the primary's node then stops writes" if is_primary else ""
     if all(application.are_enough_without([member.name]) for member in application.members):
@@ -348,7 +348,7 @@ def _are_enough_without(application: Application) -> Callable[[Sequence[str]], b
 def _has_quorum(application: Application) -> bool:
     if application.workloads[0].quorum:
         return True
-    is_group = application.is_known and application.can_take_over and not application.rules.shards
+    is_group = application.is_known and application.has_failover and not application.rules.shards
     return is_group and application.holds_data
 
 
@@ -461,10 +461,10 @@ def budget_keeps_broken_pods(scope: Scope) -> Iterator[Finding]:
 
 def _keeps_broken(budget: Budget, workload: AuditedWorkload) -> Finding | None:
     application = workload.application
-    if application is None or workload.probe_tells in (None, "leader"):
+    if application is None or workload.probe_scope in (None, "leader"):
         return None  # a standby is never ready, and only the budget protects it
     broken = [name_of(pod) for pod in workload.pods if _is_broken(pod, workload.scope.now)]
-    is_shared = workload.probe_tells in ("member", "group") and not application.is_single
+    is_shared = workload.probe_scope in ("member", "group") and not application.is_single
     if len(broken) > budget.allowed or len(broken) == budget.pods:
         reason = f"{', '.join(broken)}: not ready for more than {BROKEN_AFTER // MINUTE} minutes"
     elif is_shared and not application.are_enough_without([workload.pod_name(workload.ordinals.start)]):

@@ -389,7 +389,7 @@ def _formed_together(workload: AuditedWorkload, service: str) -> NameUse | None:
     assert application is not None
     if len(workload.peers) > 1 or application.software.members.starts_in_order:
         return None
-    if workload.probe_tells == "member":
+    if workload.probe_scope == "member":
         # The first member of such software often bootstraps the cluster alone.
         return None if workload.ordered else discovery_in_use(workload, service)
     second = member(workload, 1)

@@ -88,7 +88,7 @@ def are_too_many(application: Application, members: Collection[str]) -> bool:
     """Whether losing these members together causes an outage, although losing any one of them does not."""
     if len(members) < 2:
         return False
-    if len(members) == application.replicas and (application.has_copies_to_promote or not application.is_known):
+    if len(members) == application.replicas and (application.has_replicas_to_promote or not application.is_known):
         return True
     tests = (application.are_enough_without, application.can_decide_without) if application.is_known else ()
     return any(not survives(members) and all(survives([m]) for m in members) for survives in tests)
@@ -110,7 +110,7 @@ def harm(outcome: Outcome, application: Application) -> str:
     """Return e.g. "stops writes for 15m35s"."""
     if outcome.recovery is None and outcome.longest_outage > LONG_OUTAGE and not outcome.lost_writes:
         return f"stops {'writes' if application.holds_data else 'the service'} until manual intervention"
-    return consequence(outcome, application) + (" and leaves no replica to promote" if outcome.no_copy_left else "")
+    return consequence(outcome, application) + (" and leaves no replica to promote" if outcome.no_replica_left else "")
 
 
 def node_crash(first: Step | None = None) -> Drill:
@@ -542,7 +542,7 @@ def _move_fix(
     if len(excluded) > MAX_CORDONED:
         return Fix(title, risk=f"first require spreading across {word}s, or the scheduler may put {member} back")
     again = f". Then audit again: {moves} pods must move, one at a time" if moves > 1 else ""
-    manual_step = f" ({group.application.manual_step('restart')})" if group.application.restart_needs_a_person else ""
+    manual_step = f" ({group.application.manual_step('restart')})" if group.application.restart_is_manual else ""
     caveat = f"{member} restarts{manual_step}; if it is the leader, that causes a failover"
     others = [pods[m] for m in group.members if pods[m] is not pod]
     return Fix(title, _eviction(pod, others, sorted(excluded)), risk=caveat + again)

@@ -147,7 +147,7 @@ def _shared_node(group: MemberGroup) -> Finding:
     application, rules = group.application, _effective_rules(group)
     is_required = any(r.is_required for r in rules)
     message = f"no anti-affinity keeps {group.text} on different nodes"
-    severity: Severity = "warning" if group.are_interchangeable or application.has_copies_to_promote else "error"
+    severity: Severity = "warning" if group.are_interchangeable or application.has_replicas_to_promote else "error"
     if is_required:
         message = f"the placement rules let some of {group.text} share a node"
     elif rules:
@@ -186,7 +186,7 @@ def _needs_every_member(group: MemberGroup) -> bool:
     """Whether software that can replicate has replication factor 1. Clients often set a higher one per topic or
     collection.
     """
-    return group.application.can_take_over and group.application.rules.copies == 1
+    return group.application.has_failover and group.application.rules.replication_factor == 1
 
 
 def _may_have_zones(scope: Scope) -> bool:

@@ -371,7 +371,7 @@ def _needs_set(
     stateful_set = {"apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": meta, "spec": spec}
     change = Patch.between(workload.obj, with_claim_templates(stateful_set, claims))
     title = "run it as a StatefulSet with a headless Service and volumeClaimTemplates"
-    if not workload.application.can_take_over and simulate is _start_then_replace:
+    if not workload.application.has_failover and simulate is _start_then_replace:
         title = "run one replica with the strategy Recreate; for more, a StatefulSet with volumeClaimTemplates and replication"
     return workload.finding(
         "kind",

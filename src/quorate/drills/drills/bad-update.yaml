@@ -1,5 +1,5 @@
 rank: 5
-about: An update whose members never serve; the template is reverted, then the pods that block the revert are deleted.
+about: An update whose pods never become ready is rolled back; the pods that block the rollback are deleted.
 planned: true
 steps:
 - update: {revision: bad}

@@ -1,5 +1,5 @@
 rank: 30
-about: A day of accidents and planned work with pauses; --seed decides which, when and whom.
+about: A day of random failures and planned work, determined by --seed.
 planned: false
 default: false
 steps:
@@ -9,7 +9,7 @@ steps:
     of:
     - [delete-pod: random, wait-until-healthy: 15m]
     - [kill: random, wait-until-healthy: 15m]
-    - [hang: random, sleep: 1m, go-on, wait-until-healthy: 15m]
+    - [hang: random, sleep: 1m, resume, wait-until-healthy: 15m]
     - [cut-network: random, sleep: 5m, restore-network, wait-until-healthy: 15m]
     - [crash: random, sleep: 10m, power-on, wait-until-healthy: 15m]
     - [crash: {zone-of: random}, sleep: 10m, power-on, wait-until-healthy: 15m]

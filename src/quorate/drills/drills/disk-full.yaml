@@ -1,5 +1,5 @@
 rank: 14
-about: The leader's volume is full; half an hour later somebody makes space.
+about: The leader's volume is full; space is freed after 30 minutes.
 planned: false
 default: false
 steps:

@@ -1,5 +1,5 @@
 rank: 21
-about: An update; an hour later an operator looks for members that a partition has kept at the old revision.
+about: An update; an hour later, members that a partition has kept at the old revision are updated manually.
 planned: true
 default: false
 steps:

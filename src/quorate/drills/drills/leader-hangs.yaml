@@ -1,8 +1,8 @@
 rank: 23
-about: The leader hangs for a minute and goes on.
+about: The leader hangs for a minute, then resumes.
 planned: false
 steps:
 - hang: {of: leader}
 - sleep: 1m
-- go-on
+- resume
 - wait-until-healthy: {within: 10m}

@@ -1,5 +1,5 @@
 rank: 22
-about: The leader's container is killed for lack of memory, and restarted in place.
+about: The leader's container is OOM-killed and restarted in place.
 planned: false
 default: false
 steps:

@@ -1,5 +1,5 @@
 rank: 12
-about: The leader's node is cut off from all others for five minutes, and keeps running.
+about: The leader's node is partitioned from the network for five minutes, and keeps running.
 planned: false
 default: false
 steps:

@@ -1,5 +1,5 @@
 rank: 2
-about: The leader's node loses power; after 15 minutes an operator adds the out-of-service taint; later the node comes back.
+about: The leader's node loses power; it gets the out-of-service taint after 15 minutes, and comes back later.
 planned: false
 steps:
 - crash: {nodes: [leader]}

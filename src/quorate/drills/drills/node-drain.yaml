@@ -1,5 +1,5 @@
 rank: 1
-about: Two nodes with members are drained at the same time, as in a node upgrade; disruption budgets are respected.
+about: Two nodes with members are drained at the same time, as in a node upgrade; PodDisruptionBudgets are respected.
 planned: true
 steps:
 - drain: {nodes: [leader, follower], within: 10m, maintenance: 5m}

@@ -1,5 +1,5 @@
 rank: 16
-about: All members are deleted at the same time and must form the group again.
+about: All members are deleted at the same time and must form the cluster again.
 planned: false
 default: false
 steps:

@@ -1,5 +1,5 @@
 rank: 19
-about: The leader's pod is deleted, and members need five minutes to start, e.g. to read a long log.
+about: The leader's pod is deleted, and members need five minutes to start, as in a crash recovery.
 planned: true
 default: false
 steps:

@@ -1,5 +1,5 @@
 rank: 20
-about: The cloud takes the leader's node away with two minutes' notice; a new one comes a minute later.
+about: The leader's spot node is reclaimed with two minutes' notice; a new one joins a minute later.
 planned: false
 default: false
 steps:

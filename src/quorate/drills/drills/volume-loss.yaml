@@ -1,5 +1,5 @@
 rank: 15
-about: The leader's disk is lost; an operator deletes its claim and its pod, and the member begins empty.
+about: The leader's volume is lost; its PVC and pod are deleted, and the member starts empty.
 planned: false
 steps:
 - lose-volume: {of: leader}

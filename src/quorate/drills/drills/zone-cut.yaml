@@ -1,5 +1,5 @@
 rank: 13
-about: The network between the leader's zone and the others is cut for ten minutes.
+about: The leader's zone is partitioned from the others for ten minutes.
 planned: false
 default: false
 steps:

@@ -1,5 +1,5 @@
 rank: 3
-about: All nodes in the leader's zone, or in one without which too few members are left, lose power for 20 minutes.
+about: All nodes in the leader's zone, or in a zone that the quorum needs, lose power for 20 minutes.
 planned: false
 steps:
 - crash: {zone-of: leader}

@@ -1,17 +1,17 @@
 """A model of a group of members: who leads, whether it accepts writes, and which members have them.
 
 The model is a pure simulation. `observe` sets the states of the members, `advance` moves the time. States do not change between
-two observations. GroupRules says how the software works: a consensus group, a primary with copies whose failover is decided by
+two observations. GroupRules says how the software works: a consensus group, a primary with replicas whose failover is decided by
 others, or members that each lead a part of the data.
 
-What always holds: only a member that is connected and has data leads. With synchronous copies no acknowledged write is lost while
-a quorum of disks survives. A member that was disconnected catches up; one that has lost its disk receives all data first.
+What always holds: only a member that is connected and has data leads. With synchronous replication no acknowledged write is lost
+while a quorum of disks survives. A member that was disconnected catches up; one that has lost its disk receives all data first.
 """
 
 from collections.abc import Mapping
 
-from quorate.drills.models.copies import Copies, MemberState, Peer, RandomSource
 from quorate.drills.models.history import GroupReport
+from quorate.drills.models.replicas import MemberState, Peer, RandomSource, Replicas
 from quorate.kube.clock import SECOND, Instant
 from quorate.model.replication import GroupRules
 from quorate.software.entry import Loss
@@ -19,7 +19,7 @@ from quorate.software.entry import Loss
 __all__ = ["Group", "MemberState"]
 
 
-class Group(Copies):
+class Group(Replicas):
     """A group of members with the ordinals 0 to `members` - 1. States of other ordinals are ignored.
 
     formed        whether it has ever accepted writes
@@ -42,9 +42,9 @@ class Group(Copies):
         self._lost_at: Instant | None = None
         self._store_available = True
         self._undecided_since: Instant | None = None
-        """Since when nobody can decide on a failover."""
+        """Since when no failover is possible."""
         self._is_partly_led = False
-        """Whether a member of a shared group was lost, and nobody has taken over its part yet."""
+        """Whether a member of a shared group was lost, and its part has not failed over yet."""
         self._view = set(self._peers)
         """The members of the last group whose quorum counts, if the group shrinks."""
         self._refuses = False
@@ -91,7 +91,7 @@ class Group(Copies):
 
     @property
     def needs_bootstrap(self) -> bool:
-        """Whether the group waits for a person who starts it again."""
+        """Whether the group has to be bootstrapped manually."""
         return self.rules.needs_bootstrap and self.rules.shrinks and not self._view
 
     @property
@@ -117,7 +117,7 @@ class Group(Copies):
         peer = self._peers.get(ordinal)
         return peer is not None and peer.connected and (peer.arbiter or peer.has_data)
 
-    def waits_for_person(self, ordinal: int) -> bool:
+    def needs_intervention(self, ordinal: int) -> bool:
         """Whether the member has lost its disk, and the others do not admit it."""
         peer = self._peers[ordinal]
         return peer.connected and peer.data == "empty" and not self.admits_empty
@@ -129,7 +129,7 @@ class Group(Copies):
     # -- time
 
     def _next_event(self) -> Instant | None:
-        """When the next leader takes over, the interruption ends, or the next member has caught up."""
+        """When the failover completes, the interruption ends, or the next member has caught up."""
         behind = self._catching_up()
         instants = [self._at + peer.sync_in for peer in behind] if behind else []
         if self._due > self._at and self._able_since is not None:
@@ -163,7 +163,7 @@ class Group(Copies):
         peer.process, peer.address, peer.isolated_since = state.process, state.address, None
         self._start_sync(ordinal, peer)
         if self.rules.resumes and not self.rules.has_leader and all(p.connected for p in self._peers.values()):
-            self._due = min(self._due, self._at)  # nobody needs to take over any more
+            self._due = min(self._due, self._at)  # no failover is needed now
 
     def _writes_beside_the_leader(self, peer: Peer) -> int:
         """How many writes the old leader accepted while there was a new one, or after it hung. They are lost."""
@@ -174,7 +174,7 @@ class Group(Copies):
             accepting = 0 if self.rules.fences else isolated if stop is None else min(isolated, stop)
         return accepting * self.rules.write_rate // SECOND
 
-    # -- who must be there
+    # -- quorum
 
     def _voters(self) -> int:
         voters = 0
@@ -184,11 +184,11 @@ class Group(Copies):
         return voters
 
     def _can_decide(self) -> bool:
-        """Whether those are there who decide on a failover."""
+        """Whether enough voters are up for a failover."""
         return self._store_available and self._voters() >= self.rules.votes
 
     def _stops_at(self) -> Instant | None:
-        """When writes stop because nobody can decide on a failover."""
+        """When writes stop because too few voters are up."""
         if self._undecided_since is None or self.rules.stops_without_votes is None:
             return None
         return self._undecided_since + self.rules.stops_without_votes
@@ -250,7 +250,7 @@ class Group(Copies):
         self._history.set_complete_members(self._at, complete, self.rules.risk_level, any_writes=self.commit > 0)
 
     def _update_leader(self) -> bool:
-        """Let a member take over if it is time. Return whether the group accepts writes."""
+        """Complete the failover if it is due. Return whether the group accepts writes."""
         if self.rules.shrinks:
             lacks_votes = not self._update_view({o for o, p in self._peers.items() if p.connected and p.has_data})
         else:
@@ -262,14 +262,14 @@ class Group(Copies):
             if not candidates:
                 self._able_since = None
             elif self._resumes(candidates):
-                self._take_over(candidates[0] if len(self._peers) == 1 else self._former or 0)
+                self._fail_over(candidates[0] if len(self._peers) == 1 else self._former or 0)
             else:
                 if self._able_since is None:
                     self._able_since = self._at
                     if self._lost_at != self._at:  # they were too few until now
                         self._due = max(self._due, self._at + self._draw(self.rules.form))
                 if self._due <= self._at:
-                    self._take_over(candidates[self._rng.randint(0, len(candidates) - 1)])
+                    self._fail_over(candidates[self._rng.randint(0, len(candidates) - 1)])
         needed = self.rules.quorum if self.rules.synchronous and not self.rules.shrinks else 1
         return self.leader is not None and len(self._synced()) >= needed
 
@@ -286,7 +286,7 @@ class Group(Copies):
             or (self.rules.resumes and not (self.rules.by_address and former.moved))
         )
 
-    def _take_over(self, winner: int) -> None:
+    def _fail_over(self, winner: int) -> None:
         """Make a member the leader. Acknowledged writes that it does not have are lost."""
         peer = self._peers[winner]
         if self._quorum_lost_data() or peer.data == "empty":
@@ -313,7 +313,7 @@ class Group(Copies):
                 self._start_sync(ordinal, peer)
         connected = {o for o, p in self._peers.items() if p.connected and p.has_data}
         if not self.rules.synchronous and len(connected) >= self.rules.quorum and not self._has_source():
-            self._go_on_from(self._most_complete(sorted(connected))[0])
+            self._continue_from(self._most_complete(sorted(connected))[0])
         if self.rules.shrinks:
             enough = self._update_view(connected)
         else:

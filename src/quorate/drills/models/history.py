@@ -59,7 +59,7 @@ class Intervals:
 LossCause = Literal["disk", "lag", "unsaved", "two leaders", "empty primary"]
 """How acknowledged writes are lost. disk: with a volume. lag: a new leader did not have them yet. unsaved: they were only in the
 memory of a process that died. two leaders: the old leader accepted them beside the new one. empty primary: the primary is back
-without its data, which a copy still has."""
+without its data, which a replica still has."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -76,7 +76,7 @@ class GroupReport:
     risky_ordinals   members that lacked some of them during that time
     total_outage     time in which it accepted no writes; of a group in shards that of the worst shard
     shards_away      how many shards the longest outage concerned, if the group is in shards
-    undecided        longest time in which it accepted writes, but nobody could have taken over from a lost leader
+    undecided        longest time in which it accepted writes, but no failover was possible
     """
 
     availability: float

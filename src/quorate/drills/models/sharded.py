@@ -1,16 +1,16 @@
-"""A model of a group in shards, such as Redis Cluster: each shard has a primary and copies of it, and fails over by itself.
+"""A model of a group in shards, such as Redis Cluster: each shard has a primary and its replicas, and fails over by itself.
 
 A majority of the primaries decides on every failover. Without one, and while one shard is away as a whole, all shards stop.
 Otherwise the loss of a member interrupts only its shard's part of the data. Members know each other by address: if all were away at
-once and have new ones, nobody finds the others.
+once and have new ones, none finds the others.
 """
 
 from collections.abc import Callable, Mapping
 from dataclasses import replace
 
-from quorate.drills.models.copies import MemberState, RandomSource
 from quorate.drills.models.group import Group
 from quorate.drills.models.history import GroupReport, Intervals, length
+from quorate.drills.models.replicas import MemberState, RandomSource
 from quorate.kube.clock import Duration, Instant
 from quorate.model.replication import GroupRules, shards_of
 
@@ -27,7 +27,7 @@ class ShardedGroup:
             leadership="elected",
             quorum=1,
             votes=0,
-            copies=0,
+            replication_factor=0,
             risk_level=min(rules.risk_level, 1),
             shards=0,
             write_rate=max(1, rules.write_rate // rules.shards),
@@ -72,7 +72,7 @@ class ShardedGroup:
 
     @property
     def needs_bootstrap(self) -> bool:
-        """Whether the members wait for a person who introduces them to each other."""
+        """Whether the members have to be introduced to each other manually."""
         return self._are_strangers
 
     def observe(self, now: Instant, members: Mapping[int, MemberState], *, store_available: bool = True) -> None:
@@ -107,8 +107,8 @@ class ShardedGroup:
         """Whether the member is the primary of its shard."""
         return self._ask(Group.leads, ordinal)
 
-    def waits_for_person(self, ordinal: int) -> bool:
-        return self._ask(Group.waits_for_person, ordinal)
+    def needs_intervention(self, ordinal: int) -> bool:
+        return self._ask(Group.needs_intervention, ordinal)
 
     def measure_from(self, start: Instant) -> None:
         """Let reports cover only the time from `start` on."""
@@ -163,9 +163,9 @@ class ShardedGroup:
         self._at_risk.set(self._at, any(shard.is_at_risk for shard in self._shards))
 
     def _closes_at(self) -> Instant | None:
-        """When all shards stop because one of them is away as a whole; None if they go on."""
+        """When all shards stop because one of them is away as a whole; None if they continue."""
         notices: Duration | None = self.rules.stops_without_votes
-        if self._uncovered_since is None or notices is None or self.rules.parts_go_on:
+        if self._uncovered_since is None or notices is None or self.rules.partial_writes:
             return None
         return self._uncovered_since + notices
 
@@ -185,7 +185,7 @@ class ShardedGroup:
             self._addresses.update(addresses)
 
     def _has_primary(self, shard: int, members: Mapping[int, MemberState]) -> bool:
-        """Whether the primary of the shard can vote: the last one, if nobody has taken over yet."""
+        """Whether the primary of the shard can vote: the last one, until its failover."""
         primary = self._shards[shard].last_leader
         state = members.get(self._ordinals[shard][primary or 0])
         return state is not None and state.up and not state.segment
@@ -198,9 +198,9 @@ class ShardedGroup:
 def create_group(members: int, rng: RandomSource, rules: GroupRules, start: Instant = 0) -> Group | ShardedGroup:
     """Return the model for these rules.
 
-    Where the others copy a primary (Redis, repmgr, Patroni), the first member begins as that. Consensus groups elect any.
+    Where the others replicate from a primary (Redis, repmgr, Patroni), the first member begins as that. Consensus groups elect any.
     """
     if rules.shards:
         return ShardedGroup(members, rng, rules, start)
-    copies_primary = rules.leadership == "elected" and (not rules.synchronous or rules.votes <= 1 < members)
-    return Group(members, rng, rules, start, leads_first=0 if copies_primary else None)
+    replicates_primary = rules.leadership == "elected" and (not rules.synchronous or rules.votes <= 1 < members)
+    return Group(members, rng, rules, start, leads_first=0 if replicates_primary else None)

@@ -65,13 +65,13 @@ def set_labels(stateful_set: Obj) -> dict[str, str]:
 
 @dataclass(frozen=True, slots=True)
 class KnownChart:
-    """The keys of a chart that is not at hand.
+    """The keys of a chart that is not available locally.
 
     version    the version that has them
     sign       text in the StatefulSet, as charts of several publishers have the same name
     keys       the chart's values for one component
     sections   label of the component, or "" for the others -> where its values stand; by default at the top
-    replicate_with   values with which another member takes over or has a copy of the data; {} if it has none
+    replicate_with   values that enable failover or replication; {} if it has none
     """
 
     name: str
@@ -104,7 +104,7 @@ def known_values_for(proposal: Proposal, stateful_set: Obj, release: Release) ->
 
 
 def replicating_values(workload: Obj, release: Release) -> Obj:
-    """Return the values with which the chart has another member take over or keep a copy of the data; {} if none are known."""
+    """Return the values that enable failover or replication in the chart; {} if none are known."""
     known = _known_chart(workload, release.chart)
     return nested(release.path, known.replicate_with) if known is not None and known.replicate_with else {}
 

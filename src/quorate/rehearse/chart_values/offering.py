@@ -1,4 +1,4 @@
-"""Offers fixes as values of the charts that made the StatefulSets. A chart that is at hand is rendered and drilled again."""
+"""Offers fixes as values of the charts that made the StatefulSets. A local chart is rendered and drilled again."""
 
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Mapping, Sequence
@@ -25,7 +25,7 @@ from quorate.sources.manifests.programs import RenderError
 from quorate.sources.manifests.rendering import release_name
 
 Prepare = Callable[[Sequence[Manifest]], PreparedManifests]
-Play = Callable[[PreparedManifests], Report]
+Rehearse = Callable[[PreparedManifests], Report]
 """Runs the drills, without a search for fixes."""
 
 
@@ -33,7 +33,7 @@ Found = Sequence[tuple[FixId, Obj]]
 """Values for each part of a fix, in the order in which they are merged."""
 
 
-def offer_values(report: Report, documents: Sequence[Manifest], prepare: Prepare, play: Play) -> Report:
+def offer_values(report: Report, documents: Sequence[Manifest], prepare: Prepare, rehearse: Rehearse) -> Report:
     """Return the report with the values of each fix whose workload, or its operator's resource, comes from a chart."""
     evaluation = report.fix_evaluation
     if evaluation is None or not evaluation.fixes:
@@ -51,13 +51,13 @@ def offer_values(report: Report, documents: Sequence[Manifest], prepare: Prepare
     for chart, fixes in by_chart.items():
         assert chart is not None
         zones = prepare(documents).factory.zones
-        offers |= _RenderedChart(ValuesSearch(chart), report, documents, sets, prepare, play, zones).offers(fixes)
+        offers |= _RenderedChart(ValuesSearch(chart), report, documents, sets, prepare, rehearse, zones).offers(fixes)
     offered = tuple(replace(f, values=offers.get(id(f))) for f in evaluation.fixes)
     return replace(report, fix_evaluation=replace(evaluation, fixes=offered))
 
 
 def _from_known_keys(fixes: Sequence[EvaluatedFix], sets: Mapping[str, Manifest]) -> dict[int, ChartValues]:
-    """Return the values of well-known charts that are not at hand, by the identity of the fix."""
+    """Return the values of well-known charts that are not available locally, by the identity of the fix."""
     found = {}
     for fix in fixes:
         document = sets[fix.proposal.workload]
@@ -85,7 +85,7 @@ class _RenderedChart:
     documents: Sequence[Manifest]
     sets: Mapping[str, Manifest]
     prepare: Prepare
-    play: Play
+    rehearse: Rehearse
     zones: int
 
     def offers(self, fixes: Sequence[EvaluatedFix]) -> dict[int, ChartValues]:
@@ -133,16 +133,16 @@ class _RenderedChart:
         evaluation = self.report.fix_evaluation
         assert evaluation is not None
         expected = {case: severity(o) for case, o in by_drill(evaluation.remaining).items()}
-        played = self._play(found, evaluation.fixes)
-        return bool(played) and all(severity(o) <= expected.get(case, 0) for case, o in played.items())
+        simulated = self._simulate(found, evaluation.fixes)
+        return bool(simulated) and all(severity(o) <= expected.get(case, 0) for case, o in simulated.items())
 
     def _effective(self, fix: EvaluatedFix, found: Found) -> Found:
         """Return the values for this fix if they alone help as much as its patches."""
         own = _values_for(fix, found)
-        helps = bool(own) and improvement(by_drill(self.report.outcomes), self._play(own, [fix])) >= fix.effect
+        helps = bool(own) and improvement(by_drill(self.report.outcomes), self._simulate(own, [fix])) >= fix.effect
         return own if helps else ()
 
-    def _play(self, found: Found, fixes: Iterable[EvaluatedFix]) -> Outcomes:
+    def _simulate(self, found: Found, fixes: Iterable[EvaluatedFix]) -> Outcomes:
         """Run the drills on what helm makes with these values, and with patches for the fixes that have none."""
         try:
             prepared = self.prepare(self._with(_values_of(found)))
@@ -152,7 +152,7 @@ class _RenderedChart:
                 manifests = with_fixes(
                     manifests, workload, {id for id in fix.proposal.ids if (workload, id) not in done}
                 )
-            return by_drill(self.play(replace(prepared, manifests=manifests)).outcomes)
+            return by_drill(self.rehearse(replace(prepared, manifests=manifests)).outcomes)
         except (RenderError, RehearsalError):
             return {}
 
@@ -165,23 +165,23 @@ def _values_for(fix: EvaluatedFix, found: Found) -> Found:
     return [(key, values) for key, values in found if key[0] == fix.proposal.workload and key[1] in fix.proposal.ids]
 
 
-# Offer values of a chart with which another member takes over, or has a copy of the data, where its usual values do not say so.
+# Offer the values of a chart that enable failover or replication.
 #
 # The chart is rendered with them, and the drills are simulated on what helm made of it: the members may be in other StatefulSets
 # then.
 
 
-def offer_replication(report: Report, documents: Sequence[Manifest], prepare: Prepare, play: Play) -> Report:
-    """Return the report with a fix for each application that needs it and whose chart is at hand and has such values."""
+def offer_replication(report: Report, documents: Sequence[Manifest], prepare: Prepare, rehearse: Rehearse) -> Report:
+    """Return the report with a fix for each application that needs it and whose chart is local and has such values."""
     for application in report.workloads:
         failing = {o.workload for o in report.outcomes if severity(o)}
         if report.fix_evaluation is not None and application.needs_other_software and application.title in failing:
-            report = _with_offer(report, application, documents, prepare, play)
+            report = _with_offer(report, application, documents, prepare, rehearse)
     return report
 
 
 def _with_offer(
-    report: Report, application: Application, documents: Sequence[Manifest], prepare: Prepare, play: Play
+    report: Report, application: Application, documents: Sequence[Manifest], prepare: Prepare, rehearse: Rehearse
 ) -> Report:
     kind, evaluation = application.workloads[0].kind, report.fix_evaluation
     own = (d for d in documents if d.obj.get("kind") == kind and title_of(d.obj) == application.title)
@@ -193,16 +193,16 @@ def _with_offer(
     if not values:
         return report
     try:
-        played = play(prepare(ValuesSearch(document.chart).with_values(documents, values)))
+        simulated = rehearse(prepare(ValuesSearch(document.chart).with_values(documents, values)))
     except (RenderError, RehearsalError):
         return report
     others = {w.title for w in report.workloads} - {application.title}
-    after = [o for o in played.outcomes if o.workload not in others]
+    after = [o for o in simulated.outcomes if o.workload not in others]
     changes = list(_changes([o for o in report.outcomes if o.workload == application.title], after))
     effect = sum(effect for effect, _ in changes)
     if effect <= 0:
         return report
-    keeps_volumes = _sets(report.workloads, application.title) <= _sets(played.workloads)
+    keeps_volumes = _sets(report.workloads, application.title) <= _sets(simulated.workloads)
     title, why = _texts(application, keeps_volumes)
     finding = Finding(check=REPLICATE, subject=ObjectRef.of(document.obj), message=why, fix=Fix(title))
     fix = Proposal(application.title, (finding,), finding.fix)
@@ -217,7 +217,7 @@ def _changes(before: Iterable[Outcome], after: Sequence[Outcome]) -> Iterable[tu
     """Yield (by how much the severity decreases, the verdicts) for each drill that applied before."""
     for old in before:
         new = max((o for o in after if o.drill == old.drill), key=severity, default=None)
-        old = replace(old, no_copy_left=False)  # nobody has to promote one now
+        old = replace(old, no_replica_left=False)  # no manual promotion is needed now
         if new is not None and old.verdict != "skipped":
             yield severity(old) - severity(new), VerdictChange(old.workload, old.drill, *verdict_texts(old, new))
 
@@ -229,13 +229,15 @@ def _sets(applications: Iterable[Application], title: str = "") -> set[tuple[str
 
 def _texts(application: Application, keeps_volumes: bool) -> tuple[str, str]:
     """Return the title of the fix and its reason."""
-    if application.can_take_over:
-        title = f"Keep copies of the data of {application.name}"
-        why = "each piece of data has one copy. What exists already, such as a topic, keeps its one copy until you change that"
+    if application.has_failover:
+        title = f"Replicate the data of {application.name}"
+        why = "the replication factor is 1. Existing data, such as a topic, keeps that factor until you change it"
     else:
-        title = f"Let another member take over for {application.name}"
-        why = "nobody does so now, so each restart is an outage"
+        title = f"Enable automatic failover for {application.name}"
+        why = "without it, each restart is an outage"
     return (
         title,
-        why if keeps_volumes else f"{why}. The new members begin with empty volumes: save the data and load it there",
+        why
+        if keeps_volumes
+        else f"{why}. The new members start with empty volumes: back up the data and restore it there",
     )

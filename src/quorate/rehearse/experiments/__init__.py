@@ -46,7 +46,7 @@ def _convert(document: Document, definitions: Mapping[str, Obj]) -> Experiment |
 
 
 def drills_of(documents: Sequence[Document], stateful_sets: Sequence[Obj]) -> tuple[tuple[Drill, ...], tuple[str, ...]]:
-    """Return a drill for each experiment and the StatefulSets that it chooses, and warnings for what none can play."""
+    """Return a drill for each experiment and the StatefulSets that it chooses, and warnings for what cannot be simulated."""
     drills: list[Drill] = []
     warnings: list[str] = []
     definitions = {
@@ -56,12 +56,12 @@ def drills_of(documents: Sequence[Document], stateful_sets: Sequence[Obj]) -> tu
     }
     for experiment in (e for d in documents if (e := _convert(d, definitions)) is not None):
         where = f"{experiment.source}: experiment {experiment.name}"
-        warnings += [f"{where}: {reason}: left out" for reason in experiment.missing]
+        warnings += [f"{where}: {reason}: skipped" for reason in experiment.missing]
         found = _drills(experiment, stateful_sets)
         spared = _reasons_to_spare(experiment, stateful_sets)
-        warnings += [f"{where}: {reason}: left out" for reason in spared]
+        warnings += [f"{where}: {reason}: skipped" for reason in spared]
         if not found and not spared and experiment.faults:
-            warnings.append(f"{where}: its selector chooses no StatefulSet: left out")
+            warnings.append(f"{where}: its selector matches no StatefulSet: skipped")
         drills += found
     return tuple(drills), tuple(warnings)
 

@@ -38,7 +38,7 @@ def _experiment(empty: Experiment, kind: str, spec: Obj) -> Experiment:
     lasts = seconds(spec.get("duration"), WITHOUT_DURATION / 1_000_000)
     members = _members(spec)
     kinds = {"PodChaos": _pod_chaos, "NetworkChaos": _network_chaos, "IOChaos": _io_chaos, "StressChaos": _stress_chaos}
-    result = kinds[kind](spec, members) if kind in kinds else f"{kind} has no counterpart"
+    result = kinds[kind](spec, members) if kind in kinds else f"{kind} is not supported"
     if isinstance(result, str):
         return replace(empty, missing=(result,), length=lasts)
     begin, end = result
@@ -47,7 +47,7 @@ def _experiment(empty: Experiment, kind: str, spec: Obj) -> Experiment:
 
 
 def _members(spec: Obj) -> Any:
-    """Return whom it hits. It picks members at random; the drill takes the worst, the leader first."""
+    """Return the members that it hits. It picks members at random; the drill takes the worst, the leader first."""
     value = str(spec.get("value") or "1")
     match spec.get("mode"):
         case "all":
@@ -78,8 +78,8 @@ def _pod_chaos(spec: Obj, members: Any) -> Any:
         case "container-kill":
             return ({"kill": members},), ()
         case "pod-failure":
-            return ({"hang": members},), ("go-on", {"kill": members})
-    return f"PodChaos {spec.get('action')} has no counterpart"
+            return ({"hang": members},), ("resume", {"kill": members})
+    return f"PodChaos {spec.get('action')} is not supported"
 
 
 def _network_chaos(spec: Obj, members: Any) -> Any:
@@ -87,21 +87,19 @@ def _network_chaos(spec: Obj, members: Any) -> Any:
     loss = str((spec.get("loss") or {}).get("loss") or "0")
     if action == "partition" or (action in ("loss", "netem") and float(loss) >= 100):
         return ({"cut-network": members},), ("restore-network",)
-    return f"NetworkChaos {action}: a network that is slow or loses a part has no counterpart, only a cut one"
+    return f"NetworkChaos {action}: latency or packet loss is not supported, only a partition"
 
 
 def _io_chaos(spec: Obj, members: Any) -> Any:
     if spec.get("action") == "fault":
         return ({"fill-disk": members},), ("free-disk",)
-    return (
-        f"IOChaos {spec.get('action')}: a disk that is slow or wrong has no counterpart, only one that takes no writes"
-    )
+    return f"IOChaos {spec.get('action')}: I/O latency or corruption is not supported, only failing writes"
 
 
 def _stress_chaos(spec: Obj, members: Any) -> Any:
     if (spec.get("stressors") or {}).get("memory"):
         return ({"kill": members},), ()
-    return "StressChaos cpu: members that are slow have no counterpart"
+    return "StressChaos cpu: slow members are not supported"
 
 
 def _schedule(empty: Experiment, spec: Obj) -> Experiment:

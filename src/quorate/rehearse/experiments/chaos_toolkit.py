@@ -38,7 +38,7 @@ def _action(provider: Obj) -> Fault | str:
     """Return the action as a fault, or why it has none."""
     function, arguments = str(provider.get("func")), provider.get("arguments") or {}
     if not str(provider.get("module")).startswith("chaosk8s"):
-        return f"{provider.get('module') or provider.get('path') or provider.get('type')} has no counterpart"
+        return f"{provider.get('module') or provider.get('path') or provider.get('type')} is not supported"
     match function:
         case "terminate_pods" | "delete_pods":
             return Fault(({"delete-pod": _members(arguments)},), pods=_pods(arguments, "label_selector", "ns"))
@@ -49,7 +49,7 @@ def _action(provider: Obj) -> Fault | str:
         case "delete_nodes":
             step = {"reclaim": {"nodes": _members({**arguments, "qty": arguments.get("count")}), "notice": "0s"}}
             return Fault((step,), pods=_pods(arguments, "pod_label_selector", "pod_namespace"))
-    return f"{function} has no counterpart"
+    return f"{function} is not supported"
 
 
 def _drain(arguments: Obj) -> Fault | str:
@@ -71,7 +71,7 @@ def _chosen_by_pod(arguments: Obj) -> bool:
 
 
 def _members(arguments: Obj) -> Any:
-    """Return whom it hits. Of the pods that it could take, the drill takes the leader first."""
+    """Return the members that it hits. Of the pods that it could take, the drill takes the leader first."""
     number = arguments.get("qty")
     if arguments.get("all"):
         return "all"

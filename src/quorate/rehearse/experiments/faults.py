@@ -68,8 +68,8 @@ class Fault:
 class Experiment:
     """An experiment of another tool.
 
-    faults   those that a drill can play
-    missing  what has no counterpart, with the reason
+    faults   those that a drill can simulate
+    missing  what is not supported, with the reason
     length   its whole time, pauses included
     """
 
@@ -95,7 +95,7 @@ class Experiment:
 
 
 def steps_of(faults: Iterable[Fault]) -> tuple[StepData, ...]:
-    """Return the steps that play the faults at their times, and wait for the recovery."""
+    """Return the steps that inject the faults at their times, and wait for the recovery."""
     events = [(f.at, 1, i, f.begin) for i, f in enumerate(faults) if f.begin]
     events += [(f.at + f.lasts, 0 if f.lasts else 1, i, f.end) for i, f in enumerate(faults) if f.end]
     out: list[StepData] = []

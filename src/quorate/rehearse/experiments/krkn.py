@@ -53,7 +53,7 @@ def _scenarios(document: Any) -> Iterator[Fault | str]:
         return
     for scenario in document.get("scenarios") or ():
         if "action" not in scenario:
-            yield f"{scenario.get('name') or 'a scenario'}: only those that kill containers have a counterpart"
+            yield f"{scenario.get('name') or 'a scenario'}: only scenarios that kill containers are supported"
             continue
         yield Fault(({"kill": _number(scenario.get("count"))},), pods=_pods(scenario, "label_selector"))
     for scenario in document.get("node_scenarios") or ():
@@ -64,7 +64,7 @@ def _scenarios(document: Any) -> Iterator[Fault | str]:
         yield Fault(({"cut-network": "all"},), ("restore-network",), seconds(outage.get("duration"), 60), pods=pods)
     if volume := document.get("pvc_scenario"):
         claim, pod = str(volume.get("pvc_name") or ""), str(volume.get("pod_name") or "")
-        # The claim of a StatefulSet's pod is called TEMPLATE-POD.
+        # The PVC of a StatefulSet's pod is called TEMPLATE-POD.
         names = f"^{re.escape(pod)}$" if pod and not claim else f"^{re.escape(claim.partition('-')[2])}$"
         pods = PodSelector(_namespaces(volume), names=names)
         yield Fault(({"fill-disk": "leader"},), ("free-disk",), seconds(volume.get("duration"), 60), pods=pods)
@@ -75,7 +75,7 @@ def _scenarios(document: Any) -> Iterator[Fault | str]:
         yield Fault(({"crash": "all"},), ("power-on",), seconds(shut_down.get("shut_down_duration"), 600))
     for key in ("network_chaos", "time_scenarios", "service_disruption_scenarios"):
         if key in document:
-            yield f"{key} has no counterpart"
+            yield f"{key} is not supported"
 
 
 def _plugin(id: str, config: Obj) -> Fault | str:
@@ -87,13 +87,13 @@ def _plugin(id: str, config: Obj) -> Fault | str:
             members = _number(config.get("instance_count"))
             lasts = seconds(config.get("test_duration"), 120)
             return Fault(({"cut-network": members},), ("restore-network",), lasts, pods=pods)
-    return f"{id} has no counterpart"
+    return f"{id} is not supported"
 
 
 def _node(action: str, scenario: Obj) -> Fault | str:
     """A scenario on a node: the worst that it can choose is the leader's."""
     if action not in NODE_ACTIONS:
-        return f"{action} has no counterpart"
+        return f"{action} is not supported"
     begin, end = NODE_ACTIONS[action]
     members = _number(scenario.get("instance_count"))
     return Fault(({begin: members},), (end,) if end else (), seconds(scenario.get("duration"), 120), pods=ANY_POD)

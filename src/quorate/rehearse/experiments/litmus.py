@@ -75,4 +75,4 @@ def _steps(name: str, values: Mapping[str, str]) -> tuple[tuple[Any, ...], tuple
             return ({"drain": "leader"},), ("uncordon",)
         case "node-poweroff" | "node-restart" | "docker-service-kill":
             return ({"crash": "leader"},), ("power-on",)
-    return f"{name} has no counterpart"
+    return f"{name} is not supported"

@@ -47,13 +47,13 @@ def _advice(report: Report) -> str:
     if nameless and not (evaluation and evaluation.fixes):
         return (
             f"To do: run {join_words(nameless)} as a StatefulSet. The pods of a Deployment get new names, under which the other "
-            "members do not know them, and none has a volume of its own (docs/kafka-story.md)."
+            "members do not know them, and none has its own volume."
         )
     if evaluation is None:
-        return "To do: run the drills without --no-fixes to see what helps."
+        return "To do: run without --no-fixes to see what helps."
     if not evaluation.fixes:
         if any(w.needs_other_software and w.title in _failing(report) for w in report.workloads):
-            return "To do: change the architecture, as said below; no smaller change improves a verdict."
+            return "To do: change the architecture as described below; no smaller change improves a verdict."
         return "To do: read the reasons above; no known fix improves a verdict."
     applied = _applied(evaluation.fixes, report)
     remaining = "; ".join(_problems(evaluation.remaining, report))
@@ -89,17 +89,17 @@ def _problems(outcomes: Sequence[Outcome], report: Report) -> Iterator[str]:
 
 
 def _data_in_pods(report: Report) -> Iterator[str]:
-    """Say whose data is gone with the last pod, unless a fix gives it volumes."""
+    """Yield whose data is lost with the last pod, unless a fix gives it volumes."""
     with_volumes = {f.proposal.workload for f in report.fixes if "storage" in f.proposal.ids}
     for application in report.workloads:
         is_kept = application.has_volumes or with_volumes & {w.title for w in application.workloads}
         if application.is_known and application.holds_data and not is_kept and not application.needs_names:
-            claims = "volumeClaimTemplates" if application.workloads[0].kind == "StatefulSet" else "a claim"
-            yield f"{application.title} keeps its data in its pods: without {claims} it is gone with the last one."
+            claims = "volumeClaimTemplates" if application.workloads[0].kind == "StatefulSet" else "a PVC"
+            yield f"{application.title} keeps its data in its pods: without {claims} it is lost with the last one."
 
 
 def _other_software(report: Report) -> Iterator[str]:
-    """Say what only other software, other settings of it or a person can change."""
+    """Yield what only other software, other settings or a manual step can change."""
     for application in report.workloads:
         if application.title in _failing(report):
             yield from _other_architecture(application, report)
@@ -107,7 +107,7 @@ def _other_software(report: Report) -> Iterator[str]:
             yield from _slow_failover(application)
             yield from _no_ready_hook(application)
             yield from _manual_step(application)
-        yield from _copies_on_one_node(application, report)
+        yield from _replicas_on_one_node(application, report)
     yield from _lost_node(report)
 
 
@@ -116,9 +116,9 @@ def _other_architecture(application: Application, report: Report) -> Iterator[st
     if not application.needs_other_software or is_replicated:
         return
     reason = (
-        f"Each piece of data of {application.name} has one copy, so each restart of a member is an outage for some."
-        if application.can_take_over
-        else f"Nobody takes over for {application.members[0].name}, so each of its restarts is an outage."
+        f"{application.name} has replication factor 1, so each restart of a member is a partial outage."
+        if application.has_failover
+        else f"{application.members[0].name} has no failover, so each of its restarts is an outage."
     )
     yield f"{reason} To change that: {application.needs_other_software}."
 
@@ -130,10 +130,10 @@ def _second_member(application: Application) -> Iterator[str]:
     if application.is_single and is_without_data:
         name, has_volumes = application.name, application.has_volumes
         data = "is judged as if its volumes had no data that matters" if has_volumes else "has no data to lose"
-        yield f"{name} {data}: if it may run twice, a second member goes on. Try --replicas {name}=2."
+        yield f"{name} {data}: if it may run twice, a second replica avoids the outage. Try --replicas {name}=2."
     elif (
         application.replicas == application.needed_for_writes == 2
-        and application.can_take_over
+        and application.has_failover
         and not application.grows
     ):
         yield (
@@ -145,31 +145,31 @@ def _second_member(application: Application) -> Iterator[str]:
 def _manual_step(application: Application) -> Iterator[str]:
     if application.avoids_manual_step:
         yield (
-            f"After each restart a member of {application.name} waits for a person. "
+            f"Each restart of a member of {application.name} needs manual intervention. "
             f"To avoid that: {application.avoids_manual_step}."
         )
 
 
-def _copies_on_one_node(application: Application, report: Report) -> Iterator[str]:
-    """Say how a copy is left to promote, unless a fix sees to it."""
+def _replicas_on_one_node(application: Application, report: Report) -> Iterator[str]:
+    """Yield how to keep a replica to promote, unless a fix does that."""
     sets = {w.title for w in application.workloads}
     is_spread = any("spread" in f.proposal.ids for f in report.fixes if f.proposal.workload in sets)
     crashes = [o.why for o in report.outcomes if (o.workload, o.drill) == (application.title, "node-crash")]
     takes_all = any(all(m.name in why for m in application.members) for why in crashes)
-    if application.has_copies_to_promote and takes_all and not is_spread:
+    if application.has_replicas_to_promote and takes_all and not is_spread:
         yield (
-            f"All members of {application.title} can be on one node. Keep them apart with a required podAntiAffinity: "
-            "then a copy is left that you can promote."
+            f"All members of {application.title} can be on one node. Spread them with a required podAntiAffinity: "
+            "then a replica is left to promote."
         )
 
 
 def _lost_node(report: Report) -> Iterator[str]:
-    """Say how a member without others starts elsewhere."""
-    alone = {w.title for w in report.workloads if w.is_single or (w.is_known and w.holds_data and not w.can_take_over)}
+    """Yield how a single member starts elsewhere."""
+    alone = {w.title for w in report.workloads if w.is_single or (w.is_known and w.holds_data and not w.has_failover)}
     crashes = [o for o in report.outcomes if o.drill == "node-crash" and o.verdict == "fail" and o.workload in alone]
     if any(AWAITS_NODE not in o.why for o in crashes):
         has_volumes = any(w.has_volumes for w in report.workloads if w.title in {o.workload for o in crashes})
-        harm = "write to the same volume" if has_volumes else "go on beside the new one"
+        harm = "write to the same volume" if has_volumes else "keep running beside the new one"
         yield (
             f"When a node is lost, make sure that its machine is off: a member that still runs there would {harm}. "
             f"Then the lost member starts elsewhere as soon as you run {TAINT}."
@@ -182,31 +182,31 @@ def _failing(report: Report) -> set[str]:
 
 
 def _no_ready_hook(application: Application) -> Iterator[str]:
-    """Say that a preStop hook would help where the one that the fix `handover` proposes does not work."""
+    """Yield that a preStop hook would help where the one that the fix `switchover` proposes does not work."""
     hook, recognised = application.software.failover.switchover_hook, application.recognised
     if (
-        application.can_take_over
-        and not recognised.hands_over
+        application.has_failover
+        and not recognised.has_switchover
         and hook.script
         and (obstacle := recognised.found(hook.unless))
     ):
         yield (
-            f"Each planned stop of {application.name}'s leader costs a failover. To avoid that: a preStop hook that lets another "
-            f"member lead first; the usual script does not work with {obstacle}."
+            f"Each planned stop of {application.name}'s leader costs a failover. To avoid that: a preStop hook that performs "
+            f"a switchover; the usual script does not work with {obstacle}."
         )
 
 
 def _slow_failover(application: Application) -> Iterator[str]:
-    """Say which settings make each failover after a crash so long that it counts as a failure, although the usual ones do not."""
+    """Yield the settings that make a failover after a crash too slow, where the defaults do not."""
     software, wait = application.software, application.software.failover.takes.get("killed")
-    if wait is None or not application.can_take_over or application.rules.failover["killed"][1] <= MAX_UNPLANNED_OUTAGE:
+    if wait is None or not application.has_failover or application.rules.failover["killed"][1] <= MAX_UNPLANNED_OUTAGE:
         return
     for name in settings_in(wait):
         value, default = application.recognised.settings[name], software.settings[name].default
         if value.where and value.number > number_of(default, software.settings[name].unit):
             yield (
                 f"After a crash {application.name} waits too long for a new leader. Lower {name.replace('-', ' ')} "
-                f"({value.where}): try --set {name}={default}, the usual value."
+                f"({value.where}): try --assume {name}={default}, the usual value."
             )
 
 

@@ -14,7 +14,7 @@ from quorate.model.command import kubectl
 from quorate.model.evidence import Evidence
 from quorate.model.manifests import name_of
 from quorate.model.pod_owner import REPLICATED
-from quorate.model.replication import copies_needed
+from quorate.model.replication import replicas_needed
 from quorate.model.wording import join_words, short_duration, verb
 from quorate.rehearse.what_if.cluster import LiveCluster, Target, key_of, target_of
 from quorate.rehearse.what_if.reduction import (
@@ -48,7 +48,7 @@ def cautions(record: Record, loss: Loss) -> list[str]:
     if software.replication.factor_setting:
         factor = found.settings[software.replication.factor_setting]
         number = round(factor.number)
-        if len(lost) > min(number, application.replicas) - copies_needed(found, application.replicas):
+        if len(lost) > min(number, application.replicas) - replicas_needed(found, application.replicas):
             kept = f"replication factor {number} ({factor.where or 'the default'})"
             out.append(f"{software.name} data with {kept} may reject writes without {names}.")
     if loss in software.failover.takes:

@@ -16,4 +16,4 @@ storage:
   - image: '^docker\.io/prom/alertmanager:'
     path: /alertmanager
     group: 65534
-source: general knowledge; each member sends notifications, gossip only avoids doubles
+source: general knowledge; each member sends notifications, gossip only avoids duplicates

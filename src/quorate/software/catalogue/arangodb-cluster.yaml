@@ -15,7 +15,7 @@ settings:
 replication:
   needed: one
   factor-setting: replication-factor
-  enable-with: --cluster.default-replication-factor=2 and collections with as many copies
+  enable-with: --cluster.default-replication-factor=2 and collections with that replication factor
 failover:
   votes: elsewhere
   takes:

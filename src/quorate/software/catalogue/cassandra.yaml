@@ -32,9 +32,9 @@ clients:
 health:
   probes:
   - read: nodetool|status
-    tells: member
+    checks: member
   readiness:
   - image: cassandra
     probe: {tcpSocket: {port: 9042}}
     if-declared: true
-source: documented (Cassandra, architecture); writes at QUORUM and three copies are assumed, since both stand in the database and its clients
+source: documented (Cassandra, architecture); writes at QUORUM and replication factor 3 are assumed, since both are set in the database and its clients

@@ -18,5 +18,5 @@ failover:
 health:
   probes:
   - read: /ready
-    tells: group
+    checks: group
 source: documented (CoordinationSettings.h)

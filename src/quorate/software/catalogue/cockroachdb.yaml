@@ -4,11 +4,11 @@ recognise:
 - images: [cockroach, cockroachdb]
 - text: \bcockroach start\b
 settings:
-  copies:
+  replication-factor:
     read: num_replicas\s*=\s*(\d+)
     default: "3"
 replication:
-  factor-setting: copies
+  factor-setting: replication-factor
   zone-aware-if: --locality[= ]
 failover:
   takes:
@@ -22,5 +22,5 @@ members:
 health:
   probes:
   - read: ready=1
-    tells: member
-source: documented (v25.2, a few seconds, and less than 20 s after a cut network); 9 s and a planned stop are from general knowledge
+    checks: member
+source: documented (v25.2, a few seconds, and less than 20 s after a network partition); 9 s and a planned stop are from general knowledge

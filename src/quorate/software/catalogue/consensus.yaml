@@ -10,5 +10,5 @@ members:
 health:
   probes:
   - read: .
-    tells: member
+    checks: member
 source: assumed, as etcd

@@ -20,5 +20,5 @@ members:
 health:
   probes:
   - read: status/leader|operator raft
-    tells: group
+    checks: group
 source: documented (Server Performance); a planned stop is from general knowledge

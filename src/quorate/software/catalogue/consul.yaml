@@ -22,11 +22,11 @@ members:
 health:
   probes:
   - read: status/leader|operator raft
-    tells: group
+    checks: group
   ready-as-replica: true
   waiting:
     title: Consul probably has no leader
-    why: a server of Consul becomes ready once its group has a leader
-    advice: Look whether a majority of the servers runs, and whether they find each other (ports 8300 and 8301)
+    why: a Consul server becomes ready once its cluster has a leader
+    advice: Check whether a majority of the servers runs, and whether they find each other (ports 8300 and 8301)
     check: [consul, members]
 source: documented (Server Performance)

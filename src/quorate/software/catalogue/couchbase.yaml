@@ -3,7 +3,7 @@ leadership: shared
 recognise:
 - images: [couchbase, couchbase-server]
 settings:
-  copies:
+  replication-factor:
     read: bucket-replica[= ]+(\d)
     default: "2"
     add: 1
@@ -13,7 +13,7 @@ settings:
     unit: s
 replication:
   needed: one
-  factor-setting: copies
+  factor-setting: replication-factor
   synchronous: false
 failover:
   takes:

@@ -3,16 +3,16 @@ leadership: shared
 recognise:
 - images: [couchdb]
 settings:
-  copies:
+  replication-factor:
     read: ^\s*n\s*=\s*(\d+)
     default: "3"
 replication:
   needed: one
-  factor-setting: copies
+  factor-setting: replication-factor
 failover:
   votes: one
 storage:
   directories:
   - image: '^docker\.io/(?:library/)?couchdb:'
     path: /opt/couchdb/data
-source: general knowledge; with less than a majority of the copies it answers 202 instead of 201
+source: general knowledge; with less than a majority of the replicas it answers 202 instead of 201

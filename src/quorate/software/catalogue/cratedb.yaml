@@ -3,11 +3,11 @@ leadership: shared
 recognise:
 - images: [crate]
 settings:
-  copies:
+  replication-factor:
     default: "2"
 replication:
   needed: one
-  factor-setting: copies
+  factor-setting: replication-factor
 failover:
   stops-without-votes: 0
   takes:
@@ -17,4 +17,4 @@ failover:
 members:
   groups-by: -Ccluster\.name=([\w-]+)
   any-name: true
-source: general knowledge; one copy beside the primary is the default
+source: general knowledge; one replica is the default

@@ -4,11 +4,11 @@ recognise:
 - images: [dgraph]
 depends-on: [dgraph-zero]
 settings:
-  copies:
+  replication-factor:
     read: --replicas[= ]+(\d+)
     default: "1"
 replication:
-  factor-setting: copies
+  factor-setting: replication-factor
 failover:
   takes:
     stopped: [0, 5]
@@ -18,4 +18,4 @@ storage:
   directories:
   - image: '^docker\.io/dgraph/dgraph:'
     path: /data
-source: general knowledge; Zero says how many copies there are
+source: general knowledge; Zero sets the replication factor

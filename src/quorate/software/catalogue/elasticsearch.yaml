@@ -7,7 +7,7 @@ recognise:
 - text: ^(?:discovery\.seed_hosts|cluster\.initial_(?:master|cluster_manager)_nodes)\s*[=:]
 - ports: [9200, 9300]
 settings:
-  copies:
+  replication-factor:
     default: "2"
   check-timeout:
     read: fault_detection\.follower_check\.timeout\s*[=:]\s*"?(\w+)
@@ -24,7 +24,7 @@ server:
   metrics: {elasticsearch: elasticsearch-exporter, es: Elasticsearch's exporter plugin}
 replication:
   needed: one
-  factor-setting: copies
+  factor-setting: replication-factor
   zone-aware-if: allocation\.awareness\.attributes
   waits-for-all: true
   enable-with: three nodes that find each other (discovery.seed_hosts)
@@ -53,9 +53,9 @@ storage:
 health:
   probes:
   - read: _cluster/health[^|\n]*\|\s*grep[^\n]*(?:green|yellow)
-    tells: group
+    checks: group
   - read: _cluster/health|healthcheck|green
-    tells: member
+    checks: member
   group-probes:
   - read: _cluster/health(?!\S*local=true).*(?:green|yellow)
     instead: /_cluster/health?local=true
@@ -63,4 +63,4 @@ health:
   - image: elasticsearch
     probe: {tcpSocket: {port: 9200}}
     if-declared: true
-source: documented (Elasticsearch 8.17, fault detection); one copy beside the primary is the default
+source: documented (Elasticsearch 8.17, fault detection); one replica is the default

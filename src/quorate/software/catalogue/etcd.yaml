@@ -13,7 +13,7 @@ server:
   names: [etcd]
   peer-ports: [2380]
 replication:
-  enable-with: three members that form a group (--initial-cluster)
+  enable-with: a cluster of three members (--initial-cluster)
 failover:
   takes:
     stopped: [0.05, 0.3]
@@ -33,9 +33,9 @@ storage:
 health:
   probes:
   - read: livez|serializable
-    tells: process
+    checks: process
   - read: health|readyz|etcdctl|healthcheck
-    tells: group
+    checks: group
   ready-as-replica: true
   group-probes:
   - read: endpoint (?:health|status).*--cluster

@@ -1,4 +1,4 @@
-name: an exporter of metrics
+name: a metrics exporter
 rank: 75
 leadership: separate
 recognise:

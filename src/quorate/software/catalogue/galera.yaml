@@ -39,15 +39,15 @@ members:
   bootstrap:
     position: (?:Recovered position|Found saved state|seqno\)?)\W+(?:[0-9a-f-]{36}:)?(-?\d+)
     unreached: failed to open gcomm backend connection
-    newest: the highest seqno in grastate.dat of each claim, or by --wsrep-recover if that is -1
+    newest: the highest seqno in grastate.dat on each PVC, or by --wsrep-recover if that is -1
     start: >-
       On that one set safe_to_bootstrap: 1 in grastate.dat, and start it as a new cluster: with Bitnami's chart by
       galera.bootstrap.forceBootstrap, forceSafeToBootstrap and bootstrapFromNode; with Percona's operator by the signal that its log
-      names. Then take these settings back
+      names. Then revert these settings
 health:
   probes:
   - read: wsrep_(?:ready|cluster_status|local_state)|\bmysql\b.*\bselect\b|readiness-check
-    tells: group
+    checks: group
 source: measured with MariaDB 10.11.19, Galera 26.4.23
 measured:
   stopped: [0.07, 0.34]

@@ -8,4 +8,4 @@ settings:
     default: "3"
 replication:
   factor-setting: replication-factor
-source: documented, not measured (replication_factor; a write needs a majority of the copies)
+source: documented, not measured (replication_factor; a write needs a majority of the replicas)

@@ -3,13 +3,13 @@ leadership: shared
 recognise:
 - images: [hazelcast]
 settings:
-  copies:
+  replication-factor:
     read: backup-count\D{1,3}(\d+)
     default: "2"
     add: 1
 replication:
   needed: one
-  factor-setting: copies
+  factor-setting: replication-factor
   writes-anywhere: true
 failover:
   votes: one

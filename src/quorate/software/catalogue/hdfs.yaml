@@ -7,12 +7,12 @@ recognise:
   text: \bhdfs\b[^|&;\n]*\sdatanode\b|^StatefulSet \S*datanode\S* of
 depends-on: [hdfs-namenode, hdfs-namenode-standby]
 settings:
-  copies:
+  replication-factor:
     read: dfs[._]replication(?:</name>\s*<value>|["']?\s*[=:]\s*["']?)(\d+)
     default: "3"
 replication:
   needed: one
-  factor-setting: copies
+  factor-setting: replication-factor
   writes-anywhere: true
 failover:
   votes: elsewhere

@@ -4,12 +4,12 @@ leadership: shared
 recognise:
 - images: [hivemq, hivemq4]
 settings:
-  copies:
+  replication-factor:
     read: <replica-count>(\d+)
     default: "2"
 replication:
   needed: one
-  factor-setting: copies
+  factor-setting: replication-factor
   writes-anywhere: true
 failover:
   votes: one

@@ -3,17 +3,17 @@ leadership: shared
 recognise:
 - images: [ignite, gridgain, gridgain-community]
 settings:
-  copies:
+  replication-factor:
     read: name="backups"\s+value="(\d+)
     default: "1"
     add: 1
 replication:
   needed: one
-  factor-setting: copies
+  factor-setting: replication-factor
   writes-anywhere: true
   enable-with: caches with backups="1"
 failover:
   votes: one
 members:
   any-name: true
-source: general knowledge; without backups each piece of data has one copy
+source: general knowledge; without backups the data is not replicated

@@ -3,12 +3,12 @@ leadership: shared
 recognise:
 - images: [infinispan, infinispan-server, datagrid]
 settings:
-  copies:
+  replication-factor:
     read: \bowners["']?\s*[=:]\s*["']?(\d+)
     default: "2"
 replication:
   needed: one
-  factor-setting: copies
+  factor-setting: replication-factor
   writes-anywhere: true
 failover:
   votes: one

@@ -1,4 +1,4 @@
-name: members that replace each other
+name: interchangeable replicas
 leadership: shared
 replication:
   needed: one

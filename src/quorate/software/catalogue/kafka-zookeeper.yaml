@@ -22,7 +22,7 @@ replication:
   factor-setting: replication-factor
   zone-aware-if: ^\s*broker\.rack\s*=|^KAFKA_(?:CFG_)?BROKER_RACK=|rack\.id
   waits-for-all: true
-  enable-with: default.replication.factor=3 and min.insync.replicas=2 on at least three brokers (topics that exist keep their copies)
+  enable-with: default.replication.factor=3 and min.insync.replicas=2 on at least three brokers (existing topics keep their replication factor)
 failover:
   votes: elsewhere
   takes:

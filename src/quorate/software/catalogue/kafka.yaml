@@ -26,7 +26,7 @@ replication:
   factor-setting: replication-factor
   zone-aware-if: ^\s*broker\.rack\s*=|^KAFKA_(?:CFG_)?BROKER_RACK=|rack\.id
   waits-for-all: true
-  enable-with: default.replication.factor=3 and min.insync.replicas=2 on at least three brokers (topics that exist keep their copies)
+  enable-with: default.replication.factor=3 and min.insync.replicas=2 on at least three brokers (existing topics keep their replication factor)
 failover:
   takes:
     stopped: [0, 1]
@@ -53,11 +53,11 @@ clients:
 health:
   probes:
   - read: kafka_readiness
-    tells: member
+    checks: member
   # A broker opens its port when a controller has registered it. If it votes itself, that needs other members.
   - read: ^port (?!.*(?:controller|9093))
     where: process[._]roles\s*=\s*(?:broker\s*,\s*controller|controller\s*,\s*broker)
-    tells: joined
+    checks: joined
   ready-as-replica: true
   group-probes:
   - read: under-replicated-partitions

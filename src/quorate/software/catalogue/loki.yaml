@@ -19,5 +19,5 @@ storage:
 health:
   probes:
   - read: /ready
-    tells: member
+    checks: member
 source: general knowledge

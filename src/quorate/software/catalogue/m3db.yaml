@@ -4,9 +4,9 @@ recognise:
 - images: [m3dbnode, m3db]
 depends-on: [etcd]
 settings:
-  copies:
+  replication-factor:
     read: replication_?factor["']?\s*[=:]\s*["']?(\d+)
     default: "3"
 replication:
-  factor-setting: copies
+  factor-setting: replication-factor
 source: general knowledge

@@ -14,5 +14,5 @@ members:
 storage:
   holds-data: false
 clients:
-  without-it: what it had is read from its source again
+  without-it: its cached data is read from the source again
 source: general knowledge

@@ -7,7 +7,7 @@ recognise:
 health:
   probes:
   - read: health/cluster
-    tells: group
+    checks: group
   group-probes:
   - read: /minio/health/cluster
     instead: /minio/health/ready

@@ -43,9 +43,9 @@ clients:
 health:
   probes:
   - read: hello|isMaster|ismaster|rs\.status|readiness-?probe
-    tells: member
+    checks: member
   - read: mongo
-    tells: process
+    checks: process
   ready-as-replica: true
   readiness:
   # mongosh came with version 5. Both shells start too slowly for the default timeout of 1 s.

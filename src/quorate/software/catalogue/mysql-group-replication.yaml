@@ -22,7 +22,7 @@ members:
   shrinks: true
   manual-steps:
   - after: restart
-    do: "let it join: START GROUP_REPLICATION"
+    do: "rejoin it: START GROUP_REPLICATION"
     only-if: group_replication_start_on_boot["']?\s*=\s*["']?(?:off|0|false)
     unless: start\s+group_replication|\bmysqlsh\b|/opt/percona|^StatefulSet .* community-operator
     avoid: group_replication_start_on_boot=ON
@@ -32,5 +32,5 @@ members:
 health:
   probes:
   - read: replication_group_members
-    tells: member
+    checks: member
 source: documented (MySQL 8.4 manual, 20.5 and 20.7.7); a planned stop and the start are from general knowledge

@@ -14,7 +14,7 @@ server:
   metrics: {mysql: mysqld-exporter}
 replication:
   needed: one
-  enable-with: Galera, Group Replication, or an operator that promotes copies
+  enable-with: Galera, Group Replication, or an operator that promotes replicas
 storage:
   second-server: refuses
   directories:

@@ -1,4 +1,4 @@
-name: Nacos with its own storage
+name: Nacos with embedded storage
 rank: 60
 leadership: elected
 recognise:

@@ -5,7 +5,7 @@ recognise:
 - images: [nats]
   text: ^\s*["']?jetstream["']?\s*[:={]|(?:^|\s)(?:-js|--jetstream)\b
 settings:
-  copies:
+  replication-factor:
     default: "3"
 server:
   names: [nats]
@@ -13,7 +13,7 @@ server:
   peer-ports: [6222]
   keeps: [messages]
 replication:
-  factor-setting: copies
+  factor-setting: replication-factor
 failover:
   takes:
     stopped: [0.05, 0.36]
@@ -26,10 +26,10 @@ members:
 health:
   probes:
   - read: js-(?:server|enabled)-only
-    tells: process
+    checks: process
   - read: /healthz
-    tells: group
-source: measured with NATS 2.15.1, 3 copies of the stream
+    checks: group
+source: measured with NATS 2.15.1, 3 stream replicas
 measured:
   stopped: [0.05, 0.36]
   killed: [4.1, 8.2]

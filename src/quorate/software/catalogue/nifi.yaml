@@ -5,11 +5,11 @@ recognise:
 - images: [nsq]
   text: \bnsqd\b
 settings:
-  copies:
+  replication-factor:
     default: "1"
 replication:
   needed: one
-  factor-setting: copies
+  factor-setting: replication-factor
   writes-anywhere: true
 failover:
   votes: one

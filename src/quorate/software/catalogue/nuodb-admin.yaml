@@ -11,4 +11,4 @@ failover:
     hung: [1, 10]
 members:
   grows: true
-source: documented (Admin Process Quorum), the election is from general knowledge; databases go on without it, but none of their processes can start
+source: documented (Admin Process Quorum), the election is from general knowledge; databases keep running without it, but none of their processes can start

@@ -1,4 +1,4 @@
-name: OpenLDAP whose members all take writes
+name: OpenLDAP with multi-provider replication
 leadership: shared
 recognise:
 - images: [openldap, docker-openldap]

@@ -4,13 +4,13 @@ recognise:
 - images: [ozone]
   text: \bozone\s+datanode\b
 settings:
-  copies:
+  replication-factor:
     read: ozone\.(?:server\.default\.)?replication(?:</name>\s*<value>|["']?\s*[=:]\s*["']?)(\d+)
     default: "3"
 replication:
-  factor-setting: copies
+  factor-setting: replication-factor
 failover:
   votes: elsewhere
 members:
   grows: true
-source: documented (Ozone architecture), not measured; three datanodes copy each container with Raft
+source: documented (Ozone architecture), not measured; three datanodes replicate each container with Raft

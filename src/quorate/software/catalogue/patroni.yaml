@@ -12,7 +12,7 @@ settings:
     read: \bttl["']?:\s*"?(\d+)
     default: 30s
     unit: s
-    least: 20
+    minimum: 20
 replication:
   needed: one
   synchronous: false
@@ -37,9 +37,9 @@ members:
 health:
   probes:
   - read: /(?:primary|master|leader|read-write)\b
-    tells: leader
+    checks: leader
   - read: /(?:readiness|health|replica|liveness)
-    tells: member
+    checks: member
   ready-as-replica: true
   readiness:
   - image: patroni|spilo

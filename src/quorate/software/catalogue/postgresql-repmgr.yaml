@@ -28,5 +28,5 @@ members:
 health:
   probes:
   - read: pg_isready|psql
-    tells: member
+    checks: member
 source: documented (repmgrd configuration); the promotion itself is from general knowledge

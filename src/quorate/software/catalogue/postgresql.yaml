@@ -37,7 +37,7 @@ clients:
 health:
   probes:
   - read: pg_isready|psql
-    tells: member
+    checks: member
   ready-as-replica: true
   without-login: \bpg_isready\b
   readiness:

@@ -16,4 +16,4 @@ storage:
   - image: '^docker\.io/prom/prometheus:'
     path: /prometheus
     group: 65534
-source: general knowledge; each member scrapes all targets, and has a gap for the time in which it was away
+source: general knowledge; each member scrapes all targets, and has a gap for the time in which it was down

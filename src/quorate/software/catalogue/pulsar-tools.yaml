@@ -9,5 +9,5 @@ replication:
 storage:
   holds-data: false
 clients:
-  without-it: lost copies are restored later
+  without-it: lost replicas are restored later
 source: general knowledge

@@ -17,5 +17,5 @@ storage:
 health:
   probes:
   - read: readyz
-    tells: member
+    checks: member
 source: general knowledge

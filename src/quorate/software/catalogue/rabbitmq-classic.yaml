@@ -5,10 +5,10 @@ recognise:
 - images: [rabbitmq]
   text: ^\s*default_queue_type\s*=\s*(?:classic|rabbit_classic_queue)|"(?:default_queue_type|x-queue-type)"\s*:\s*"classic"
 settings:
-  copies:
+  replication-factor:
     default: "1"
 replication:
-  factor-setting: copies
+  factor-setting: replication-factor
   enable-with: quorum queues (default_queue_type = quorum, or x-queue-type when a queue is declared)
 members:
   start-takes: 5

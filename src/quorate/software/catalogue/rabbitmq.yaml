@@ -5,7 +5,7 @@ recognise:
 - text: ^RABBITMQ_(?:ERLANG_COOKIE|NODENAME|USE_LONGNAME)=|^\s*cluster_formation\.peer_discovery_backend
 - ports: [5672, 15672, 25672]
 settings:
-  copies:
+  replication-factor:
     read: quorum_(?:queue\.initial_)?cluster_size\D{1,4}(\d+)
     default: "3"
 server:
@@ -17,7 +17,7 @@ server:
   keeps: [passwords, messages]
   metrics: {rabbitmq: RabbitMQ}
 replication:
-  factor-setting: copies
+  factor-setting: replication-factor
   enable-with: three members that find each other (cluster_formation.peer_discovery_backend)
 failover:
   all-vote: true
@@ -45,7 +45,7 @@ clients:
 health:
   probes:
   - read: check_if_node_is_quorum_critical
-    tells: group
+    checks: group
   group-probes:
   - read: check_alarms|health/checks/alarms|quorum.critical
     instead: rabbitmq-diagnostics check_running
@@ -53,9 +53,9 @@ health:
   - image: rabbitmq
     probe: {tcpSocket: {port: 5672}}
     if-declared: true
-assumes: quorum queues; classic ones live on one member and are away with it (--set copies=1)
+assumes: quorum queues; classic queues are on one member and unavailable without it (--assume replication-factor=1)
 known-if: (?:default_queue_type|x-queue-type)["']?\s*[=:]\s*["']?(?:quorum|rabbit_quorum_queue)|ha-mode
-source: measured with RabbitMQ 3.10.8; three copies are documented
+source: measured with RabbitMQ 3.10.8; three replicas are documented
 measured:
   stopped: [0.07, 0.13]
   killed: [0.15, 0.5]

@@ -6,7 +6,7 @@ recognise:
 - images: [redis, valkey, keydb, redict]
   text: ^\s*cluster-enabled\s+["']?yes|--cluster-enabled[= ]+["']?yes|^(?:REDIS|VALKEY)_NODES=|^SETUP_MODE=cluster
 settings:
-  copies:
+  replication-factor:
     read: (?:--cluster-replicas|_CLUSTER_REPLICAS)[= ]+["']?(\d+)
     default: "2"
     add: 1
@@ -16,7 +16,7 @@ settings:
     unit: ms
 replication:
   needed: one
-  factor-setting: copies
+  factor-setting: replication-factor
   sharded: true
   partial-writes-if: cluster-require-full-coverage["']?[= ]+["']?no
   synchronous: false
@@ -48,7 +48,7 @@ storage:
 health:
   probes:
   - read: cluster_state|cluster info
-    tells: group
+    checks: group
   group-probes:
   - {read: 'cluster_state:ok'}
 source: measured with Redis 7.0.15; the snapshot after 300 s is documented
@@ -56,4 +56,4 @@ measured:
   stopped: [18, 22]
   killed: [17, 21]
   hung: [19, 29]
-  handed over: [0.19, 0.29]
+  switchover: [0.19, 0.29]

@@ -43,4 +43,4 @@ measured:
   stopped: [31.4, 31.7]
   killed: [30.4, 30.9]
   hung: [30.8, 31.7]
-  handed over: [0.2, 4.6]
+  switchover: [0.2, 4.6]

@@ -1,4 +1,4 @@
-name: Redis, watched by Sentinels beside it
+name: Redis with separate Sentinels
 rank: 35
 leadership: elected
 recognise:

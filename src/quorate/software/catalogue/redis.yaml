@@ -43,7 +43,7 @@ clients:
 health:
   probes:
   - read: ping
-    tells: process
+    checks: process
   ready-as-replica: true
   readiness:
   # redis-cli ends with 0 also while Redis still loads its data. With a password it says NOAUTH.

@@ -3,13 +3,13 @@ leadership: shared
 recognise:
 - images: [rocketmq, rocketmq-broker]
 settings:
-  copies:
+  replication-factor:
     default: "1"
 replication:
   needed: one
-  factor-setting: copies
+  factor-setting: replication-factor
   writes-anywhere: true
-  enable-with: a copy of each broker (brokerRole=SLAVE)
+  enable-with: a replica of each broker (brokerRole=SLAVE)
 failover:
   votes: one
 source: general knowledge; new messages go to the brokers that are there

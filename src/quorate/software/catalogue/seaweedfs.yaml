@@ -5,14 +5,14 @@ recognise:
   text: ^volume\b|\bweed\b[^|&;\n]*\svolume\b
 depends-on: [seaweedfs-master]
 settings:
-  copies:
+  replication-factor:
     default: "1"
 replication:
   needed: one
-  factor-setting: copies
+  factor-setting: replication-factor
   writes-anywhere: true
   enable-with: -defaultReplication=001 for the masters
 failover:
   votes: elsewhere
-assumes: files with one copy, as the masters place them by default (--set copies=2 for the replication 001)
+assumes: unreplicated files, as the masters place them by default (--assume replication-factor=2 for the replication 001)
 source: documented, not measured (Replication)

@@ -6,4 +6,4 @@ recognise:
 - text: ^ORACLE_(?:PWD|PASSWORD|SID|PDB)=
 replication:
   needed: one
-source: general knowledge; copies that its own clustering could keep are not known here
+source: general knowledge; its own clustering is not described

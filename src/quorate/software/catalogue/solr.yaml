@@ -6,7 +6,7 @@ recognise:
   text: ^(?:SOLR_)?ZK_(?:HOST|SERVER)S?=|^SOLR_ZK_\w+=|<solrcloud>|zkHost
 depends-on: [zookeeper]
 settings:
-  copies:
+  replication-factor:
     read: ^SOLR_COLLECTION_REPLICAS=(\d+)
     default: "1"
   session-timeout:
@@ -15,7 +15,7 @@ settings:
     unit: ms
 replication:
   needed: one
-  factor-setting: copies
+  factor-setting: replication-factor
   enable-with: a replicationFactor of 2 or more for each collection
 failover:
   votes: elsewhere
@@ -24,4 +24,4 @@ failover:
     stopped: [0, 1]
     killed: {of: session-timeout, times: [0.66, 1], plus: [0, 1]}
     hung: {of: session-timeout, times: [0.66, 1], plus: [0, 1]}
-source: general knowledge; how many copies a collection has stands in ZooKeeper
+source: general knowledge; the replication factor of a collection is stored in ZooKeeper

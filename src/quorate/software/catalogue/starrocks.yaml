@@ -6,13 +6,13 @@ recognise:
   text: start_be|be_entrypoint|^StatefulSet \S*-be of
 depends-on: [starrocks-fe]
 settings:
-  copies:
+  replication-factor:
     read: default_replication_num\s*=\s*(\d+)
     default: "3"
 replication:
-  factor-setting: copies
+  factor-setting: replication-factor
 failover:
   votes: elsewhere
 members:
   grows: true
-source: documented, not measured (three copies of each tablet by default)
+source: documented, not measured (three replicas of each tablet by default)

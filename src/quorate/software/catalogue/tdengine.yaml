@@ -3,15 +3,15 @@ leadership: shared
 recognise:
 - images: [tdengine]
 settings:
-  copies:
+  replication-factor:
     default: "1"
 replication:
-  factor-setting: copies
+  factor-setting: replication-factor
   enable-with: databases with REPLICA 3
 failover:
   takes:
     stopped: [0, 5]
     killed: [1, 5]
     hung: [1, 5]
-assumes: databases with one copy, as TDengine creates them (--set copies=3 for REPLICA 3)
+assumes: databases with one replica, as TDengine creates them (--assume replication-factor=3 for REPLICA 3)
 source: documented, not measured (CREATE DATABASE); the times are from general knowledge

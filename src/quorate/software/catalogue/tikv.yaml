@@ -5,7 +5,7 @@ recognise:
 - text: \btikv-server\b
 depends-on: [tidb-pd]
 settings:
-  copies:
+  replication-factor:
     read: max-replicas\s*=\s*(\d+)
     default: "3"
   election-ticks:
@@ -16,7 +16,7 @@ settings:
     default: 1s
     unit: s
 replication:
-  factor-setting: copies
+  factor-setting: replication-factor
   zone-aware-if: location-labels
 failover:
   stops-without-votes: 0

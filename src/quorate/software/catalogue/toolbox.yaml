@@ -1,4 +1,4 @@
-name: a toolbox for people
+name: a toolbox pod
 rank: 75
 leadership: separate
 recognise:
@@ -8,5 +8,5 @@ replication:
 storage:
   holds-data: false
 clients:
-  without-it: nobody can open a shell there
+  without-it: its shell is unavailable
 source: general knowledge

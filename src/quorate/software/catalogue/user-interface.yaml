@@ -8,5 +8,5 @@ replication:
 storage:
   holds-data: false
 clients:
-  without-it: nobody sees its pages
+  without-it: its pages are unavailable
 source: general knowledge

@@ -1,4 +1,4 @@
-name: Vault with a file or its memory as storage
+name: Vault with file or in-memory storage
 rank: 50
 leadership: separate
 recognise:
@@ -11,10 +11,10 @@ members:
   manual-steps:
   - after: restart
     do: "unseal it: vault operator unseal"
-    avoid: a seal stanza, with which Vault unseals itself
+    avoid: auto-unseal (a seal stanza)
     unless: ^\s*seal\s+"|"seal"\s*:|^(?:VAULT|BAO)_SEAL_TYPE=|\b(?:bank-vaults|operator) unseal\b|server.* -dev\b|^VAULT_DEV_ROOT_TOKEN_ID=
 health:
   probes:
   - read: vault status|bao status|/sys/health
-    tells: member
+    checks: member
 source: general knowledge

@@ -1,4 +1,4 @@
-name: Vault with its storage elsewhere
+name: Vault with external storage
 rank: 60
 leadership: elected
 recognise:
@@ -23,12 +23,12 @@ members:
   manual-steps:
   - after: restart
     do: "unseal it: vault operator unseal"
-    avoid: a seal stanza, with which Vault unseals itself
+    avoid: auto-unseal (a seal stanza)
     unless: ^\s*seal\s+"|"seal"\s*:|^(?:VAULT|BAO)_SEAL_TYPE=|\b(?:bank-vaults|operator) unseal\b
 storage:
   holds-data: false
 health:
   probes:
   - read: vault status|bao status|/sys/health
-    tells: member
+    checks: member
 source: general knowledge (Consul as storage)

@@ -1,4 +1,4 @@
-name: Vault with its own storage
+name: Vault with integrated storage
 rank: 40
 leadership: elected
 recognise:
@@ -21,17 +21,17 @@ members:
   manual-steps:
   - after: restart
     do: "unseal it: vault operator unseal"
-    avoid: a seal stanza, with which Vault unseals itself
+    avoid: auto-unseal (a seal stanza)
     unless: ^\s*seal\s+"|"seal"\s*:|^(?:VAULT|BAO)_SEAL_TYPE=|\b(?:bank-vaults|operator) unseal\b
 health:
   probes:
   - read: vault status|bao status|/sys/health
-    tells: member
+    checks: member
   waiting:
     title: Vault is probably sealed
     why: Vault becomes ready once it is unsealed, and after every start it is sealed again
     advice: >-
-      Ask each member whether it is sealed. Unseal it with as many keys as it asks for (vault operator unseal), after every start; a key
+      Check whether each member is sealed. Unseal it with as many keys as it asks for (vault operator unseal), after every start; a key
       service of the cloud can do so by itself (auto-unseal). Only a Vault that never had data is initialised, once
     check: [vault, status]
 source: documented (Vault, Integrated Storage); the upper limits are from general knowledge

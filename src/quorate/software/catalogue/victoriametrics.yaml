@@ -6,14 +6,14 @@ recognise:
 - images: [victoria-logs]
   text: ^StatefulSet \S*vlstorage\S* of
 settings:
-  copies:
+  replication-factor:
     default: "1"
 server:
   names: [victoria]
   metrics: {vm: VictoriaMetrics}
 replication:
   needed: one
-  factor-setting: copies
+  factor-setting: replication-factor
   writes-anywhere: true
   enable-with: a replicationFactor of 2 for vminsert and vmselect
 failover:

@@ -41,7 +41,7 @@ storage:
 health:
   probes:
   - read: \b(?:srvr|stat|mntr)\b|zkServer\.sh status
-    tells: group
+    checks: group
   ready-as-replica: true
   readiness:
   - image: zookeeper

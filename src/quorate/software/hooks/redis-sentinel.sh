@@ -4,8 +4,8 @@ role() { redis-cli role | head -n 1; }
 ask() { timeout 2 redis-cli -h "$sentinel" -p 26379 "$@"; }
 position() { timeout 1 redis-cli "$@" info replication | sed -nE 's/^master_repl(id|_offset):([0-9a-f]*).*/\2/p'; }
 caught_up() {
-  for copy in $copies; do
-    set -- $(position -h "$copy")
+  for replica in $replicas; do
+    set -- $(position -h "$replica")
     [ "$1" = "$history" ] && [ "$2" -ge "$offset" ] || return 1
   done
 }
@@ -27,8 +27,8 @@ while [ "$again" ] && [ "$(date +%s)" -lt $end ]; do
     [ -n "$name" ] || continue
     old=$(ask sentinel get-master-addr-by-name "$name")
     # Sentinel may choose any replica that it takes for healthy, so each must have all writes.
-    copies=$(ask sentinel replicas "$name" | sed -n '/^ip$/{n;h;}; /^flags$/{n;/^slave$/{x;p;};}')
-    [ -n "$copies" ] || continue
+    replicas=$(ask sentinel replicas "$name" | sed -n '/^ip$/{n;h;}; /^flags$/{n;/^slave$/{x;p;};}')
+    [ -n "$replicas" ] || continue
     again=yes
     caught_up || continue
     case $(ask sentinel failover "$name") in NOGOODSLAVE*) continue ;; esac

@@ -93,7 +93,7 @@ sets:
   name: ${group.name}
   replicas: '${string(spec.?stop.orValue("no")).lowerAscii() in ["yes", "true", "1", "on", "enabled"] ? 0 : group.replicas}'
   labels: ${shard_labels}
-  software: '${prefix == "chk" ? "clickhouse-keeper" : size(group.keepers) > 0 ? "clickhouse-copies" : "clickhouse"}'
+  software: '${prefix == "chk" ? "clickhouse-keeper" : size(group.keepers) > 0 ? "clickhouse-replication" : "clickhouse"}'
   spec:
     serviceName: '${prefix == "chk" ? "keeper-" + name : "chi-" + name + "-" + group.cluster.name + "-" + group.shard}'
     template: {metadata: {labels: "${resource.metadata.?labels}"}}
@@ -153,7 +153,7 @@ sets:
     spec: ${claim.spec}
   fixes:
   - of: /spec/volumeClaimTemplates
-    note: save the data, add a template to spec.templates.volumeClaimTemplates, and name it as dataVolumeClaimTemplate
+    note: back up the data, add a template to spec.templates.volumeClaimTemplates, and name it as dataVolumeClaimTemplate
   - of: /spec/replicas
     if: ${size(spec.configuration.clusters) > 0}
     set: {"/spec/configuration/clusters/${group.cluster_index}/layout/replicasCount": "${value}"}
@@ -194,7 +194,7 @@ mistakes:
   field: spec.defaults.templates.dataVolumeClaimTemplate
   message: no volume is mounted at ${directory}, so a pod loses its data when its container restarts
   fix: add a template to spec.templates.volumeClaimTemplates, and name it as dataVolumeClaimTemplate
-  risk: the pods are created again, without the data that they have now
+  risk: the pods are recreated without their current data
 
 behaviour:
   updates: one host at a time, after its queries have ended

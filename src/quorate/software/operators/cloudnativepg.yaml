@@ -2,7 +2,7 @@ name: CloudNativePG
 version: 1.30.0
 source: >-
   read in github.com/cloudnative-pg/cloudnative-pg at a95a534: defaults in api/v1/cluster_types.go and cluster_defaults.go;
-  pods and affinity in pkg/specs/pods.go; budgets in pkg/specs/poddisruptionbudget.go, its test, and
+  pods and affinity in pkg/specs/pods.go; PDBs in pkg/specs/poddisruptionbudget.go, its test, and
   internal/controller/cluster_create.go; the switchover in internal/controller/replicas.go; schedules and synchronous
   replication in internal/webhook/v1
 group: postgresql.cnpg.io
@@ -63,9 +63,9 @@ variables:
 
 not-judged:
 - if: ${spec.instances < 1 || required_standbys >= spec.instances}
-  text: it has too few instances, so the operator refuses it
+  text: it has too few instances, so the operator rejects it
 - if: ${!has(spec.storage.size) && !has(spec.storage.pvcTemplate)}
-  text: spec.storage has neither size nor pvcTemplate, so the operator refuses it
+  text: spec.storage has neither size nor pvcTemplate, so the operator rejects it
 
 sets:
 - name: ${name}
@@ -141,8 +141,8 @@ sets:
   - {of: PodDisruptionBudget, set: {/spec/enablePDB: true}}
 
 objects:
-# The operator has one budget for the primary, and from three instances on one for all replicas but one. As it switches
-# over on a cordon, together they let one instance go at a time; the only instance never. With two instances, a budget
+# The operator has one PDB for the primary, and from three instances on one for all replicas but one. As it switches
+# over on a cordon, together they let one instance go at a time; the only instance never. With two instances, a PDB
 # of the user is the only one that selects a pod which is evicted.
 - if: ${spec.enablePDB && !(in_maintenance && spec.instances == 1) && !(spec.instances == 2 && size(own_budgets) > 0)}
   object:
@@ -177,10 +177,10 @@ mistakes:
   drill: node-drain
   severity: error
   field: spec.postgresql.synchronous.number
-  message: each commit waits for all standbys (${synchronous.number}), so writes stop while any instance is away
+  message: each commit waits for all standbys (${synchronous.number}), so writes stop while any instance is down
   why: with dataDurability required, each drain and each update stops writes until the instance is back
   fix: add an instance
-  risk: it needs a node and a volume. With dataDurability preferred, writes go on without a standby, and a failover may lose them
+  risk: it needs a node and a volume. With dataDurability preferred, writes continue without a standby, and a failover may lose them
   set: {/spec/instances: "${spec.instances + 1}"}
 - for-each: {pooler: "${poolers}"}
   if: ${pooler.spec.instances == 1 && pooler.spec.type == "rw" && spec.instances > 1}

@@ -109,14 +109,14 @@ backups:
 mistakes:
 - if: ${size(repos) > 0 && repos.all(r, size(r.schedules) == 0) && !has(spec.standby)}
   field: spec.backups.pgbackrest.repos
-  message: no repository of pgBackRest has a schedule, so its only backup is the first one, and the WAL archive grows without end
+  message: no repository of pgBackRest has a schedule, so its only backup is the first one, and the WAL archive grows without limit
   why: old WAL expires only with the backups that need it, and a recovery replays all of it
   fix: add schedules with a full backup to a repository, and a retention in spec.backups.pgbackrest.global
 - if: ${is_strict && members <= 2}
   drill: node-drain
   severity: error
   field: spec.patroni.dynamicConfiguration.synchronous_mode_strict
-  message: 'each commit waits for a standby, and ${members == 1 ? "there is none" : "writes stop while either instance is away"}'
+  message: 'each commit waits for a standby, and ${members == 1 ? "there is none" : "writes stop while either instance is down"}'
   why: in strict mode Patroni never falls back to asynchronous replication
   fix: run three instances
 

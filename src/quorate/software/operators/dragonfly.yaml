@@ -92,6 +92,6 @@ mistakes:
   fix: set spec.replicas
 
 behaviour:
-  updates: the replicas one at a time, then one of them takes over from the master
+  updates: the replicas one at a time, then a switchover from the master
   not-applicable:
     budget-keeps-broken-pods: the resource has no field for unhealthyPodEvictionPolicy

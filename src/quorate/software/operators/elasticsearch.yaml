@@ -45,7 +45,7 @@ variables:
 
 not-judged:
 - if: ${size(spec.nodeSets) == 0}
-  text: spec.nodeSets is empty, so the operator refuses it
+  text: spec.nodeSets is empty, so the operator rejects it
 
 sets:
 - for-each: {pool: "${pools}"}
@@ -140,7 +140,7 @@ objects:
       unhealthyPodEvictionPolicy: ${budget.?unhealthyPodEvictionPolicy}
       selector: '${has_default_budget ? dyn({"matchLabels": cluster}) : budget.?selector.orValue(null)}'
   fixes:
-  # A budget of one's own would no longer wait until the cluster is green.
+  # A custom PDB would no longer wait until the cluster is green.
   - {of: /spec, if: "${!has_default_budget}", set: {/spec/podDisruptionBudget/spec: "${value}"}}
   - of: /spec
     if: ${has_default_budget}

@@ -57,4 +57,4 @@ mistakes:
   field: spec.deployment.spec.template.spec.volumes
   message: the operator creates the PVC ${name}-pvc but does not mount it, so the data is in an emptyDir
   fix: add the volume grafana-data with that PVC, and the strategy Recreate
-  risk: the pod is created again, without what was changed in Grafana by hand
+  risk: the pod is recreated, without what was changed in Grafana manually

@@ -43,14 +43,14 @@ variables:
 
 not-judged:
 - if: ${!spec.storage.ephemeral && !has(spec.storage.size) && size(template) == 0}
-  text: spec.storage has neither size, volumeClaimTemplate nor ephemeral, so the operator refuses it
+  text: spec.storage has neither size, volumeClaimTemplate nor ephemeral, so the operator rejects it
 - if: ${is_replicated != (spec.replicas > 1) && spec.replicas > 0}
-  text: several replicas need spec.galera or spec.replication, and these need several replicas, so the operator refuses it
+  text: several replicas need spec.galera or spec.replication, and these need several replicas, so the operator rejects it
 
 sets:
 - name: ${name}
   replicas: ${spec.replicas}
-  software: '${spec.galera.enabled ? "galera" : !is_replicated ? "mysql" : fails_over ? "mariadb-replication" : "mysql-copies"}'
+  software: '${spec.galera.enabled ? "galera" : !is_replicated ? "mysql" : fails_over ? "mariadb-replication" : "mysql-replication"}'
   spec:
     serviceName: ${name}-internal
     updateStrategy:

@@ -16,7 +16,7 @@ defaults:
 
 not-judged:
 - if: ${size(spec.pools) == 0}
-  text: spec.pools is empty, so the operator refuses it
+  text: spec.pools is empty, so the operator rejects it
 
 sets:
 # Each pool has a quorum of its own.

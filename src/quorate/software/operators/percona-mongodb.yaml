@@ -55,16 +55,16 @@ variables:
 
 not-judged:
 - if: ${size(spec.replsets) == 0}
-  text: spec.replsets is empty, so the operator refuses it
+  text: spec.replsets is empty, so the operator rejects it
 - for-each: {replset: "${replsets}"}
   if: ${size(replset.fields.volumeSpec) == 0}
-  text: ${replset.name} has no volumeSpec, so the operator refuses it
+  text: ${replset.name} has no volumeSpec, so the operator rejects it
 - for-each: {replset: "${replsets}"}
   variables:
     members: ${replset.fields.size}
     is_safe: '${replset.fields.arbiter.enabled && replset.name != "cfg" ? members >= 4 && members % 2 == 0 : members >= 3 && members % 2 == 1}'
   if: ${!(is_safe || spec.unsafeFlags.replsetSize || spec.allowUnsafeConfigurations || spec.pause)}
-  text: the operator refuses the size ${members} of ${replset.name} without spec.unsafeFlags.replsetSize
+  text: the operator rejects the size ${members} of ${replset.name} without spec.unsafeFlags.replsetSize
 - for-each: {replset: "${replsets}"}
   if: ${size(replset.fields.externalNodes) > 0}
   text: ${replset.name} has members in other clusters (externalNodes), so its quorum is not known

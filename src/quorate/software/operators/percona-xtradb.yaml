@@ -49,9 +49,9 @@ variables:
 
 not-judged:
 - if: ${size(storage) == 0}
-  text: spec.pxc.volumeSpec is missing, so the operator refuses it
+  text: spec.pxc.volumeSpec is missing, so the operator rejects it
 - if: ${!(pxc.size in [3, 5] || spec.unsafeFlags.pxcSize || spec.allowUnsafeConfigurations || spec.pause)}
-  text: spec.pxc.size is neither 3 nor 5, which the operator refuses without spec.unsafeFlags.pxcSize
+  text: spec.pxc.size is neither 3 nor 5, which the operator rejects without spec.unsafeFlags.pxcSize
 
 sets:
 - name: ${name}-pxc

@@ -91,7 +91,7 @@ sets:
   - spec: {template: {spec: {containers: ["${spec.containers.filter(c, c.name == program)}"]}}}
   fixes:
   - of: /spec/volumeClaimTemplates
-    note: set spec.storage.volumeClaimTemplate. The operator creates the StatefulSet again, and what is in the emptyDir is lost
+    note: set spec.storage.volumeClaimTemplate. The operator recreates the StatefulSet, and what is in the emptyDir is lost
   - {of: /spec/replicas, set: {/spec/replicas: "${value}"}}
   - {of: /spec/template/spec/affinity, if: "${spec.shards <= 1}", set: {/spec/affinity: "${value}"}}
   # All shards get the same rule, so it cannot name one.
@@ -120,7 +120,7 @@ mistakes:
   message: it has no PVC, so each pod loses its metrics when it is deleted
   why: without storage.volumeClaimTemplate the operator uses an emptyDir; each update and each drain deletes the pod
   fix: set spec.storage.volumeClaimTemplate, with a size that fits the retention
-  risk: the operator creates the StatefulSet again, and the metrics in the emptyDir are lost once more
+  risk: the operator recreates the StatefulSet, and the metrics in the emptyDir are lost once more
 - if: ${resource.kind == "Alertmanager" && !has_claim && spec.replicas == 1}
   severity: note
   field: spec.storage

@@ -95,4 +95,4 @@ mistakes:
   field: spec.persistence.storage
   message: with a size of 0 the data is in an emptyDir, so a pod that is deleted loses its queues and messages
   fix: create a cluster with a size above 0, and move the clients to it
-  risk: the operator cannot add PVCs to a cluster that runs
+  risk: the operator cannot add PVCs to a running cluster

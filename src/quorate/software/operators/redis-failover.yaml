@@ -77,7 +77,7 @@ sets:
   - {if: "${is_redis && has_claim}", metadata: {name: "${volume}"}, spec: "${spec.redis.storage.persistentVolumeClaim.?spec}"}
   fixes:
   - of: /spec/volumeClaimTemplates
-    note: save the data, and create the resource again with spec.redis.storage.persistentVolumeClaim
+    note: back up the data, and recreate the resource with spec.redis.storage.persistentVolumeClaim
   - {of: /spec/replicas, set: {"/spec/${role}/replicas": "${value}"}}
   - {of: /spec/template/spec/affinity, set: {"/spec/${role}/affinity": "${value}"}}
   - {of: /spec/template/spec/nodeSelector, set: {"/spec/${role}/nodeSelector": "${value}"}}

@@ -42,7 +42,7 @@ sets:
   software: ${software}
   settings:
     if: ${resource.kind == "RedisCluster"}
-    copies: "${parts[1].size >= parts[0].size && parts[0].size > 0 ? 1 + parts[1].size / parts[0].size : 1}"
+    replication-factor: "${parts[1].size >= parts[0].size && parts[0].size > 0 ? 1 + parts[1].size / parts[0].size : 1}"
   spec:
     serviceName: ${part.name}-headless
     podManagementPolicy: ${spec.podManagementPolicy}
@@ -85,7 +85,7 @@ sets:
       resources: ${claim.?resources}
   fixes:
   - of: /spec/volumeClaimTemplates
-    note: save the data, and create the resource again with spec.storage.volumeClaimTemplate
+    note: back up the data, and recreate the resource with spec.storage.volumeClaimTemplate
   - {of: /spec/replicas, if: '${resource.kind == "RedisReplication"}', set: {/spec/clusterSize: "${value}"}}
   - {of: /spec/template/spec/affinity, set: {"/${part.at}/affinity": "${value}"}}
   - {of: /spec/template/spec/nodeSelector, set: {"/${part.at}/nodeSelector": "${value}"}}
@@ -93,7 +93,7 @@ sets:
     if: ${resource.kind != "Redis"}
     set: {"/${part.at}/topologySpreadConstraints": "${value}"}
   - {of: /spec/persistentVolumeClaimRetentionPolicy/whenDeleted, set: {/spec/storage/keepAfterDelete: true}}
-  # Budgets for leaders and followers would each allow an eviction. One over both is an object of its own.
+  # PDBs for leaders and followers would each allow an eviction. One over both is an object of its own.
   - {of: PodDisruptionBudget, if: '${resource.kind == "RedisReplication"}', set: {/spec/pdb: {enabled: true, maxUnavailable: 1}}}
 - for-each: {sentinel: "${sentinels}"}
   name: ${sentinel.name}
@@ -179,7 +179,7 @@ variables:
     size: ${watcher.spec.clusterSize}
     down_after: ${watcher.spec.redisSentinelConfig.downAfterMilliseconds}
     written_in: ${watcher}
-  software: '${size(sentinels) > 0 ? null : dyn("redis-copies")}'
+  software: '${size(sentinels) > 0 ? null : dyn("redis-replication")}'
   hook: '${spec.sentinel.size > 0 ? "sentinel failover" : ""}'
   parts:
   - {name: "${name}", role: replication, fields: "${spec}", at: spec, size: "${spec.clusterSize}"}

@@ -160,7 +160,7 @@ sets:
     of: /spec/replicas
     set:
       /spec${group.at}/replicas: ${value}
-    note: partitions that exist stay on their brokers until they are reassigned
+    note: existing partitions stay on their brokers until they are reassigned
   - {if: "${!is_kafka}", of: /spec/replicas, set: {/spec/zookeeper/replicas: "${value}"}}
   - if: ${"controller" in group.roles}
     of: /spec/replicas
@@ -206,27 +206,27 @@ mistakes:
   message: >-
     the storage of ${name}-${group.name} is ephemeral: ${"broker" in group.roles ? "its messages are" : "the cluster's metadata is"}
     lost with its pods
-  why: an emptyDir is deleted with its pod, at each drain and update; what no other member has copied is gone
+  why: an emptyDir is deleted with its pod, at each drain and update; unreplicated data is lost
   fix: use storage of the type persistent-claim
-  risk: the operator does not change the type in a running cluster. Add a KafkaNodePool and move the partitions, or begin anew
+  risk: the operator does not change the type in a running cluster. Add a KafkaNodePool and move the partitions, or start over
 - if: ${brokers > 1 && factor == 1}
   field: spec.kafka.config
   message: '${by_topics ? "a KafkaTopic has one replica" : "topics have one replica by default"}, although there are ${brokers} brokers'
   why: the partitions of a broker are offline while it restarts, and lost with its volume
   fix: give each topic ${[brokers, 3].min()} replicas, by default.replication.factor and in the KafkaTopics
-  risk: topics that exist keep their replicas until they are reassigned
+  risk: existing topics keep their replicas until they are reassigned
 - if: ${brokers > 1 && in_sync > 1 && in_sync >= [factor, brokers].min()}
   drill: rolling-update
   severity: error
   field: spec.kafka.config.min.insync.replicas
-  message: min.insync.replicas is ${in_sync} with ${[factor, brokers].min()} replicas, so writes stop while any of them is away
+  message: min.insync.replicas is ${in_sync} with ${[factor, brokers].min()} replicas, so writes stop while any of them is down
   why: producers with acks=all, the default, get NotEnoughReplicas at each drain and update
   fix: use at least three brokers and replicas, and one less for min.insync.replicas
 - for-each: {component: '${has_zookeeper ? ["kafka", "zookeeper"] : ["kafka"]}'}
   if: ${spec[component].template.podDisruptionBudget.maxUnavailable == 0}
   severity: note
   field: spec.${component}.template.podDisruptionBudget.maxUnavailable
-  message: its PodDisruptionBudget allows no eviction, so a drain ends only if Strimzi's Drain Cleaner is installed
+  message: its PodDisruptionBudget allows no eviction, so a drain completes only if Strimzi's Drain Cleaner is installed
   fix: install the Drain Cleaner, or allow one eviction
 
 behaviour:

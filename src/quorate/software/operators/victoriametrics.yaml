@@ -33,7 +33,7 @@ sets:
   name: ${program}-${name}
   replicas: ${fields.?replicaCount.orValue(1)}
   software: ${software}
-  settings: {if: '${program == "vmstorage"}', copies: "${spec.replicationFactor}"}
+  settings: {if: '${program == "vmstorage"}', replication-factor: "${spec.replicationFactor}"}
   spec:
     minReadySeconds: ${fields.?minReadySeconds}
     persistentVolumeClaimRetentionPolicy: ${fields.?persistentVolumeClaimRetentionPolicy}
@@ -61,7 +61,7 @@ sets:
       resources: ${claim.?resources}
   fixes:
   - of: /spec/volumeClaimTemplates
-    note: set storage.volumeClaimTemplate. The operator creates the StatefulSet again, and what is in the emptyDir is lost
+    note: set storage.volumeClaimTemplate. The operator recreates the StatefulSet, and what is in the emptyDir is lost
   - {of: /spec/replicas, set: {"/${at}/replicaCount": "${value}"}}
   - {of: /spec/template/spec/affinity, set: {"/${at}/affinity": "${value}"}}
   - {of: /spec/template/spec/nodeSelector, set: {"/${at}/nodeSelector": "${value}"}}
@@ -95,7 +95,7 @@ mistakes:
   field: spec.vmstorage.storage
   message: it has no PVC, so each pod loses its metrics when it is deleted
   fix: set spec.vmstorage.storage.volumeClaimTemplate, with a size that fits the retention
-  risk: the operator creates the StatefulSet again, and the metrics in the emptyDir are lost once more
+  risk: the operator recreates the StatefulSet, and the metrics in the emptyDir are lost once more
 
 behaviour:
   updates: one pod at a time
@@ -160,7 +160,7 @@ mistakes:
   field: spec.storage
   message: it has no PVC, so its data is lost when the pod is deleted
   fix: set spec.storage, with a size that fits the retention
-  risk: the pod is created again, and the data in the emptyDir is lost once more
+  risk: the pod is recreated, and the data in the emptyDir is lost once more
 behaviour: {updates: ""}
 ---
 like: VMSingle

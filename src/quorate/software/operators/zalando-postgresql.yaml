@@ -2,7 +2,7 @@ name: Zalando's postgres-operator
 version: 2.0.1
 source: >-
   read in github.com/zalando/postgres-operator at a7aaad0: defaults in pkg/util/config/config.go; affinity, the number of
-  instances and the budget in pkg/cluster/k8sres.go; the switchover in pkg/controller/node.go and pkg/cluster/pod.go;
+  instances and the PDB in pkg/cluster/k8sres.go; the switchover in pkg/controller/node.go and pkg/cluster/pod.go;
   fields in pkg/apis/acid.zalan.do/v1
 group: acid.zalan.do
 kind: postgresql
@@ -62,7 +62,7 @@ assumed:
   text: the operator has its default configuration, without anti-affinity; these manifests do not have exactly one
   checks: [spread-missing, zones-missing]
 - if: ${instances == 1 && config.enable_pod_disruption_budget == "true"}
-  text: the operator does not end the drain. If it notices the cordon, it deletes the only instance in spite of the budget
+  text: the operator does not unblock the drain. If it notices the cordon, it deletes the only instance despite the PDB
   checks: [budget-blocks]
 
 sets:
@@ -114,7 +114,7 @@ sets:
 
 objects:
 # It selects the primary, which the operator moves away from a cordoned node. Nothing limits evictions of the replicas.
-# A budget of the user decides on the replicas.
+# The user's PDB decides on the replicas.
 - if: ${config.enable_pod_disruption_budget == "true" && (instances == 1 || instances > 1 && size(own_budgets) == 0)}
   object:
     apiVersion: policy/v1
@@ -134,7 +134,7 @@ mistakes:
   drill: node-drain
   severity: error
   field: spec.patroni.synchronous_mode_strict
-  message: 'each commit waits for a standby, and ${instances == 1 ? "there is none" : "writes stop while either instance is away"}'
+  message: 'each commit waits for a standby, and ${instances == 1 ? "there is none" : "writes stop while either instance is down"}'
   why: in strict mode Patroni never falls back to asynchronous replication
   fix: run three instances
   risk: each needs a node and a volume

@@ -1,5 +1,5 @@
 # keys: what the charts' values have for one component. sections: where those of a component stand, by its label; "" for others.
-# replicate-with: values with which another member takes over, or has a copy of the data, if those of the chart do not say so.
+# replicate-with: values that enable failover or replication.
 # version: of the chart that has these keys. sign: text in its StatefulSets, as other publishers have charts with the same names.
 sign: bitnami
 keys:

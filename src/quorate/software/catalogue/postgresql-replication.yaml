@@ -1,4 +1,4 @@
-name: PostgreSQL with streaming copies
+name: PostgreSQL with streaming replication
 rank: 30
 leadership: fixed
 recognise:
@@ -17,5 +17,5 @@ storage:
 health:
   probes:
   - read: pg_isready|psql
-    tells: member
-source: measured with PostgreSQL 15.18 (nothing takes over)
+    checks: member
+source: measured with PostgreSQL 15.18 (no automatic failover)

@@ -1,4 +1,4 @@
-name: MySQL source with copies
+name: MySQL with replicas
 rank: 40
 leadership: fixed
 recognise:
@@ -8,7 +8,7 @@ replication:
   needed: one
   synchronous: false
   synchronous-if: rpl_semi_sync_(?:master|source)_enabled\s*=\s*(?:1|on)
-  enable-with: Galera, Group Replication, or an operator that promotes copies
+  enable-with: Galera, Group Replication, or an operator that promotes replicas
 members:
   groups-by: ^(?:(?:MYSQL|MARIADB)_(?:MASTER|PRIMARY)_HOST=|StatefulSet )([\w-]+?)(?:-(?:master|primary))?(?:-\d+)?(?:[.\s]|$)
   primary-if: ^(?:MYSQL|MARIADB)_REPLICATION_MODE=(?:master|primary)

@@ -21,5 +21,5 @@ storage:
 health:
   probes:
   - read: liveness\w*_(?:master|primary)\.sh
-    tells: group
-source: start measured with Redis 7.0.15; the snapshot after 300 s is documented; that a liveness script of the copies pings the primary is reported in helm/charts 18772
+    checks: group
+source: start measured with Redis 7.0.15; the snapshot after 300 s is documented; that a liveness script of the replicas pings the primary is reported in helm/charts 18772

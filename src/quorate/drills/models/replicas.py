@@ -1,4 +1,4 @@
-"""The copies of a group's data: which acknowledged writes each member has on its disk, and how it gets the others."""
+"""The replicas of a group's data: which acknowledged writes each member has on its disk, and how it gets the others."""
 
 from dataclasses import dataclass
 from math import comb
@@ -25,7 +25,7 @@ class MemberState:
     process   identity of its process: a new one after each restart
     address   its address: a new one for each pod
     loss      how it was lost, if it is not up
-    segment   the part of a cut network that it is in. Its clients are in "": a member elsewhere is away for them
+    segment   its network partition. The clients are in "", and cannot reach a member elsewhere
     zone      its zone
     """
 
@@ -75,12 +75,12 @@ class Peer:
         return self.data != "empty" and not self.arbiter
 
 
-class Copies:
+class Replicas:
     """The members of a group and their disks.
 
     leader    the ordinal of the leader; None if there is none, or if every member leads a part
     commit    number of acknowledged writes
-    admits_empty   whether members that have lost their disk join again; a person can let them
+    admits_empty   whether members that have lost their disk join again; a manual step can allow that
     """
 
     def __init__(self, members: int, rng: RandomSource, rules: GroupRules, start: Instant = 0) -> None:
@@ -155,20 +155,20 @@ class Copies:
             peer.data, peer.index = "synced", index if self.commit else 0
         else:
             peer.data, peer.index = "empty", 0
-            self._lose_copy(peer)
+            self._lose_replica(peer)
         if peer.connected:
             self._start_sync(ordinal, peer)
 
-    def _lose_copy(self, peer: Peer) -> None:
+    def _lose_replica(self, peer: Peer) -> None:
         """Count the writes that were lost with this disk if each piece of data is on some of the members only."""
-        copies = self.rules.copies
-        if not copies or peer.arbiter:
+        factor = self.rules.replication_factor
+        if not factor or peer.arbiter:
             return
         members = [p for p in self._peers.values() if not p.arbiter]
         empty = sum(p.data == "empty" for p in members)
-        share = (comb(empty, copies) - comb(empty - 1, copies)) / comb(len(members), copies)
+        share = (comb(empty, factor) - comb(empty - 1, factor)) / comb(len(members), factor)
         self._history.add_loss(self._at, round(self.commit * share), "disk")
-        if copies == 1:  # nobody can send it anything
+        if factor == 1:  # no other member has its data
             peer.data, peer.index = "synced", self.commit
 
     def _start_sync(self, ordinal: int, peer: Peer) -> None:
@@ -177,8 +177,8 @@ class Copies:
             return
         if peer.data == "empty":
             peer.sync_in = max(MILLISECOND, self.rules.resync)
-        elif self.rules.copies == 1:
-            peer.data, peer.sync_in = "synced", 0  # nobody else has its data
+        elif self.rules.replication_factor == 1:
+            peer.data, peer.sync_in = "synced", 0  # no other member has its data
         elif peer.index < self.commit:
             missing = self.commit - peer.index
             # A member without any write receives all data, like an empty one.
@@ -202,9 +202,11 @@ class Copies:
     def _form_new_group(self, winner: int) -> None:
         """Start a new group with the winner's data. Disconnected members belong to the old group and join empty."""
         last_index = self._peers[winner].index
-        has_copy = self.rules.copies_stay and any(p.has_data and p.index > last_index for p in self._peers.values())
+        has_replica = self.rules.replicas_keep_data and any(
+            p.has_data and p.index > last_index for p in self._peers.values()
+        )
         is_unsaved = self._peers[winner].has_data and self._peers[winner].lost_memory
-        cause: LossCause = "empty primary" if has_copy else "unsaved" if is_unsaved else "disk"
+        cause: LossCause = "empty primary" if has_replica else "unsaved" if is_unsaved else "disk"
         self._history.add_loss(self._at, self.commit - last_index, cause)
         self.commit = last_index
         self._epoch += 1
@@ -215,8 +217,8 @@ class Copies:
             else:
                 peer.data, peer.index = "empty", 0
 
-    def _go_on_from(self, ordinal: int) -> None:
-        """Let the others follow a member that has the most, since none has the newest writes.
+    def _continue_from(self, ordinal: int) -> None:
+        """Let the others replicate from the most advanced member, since none has the newest writes.
 
         Every member takes writes, so one that is away and has them brings them along when it is back.
         """
