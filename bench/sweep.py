@@ -8,5 +8,7 @@ SEEDS = int(os.environ.get("SEEDS", "40"))
 
 
 def main() -> None:
-    seconds = processor_time("sweep", "examples/etcd.yaml", "--seeds", str(SEEDS), "--jobs", "2")
+    seconds = processor_time(
+        "rehearse", "examples/etcd.yaml", "--no-cache", "--drill", "chaos", "--seeds", str(SEEDS), "--jobs", "2"
+    )
     print(f"{seconds / SEEDS:.2f} s for each of {SEEDS} seeds, process start included")

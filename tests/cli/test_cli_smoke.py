@@ -75,7 +75,7 @@ def run(program: Sequence[str], line: str, code: int, **env: str) -> str:
         ("diagnose --list", 0, "pod-pending"),
         ("rules", 0, "QuorateQuorumLost"),
         ("alerts rules --slo examples/slos/sloth.yaml --no-validate", 0, "record:"),
-        (f"watch what-if pod-delete prod/db-0 {DUMP}", 1, "db"),
+        (f"rehearse pod/db-0 -n prod --what-if delete {DUMP}", 1, "db"),
     ],
 )
 def test_a_command(line: str, code: int, printed: str) -> None:
@@ -87,7 +87,7 @@ def test_colours() -> None:
 
 
 def test_worker_processes() -> None:
-    assert json.loads(run(PROGRAM, "sweep examples/etcd.yaml --drill pod-delete --seeds 2 --jobs 2 -o json", 0))
+    assert json.loads(run(PROGRAM, "rehearse examples/etcd.yaml --drill pod-delete --seeds 2 --jobs 2 -o json", 0))
 
 
 def test_commands_in_a_simulated_cluster_and_the_exit_code_of_their_script(tmp_path: Path) -> None:

@@ -76,7 +76,7 @@ def test_a_dump_is_diagnosed_by_a_user_s_entry(run: Run) -> None:
 
 
 def test_workers_have_the_entries(run: Run) -> None:
-    code, output = run("sweep db.json --as example --drill pod-delete --seeds 2 --jobs 2 --software-dir own")
+    code, output = run("rehearse db.json --software example --drill pod-delete --seeds 2 --jobs 2 --software-dir own")
     assert code == 0, output
 
 
@@ -89,14 +89,14 @@ def test_an_entry_replaces_the_built_in_one(run: Run) -> None:
 @pytest.mark.parametrize(
     "command",
     [
-        *("audit", "rehearse", "sweep", "diagnose", "claims", "rollout db"),
+        *("audit", "rehearse", "diagnose", "claims", "rollout db"),
         *(
             "resize db --storage 2Gi",
             "claims restore-test db",
             "watch",
             "alerts test",
             "alerts slos",
-            "watch what-if node-fail a",
+            "rehearse node/a --what-if fail",
         ),
     ],
 )

@@ -91,9 +91,19 @@ def test_the_list(rehearse) -> None:
     done = rehearse("--list")
     assert done.returncode == 0
     listed, _, note = done.stdout.rpartition("\n\n")
-    assert [line[2:].split()[0] for line in listed.splitlines()] == [d.name for d in drills()]
-    assert [line[0] == "*" for line in listed.splitlines()] == [d.default for d in drills()] and note[0] == "*"
-    assert [d["name"] for d in json.loads(rehearse("--list", "-o", "json").stdout)] == [d.name for d in drills()]
+    assert [line.split()[0].rstrip("*") for line in listed.splitlines()] == [d.name for d in drills()]
+    assert [line.split()[0].endswith("*") for line in listed.splitlines()] == [d.default for d in drills()] and note[
+        0
+    ] == "*"
+    assert [d["name"] for d in json.loads(rehearse("--list", "-o", "json").stdout)["drills"]] == [
+        d.name for d in drills()
+    ]
+
+
+def test_a_drill_is_explained(rehearse) -> None:
+    done = rehearse("--explain", "pod-delete")
+    assert done.returncode == 0 and "1. delete pod leader\n" in done.stdout and "Planned work" in done.stdout
+    assert "no such drill: nap" in rehearse("--explain", "nap").stderr
 
 
 def test_the_seed_determines_the_result(rehearse) -> None:
@@ -131,7 +141,6 @@ def test_the_cluster_s_size(rehearse) -> None:
 @pytest.mark.parametrize(
     ("arguments", "stdin", "message"),
     [
-        ([], None, "nothing to rehearse: give YAML files or folders"),
         (["missing.yaml"], None, "missing.yaml: no such file or folder"),
         (["tests/forks"], None, "no Kubernetes object in tests/forks"),
         (["-"], "a: b: c\n", "<stdin>:1: mapping values are not allowed in this context"),
@@ -162,7 +171,7 @@ def test_the_cluster_s_size(rehearse) -> None:
         ([ETCD, "--report", "a", "--trace", "a"], None, "--report and --trace are the same file: a"),
         ([ETCD, "--trace", ETCD], None, "--trace examples/etcd.yaml: it exists already and is no earlier output"),
         ([ETCD, "--report", "examples/kafka.yaml"], None, "--report examples/kafka.yaml: it exists already"),
-        ([ETCD, "--set", "failover=soon"], None, 'failover="soon": expected a duration such as 30s'),
+        ([ETCD, "--assume", "failover=soon"], None, 'failover="soon": expected a duration such as 30s'),
         (
             [ETCD, "--replicas", "2000000000"],
             None,
@@ -411,6 +420,6 @@ def test_many_manifests_are_read(rehearse, tmp_path: Path) -> None:
 
 def test_help_explains_the_columns(rehearse) -> None:
     done = rehearse("--help")
-    for word in ("VERDICT", "QUORUM", "OUTAGE", "RECOVERY", "AT RISK", "skipped", "Exit code"):
+    for word in ("VERDICT", "DOWNTIME", "LONGEST", "RECOVERY", "AT RISK", "skipped", "Exit code"):
         assert word in done.stdout
     assert max(map(len, done.stdout.splitlines())) <= 100

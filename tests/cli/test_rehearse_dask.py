@@ -1,4 +1,4 @@
-"""quorate sweep --scheduler on a Dask cluster with two workers on this machine."""
+"""quorate rehearse --scheduler on a Dask cluster with two workers on this machine."""
 
 import os
 import signal
@@ -14,7 +14,7 @@ from tests.forks import forked_quorate
 pytest.importorskip("distributed")
 
 ROOT = Path(__file__).parents[2]
-OPTIONS = ["sweep", "examples/etcd.yaml", "--drill", "leader-killed", "--seeds", "12", "-o", "json"]
+OPTIONS = ["rehearse", "examples/etcd.yaml", "--drill", "leader-killed", "--seeds", "12", "-o", "json"]
 SWEEP = [sys.executable, "-m", "quorate", *OPTIONS]
 QUIET = {"DASK_DISTRIBUTED__WORKER__PROFILE__ENABLED": "False", "DASK_DISTRIBUTED__ADMIN__TICK__INTERVAL": "1s"}
 """Otherwise Dask's processes sample themselves a hundred times a second."""
@@ -56,18 +56,15 @@ def dask(tmp_path: Path) -> Iterator[DaskProcesses]:
 
 
 def test_a_worker_is_lost_and_the_report_is_the_same(dask: DaskProcesses, tmp_path: Path) -> None:
-    lost, _ = dask.start_worker(), dask.start_worker()
-    journal = tmp_path / "journal"
-    with subprocess.Popen(
-        [*SWEEP, "--scheduler", dask.address, "--journal", str(journal)], cwd=ROOT, stdout=subprocess.PIPE
-    ) as sweep:
-        while not journal.exists() or journal.read_bytes().count(b"\n") < 4:
+    cache = tmp_path / "cache of the worker"
+    lost, _ = dask.start_worker(QUORATE_CACHE_DIR=str(cache)), dask.start_worker()
+    with subprocess.Popen([*SWEEP, "--scheduler", dask.address], cwd=ROOT, stdout=subprocess.PIPE) as sweep:
+        while len(list(cache.glob("entries/*"))) < 4:  # it has begun to simulate seeds
             assert sweep.poll() is None
             time.sleep(0.01)
         lost.send_signal(signal.SIGKILL)
-        played = journal.read_bytes().count(b"\n") - 1
         output, _ = sweep.communicate(timeout=300)
-    assert sweep.returncode == 0 and played < 12, "the worker was lost in the middle"
+    assert sweep.returncode == 0
     here = subprocess.run([*forked_quorate(), *OPTIONS, "--jobs", "1"], cwd=ROOT, capture_output=True, check=True)
     assert output == here.stdout
 
@@ -76,7 +73,7 @@ def test_workers_get_the_entries_of_the_user(dask: DaskProcesses, tmp_path: Path
     dask.start_worker()
     (tmp_path / "own").mkdir()
     (tmp_path / "own" / "example.yaml").write_text("name: Example DB\nleadership: elected")
-    words = ["sweep", "examples/etcd.yaml", "--software", "example", "--drill", "pod-delete", "--seeds", "2"]
+    words = ["rehearse", "examples/etcd.yaml", "--software", "example", "--drill", "pod-delete", "--seeds", "2"]
     words += ["--software-dir", str(tmp_path / "own"), "--scheduler", dask.address]
     done = subprocess.run([*forked_quorate(), *words], cwd=ROOT, capture_output=True, text=True, timeout=300)
     assert done.returncode == 0, done.stdout + done.stderr
@@ -94,10 +91,7 @@ def test_workers_without_quorate_are_named(dask: DaskProcesses, tmp_path: Path) 
 
 @pytest.mark.parametrize("address", ["tcp://127.0.0.1:1", "nowhere"])
 def test_no_scheduler(address: str) -> None:
-    impatient = (
-        "from quorate.rehearse.sweep import sweeping; sweeping.TIMEOUT = 1; from quorate.cli.main import main; main()"
-    )
-    command = [sys.executable, "-c", impatient, *OPTIONS, "--scheduler", address]
+    command = [*SWEEP, "--scheduler", address]
     done = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=False)
     assert done.returncode == 2 and done.stderr.startswith(f"quorate: no Dask scheduler at {address}: ")
     assert done.stderr.count("\n") == 1

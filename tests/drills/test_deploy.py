@@ -92,8 +92,8 @@ def test_a_set_that_is_not_supported(etcd, rehearse) -> None:
             "a.yaml:3: StatefulSet etcd: a quorum of 4 is not possible with 3 replicas",
         ),
         (
-            lambda s: s["metadata"].update(annotations={"quorate.dev/failover": "soon"}),
-            "a.yaml:3: StatefulSet etcd: annotation quorate.dev/failover: not a duration: 'soon'",
+            lambda s: s["metadata"].update(annotations={"quorate.dev/settings": "failover=soon"}),
+            'failover="soon": expected a duration',
         ),
     ],
 )

@@ -185,7 +185,7 @@ def test_a_restart_of_all_members_is_judged_by_how_they_come_back(
 
 @pytest.mark.parametrize(
     ("config", "settings", "verdict"),
-    [("x", {}, "pass"), ("default_queue_type = classic", {}, "fail"), ("x", {"copies": "1"}, "fail")],
+    [("x", {}, "pass"), ("default_queue_type = classic", {}, "fail"), ("x", {"replication-factor": "1"}, "fail")],
 )
 def test_classic_queues_are_away_with_their_member(config: str, settings: dict[str, str], verdict: str) -> None:
     text = MANIFEST.format(image="rabbitmq", replicas=3, command="rabbitmq-server", config=config, probe="ping")

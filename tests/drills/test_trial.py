@@ -297,7 +297,7 @@ def test_all_must_serve_if_the_quorum_is_all(etcd, rehearse) -> None:
 
 
 def test_failover_delays_the_election(etcd, rehearse) -> None:
-    etcd.set["metadata"]["annotations"] = {"quorate.dev/failover": "30s"}
+    etcd.set["metadata"]["annotations"] = {"quorate.dev/settings": "failover=31s"}
     report = rehearse(etcd, "node-crash", "node-drain", "pod-delete", "rolling-update")
     assert verdicts(report) == {
         "node-crash": "degraded",
@@ -305,7 +305,7 @@ def test_failover_delays_the_election(etcd, rehearse) -> None:
         "pod-delete": "pass",
         "rolling-update": "pass",
     }
-    assert why(report, "node-crash").startswith("no writes for 31") and "lost power" in why(report, "node-crash")
+    assert why(report, "node-crash").startswith("no writes for 31") and "failed" in why(report, "node-crash")
 
 
 # -- members that find each other through their Service

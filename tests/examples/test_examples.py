@@ -91,8 +91,8 @@ def test_a_faulty_example_fails_and_one_fix_helps(example: str) -> None:
     assert {d["drill"] for d in report["drills"] if d["verdict"] == "fail"} == ill
     assert {d["verdict"] for d in report["drills"] if d["drill"] not in ill} == {"pass"}
     assert [f["id"] for f in report["fixes"]] == [fix]
-    assert {(c["drill"], c["after"]) for c in report["fixes"][0]["cures"]} == {(d, "pass") for d in ill}
-    assert report["fixes"][0]["harms"] == [] and report["left"] == []
+    assert {(c["drill"], c["after"]) for c in report["fixes"][0]["improves"]} == {(d, "pass") for d in ill}
+    assert report["fixes"][0]["worsens"] == [] and report["remaining"] == []
 
 
 @pytest.mark.parametrize("example", SPOILED)
@@ -100,18 +100,15 @@ def test_the_yaml_of_a_fix_can_be_pasted(example: str, monkeypatch: pytest.Monke
     """Applied to the manifest like `kubectl patch`, the YAML gives a workload that passes the drills."""
     monkeypatch.chdir(ROOT)
     given = {m.source: m.obj for m in read_manifests([example])}
-    for change in expected(example)["fixes"][0]["changes"]:
-        shown = yaml.safe_load(yaml.safe_dump(change["yaml"]))
-        if change["source"] is None:
+    for change in expected(example)["fixes"][0]["fix"]["changes"]:
+        shown = yaml.safe_load(yaml.safe_dump(change["patch"]))
+        if change["new"]:
             given["new"] = shown
             continue
-        had = given[change["source"]]
+        had = given[change["place"]]
         kind = by_kind(had["apiVersion"], had["kind"])
         assert kind is not None
-        # A field of a union is exchanged for another: minAvailable for maxUnavailable.
-        given[change["source"]] = (
-            shown if had["kind"] == "PodDisruptionBudget" else apply_patch(kind, had, shown, "strategic")
-        )
+        given[change["place"]] = apply_patch(kind, had, shown, "strategic")
     from quorate.drills.drill_file import drills
     from quorate.model.manifests import Manifest
     from quorate.rehearse.api import rehearse_manifests

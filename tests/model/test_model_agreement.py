@@ -125,11 +125,11 @@ def rehearsed(case: Generated, folder: Path) -> Obj:
     path = folder / f"{case.name}.yaml"
     path.write_text("\n---\n".join(map(json.dumps, case.manifests())))
     report = ask("rehearse", str(path), "--drill", "node-drain", "--no-fixes")
-    (workload,), (drill,) = report["workloads"], report["drills"]
+    (workload,), (drill,) = report["applications"], report["drills"]
     return {
         "software": catalogue()[workload["software"]].name,
         "quorum": workload["quorum"],
-        "blocks drains": "would forever" in drill["why"],
+        "blocks drains": "would forever" in drill["reason"],
         "lets two go": not any("cannot be evicted" in fact for fact in drill["facts"]),
     }
 
@@ -243,7 +243,9 @@ def test_an_application_of_several_stateful_sets() -> None:
         cluster.advance("16m")
         live = ("--kubeconfig", str(cluster.kubeconfig))
         diagnoses, workloads = ask("diagnose", "-A", *live)["diagnoses"], ask("watch", "--once", *live)["workloads"]
-        deleted = {space: ask("watch", "what-if", "pod-delete", f"{space}/c-0", *live)["effects"] for space in needed}
+        deleted = {
+            space: ask("rehearse", "pod/c-0", "-n", space, "--what-if", "delete", *live)["effects"] for space in needed
+        }
     quorums = {(d["object"]["namespace"], d["object"]["name"]): d["impact"]["quorum"] or 0 for d in diagnoses}
     assert quorums == right
     assert {(w["namespace"], w["name"]): w["needed"] for w in workloads} == right

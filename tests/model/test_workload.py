@@ -29,7 +29,7 @@ def test_an_impossible_quorum_is_refused(etcd, value: str) -> None:
 
 
 def test_the_rest_of_it(etcd) -> None:
-    etcd.set["metadata"] |= {"namespace": "prod", "annotations": {"quorate.dev/failover": "1m30s"}}
+    etcd.set["metadata"] |= {"namespace": "prod", "annotations": {"quorate.dev/settings": "failover=1m30s"}}
     etcd.spec.update({"ordinals": {"start": 4}, "updateStrategy": {"rollingUpdate": {"partition": 1}}})
     made = Workload(etcd.set, context=etcd.docs())
     assert (made.title, made.has_readiness_probe, made.claim_templates, made.ordinals.start) == (
@@ -38,7 +38,11 @@ def test_the_rest_of_it(etcd) -> None:
         ("data",),
         4,
     )
-    assert (list(made.ordinals), made.updated_ordinals, made.failover) == ([4, 5, 6], (5, 6), 90 * SECOND)
+    assert (list(made.ordinals), made.updated_ordinals, made.stated_duration("failover")) == (
+        [4, 5, 6],
+        (5, 6),
+        90 * SECOND,
+    )
     assert made.service == "etcd" and not made.on_delete
 
 

@@ -4,7 +4,7 @@ import json
 from collections.abc import Sequence
 from dataclasses import replace
 from functools import partial
-from pathlib import Path, PurePath
+from pathlib import Path
 from typing import Any
 from xml.etree.ElementTree import fromstring
 
@@ -16,13 +16,16 @@ from quorate.cli.main import main
 from quorate.drills.cluster import ClusterOptions
 from quorate.drills.drill_file import drill_named
 from quorate.drills.errors import RehearsalError
+from quorate.inputs.given import Input
 from quorate.kube import Obj
 from quorate.model.evidence import Evidence
 from quorate.model.manifests import Chart, Manifest
+from quorate.model.target import TargetError
 from quorate.rehearse.api import Rehearser, rehearse_manifests
 from quorate.rehearse.report.overview import rehearsal_formats
 from quorate.sources.manifests.reader import evidence_of
 
+EVERYTHING = Input((".",))
 DRILLS = [drill_named("node-drain")]
 REHEARSE = partial(rehearse_manifests, drills=DRILLS, seed=0, prove=False, jobs=1)
 REFUSED = {"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "web"}, "spec": {"replica": "x"}}
@@ -47,13 +50,15 @@ def changed(obj: Obj, **spec: Any) -> Obj:
 
 def test_equal_applications_are_rehearsed_once_and_in_every_format() -> None:
     same = [stateful_set("logs"), budget("logs"), stateful_set("db"), REFUSED]
-    result = Rehearser(REHEARSE).apart([environment("prod", *same, budget("db")), environment("test", *same)])
+    result = Rehearser(REHEARSE).apart(
+        [environment("prod", *same, budget("db")), environment("test", *same)], EVERYTHING
+    )
     assert [(part.judged[0].ref.name, part.environments) for part in result.parts] == [
         ("db", ("prod",)),
         ("logs", ("prod", "test")),
         ("db", ("test",)),
     ]
-    formats = rehearsal_formats(result, DRILLS, ("fail",), (PurePath(), PurePath()))
+    formats = rehearsal_formats(replace(result, drills=tuple(DRILLS)))
     assert "fail    statefulset/db    prod, test   db.yaml:1    node-drain in test\n" in formats.render("table")
     data = json.loads(formats.render("json"))
     assert [(d["verdict"], d["environments"]) for d in data["drills"]][1:] == [
@@ -70,7 +75,9 @@ def test_equal_applications_are_rehearsed_once_and_in_every_format() -> None:
 @pytest.mark.parametrize("chart", [None, Chart("umbrella")])
 def test_an_application_that_cannot_be_deployed_is_named_and_the_others_are_judged(chart: Chart | None) -> None:
     broken, off = changed(stateful_set("bad"), selector=None), changed(stateful_set("off"), replicas=0)
-    result = Rehearser(REHEARSE).apart([environment("", stateful_set(), budget(), broken, off, REFUSED, chart=chart)])
+    result = Rehearser(REHEARSE).apart(
+        [environment("", stateful_set(), budget(), broken, off, REFUSED, chart=chart)], EVERYTHING
+    )
     assert [w.ref.name for w in result.judged] == ["db"] and result.exit_code() == 2
     assert {n.name: n.stateful for n in result.not_judged} == {
         "StatefulSet/prod/bad": "yes",
@@ -84,7 +91,7 @@ def test_another_namespace_is_the_same_application_only_in_another_environment()
         environment("prod", stateful_set("db", "a"), stateful_set("db", "b")),
         environment("test", stateful_set("db", "c")),
     ]
-    parts = Rehearser(REHEARSE).apart(given).parts
+    parts = Rehearser(REHEARSE).apart(given, EVERYTHING).parts
     assert [[w.ref.namespace for w in part.judged] for part in parts] == [["a", "c"], ["b"]]
 
 
@@ -92,23 +99,34 @@ def test_an_unexpected_error_is_no_pass() -> None:
     def rehearse(manifests: Sequence[Manifest], **_: Any) -> Any:
         raise ZeroDivisionError("oh")
 
-    (entry,) = Rehearser(rehearse).apart([environment("", stateful_set())]).not_judged
+    (entry,) = Rehearser(rehearse).apart([environment("", stateful_set())], EVERYTHING).not_judged
     assert entry.is_blocking and "ZeroDivisionError" in entry.reason
 
 
 def test_workloads_that_share_a_budget_share_a_cluster() -> None:
     both = changed(budget(), selector={})
-    (part,) = Rehearser(REHEARSE).apart([environment("", stateful_set("a"), stateful_set("b"), both)]).parts
+    (part,) = Rehearser(REHEARSE).apart([environment("", stateful_set("a"), stateful_set("b"), both)], EVERYTHING).parts
     assert [w.ref.name for w in part.judged] == ["a", "b"]
+
+
+def test_a_selection_rehearses_only_its_workloads_and_hides_no_unknown_one() -> None:
+    given = [environment("", stateful_set("a"), stateful_set("b"), UNKNOWN)]
+    result = Rehearser(REHEARSE)(given, Input.of([Path("."), "sts/b"]))
+    assert [w.ref.name for w in result.judged] == ["b"] and not result.not_judged
+    for unknown in (Input.of([Path("."), "mongodb/m"]), Input.of([Path(".")], selector="app=none")):
+        result = Rehearser(REHEARSE)(given, unknown)
+        assert not result.parts and result.exit_code() == 2
+    with pytest.raises(TargetError, match="no stateful workload statefulset/c"):
+        Rehearser(REHEARSE)(given, Input.of([Path("."), "sts/c"]))
 
 
 def test_replicas_concern_the_application_that_they_name() -> None:
     given = [environment("", stateful_set("a"), stateful_set("b"))]
-    result = Rehearser(REHEARSE, cluster=ClusterOptions(replicas={"prod/b": 1})).apart(given)
+    result = Rehearser(REHEARSE, cluster=ClusterOptions(replicas={"prod/b": 1})).apart(given, EVERYTHING)
     assert [part.report.workloads[0].replicas for part in result.parts] == [3, 1]
     for name in ("", "c"):
         with pytest.raises(RehearsalError, match="--replicas"):
-            Rehearser(REHEARSE, cluster=ClusterOptions(replicas={name: 1})).apart(given)
+            Rehearser(REHEARSE, cluster=ClusterOptions(replicas={name: 1})).apart(given, EVERYTHING)
 
 
 @pytest.mark.parametrize("command", [["audit", "--check=budget-missing"], ["rehearse", "--drill=pod-delete"]])
@@ -137,5 +155,5 @@ def test_a_volume_that_a_populator_fills_is_bound() -> None:
     obj = stateful_set()
     source = {"apiGroup": "volsync.backube", "kind": "ReplicationDestination", "name": "db"}
     obj["spec"]["volumeClaimTemplates"][0]["spec"]["dataSourceRef"] = source
-    result = Rehearser(REHEARSE).apart([environment("", obj, budget())])
+    result = Rehearser(REHEARSE).apart([environment("", obj, budget())], EVERYTHING)
     assert result.exit_code() == 0 and any("data source" in warning for warning in result.warnings)

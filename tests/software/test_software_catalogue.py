@@ -30,7 +30,7 @@ class Case:
     probe: str = ""
     pre_stop: str = ""
     settings: dict[str, float] = field(default_factory=dict)
-    tells: str = "process"
+    checks: str = "process"
     has_switchover: bool = False
     group: str = ""
 
@@ -61,7 +61,7 @@ def test_recognition(case: Case) -> None:
     found = recognise(read(case))
     assert found.software.id == case.id
     assert {name: found.settings[name].number for name in case.settings} == case.settings
-    assert found.probe_scope() == (case.tells if case.probe else None)
+    assert found.probe_scope() == (case.checks if case.probe else None)
     assert found.has_switchover == case.has_switchover
     if case.group:
         group = found.configuration.find(found.software.members.groups_by)

@@ -72,7 +72,7 @@ def test_the_last_line_says_when_there_is_nothing_to_do(etcd, rehearse) -> None:
 
 
 def test_no_effective_fix(etcd, rehearse) -> None:
-    etcd.set["metadata"]["annotations"] = {"quorate.dev/failover": "10m"}
+    etcd.set["metadata"]["annotations"] = {"quorate.dev/settings": "failover=10m"}
     text = shown(rehearse(etcd, "node-crash", prove=True), 120)
     assert text.endswith("To do: read the reasons above; no known fix improves a verdict.\n")
 
@@ -87,7 +87,7 @@ def test_what_else_helps(etcd, rehearse) -> None:
 
 
 def test_remaining_problems(etcd, rehearse) -> None:
-    etcd.set["metadata"]["annotations"] = {"quorate.dev/failover": "30s"}
+    etcd.set["metadata"]["annotations"] = {"quorate.dev/settings": "failover=31s"}
     text = shown(rehearse(etcd.without_budget(), "node-drain", "node-crash", prove=True), 120)
     assert text.endswith("To do: apply this fix. These problems remain: node-crash degraded.\n")
 

@@ -1,4 +1,4 @@
-"""Where quorate rehearse gets its manifests: options that belong together, and a live cluster."""
+"""quorate rehearse against a live cluster and a dump."""
 
 import copy
 from collections.abc import Callable, Iterator
@@ -24,25 +24,6 @@ def run(capsys: pytest.CaptureFixture[str]) -> Run:
         return (int(end.value.code or 0), *capsys.readouterr())
 
     return run
-
-
-@pytest.mark.parametrize(
-    ("arguments", "message"),
-    [
-        (["-f", "prod.yaml"], "-f is for the values of a chart. Give manifests without it"),
-        ([], "nothing to rehearse: give YAML files or folders"),
-        (
-            ["k8s", "-f", "prod.yaml"],
-            "--values, --set-values and --release belong to --chart, e.g. --chart ./my-chart -f",
-        ),
-        (["k8s", "--release", "a"], "--values, --set-values and --release belong to --chart\n"),
-        (["k8s", "-n", "prod"], "--namespace, --context and --kubeconfig belong to --from-cluster"),
-        (["--from-cluster", "--kubeconfig", "/nowhere"], "no kubeconfig at /nowhere"),
-    ],
-)
-def test_options_that_do_not_fit(run: Run, arguments: list[str], message: str) -> None:
-    code, out, err = run(*arguments)
-    assert (code, out) == (2, "") and err.startswith(f"quorate: {message}")
 
 
 @pytest.fixture(scope="module")
@@ -76,28 +57,34 @@ def live() -> Iterator[Cluster]:
 
 
 def test_what_runs_in_a_namespace(run: Run, live: Cluster) -> None:
-    code, out, err = run(
-        "--from-cluster", "-n", "db", "--kubeconfig", live.env["KUBECONFIG"], "--drill", "pod-delete", "--no-fixes"
-    )
-    assert code == 0 and out.startswith("db/etcd: 3 members; seed 0")
-    (omitted,) = err.splitlines()
-    assert "as they are created again: 3 PersistentVolumeClaim, 3 Pod" in omitted
+    code, out, err = run("-n", "db", "--kubeconfig", live.env["KUBECONFIG"], "--drill", "pod-delete", "--no-fixes")
+    assert code == 0 and out.startswith("statefulset/etcd in db: 3 members; seed 0")
+    assert err == ""
     assert live.get("pod/etcd-0", "db") is not None, "nothing is written"
 
 
 def test_what_an_account_may_not_read(run: Run, live: Cluster) -> None:
     def rehearse(account: str) -> tuple[int, str, str]:
         kubeconfig = str(live.kubeconfig_of(account, "db"))
-        return run("--from-cluster", "-n", "db", "--kubeconfig", kubeconfig, "--drill", "pod-delete", "--no-fixes")
+        return run("-n", "db", "--kubeconfig", kubeconfig, "--drill", "pod-delete", "--no-fixes")
 
     code, _, err = rehearse("most")
-    assert (
-        code == 0 and "cannot list poddisruptionbudgets.policy in namespace db: forbidden; the rehearsal goes on" in err
-    )
+    assert code == 0 and "cannot list poddisruptionbudgets.policy in db: forbidden; the drills assume" in err
     code, _, err = rehearse("least")
     assert code == 2 and "kubectl auth can-i list statefulsets.apps -n db" in err
 
 
+@pytest.mark.parametrize("words", ["-A", "sts/etcd -n db", "-A -l app.kubernetes.io/name=etcd"])
+def test_the_pdb_of_the_cluster_delays_a_drain(run: Run, live: Cluster, words: str) -> None:
+    code, out, _ = run(*words.split(), "--kubeconfig", live.env["KUBECONFIG"], "--drill", "node-drain", "--no-fixes")
+    assert code == 0 and "the PDB delayed evictions" in out
+
+
+def test_a_dump(run: Run) -> None:
+    code, out, _ = run(str(ETCD.with_name("broken-rollback.tar.xz")), "--drill", "pod-delete", "--no-fixes")
+    assert code == 0 and out.startswith("statefulset/db in prod: 3 members")
+
+
 def test_an_empty_namespace(run: Run, live: Cluster) -> None:
-    code, _, err = run("--from-cluster", "-n", "none", "--kubeconfig", live.env["KUBECONFIG"])
-    assert code == 2 and "nothing runs in namespace none: choose another one" in err
+    code, _, err = run("-n", "none", "--kubeconfig", live.env["KUBECONFIG"])
+    assert code == 2 and "namespace none" in err
