@@ -17,7 +17,6 @@ from quorate.cli.parsing import (
     FILE,
     FOLDER,
     PATH,
-    PORT,
     POSITIVE,
     Decorator,
     OneOf,
@@ -231,13 +230,6 @@ def cluster_options(namespace_help: str) -> Decorator:
 def kube_options(namespace_help: str = "The namespace; by default the context's.") -> Decorator:
     """-n, --kubeconfig, --context and, if the command has it, -A, as `kube`."""
     return combined(cluster_options(namespace_help), gathered("kube", KubeOptions))
-
-
-def listen_options(port: int) -> Decorator:
-    return combined(
-        option("--port", type=PORT, default=port, metavar="PORT", help="Port to listen on; 0 takes a free one."),
-        option("--listen", default="127.0.0.1", metavar="ADDRESS", help="Address to listen on."),
-    )
 
 
 def prometheus_option(purpose: str) -> Decorator:

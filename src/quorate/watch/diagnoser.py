@@ -166,7 +166,9 @@ class CachedClient(ClusterClient):
         return super().log(namespace, pod, container, previous) if self.reads_logs else []
 
     def list(self, resource: str, namespace: str = "") -> list[Obj]:
-        if (mirrored := self._reflector.listed(resource, namespace)) is not None:
+        if resource == "secrets":  # A list has their values, which a long-running server should never receive.
+            raise RequestError("quorate watch does not read Secrets")
+        if resource != LEASES and (mirrored := self._reflector.listed(resource, namespace)) is not None:
             return self.narrow(resource, mirrored) if self.narrow is not None and namespace else mirrored
         if (resource, namespace) not in self._lists:
             try:

@@ -10,7 +10,16 @@ from quorate.kube.claims import CLAIMS
 from quorate.kube.clock import MINUTE, Instant
 from quorate.kube.indexer import Indexer
 from quorate.kube.names import ZONE
-from quorate.kube.objects import field_at, finalizers_of, has_condition, labels_of, name_of, spec_of, status_of
+from quorate.kube.objects import (
+    controller_of,
+    field_at,
+    finalizers_of,
+    has_condition,
+    labels_of,
+    name_of,
+    spec_of,
+    status_of,
+)
 from quorate.kube.pod import condition, container_statuses, is_finished, is_ready, is_terminating, phase
 from quorate.kube.stateful_sets import ordinals, partition_of
 from quorate.model.application import Application
@@ -57,6 +66,15 @@ class Group:
     def idle(self) -> int:
         """The number of pods that run and are not ready. Only such a one can stand by."""
         return sum(_runs(pod) and not is_ready(pod) for pod in self.pods)
+
+    @property
+    def subject(self) -> Obj | None:
+        """The object that a name or a label selector must match. An operator's resource gets the labels of its first pod."""
+        if self.owner is not None or not self.pods:
+            return self.owner
+        meta = {"name": self.name, "namespace": self.namespace, "labels": labels_of(self.pods[0])}
+        version = (controller_of(self.pods[0]) or {}).get("apiVersion", "")
+        return {"apiVersion": version, "kind": self.kind.partition(".")[0], "metadata": meta}
 
     @property
     def template(self) -> Obj:

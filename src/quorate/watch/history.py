@@ -43,9 +43,12 @@ class HistoryError(QuorateError):
 
 
 class History:
-    """Every thread may use it. One process writes a file at a time; others may open it with `writes=False`. Raises HistoryError."""
+    """Every thread may use it. Without a path it is in memory. Raises HistoryError.
 
-    def __init__(self, path: Path, *, writes: bool = True) -> None:
+    One process writes a file at a time; others may open it with `writes=False`.
+    """
+
+    def __init__(self, path: Path | None, *, writes: bool = True) -> None:
         self.path, self._lock, self._file_lock = path, threading.Lock(), -1
         self._connection: sqlite3.Connection | None = None
         try:
@@ -56,17 +59,17 @@ class History:
             raise HistoryError(f"cannot use {path}: {reason}; name another folder with --data-dir") from None
 
     def _open(self, writes: bool) -> None:
-        if writes:
+        if writes and self.path is not None:
             self.path.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
             self._file_lock = os.open(self.path.with_suffix(".lock"), os.O_CREAT | os.O_RDWR, 0o600)
             if not try_lock(self._file_lock):
                 raise HistoryError("another quorate watch writes it")
             self.path.touch(mode=0o600)  # It quotes logs.
-        is_there = self.path.exists()
-        self._connection = connection = sqlite3.connect(self.path if is_there else ":memory:", check_same_thread=False)
+        file = self.path if self.path is not None and self.path.exists() else None
+        self._connection = connection = sqlite3.connect(file or ":memory:", check_same_thread=False)
         if connection.execute("pragma user_version").fetchone()[0] > VERSION:
             raise HistoryError("a newer version of quorate has written it")
-        if writes or not is_there:
+        if writes or file is None:
             connection.executescript(
                 f"pragma journal_mode = wal; pragma synchronous = normal; {SCHEMA} pragma user_version = {VERSION};"
             )

@@ -3,7 +3,7 @@
 Work is done only for workloads that a change concerns or whose time has come, so a quiet cluster costs nothing.
 """
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
 
@@ -25,6 +25,7 @@ from quorate.model.workload import RESOURCES as OWNERS
 from quorate.monitoring.slo.objective import DEFAULT_PERIOD, LONGEST, Objective
 from quorate.watch import groups
 from quorate.watch.groups import DEPLOYMENTS, SETS, Group, node_of, parts_of, workloads_of_pod
+from quorate.watch.node_failures import BY_ZONE, zones_of
 from quorate.watch.service import Outage, Outages, Service, ready_changed_at
 from quorate.watch.state import Alert, DisruptionBudget, Entry, Node, Workload
 from quorate.watch.tracker import SLOW_TICK, Tracker, entries_between
@@ -76,12 +77,15 @@ class Monitor:
         objectives: Iterable[Objective] = (),
         outages: Mapping[str, Sequence[Outage]] | None = None,
         period: Duration = DEFAULT_PERIOD,
+        selects: Callable[[Obj], bool] = bool,
     ) -> None:
-        """`period` is that of the default objective."""
+        """`period` is that of the default SLO. Workloads that `selects` rejects are not reported, but count for shared quorums."""
+        self._selects = selects
         self._default = [Objective("", period=period)]
         self.objects = Indexer()
         self.objects.add_index("pods", groups.INDEX, workloads_of_pod)
         self.objects.add_index(VOLUME_ATTACHMENTS, "volume", by_volume)
+        self.objects.add_index("nodes", BY_ZONE, zones_of)
         self._objectives: dict[str, list[Objective]] = {}
         for objective in objectives:
             if (of := objective.availability) is not None:
@@ -121,7 +125,8 @@ class Monitor:
         step.touched &= self._trackers.keys()
         if step.nodes is not None:
             step.nodes = tuple(map(node_of, self.objects.list("nodes")))
-        step.entries.sort(key=lambda entry: entry.at)
+        reported = (e for e in step.entries if e.workload in step.removed or self._is_reported(e.workload))
+        step.entries = sorted(reported, key=lambda entry: entry.at)
         self._step, self._is_first = Step(), False
         return step
 
@@ -141,6 +146,13 @@ class Monitor:
         for id, tracker in self._trackers.items():
             if tracker.received != (alerts := received.get(id, ())):
                 tracker.received, self._due[id] = alerts, 0
+
+    def owners(self) -> list[Obj]:
+        """Return what `selects` is asked about: one object for each workload."""
+        return [tracker.subject for tracker in self._trackers.values() if tracker.subject]
+
+    def _is_reported(self, id: str) -> bool:
+        return id in self._trackers and self._trackers[id].shown is not None
 
     def unmatched(self, namespace: str = "") -> list[str]:
         """Return the sets that an objective names and that do not exist, in this namespace or in any."""
@@ -314,13 +326,17 @@ class Monitor:
         all_serving = service.short_since is None and not any(map(is_terminating, group.pods))
         if all_serving and not self._change_of(id):
             service.planned, service.planned_until = "", 0
+        tracker.subject = group.subject or tracker.subject
         self._show(tracker, tracker.workload(self.objects, group, self._budget_of(group), now), now)
         if (due := tracker.requeue_at(now)) is not None:
             self._due[id] = due
         self._note_outages(tracker)
 
     def _show(self, tracker: Tracker, shown: Workload, now: Instant) -> None:
-        if shown != tracker.shown:
+        if tracker.subject and not self._selects(tracker.subject):
+            self._step.removed += [tracker.id] if tracker.shown else []
+            tracker.shown = None
+        elif shown != tracker.shown:
             self._step.changed.append(shown)
             self._step.entries += entries_between(tracker.shown, shown, now)
             tracker.shown = shown
@@ -341,7 +357,7 @@ class Monitor:
         del self._trackers[tracker.id]
         self.config_maps.pop(tracker.id, None)
         self._budgets.pop(parts_of(tracker.id)[1], None)
-        self._step.removed.append(tracker.id)
+        self._step.removed += [tracker.id] if tracker.shown else []
         self._step.entries.append(Entry(now, tracker.id, "member", "deleted"))
 
     def _note_outages(self, tracker: Tracker) -> None:

@@ -1,7 +1,7 @@
-"""The routes of `quorate watch`: the page, its data, questions, and Alertmanager's webhook.
+"""The routes of `quorate watch`: the page, its data, what-if, /metrics, and Alertmanager's webhook.
 
-Files are for everybody, data for clients with the token. The token travels in the Authorization header only: a cookie would also go
-to every other port of localhost.
+Static files are public, data needs the token. The token is sent in the Authorization header only: a cookie would also go to every
+other port of localhost. A proxy that has authenticated the user may add that header itself.
 """
 
 import hmac
@@ -14,11 +14,14 @@ from typing import get_args
 from urllib.parse import quote, urlsplit
 
 import orjson
-from aiohttp import web
+from aiohttp import BasicAuth, web
 
+from quorate.monitoring.metrics import CONTENT_TYPE
 from quorate.rehearse.api import Event, Scenario, WhatIfError, WhatIfResult
 from quorate.report.data import json_bytes
+from quorate.sources.cluster.connection import ClusterError
 from quorate.system.http_server import TEXT, RequestError, Route, RouteRequest, RouteServer
+from quorate.watch.report import state_formats
 from quorate.watch.state import Overview, Update, for_json
 
 HEARTBEAT = 1.0
@@ -41,8 +44,10 @@ HEADERS = {
 class PageServer(RouteServer):
     """Listens from construction, responds from `start` on. `port` 0 takes a free one. Raises ListenError.
 
-    what_if   may raise WhatIfError
-    receive   takes the body of Alertmanager's webhook. ValueError: it is malformed; after other errors Alertmanager retries
+    what_if      may raise WhatIfError
+    receive      takes the body of Alertmanager's webhook. ValueError: it is malformed; after other errors Alertmanager retries
+    metrics      may raise ClusterError
+    public_url   the address under which a proxy serves it
 
     `login_url` holds the token in its fragment, which a browser sends to no server.
     """
@@ -56,19 +61,22 @@ class PageServer(RouteServer):
         *,
         what_if: Callable[[Scenario], WhatIfResult] | None = None,
         receive: Callable[[bytes], None] | None = None,
+        metrics: Callable[[], bytes] = bytes,
+        public_url: str = "",
     ) -> None:
         if not token:
             raise ValueError("the token is empty")
         public = {**dict(_files(resources.files("quorate.watch.page"), "/")), "/livez": Route(b"ok\n", TEXT)}
         private = {
             **_data_routes(overview),
+            "/metrics": Route(lambda _: _scrape(metrics), CONTENT_TYPE),
             "/api/what-if": Route(lambda r: _answer(what_if, r), method="POST", max_body=MAX_QUESTION_BYTES),
             "/api/alerts": Route(lambda r: _receive(receive, r), TEXT, "POST", max_body=MAX_ALERTS_BYTES),
         }
         routes = {path: replace(route, admit=self._check_host) for path, route in public.items()}
         routes |= {path: replace(route, admit=self._check_token) for path, route in private.items()}
         super().__init__(host, port, routes, HEADERS)
-        self._host, self._token = host, token.encode()
+        self._hosts, self._token = ("localhost", host, urlsplit(public_url).hostname), token.encode()
         self._on_loopback = ipaddress.ip_address(self.socket.getsockname()[0]).is_loopback
         self.login_url = f"{self.url}/#token={quote(token, safe='')}"
 
@@ -76,20 +84,30 @@ class PageServer(RouteServer):
         """On loopback, refuse a Host header that DNS rebinding can produce."""
         try:
             name = urlsplit(f"//{request.headers.get('Host', '')}").hostname or ""
-            if name not in ("localhost", self._host):
+            if name not in self._hosts:
                 ipaddress.ip_address(name)
         except ValueError:
             if self._on_loopback:
-                raise RequestError(403, f"This server answers to its own address only. Open {self.url}.") from None
+                raise RequestError(
+                    403, f"Unknown Host header. Open {self.url}, or behind a proxy set --page-url."
+                ) from None
 
     def _check_token(self, request: web.BaseRequest) -> None:
         """Any Host will do here: a page under a rebound name has an origin of its own, and so no token."""
         if _is_from_other_site(request):
             raise RequestError(403, "Requests from other sites are refused.")
-        scheme, _, token = request.headers.get("Authorization", "").partition(" ")
-        given = token.strip().encode(errors="surrogateescape")
-        if scheme.lower() != "bearer" or not hmac.compare_digest(given, self._token):
+        given = _token_in(request.headers.get("Authorization", "")).encode(errors="surrogateescape")
+        if not hmac.compare_digest(given, self._token):
             raise RequestError(401, "The token is missing or wrong. Send it as: Authorization: Bearer TOKEN")
+
+
+def _token_in(authorization: str) -> str:
+    """Return a bearer token, or the password of basic authentication, which is what oauth2-proxy can add to a request."""
+    scheme, _, token = authorization.partition(" ")
+    try:
+        return token.strip() if scheme.lower() == "bearer" else BasicAuth.decode(authorization).password
+    except ValueError:
+        return ""
 
 
 def _is_from_other_site(request: web.BaseRequest) -> bool:
@@ -112,6 +130,12 @@ def _files(folder: Traversable, prefix: str) -> Iterator[tuple[str, Route]]:
 
 
 def _data_routes(overview: Overview) -> dict[str, Route]:
+    """/api/workloads is public JSON, as of `--once -o json`. The others are for the page, and may change."""
+
+    def report(_: RouteRequest) -> bytes:
+        update = overview.update(0, 0)
+        return json_bytes(state_formats(update.cluster, update.workloads).envelope())
+
     def timeline(request: RouteRequest) -> bytes:
         before = _number(request, "before") if "before" in request.query else None
         limit = min(_number(request, "limit"), MAX_ENTRIES) if "limit" in request.query else DEFAULT_ENTRIES
@@ -119,11 +143,19 @@ def _data_routes(overview: Overview) -> dict[str, Route]:
 
     return {
         "/api/events": Route(lambda _: _events(overview)),
-        "/api/workloads": Route(lambda _: _update_json(overview.update(0, 0))),
+        "/api/state": Route(lambda _: _update_json(overview.update(0, 0))),
+        "/api/workloads": Route(report),
         "/api/timeline": Route(timeline),
         "/api/past": Route(lambda r: json_bytes(list(overview.workloads_at(_number(r, "at"))))),
         "/api/points": Route(lambda r: json_bytes(list(overview.points(r.query.get("workload", ""))))),
     }
+
+
+def _scrape(metrics: Callable[[], bytes]) -> bytes:
+    try:
+        return metrics()
+    except ClusterError as error:
+        raise RequestError(503, str(error)) from None
 
 
 def _events(overview: Overview) -> Iterator[bytes]:

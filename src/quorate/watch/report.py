@@ -1,87 +1,220 @@
-"""The state of all workloads at one time, for a terminal and for scripts."""
+"""The state of all workloads at one time: for `quorate watch --once` and for /api/workloads."""
 
-from collections.abc import Iterable, Sequence
-from typing import Any, get_args
-
-import orjson
+from collections.abc import Iterator, Sequence
 
 from quorate.kube import Obj
 from quorate.kube.clock import SECOND, Instant
 from quorate.kube.times import human_duration, time_text
+from quorate.model.finding import Finding
+from quorate.model.fix import ObjectRef
 from quorate.model.kubectl import shell_lines
-from quorate.report.document import Block, Document, Gap, Paragraph, Section, Text, code, labelled, plain, status, table
+from quorate.model.wording import plural
+from quorate.report.document import (
+    Block,
+    Document,
+    Gap,
+    Item,
+    Paragraph,
+    Section,
+    Text,
+    code,
+    labelled,
+    plain,
+    status,
+    table,
+)
 from quorate.report.formats import Formats
-from quorate.watch.state import Entry, State, Workload, for_json
+from quorate.report.shapes import finding_data
+from quorate.watch.groups import parts_of
+from quorate.watch.state import Cluster, Entry, NodeFailure, Workload, impact, split_diagnose, worst_first
 
 WRONG = ("down", "problem", "degraded")
-COLUMNS = ("WORKLOAD", "STATE", "READY", "NEEDED", "MEMBERS", "DISRUPTION BUDGET", "ERROR BUDGET")
+COLUMNS = ("NAMESPACE", "WORKLOAD", "STATE", "READY", "NEEDED", "PODS", "PDB", "ERROR BUDGET")
 _SIGNS = {"ready": "+", "not-ready": "!", "pending": "~", "terminating": "x", "missing": "?"}
-LEGEND = "members by ordinal: " + ", ".join(f"{sign} {state.replace('-', ' ')}" for state, sign in _SIGNS.items())
-_DURATIONS = ("period", "outage", "allowed")
+LEGEND = "Pods by ordinal: " + ", ".join(f"{sign} {state.replace('-', ' ')}" for state, sign in _SIGNS.items())
+PREFIXES = {"cluster": "", "dump": "In the dump: ", "simulation": "Simulated: "}
 
 
-def worst_first(workloads: Iterable[Workload]) -> list[Workload]:
-    return sorted(workloads, key=lambda workload: (get_args(State).index(workload.state), workload.id))
+def incidents(workloads: Sequence[Workload]) -> list[list[Workload]]:
+    """Return the workloads that have a problem, the worst first. Those of a node failure are one list, each other its own."""
+    found: dict[str, list[Workload]] = {}
+    for workload in worst_first(workloads):
+        if workload.state in WRONG:
+            found.setdefault("" if workload.node_failure else workload.id, []).append(workload)
+    return [*found.values()]
 
 
-def summary(workloads: Sequence[Workload]) -> str:
-    """Return one sentence. The workloads are the worst first."""
-    wrong = [workload for workload in workloads if workload.state in WRONG]
-    if not workloads:
-        return "There are no stateful workloads."
-    if not wrong:
-        subject = f"the {len(workloads)} stateful workloads" if len(workloads) > 1 else workloads[0].id
-        return f"Nothing is wrong with {subject}."
-    first = wrong[0]
-    more = f" Something is wrong with {len(wrong) - 1} more." if len(wrong) > 1 else ""
-    state = "has a problem" if first.state == "problem" else f"is {first.state}"
-    return f"{first.id} {state}: {first.ready} of {first.wanted} members are ready.{more}"
+def title(incident: Sequence[Workload]) -> str:
+    if failure := NodeFailure.of(incident):
+        return f"{failure.name} failed: {impact(incident)}"
+    state = "has a problem" if incident[0].state == "problem" else f"is {incident[0].state}"
+    return f"{incident[0].ref.full_name} {state} ({incident[0].readiness})"
 
 
-def row(workload: Workload) -> tuple[Text, ...]:
+def summary(cluster: Cluster, workloads: Sequence[Workload]) -> str:
+    if found := incidents(workloads):
+        text = f"{title(found[0])}." + (f" {plural(len(found) - 1, 'more incident')}." if found[1:] else "")
+    elif workloads:
+        subject = f"{len(workloads)} stateful workloads" if workloads[1:] else workloads[0].ref.full_name
+        text = f"No problems with {subject}."
+    elif cluster.namespace:
+        text = f"No stateful workloads in namespace {cluster.namespace}. Use -A for all namespaces."
+    else:
+        text = "No stateful workloads."
+    return PREFIXES[cluster.origin] + text
+
+
+def entry_line(entry: Entry) -> str:
+    """Return a line of the timeline."""
+    name = f"{ObjectRef(*parts_of(entry.workload)).full_name}: " if entry.workload else ""
+    return plain([f"{time_text(entry.at)}  {name}", entry.text])
+
+
+def state_formats(cluster: Cluster, workloads: Sequence[Workload]) -> Formats:
+    """The exit code is 2 while the cluster cannot be read."""
+    workloads, found = worst_first(workloads), incidents(workloads)
+
+    def data() -> Obj:
+        return {
+            "cluster": cluster.name,
+            "origin": cluster.origin,
+            "at": time_text(cluster.now),
+            "staleSince": _time(cluster.stale_since),
+            "summary": summary(cluster, workloads),
+            "incidents": [_incident_data(incident) for incident in found],
+            "workloads": [_workload_data(workload) for workload in workloads],
+        }
+
+    def document(_: str) -> Document:
+        blocks: list[Block] = [Section(_heading(i, cluster.now), [*_details(i)], indent=2) for i in found]
+        if workloads:
+            blocks += (Gap(), table(COLUMNS, map(_row, workloads)), Paragraph(LEGEND, "dim"))
+        return Document(summary(cluster, workloads), blocks)
+
+    return Formats(
+        kind="WatchReport",
+        exit_code=2 if cluster.stale_since is not None else int(bool(found)),
+        data=data,
+        document=document,
+        warnings=cluster.warnings,
+        findings=[_finding(incident) for incident in found],
+    )
+
+
+def _since(incident: Sequence[Workload]) -> Instant | None:
+    failure, first = NodeFailure.of(incident), incident[0]
+    return failure.since if failure else first.problem.since if first.problem else first.since
+
+
+def _heading(incident: Sequence[Workload], now: Instant) -> str:
+    failure, since = NodeFailure.of(incident), _since(incident)
+    name = failure.name if failure else incident[0].ref.full_name
+    return name if since is None else f"{name}, for {human_duration(max(0, now - since))}"
+
+
+def _details(incident: Sequence[Workload]) -> Iterator[Block]:
+    problem = incident[0].problem
+    for workload in incident if incident[0].node_failure else ():
+        own = workload.problem
+        other = f"; {own.title}" if own and own.check and not (problem and problem.check == own.check) else ""
+        state = "down" if workload.state == "down" else "degraded"
+        yield Item(f"{workload.ref.full_name} is {state} ({workload.readiness}){other}")
+    if problem is None:
+        yield from labelled("Cause", "unknown")
+        yield from (Paragraph(f"{alert.name}: {alert.summary}") for alert in incident[0].alerts)
+        return
+    yield from labelled("Cause" if problem.check else "Observed", problem.message)
+    yield from labelled("Fix", problem.fix.title)
+    yield from labelled("Risk", problem.fix.risk, "warning")
+    yield from code(shell_lines(problem.fix.steps))
+
+
+def _finding(incident: Sequence[Workload]) -> Finding:
+    """For SARIF and JUnit, in which an incident without a diagnosis must fail too."""
+    return incident[0].problem or Finding(subject=incident[0].ref, message=title(incident))
+
+
+def _row(workload: Workload) -> tuple[Text, ...]:
     budget = workload.error_budget
     return (
-        workload.id,
+        workload.namespace,
+        workload.ref.argument,
         status(workload.state),
         f"{workload.ready}/{workload.wanted}",
         str(workload.needed),
         "".join(_SIGNS[member.state] for member in workload.members[:12]) + "..." * (len(workload.members) > 12),
         f"allows {workload.budget.allowed}" if workload.budget else "none",
-        f"{budget.left:.1%} left".replace("%", " %") if budget else "",
+        f"{budget.left:.1%} left" if budget else "",
     )
 
 
-def state_document(workloads: Sequence[Workload], now: Instant) -> Document:
-    """The workloads are the worst first."""
-    blocks: list[Block] = []
-    for workload in workloads:
-        if (problem := workload.problem) is not None:
-            title = f"{workload.id}, for {human_duration(max(0, now - (problem.since or now)))}: {problem.message}"
-            advice = [Paragraph(problem.fix.title), *labelled("Risk", problem.fix.risk, "warning")]
-            blocks.append(Section(title, [*advice, *code(shell_lines(problem.fix.steps))], indent=2))
-    if workloads:
-        blocks += (Gap(), table(COLUMNS, map(row, workloads)), Paragraph(LEGEND, "dim"))
-    return Document(summary(workloads), blocks)
+# The JSON of schemas/WatchReport.yaml. Notifications share some of it.
 
 
-def entry_line(entry: Entry) -> str:
-    """Return a line of the timeline."""
-    return plain([f"{time_text(entry.at)}  {entry.workload}{': ' if entry.workload else ''}", entry.text])
+def _time(at: Instant | None) -> str | None:
+    return None if at is None else time_text(at)
 
 
-def as_data(name: str, workloads: Sequence[Workload], now: Instant) -> Obj:
-    """Return the fields of `Workload`; times in RFC 3339, and the durations of the error budget in seconds."""
-    listed = [_with_times(orjson.loads(orjson.dumps(for_json(workload)))) for workload in workloads]
-    for budget in filter(None, (workload["error_budget"] for workload in listed)):
-        budget.update({f"{key}_seconds": budget.pop(key) // SECOND for key in _DURATIONS})
-    return {"cluster": name, "at": time_text(now), "summary": summary(workloads), "workloads": listed}
+def failure_data(failure: NodeFailure | None) -> Obj | None:
+    return failure and {"nodes": [*failure.nodes], "zone": failure.zone, "since": time_text(failure.since)}
 
 
-def _with_times(value: Any) -> Any:
-    if isinstance(value, dict):
-        return {key: time_text(item) if key == "since" and item else _with_times(item) for key, item in value.items()}
-    return [_with_times(item) for item in value] if isinstance(value, list) else value
+def diagnosis_data(problem: Finding) -> Obj:
+    problem, command = split_diagnose(problem)
+    return {"finding": finding_data(problem), "otherCauses": [*problem.related], "command": command}
 
 
-def state_formats(name: str, workloads: Sequence[Workload], now: Instant) -> Formats:
-    return Formats(lambda: as_data(name, workloads, now), lambda _: state_document(workloads, now))
+def readiness_data(workload: Workload) -> Obj:
+    counts = {"ready": workload.ready, "desired": workload.wanted, "needed": workload.needed}
+    return {**workload.ref.data, "state": workload.state, **counts}
+
+
+def _incident_data(incident: Sequence[Workload]) -> Obj:
+    return {
+        "title": title(incident),
+        "since": _time(_since(incident)),
+        "nodeFailure": failure_data(NodeFailure.of(incident)),
+        "workloads": [workload.ref.data for workload in incident],
+    }
+
+
+def _workload_data(workload: Workload) -> Obj:
+    pdb, budget = workload.budget, workload.error_budget
+    pods = [
+        {
+            "name": member.pod,
+            **{name: getattr(member, name) for name in ("state", "reason", "node", "zone", "revision", "restarts")},
+            "pvcs": [{"name": volume.claim, "phase": volume.phase, "size": volume.size} for volume in member.volumes],
+        }
+        for member in workload.members
+    ]
+    alerts = [
+        {
+            **{name: getattr(alert, name) for name in ("name", "severity", "summary", "silenced")},
+            "since": time_text(alert.since),
+            "sources": [alert.source],
+        }
+        for alert in workload.alerts
+    ]
+    error_budget = budget and {
+        "slo": budget.slo,
+        "target": budget.objective,
+        "periodSeconds": budget.period // SECOND,
+        "allowedSeconds": budget.allowed // SECOND,
+        "spentSeconds": budget.outage // SECOND,
+        "remaining": budget.left,
+        "burnRate1h": budget.burn_1h,
+        "burnRate6h": budget.burn_6h,
+    }
+    return {
+        **readiness_data(workload),
+        "software": workload.software,
+        "since": _time(workload.since),
+        "plannedChange": workload.planned,
+        "updateRevision": workload.revisions.update,
+        "pods": pods,
+        "podDisruptionBudget": pdb and {"name": pdb.name, "disruptionsAllowed": pdb.allowed},
+        "errorBudget": error_budget,
+        "alerts": alerts,
+        "diagnosis": workload.problem and diagnosis_data(workload.problem),
+    }

@@ -54,6 +54,8 @@ class WatchService:
                 options.token,
                 what_if=what_if,
                 receive=self._receive if options.destinations else None,
+                metrics=watcher.metrics,
+                public_url=options.page_url,
             )
             stack.callback(self.page.stop)
             if options.destinations:

@@ -1,18 +1,19 @@
-"""What is known of a watched cluster and its stateful workloads. The page gets these classes as JSON, field by field."""
+"""The state of a watched cluster and its stateful workloads. The page gets these classes as JSON, field by field.
 
-from collections.abc import Sequence
+They hold instants, never ages, so that a workload without changes compares equal.
+"""
+
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
-from typing import Any, Literal, Protocol, cast
+from typing import Any, Literal, Protocol, cast, get_args
 
 from quorate.kube import Obj
 from quorate.kube.clock import Duration, Instant
 from quorate.model.finding import Finding
+from quorate.model.fix import ObjectRef
 from quorate.model.kubectl import commands_for
+from quorate.model.wording import some
 from quorate.monitoring.slo.objective import Needs
-
-# What is known of one stateful workload at one time. The page gets these classes as JSON, field by field.
-#
-# They hold instants, never ages, so that a workload in which nothing happens stays equal.
 
 State = Literal["down", "problem", "degraded", "changing", "healthy", "stopped"]
 """The worst first. down: too few members are ready to serve. problem: it serves, and the diagnosis has found a cause or an alert
@@ -97,6 +98,31 @@ class Alert:
 
 
 @dataclass(frozen=True, slots=True)
+class NodeFailure:
+    """The NotReady nodes that explain a workload's missing members. `zone` is set if they are in one zone, and all of it is down."""
+
+    nodes: tuple[str, ...]
+    since: Instant
+    zone: str = ""
+
+    @classmethod
+    def of(cls, workloads: Iterable["Workload"]) -> "NodeFailure | None":
+        """Return the union of their failures."""
+        failures = [workload.node_failure for workload in workloads if workload.node_failure]
+        if not failures:
+            return None
+        nodes, zones = {node for f in failures for node in f.nodes}, {f.zone for f in failures}
+        return cls(tuple(sorted(nodes)), min(f.since for f in failures), zones.pop() if len(zones) == 1 else "")
+
+    @property
+    def name(self) -> str:
+        """E.g. "node/a", "zone/b" or "2 nodes (a, b)"."""
+        if self.zone:
+            return f"zone/{self.zone}"
+        return f"node/{self.nodes[0]}" if len(self.nodes) == 1 else f"{len(self.nodes)} nodes ({some(self.nodes)})"
+
+
+@dataclass(frozen=True, slots=True)
 class Workload:
     """A StatefulSet, or other pods with claims that have one owner.
 
@@ -125,10 +151,32 @@ class Workload:
     problem: Finding | None = None
     error_budget: ErrorBudget | None = None
     alerts: tuple[Alert, ...] = ()
+    node_failure: NodeFailure | None = None
+
+    @property
+    def ref(self) -> ObjectRef:
+        return ObjectRef(self.kind, self.namespace, self.name)
+
+    @property
+    def readiness(self) -> str:
+        return f"{self.ready} of {self.wanted} ready" + (f", needs {self.needed}" if self.state == "down" else "")
+
+
+def worst_first(workloads: Iterable[Workload]) -> list[Workload]:
+    return sorted(workloads, key=lambda workload: (get_args(State).index(workload.state), workload.id))
+
+
+def impact(workloads: Sequence[Workload]) -> str:
+    """Return what a node failure does to these workloads, the worst first: "statefulset/db in prod is down, 3 more degraded"."""
+    down = [workload for workload in workloads if workload.state == "down"]
+    named, word = (down, "down") if down else (workloads, "degraded")
+    text = f"{named[0].ref.full_name} is {word}" if len(named) == 1 else f"{len(named)} workloads are {word}"
+    return text + (f", {len(workloads) - len(named)} more degraded" if len(workloads) > len(named) else "")
 
 
 # What the page reads: the present state of a watched cluster, and its history.
 
+Origin = Literal["cluster", "dump", "simulation"]
 EntryKind = Literal["down", "problem", "member", "alert", "planned", "recovered", "watch"]
 
 
@@ -161,6 +209,7 @@ class Cluster:
     warnings      what cannot be read or sent, a line each
     tested        the result of `quorate alerts test` in one line; "" if none was given
     test_failed   whether that test has failed
+    origin        "dump" and "simulation" are snapshots, which never change
     """
 
     name: str
@@ -171,6 +220,7 @@ class Cluster:
     warnings: tuple[str, ...] = ()
     tested: str = ""
     test_failed: bool = False
+    origin: Origin = "cluster"
 
 
 @dataclass(frozen=True, slots=True)
@@ -216,15 +266,17 @@ class Overview(Protocol):
         ...
 
 
-def problem_data(problem: Finding) -> Obj:
-    """Return the problem of a workload as the page, `-o json` and notifications have it.
-
-    cause      the id of the most likely cause; "" if none was found. `commands` then tell more
-    others     the titles of further causes
-    diagnose   the command that shows the whole diagnosis; "" if there is none
-    """
+def split_diagnose(problem: Finding) -> tuple[Finding, str]:
+    """Return the problem without the last step of its fix, and that step: the command for the full diagnosis, or ""."""
     commands = commands_for(problem.fix.steps)
-    again = [c for c in commands[-1:] if c.starts_with("quorate", "diagnose", problem.subject.label.lower())]
+    if not (commands and commands[-1].starts_with("quorate", "diagnose", problem.subject.label.lower())):
+        return problem, ""
+    return replace(problem, fix=replace(problem.fix, steps=tuple(commands[:-1]))), str(commands[-1])
+
+
+def problem_data(problem: Finding) -> Obj:
+    """Return a problem for the page. `cause` is "" if none was found; `commands` then collect more evidence."""
+    problem, diagnose = split_diagnose(problem)
     return {
         "since": problem.since,
         "headline": problem.message,
@@ -232,10 +284,10 @@ def problem_data(problem: Finding) -> Obj:
         "title": problem.title,
         "evidence": problem.evidence,
         "remedy": problem.fix.title,
-        "commands": [str(command) for command in commands[: len(commands) - len(again)]],
+        "commands": [str(command) for command in commands_for(problem.fix.steps)],
         "risk": problem.fix.risk,
         "others": problem.related,
-        "diagnose": "".join(map(str, again)),
+        "diagnose": diagnose,
     }
 
 

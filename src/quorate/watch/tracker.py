@@ -22,6 +22,7 @@ from quorate.monitoring.routing import NEVER_SILENCED
 from quorate.monitoring.slo.objective import Availability, Objective, windows
 from quorate.sources.silences import SetKey, tail_after_restarts
 from quorate.watch.groups import Group, members_of, needs_of, parts_of, revisions_of
+from quorate.watch.node_failures import Displaced, displaced, explanation
 from quorate.watch.service import Service, ready_changed_at
 from quorate.watch.state import Alert, AlertSeverity, DisruptionBudget, Entry, EntryKind, Member, State, Workload
 
@@ -199,6 +200,7 @@ BETWEEN_CRASHES = 5 * MINUTE
 class Tracker:
     """`objectives` are those that name it, or the default one; the strictest is shown, and all alert. `gone`: see `groups.Gone`.
 
+    subject     see `Group.subject`; it is kept while an operator's workload has no pods
     restarted   the pods that have become ready since the record of a change was last written
     part        a StatefulSet as it was discovered in its namespace; None for other workloads, and without members
     """
@@ -207,6 +209,7 @@ class Tracker:
     objectives: Sequence[Objective]
     service: Service = field(default_factory=Service)
     owner: Obj | None = None
+    subject: Obj | None = None
     gone: dict[str, tuple[Obj, Instant]] = field(default_factory=dict)
     restarted: set[str] = field(default_factory=set)
     part: Part | None = None
@@ -216,6 +219,7 @@ class Tracker:
     shown: Workload | None = None
     _was_healthy: bool = False
     _suspected: str | None = None
+    _displaced: Displaced | None = None
     _crashing: tuple[str, Instant] | None = None
     """The last member that waited in a crash loop, and when."""
     _alone: tuple[object, Part] | None = None
@@ -294,7 +298,8 @@ class Tracker:
         )
         state = self._state(shown)
         self._was_healthy |= state == "healthy"
-        return replace(shown, state=state)
+        self._displaced = displaced(objects, shown, self._displaced, service.standbys, now)
+        return replace(shown, state=state, node_failure=explanation(self._displaced, shown, state == "down"))
 
     def _crash_loop(self, members: Sequence[Member], now: Instant) -> Iterator[Condition]:
         """A member that is ready between its crashes is never missing for long."""

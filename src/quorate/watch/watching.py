@@ -7,14 +7,17 @@ import time
 from collections import deque
 from collections.abc import Callable, Iterable, Sequence
 from contextlib import ExitStack, suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 
 from quorate.diagnose.api import Diagnosis
+from quorate.inputs.given import Input
 from quorate.kube import Obj
 from quorate.kube.clock import HOUR, MINUTE, SECOND, Duration, Instant
 from quorate.kube.indexer import key_of
 from quorate.kube.objects import name_of
+from quorate.kube.volume_snapshots import SNAPSHOTS
+from quorate.model.leaders import LEASES
 from quorate.model.parts import config_maps_of
 from quorate.model.pod_owner import workload_id
 from quorate.model.replication import depends_on_config_maps
@@ -30,9 +33,10 @@ from quorate.watch import monitor
 from quorate.watch.diagnoser import Diagnoser
 from quorate.watch.groups import DEPLOYMENTS, SETS
 from quorate.watch.history import History, HistoryError, LiveOverview, StateWriter
+from quorate.watch.metrics import ClusterMetrics
 from quorate.watch.monitor import Change, Monitor, Step
 from quorate.watch.service import Outage, ready_changed_at
-from quorate.watch.state import Cluster, Entry
+from quorate.watch.state import Cluster, Entry, Origin
 
 # Reads the ConfigMaps that tell whether the members of a set vote. Of all others the watcher has the names only.
 
@@ -87,6 +91,7 @@ FOR_DIAGNOSES = (
     "storageclasses.storage.k8s.io",
 )
 """Lists that nearly every diagnosis needs. Others are requested when they are."""
+FOR_METRICS = (SNAPSHOTS, LEASES)
 NEEDED = (SETS, "pods")
 INTERVAL, HEARTBEAT, PATIENCE, LIST_TIMEOUT = 0.2, 3.0, 10.0, 300.0
 """In seconds: between steps; between signs of life of the server; how late a change or a sign may be; for the first lists."""
@@ -97,7 +102,14 @@ MAX_NAMED = 5
 
 @dataclass(frozen=True, slots=True)
 class WatchOptions:
-    """`namespace` "": all. `data_dir` None: the user's folder for this cluster. Without `writes` it is only read."""
+    """What to watch, and where to keep its history.
+
+    namespace   "" for all
+    data_dir    None: the user's folder for this cluster. A dump or a simulation has its history in memory
+    once        for a single report: the history is only read, and there are no metrics
+    selects     whether a workload is reported; `selection` is the same in words, "" for all
+    remarks     what was assumed about a dump or a simulation
+    """
 
     namespace: str = ""
     objectives: Sequence[Objective] = ()
@@ -106,7 +118,29 @@ class WatchOptions:
     keep: Duration = 24 * HOUR
     tested: str = ""
     test_failed: bool = False
-    writes: bool = True
+    once: bool = False
+    origin: Origin = "cluster"
+    remarks: Sequence[str] = ()
+    selects: Callable[[Obj], bool] = bool
+    selection: str = ""
+
+    def for_input(self, given: Input) -> "WatchOptions":
+        """Return these options with the namespace, selection and origin of an input. Raises QuorateError."""
+        return replace(
+            self,
+            namespace=given.scope or "",
+            origin="cluster" if given.is_live else "dump" if given.dump_paths else "simulation",
+            remarks=() if given.is_live else given.snapshot.remarks,
+            selects=given.selects,
+            selection=given.selector + " ".join(target.label for target in given.targets),
+        )
+
+
+def resources_for(options: WatchOptions) -> tuple[str, ...]:
+    """Return the resources that are listed and watched. The Leases that matter are those of the control plane."""
+    has_metrics = not options.once and options.origin == "cluster"
+    for_metrics = (r for r in FOR_METRICS if has_metrics and not (r == LEASES and options.namespace))
+    return tuple(dict.fromkeys((*monitor.RESOURCES, *FOR_DIAGNOSES, *WHAT_IF_RESOURCES, *for_metrics)))
 
 
 class Watcher:
@@ -119,18 +153,19 @@ class Watcher:
         self._changes: deque[Change] = deque()
         self._results: deque[tuple[str, Diagnosis]] = deque()
         self._stop, self._history_error, self._unreachable = threading.Event(), "", ""
-        self._resources = tuple(dict.fromkeys((*monitor.RESOURCES, *FOR_DIAGNOSES, *WHAT_IF_RESOURCES)))
+        self._metrics = ClusterMetrics(lambda: self.reflector.now())
         self._config_maps = ConfigMapReader(cluster)
         self.reflector = Reflector(
-            cluster, self._resources, lambda _: None, options.namespace, self._on_change, (SETS, DEPLOYMENTS)
+            cluster, resources_for(options), lambda _: None, options.namespace, self._on_change, (SETS, DEPLOYMENTS)
         )
         self.diagnoser = Diagnoser(cluster, self.reflector, lambda *result: self._results.append(result), log)
         with ExitStack() as stack:
             stack.callback(self.reflector.stop)
             self._read(cluster)
             self._config_maps.read(PATIENCE)
-            self.data_dir = options.data_dir or state_folder() / "watch" / _identity(cluster, options.namespace)
-            self._history = History(self.data_dir / "history.db", writes=options.writes)
+            self.data_dir = options.data_dir or state_folder() / "watch" / _identity(cluster, options)
+            file = self.data_dir / "history.db" if options.origin == "cluster" else None
+            self._history = History(file, writes=not options.once)
             stack.callback(self._history.close)
             self._begin()
             self._stack = stack.pop_all()
@@ -143,13 +178,13 @@ class Watcher:
         if not self.reflector.wait_for_sync(LIST_TIMEOUT):
             raise ClusterError(f"{cluster.source}: not listed in time: {', '.join(self.reflector.unsynced())}")
         if problem := self._unread():
-            advice = "; if you may read one namespace only, name it with -n" if not self._options.namespace else ""
+            advice = "; with access to one namespace only, use -n" if not self._options.namespace else ""
             raise ClusterError(f"{cluster.source}: {problem}{advice if 'forbidden' in problem else ''}")
 
     def _begin(self) -> None:
         self.now = now = self.reflector.now()
-        self.monitor = Monitor(self._options.objectives, self._outages_until(now), self._options.period)
-        self.overview = LiveOverview(self._history, self._cluster)
+        self.monitor = self._new_monitor(self._outages_until(now))
+        self.overview = LiveOverview(self._history, self.status)
         self._writer = StateWriter(self._history, now, 5 * MINUTE)
         self._first, self._forgotten_at = self._history.first_time(), 0
         self._answered = time.monotonic()
@@ -159,8 +194,11 @@ class Watcher:
         self._has_begun = False
         self._was_stale = False
 
+    def _new_monitor(self, outages: dict[str, list[Outage]]) -> Monitor:
+        return Monitor(self._options.objectives, outages, self._options.period, self._options.selects)
+
     def _outages_until(self, now: Instant) -> dict[str, list[Outage]]:
-        if self._options.writes:
+        if not self._options.once:
             self._history.forget_after(now)
         return {id: [Outage(*row) for row in rows] for id, rows in self._history.outages().items()}
 
@@ -170,7 +208,7 @@ class Watcher:
         with suppress(HistoryError):
             known = self._outages_until(now)
             self._writer = StateWriter(self._history, now, 5 * MINUTE)
-        objects, self.monitor = self.monitor.objects, Monitor(self._options.objectives, known, self._options.period)
+        objects, self.monitor = self.monitor.objects, self._new_monitor(known)
         self._notes.append(Entry(now, "", "watch", "the clock of the cluster was set back"))
         self.now, self._first, self._forgotten_at = now, min(self._first or now, now), 0
         self._times = deque([(time.monotonic(), now)])
@@ -236,6 +274,12 @@ class Watcher:
             return self._unreachable or "the cluster does not respond"
         return self._unread()
 
+    def metrics(self) -> bytes:
+        """Return Prometheus' text format. Every thread may call it. Raises ClusterError: old values must not pass for current."""
+        if problem := self.problem():
+            raise ClusterError(problem)
+        return self._metrics.render(self.reflector)
+
     def absence(self) -> str:
         """Return a sentence if the watched namespace does not exist; "" if it does, or may."""
         is_known = self.namespace and "namespaces" not in self.reflector.unread
@@ -261,6 +305,7 @@ class Watcher:
         return [self._changes.popleft() for _ in range(min(at_most, len(self._changes)))]
 
     def _on_change(self, resource: str, old: Obj | None, new: Obj | None) -> None:
+        self._metrics.on_change(resource, old, new)
         if resource == SETS:
             self._config_maps.on_change(old, new)
         if resource in monitor.RESOURCES:
@@ -280,7 +325,7 @@ class Watcher:
             self._answered, answered, self._unreachable = time.monotonic(), wall_microseconds(), ""
 
     def _remember(self, step: Step, now: Instant) -> None:
-        if not self._options.writes:
+        if self._options.once:
             return
         try:
             self._writer.write(step, now)
@@ -291,10 +336,11 @@ class Watcher:
         except Exception as error:  # A full disk must not end the paging.
             self._history_error = f"the history has gaps: {error}"
 
-    def _cluster(self) -> Cluster:
+    def status(self) -> Cluster:
         (real, last), problem = self._times[-1], self.problem()
         unread = {} if problem else self.reflector.unread.copy()
         warnings = [
+            *self._options.remarks,
             problem,
             self.absence(),
             self._history_error,
@@ -319,6 +365,7 @@ class Watcher:
             tuple(filter(None, warnings)),
             self._options.tested,
             self._options.test_failed,
+            self._options.origin,
         )
 
 
@@ -331,10 +378,11 @@ def _latest(changes: Iterable[Change]) -> list[Change]:
     return sorted(last.values(), key=lambda c: (c[0] == "pods" and c[2] and ready_changed_at(c[2])) or sys.maxsize)
 
 
-def _identity(cluster: ClusterClient, namespace: str) -> str:
+def _identity(cluster: ClusterClient, options: WatchOptions) -> str:
     """Return a name for the folder of a cluster. Addresses and contexts get used again; the namespace kube-system does not."""
     key = cluster.source
     with suppress(RequestError, StopIteration):
         meta = next(n["metadata"] for n in cluster.list("namespaces") if name_of(n) == "kube-system")
         key = f"{meta.get('uid')} {meta.get('creationTimestamp')}"
-    return hashlib.sha256(key.encode()).hexdigest()[:16] + (f"-{namespace}" if namespace else "")
+    key += "" if options.once else options.selection
+    return hashlib.sha256(key.encode()).hexdigest()[:16] + (f"-{options.namespace}" if options.namespace else "")

@@ -159,3 +159,27 @@ assessment:
           name: {type: string, description: As --remedy takes it.}
           target: {type: string, description: "The object, as Kind/name."}
           parameters: {type: object, description: As --param takes them.}
+
+nodeFailure:
+  description: Failed nodes, as the shared cause of an incident.
+  properties:
+    nodes: {ref: strings, description: "The nodes that are, or were, NotReady with pods of the workloads."}
+    zone: {type: string, description: "Their zone, if all of its nodes are NotReady; else empty."}
+    since: {ref: time, description: When the first one became NotReady.}
+
+watchedDiagnosis:
+  description: The short diagnosis of a watched workload.
+  properties:
+    finding: {ref: finding, description: The most likely cause.}
+    otherCauses: {ref: strings, description: The titles of further causes.}
+    command: {type: string, description: The command for the full diagnosis. May be empty.}
+
+firingAlert:
+  description: An alert that quorate watch has raised or received.
+  properties:
+    name: {type: string, description: Its alertname.}
+    severity: {enum: [critical, warning, info], description: Critical alerts page; the others are tickets.}
+    since: {ref: time, description: When it began to fire.}
+    summary: {type: string, description: What is wrong.}
+    sources: {items: {enum: [quorate, alertmanager]}, description: Where it comes from.}
+    silenced: {optional: true, type: boolean, description: Whether a planned change silences it.}

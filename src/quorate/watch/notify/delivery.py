@@ -19,6 +19,7 @@ import urllib3
 from quorate.kube import Obj
 from quorate.kube.clock import Instant
 from quorate.model.redaction import sanitize_data
+from quorate.report.formats import API_VERSION
 from quorate.report.output import echo
 from quorate.system.http_client import NoResponseError, failure_reason, pool_manager, request
 from quorate.system.wall_clock import wall_microseconds
@@ -241,6 +242,7 @@ class Sender:
     ) -> None:
         self.destination, self._outbox, self._clock, self._log = destination, outbox, clock, log
         self._waiting: list[Obj] = [orjson.loads(body) for body in outbox.waiting(destination.key)]
+        self._waiting = [n for n in self._waiting if n.get("apiVersion") == API_VERSION]
         self._last: dict[str, tuple[Instant, bool]] = {}
         """By route: when the last message went, and whether it was a digest."""
         self._error, self._failures, self._refusals, self._dropped = "", 0, 0, 0

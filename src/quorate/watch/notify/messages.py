@@ -1,53 +1,59 @@
-"""What a notification says: as JSON for the webhook, and from that as text, mail and Slack message. See docs/notify.md."""
+"""The content of a notification: JSON for the webhook, and from that plain text, mail and Slack messages."""
 
 import hashlib
 from collections import Counter
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from urllib.parse import quote, urlsplit
 
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
 from quorate.kube.times import human_duration, time_text
 from quorate.model.finding import Finding
-from quorate.report.document import Code, plain
-from quorate.watch.notify.policy import FiringAlert, Message, Report, Situation, Thread
+from quorate.model.fix import ObjectRef
+from quorate.report.document import Code, Document, plain
+from quorate.report.formats import Formats
+from quorate.watch.notify.policy import ESCALATED, FiringAlert, Message, Report, Situation, Thread
 from quorate.watch.notify.subjects import FOREIGN
-from quorate.watch.state import problem_data
+from quorate.watch.report import diagnosis_data, failure_data, readiness_data
+from quorate.watch.state import impact
 
-# A notification as JSON: the body of the webhook, and the source of all other formats. docs/notify.md describes the fields.
+# A notification as JSON: the body of the webhook, and the source of all other formats. See schemas/Notification.yaml.
 
-VERSION = 1
-MAX_LINE, MAX_ALERTS = 1000, 20
+MAX_LINE, MAX_ALERTS, MAX_WORKLOADS = 1000, 20, 200
 
 
 def notification_of(message: Message, situation: Situation, now: Instant, cluster: str, page_url: str) -> Obj:
-    thread, w = message.thread, situation.with_members
+    thread, workloads = message.thread, situation.workloads
     assert thread.report is not None
     is_resolved = message.kind == "resolved"
     audible = [a for a in situation.alerts if not a.silenced and (thread.route == "page" or a.severity != "critical")]
     alerts = thread.alerts if is_resolved or (message.kind == "firing" and not audible) else audible
     duration = max(0, (_end(thread, situation, now) if is_resolved else now) - thread.since) // SECOND
-    return {
-        "version": VERSION,
+    fields = {
         "id": f"{thread.id}-{thread.route}-{thread.report.number}",
-        "kind": message.kind,
+        "status": message.kind,
         "route": thread.route,
         "incident": thread.id,
         "title": one_line(_title(message, situation, cluster, duration)),
         "cluster": one_line(cluster),
-        "workload": one_line(situation.subject),
+        "subject": one_line(_subject(thread, situation)),
         "at": time_text(now),
         "since": time_text(thread.since),
         "durationSeconds": duration,
-        "members": w and {"ready": w.ready, "wanted": w.wanted, "needed": w.needed},
         "down": situation.is_down,
+        "nodeFailure": failure_data(situation.failure),
+        "workloads": [readiness_data(workload) for workload in workloads[:MAX_WORKLOADS]],
         "alerts": [_alert(alert) for alert in alerts[:MAX_ALERTS]],
-        "finding": _finding(situation.finding) if situation.finding and not is_resolved else None,
+        "diagnosis": _diagnosis(situation.finding) if situation.finding and not is_resolved else None,
         "lastCause": one_line(thread.report.title),
         "changes": [one_line(change) for change in message.changes],
-        "url": _link(page_url, w.id if w else ""),
+        "url": _link(page_url, workloads[0].id if len(workloads) == 1 else ""),
     }
+    formats = Formats(
+        kind="Notification", exit_code=int(not is_resolved), data=lambda: fields, document=lambda _: Document("", ())
+    )
+    return dict(formats.envelope())
 
 
 def one_line(text: str) -> str:
@@ -65,22 +71,39 @@ def _end(thread: Thread, situation: Situation, now: Instant) -> Instant:
     )
 
 
+def _subject(thread: Thread, situation: Situation) -> str:
+    """Return its name for people. What is not watched may be an object, an SLO or just the name of an alert."""
+    if thread.failed or situation.workloads:
+        return thread.failed or situation.workloads[0].ref.full_name
+    match situation.subject.rpartition(FOREIGN)[2].split("/"):
+        case [namespace, kind, name]:
+            return ObjectRef(kind, namespace, name).full_name
+        case [kind, name] if kind[:1].isupper():
+            return f"{kind.lower()}/{name}"
+        case parts:
+            return "/".join(parts)
+
+
 def _title(message: Message, situation: Situation, cluster: str, seconds: int) -> str:
-    thread, w = message.thread, situation.with_members
-    where = situation.subject
-    if cluster and not where.startswith(cluster + FOREIGN):
-        where += f" in {cluster}"
+    thread = message.thread
+    word = (thread.route if message.kind == "firing" else message.kind).upper()
+    start = " ".join(_some(word, cluster and f"[{cluster}]", _subject(thread, situation)))
+    if ESCALATED in message.changes:
+        return f"{start}: replaced by a new page"
     if message.kind == "resolved":
-        return f"RESOLVED {where}: the {thread.route} has ended after {human_duration(seconds * SECOND)}"
+        return f"{start}: {thread.route} ended after {human_duration(seconds * SECOND)}"
     since = time_text(thread.since)[:16].replace("T", " ") + " UTC"
-    needs = f", needs {w.needed}" if w and situation.is_down else ""
-    members = f" ({w.ready} of {w.wanted} ready{needs})" if w else ""
-    if message.kind == "update" and thread.serving_since is not None and w is not None and w.wanted:
-        return f"UPDATE {where} serves again{members}; the page is from {since}"
+    if thread.failed:
+        failing = [workload for workload in situation.affected if workload.node_failure]
+        return f"{start} failed at {since}: {impact(failing) if failing else 'no workload is affected any more'}"
+    workload = next(iter(situation.workloads), None)
+    ready = f" ({workload.readiness})" if workload else ""
+    if message.kind == "update" and thread.serving_since is not None and workload is not None and workload.wanted:
+        return f"{start} is available again{ready}; paged at {since}"
     firing = {alert.name for alert in situation.alerts}
     name = next((alert.name for alert in thread.alerts if alert.name in firing), thread.alerts[0].name)
-    what = " is down" if situation.is_down else " fires" if situation.subject.endswith(name) else f": {name}"
-    return f"{(thread.route if message.kind == 'firing' else 'update').upper()} {where}{what}{members} since {since}"
+    what = " is down" if situation.is_down else " is firing" if situation.subject.endswith(name) else f": {name}"
+    return f"{start}{what}{ready} since {since}"
 
 
 def _alert(alert: FiringAlert) -> Obj:
@@ -93,13 +116,15 @@ def _alert(alert: FiringAlert) -> Obj:
     }
 
 
-def _finding(problem: Finding) -> Obj:
-    data = problem_data(problem)
-    texts = {name: one_line(data[name]) for name in ("cause", "title", "headline", "remedy", "risk", "diagnose")}
-    lists = {name: [*map(one_line, data[name])] for name in ("evidence", "others")}
-    # A command is never cut: half of one may do something else.
-    commands = ["\n".join(Code(command).lines) for command in data["commands"]]
-    return {**texts, **lists, "commands": commands, "since": time_text(data["since"])}
+def _diagnosis(problem: Finding) -> Obj:
+    fix = replace(problem.fix, title=one_line(problem.fix.title), risk=one_line(problem.fix.risk))
+    texts = {name: one_line(getattr(problem, name)) for name in ("title", "message")}
+    lists = {name: tuple(map(one_line, getattr(problem, name))) for name in ("evidence", "related")}
+    data = diagnosis_data(replace(problem, fix=fix, **texts, **lists))  # type: ignore[arg-type]
+    # A command is never truncated: half of one may do something else.
+    commands = data["finding"]["fix"]["commands"]
+    commands[:] = ["\n".join(Code(command).lines) for command in commands]
+    return data | {"command": one_line(data["command"])}
 
 
 def _link(page_url: str, workload: str) -> str:
@@ -135,18 +160,17 @@ def pause_before(waiting: Sequence[Obj], after_digest: bool) -> Duration:
     """Return how long after the last message of their route people get these notifications. More may join them until then."""
     if waiting[0]["route"] == "ticket":
         return 5 * MINUTE
-    return 3 * MINUTE if after_digest and all(n["kind"] != "firing" for n in waiting) else 30 * SECOND
+    return 3 * MINUTE if after_digest and all(n["status"] != "firing" for n in waiting) else 30 * SECOND
 
 
 def layout_of(notifications: Sequence[Obj]) -> Layout:
     """The notifications are of one route, the oldest first."""
-    # Only the latest state of each workload is shown. One whose first message is among them is still new.
+    # Only the latest state of each subject is shown. One whose first message is among them is still new.
     latest: dict[str, Obj] = {}
-    for n in notifications:
-        is_new = n["kind"] == "update" and latest.get(n["workload"], n)["kind"] == "firing"
-        latest[n["workload"]] = (
-            {**n, "kind": "firing", "title": f"{n['route'].upper()} {_untitled(n)}"} if is_new else n
-        )
+    for n in [n for n in notifications if ESCALATED not in n["changes"]] or notifications:
+        key = f"{n['cluster']} {n['subject']}"
+        is_new = n["status"] == "update" and latest.get(key, n)["status"] == "firing"
+        latest[key] = {**n, "status": "firing", "title": f"{n['route'].upper()} {_untitled(n)}"} if is_new else n
     if len(latest) > 1:
         return _digest(list(latest.values()))
     (one,) = latest.values()
@@ -155,26 +179,33 @@ def layout_of(notifications: Sequence[Obj]) -> Layout:
 
 
 def _details(notification: Obj) -> Iterator[Section]:
-    finding, alerts = notification["finding"], notification["alerts"]
-    if notification["kind"] == "resolved":
-        yield Section("The cause was", _some(notification["lastCause"]))
-        yield Section("The alerts were", _some(", ".join(alert["name"] for alert in alerts)))
+    diagnosis, alerts = notification["diagnosis"], notification["alerts"]
+    if notification["nodeFailure"] or len(notification["workloads"]) > 1:
+        yield Section("Workloads", tuple(map(_workload_line, notification["workloads"])))
+    if notification["status"] == "resolved":
+        yield Section("Cause", _some(notification["lastCause"]))
+        yield Section("Alerts", _some(", ".join(alert["name"] for alert in alerts)))
         return
-    if finding is not None:
-        yield Section("Cause" if finding["cause"] else "No cause was found", (finding["headline"],))
+    if diagnosis is not None:
+        finding, fix = diagnosis["finding"], diagnosis["finding"]["fix"]
+        yield Section("Cause" if finding["check"] else "No cause found", (finding["message"],))
         yield Section("Evidence", tuple(finding["evidence"]))
-        yield Section(
-            "Remedy" if finding["cause"] else "To learn more", _some(finding["remedy"]), tuple(finding["commands"])
-        )
-        yield Section("Risk", _some(finding["risk"]))
-        yield Section("Also wrong", tuple(finding["others"]))
+        yield Section("Fix" if finding["check"] else "Next steps", _some(fix["title"]), tuple(fix["commands"]))
+        yield Section("Risk", _some(fix["risk"]))
+        yield Section("Other problems", tuple(diagnosis["otherCauses"]))
     elif notification["down"]:
-        yield Section("Cause", ("Not known yet. An update follows if the diagnosis finds one.",))
+        yield Section("Cause", ("Unknown. An update follows if the diagnosis finds one.",))
     lines = [": ".join(_some(f"{a['name']} ({a['severity']})", a["summary"])) for a in alerts[:MAX_SHOWN_ALERTS]]
     yield Section(
         "Alerts", (*lines, *_some(f"and {len(alerts) - MAX_SHOWN_ALERTS} more" if alerts[MAX_SHOWN_ALERTS:] else ""))
     )
-    yield Section("The whole diagnosis", commands=_some(finding["diagnose"] if finding else ""))
+    yield Section("Full diagnosis", commands=_some(diagnosis["command"] if diagnosis else ""))
+
+
+def _workload_line(workload: Obj) -> str:
+    name = ObjectRef(workload["kind"], workload["namespace"], workload["name"]).full_name
+    state = "degraded" if workload["state"] == "problem" else workload["state"]
+    return one_line(f"{name}: {state}, {workload['ready']} of {workload['desired']} ready, needs {workload['needed']}")
 
 
 def _some(*texts: str) -> tuple[str, ...]:
@@ -188,9 +219,9 @@ def _untitled(notification: Obj) -> str:
 
 def _digest(latest: Sequence[Obj]) -> Layout:
     groups: dict[tuple[str, str], list[Obj]] = {}
-    for n in sorted(latest, key=lambda n: (not n["down"], n["workload"])):
-        cause = "" if n["kind"] == "resolved" or not n["finding"] else n["finding"]["title"]
-        groups.setdefault((n["kind"], cause), []).append(n)
+    for n in sorted(latest, key=lambda n: (not n["down"], n["subject"])):
+        cause = "" if n["status"] == "resolved" or not n["diagnosis"] else n["diagnosis"]["finding"]["title"]
+        groups.setdefault((n["status"], cause), []).append(n)
     order = sorted(groups, key=lambda key: (list(KINDS).index(key[0]), -len(groups[key]), not key[1]))
     sections = []
     for number, (kind, cause) in enumerate(order):
@@ -199,15 +230,15 @@ def _digest(latest: Sequence[Obj]) -> Layout:
         sections.append(Section(": ".join(_some(f"{len(group)} {KINDS[kind]}", cause)), lines))
         if number < MAX_GROUPS and kind != "resolved" and (cause or len(group) == 1):
             details = (s for s in _details(group[0]) if s.lines or s.commands)
-            sections += (Section(f"{s.heading} ({group[0]['workload']})", s.lines, s.commands) for s in details)
+            sections += (Section(f"{s.heading} ({group[0]['subject']})", s.lines, s.commands) for s in details)
     title = _digest_title(latest, order[0][1], len(groups[order[0]]))
     return Layout(title, tuple(sections), latest[0]["url"].partition("#")[0])
 
 
 def _digest_title(latest: Sequence[Obj], cause: str, sharing: int) -> str:
-    counts = Counter(n["kind"] for n in latest)
+    counts = Counter(n["status"] for n in latest)
     word = latest[0]["route"] if counts["firing"] else "update" if counts["update"] else "resolved"
-    down = sum(n["down"] and n["kind"] != "resolved" for n in latest)
+    down = sum(n["down"] and n["status"] != "resolved" for n in latest)
     parts = [f"{counts[kind]} {name}" for kind, name in KINDS.items() if counts[kind]] + [f"{down} down"] * bool(down)
     since = min(n["since"] for n in latest)[:16].replace("T", " ")
     clusters = ", ".join(sorted({n["cluster"] for n in latest})[:3])

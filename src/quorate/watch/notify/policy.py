@@ -1,19 +1,20 @@
-"""Decide which messages a subject causes now. All times are the cluster's. docs/notify.md has the rules in words."""
+"""Decides which messages a subject causes now. All times are the cluster's."""
 
 import hashlib
-from collections.abc import Iterable, Sequence
-from dataclasses import dataclass, replace
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
 from typing import Literal
 
 import msgspec
 
 from quorate.kube.clock import HOUR, MINUTE, SECOND, Duration, Instant
 from quorate.model.finding import Finding
-from quorate.watch.state import Alert, AlertSeverity, Workload
+from quorate.model.wording import some
+from quorate.watch.state import Alert, AlertSeverity, NodeFailure, Workload
 
 # What is known now of one subject: a workload, or whatever else an alert is about.
 
-QUORUM_LOST = "QuorateQuorumLost"
+QUORUM_LOST, LOST_NODE = "QuorateQuorumLost", "QuorateMemberOnLostNode"
 SEVERITIES = ("critical", "warning", "info")
 
 
@@ -35,7 +36,8 @@ class Situation:
     """The input of the policy.
 
     subject        the id of a workload, or a name of the same form: "prod/Deployment/web", "Node/node-2"
-    workload       None if the subject is not watched
+    workload       None if the subject is not watched; for a node failure, the worst of `affected`
+    affected       the workloads that share a node failure, the worst first
     is_diagnosing  whether a diagnosis of the present state is still to come
     is_uncertain   whether alerts may be missing only because the watcher has just started
     ending         why alerts have ended, if not by resolving
@@ -48,6 +50,31 @@ class Situation:
     is_diagnosing: bool = False
     is_uncertain: bool = False
     ending: str = ""
+    affected: tuple[Workload, ...] = ()
+
+    @property
+    def workloads(self) -> tuple[Workload, ...]:
+        """Without the placeholder for the cluster itself."""
+        return self.affected or ((self.workload,) if self.workload and self.workload.namespace else ())
+
+    @property
+    def failure(self) -> NodeFailure | None:
+        return NodeFailure.of(self.affected)
+
+    @property
+    def down(self) -> tuple[str, ...]:
+        return tuple(workload.id for workload in self.workloads if workload.state == "down")
+
+    @property
+    def ready(self) -> int | None:
+        return sum(workload.ready for workload in self.workloads) if self.workloads else None
+
+    @property
+    def down_since(self) -> Instant | None:
+        """By the objects, which also know what happened while the watcher did not run."""
+        if self.workload is None or not self.is_down:
+            return None
+        return failure.since if (failure := self.failure) else self.workload.since
 
     @property
     def is_down(self) -> bool:
@@ -59,11 +86,6 @@ class Situation:
     def is_unknown(self) -> bool:
         """Whether the workloads have not been read since the start."""
         return self.is_uncertain and self.workload is None
-
-    @property
-    def with_members(self) -> Workload | None:
-        """The workload, unless it only stands for the cluster itself."""
-        return self.workload if self.workload and self.workload.namespace else None
 
     @property
     def cause(self) -> str:
@@ -99,7 +121,7 @@ MessageKind = Literal["firing", "update", "resolved"]
 
 @dataclass(frozen=True, slots=True)
 class Report:
-    """The state that the last message gave. `causes` and `alerts` are those of all messages: they are no news again."""
+    """The state that the last message gave. `causes`, `alerts` and `down` accumulate over all messages, so each is news only once."""
 
     at: Instant
     number: int
@@ -108,6 +130,7 @@ class Report:
     title: str
     causes: tuple[str, ...]
     alerts: tuple[str, ...]
+    down: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)
@@ -123,7 +146,9 @@ class Thread:
     serving_since  when the last outage ended
     calm_since     since when the subject serves and only burn alerts fire
     quiet_since    since when no alert of this route fires
-    was_paged      of a ticket: a page has taken over its id
+    was_paged      of a ticket: a page has inherited its id
+    failed         the name of its node failure, which is kept after the nodes have recovered
+    covers         the workloads and nodes that were down in its first minute; any other one needs a new page
     """
 
     id: str
@@ -140,14 +165,20 @@ class Thread:
     quiet_since: Instant | None = None
     ended_at: Instant | None = None
     was_paged: bool = False
+    failed: str = ""
+    covers: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)
 class Incident:
-    """The latest thread of each route. One that has ended is kept for some hours, to recognise flapping."""
+    """The latest thread of each route. One that has ended is kept for some hours, to detect flapping.
+
+    grouped   of the node failure: the alerts that it has taken from other subjects, see grouping.py
+    """
 
     page: Thread | None = None
     ticket: Thread | None = None
+    grouped: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
 
     @property
     def is_open(self) -> bool:
@@ -189,13 +220,14 @@ def report_of(thread: Thread, situation: Situation, now: Instant) -> Report:
     last = thread.report or Report(now, 0, False, None, "", (), ())
     causes = tuple(dict.fromkeys(filter(None, (*last.causes, situation.cause))))
     title = situation.finding.title if situation.finding and situation.cause else last.title
-    ready = situation.workload.ready if situation.workload else None
-    alerts = tuple(alert.name for alert in thread.alerts)
-    return Report(now, last.number + 1, situation.is_down, ready, title, causes, alerts)
+    alerts, down = tuple(alert.name for alert in thread.alerts), tuple(dict.fromkeys((*last.down, *situation.down)))
+    return Report(now, last.number + 1, situation.is_down, situation.ready, title, causes, alerts, down)
 
 
 def new_alerts(thread: Thread, last: Report) -> list[str]:
-    return [alert.name for alert in thread.alerts if alert.name not in last.alerts]
+    """The page of a node failure has already said what two of the alerts say."""
+    implied = (QUORUM_LOST, LOST_NODE) if thread.failed else ()
+    return [alert.name for alert in thread.alerts if alert.name not in (*last.alerts, *implied)]
 
 
 def has_new_cause(situation: Situation, last: Report) -> bool:
@@ -203,29 +235,34 @@ def has_new_cause(situation: Situation, last: Report) -> bool:
 
 
 def has_other_members(situation: Situation, last: Report) -> bool:
-    return situation.workload is not None and last.ready not in (None, situation.workload.ready)
+    return situation.ready is not None and last.ready not in (None, situation.ready)
 
 
 def changes_since(last: Report, thread: Thread, situation: Situation) -> tuple[str, ...]:
     """Return a sentence for each change, the most important first."""
-    changes = []
-    workload, finding = situation.workload, situation.finding
-    if situation.is_down and not last.is_down:
-        lost = "The quorum is lost" if workload is None or workload.needed > 1 else "No member is ready"
-        changes.append(f"{lost}{' again' if thread.outages > 1 else ''}.")
-    elif last.is_down and not situation.is_down and workload is not None:
-        back = "The quorum is back." if workload.needed > 1 else "It serves again."
-        changes.append(back if workload.wanted else "It was scaled to 0.")
-    if workload is not None and has_other_members(situation, last):
-        changes.append(f"{workload.ready} of {workload.wanted} members are ready, {last.ready} before.")
+    changes, finding = [*_service_changes(last, thread, situation)], situation.finding
+    if has_other_members(situation, last):
+        wanted = sum(workload.wanted for workload in situation.workloads)
+        changes.append(f"{situation.ready} of {wanted} pods are ready (was {last.ready}).")
     if finding is not None and finding.check and finding.title != last.title:
         changes.append(
-            f"The cause is now: {finding.title} (before: {last.title})."
-            if last.title
-            else f"The cause is found: {finding.title}."
+            f"Cause changed: {finding.title} (was: {last.title})." if last.title else f"Cause found: {finding.title}."
         )
-    changes += [f"{name} has fired." for name in new_alerts(thread, last)]
+    changes += [f"{name} fired." for name in new_alerts(thread, last)]
     return tuple(changes)
+
+
+def _service_changes(last: Report, thread: Thread, situation: Situation) -> Iterator[str]:
+    workload = situation.workload
+    if situation.affected:
+        new = [w.ref.full_name for w in situation.affected if w.state == "down" and w.id not in last.down]
+        yield from [f"Now down: {some(new)}."] if new else ()
+    elif situation.is_down and not last.is_down:
+        lost = "Quorum lost" if workload is None or workload.needed > 1 else "No pod is ready"
+        yield f"{lost}{' again' if thread.outages > 1 else ''}."
+    elif last.is_down and not situation.is_down and workload is not None:
+        back = "Quorum restored." if workload.needed > 1 else "Available again."
+        yield back if workload.wanted else "Scaled to 0."
 
 
 DIAGNOSIS_WAIT = 5 * SECOND
@@ -242,6 +279,7 @@ FLAPPING = HOUR
 TRAIL = 7 * HOUR
 """The slowest burn alert outlasts an outage by its short window, 6 hours."""
 MAX_ALERTS = 50
+RELAPSED, ESCALATED = "Recovered, then failed again. A new page follows.", "Escalated. A new page replaces this one."
 
 Step = tuple[Thread | None, list[Message]]
 
@@ -253,23 +291,28 @@ def decide(incident: Incident, situation: Situation, now: Instant) -> tuple[Inci
     if page and ticket and page.id == ticket.id:
         ticket = replace(ticket, was_paged=True)
     ticket, tickets = _ticket(ticket, page, situation, now)
-    return Incident(page, ticket), (*pages, *tickets)
+    return replace(incident, page=page, ticket=ticket), (*pages, *tickets)
 
 
 def _page(page: Thread | None, ticket: Thread | None, situation: Situation, now: Instant) -> Step:
     firing = [alert for alert in situation.alerts if alert.severity == "critical"]
     audible = [alert for alert in firing if not alert.silenced]
     messages: list[Message] = []
+    repeats = page.repeats + 1 if page and not has_lasted(page.ended_at, FLAPPING, now) else 0
     if page is not None and is_open(page):
-        if page.report is None or not _is_relapse(page, situation, audible, now):
-            return _advance_page(_observed(page, situation, firing, now), situation, bool(firing and not audible), now)
-        if not audible or not _is_confirmed(page, situation, audible, now):
+        is_relapse = page.report is not None and _is_relapse(page, situation, audible, now)
+        if is_relapse and audible and _is_confirmed(page, situation, audible, now):
+            ended, reason = replace(page, quiet_since=page.serving_since or page.calm_since), RELAPSED
+        elif audible and _has_escalated(page, situation, now):
+            ended, reason, repeats = page, ESCALATED, page.repeats
+        elif is_relapse:
             return replace(page, down_since=page.down_since or now), []
-        ended = replace(page, ended_at=now, quiet_since=page.serving_since or page.calm_since)
-        page, messages = _send("resolved", ended, situation, now, ("It had recovered. A new page follows.",))
+        else:
+            return _advance_page(_observed(page, situation, firing, now), situation, bool(firing and not audible), now)
+        page, messages = _send("resolved", replace(ended, ended_at=now), situation, now, (reason,))
     if not audible:
         return page, messages
-    opened = _opened("page", page, situation, audible, now)
+    opened = _opened("page", repeats, situation, audible, now)
     if ticket is not None and is_open(ticket) and ticket.report and not ticket.was_paged:
         opened = replace(opened, id=ticket.id)
     page, first = _advance_page(_observed(opened, situation, firing, now), situation, False, now)
@@ -281,7 +324,30 @@ def _is_relapse(page: Thread, situation: Situation, audible: Sequence[FiringAler
     until, recovery = page.down_since or now, _recovery(page)
     if has_lasted(page.calm_since, recovery, until) and (situation.is_down or not all(a.is_burn for a in audible)):
         return True
-    return situation.is_down and has_lasted(page.serving_since, recovery, until)
+    if not situation.is_down:
+        return False
+    if (
+        page.serving_since is None and page.down_since is not None
+    ):  # It may have recovered while the watcher did not run.
+        return (situation.down_since or 0) > page.down_since + SETTLE
+    # A second outage pages after 1 minute of service, a third after 4, a fourth after 16; flapping only updates the page.
+    return has_lasted(page.serving_since, min(_doubled(SETTLE, 2 * page.repeats, 6), recovery), until)
+
+
+def _has_escalated(page: Thread, situation: Situation, now: Instant) -> bool:
+    """Whether a workload or a node is down that the page does not cover. An update would not ring an acknowledged pager."""
+    if page.report is None or not has_lasted(page.opened_at, SETTLE, now):
+        return False
+    for workload in situation.workloads:
+        began = [alert.since for alert in workload.alerts if alert.severity == "critical" and not alert.silenced]
+        if not began:
+            continue
+        since, failure = workload.since or now, workload.node_failure if situation.affected else None
+        is_down = workload.state == "down" and (max(began) >= since or has_lasted(since, SETTLE, now))
+        nodes = failure.nodes if failure and (is_down or max(began) >= failure.since) else ()
+        if (is_down and workload.id not in page.covers) or not set(nodes) <= set(page.covers):
+            return True
+    return False
 
 
 def _is_confirmed(page: Thread, situation: Situation, audible: Sequence[FiringAlert], now: Instant) -> bool:
@@ -308,10 +374,12 @@ def _advance_page(page: Thread, situation: Situation, is_silenced: bool, now: In
 def _needs_update(page: Thread, last: Report, situation: Situation, now: Instant) -> bool:
     if situation.is_down and not last.is_down:
         return page.quiet_since is None
+    if not set(situation.down) <= set(last.down):  # A zone fails pod by pod.
+        return has_lasted(last.at, DIAGNOSIS_WAIT, now)
     if last.is_down and not situation.is_down:
         # The more often service was lost, the longer it must be back: so flapping causes ever fewer messages.
         return situation.workload is not None and has_lasted(
-            page.serving_since, _doubled(SETTLE, page.outages - 1, 3), now
+            page.serving_since, _doubled(SETTLE, page.outages - 1 + page.repeats, 3), now
         )
     if situation.cause and not last.causes:
         return True
@@ -327,7 +395,8 @@ def _ticket(ticket: Thread | None, page: Thread | None, situation: Situation, no
     if ticket is None or not is_open(ticket):
         if not may_send:
             return ticket, []
-        ticket = _opened("ticket", ticket, situation, firing, now)
+        repeats = ticket.repeats + 1 if ticket and not has_lasted(ticket.ended_at, FLAPPING, now) else 0
+        ticket = _opened("ticket", repeats, situation, firing, now)
     ticket = _observed(ticket, situation, firing, now)
     last = ticket.report
     if last is None:
@@ -345,12 +414,9 @@ def _ticket(ticket: Thread | None, page: Thread | None, situation: Situation, no
     return ticket, []
 
 
-def _opened(
-    route: Route, before: Thread | None, situation: Situation, alerts: Sequence[FiringAlert], now: Instant
-) -> Thread:
-    lost_at = situation.workload.since if situation.workload and situation.is_down else None
+def _opened(route: Route, repeats: int, situation: Situation, alerts: Sequence[FiringAlert], now: Instant) -> Thread:
+    lost_at = failure.since if (failure := situation.failure) else situation.down_since
     fresh = [alert for alert in alerts if not alert.is_burn] or alerts
-    repeats = before.repeats + 1 if before and not has_lasted(before.ended_at, FLAPPING, now) else 0
     name = hashlib.sha256(f"{situation.subject} {route} {now}".encode()).hexdigest()[:12]
     return Thread(name, route, lost_at or min(alert.since for alert in fresh), now, repeats=repeats)
 
@@ -364,6 +430,7 @@ def _observed(thread: Thread, situation: Situation, firing: Sequence[FiringAlert
         thread,
         alerts=(*thread.alerts, *added)[:MAX_ALERTS],
         quiet_since=(thread.quiet_since or now) if is_quiet else None,
+        failed=failure.name if (failure := situation.failure) else thread.failed,
     )
     if thread.route == "ticket" or situation.is_unknown:
         return thread
@@ -391,6 +458,9 @@ def _send(
     elif thread.report is not None:
         ending = (situation.ending,) if kind == "resolved" and situation.ending else ()
         changes = (*changes_since(thread.report, thread, situation), *ending)
+    if thread.report is None or not has_lasted(thread.opened_at, SETTLE, now):
+        nodes = failure.nodes if (failure := situation.failure) else ()
+        thread = replace(thread, covers=tuple(dict.fromkeys((*thread.covers, *situation.down, *nodes))))
     thread = replace(thread, report=report)
     return thread, [Message(kind, thread, changes)]
 
@@ -399,5 +469,5 @@ def _recovery(thread: Thread) -> Duration:
     return _doubled(RECOVERY[thread.route], thread.repeats, 3)
 
 
-def _doubled(duration: Duration, times: int, at_most: int) -> Duration:
-    return duration << max(0, min(times, at_most))
+def _doubled(duration: Duration, times: int, limit: int) -> Duration:
+    return duration << max(0, min(times, limit))

@@ -7,11 +7,12 @@ from quorate.diagnose.api import Alert as LabelledAlert
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, SECOND, Instant
 from quorate.model.finding import Finding
+from quorate.watch.notify.grouping import NODES, grouped_alerts, key_of
 from quorate.watch.notify.messages import notification_of
-from quorate.watch.notify.policy import Incident, Situation, decide, firing_of, has_lasted, is_open, merged
+from quorate.watch.notify.policy import FiringAlert, Incident, Situation, decide, firing_of, has_lasted, is_open, merged
 from quorate.watch.notify.received import ReceivedAlert
 from quorate.watch.notify.subjects import FOREIGN, Inquiry, objective_of
-from quorate.watch.state import Alert, Workload
+from quorate.watch.state import Alert, Workload, worst_first
 
 SWEEP = 10 * SECOND
 """How often subjects are decided if nothing changes; a page that waits for its diagnosis at every step."""
@@ -47,7 +48,7 @@ def alert_of(received: ReceivedAlert) -> Alert:
 
 def _can_be_diagnosed(subject: str, workload: Workload | None) -> bool:
     """Neither another cluster can, nor this one as a whole, which is a subject only while it does not respond."""
-    return FOREIGN not in subject and (workload is None or bool(workload.namespace))
+    return FOREIGN not in subject and (subject != NODES if workload is None else bool(workload.namespace))
 
 
 class Tracker:
@@ -63,6 +64,8 @@ class Tracker:
         self._running: set[str] = set()
         self._endings: dict[str, str] = {}
         self._changed: set[str] = set()
+        self._grouped = dict(self._incidents.get(NODES, Incident()).grouped)
+        """The subjects in the node failure, each with the keys of the alerts that it has given up."""
         self._restored = set(incidents)
         self._watching_since: Instant | None = None
         self._swept_at: Instant = 0
@@ -75,7 +78,7 @@ class Tracker:
                 self._changed.add(subject)
         for workload in changed:
             self._workloads[workload.id] = workload
-            if workload.alerts or workload.id in self._incidents:
+            if workload.alerts or workload.node_failure or workload.id in self._incidents:
                 self._changed.add(workload.id)
             if self._endings.get(workload.id) == DELETED:
                 del self._endings[workload.id]
@@ -107,12 +110,15 @@ class Tracker:
         is_sweep = has_lasted(self._swept_at, SWEEP, now)
         self._swept_at = now if is_sweep else self._swept_at
         subjects |= {subject for subject, incident in self._incidents.items() if is_sweep or incident.is_page_waiting}
+        if self._watching_since is not None and (subjects or is_sweep):
+            subjects |= self._regroup(subjects, now)
         incidents: dict[str, Incident | None] = {}
         notifications: list[Obj] = []
         for subject in sorted(subjects):
             situation, state = self._situation(subject, now)
             before = self._incidents.get(subject, Incident())
             after, messages = decide(before, situation, now)
+            after = replace(after, grouped=self._grouped) if subject == NODES else after
             cluster = subject.rpartition(FOREIGN)[0] or self._cluster
             notifications += (notification_of(m, situation, now, cluster, self._page_url) for m in messages)
             if after == Incident():
@@ -127,11 +133,43 @@ class Tracker:
                 self._forget(subject)
         return Outcome(incidents, tuple(notifications))
 
-    def _situation(self, subject: str, now: Instant) -> tuple[Situation, tuple[object, ...]]:
+    def _regroup(self, changed: set[str], now: Instant) -> set[str]:
+        """Update the subjects in the node failure. Return those that must be decided again."""
+        before, subjects = self._grouped, {*changed, *self._grouped} - {NODES}
+        failures = {s: w.node_failure for s in subjects if (w := self._workloads.get(s)) and w.node_failure}
+        failed = {*failures, *(f"Node/{node}" for failure in failures.values() for node in failure.nodes)}
+        is_announced = self._incidents.get(NODES, Incident()).is_open
+        self._grouped = {}
+        for subject in sorted(failed | before.keys()):
+            workload, own = self._workloads.get(subject), self._incidents.get(subject, Incident())
+            keys = grouped_alerts(workload, self._alerts(subject), own, subject in failed, before.get(subject, ()), now)
+            if keys or subject in failed or is_announced:  # The last message lists the workloads that have recovered.
+                self._grouped[subject] = keys
+        moved = {s for s in {*before, *self._grouped} if before.get(s) != self._grouped.get(s)}
+        return moved | {NODES} if moved or changed & self._grouped.keys() else moved
+
+    def _alerts(self, subject: str) -> tuple[FiringAlert, ...]:
         workload = self._workloads.get(subject)
         own = (firing_of(alert) for alert in (workload.alerts if workload else ()) if alert.source == "quorate")
         received = (firing_of(alert_of(a), bool(objective_of(a.labels))) for a in self._received.get(subject, ()))
-        alerts = merged((*own, *received))
+        return merged((*own, *received))
+
+    def _affected(self) -> tuple[Workload, ...]:
+        """Return the workloads of the node failure, the worst first; not those that are now down for another reason."""
+        grouped = filter(None, map(self._workloads.get, self._grouped))
+        ranked = worst_first(w for w in grouped if w.node_failure or w.state != "down")
+        return tuple(sorted(ranked, key=lambda workload: workload.node_failure is None))
+
+    def _situation(self, subject: str, now: Instant) -> tuple[Situation, tuple[object, ...]]:
+        affected = self._affected() if subject == NODES else ()
+        workload = affected[0] if affected else self._workloads.get(subject)
+        if subject == NODES:
+            shared = [a for s, keys in self._grouped.items() for a in self._alerts(s) if key_of(a) in keys]
+            # The silence of one workload must not hold for another.
+            audible = {key_of(alert) for alert in shared if not alert.silenced}
+            alerts = merged(alert for alert in shared if not (alert.silenced and key_of(alert) in audible))
+        else:
+            alerts = tuple(a for a in self._alerts(subject) if key_of(a) not in self._grouped.get(subject, ()))
         problem = workload.problem if workload else None
         state = (tuple(a.name for a in alerts), workload and workload.ready, problem and problem.check)
         last = self._diagnosed.get(subject)
@@ -139,7 +177,8 @@ class Tracker:
         found = last.finding if last and alerts and (is_current or workload is None) else None
         finding = found if found and (found.check or problem is None) else problem
         is_diagnosing = not is_current and _can_be_diagnosed(subject, workload)
-        situation = Situation(subject, alerts, workload, finding, is_diagnosing, ending=self._endings.get(subject, ""))
+        ending = self._endings.get(subject, "")
+        situation = Situation(subject, alerts, workload, finding, is_diagnosing, ending=ending, affected=affected)
         return replace(situation, is_uncertain=self._is_uncertain(situation, now)), state
 
     def _is_uncertain(self, situation: Situation, now: Instant) -> bool:

@@ -1,0 +1,40 @@
+"""Moves the alerts of the workloads that a node failure affects to one shared subject, NODES.
+
+Nodes that are down at the same time are one incident: a zone, a rack, or a single node.
+"""
+
+from collections.abc import Iterable, Sequence
+
+from quorate.kube.clock import Instant
+from quorate.watch.notify.policy import SETTLE, FiringAlert, Incident, has_lasted, is_open
+from quorate.watch.state import Workload
+
+NODES = "nodes"
+
+
+def key_of(alert: FiringAlert) -> str:
+    return f"{alert.severity}/{alert.name}"
+
+
+def grouped_alerts(
+    workload: Workload | None,
+    alerts: Iterable[FiringAlert],
+    own: Incident,
+    is_failed: bool,
+    before: Sequence[str],
+    now: Instant,
+) -> tuple[str, ...]:
+    """Return the keys of a subject's alerts that belong to the node failure.
+
+    own         the subject's own incident, which keeps the alerts that it already has
+    is_failed   whether the failure affects the subject now
+    before      the previous result
+    """
+    if is_failed:
+        kept = {key_of(a) for thread in (own.page, own.ticket) if thread and is_open(thread) for a in thread.alerts}
+        return tuple(key for key in map(key_of, alerts) if key in before or key not in kept)
+    if workload is not None and workload.state == "down" and has_lasted(workload.since, SETTLE, now):
+        return ()  # An outage with another cause must page, and it may have no other alerts than these.
+    # Burn alerts outlast the failure by hours, and those of Alertmanager by minutes.
+    trailing = (alert for alert in alerts if alert.is_burn or "quorate" not in alert.sources)
+    return tuple(key for key in map(key_of, trailing) if key in before)
