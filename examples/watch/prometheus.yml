@@ -1,4 +1,4 @@
-# The least that Prometheus needs for the files of docs/watch.md. It goes beside quorate.rules.yaml.
+# A minimal Prometheus configuration for Quorate's rules. Put it beside quorate.rules.yaml and the token of quorate watch.
 global:
   scrape_interval: 30s          # as --interval of `quorate alerts rules`
 rule_files: [quorate.rules.yaml]
@@ -8,4 +8,5 @@ alerting:
 scrape_configs:
   - job_name: kube-state-metrics   # the rules select this job; --job names another
     honor_labels: true
-    static_configs: [{targets: ["localhost:8080"]}]   # kube-state-metrics, or `quorate metrics --port 8080`
+    static_configs: [{targets: ["localhost:9747"]}]   # quorate watch -A --token-file token
+    authorization: {credentials_file: token}

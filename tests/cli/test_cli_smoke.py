@@ -26,7 +26,7 @@ quorate sim clock advance 5m
 quorate sim snapshot save "$FOLDER/saved.snap"
 quorate diagnose sts/etcd
 quorate audit -n default --check budget-missing
-quorate metrics --once
+quorate watch --once
 quorate claims --all
 quorate watch --once --data-dir "$FOLDER"
 quorate rollout sts/etcd --image etcd=etcd:new --dry-run

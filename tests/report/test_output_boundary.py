@@ -39,6 +39,7 @@ from quorate.watch.notify.messages import mail_headers, notification_of, slack_m
 from quorate.watch.notify.policy import FiringAlert, Message, Situation, Thread
 from quorate.watch.notify.policy import Report as Notified
 from quorate.watch.report import state_formats
+from quorate.watch.state import Cluster as Watched
 from quorate.watch.state import Workload
 from quorate.watch.tracker import problem_of
 
@@ -151,7 +152,7 @@ def check_notifications(result: DiagnosisResult) -> None:
             MARK, diagnosis.kind, diagnosis.namespace, diagnosis.name, "problem", 0, 0, 0, problem=problem
         )
         check_data(json.loads(json_bytes(workload)))
-        check(state_formats(MARK, [workload], now), "text", "json")
+        check(state_formats(Watched(MARK, "", now, now), [workload]), "text", "json")
         alerts = (FiringAlert(MARK, "critical", now, MARK),)
         thread = Thread("1", "page", now, now, alerts, Notified(now, 1, False, None, MARK, (), ()))
         sent = [notification_of(Message("firing", thread), Situation(MARK, alerts, workload), now, MARK, "")]

@@ -92,7 +92,7 @@ def test_the_outage_is_the_worlds_however_seldom_it_looks(every: int) -> None:
     budget = m["db"].error_budget
     assert truth > 10 * MINUTE and abs(budget.outage - truth) <= 2 * SECOND
     assert budget.left == pytest.approx(1 - truth / (43.2 * MINUTE), abs=0.001)
-    assert [e.kind for e in m.entries if e.text.startswith(("down", "serves"))] == ["down", "recovered"] * 2
+    assert [e.kind for e in m.entries if e.text.startswith(("down", "available"))] == ["down", "recovered"] * 2
 
 
 def test_a_lost_quorum_pages_in_time_and_ends() -> None:
@@ -167,7 +167,7 @@ def test_a_drain_notifies_nobody_but_spends_the_budget(replicas: int) -> None:
     node, silences = cordon(m, "db-0"), PlannedSilences()
     m.cluster.client.evict(NAMESPACE, "db-0")
     m.run(3 * MINUTE)
-    assert m["db"].planned == silenced(m, silences) == f"{node} is drained"
+    assert m["db"].planned == silenced(m, silences) == f"{node} is being drained"
     m.cluster.client.patch("nodes", "", node, {"spec": {"unschedulable": False}})
     m.run(4 * MINUTE)
     assert silenced(m, silences) == (AFTERWARDS if replicas == 1 else "")
@@ -215,7 +215,7 @@ def test_a_set_stays_while_a_resize_replaces_it() -> None:
     m.cluster.create("configmaps", "v1", "ConfigMap", "quorate-change-db", {}, metadata=labels)
     m.cluster.client.delete(SETS, NAMESPACE, "db", propagation="Orphan")
     m.run(MINUTE)
-    assert (m["db"].state, m["db"].ready, m["db"].planned) == ("changing", 3, "quorate resize runs")
+    assert (m["db"].state, m["db"].ready, m["db"].planned) == ("changing", 3, "quorate resize in progress")
     m.cluster.client.delete("configmaps", NAMESPACE, "quorate-change-db")
     m.run(MINUTE)
     assert not m.workloads and not m.fired

@@ -2,6 +2,7 @@
 
 import gzip
 import time
+from base64 import b64encode
 from collections.abc import Iterator
 from contextlib import ExitStack, closing
 from http.client import HTTPConnection, HTTPResponse
@@ -9,6 +10,7 @@ from typing import Any
 
 import orjson
 import pytest
+from tests.envelopes import validated
 from tests.watch.page.scripted import NOW, ScriptedOverview, workload
 
 from quorate.rehearse.what_if.scenario import Scenario, WhatIfError, WhatIfResult
@@ -39,7 +41,9 @@ def overview() -> ScriptedOverview:
 
 @pytest.fixture(scope="module")
 def server(overview: ScriptedOverview) -> Iterator[PageServer]:
-    server = PageServer(overview, "127.0.0.1", 0, TOKEN, what_if=answer, receive=receive)
+    server = PageServer(
+        overview, "127.0.0.1", 0, TOKEN, what_if=answer, receive=receive, public_url="https://proxy.test/"
+    )
     server.start()
     yield server
     server.stop()
@@ -62,7 +66,9 @@ def next_event(stream: HTTPResponse) -> Any:
     return orjson.loads(data.removeprefix(b"data: "))
 
 
-@pytest.mark.parametrize("path", ["events", "workloads", "timeline", "past?at=1", "points", "what-if", "alerts"])
+@pytest.mark.parametrize(
+    "path", ["events", "state", "workloads", "timeline", "past?at=1", "points", "what-if", "alerts"]
+)
 def test_data_needs_the_token_in_the_header(server: PageServer, path: str) -> None:
     body = b"" if path in ("what-if", "alerts") else None
     for headers in ({}, {"Authorization": "Bearer a b+é"}, {"Authorization": "Bearer "}, {"Cookie": f"token={TOKEN}"}):
@@ -85,6 +91,27 @@ def test_other_sites_are_refused_but_prometheus_may_use_the_name_of_a_service(se
         assert call(server, "/api/workloads", headers=BEARER | other)[0] == 403
     assert call(server, "/api/workloads", headers=BEARER | {"Origin": server.url})[0] == 200
     assert call(server, "/api/workloads", headers=BEARER | {"Host": "quorate.monitoring.svc:9747"})[0] == 200
+
+
+def test_a_proxy_may_send_the_token_as_a_password_under_its_own_name(server: PageServer) -> None:
+    def basic(password: str) -> dict[str, str]:
+        return {"Host": "proxy.test", "Authorization": f"Basic {b64encode(f'ann:{password}'.encode()).decode()}"}
+
+    assert call(server, "/", headers=basic(""))[0] == 200
+    assert [call(server, "/api/state", headers=basic(password))[0] for password in (TOKEN, "", "a")] == [200, 401, 401]
+    assert call(server, "/api/state", headers={"Authorization": "Basic é"})[0] == 401
+    assert call(server, "/api/state", headers=basic(TOKEN) | {"Sec-Fetch-Site": "cross-site"})[0] == 403
+
+
+def test_the_public_json_is_an_envelope_and_unknown_while_stale() -> None:
+    overview = ScriptedOverview([workload("db")])
+    server = PageServer(overview, "127.0.0.1", 0, TOKEN)
+    server.start()
+    reports = [validated(orjson.loads(call(server, "/api/workloads")[1]))]
+    overview.change(stale_since=NOW)
+    reports.append(validated(orjson.loads(call(server, "/api/workloads")[1])))
+    server.stop()
+    assert [(report["kind"], report["exitCode"]) for report in reports] == [("WatchReport", 0), ("WatchReport", 2)]
 
 
 def test_events_bring_everything_then_changes_then_heartbeats(server: PageServer, overview: ScriptedOverview) -> None:

@@ -96,11 +96,9 @@ def test_a_cluster_that_does_not_respond_is_not_shown_as_well(
 ) -> None:
     with watcher(cluster, tmp_path) as found:
         until(found, lambda w: w.state == "healthy")
-        monkeypatch.setattr(watching, "PATIENCE", 0.5)
+        monkeypatch.setattr(watching, "MAX_DELAY", 0.5)
         cluster.stop()
-        until(
-            found, lambda _: any(entry.text != "the watching begins" for entry in found.overview.timeline(None, "", 1))
-        )
+        until(found, lambda _: any(entry.text != "watch started" for entry in found.overview.timeline(None, "", 1)))
         shown = found.overview.update(0, 0).cluster
         assert shown.stale_since is not None and shown.warnings
 
@@ -115,7 +113,7 @@ def test_a_clock_that_is_set_back_does_not_stop_the_alerts(
         with monkeypatch.context() as patch:
             patch.setattr(found.reflector, "now", lambda: found.now + 48 * HOUR)
             found.step()
-        assert [entry.text for entry in found.step().entries] == ["the clock of the cluster was set back"]
+        assert [entry.text for entry in found.step().entries] == ["the cluster's clock went back"]
         cluster.faults.inject("pod-crashing", pod="etcd-[01]", exit_code=137)
         cluster.advance("4m")
         assert until(found, lambda w: len(w.alerts) >= 2).error_budget.outage < HOUR
@@ -156,21 +154,6 @@ def test_in_a_crowded_namespace_a_neighbour_is_still_found_to_be_the_cause(
     assert problems["app"].check == problems["etcd"].check == "crash-out-of-memory"
 
 
-def test_the_example_deploys_and_its_role_suffices(tmp_path: Path) -> None:
-    with Cluster(authorization="rbac") as cluster:
-        cluster.apply(ETCD)
-        cluster.apply(ETCD.parent / "watch" / "in-cluster.yaml")
-        cluster.wait_for("statefulset/etcd", "rollout", within="10m")
-        cluster.faults.inject("pod-crashing", pod="etcd-1", exit_code=137)
-        cluster.advance("3m")
-        account = connect(cluster.kubeconfig_of("quorate-watch", "quorate"))
-        with closing(Watcher(account, WatchOptions(data_dir=tmp_path), pytest.fail)) as found:
-            problems = {workload.name: workload.problem.check for workload in found.first_step(300).changed}
-            assert found.overview.update(0, 0).cluster.warnings == ()
-    # Its own pod waits for the Secret that the user makes.
-    assert problems["etcd"] == "crash-out-of-memory" and set(problems) == {"etcd", "quorate-watch"}
-
-
 def test_once_prints_the_state_and_tells_by_its_exit_code(cluster: Cluster, capsys: pytest.CaptureFixture[str]) -> None:
     def once(*words: str) -> tuple[Any, str]:
         with pytest.raises(SystemExit) as ended:
@@ -178,26 +161,51 @@ def test_once_prints_the_state_and_tells_by_its_exit_code(cluster: Cluster, caps
         return ended.value.code, capsys.readouterr().out
 
     code, text = once()
-    assert code == 0 and text.startswith("Nothing is wrong with default/etcd.") and "+++" in text
+    assert code == 0 and text.startswith("No problems with statefulset/etcd in default.") and "+++" in text
     assert once("-n", "defualt") == (2, "")
     cluster.faults.inject("pod-crashing", pod="etcd-1", exit_code=137)
     cluster.advance("3m")
     code, text = once("-o", "json")
     (etcd,) = json.loads(text)["workloads"]
-    assert (code, etcd["state"], etcd["error_budget"]["allowed_seconds"]) == (1, "problem", 2592)
-    assert etcd["problem"]["since"].endswith("Z") and etcd["problem"]["commands"]
+    assert (code, etcd["state"], etcd["errorBudget"]["allowedSeconds"]) == (1, "problem", 2592)
+    assert etcd["diagnosis"]["finding"]["since"].endswith("Z") and etcd["diagnosis"]["finding"]["fix"]["commands"]
+
+
+def once(capsys: pytest.CaptureFixture[str], *words: str) -> tuple[Any, Any]:
+    with pytest.raises(SystemExit) as ended:
+        main(["watch", *words, "-o", "json"])
+    return ended.value.code, json.loads(capsys.readouterr().out)
+
+
+def test_manifests_are_simulated_and_a_name_selects(capsys: pytest.CaptureFixture[str]) -> None:
+    files = str(ETCD), str(ETCD.with_name("zookeeper.yaml"))
+    code, report = once(capsys, *files, "sts/etcd")
+    assert (code, report["origin"], [w["name"] for w in report["workloads"]]) == (0, "simulation", ["etcd"])
+    assert report["summary"].startswith("Simulated: ") and "assumed to work" in report["warnings"][0]
+    code, error = once(capsys, str(ETCD), "-l", "app=other")
+    assert (code, error["kind"]) == (2, "Error")
+
+
+def test_a_failed_node_is_one_incident_in_the_report(cluster: Cluster, capsys: pytest.CaptureFixture[str]) -> None:
+    cluster.apply([stateful_set("a"), stateful_set("b")])
+    cluster.advance("5m")
+    cluster.faults.inject("node-down", node="node-1")
+    cluster.advance("2m")
+    code, report = once(capsys, "--kubeconfig", str(cluster.kubeconfig))
+    (incident,) = report["incidents"]
+    assert (code, incident["title"]) == (1, "node/node-1 failed: 3 workloads are affected")
+    assert [w["name"] for w in incident["workloads"]] == ["a", "b", "etcd"]
 
 
 @pytest.mark.parametrize(
     ("words", "message"),
     [
-        (["-o", "json"], "is for --once"),
+        ([str(ETCD), "--notify", "-"], "need a live cluster"),
         (["--keep", "5m"], "between 1h and 90d"),
         (["--notify", "ftp://x"], "--notify"),
         (["--token-file", "/dev/null"], "at least 16"),
         (["--tested", __file__], "quorate alerts test -o json"),
-        (["-n", "prod", "rules"], "after the command"),
-        (["--once", "--notify", "-"], "only prints"),
+        (["--once", "--notify", "-"], "only print"),
         (["--page-url", "http://[::1"], "--page-url"),
         (["--alertmanager", "http://[::1"], "no valid host"),
     ],
@@ -212,7 +220,7 @@ def test_bad_options_are_refused_before_anything_is_read(
 
 @pytest.mark.parametrize("passed", [True, False])
 def test_the_result_of_a_test_tells_whether_it_failed(passed: bool, tmp_path: Path) -> None:
-    (tmp_path / "tested.json").write_text(json.dumps({"summary": "1 alert", "passed": passed}))
+    (tmp_path / "tested.json").write_text(json.dumps({"summary": "1 alert", "exitCode": int(not passed)}))
     assert summary_of_test(tmp_path / "tested.json") == ("1 alert", not passed)
 
 

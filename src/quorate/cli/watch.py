@@ -13,8 +13,8 @@ import click
 
 from quorate.cli.alerts import about, period_option, slo_option
 from quorate.cli.inputs import input_options
-from quorate.cli.options import PORT, output_option
-from quorate.cli.parsing import DURATION, PATH, Parsed, command, flag, option, refuse_if, repeatable, section
+from quorate.cli.options import output_option
+from quorate.cli.parsing import DURATION, PATH, PORT, Parsed, command, flag, option, refuse_if, repeatable, section
 from quorate.errors import UsageError
 from quorate.report.output import LossyOutput, progress
 

@@ -290,7 +290,7 @@ class _Connection(web.RequestHandler):
         self._tcp.abort()
 
 
-# -- Routes that are served by blocking functions: the page of `quorate watch`, and `quorate metrics`.
+# -- Routes that are served by blocking functions: the page of `quorate watch`.
 
 MAX_STREAMS, MAX_ROUTE_CONNECTIONS = 32, 256
 WORKERS = 8

@@ -1,4 +1,4 @@
-"""Watching a cluster over time: the state of each stateful workload, its error budget, its alerts, and notifications.
+"""Monitors a cluster over time: the state of each stateful workload, its error budget, its alerts, and notifications.
 
-changes of objects -> Monitor -> a Workload for each set -> the page, the history, notifications
+changes of objects -> Monitor -> Workloads -> the page, the history, notifications
 """

@@ -1,4 +1,4 @@
-"""Diagnoses watched workloads in threads of its own, as `quorate diagnose` would, but from the watcher's copy of the objects."""
+"""Diagnoses watched workloads in threads of its own, as `quorate diagnose` would, but from the watcher's cache."""
 
 import re
 import threading
@@ -24,19 +24,19 @@ from quorate.watch.state import Workload
 # Which workloads are diagnosed next. Times are seconds of a real clock: they limit the load on the API server.
 
 FIRST_PAUSE, LONGEST_PAUSE = 1.0, 60.0
-"""Between two diagnoses of a workload in trouble: after a change, and when nothing has changed for long."""
+"""Between two diagnoses of an unhealthy workload: after a change, and when nothing has changed for long."""
 AFTER_CHANGE, ROUND = 3.0, 300.0
 """When a workload that looks healthy is diagnosed: after a change, and otherwise."""
 AT_ONCE, HEALTHY_AT_ONCE = 10, 25
 
 
-def is_troubled(workload: Workload) -> bool:
+def is_unhealthy(workload: Workload) -> bool:
     volumes = (volume for member in workload.members for volume in member.volumes)
     return workload.state not in ("healthy", "stopped") or any(volume.phase != "Bound" for volume in volumes)
 
 
 def target_of(workload: Workload) -> Target | None:
-    """Return what to diagnose. For an operator's workload that is a pod, one in trouble if there is one."""
+    """Return what to diagnose. For an operator's workload that is a pod, preferably one that is not ready."""
     if workload.kind in RESOURCES:
         return Target(workload.kind, workload.name, workload.namespace)
     present = [member for member in workload.members if member.state != "missing"]
@@ -45,7 +45,7 @@ def target_of(workload: Workload) -> Target | None:
 
 
 @dataclass(slots=True)
-class _Place:
+class _QueueEntry:
     workload: Workload
     due: float
     pause: float = FIRST_PAUSE
@@ -54,41 +54,41 @@ class _Place:
 
 class DiagnosisQueue:
     def __init__(self) -> None:
-        self._places: dict[str, _Place] = {}
+        self._places: dict[str, _QueueEntry] = {}
 
     def update(self, changed: Sequence[Workload], removed: Sequence[str], touched: set[str], now: float) -> None:
         for id in removed:
             self._places.pop(id, None)
         for workload in changed:
-            place = self._places.setdefault(workload.id, _Place(workload, now))
-            if is_troubled(workload) and not is_troubled(place.workload):
+            place = self._places.setdefault(workload.id, _QueueEntry(workload, now))
+            if is_unhealthy(workload) and not is_unhealthy(place.workload):
                 place.due = now
             place.workload = workload
         for place in filter(None, map(self._places.get, touched)):
-            wanted = max(now, place.last + FIRST_PAUSE) if is_troubled(place.workload) else now + AFTER_CHANGE
+            wanted = max(now, place.last + FIRST_PAUSE) if is_unhealthy(place.workload) else now + AFTER_CHANGE
             place.due, place.pause = min(place.due, wanted), FIRST_PAUSE
 
     def take(self, now: float, *, healthy: bool) -> list[Workload]:
-        """Return workloads of one namespace that are due: troubled ones, and if there are none and `healthy`, others."""
+        """Return workloads of one namespace that are due: unhealthy ones, and if there are none and `healthy`, others."""
         due = [place for place in self._places.values() if place.due <= now]
-        troubled = [place for place in due if is_troubled(place.workload)]
-        # What nobody has explained yet comes first.
+        unhealthy = [place for place in due if is_unhealthy(place.workload)]
+        # Workloads without a diagnosis come first.
         due = sorted(
-            troubled or (due if healthy else []), key=lambda p: (p.workload.problem is not None, p.last, p.due)
+            unhealthy or (due if healthy else []), key=lambda p: (p.workload.problem is not None, p.last, p.due)
         )
         if not due:
             return []
         first = due[0].workload
         alike = [p for p in due if p.workload.namespace == first.namespace and p.workload.kind in RESOURCES]
-        taken = alike[: AT_ONCE if troubled else HEALTHY_AT_ONCE] if first.kind in RESOURCES else due[:1]
+        taken = alike[: AT_ONCE if unhealthy else HEALTHY_AT_ONCE] if first.kind in RESOURCES else due[:1]
         for place in taken:
             place.last, place.pause = now, min(2 * place.pause, LONGEST_PAUSE)
-            place.due = now + (place.pause if troubled else ROUND)
+            place.due = now + (place.pause if unhealthy else ROUND)
         return [place.workload for place in taken]
 
     def is_behind(self) -> bool:
-        """Whether a workload in trouble has never been diagnosed."""
-        return any(place.last < 0 and is_troubled(place.workload) for place in self._places.values())
+        """Whether an unhealthy workload has never been diagnosed."""
+        return any(place.last < 0 and is_unhealthy(place.workload) for place in self._places.values())
 
 
 # Diagnoses in a crowded namespace. A diagnosis looks at all neighbours, which takes seconds among thousands of pods.
@@ -96,7 +96,7 @@ class DiagnosisQueue:
 # So a workload is first diagnosed without the other workloads, and only if the cause does not lie within it, with them.
 
 CROWDED = 200
-"""Pods in a namespace from which on this pays."""
+"""The number of pods in a namespace above which this is faster."""
 SURE = 0.7
 _OF_WORKLOADS = frozenset(
     {"pods", "statefulsets.apps", "deployments.apps", "replicasets.apps", "controllerrevisions.apps"}
@@ -121,7 +121,7 @@ def narrowed_to(names: Iterable[str]) -> Callable[[str, list[Obj]], list[Obj]]:
 
 
 def stands_alone(diagnosis: Diagnosis) -> bool:
-    """Whether a diagnosis without the neighbours can be believed: it blames none of them, whose pods it has not seen."""
+    """Whether a diagnosis without the neighbours is reliable: it blames none of them, whose pods it has not seen."""
     problems = [finding for finding in diagnosis.findings if finding.severity == "problem"]
     if not problems:
         return diagnosis.verdict != "unknown"
@@ -150,7 +150,7 @@ class CachedClient(ClusterClient):
 
     @property
     def now(self) -> Instant:
-        """That of the beginning: on a fast clock, a Lease that was read a moment ago would else look expired."""
+        """That of the beginning: on a fast clock, a Lease that was read a moment ago would otherwise look expired."""
         return self._now
 
     def begin(self) -> None:
@@ -185,7 +185,7 @@ class CachedClient(ClusterClient):
 
 IDLE = 0.1
 REST = 9
-"""After a look at healthy workloads it rests so many times as long."""
+"""After diagnosing healthy workloads it sleeps this many times as long."""
 
 
 class Diagnoser:
@@ -220,7 +220,7 @@ class Diagnoser:
             self._queue.update(step.changed, step.removed, step.touched, time.monotonic() - self._began)
 
     def is_behind(self) -> bool:
-        """Whether a workload in trouble waits for its first diagnosis."""
+        """Whether an unhealthy workload waits for its first diagnosis."""
         with self._queue_lock:
             return self._is_busy or bool(self._unexplained) or self._queue.is_behind()
 
@@ -235,26 +235,26 @@ class Diagnoser:
             now = time.monotonic() - self._began
             with self._queue_lock:
                 batch = self._queue.take(now, healthy=now >= rested_at)
-                self._is_busy = troubled = any(map(is_troubled, batch))
+                self._is_busy = unhealthy = any(map(is_unhealthy, batch))
             if not batch:
                 self._stop.wait(IDLE)
-            elif troubled:
-                self._diagnose_troubled(batch)
+            elif unhealthy:
+                self._diagnose_unhealthy(batch)
             else:
                 self._diagnose_healthy(batch)
                 rested_at = now + (1 + REST) * (time.monotonic() - self._began - now)
 
     def _diagnose_healthy(self, batch: Sequence[Workload]) -> None:
-        """Without logs, and by older lists, it only tells where to look."""
+        """Without logs, and by older lists, it only selects the candidates."""
         self._for_healthy.narrow = self._narrow(batch)
         results = self._results(batch, self._for_healthy)
         for workload, diagnosis in results:
             if diagnosis.verdict == "healthy":
                 self._on_result(workload.id, diagnosis)
         if others := [workload for workload, diagnosis in results if diagnosis.verdict != "healthy"]:
-            self._diagnose_troubled(others)
+            self._diagnose_unhealthy(others)
 
-    def _diagnose_troubled(self, batch: Sequence[Workload]) -> None:
+    def _diagnose_unhealthy(self, batch: Sequence[Workload]) -> None:
         self._client.narrow = narrow = self._narrow(batch)
         for workload, diagnosis in self._results(batch, self._client):
             is_final = narrow is None or stands_alone(diagnosis)
@@ -266,7 +266,7 @@ class Diagnoser:
                     self._unexplained[workload.id] = workload
 
     def _run_with_neighbours(self) -> None:
-        """In a second thread, as each takes seconds, in which new trouble must not wait."""
+        """In a second thread, as each takes seconds, and new problems must not wait."""
         client, pause = CachedClient(self._cluster, self._reflector), IDLE
         while not self._stop.wait(pause):
             began = time.monotonic()
@@ -298,12 +298,12 @@ class Diagnoser:
         except ClusterError:
             return []  # The page says that the cluster does not respond.
         except Exception as error:
-            # One workload that was deleted meanwhile, or that the diagnosis stumbles over, must not end it for all.
+            # One workload that was deleted meanwhile, or that raises an exception, must not fail the whole batch.
             if len(batch) > 1:
                 return [result for workload in batch for result in self._results([workload], client)]
             if not isinstance(error, TargetError) and batch[0].id not in self._failures:
                 self._failures.add(batch[0].id)
-                self._log(f"the diagnosis of {batch[0].id} has failed:\n{traceback.format_exc()}")
+                self._log(f"the diagnosis of {batch[0].id} failed:\n{traceback.format_exc()}")
             return []
         by_name = {(d.kind, d.name): d for d in found}
         # The diagnosis of an operator's pod is that of its custom resource, if that could be read.

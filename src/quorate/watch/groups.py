@@ -1,4 +1,4 @@
-"""Which pods form a stateful workload: those of a StatefulSet, and those with claims of a Deployment or an operator."""
+"""Which pods form a stateful workload: those of a StatefulSet, and those with PVCs of a Deployment or an operator."""
 
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
@@ -33,7 +33,7 @@ from quorate.watch.state import Member, MemberState, Node, Revisions, Volume
 SETS, DEPLOYMENTS = "statefulsets.apps", "deployments.apps"
 INDEX = "workload"
 REMEMBERED = 15 * MINUTE
-"""How long a pod of an operator counts as missing. Only the operator knows whether it is to come back."""
+"""How long a pod of an operator counts as missing. Only the operator knows whether it will return."""
 
 Gone = Mapping[str, tuple[Obj, Instant]]
 """Deleted pods of an operator by name: the pod, and when it went."""
@@ -43,8 +43,8 @@ Gone = Mapping[str, tuple[Obj, Instant]]
 class Group:
     """The objects of a workload. `owner` is None for an operator's pods; `missing` are names of pods that should be there.
 
-    surplus   the number of ready pods outside the set's ordinals: they serve, but stand in for no member
-    leaving   the number of the last members that an operator may be removing for good
+    surplus   the number of ready pods outside the StatefulSet's ordinals: they serve, but replace no member
+    leaving   the number of the last members that an operator may be removing in a scale-down
     """
 
     kind: str
@@ -64,7 +64,7 @@ class Group:
 
     @property
     def idle(self) -> int:
-        """The number of pods that run and are not ready. Only such a one can stand by."""
+        """The number of pods that run and are not ready. Only those can be standbys."""
         return sum(_runs(pod) and not is_ready(pod) for pod in self.pods)
 
     @property
@@ -125,7 +125,7 @@ def group_of(objects: Indexer, id: str, owner: Obj | None, gone: Gone, now: Inst
             return None
         return Group(kind, namespace, name, owner, wanted, tuple(pod for pod in pods if not is_finished(pod)))
     start, present = ordinals(owner).start, {name_of(pod) for pod in pods}
-    # Somebody may ask for a million replicas by mistake.
+    # spec.replicas may be a million by mistake.
     names = (f"{name}-{ordinal}" for ordinal in range(start, start + min(wanted, len(pods) + 100)))
     surplus = sum(is_ready(pod) and not start <= _ordinal(pod) < start + wanted for pod in pods)
     return Group(kind, namespace, name, owner, wanted, pods, tuple(n for n in names if n not in present), surplus)
@@ -146,7 +146,7 @@ def _of_operator(objects: Indexer, found: Group, gone: Gone, now: Instant) -> Gr
         return None
     last_first = sorted((*found.pods, *(gone[name][0] for name in missing)), key=_ordinal, reverse=True)
     leaving = len([*takewhile(lambda pod: _may_be_removed(pod, name_of(pod) in present, now), last_first)])
-    if not present and leaving == len(missing):  # It may have been deleted or put to sleep; that must not wake anybody.
+    if not present and leaving == len(missing):  # It may have been deleted or hibernated, which must not page.
         return found
     return Group(found.kind, found.namespace, found.name, None, len(last_first), found.pods, missing, leaving=leaving)
 
@@ -165,7 +165,7 @@ def _has_claims(objects: Indexer, pod: Obj) -> bool:
 
 
 def needs_of(application: Application) -> Needs:
-    """Return which of the two indicators of an objective fits it; with fewer than two members, which will when it grows."""
+    """Return which of the two SLIs fits it; with fewer than two members, which will after a scale-up."""
     members = application.replicas if application.replicas > 1 else 3
     return "one" if members_needed(application.workloads[0], members) == 1 else "majority"
 

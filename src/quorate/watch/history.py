@@ -1,4 +1,4 @@
-"""What `quorate watch` remembers, in SQLite: the timeline, the past states of workloads, and their outages."""
+"""The history of `quorate watch`, in SQLite: the timeline, the past states of workloads, and their outages."""
 
 import os
 import sqlite3
@@ -43,7 +43,7 @@ class HistoryError(QuorateError):
 
 
 class History:
-    """Every thread may use it. Without a path it is in memory. Raises HistoryError.
+    """Thread-safe. Without a path it is in memory. Raises HistoryError.
 
     One process writes a file at a time; others may open it with `writes=False`.
     """
@@ -56,19 +56,19 @@ class History:
         except (OSError, sqlite3.Error, HistoryError) as error:
             self.close()
             reason = error.strerror if isinstance(error, OSError) else error
-            raise HistoryError(f"cannot use {path}: {reason}; name another folder with --data-dir") from None
+            raise HistoryError(f"cannot use {path}: {reason}; use another --data-dir") from None
 
     def _open(self, writes: bool) -> None:
         if writes and self.path is not None:
             self.path.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
             self._file_lock = os.open(self.path.with_suffix(".lock"), os.O_CREAT | os.O_RDWR, 0o600)
             if not try_lock(self._file_lock):
-                raise HistoryError("another quorate watch writes it")
+                raise HistoryError("another quorate watch is using it")
             self.path.touch(mode=0o600)  # It quotes logs.
         file = self.path if self.path is not None and self.path.exists() else None
         self._connection = connection = sqlite3.connect(file or ":memory:", check_same_thread=False)
         if connection.execute("pragma user_version").fetchone()[0] > VERSION:
-            raise HistoryError("a newer version of quorate has written it")
+            raise HistoryError("it was written by a newer version of quorate")
         if writes or file is None:
             connection.executescript(
                 f"pragma journal_mode = wal; pragma synchronous = normal; {SCHEMA} pragma user_version = {VERSION};"
@@ -118,7 +118,7 @@ class History:
             db.execute("delete from states where state is null and at < ?", (states_before,))
 
     def forget_after(self, now: Instant) -> None:
-        """Delete the future: a simulated cluster was set back."""
+        """Delete everything after `now`: the clock of a simulated cluster went back."""
         with self._transaction() as db:
             for table, column in (("entries", "at"), ("states", "at"), ("outages", "start")):
                 db.execute(f"delete from {table} where {column} > ?", (now,))

@@ -1,6 +1,6 @@
-"""Follows the changes of a cluster's objects, and says which workloads have changed with them.
+"""Follows the changes of a cluster's objects, and reports which workloads changed.
 
-Work is done only for workloads that a change concerns or whose time has come, so a quiet cluster costs nothing.
+A workload is synced only when a change affects it or its timer expires, so a quiet cluster costs nothing.
 """
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
@@ -28,7 +28,7 @@ from quorate.watch.groups import DEPLOYMENTS, SETS, Group, node_of, parts_of, wo
 from quorate.watch.node_failures import BY_ZONE, zones_of
 from quorate.watch.service import Outage, Outages, Service, ready_changed_at
 from quorate.watch.state import Alert, DisruptionBudget, Entry, Node, Workload
-from quorate.watch.tracker import SLOW_TICK, Tracker, entries_between
+from quorate.watch.tracker import SLOW_RESYNC, Tracker, entries_between
 
 RESOURCES = (
     SETS,
@@ -52,7 +52,7 @@ class Step:
     """What has changed.
 
     outages   by workload: (an instant, all outages that start then or later)
-    touched   the workloads whose objects have changed, so that their diagnosis is old
+    touched   the workloads whose objects have changed, so that their diagnosis is stale
     nodes     None if they are the same
     """
 
@@ -65,12 +65,12 @@ class Step:
 
 
 def _declared(obj: Obj | None) -> object:
-    """Return what tells about the application of a StatefulSet or a Service."""
+    """Return the fields of a StatefulSet or Service that determine its application."""
     return obj and (obj.get("spec"), obj["metadata"].get("annotations"))
 
 
 class Monitor:
-    """`outages`: by workload, those that an earlier run has seen. The first `step` takes all objects of the cluster."""
+    """`outages`: by workload, those recorded by an earlier run. The first `step` takes all objects of the cluster."""
 
     def __init__(
         self,
@@ -101,12 +101,12 @@ class Monitor:
         """By namespace and name. They are kept until a spec, a Service or a ConfigMap changes."""
         self._step, self._is_first = Step(), True
         self.failures: dict[str, str] = {}
-        """The workloads and objects that it has stumbled over, each with the error. The others are watched all the same."""
+        """The workloads and objects whose processing raised an exception, with the error. The others are still watched."""
 
     def step(self, changes: Iterable[Change], since: Instant, now: Instant) -> Step:
         """Apply changes that happened between `since` and `now`; those of one resource are in their order."""
         step = self._step
-        # Pods last: a set that is scaled down or deleted explains why its pods end.
+        # Pods last: a StatefulSet that is scaled down or deleted explains why its pods terminate.
         for resource, old, new in sorted(changes, key=lambda change: change[0] == "pods"):
             namespace, name = key_of(new or old or {})
             label = f"{resource} {namespace}/{name}"
@@ -118,10 +118,10 @@ class Monitor:
         for id in sorted(step.touched | {id for id, due in self._due.items() if due <= now}):
             self.failures.pop(id, None)
             try:
-                self._look_at(id, since, now)
+                self._sync(id, since, now)
             except Exception as error:
                 self.failures[id] = repr(error)
-                self._give_up(id, now)
+                self._mark_unknown(id, now)
         step.touched &= self._trackers.keys()
         if step.nodes is not None:
             step.nodes = tuple(map(node_of, self.objects.list("nodes")))
@@ -137,7 +137,7 @@ class Monitor:
             self._due[id] = 0
 
     def take_config_maps(self, id: str, config_maps: tuple[Obj, ...]) -> None:
-        """Take the ConfigMaps of a set with their contents, also before its first step."""
+        """Take the ConfigMaps of a StatefulSet with their contents, also before its first step."""
         self.config_maps[id] = config_maps
         self._discover_again(parts_of(id)[1])
 
@@ -155,7 +155,7 @@ class Monitor:
         return id in self._trackers and self._trackers[id].shown is not None
 
     def unmatched(self, namespace: str = "") -> list[str]:
-        """Return the sets that an objective names and that do not exist, in this namespace or in any."""
+        """Return the StatefulSets that an SLO names but that do not exist, in this namespace or in any."""
         return [id for id in self._objectives if id not in self._trackers and namespace in ("", parts_of(id)[1])]
 
     # -- changes
@@ -172,7 +172,7 @@ class Monitor:
             self._step.touched.update(self._concerned(resource, old, new, now))
 
     def _on_pod(self, old: Obj | None, new: Obj | None, since: Instant, now: Instant) -> None:
-        """Outages begin and end here, by the pod's own time: between two steps of a fast clock lie minutes."""
+        """Time outages by the pod's own timestamps: on a fast clock, two steps are minutes apart."""
         pod = new or old
         assert pod is not None
         was_ready, ready = old is not None and is_ready(old), new is not None and is_ready(new)
@@ -186,10 +186,10 @@ class Monitor:
                 tracker.gone[name_of(pod)] = pod, now
             if (new is None or is_terminating(new)) and old is not None and not is_terminating(old):
                 if self._is_drained(pod):
-                    tracker.service.plan(f"{pod['spec']['nodeName']} is drained", now)
+                    tracker.service.plan(f"{pod['spec']['nodeName']} is being drained", now)
             elif ready and not was_ready and (kind := self._change_of(id)):
-                if name_of(pod) not in tracker.restarted:  # To crash and recover is no progress.
-                    tracker.service.plan(f"quorate {kind} runs", now)
+                if name_of(pod) not in tracker.restarted:  # A crash and recovery is not progress.
+                    tracker.service.plan(f"quorate {kind} in progress", now)
                 tracker.restarted.add(name_of(pod))
             for concerned in (tracker, *self._others(tracker)) if ready != was_ready else ():
                 self._due[concerned.id] = 0
@@ -224,7 +224,7 @@ class Monitor:
             yield from self._of_pods("node", obj["spec"].get("nodeName") or "", only_unready=True)
         elif resource == CLAIMS:
             yield from self._of_pods("claim", f"{namespace}/{name}")
-            words = name.split("-")[:-1]  # TEMPLATE-SET-ORDINAL, of a member that may be missing
+            words = name.split("-")[:-1]  # TEMPLATE-STATEFULSET-ORDINAL; the pod may be missing
             yield from (f"{namespace}/{'-'.join(words[first:])}" for first in range(1, len(words)))
         elif resource == BUDGETS:
             yield from self._of_budget(namespace, old, new)
@@ -234,7 +234,7 @@ class Monitor:
         elif resource == "configmaps" and name.startswith(RECORD_PREFIX):
             id = workload_id("StatefulSet", namespace, name.removeprefix(RECORD_PREFIX))
             if id in self._trackers and new is not None and (kind := self._change_of(id)):
-                self._trackers[id].service.plan(f"quorate {kind} runs", now)
+                self._trackers[id].service.plan(f"quorate {kind} in progress", now)
                 self._trackers[id].restarted.clear()
             yield id
         elif resource == "namespaces" and (new is None or is_terminating(new)):
@@ -267,7 +267,7 @@ class Monitor:
             lists = {resource: self.objects.list(resource, namespace) for resource in (SETS, "services")}
             known = {key_of(c): c for s in lists[SETS] for c in self.config_maps.get("/".join(key_of(s)), ())}
             self._parts[namespace] = {}
-            with suppress(Exception):  # Then each counts for itself, and only the one that is at fault fails.
+            with suppress(Exception):  # Then each is evaluated alone, and only the malformed one fails.
                 self._parts[namespace] = parts_in(namespace, {**lists, "configmaps": known.values()})
         return self._parts[namespace].get(name)
 
@@ -278,7 +278,7 @@ class Monitor:
         return [self._trackers[id] for id in ids if id != tracker.id and id in self._trackers]
 
     def _up_beside(self, tracker: Tracker) -> set[str] | None:
-        """Return the ready pods of its application. None while another StatefulSet starts or grows: it has time for that."""
+        """Return the ready pods of its application. None while another of its StatefulSets starts or scales up."""
         if tracker.part is None or any(o.service.counted < o.service.wanted for o in self._others(tracker)):
             return None
         ids = (workload_id(other.kind, other.namespace, other.name) for other in tracker.part.others)
@@ -289,7 +289,7 @@ class Monitor:
     def _group(self, tracker: Tracker, now: Instant) -> Group | None:
         kind, namespace, name = parts_of(tracker.id)
         owner = self.objects.get(OWNERS[kind], namespace, name) if kind in OWNERS else None
-        if owner is not None or self._change_of(tracker.id) != "resize":  # A resize deletes the set for a moment.
+        if owner is not None or self._change_of(tracker.id) != "resize":  # A resize briefly deletes it.
             tracker.owner = owner
         if owner is not None:
             tracker.part = self._part(tracker.id)
@@ -300,13 +300,13 @@ class Monitor:
         service, was_down = tracker.service, tracker.service.down_since
         tracker.observe(group, self._up_beside(tracker), at, since)
         if was_down is None and service.down_since is not None:
-            text = f"down: {group.ready} of {group.wanted} members are ready, it needs {service.needed}"
+            text = f"down: {group.ready} of {group.wanted} ready, needs {service.needed}"
             self._step.entries.append(Entry(service.down_since, tracker.id, "down", text))
         elif was_down is not None and service.down_since is None and group.wanted:
-            text = f"serves again, after {human_duration(max(0, at - was_down))}"
+            text = f"available again after {human_duration(max(0, at - was_down))}"
             self._step.entries.append(Entry(at, tracker.id, "recovered", text))
 
-    def _look_at(self, id: str, since: Instant, now: Instant) -> None:
+    def _sync(self, id: str, since: Instant, now: Instant) -> None:
         is_new = id not in self._trackers
         tracker = self._trackers.get(id) or Tracker(id, self._objectives.get(id, self._default))
         self._due.pop(id, None)
@@ -320,7 +320,9 @@ class Monitor:
             if (kind := self._change_of(id)) and (
                 record := self.objects.get("configmaps", group.namespace, RECORD_PREFIX + group.name)
             ):
-                tracker.service.plan(f"quorate {kind} runs", instant(record["metadata"].get("creationTimestamp")) or 0)
+                tracker.service.plan(
+                    f"quorate {kind} in progress", instant(record["metadata"].get("creationTimestamp")) or 0
+                )
         self._observe(tracker, group, now, since)
         service = tracker.service
         all_serving = service.short_since is None and not any(map(is_terminating, group.pods))
@@ -341,19 +343,19 @@ class Monitor:
             self._step.entries += entries_between(tracker.shown, shown, now)
             tracker.shown = shown
 
-    def _give_up(self, id: str, now: Instant) -> None:
+    def _mark_unknown(self, id: str, now: Instant) -> None:
         if id not in self._trackers:
             service = Service(Outages(self._earlier.pop(id, ())))
             self._trackers[id] = Tracker(id, self._objectives.get(id, self._default), service)
-        self._show(self._trackers[id], self._trackers[id].unjudged(self.failures[id], now), now)
-        self._due[id] = now + SLOW_TICK
+        self._show(self._trackers[id], self._trackers[id].unknown(self.failures[id], now), now)
+        self._due[id] = now + SLOW_RESYNC
 
     def _remove(self, tracker: Tracker, since: Instant, now: Instant) -> None:
         tracker.service.end(now, since)
         self._note_outages(tracker)
         self._earlier = {id: known for id, known in self._earlier.items() if known and now - known[-1].end < LONGEST}
         if outages := tracker.service.outages.since(0):
-            self._earlier[tracker.id] = outages  # To delete a set and create it again does not renew its budget.
+            self._earlier[tracker.id] = outages  # Recreating a StatefulSet does not reset its error budget.
         del self._trackers[tracker.id]
         self.config_maps.pop(tracker.id, None)
         self._budgets.pop(parts_of(tracker.id)[1], None)
@@ -367,7 +369,7 @@ class Monitor:
             outages.changed_from = None
 
     def _budget_of(self, group: Group) -> DisruptionBudget | None:
-        """Return the strictest of those that select a member."""
+        """Return the strictest PodDisruptionBudget that selects one of its pods."""
         if group.namespace not in self._budgets:
             listed = self.objects.list(BUDGETS, group.namespace)
             self._budgets[group.namespace] = SelectorIndex((selector(b["spec"].get("selector")), b) for b in listed)

@@ -95,7 +95,7 @@ class PageServer(RouteServer):
     def _check_token(self, request: web.BaseRequest) -> None:
         """Any Host will do here: a page under a rebound name has an origin of its own, and so no token."""
         if _is_from_other_site(request):
-            raise RequestError(403, "Requests from other sites are refused.")
+            raise RequestError(403, "Cross-site requests are refused.")
         given = _token_in(request.headers.get("Authorization", "")).encode(errors="surrogateescape")
         if not hmac.compare_digest(given, self._token):
             raise RequestError(401, "The token is missing or wrong. Send it as: Authorization: Bearer TOKEN")
@@ -174,7 +174,7 @@ def _number(request: RouteRequest, name: str) -> int:
 
 def _answer(what_if: Callable[[Scenario], WhatIfResult] | None, request: RouteRequest) -> bytes:
     if what_if is None:
-        raise RequestError(404, "This server answers no what-if questions.")
+        raise RequestError(404, "What-if is not available on this server.")
     try:
         body = orjson.loads(request.body)
     except ValueError:
@@ -190,7 +190,7 @@ def _answer(what_if: Callable[[Scenario], WhatIfResult] | None, request: RouteRe
 
 def _receive(receive: Callable[[bytes], None] | None, request: RouteRequest) -> bytes:
     if receive is None:
-        raise RequestError(404, "This server takes no alerts. Start quorate watch with --notify.")
+        raise RequestError(404, "This server does not accept alerts. Start quorate watch with --notify.")
     try:
         receive(request.body)
     except ValueError as error:

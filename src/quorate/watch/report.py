@@ -88,7 +88,9 @@ def state_formats(cluster: Cluster, workloads: Sequence[Workload]) -> Formats:
     def document(_: str) -> Document:
         blocks: list[Block] = [Section(_heading(i, cluster.now), [*_details(i)], indent=2) for i in found]
         if workloads:
-            blocks += (Gap(), table(COLUMNS, map(_row, workloads)), Paragraph(LEGEND, "dim"))
+            first = int(len({workload.namespace for workload in workloads}) == 1)
+            rows = (_row(workload)[first:] for workload in workloads)
+            blocks += (Gap(), table(COLUMNS[first:], rows), Paragraph(LEGEND, "dim"))
         return Document(summary(cluster, workloads), blocks)
 
     return Formats(
@@ -117,8 +119,8 @@ def _details(incident: Sequence[Workload]) -> Iterator[Block]:
     for workload in incident if incident[0].node_failure else ():
         own = workload.problem
         other = f"; {own.title}" if own and own.check and not (problem and problem.check == own.check) else ""
-        state = "down" if workload.state == "down" else "degraded"
-        yield Item(f"{workload.ref.full_name} is {state} ({workload.readiness}){other}")
+        down = "down, " if workload.state == "down" else ""
+        yield Item(f"{workload.ref.full_name}: {down}{workload.readiness}{other}")
     if problem is None:
         yield from labelled("Cause", "unknown")
         yield from (Paragraph(f"{alert.name}: {alert.summary}") for alert in incident[0].alerts)
@@ -143,7 +145,7 @@ def _row(workload: Workload) -> tuple[Text, ...]:
         f"{workload.ready}/{workload.wanted}",
         str(workload.needed),
         "".join(_SIGNS[member.state] for member in workload.members[:12]) + "..." * (len(workload.members) > 12),
-        f"allows {workload.budget.allowed}" if workload.budget else "none",
+        f"allows {workload.budget.allowed}" if workload.budget else "-",
         f"{budget.left:.1%} left" if budget else "",
     )
 
@@ -156,7 +158,7 @@ def _time(at: Instant | None) -> str | None:
 
 
 def failure_data(failure: NodeFailure | None) -> Obj | None:
-    return failure and {"nodes": [*failure.nodes], "zone": failure.zone, "since": time_text(failure.since)}
+    return {"nodes": [*failure.nodes], "zone": failure.zone, "since": time_text(failure.since)} if failure else None
 
 
 def diagnosis_data(problem: Finding) -> Obj:

@@ -1,4 +1,4 @@
-"""Whether a workload serves, since when, whether that was planned, and what its outages leave of its error budget."""
+"""The availability of a workload: its outages, whether they were planned, and its error budget."""
 
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field, replace
@@ -17,7 +17,7 @@ from quorate.watch.state import ErrorBudget
 
 @dataclass(frozen=True, slots=True)
 class Outage:
-    """A time without service. A planned one spends the budget like any other, but pages nobody."""
+    """A period of downtime. A planned one spends error budget like any other, but does not page."""
 
     start: Instant
     end: Instant
@@ -58,7 +58,7 @@ class Outages:
         self._mark(start)
 
     def cut(self, at: Instant) -> None:
-        """Take back what was counted after this time: the news that an outage has ended comes late."""
+        """Remove the downtime after this time: the end of an outage is reported late."""
         while self._all and self._all[-1].end > at:
             last = self._all.pop()
             self._mark(last.start)
@@ -70,7 +70,7 @@ class Outages:
             del self._all[0]
 
     def within(self, window: Duration, now: Instant, *, planned: bool = True) -> Duration:
-        """Return the time without service in the window that ends now; without `planned` only that which nobody planned."""
+        """Return the downtime in the window that ends now; without `planned`, only the unplanned downtime."""
         total, begin = 0, now - window
         for outage in reversed(self._all):
             if outage.end <= begin:
@@ -80,7 +80,7 @@ class Outages:
         return total
 
     def burn_rate(self, objective: Objective, window: Duration, now: Instant, *, planned: bool = True) -> float:
-        """Time that was not observed counts as served, so a short history cannot make a small outage look large."""
+        """Time that was not observed counts as available, so a short history cannot make a small outage look large."""
         return self.within(window, now, planned=planned) / window / objective.budget
 
     def budget(self, objective: Objective, now: Instant) -> ErrorBudget:
@@ -100,14 +100,14 @@ class Outages:
         self.changed_from = start if self.changed_from is None else min(start, self.changed_from)
 
 
-# Whether a workload serves, since when, and whether somebody has planned what happens to it.
+# Whether a workload is available, since when, and whether a planned change is in progress.
 
 TIME_TO_START = 15 * MINUTE
-"""What a set has to start, wake up or grow, as in the rule quorate:members_wanted:min15m."""
+"""The time that a workload gets to start or scale up, as in the rule quorate:members_wanted:min15m."""
 PLANNED_FOR = 20 * MINUTE
-"""How long a change counts as planned after its last progress. To replace a node takes a quarter of an hour."""
+"""How long a change counts as planned after its last progress. Replacing a node takes a quarter of an hour."""
 LATE = 30 * SECOND
-"""How much later than its outage the news of a change may come."""
+"""How long after the start of its outage a change may be reported."""
 
 
 def ready_changed_at(obj: Obj) -> Instant | None:
@@ -117,7 +117,7 @@ def ready_changed_at(obj: Obj) -> Instant | None:
 
 
 def short_since(group: Group, needed: int) -> Instant | None:
-    """Return since when fewer than `needed` members have been ready, at least; None if the pods do not tell."""
+    """Return since when fewer than `needed` members have been ready, at least; None if unknown."""
     # A missing pod may have been ready until a moment ago.
     times = sorted(at for pod in group.pods if not is_ready(pod) and (at := ready_changed_at(pod)) is not None)
     enough = max(group.wanted, len(group.pods)) - needed
@@ -129,7 +129,7 @@ class Service:
     """Follows one workload through `observe`.
 
     needed_of    how many of so many members must be ready
-    counted      the number of members by which it is judged: what it wants, once it has served with that or had the time to
+    counted      the number of members that counts: the desired one, once it was available with that or had time to be
     down_since   None while it serves, starts or is stopped
     short_since  since when a member has been missing
     standbys     members that are not ready by design, beside `leaders` that are
@@ -183,7 +183,7 @@ class Service:
             self.wanted, self.grew_at = group.wanted, created or at - TIME_TO_START
             self._known_until, last = self.outages.last_end, self.outages.last
             if last is not None and last.planned and not self.planned and group.ready < group.wanted:
-                self.plan("a planned change goes on", last.start)
+                self.plan("a planned change continues", last.start)
         elif self.down_since is not None:
             self._count(self.down_since, at)
         shrinks = group.wanted < self.wanted
@@ -197,7 +197,7 @@ class Service:
             )
             self._count(self.down_since, at)
         elif not is_down and self.down_since is not None:
-            # The end of its pods can be seen before the change of the set that asked for it.
+            # The watch of pods can be ahead of the watch that reports the scale-down.
             self.outages.cut(self.down_since if shrinks and self.down_since >= unsure_since else at)
             self.down_since, self.changed_at = None, at
         if is_short != (self.short_since is not None):
@@ -211,7 +211,7 @@ class Service:
         self._seen_at, self._ready = at, group.ready
 
     def accept_standbys(self, count: int, leaders: int) -> None:
-        """Its members that are not ready stand by: what was counted as an outage was none, while one was ready."""
+        """Its unready members are standbys: remove the downtime that was counted while one member was ready."""
         if not self._ready or (self.standbys, self.leaders, self.short_since) == (count, leaders, None):
             return
         if self.down_since is not None:
@@ -228,7 +228,7 @@ class Service:
     def _resize(self, group: Group, at: Instant) -> None:
         if (
             not self.wanted and group.owner is None
-        ):  # The pods of an operator that return within minutes have not slept.
+        ):  # The pods of an operator that return within minutes were not hibernated.
             self.grew_at = at - TIME_TO_START
         elif group.wanted > self.wanted and self.counted == self.wanted:
             self.grew_at = at

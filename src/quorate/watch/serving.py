@@ -20,7 +20,7 @@ from quorate.watch.tracker import BLIND_AFTER, PlannedSilences, blind_cluster
 from quorate.watch.watching import INTERVAL, Watcher
 
 FIRST_DIAGNOSES = 10.0
-"""Seconds for which the first notifications wait: members that stand by look like missing ones until they are diagnosed."""
+"""Seconds for which the first notifications wait: standbys look like missing members until they are diagnosed."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -71,7 +71,7 @@ class WatchService:
                         watcher.context,
                     )
                 except OSError as error:
-                    raise HistoryError(f"{error}; move the file away, or give another --data-dir") from None
+                    raise HistoryError(f"{error}; move the file away, or use another --data-dir") from None
                 self._notifier.start()
                 stack.callback(self._notifier.close)
                 watcher.more_warnings.append(self._notifier.warnings)
@@ -100,13 +100,13 @@ class WatchService:
             step = self._next_step()
 
     def _next_step(self) -> Step:
-        """Outlive a fault of its own: if it lasts, that pages as blindness does."""
+        """Survive an internal error. If it persists, QuorateWatchBlind pages."""
         try:
             step, self._failure = self._watcher.step(), ""
         except Exception as error:
             if not self._failure:
                 self._log(traceback.format_exc())
-            step, self._failure = Step(), f"quorate watch has failed: {error!r}"
+            step, self._failure = Step(), f"quorate watch failed: {error!r}"
         return step
 
     def stop(self) -> None:
@@ -132,7 +132,7 @@ class WatchService:
         watcher.monitor.take_alerts(self._notifier.received())
 
     def _silence(self, silencer: Silencer) -> None:
-        """In a thread of its own, as a slow Alertmanager must not hold up the page."""
+        """In a thread of its own, as a slow Alertmanager must not block the page."""
         self._watcher.more_warnings.append(lambda: [silencer.failure])
         silences = PlannedSilences()
         with closing(silencer):

@@ -16,8 +16,8 @@ from quorate.model.wording import some
 from quorate.monitoring.slo.objective import Needs
 
 State = Literal["down", "problem", "degraded", "changing", "healthy", "stopped"]
-"""The worst first. down: too few members are ready to serve. problem: it serves, and the diagnosis has found a cause or an alert
-fires. degraded: a member is missing, no cause is known. changing: it starts, grows or is updated. stopped: it wants no members."""
+"""The worst first. down: too few pods are ready. problem: it is available, but the diagnosis has found a cause or an alert
+fires. degraded: a pod is missing, no cause is known. changing: it starts, scales up or is updated. stopped: scaled to 0."""
 MemberState = Literal["ready", "not-ready", "pending", "terminating", "missing"]
 AlertSeverity = Literal["critical", "warning", "info"]
 """critical: a page; the others: a ticket."""
@@ -25,7 +25,7 @@ AlertSeverity = Literal["critical", "warning", "info"]
 
 @dataclass(frozen=True, slots=True)
 class Volume:
-    """The claim of a member. `phase` is the claim's, or "Missing"; `size` e.g. "10Gi"."""
+    """The PVC of a pod. `phase` is the PVC's, or "Missing"; `size` e.g. "10Gi"."""
 
     claim: str
     phase: str
@@ -66,13 +66,13 @@ class DisruptionBudget:
 
 @dataclass(frozen=True, slots=True)
 class ErrorBudget:
-    """The time without service in the period of an objective, as far as it was observed.
+    """The downtime in the period of an SLO, as far as it was observed.
 
-    slo        the name of the objective; "" for the default one
+    slo        the name of the SLO; "" for the default one
     objective  in percent
-    allowed    the budget of a whole period
-    left       the share of it that is left; negative if it is overspent
-    burn_1h    the burn rate: at 1 the budget lasts exactly one period
+    allowed    the error budget of a whole period
+    left       the fraction of it that is left; negative if it is overspent
+    burn_1h    the burn rate: at 1 the error budget lasts exactly one period
     """
 
     slo: str
@@ -87,7 +87,7 @@ class ErrorBudget:
 
 @dataclass(frozen=True, slots=True)
 class Alert:
-    """A firing alert. `silenced`: by a planned change, so that nobody is notified."""
+    """A firing alert. `silenced`: by a planned change, so it sends no notification."""
 
     name: str
     severity: AlertSeverity
@@ -99,7 +99,7 @@ class Alert:
 
 @dataclass(frozen=True, slots=True)
 class NodeFailure:
-    """The NotReady nodes that explain a workload's missing members. `zone` is set if they are in one zone, and all of it is down."""
+    """The NotReady nodes that explain a workload's missing pods. `zone` is set if they are in one zone that is all down."""
 
     nodes: tuple[str, ...]
     since: Instant
@@ -124,13 +124,13 @@ class NodeFailure:
 
 @dataclass(frozen=True, slots=True)
 class Workload:
-    """A StatefulSet, or other pods with claims that have one owner.
+    """A StatefulSet, or other pods with PVCs that have one owner.
 
     id          "prod/db" for a StatefulSet, else with its kind: "prod/Deployment/cache"
     software    e.g. "etcd"; "" if it is not known
-    needed      the number of ready members that it needs to serve
-    since       when it last became or ceased to be healthy, or down; None if that was before the watching began
-    planned     the planned change that is under way, e.g. "node-2 is drained"; "" if there is none
+    needed      the number of ready pods that it needs to be available
+    since       when it last became or ceased to be healthy, or down; None if that was before the watcher started
+    planned     the planned change in progress, e.g. "node-2 is being drained"; "" if there is none
     """
 
     id: str
@@ -167,11 +167,11 @@ def worst_first(workloads: Iterable[Workload]) -> list[Workload]:
 
 
 def impact(workloads: Sequence[Workload]) -> str:
-    """Return what a node failure does to these workloads, the worst first: "statefulset/db in prod is down, 3 more degraded"."""
+    """Return what a node failure does to these workloads, the worst first: "statefulset/db in prod is down, 3 more affected"."""
     down = [workload for workload in workloads if workload.state == "down"]
-    named, word = (down, "down") if down else (workloads, "degraded")
+    named, word = (down, "down") if down else (workloads, "affected")
     text = f"{named[0].ref.full_name} is {word}" if len(named) == 1 else f"{len(named)} workloads are {word}"
-    return text + (f", {len(workloads) - len(named)} more degraded" if len(workloads) > len(named) else "")
+    return text + (f", {len(workloads) - len(named)} more affected" if len(workloads) > len(named) else "")
 
 
 # What the page reads: the present state of a watched cluster, and its history.
@@ -182,7 +182,7 @@ EntryKind = Literal["down", "problem", "member", "alert", "planned", "recovered"
 
 @dataclass(frozen=True, slots=True)
 class Entry:
-    """A line of the timeline. `workload` is an id; "" for the kind "watch": the watching began, or the cluster did not respond."""
+    """A line of the timeline. `workload` is an id; "" for the kind "watch": the watcher started, or the cluster did not respond."""
 
     at: Instant
     workload: str
@@ -205,7 +205,7 @@ class Cluster:
     namespace     the only one that is watched; "" for all
     now           by the cluster's clock, which may be simulated
     kept_since    how far back the timeline reaches
-    stale_since   since when the workloads cannot be read, so that what is shown is old; None while they can
+    stale_since   since when the workloads cannot be read, so that the data is stale; None while they can
     warnings      what cannot be read or sent, a line each
     tested        the result of `quorate alerts test` in one line; "" if none was given
     test_failed   whether that test has failed
@@ -237,7 +237,7 @@ class Update:
 
 @dataclass(frozen=True, slots=True)
 class Point:
-    """From `at` until the next point. `left` is the share of the error budget that was left at `at`."""
+    """From `at` until the next point. `left` is the fraction of the error budget that was left at `at`."""
 
     at: Instant
     ready: int
@@ -247,7 +247,7 @@ class Point:
 
 
 class Overview(Protocol):
-    """Every thread may call it."""
+    """Thread-safe."""
 
     def update(self, after: int, timeout: float) -> Update:
         """Return the changes after a version, or everything for 0. Waits up to `timeout` seconds for one."""

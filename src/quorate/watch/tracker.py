@@ -1,4 +1,4 @@
-"""One workload over time: from its objects, its diagnosis and its past to what the page shows."""
+"""Tracks one workload: its state, alerts and timeline, from its objects, diagnosis and history."""
 
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
@@ -26,9 +26,7 @@ from quorate.watch.node_failures import Displaced, displaced, explanation
 from quorate.watch.service import Service, ready_changed_at
 from quorate.watch.state import Alert, AlertSeverity, DisruptionBudget, Entry, EntryKind, Member, State, Workload
 
-# The alerts that need no Prometheus, with the names, severities and waits of the rules for it; and which sets to silence.
-
-# The alerts that need no Prometheus. They have the names, severities and waits of the rules for it.
+# The alerts that need no Prometheus. They have the names, severities and `for` durations of the Prometheus rules.
 
 BURN, BLIND = "QuorateErrorBudgetBurn", "QuorateWatchBlind"
 RULES: dict[str, tuple[AlertSeverity, Duration]] = {
@@ -45,15 +43,15 @@ BLIND_AFTER = 180.0
 """Real seconds for which the cluster may not respond before that pages."""
 
 Condition = tuple[str, Instant | None, str]
-"""(alert, since when it holds if the objects tell that, summary)."""
+"""(alert, since when it holds if the objects record that, summary)."""
 
 
 def conditions(objects: Indexer, group: Group, members: Iterable[Member], service: Service) -> Iterator[Condition]:
     """Yield what holds now; an alert may come once for each member."""
-    ready = f"{group.ready} of {group.wanted} members are ready"
-    beyond = f", {group.surplus} of them beyond its replicas" if group.surplus else ""
+    ready = f"{group.ready} of {group.wanted} pods are ready"
+    beyond = f", {group.surplus} of them beyond spec.replicas" if group.surplus else ""
     if service.down_since is not None and service.has_quorum_to_lose:
-        yield "QuorateQuorumLost", service.down_since, f"{ready}; it needs {service.needed}"
+        yield "QuorateQuorumLost", service.down_since, f"{ready}; needs {service.needed}"
     if service.short_since is not None:
         yield "QuorateMemberMissing", service.short_since, ready + beyond
     for member in members:
@@ -63,13 +61,13 @@ def conditions(objects: Indexer, group: Group, members: Iterable[Member], servic
             yield (
                 "QuorateMemberOnLostNode",
                 ready_changed_at(node),
-                f"{member.pod} is on {member.node}, which does not respond",
+                f"{member.pod} is on {member.node}, which is NotReady",
             )
         for volume in member.volumes:
             if volume.phase == "Lost":
-                yield "QuorateClaimLost", None, f"the volume of claim {volume.claim} no longer exists"
+                yield "QuorateClaimLost", None, f"the PersistentVolume of pvc/{volume.claim} no longer exists"
             elif member.state == "pending" and (since := _unattached_since(objects, group, member, volume.claim)):
-                yield "QuorateVolumeNotAttached", since, f"the volume of {member.pod} does not attach to {member.node}"
+                yield "QuorateVolumeNotAttached", since, f"the volume of {member.pod} is not attached to {member.node}"
 
 
 def _unattached_since(objects: Indexer, group: Group, member: Member, claim_name: str) -> Instant | None:
@@ -106,7 +104,7 @@ def burn_alerts(service: Service, objective: Objective, before: Iterable[Alert],
             rates = (service.outages.burn_rate(objective, w, now, planned=planned) for w in (window.short, window.long))
             if is_wanted and window.severity not in found and all(rate > window.factor for rate in rates):
                 summary = (
-                    f"the error budget of {objective.target:g} % burns more than {window.factor:g} times as fast as it may, "
+                    f"the error budget of {objective.target:g} % has a burn rate above {window.factor:g} "
                     f"over {human_duration(window.long)}"
                 )
                 found[window.severity] = Alert(
@@ -116,10 +114,10 @@ def burn_alerts(service: Service, objective: Objective, before: Iterable[Alert],
 
 
 def blind_cluster(name: str, problem: str, now: Instant) -> Workload:
-    """Return the cluster as a workload for notifications: silence must not pass for health. `problem` "": it can be read again."""
+    """Return the cluster as a workload, so that a failure to read it pages. `problem` is "" once it can be read again."""
     if not problem:
         return Workload("cluster", "Cluster", "", name, "healthy", 0, 0, 0)
-    summary = f"nothing is watched: {problem}"
+    summary = f"monitoring has stopped: {problem}"
     found = Finding(
         subject=ObjectRef("", "", ""),
         message=summary,
@@ -130,7 +128,7 @@ def blind_cluster(name: str, problem: str, now: Instant) -> Workload:
     return Workload("cluster", "Cluster", "", name, "problem", 0, 0, 0, since=now, problem=found, alerts=alerts)
 
 
-# Which sets the watcher silences in Alertmanager: those in which it sees a planned change.
+# The watcher silences a StatefulSet in Alertmanager during a planned change.
 
 AFTERWARDS = "a planned restart has spent error budget"
 LAG = MINUTE
@@ -145,7 +143,7 @@ class PlannedSilences:
         self._until: dict[SetKey, Instant] = {}
 
     def wanted(self, workloads: Iterable[Workload], now: Instant) -> dict[SetKey, str]:
-        """Return the sets to silence, each with the reason."""
+        """Return the StatefulSets to silence, each with the reason."""
         found, until = {}, {}
         for workload in workloads:
             key = workload.namespace, workload.name
@@ -156,11 +154,11 @@ class PlannedSilences:
             if workload.kind != "StatefulSet" or (workload.state == "down" and (workload.wanted >= 3 or is_paged)):
                 continue
             tail = tail_after_restarts(workload.wanted)
-            is_well = workload.state == "healthy"
+            is_healthy = workload.state == "healthy"
             is_burning = any(a.name == BURN and a.silenced and a.severity == "critical" for a in workload.alerts)
-            if workload.planned or (is_well and is_burning):
+            if workload.planned or (is_healthy and is_burning):
                 found[key], until[key] = workload.planned or AFTERWARDS, now + (tail or LAG)
-            elif is_well and now < self._until.get(key, 0):
+            elif is_healthy and now < self._until.get(key, 0):
                 found[key], until[key] = AFTERWARDS if tail else SETTLING, self._until[key]
         self._until = until
         return found
@@ -172,9 +170,9 @@ MAX_EVIDENCE, MAX_OTHERS = 4, 3
 
 
 def problem_of(diagnosis: Diagnosis, context: str, since: Instant | None = None) -> Finding | None:
-    """Return None if nothing is wrong. `since` is when the trouble was first seen, for a diagnosis that does not know its onset.
+    """Return None if nothing is wrong. `since` is when the problem was first seen, for a diagnosis that does not know its onset.
 
-    The last step of its fix shows the whole diagnosis. All name the context: whoever copies them may be in another cluster.
+    The last step of its fix shows the full diagnosis. Each step names the context, as the user's current one may differ.
     """
     if diagnosis.verdict in ("healthy", "progressing"):
         return None
@@ -190,8 +188,8 @@ def problem_of(diagnosis: Diagnosis, context: str, since: Instant | None = None)
     )
 
 
-TICK, SLOW_TICK = 5 * SECOND, 5 * MINUTE
-"""How often a workload is looked at while an alert may begin or end, and while only its budget recovers."""
+RESYNC, SLOW_RESYNC = 5 * SECOND, 5 * MINUTE
+"""How often a workload is synced while an alert may begin or end, and while only its error budget recovers."""
 BETWEEN_CRASHES = 5 * MINUTE
 """The range in the rule KubePodCrashLooping."""
 
@@ -227,7 +225,7 @@ class Tracker:
     _burning: dict[str, tuple[Alert, ...]] = field(default_factory=dict)
 
     def observe(self, group: Group, up: Collection[str] | None, at: Instant, unsure_since: Instant) -> None:
-        """`up`: the ready pods of the other StatefulSets of its application; None if it counts for itself."""
+        """`up`: the ready pods of the other StatefulSets of its application; None to evaluate it alone."""
         part = self._part_of(group)
         self.service.needed_of = self._chosen.needed if self._chosen else partial(part.needed, up=up)
         self.service.others = 0 if self._chosen or up is None else sum(other.size for other in part.others)
@@ -235,7 +233,7 @@ class Tracker:
 
     @property
     def _chosen(self) -> Availability | None:
-        """What an objective says about the members that it needs. That has precedence over its software."""
+        """The members that its SLO requires. This takes precedence over the software catalogue."""
         return next((o.availability for o in self.objectives if o.availability is not None), None)
 
     def take(self, diagnosis: Diagnosis, context: str) -> None:
@@ -255,7 +253,7 @@ class Tracker:
             self.service.accept_standbys(reach.desired - reach.ready, reach.ready)
 
     def _is_between_steps(self) -> bool:
-        """Whether a cause must be found twice. A watcher looks in the very moment before a controller acts, which seems to hang."""
+        """Whether a cause must be found twice. Just before a controller acts, it can appear to be stuck."""
         shown = self.shown
         if shown is None or not self._was_healthy or shown.state == "down":
             return False
@@ -306,14 +304,14 @@ class Tracker:
         if pod := next((member.pod for member in members if member.reason == "CrashLoopBackOff"), ""):
             self._crashing = pod, now
         if self._crashing is not None and now - self._crashing[1] < BETWEEN_CRASHES:
-            yield "KubePodCrashLooping", None, f"{self._crashing[0]} crashes again and again"
+            yield "KubePodCrashLooping", None, f"{self._crashing[0]} is in CrashLoopBackOff"
 
-    def unjudged(self, reason: str, now: Instant) -> Workload:
-        """Return what to show if `workload` fails: the last state must not pass for the present one."""
+    def unknown(self, reason: str, now: Instant) -> Workload:
+        """Return what to show if `workload` fails: the last state must not appear current."""
         shown = self.shown or Workload(self.id, *parts_of(self.id), "problem", 0, 0, 0)
         pages = (alert for alert in shown.alerts if alert.severity == "critical")
         since = next((alert.since for alert in shown.alerts if alert.name == BLIND), now)
-        summary = f"quorate watch cannot judge {self.id}: {reason}"
+        summary = f"quorate watch cannot evaluate {self.id}: {reason}"
         alerts = (*pages, Alert(BLIND, "warning", since, summary))
         state: State = "down" if shown.state == "down" else "problem"
         return replace(
@@ -333,9 +331,9 @@ class Tracker:
             or service.counted < service.wanted
             or now < service.planned_until
         )
-        if is_active or now - service.outages.last_end < 6 * HOUR + TICK:
-            return now + TICK
-        return now + SLOW_TICK if service.outages.last_end else None
+        if is_active or now - service.outages.last_end < 6 * HOUR + RESYNC:
+            return now + RESYNC
+        return now + SLOW_RESYNC if service.outages.last_end else None
 
     def _state(self, shown: Workload) -> State:
         if self.service.down_since is not None:
@@ -371,13 +369,13 @@ _STATES = {
     "ready": "is ready",
     "not-ready": "is not ready",
     "pending": "is pending",
-    "terminating": "terminates",
-    "missing": "is gone",
+    "terminating": "is terminating",
+    "missing": "is missing",
 }
 
 
 def entries_between(old: Workload | None, new: Workload, now: Instant) -> Iterator[Entry]:
-    """Outages are not among them: these have their exact times, which `Monitor` knows."""
+    """Outages are not among them: those have exact times, which `Monitor` knows."""
 
     def entry(kind: EntryKind, text: str) -> Entry:
         return Entry(now, new.id, kind, text)
@@ -385,31 +383,31 @@ def entries_between(old: Workload | None, new: Workload, now: Instant) -> Iterat
     if old is not None:
         yield from (entry("member", text) for text in _members(old, new))
     if new.planned != (old.planned if old else ""):
-        yield entry("planned", new.planned or "no planned change is under way any more")
+        yield entry("planned", new.planned or "the planned change has ended")
     cause = new.problem.check if new.problem else ""
     old_cause = old.problem.check if old and old.problem else ""
     if new.problem is not None and cause and cause != old_cause:
         yield entry("problem", f"{new.problem.title}: {new.problem.message}")
     if old is not None and old.state in ("down", "problem", "degraded") and new.state == "healthy":
-        yield entry("recovered", f"healthy again: {new.ready} of {new.wanted} members are ready")
+        yield entry("recovered", f"healthy again: {new.ready} of {new.wanted} pods are ready")
     before = {(a.name, a.severity, a.silenced) for a in old.alerts} if old else set()
     for alert in new.alerts:
         if (alert.name, alert.severity, alert.silenced) not in before:
             route = "silenced" if alert.silenced else "page" if alert.severity == "critical" else "ticket"
-            yield entry("alert", f"{alert.name} fires ({route}): {alert.summary}".removesuffix(": "))
+            yield entry("alert", f"{alert.name} is firing ({route}): {alert.summary}".removesuffix(": "))
     for name in sorted({name for name, _, _ in before} - {alert.name for alert in new.alerts}):
-        yield entry("recovered", f"{name} no longer fires")
+        yield entry("recovered", f"{name} is resolved")
 
 
 def _members(old: Workload, new: Workload) -> Iterator[str]:
     if new.wanted != old.wanted:
-        yield f"scaled from {old.wanted} to {new.wanted} members"
+        yield f"scaled from {old.wanted} to {new.wanted} replicas"
     if old.revisions.update and new.revisions.update != old.revisions.update:
-        yield f"its template has changed: revision {new.revisions.update}"
+        yield f"pod template changed: revision {new.revisions.update}"
     before = {member.pod: member for member in old.members}
     for member in new.members:
         was = before.get(member.pod)
-        # A member that starts goes through several states; the first and the last tell enough.
+        # A member that starts goes through several states; only the first and the last are listed.
         if was is not None and (was.state == "ready") != (member.state == "ready"):
             yield _sentence(member)
 

@@ -38,14 +38,14 @@ from quorate.watch.monitor import Change, Monitor, Step
 from quorate.watch.service import Outage, ready_changed_at
 from quorate.watch.state import Cluster, Entry, Origin
 
-# Reads the ConfigMaps that tell whether the members of a set vote. Of all others the watcher has the names only.
+# Reads the ConfigMaps that show whether a StatefulSet's members form a quorum. Of all others only metadata is cached.
 
 PAUSE = 3.0
-"""In seconds: between two looks for new sets."""
+"""In seconds: between two checks for new StatefulSets."""
 
 
 class ConfigMapReader:
-    """`results` gets (workload, its ConfigMaps). They are read when the spec of a set changes, as its pods do."""
+    """`results` gets (workload, its ConfigMaps). They are read when a StatefulSet's spec changes, as its pods do."""
 
     def __init__(self, cluster: ClusterClient) -> None:
         self._cluster = ClusterClient(cluster.connection, cluster.source, cluster.namespace, cluster.context)
@@ -61,11 +61,11 @@ class ConfigMapReader:
         while not stop.wait(PAUSE):
             self.read(PAUSE)
 
-    def read(self, patience: float) -> None:
+    def read(self, timeout: float) -> None:
         """Read one namespace after the other, for so many seconds. What fails is tried again, unless it is forbidden."""
         for obj in filter(depends_on_config_maps, [self._changed.popleft() for _ in range(len(self._changed))]):
             self._waiting.setdefault(obj["metadata"]["namespace"], {})[name_of(obj)] = obj
-        end = time.monotonic() + patience
+        end = time.monotonic() + timeout
         for namespace in [*self._waiting]:
             if time.monotonic() < end:
                 with suppress(ClusterError, RequestError):
@@ -93,10 +93,10 @@ FOR_DIAGNOSES = (
 """Lists that nearly every diagnosis needs. Others are requested when they are."""
 FOR_METRICS = (SNAPSHOTS, LEASES)
 NEEDED = (SETS, "pods")
-INTERVAL, HEARTBEAT, PATIENCE, LIST_TIMEOUT = 0.2, 3.0, 10.0, 300.0
-"""In seconds: between steps; between signs of life of the server; how late a change or a sign may be; for the first lists."""
+INTERVAL, HEARTBEAT, MAX_DELAY, LIST_TIMEOUT = 0.2, 3.0, 10.0, 300.0
+"""In seconds: between steps; between health checks of the server; how late a change or a check may be; for the first lists."""
 SET_BACK = 2 * MINUTE
-"""If the cluster's clock goes back by more, the watching begins again. Less may be a slow response, and is waited out."""
+"""If the cluster's clock goes back by more, the watcher starts over. Less may be due to a slow response."""
 MAX_NAMED = 5
 
 
@@ -162,7 +162,7 @@ class Watcher:
         with ExitStack() as stack:
             stack.callback(self.reflector.stop)
             self._read(cluster)
-            self._config_maps.read(PATIENCE)
+            self._config_maps.read(MAX_DELAY)
             self.data_dir = options.data_dir or state_folder() / "watch" / _identity(cluster, options)
             file = self.data_dir / "history.db" if options.origin == "cluster" else None
             self._history = History(file, writes=not options.once)
@@ -176,7 +176,7 @@ class Watcher:
     def _read(self, cluster: ClusterClient) -> None:
         self.reflector.start()
         if not self.reflector.wait_for_sync(LIST_TIMEOUT):
-            raise ClusterError(f"{cluster.source}: not listed in time: {', '.join(self.reflector.unsynced())}")
+            raise ClusterError(f"{cluster.source}: timed out listing {', '.join(self.reflector.unsynced())}")
         if problem := self._unread():
             advice = "; with access to one namespace only, use -n" if not self._options.namespace else ""
             raise ClusterError(f"{cluster.source}: {problem}{advice if 'forbidden' in problem else ''}")
@@ -209,7 +209,7 @@ class Watcher:
             known = self._outages_until(now)
             self._writer = StateWriter(self._history, now, 5 * MINUTE)
         objects, self.monitor = self.monitor.objects, self._new_monitor(known)
-        self._notes.append(Entry(now, "", "watch", "the clock of the cluster was set back"))
+        self._notes.append(Entry(now, "", "watch", "the cluster's clock went back"))
         self.now, self._first, self._forgotten_at = now, min(self._first or now, now), 0
         self._times = deque([(time.monotonic(), now)])
         self._results.clear()
@@ -232,7 +232,7 @@ class Watcher:
         self.now = now = max(self.now, clock)
         if not self._has_begun:  # The history has states from this time on, not from the construction.
             self._has_begun, self._first = True, self._first or now
-            self._notes.append(Entry(now, "", "watch", "the watching begins"))
+            self._notes.append(Entry(now, "", "watch", "watch started"))
         problem = self.problem()
         if problem or self._was_stale:
             self._changes.extendleft(reversed(_latest(self._take_changes())))
@@ -251,7 +251,7 @@ class Watcher:
                 self.monitor.take_diagnosis(*self._results.popleft(), self.context)
             step = self.monitor.step(self._take_changes(arrived), self._times[0][1], now)
             self._times.append((time.monotonic(), now))
-            while self._times[1][0] < self._times[-1][0] - PATIENCE:
+            while self._times[1][0] < self._times[-1][0] - MAX_DELAY:
                 self._times.popleft()
         step.entries[:0], self._notes = self._notes, []
         self._remember(step, self.now)
@@ -259,9 +259,9 @@ class Watcher:
         self.diagnoser.update(step)
         return step
 
-    def first_step(self, patience: float) -> Step:
-        """Step until what is in trouble has been diagnosed, for `patience` seconds at most. Return all of it as one step."""
-        end, entries, is_last = time.monotonic() + patience, self.step().entries, False
+    def first_step(self, timeout: float) -> Step:
+        """Step until the unhealthy workloads are diagnosed, for up to `timeout` seconds. Return everything as one step."""
+        end, entries, is_last = time.monotonic() + timeout, self.step().entries, False
         while not is_last:
             is_last = time.monotonic() >= end or not self.diagnoser.is_behind()
             time.sleep(0 if is_last else INTERVAL / 4)
@@ -270,12 +270,12 @@ class Watcher:
 
     def problem(self) -> str:
         """Return why the workloads cannot be read; "" if they can."""
-        if time.monotonic() - self._answered > PATIENCE:
+        if time.monotonic() - self._answered > MAX_DELAY:
             return self._unreachable or "the cluster does not respond"
         return self._unread()
 
     def metrics(self) -> bytes:
-        """Return Prometheus' text format. Every thread may call it. Raises ClusterError: old values must not pass for current."""
+        """Return Prometheus' text format. Thread-safe. Raises ClusterError: old values must not pass for current."""
         if problem := self.problem():
             raise ClusterError(problem)
         return self._metrics.render(self.reflector)
@@ -284,12 +284,12 @@ class Watcher:
         """Return a sentence if the watched namespace does not exist; "" if it does, or may."""
         is_known = self.namespace and "namespaces" not in self.reflector.unread
         is_absent = is_known and self.monitor.objects.get("namespaces", "", self.namespace) is None
-        return f"there is no namespace {self.namespace}: see kubectl get namespaces" if is_absent else ""
+        return f"namespace {self.namespace} not found: see kubectl get namespaces" if is_absent else ""
 
     def objects(self) -> tuple[dict[str, list[Obj]], Instant]:
-        """Return the objects for a copy by resource, and the cluster's time. Every thread may call it. Raises WhatIfError."""
+        """Return the objects for a what-if by resource, and the cluster's time. Thread-safe. Raises WhatIfError."""
         if problem := self.problem():
-            raise WhatIfError(f"there is no present state to copy: {problem}")
+            raise WhatIfError(f"no current state to simulate: {problem}")
         readable = [resource for resource in WHAT_IF_RESOURCES if resource not in self.reflector.unread]
         found = self.reflector.read(lambda objects: {r: [*objects.list(r)] for r in readable})
         return {
@@ -312,15 +312,15 @@ class Watcher:
             self._changes.append((resource, old, new))
 
     def _check_server(self) -> None:
-        """A watch that is silent may be dead. So something is requested."""
-        answered = wall_microseconds()  # Unlike the monotonic clock, it goes on while a laptop sleeps.
+        """Send a request regularly: a silent watch may be a dead connection."""
+        answered = wall_microseconds()  # Unlike the monotonic clock, it advances while a laptop sleeps.
         while not self._stop.wait(HEARTBEAT):
             try:
                 self.reflector.check_connection()
             except Exception as error:
                 self._unreachable = str(error)
                 continue
-            if abs(wall_microseconds() - answered) > PATIENCE * SECOND:
+            if abs(wall_microseconds() - answered) > MAX_DELAY * SECOND:
                 self.reflector.renew_watches()
             self._answered, answered, self._unreachable = time.monotonic(), wall_microseconds(), ""
 
@@ -333,7 +333,7 @@ class Watcher:
                 self._forgotten_at = now
                 self._history.forget(now - self._options.keep, now - LONGEST)
                 self._history_error = ""
-        except Exception as error:  # A full disk must not end the paging.
+        except Exception as error:  # A full disk must not stop the paging.
             self._history_error = f"the history has gaps: {error}"
 
     def status(self) -> Cluster:
@@ -347,14 +347,14 @@ class Watcher:
             *(line for more in self.more_warnings for line in more()),
         ]
         if unmatched := self.monitor.unmatched(self.namespace):
-            warnings.append(f"objectives name StatefulSets that do not exist: {some(unmatched, MAX_NAMED)}")
+            warnings.append(f"SLOs name StatefulSets that do not exist: {some(unmatched, MAX_NAMED)}")
         if failures := self.monitor.failures.copy():
             warnings.append(
-                f"cannot judge {some([f'{what} ({error})' for what, error in failures.items()], MAX_NAMED)}"
+                f"cannot evaluate {some([f'{what} ({error})' for what, error in failures.items()], MAX_NAMED)}"
             )
         for reason in sorted(set(unread.values())):
             warnings.append(f"cannot read {', '.join(sorted(r for r in unread if unread[r] == reason))}: {reason}")
-        is_stale = bool(problem) or time.monotonic() - real > PATIENCE
+        is_stale = bool(problem) or time.monotonic() - real > MAX_DELAY
         kept_since = max(self._first or self.now, self.now - self._options.keep)
         return Cluster(
             self.name,

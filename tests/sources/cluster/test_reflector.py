@@ -1,8 +1,6 @@
-"""A reflector lists and watches a live cluster; the exporter serves its metrics."""
+"""A reflector lists and watches a live cluster; its objects show in the metrics."""
 
 import time
-import urllib.error
-import urllib.request
 from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import Any
@@ -13,17 +11,29 @@ from prometheus_client.parser import text_string_to_metric_families
 
 from quorate.cli.main import app
 from quorate.kube.clock import MILLISECOND
-from quorate.monitoring.metrics import CONTENT_TYPE
+from quorate.monitoring.kinds import all_metrics
 from quorate.simulator.loop import Backoff
 from quorate.sources.cluster import reflector
 from quorate.sources.cluster.connect import connect
 from quorate.sources.cluster.connection import ClusterError, RequestError
 from quorate.sources.cluster.reflector import ListWatch
-from quorate.system.listening import ListenError
 from quorate.testing.cluster import Cluster
-from quorate.watch.exporting import ClusterMetrics, ExportOptions, metrics_server
+from quorate.watch.metrics import ClusterMetrics
 
 Lines = list[str]
+
+
+class Reflected:
+    """A started reflector of every resource that has metrics."""
+
+    def __init__(self, kubeconfig: Path, log: Callable[[str], None]) -> None:
+        self._metrics, resources = ClusterMetrics(lambda: self.reflector.now()), [k.resource for k in all_metrics()]
+        self.reflector = reflector.Reflector(connect(kubeconfig), resources, log, on_change=self._metrics.on_change)
+        self.close = self.reflector.stop
+        self.reflector.start()
+
+    def metrics(self) -> bytes:
+        return self._metrics.render(self.reflector)
 
 
 @pytest.fixture(scope="module")
@@ -38,8 +48,8 @@ def messages() -> Lines:
 
 
 @pytest.fixture
-def metrics(cluster: Cluster, messages: Lines) -> Iterator[ClusterMetrics]:
-    made = ClusterMetrics(ExportOptions(kubeconfig=cluster.kubeconfig), messages.append)
+def metrics(cluster: Cluster, messages: Lines) -> Iterator[Reflected]:
+    made = Reflected(cluster.kubeconfig, messages.append)
     assert made.reflector.wait_for_sync(30)
     yield made
     made.close()
@@ -54,7 +64,7 @@ def until(call: Callable[[], Any]) -> Any:
     return found
 
 
-def value(metrics: ClusterMetrics, name: str, **labels: str) -> float | None:
+def value(metrics: Reflected, name: str, **labels: str) -> float | None:
     for family in text_string_to_metric_families(metrics.metrics().decode()):
         for sample in family.samples:
             if sample.name == name and labels.items() <= sample.labels.items():
@@ -66,7 +76,7 @@ def config_map(name: str) -> dict[str, Any]:
     return {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": name, "namespace": "default"}}
 
 
-def test_metrics_follow_the_cluster(cluster: Cluster, metrics: ClusterMetrics, messages: Lines) -> None:
+def test_metrics_follow_the_cluster(cluster: Cluster, metrics: Reflected, messages: Lines) -> None:
     assert value(metrics, "kube_node_status_condition", node="node-0", condition="Ready", status="true") == 1
     cluster.apply(config_map("one"))
     until(lambda: value(metrics, "kube_configmap_info", configmap="one"))
@@ -76,7 +86,7 @@ def test_metrics_follow_the_cluster(cluster: Cluster, metrics: ClusterMetrics, m
     assert value(metrics, "kube_state_metrics_list_total", resource="*v1.Pod", result="success") == 1
 
 
-def test_changes_are_counted_and_volume_snapshots_are_read(cluster: Cluster, metrics: ClusterMetrics) -> None:
+def test_changes_are_counted_and_volume_snapshots_are_read(cluster: Cluster, metrics: Reflected) -> None:
     spec = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
     cluster.apply({"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "c"}, "spec": spec})
     until(lambda: value(metrics, "quorate_claims_deleted_total", namespace="default") == 0)
@@ -99,7 +109,7 @@ def test_a_cluster_without_volume_snapshots_is_complete(messages: Lines) -> None
     assert (made.attempts.lists[resource, "error"], made.unread, messages) == (1, {}, [])
 
 
-def test_time_is_the_clusters(cluster: Cluster, metrics: ClusterMetrics) -> None:
+def test_time_is_the_clusters(cluster: Cluster, metrics: Reflected) -> None:
     before = value(metrics, "quorate_world_time_seconds")
     cluster.advance("1h")
     after = value(metrics, "quorate_world_time_seconds")
@@ -108,7 +118,7 @@ def test_time_is_the_clusters(cluster: Cluster, metrics: ClusterMetrics) -> None
     assert abs(after - cluster.now.timestamp()) < 60
 
 
-def test_data_of_secrets_and_config_maps_is_never_read(cluster: Cluster, metrics: ClusterMetrics) -> None:
+def test_data_of_secrets_and_config_maps_is_never_read(cluster: Cluster, metrics: Reflected) -> None:
     """Neither when they are listed nor when they change."""
     secret = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "s", "namespace": "default"}}
     cluster.apply({**secret, "stringData": {"password": "hunter2"}})
@@ -122,7 +132,7 @@ def test_data_of_secrets_and_config_maps_is_never_read(cluster: Cluster, metrics
 def test_an_interrupted_watch_is_resumed(cluster: Cluster, messages: Lines, monkeypatch: pytest.MonkeyPatch) -> None:
     """It resumes from its last version: no second list, no missed change."""
     monkeypatch.setattr("quorate.sources.cluster.reflector.WATCH_SECONDS", 1)
-    made = ClusterMetrics(ExportOptions(kubeconfig=cluster.kubeconfig), messages.append)
+    made = Reflected(cluster.kubeconfig, messages.append)
     try:
         assert made.reflector.wait_for_sync(30)
         until(lambda: made.reflector.attempts.watches["configmaps", "success"] >= 2)
@@ -145,7 +155,7 @@ def test_an_expired_version_is_listed_again(cluster: Cluster, messages: Lines, m
         return watch(self, kind, version)
 
     monkeypatch.setattr(ListWatch, "watch", expire_once)
-    made = ClusterMetrics(ExportOptions(kubeconfig=cluster.kubeconfig), messages.append)
+    made = Reflected(cluster.kubeconfig, messages.append)
     try:
         until(lambda: made.reflector.attempts.lists["configmaps", "success"] == 2)
         until(lambda: made.reflector.attempts.lists["pods", "success"] > 0)  # each resource has its own thread
@@ -205,7 +215,7 @@ def reader(cluster: Cluster, name: str, *resources: str) -> Path:
 
 
 def test_forbidden_resources_are_reported_and_skipped(guarded: Cluster, messages: Lines) -> None:
-    made = ClusterMetrics(ExportOptions(kubeconfig=reader(guarded, "nodes-only", "nodes")), messages.append)
+    made = Reflected(reader(guarded, "nodes-only", "nodes"), messages.append)
     try:
         assert made.reflector.wait_for_sync(30)
         assert value(made, "kube_node_info", node="node-0") == 1
@@ -213,8 +223,6 @@ def test_forbidden_resources_are_reported_and_skipped(guarded: Cluster, messages
         assert value(made, "kube_state_metrics_list_total", resource="*v1.Pod", result="error") == 1
         assert "pods: forbidden" in messages
         assert not any(line.startswith("nodes:") for line in messages)
-        ready, message = made.readiness()
-        assert ready and "pods: forbidden" in message
     finally:
         made.close()
 
@@ -223,7 +231,7 @@ def test_a_resource_that_is_allowed_later_is_read(
     guarded: Cluster, messages: Lines, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(reflector, "FORBIDDEN_DELAY", 200 * MILLISECOND)
-    made = ClusterMetrics(ExportOptions(kubeconfig=reader(guarded, "growing", "pods")), messages.append)
+    made = Reflected(reader(guarded, "growing", "pods"), messages.append)
     try:
         assert made.reflector.wait_for_sync(30)
         assert value(made, "kube_node_info", node="node-0") is None
@@ -239,75 +247,12 @@ def test_a_resource_that_is_allowed_later_is_read(
         made.close()
 
 
-# -- over HTTP
-
-
-def get(url: str) -> tuple[int, str, bytes]:
-    try:
-        with urllib.request.urlopen(url, timeout=300) as response:
-            return response.status, response.headers["content-type"], response.read()
-    except urllib.error.HTTPError as error:
-        with error:
-            return error.code, error.headers["content-type"], error.read()
-
-
-def test_metrics_are_served(metrics: ClusterMetrics) -> None:
-    server = metrics_server(metrics, "127.0.0.1", 0)
-    server.start()
-    try:
-        code, content_type, body = get(f"{server.url}/metrics")
-        assert (code, content_type) == (200, CONTENT_TYPE)
-        assert b"kube_node_info{" in body
-        assert get(f"{server.url}/livez")[0] == 200
-        assert get(f"{server.url}/readyz")[::2] == (200, b"ok\n")
-        assert get(f"{server.url}/secrets")[0] == 404
-        with pytest.raises(ListenError, match="--port"):
-            metrics_server(metrics, "127.0.0.1", int(server.url.rpartition(":")[2]))
-    finally:
-        server.stop()
-
-
-class Waiting:
-    def metrics(self) -> bytes:
-        return b""
-
-    def readiness(self) -> tuple[bool, str]:
-        return False, "still to be listed: pods\n"
-
-
-def test_readiness_requires_complete_lists() -> None:
-    server = metrics_server(Waiting(), "127.0.0.1", 0)
-    server.start()
-    try:
-        assert get(f"{server.url}/readyz")[::2] == (503, b"still to be listed: pods\n")
-        assert get(f"{server.url}/livez")[0] == 200
-    finally:
-        server.stop()
-
-
-# -- the command
-
-
-def test_once(cluster: Cluster) -> None:
-    done = CliRunner().invoke(app, ["metrics", "--once", "--kubeconfig", str(cluster.kubeconfig)])
-    assert done.exit_code == 0, done.output
-    assert 'kube_node_info{node="node-0"' in done.stdout
-
-
-def test_one_namespace(cluster: Cluster) -> None:
-    cluster.apply(config_map("here"))
-    words = ["metrics", "--once", "-n", "default", "--kubeconfig", str(cluster.kubeconfig)]
-    done = CliRunner().invoke(app, words)
-    assert 'kube_configmap_info{namespace="default",configmap="here"}' in done.stdout
-    assert 'kube_configmap_info{namespace="kube-system"' not in done.stdout
-
-
 def test_wrong_credentials_fail_at_once(cluster: Cluster, tmp_path: Path) -> None:
     file = tmp_path / "kubeconfig"
     text = cluster.kubeconfig.read_text().replace(cluster.token, "wrong")
     file.write_text("\n".join(line for line in text.splitlines() if "client-" not in line))
     with pytest.raises(ClusterError, match="authentication failed"):
-        ClusterMetrics(ExportOptions(kubeconfig=file), print)
+        Reflected(file, print)
 
 
 def test_an_unreachable_cluster_is_a_one_line_error(tmp_path: Path) -> None:
@@ -317,6 +262,6 @@ def test_an_unreachable_cluster_is_a_one_line_error(tmp_path: Path) -> None:
         "clusters: [{name: c, cluster: {server: 'http://127.0.0.1:1'}}]\n"
         "contexts: [{name: c, context: {cluster: c, user: u}}]\nusers: [{name: u, user: {}}]\n"
     )
-    done = CliRunner().invoke(app, ["metrics", "--kubeconfig", str(file)])
+    done = CliRunner().invoke(app, ["watch", "--once", "--kubeconfig", str(file)])
     assert done.exit_code != 0
     assert "connection refused" in str(done.exception)

@@ -49,7 +49,7 @@ def test_destinations(text: str, label: str, routes: str) -> None:
         ("mailto:a@b\nBcc: c@d", "", "takes an address"),
         ("mailto:a@b", "", "set QUORATE_SMTP_URL"),
         ("mailto:a@b", "smtp://u:s3cret/@h", "write / as %2F"),
-        ("mailto:a@b", "smtp://u:s3cret@h", "names no sender"),
+        ("mailto:a@b", "smtp://u:s3cret@h", "has no sender"),
         ("mailto:a@b", "smtp+plain://u:s3cret@h?from=a@b", "not sent without encryption"),
     ],
 )

@@ -24,9 +24,9 @@ def pages(*workloads: Workload, cluster: str = "east", url: str = "http://page")
 
 def test_a_page_in_text_has_no_token() -> None:
     assert text_of(pages(workload(1, "quorum because:oom"), url="http://u:secret@page?t=secret#token=secret")) == (
-        "PAGE prod/db in east is down (1 of 3 ready, needs 2) since 2026-01-01 00:00 UTC\n\n"
+        "PAGE [east] statefulset/db in prod is down (1 of 3 ready, needs 2) since 2026-01-01 00:00 UTC\n\n"
         "Cause:\n  It suffers from oom.\n\nEvidence:\n  the node is gone\n\n"
-        "Remedy:\n  Bring it back.\nkubectl get nodes\n\nRisk:\n  None.\n\n"
+        "Fix:\n  Bring it back.\nkubectl get nodes\n\nRisk:\n  None.\n\n"
         "Alerts:\n  QuorateQuorumLost (critical): summary\n\nhttp://page/#workload=prod/db\n"
     )
 
@@ -36,7 +36,7 @@ def test_a_digest_names_each_workload_and_each_cause_once() -> None:
     assert text.startswith(
         "PAGE 50 incidents in east (50 firing, 50 down) since 2026-01-01 00:00 UTC; 49 with one cause: Zone\n"
     )
-    assert all(f"prod/db{i} in east is down" in text for i in range(50))
+    assert all(f"statefulset/db{i} in prod is down" in text for i in range(50))
     assert text.count("It suffers from zone") == text.count("It suffers from oom") == 1
 
 

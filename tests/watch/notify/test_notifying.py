@@ -54,7 +54,7 @@ class Hook(ThreadingHTTPServer):
         self.url = f"http://127.0.0.1:{self.server_port}/s3cret"
 
     def kinds(self) -> list[str]:
-        return [f"{n['workload']} {n['kind']}" for n in self.taken]
+        return [f"{n['subject']} {n['status']}" for n in self.taken]
 
 
 class Taking(BaseHTTPRequestHandler):
@@ -122,10 +122,13 @@ def test_one_alert_from_three_sources_is_one_page_and_leaves_nothing_behind(stac
     for hour in (1, 2, 12):
         notifier.update([], [], EPOCH + hour * HOUR)
         until(lambda: not notifier._updates)
-    until(lambda: "prod/db resolved" in pages.kinds())
+    until(lambda: "statefulset/db in prod resolved" in pages.kinds())
     notifier.update([], [], EPOCH + 24 * HOUR)
     until(lambda: rows(tmp_path) == 0)
-    assert [kind for kind in pages.kinds() if "update" not in kind] == ["prod/db firing", "prod/db resolved"]
+    assert [kind for kind in pages.kinds() if "update" not in kind] == [
+        "statefulset/db in prod firing",
+        "statefulset/db in prod resolved",
+    ]
     assert not tickets.requests
 
 
@@ -158,9 +161,13 @@ def test_the_page_does_not_wait_for_a_slow_diagnosis(stack: ExitStack, tmp_path:
     until(lambda: hook.taken)
     may_end.set()
     page, update = until(lambda: hook.taken[1:] and hook.taken)
-    assert (page["kind"], page["workload"], page["finding"]) == ("firing", "prod/PersistentVolumeClaim/cache", None)
-    assert update["kind"] == "update" and "fast" in update["finding"]["headline"]
-    assert update["finding"]["diagnose"].endswith("cache -n prod --context east")
+    assert (page["status"], page["subject"], page["diagnosis"]) == (
+        "firing",
+        "persistentvolumeclaim/cache in prod",
+        None,
+    )
+    assert update["status"] == "update" and "fast" in update["diagnosis"]["finding"]["message"]
+    assert update["diagnosis"]["command"].endswith("cache -n prod --context east")
 
 
 def test_an_alert_of_another_cluster_is_passed_on_undiagnosed(stack: ExitStack, tmp_path: Path) -> None:
@@ -169,7 +176,7 @@ def test_an_alert_of_another_cluster_is_passed_on_undiagnosed(stack: ExitStack, 
     notifier.update([workload()], [], EPOCH)
     notifier.receive(webhook(posted("QuorateQuorumLost", statefulset="db", cluster="west"), truncatedAlerts=2))
     (page,) = until(lambda: hook.taken)
-    assert (page["cluster"], page["workload"], page["members"], log) == ("west", "west::prod/db", None, [])
+    assert (page["cluster"], page["subject"], page["workloads"], log) == ("west", "prod/db", [], [])
     assert "--cluster-label" in notifier.warnings()[0] and "max_alerts" in notifier.warnings()[1]
 
 
@@ -189,7 +196,7 @@ def test_after_a_kill_nothing_is_lost_and_nothing_repeated(stack: ExitStack, tmp
     assert [alert.name for alert in notifier.received()["prod/db"]] == ["KubePodNotReady"]
     notifier.update([DOWN, workload(1, "quorum", name="other")], [], EPOCH + MINUTE)
     until(lambda: good.taken[1:] and dead.taken[1:])
-    assert good.kinds() == dead.kinds() == ["prod/db firing", "prod/other firing"]
+    assert good.kinds() == dead.kinds() == ["statefulset/db in prod firing", "statefulset/other in prod firing"]
     assert dead.requests[0]["Idempotency-Key"] == dead.requests[1]["Idempotency-Key"] == good.taken[0]["id"]
 
 
@@ -200,8 +207,11 @@ def test_destinations_that_hang_or_fail_hold_up_no_other(stack: ExitStack, tmp_p
     notifier = started(stack, tmp_path, hanging.url, failing.url, refusing.url, log=log.append)
     notifier.update([DOWN, workload(1, "quorum because:oom", name="other")], [], EPOCH)
     until(lambda: failing.taken[1:] and refusing.taken and not notifier.warnings())
-    assert (failing.kinds(), refusing.kinds()) == (["prod/db firing", "prod/other firing"], ["prod/other firing"])
-    assert "dropped: PAGE prod/db" in "".join(log) and "s3cret" not in "".join(log)
+    assert (failing.kinds(), refusing.kinds()) == (
+        ["statefulset/db in prod firing", "statefulset/other in prod firing"],
+        ["statefulset/other in prod firing"],
+    )
+    assert "dropped: PAGE [east] statefulset/db" in "".join(log) and "s3cret" not in "".join(log)
     hanging.open.set()
 
 
@@ -285,7 +295,7 @@ LOGIN = pytest.mark.filterwarnings("ignore:Session.login_data is deprecated")  #
 
 
 @LOGIN
-def test_a_lost_zone_is_two_mails_and_the_end_is_in_their_thread(
+def test_fifty_incidents_are_two_mails_and_the_end_is_in_their_thread(
     stack: ExitStack, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     mails, slack, hook = mail_server(stack, tmp_path, monkeypatch, "smtp"), serve(stack), serve(stack)
@@ -300,8 +310,8 @@ def test_a_lost_zone_is_two_mails_and_the_end_is_in_their_thread(
     until(lambda: mails[2:] and slack.taken[2:])
     first, digest, end = (mail for is_logged_in, mail in mails if is_logged_in)
     assert [message["text"] for message in slack.taken] == [mail["Subject"] for mail in (first, digest, end)]
-    assert digest["Subject"].startswith("PAGE 49 incidents") and "prod/db49" in digest.get_content()
-    assert end["Subject"].startswith("RESOLVED prod/db0") and end["References"] == first["Message-ID"]
+    assert digest["Subject"].startswith("PAGE 49 incidents") and "statefulset/db49" in digest.get_content()
+    assert end["Subject"].startswith("RESOLVED [east] statefulset/db0") and end["References"] == first["Message-ID"]
 
 
 @LOGIN
@@ -310,7 +320,7 @@ def test_a_lost_zone_is_two_mails_and_the_end_is_in_their_thread(
     [
         ("smtps", "", "", "sent"),
         ("smtp+plain", "", "", "sent"),
-        ("smtp", "s3cret", "wrong", "the user or the password is refused"),
+        ("smtp", "s3cret", "wrong", "authentication failed"),
         ("smtp", "127.0.0.1", "localhost", "its certificate is not trusted"),
         ("smtp+plain", "smtp+plain://", "smtp://me:s3cret@", "offers no STARTTLS"),
     ],

@@ -17,7 +17,7 @@ Story = Mapping[int, tuple[int, str]]
 WELL = (3, "")
 
 
-def play(story: Story, restarts: tuple[int, ...] = (), more: int = 60) -> list[tuple[int, Obj]]:
+def simulate(story: Story, restarts: tuple[int, ...] = (), more: int = 60) -> list[tuple[int, Obj]]:
     """Return (minute, notification). Diagnoses find nothing that the workload does not have already."""
     tracker, stored, sent = Tracker({}, "east", "http://page"), {}, []
     ready, words, since = 3, "", EPOCH
@@ -32,8 +32,8 @@ def play(story: Story, restarts: tuple[int, ...] = (), more: int = 60) -> list[t
             ready, words = story[minute]
         tracker.update([workload(ready, words, since)] if minute in (*story, *restarts) else [], [], now)
         outcomes = [tracker.step(now)]
-        while inquiry := tracker.next_inquiry():
-            tracker.set_finding(inquiry, None, now)
+        while job := tracker.next_job():
+            tracker.set_finding(job, None, now)
             outcomes.append(tracker.step(now))
         for outcome in outcomes:
             stored |= {subject: incident and orjson.dumps(incident) for subject, incident in outcome.incidents.items()}
@@ -42,7 +42,7 @@ def play(story: Story, restarts: tuple[int, ...] = (), more: int = 60) -> list[t
 
 
 def brief(sent: list[tuple[int, Obj]]) -> str:
-    return ", ".join(f"{m} {n['route']}" + ("" if n["kind"] == "firing" else f" {n['kind']}") for m, n in sent)
+    return ", ".join(f"{m} {n['route']}" + ("" if n["status"] == "firing" else f" {n['status']}") for m, n in sent)
 
 
 OUTAGE = {
@@ -113,28 +113,30 @@ STORIES: dict[str, tuple[Story, str]] = {
 @pytest.mark.parametrize("name", STORIES)
 def test_messages(name: str) -> None:
     story, expected = STORIES[name]
-    assert brief(play(story)) == expected
+    assert brief(simulate(story)) == expected
 
 
 def test_messages_say_what_has_changed_and_how_long_it_took() -> None:
-    page, quorum, back, resolved = (n for _, n in play({**OUTAGE, 40: WELL}))
-    assert page["title"] == "PAGE prod/db in east is down (1 of 3 ready, needs 2) since 2026-01-01 00:00 UTC"
-    assert (page["finding"]["cause"], page["url"]) == ("oom", "http://page/#workload=prod/db")
-    assert quorum["changes"] == ["QuorateQuorumLost has fired."]
-    assert back["changes"] == ["The quorum is back.", "3 of 3 members are ready, 1 before."]
+    page, quorum, back, resolved = (n for _, n in simulate({**OUTAGE, 40: WELL}))
+    assert (
+        page["title"] == "PAGE [east] statefulset/db in prod is down (1 of 3 ready, needs 2) since 2026-01-01 00:00 UTC"
+    )
+    assert (page["diagnosis"]["finding"]["check"], page["url"]) == ("oom", "http://page/#workload=prod/db")
+    assert quorum["changes"] == ["QuorateQuorumLost fired."]
+    assert back["changes"] == ["Quorum restored.", "3 of 3 pods are ready (was 1)."]
     assert (resolved["durationSeconds"], resolved["lastCause"], resolved["incident"]) == (600, "Oom", page["incident"])
 
 
 def test_only_the_first_page_of_a_ticket_has_its_id() -> None:
     story = {0: (3, "disk"), **{m: (3, "disk node" if m % 100 == 10 else "disk") for m in (10, 20, 110, 120, 210, 220)}}
-    ticket, *pages = (n["incident"] for _, n in play(story) if n["kind"] == "firing")
+    ticket, *pages = (n["incident"] for _, n in simulate(story) if n["status"] == "firing")
     assert ticket == pages[0] and len(set(pages)) == 3
 
 
 def test_a_restart_repeats_nothing_and_waits_for_alerts_to_fire_again() -> None:
-    assert play({**OUTAGE, 40: (3, "slow")}, restarts=(8, 20, 50)) == play({**OUTAGE, 40: (3, "slow")})
-    assert brief(play({0: (2, "node"), 10: (2, ""), 20: (2, "node")}, restarts=(10,))) == "0 page"
-    back = play({0: (1, "node burn"), 10: (1, "burn"), 12: (2, "burn")}, restarts=(10,))
+    assert simulate({**OUTAGE, 40: (3, "slow")}, restarts=(8, 20, 50)) == simulate({**OUTAGE, 40: (3, "slow")})
+    assert brief(simulate({0: (2, "node"), 10: (2, ""), 20: (2, "node")}, restarts=(10,))) == "0 page"
+    back = simulate({0: (1, "node burn"), 10: (1, "burn"), 12: (2, "burn")}, restarts=(10,))
     assert brief(back) == "0 page, 13 page update"
 
 
@@ -145,7 +147,7 @@ def test_a_page_waits_five_seconds_for_its_diagnosis_and_the_finding_follows() -
     assert not messages and not decide(incident, waiting, EPOCH + 4 * SECOND)[1]
     incident, (page,) = decide(incident, waiting, EPOCH + 5 * SECOND)
     _, (update,) = decide(incident, Situation(down.id, waiting.alerts, down, problem("oom")), EPOCH + 6 * SECOND)
-    assert (page.kind, update.kind, update.changes) == ("firing", "update", ("The cause is found: Oom.",))
+    assert (page.kind, update.kind, update.changes) == ("firing", "update", ("Cause found: Oom.",))
 
 
 def test_nothing_is_kept_of_a_deleted_workload() -> None:
@@ -154,7 +156,7 @@ def test_nothing_is_kept_of_a_deleted_workload() -> None:
     tracker.step(EPOCH)
     tracker.update([], ["prod/db"], EPOCH + MINUTE)
     sent = [n for minute in (1, 6) for n in tracker.step(EPOCH + minute * MINUTE).notifications]
-    assert [(n["kind"], n["changes"]) for n in sent] == [("resolved", ["The workload was deleted."])]
+    assert [(n["status"], n["changes"]) for n in sent] == [("resolved", ["The workload was deleted."])]
     assert tracker.step(EPOCH + 500 * MINUTE).incidents == {"prod/db": None}
     assert not any(value for value in vars(tracker).values() if isinstance(value, dict | set))
 
@@ -168,9 +170,9 @@ WORDS = st.sampled_from(
 @given(st.dictionaries(st.integers(0, 80), st.tuples(st.integers(0, 3), WORDS), max_size=12))
 def test_each_thread_is_announced_once_and_resolved_once(story: Story) -> None:
     threads: dict[tuple[str, str], list[str]] = {}
-    sent = play({**story, 81: WELL}, more=125)
+    sent = simulate({**story, 81: WELL}, more=125)
     for _, n in sent:
-        threads.setdefault((n["incident"], n["route"]), []).append(n["kind"])
+        threads.setdefault((n["incident"], n["route"]), []).append(n["status"])
     assert all(kinds == ["firing", *["update"] * (len(kinds) - 2), "resolved"] for kinds in threads.values())
     assert len({n["id"] for _, n in sent}) == len(sent)
     first = min((m for m, (_, words) in story.items() if {"burn", "node"} & set(words.split())), default=None)

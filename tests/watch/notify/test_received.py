@@ -9,7 +9,7 @@ from quorate.diagnose.telemetry import Alert
 from quorate.kube.clock import EPOCH, HOUR
 from quorate.watch.notify import received
 from quorate.watch.notify.received import ReceivedAlert, difference, parse_webhook
-from quorate.watch.notify.subjects import Inquiry, owners_of, request_of, subject_of
+from quorate.watch.notify.subjects import DiagnosisJob, owners_of, request_of, subject_of
 
 A, B, LATER = posted("A"), posted("B"), "2026-01-01T00:30:00Z"
 
@@ -103,7 +103,7 @@ def test_subjects(labels: dict[str, str], subject: str) -> None:
 
 
 def requested(name: str, of: Any = None, **labels: str) -> Any:
-    request = request_of(Inquiry("", (), (Alert(name, labels, EPOCH),), of, EPOCH, True))
+    request = request_of(DiagnosisJob("", (), (Alert(name, labels, EPOCH),), of, EPOCH, True))
     return request and ([(t.label, t.namespace, book and book.name) for t, book in request.targets], request.everywhere)
 
 

@@ -18,7 +18,7 @@ from quorate.model.fix import Fix, ObjectRef
 from quorate.rehearse.what_if.scenario import Effect, Scenario, WhatIfError, WhatIfResult
 from quorate.testing.cluster import Cluster
 from quorate.watch.page_routes import PageServer
-from quorate.watch.state import Alert, Entry
+from quorate.watch.state import Alert, Entry, NodeFailure, Workload
 
 pytestmark = pytest.mark.skipif(CHROMIUM is None, reason="no Chromium")
 ETCD = Path(__file__).parents[3] / "examples" / "etcd.yaml"
@@ -88,12 +88,12 @@ def test_a_fault_is_shown_and_its_remedy_is_copied_by_keyboard(tab: Tab, tmp_pat
         cluster.wait_for("statefulset/etcd", "rollout", within="10m")
         with watched(cluster, tmp_path) as url:
             visit(tab, url)
-            until(tab, "h1", "default/etcd serves")
+            until(tab, "h1", "statefulset/etcd in default is available")
             icon = tab.evaluate("document.getElementById('icon').href")
             cluster.faults.inject("pod-crashing", pod="etcd-[01]", exit_code=137)
             cluster.advance("4m")
-            tab.wait_for(f"/^default.etcd is down since .*out of memory/.test({VERDICT})")
-            assert tab.evaluate("document.title").startswith("✗ default/etcd is down since")
+            tab.wait_for(f"/^statefulset.etcd in default is down since .*out of memory/.test({VERDICT})")
+            assert tab.evaluate("document.title").startswith("✗ statefulset/etcd in default is down since")
             assert tab.evaluate("document.getElementById('icon').href") != icon
             tab_to(tab, "set resources")
             tab.press("Enter", 13)
@@ -102,7 +102,7 @@ def test_a_fault_is_shown_and_its_remedy_is_copied_by_keyboard(tab: Tab, tmp_pat
                 "navigator.clipboard.readText()"
             )
             click(tab, "#timeline li:has(.badge.stopped) button", "Show as it was")
-            until(tab, "h1", ": default/etcd serves")
+            until(tab, "h1", ": statefulset/etcd in default is available")
             assert tab.errors() == []
             assert all(r.startswith((url.partition("#")[0], "data:")) for r in tab.requests())
 
@@ -110,15 +110,15 @@ def test_a_fault_is_shown_and_its_remedy_is_copied_by_keyboard(tab: Tab, tmp_pat
 def test_the_token_leaves_the_address_and_links_work_without_it(tab: Tab) -> None:
     with served(ScriptedOverview([workload("db", 1)])) as server:
         tab.open(server.url)
-        until(tab, "h1", "this page needs its token")
+        until(tab, "h1", "token required")
         visit(tab, f"{server.login_url}&workload=prod/db")
         assert tab.evaluate("location.hash + document.cookie") == "#workload=prod/db"
         visit(tab, f"{server.url}/#token=old&workload=prod%2Fdb")
-        until(tab, "dialog[open]", "too few were ready 2 times, for 10 min in all")
+        until(tab, "dialog[open]", "down 2 times, for 10 min in total")
         assert tab.evaluate("document.querySelectorAll('dialog canvas').length") == 2
         tab.press("Escape", 27)
         tab.wait_for("!location.hash")
-        assert texts(tab, "h1") == ["prod/db is down since 04:12 (4\u00a0min): A container crashes"]
+        assert texts(tab, "h1") == ["statefulset/db in prod is down since 04:12 (4\u00a0min): A container crashes"]
         assert tab.evaluate("document.querySelector('h1 time').title") == "2026-01-01 03:12:00 UTC"
 
 
@@ -135,13 +135,13 @@ def test_old_data_never_looks_well_and_the_page_reconnects(tab: Tab) -> None:
         overview.change(stale_since=NOW - MINUTE)
         assert_stale("the cluster cannot be read")
         overview.change(stale_since=None)
-        until(tab, "h1", "All 2 workloads serve")
+        until(tab, "h1", "All 2 workloads are available")
         port = int(first.url.rpartition(":")[2])
-    assert_stale("quorate watch does not respond")
+    assert_stale("quorate watch is not responding")
     with served(ScriptedOverview([workload("b")]), port, "new") as second:
-        assert_stale("the token is refused")
+        assert_stale("invalid token")
         tab.evaluate(f"document.forms[0].token.value = '{second.login_url}'; document.forms[0].requestSubmit()")
-        until(tab, "h1", "prod/b serves")
+        until(tab, "h1", "statefulset/b in prod is available")
         assert not texts(tab, ".notice")
 
 
@@ -154,11 +154,11 @@ def test_updates_leave_focus_selection_and_details_alone(tab: Tab) -> None:
         tab.evaluate("getSelection().selectAllChildren(document.querySelectorAll('.card .remedy')[1])")
         # The card in use passes the other one, and then becomes one of many with its cause.
         overview.change(workload("y", 1))
-        until(tab, "h1", "prod/y is down")
+        until(tab, "h1", "statefulset/y in prod is down")
         assert tab.evaluate("[...document.querySelectorAll('.card')].map(card => card.open)") == [True, False]
         overview.change(*(workload(f"ok{i}", 1) for i in range(100)), removed=["prod/x"])
-        until(tab, "h1", "prod/ok0 and 100 more are down")
-        assert texts(tab, ".card h3") == ["prod/ok0 and 100 more", "prod/y"]
+        until(tab, "h1", "statefulset/ok0 in prod and 100 more are down")
+        assert texts(tab, ".card h3") == ["statefulset/ok0 in prod and 100 more", "statefulset/y in prod"]
         assert "statefulset/y" in tab.evaluate(FOCUSED) and tab.evaluate("document.activeElement.tagName") == "BUTTON"
         assert tab.evaluate("String(getSelection())") == "Go back to the last revision."
         announced = texts(tab, "[role=status]")
@@ -168,7 +168,7 @@ def test_updates_leave_focus_selection_and_details_alone(tab: Tab) -> None:
         tab.press("/", 191)
         tab.call("Input.insertText", text="OK11 node-2")
         until(tab, "#workloads", "11 of 121 workloads")
-        assert texts(tab, "#workloads tbody a")[:2] == ["prod/ok11", "prod/ok110"]
+        assert texts(tab, "#workloads tbody a")[:2] == ["statefulset/ok11 in prod", "statefulset/ok110 in prod"]
         assert tab.errors() == []
 
 
@@ -176,10 +176,14 @@ def test_the_worst_card_opens_when_it_becomes_the_worst(tab: Tab) -> None:
     overview = ScriptedOverview(workload(name, 2) for name in "abc")
     with served(overview) as server:
         visit(tab, server.login_url)
-        assert texts(tab, ".card[open] h3") == ["prod/a", "prod/b"]
+        assert texts(tab, ".card[open] h3") == ["statefulset/a in prod", "statefulset/b in prod"]
         overview.change(workload("c", 1))
-        until(tab, "h1", "prod/c is down")
-        assert texts(tab, ".card[open] h3") == ["prod/c", "prod/a", "prod/b"]
+        until(tab, "h1", "statefulset/c in prod is down")
+        assert texts(tab, ".card[open] h3") == [
+            "statefulset/c in prod",
+            "statefulset/a in prod",
+            "statefulset/b in prod",
+        ]
 
 
 def test_the_past_is_marked_and_the_tab_keeps_the_present(tab: Tab) -> None:
@@ -195,13 +199,16 @@ def test_the_past_is_marked_and_the_tab_keeps_the_present(tab: Tab) -> None:
         until(tab, "#timeline", "new 0.")
         assert len(texts(tab, "#timeline li")) == 55
         click(tab, "#timeline button", "04:06:00")
-        until(tab, "h1", "At 04:06:00: prod/db serves")
+        until(tab, "h1", "At 04:06:00: statefulset/db in prod is available")
         tab.press("Home", 36)
-        until(tab, ".notice.past", "The past: 01:16:00, 3 h ago")
-        assert "prod/db is down" in tab.evaluate("document.title") and "prod/db is down" in texts(tab, ".notice")[0]
+        until(tab, ".notice.past", "History: 01:16:00, 3 h ago")
+        assert (
+            "statefulset/db in prod is down" in tab.evaluate("document.title")
+            and "statefulset/db in prod is down" in texts(tab, ".notice")[0]
+        )
         tab_to(tab, "Back to live")
         tab.press("Enter", 13)
-        until(tab, "h1", "prod/db is down")
+        until(tab, "h1", "statefulset/db in prod is down")
         click(tab, "#timeline button", "04:06:00")
         until(tab, "h1", "At 04:06:00")
         tab.press("Escape", 27)
@@ -219,7 +226,7 @@ def test_a_failed_test_stands_out_and_enter_opens_what_was_found(tab: Tab) -> No
         tab.press("/", 191)
         tab.call("Input.insertText", text="que")
         tab.press("Enter", 13)
-        until(tab, "dialog h2", "prod/queue")
+        until(tab, "dialog h2", "statefulset/queue in prod")
 
 
 def test_hostile_text_stays_text_and_fits_a_phone(tab: Tab) -> None:
@@ -242,7 +249,7 @@ def test_hostile_text_stays_text_and_fits_a_phone(tab: Tab) -> None:
     overview.entries = [Entry(NOW, "prod/db", "down", HOSTILE)]
     with served(overview) as server:
         visit(tab, f"{server.login_url}&workload=prod/db", width=360)
-        until(tab, "dialog", "Ready members")
+        until(tab, "dialog", "Ready pods")
         assert tab.evaluate("(d => d.scrollWidth - d.clientWidth)(document.querySelector('dialog'))") == 0
         click(tab, "dialog button", "pod is deleted")
         until(tab, ".answer", "Without prod/db-2")
@@ -253,6 +260,21 @@ def test_hostile_text_stays_text_and_fits_a_phone(tab: Tab) -> None:
             tab.emulate(width)
             assert tab.evaluate("document.documentElement.scrollWidth") == width
         assert tab.errors() == []
-        click(tab, "#workloads a", "prod/db")
-        click(tab, "dialog button", "node dies")
+        click(tab, "#workloads a", "statefulset/db in prod")
+        click(tab, "dialog button", "node fails")
         until(tab, ".answer", "the copy is too large")
+
+
+def test_a_failed_zone_is_one_card_and_another_outage_is_not_hidden_by_it(tab: Tab) -> None:
+    def on(node: str, name: str, ready: int) -> Workload:
+        return workload(name, ready, node_failure=NodeFailure((node,), NOW - 9 * MINUTE, "zone-c"))
+
+    overview = ScriptedOverview([on("node-2", "a", 2), on("node-5", "b", 1), on("node-2", "c", 2)])
+    with served(overview) as server:
+        visit(tab, server.login_url)
+        until(tab, "h1", "zone/zone-c is down since 04:07 (9 min): statefulset/b in prod is down, 2 more affected")
+        assert texts(tab, ".card h3") == ["zone/zone-c"] and len(texts(tab, ".card .plain a")) == 3
+        overview.change(workload("other", 0), origin="dump")
+        until(tab, "h1", "In the dump: statefulset/b in prod and 1 more are down")
+        assert texts(tab, ".card[open] h3") == ["zone/zone-c", "statefulset/other in prod"]
+        assert texts(tab, ".notice")[0].startswith("Not a live cluster.")

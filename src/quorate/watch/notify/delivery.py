@@ -1,4 +1,4 @@
-"""Delivers notifications from an outbox, with retries, by webhook, mail or command."""
+"""Delivers notifications from an outbox, with retries, by webhook, Slack or mail."""
 
 import contextlib
 import os
@@ -69,9 +69,9 @@ def post(address: str, body: bytes, key: str) -> None:
     except NoResponseError as error:
         raise DeliveryError(str(error)) from None
     except urllib3.exceptions.HTTPError:
-        raise DeliveryError("the proxy has no usable address") from None
+        raise DeliveryError("invalid proxy address") from None
     if 300 <= response.status < 400:
-        raise DeliveryError(f"HTTP {response.status}: redirects are not followed; give the final URL")
+        raise DeliveryError(f"HTTP {response.status}: redirects are not followed; use the final URL")
     if response.status >= 400:
         wait = 0.0
         with contextlib.suppress(urllib3.exceptions.InvalidHeader, ValueError, OverflowError):
@@ -105,19 +105,19 @@ def send_mail(destination: Destination, headers: Mapping[str, str], text: str) -
                 client.quit()
     except smtplib.SMTPNotSupportedError:
         raise DeliveryError(
-            "the server offers no STARTTLS or no login; a relay without them is smtp+plain://"
+            "the server offers no STARTTLS or no AUTH; for a relay without them use smtp+plain://"
         ) from None
     except smtplib.SMTPAuthenticationError as error:
-        raise DeliveryError(f"SMTP {error.smtp_code}: the user or the password is refused") from None
+        raise DeliveryError(f"SMTP {error.smtp_code}: authentication failed") from None
     except smtplib.SMTPRecipientsRefused as error:
-        raise DeliveryError(f"the server refuses {', '.join(error.recipients)}") from None
+        raise DeliveryError(f"recipients refused: {', '.join(error.recipients)}") from None
     except smtplib.SMTPResponseException as error:
         is_refused = isinstance(error, smtplib.SMTPDataError) and error.smtp_code >= 500
         raise DeliveryError(f"SMTP {error.smtp_code}", is_refused=is_refused) from None
     except OSError as error:
         raise DeliveryError(failure_reason(error)) from None
     if refused:
-        raise PartlyDeliveredError(f"the server refuses {', '.join(refused)}")
+        raise PartlyDeliveredError(f"recipients refused: {', '.join(refused)}")
 
 
 class PartlyDeliveredError(Exception):
@@ -139,7 +139,7 @@ CREATE TABLE IF NOT EXISTS notify_outbox (
 
 
 class Outbox:
-    """Every thread may call it. A call returns when its change is on the disk. All raise OSError."""
+    """Thread-safe. A call returns when its change is on the disk. All raise OSError."""
 
     def __init__(self, path: Path) -> None:
         self._path, self._lock = path, threading.Lock()
@@ -202,7 +202,7 @@ class Outbox:
             raise OSError(f"{self._path}: {error}") from None
 
 
-# Deliver the notifications of one destination, in a thread of its own, so that a dead one holds up no other.
+# Deliver the notifications of one destination, in a thread of its own, so that a dead one blocks no other.
 
 MAX_WAITING, MAX_DIGEST = 5000, 1000
 FIRST_BACKOFF, MAX_BACKOFF, MAX_RETRY_AFTER = 1.0, 60.0, 900.0
@@ -229,7 +229,7 @@ def deliver(destination: Destination, notifications: Sequence[Obj]) -> None:
 
 
 def send_trial(destination: Destination) -> None:
-    """Send a made-up incident and its end. Raises DeliveryError, PartlyDeliveredError."""
+    """Send a test incident and its resolution. Raises DeliveryError, PartlyDeliveredError."""
     for notification in trial_notifications(destination.routes == ("page",), wall_microseconds()):
         deliver(destination, [notification])
 
@@ -325,7 +325,8 @@ class Sender:
             self._log(f"{self.destination.label}: {error}")
         elif self._error and not error:
             self._log(
-                f"{self.destination.label}: it works again" + (f"; {self._dropped} dropped" if self._dropped else "")
+                f"{self.destination.label}: delivery works again"
+                + (f"; {self._dropped} dropped" if self._dropped else "")
             )
             self._dropped = 0
         self._error = error

@@ -77,7 +77,7 @@ def _read(source: str) -> str:
     except OSError as error:
         raise ValueError(f"{source}: {error.strerror}") from None
     if not value.strip():
-        raise ValueError(f"{source}: it is {'not set' if kind == 'env' else 'empty'}; put the URL in it")
+        raise ValueError(f"{source}: {'not set' if kind == 'env' else 'empty'}; put the URL in it")
     return value.strip()
 
 
@@ -88,7 +88,7 @@ def _parse_literal(text: str) -> Destination:
         recipients = tuple(_address(part.strip(), "mailto:") for part in text.removeprefix("mailto:").split(","))
         return Destination("mail", f"mail to {', '.join(recipients)}", recipients=recipients, server=_mail_server())
     if _ADDRESS.fullmatch(text) and "/" not in text:
-        raise ValueError(f"for an e-mail write mailto:{text}")
+        raise ValueError(f"for e-mail use mailto:{text}")
     address = text.removeprefix("slack:")
     url = _split(address)
     if url is None or url.scheme not in ("http", "https"):
@@ -130,6 +130,6 @@ def _mail_server() -> MailServer:
         raise ValueError(f"{SMTP_VARIABLE}: the user and the password must be ASCII")
     sender = parse_qs(url.query.replace("+", "%2B")).get("from", [user if "@" in user else ""])[0]
     if not sender:
-        raise ValueError(f"{SMTP_VARIABLE} names no sender: append ?from=quorate@example.com")
+        raise ValueError(f"{SMTP_VARIABLE} has no sender: append ?from=quorate@example.com")
     port = url.port or SMTP_PORTS[url.scheme]
     return MailServer(url.scheme, url.hostname or "", port, _address(sender, f"{SMTP_VARIABLE}: from="), user, password)

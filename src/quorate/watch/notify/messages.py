@@ -63,7 +63,7 @@ def one_line(text: str) -> str:
 
 
 def _end(thread: Thread, situation: Situation, now: Instant) -> Instant:
-    """Return when the trouble ended. Burn alerts go on for a while after that."""
+    """Return when the workload recovered. Burn alerts keep firing for a while after that."""
     end = min(thread.quiet_since or now, (thread.calm_since if thread.outages else None) or now)
     w = situation.workload
     return (
@@ -204,8 +204,8 @@ def _details(notification: Obj) -> Iterator[Section]:
 
 def _workload_line(workload: Obj) -> str:
     name = ObjectRef(workload["kind"], workload["namespace"], workload["name"]).full_name
-    state = "degraded" if workload["state"] == "problem" else workload["state"]
-    return one_line(f"{name}: {state}, {workload['ready']} of {workload['desired']} ready, needs {workload['needed']}")
+    down = "down, " if workload["state"] == "down" else ""
+    return one_line(f"{name}: {down}{workload['ready']} of {workload['desired']} ready, needs {workload['needed']}")
 
 
 def _some(*texts: str) -> tuple[str, ...]:
@@ -286,7 +286,7 @@ def slack_message(notifications: Sequence[Obj]) -> Obj:
         text = _slack_section(section)
         room -= len(text)
         if room < 0 or len(texts) == MAX_BLOCKS - 2:
-            texts.append("_The rest is on the page._")
+            texts.append("_See the page for more._")
             break
         texts.append(text)
     if layout.url:
@@ -307,7 +307,7 @@ def _slack_section(section: Section) -> str:
         return text
     commands = _entities("\n".join(section.commands))
     if len(text) + len(commands) > room or "```" in commands:
-        return f"{text}\n_The commands are on the page: they cannot be shown here as they are._"
+        return f"{text}\n_See the page for the commands: Slack cannot show them unchanged._"
     return f"{text}\n```\n{commands}\n```"
 
 
@@ -324,7 +324,7 @@ def _entities(text: str) -> str:
     return text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;")
 
 
-# A made-up incident, for trying a destination.
+# A test incident, for checking a destination.
 
 NAME = "QuorateTestNotification"
 

@@ -23,7 +23,7 @@ from quorate.watch.notify.delivery import Outbox, Sender
 from quorate.watch.notify.destinations import Destination
 from quorate.watch.notify.policy import load_incident
 from quorate.watch.notify.received import Difference, ReceivedAlert, Webhook, difference, load_alert, parse_webhook
-from quorate.watch.notify.subjects import Inquiry, finding_of, other_cluster, owners_of, request_of, subject_of
+from quorate.watch.notify.subjects import DiagnosisJob, finding_of, other_cluster, owners_of, request_of, subject_of
 from quorate.watch.notify.tracker import Outcome, Tracker, alert_of
 from quorate.watch.state import Alert, Workload
 
@@ -33,7 +33,7 @@ BySubject = Mapping[str, tuple[ReceivedAlert, ...]]
 
 
 class Inbox:
-    """Every thread may call it. `alerts` and `warnings` are replaced, never changed."""
+    """Thread-safe. `alerts` and `warnings` are replaced, never changed."""
 
     def __init__(self, outbox: Outbox, cluster_label: str) -> None:
         self._outbox, self._cluster_label, self._lock = outbox, cluster_label, threading.Lock()
@@ -107,24 +107,22 @@ class Inbox:
         labels = {alert.labels.get("cluster", "") for alert in self._known.values()}
         if others := sorted(label for label in labels if other_cluster({"cluster": label}, self._cluster_label)):
             warnings.append(
-                f"alerts with cluster={others[0]!r} are sent undiagnosed; if it is this cluster, give --cluster-label"
+                f"alerts with cluster={others[0]!r} are sent without a diagnosis; if it is this cluster, set --cluster-label"
             )
         if wall_microseconds() - self._truncated_at < DAY:
-            warnings.append(
-                "Alertmanager has left out alerts (truncatedAlerts); set max_alerts: 0 in its webhook_configs"
-            )
+            warnings.append("Alertmanager omitted alerts (truncatedAlerts); set max_alerts: 0 in its webhook_configs")
         self.warnings = tuple(warnings)
 
 
-TICK, EXPIRY_INTERVAL, FIRST_UPDATE_WAIT, CLOSE_WAIT = 1.0, 60.0, 15.0, 2.0
+INTERVAL, EXPIRY_INTERVAL, FIRST_UPDATE_WAIT, CLOSE_WAIT = 1.0, 60.0, 15.0, 2.0
 """Seconds."""
 STALLED = 2 * SECOND
-"""If the cluster's clock stands for so long, the wall clock takes over: alerts matter most when the cluster does not respond."""
+"""If the cluster's clock stops for this long, the wall clock is used: alerts matter most when the cluster does not respond."""
 MAX_UPDATES, MAX_DIAGNOSES = 64, 2
 
 
 class Notifier:
-    """Every thread may call it.
+    """Thread-safe.
 
     cluster_label   the value of the label `cluster` in alerts, if that is not `cluster`
     context         kubectl's name of the cluster, for the commands of a remedy
@@ -148,7 +146,7 @@ class Notifier:
         unique = {destination.key: destination for destination in destinations}
         self._senders = [Sender(destination, self._outbox, self._now, log) for destination in unique.values()]
         if unique and (dropped := self._outbox.keep_only(list(unique))):
-            log(f"{dropped} notifications were dropped: their destination is no longer given")
+            log(f"{dropped} notifications were dropped: their destination is no longer configured")
         incidents, stored = {}, self._outbox.read("notify_incidents")
         for subject, body in stored.items():
             with contextlib.suppress(ValueError):
@@ -158,7 +156,7 @@ class Notifier:
         self._lock = threading.Lock()
         self._workloads: dict[str, Workload] = {}
         self._updates: deque[tuple[dict[str, Workload | None], Instant]] = deque()
-        self._findings: deque[tuple[Inquiry, Finding | None]] = deque()
+        self._findings: deque[tuple[DiagnosisJob, Finding | None]] = deque()
         self._clock = (wall_microseconds(), monotonic_microseconds())
         self._diagnoses, self._error = 0, ""
         self._wake, self._has_workloads, self._closing = threading.Event(), threading.Event(), threading.Event()
@@ -200,7 +198,7 @@ class Notifier:
     def receive(self, body: bytes) -> None:
         """Take a webhook of Alertmanager, and return when it is stored. Raises ValueError for bad input, OSError for the disk."""
         webhook = parse_webhook(body, wall_microseconds())
-        self._has_workloads.wait(FIRST_UPDATE_WAIT)  # they say whose pod or claim an alert is about
+        self._has_workloads.wait(FIRST_UPDATE_WAIT)  # they map the pod or PVC of an alert to its workload
         with self._lock:
             workloads = list(self._workloads.values())
         self._inbox.add(webhook, workloads, self._now())
@@ -228,11 +226,11 @@ class Notifier:
                 if time.monotonic() - expired_at >= EXPIRY_INTERVAL:
                     expired_at = time.monotonic()
                     self._inbox.expire()
-            except Exception as error:  # this thread must outlive it, or nobody is paged again
+            except Exception as error:  # this thread must survive, or paging stops
                 self._set_error(f"notifications: {type(error).__name__}: {error}")
             if is_last:
                 return
-            self._wake.wait(TICK)
+            self._wake.wait(INTERVAL)
 
     def _decide(self) -> None:
         with self._lock:
@@ -254,11 +252,9 @@ class Notifier:
             self._diagnoses -= 1
         self._send(self._tracker.step(now))
         # One thread is kept free for pages.
-        while self._diagnoses < MAX_DIAGNOSES and (
-            inquiry := self._tracker.next_inquiry(pages_only=self._diagnoses > 0)
-        ):
+        while self._diagnoses < MAX_DIAGNOSES and (job := self._tracker.next_job(pages_only=self._diagnoses > 0)):
             self._diagnoses += 1
-            threading.Thread(target=self._inquire, args=(inquiry,), name="notify-diagnose", daemon=True).start()
+            threading.Thread(target=self._run_job, args=(job,), name="notify-diagnose", daemon=True).start()
 
     def _send(self, outcome: Outcome) -> None:
         self._unsaved |= {
@@ -276,17 +272,17 @@ class Notifier:
             if share:
                 sender.add(share)
 
-    def _inquire(self, inquiry: Inquiry) -> None:
+    def _run_job(self, job: DiagnosisJob) -> None:
         finding = None
         try:
-            if (request := request_of(inquiry)) is not None:
-                finding = finding_of(self._diagnose(request), inquiry, self._context)
+            if (request := request_of(job)) is not None:
+                finding = finding_of(self._diagnose(request), job, self._context)
         except Exception as error:
             kind = "" if isinstance(error, ClusterError | TargetError) else f"{type(error).__name__}: "
             if not self._closing.is_set():
-                self._log(f"{inquiry.subject} was not diagnosed: {kind}{error}")
+                self._log(f"{job.subject} was not diagnosed: {kind}{error}")
         finally:
-            self._findings.append((inquiry, finding))
+            self._findings.append((job, finding))
             self._wake.set()
 
     def _set_error(self, error: str) -> None:

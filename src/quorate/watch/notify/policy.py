@@ -121,7 +121,7 @@ MessageKind = Literal["firing", "update", "resolved"]
 
 @dataclass(frozen=True, slots=True)
 class Report:
-    """The state that the last message gave. `causes`, `alerts` and `down` accumulate over all messages, so each is news only once."""
+    """The state in the last message. `causes`, `alerts` and `down` accumulate, so each is reported only once."""
 
     at: Instant
     number: int
@@ -137,14 +137,14 @@ class Report:
 class Thread:
     """The messages of an incident on one route.
 
-    since          when the trouble began
+    since          when the incident began
     alerts         all that have fired on this route
     report         None until it is announced
     repeats        how many threads of this route came shortly before it
-    outages        how often service was lost
-    down_since     None while the subject serves
+    outages        how often the subject went down
+    down_since     None while the subject is available
     serving_since  when the last outage ended
-    calm_since     since when the subject serves and only burn alerts fire
+    calm_since     since when the subject is available and only burn alerts fire
     quiet_since    since when no alert of this route fires
     was_paged      of a ticket: a page has inherited its id
     failed         the name of its node failure, which is kept after the nodes have recovered
@@ -203,7 +203,7 @@ def is_open(thread: Thread | None) -> bool:
 
 
 def has_lasted(since: Instant | None, duration: Duration, now: Instant) -> bool:
-    # The clock goes back when a simulated cluster is started again; nothing must wait for it to return.
+    # The clock goes back when a simulated cluster is started again; no timer may wait for it to catch up.
     return since is not None and abs(now - since) >= duration
 
 
@@ -268,11 +268,11 @@ def _service_changes(last: Report, thread: Thread, situation: Situation) -> Iter
 DIAGNOSIS_WAIT = 5 * SECOND
 """How long a page waits for its cause."""
 TICKET_WAIT = 2 * MINUTE
-"""In an outage the slow burn may fire before the fast one. The ticket waits, so that the page can replace it."""
+"""In an outage the slow burn may fire before the fast one. The ticket waits, so that a page can replace it."""
 SETTLE = MINUTE
-"""How long service must be back, or lost again after a recovery, to count."""
+"""How long a recovery, or an outage after a recovery, must last to count."""
 RECOVERY = {"page": 5 * MINUTE, "ticket": 15 * MINUTE}
-"""How long all must be well for a thread to end."""
+"""How long no alert may fire for a thread to be resolved."""
 UPDATE_INTERVAL = {"page": 5 * MINUTE, "ticket": 30 * MINUTE}
 FLAPPING = HOUR
 """A thread that opens so soon after the last one needs twice as long to recover."""
@@ -320,7 +320,7 @@ def _page(page: Thread | None, ticket: Thread | None, situation: Situation, now:
 
 
 def _is_relapse(page: Thread, situation: Situation, audible: Sequence[FiringAlert], now: Instant) -> bool:
-    """Whether there is new trouble after a recovery, before the page of the old trouble has ended."""
+    """Whether there is a new problem after a recovery, while the old page is still open."""
     until, recovery = page.down_since or now, _recovery(page)
     if has_lasted(page.calm_since, recovery, until) and (situation.is_down or not all(a.is_burn for a in audible)):
         return True
@@ -377,7 +377,7 @@ def _needs_update(page: Thread, last: Report, situation: Situation, now: Instant
     if not set(situation.down) <= set(last.down):  # A zone fails pod by pod.
         return has_lasted(last.at, DIAGNOSIS_WAIT, now)
     if last.is_down and not situation.is_down:
-        # The more often service was lost, the longer it must be back: so flapping causes ever fewer messages.
+        # Each outage doubles the time that a recovery must last, so flapping causes ever fewer messages.
         return situation.workload is not None and has_lasted(
             page.serving_since, _doubled(SETTLE, page.outages - 1 + page.repeats, 3), now
         )

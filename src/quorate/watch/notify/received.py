@@ -19,7 +19,7 @@ EXPIRY = {"critical": 13 * HOUR, "warning": 25 * HOUR, "info": 25 * HOUR}
 MAX_ALERTS, MAX_LABELS, MAX_TEXT = 10_000, 40, 500
 CRITICAL = ("critical", "page", "emergency", "fatal")
 REPLICA_LABELS = ("prometheus_replica", "replica", "__replica__")
-"""They differ between the two copies of one alert from a pair of Prometheus servers."""
+"""They differ between the duplicates of an alert from an HA pair of Prometheus servers."""
 EXPECTED = 'expected the webhook of Alertmanager: {"alerts": [{"status": "firing", "labels": {"alertname": ...}}]}'
 
 
@@ -121,8 +121,8 @@ def difference(known: Mapping[str, ReceivedAlert], webhook: Webhook, wall_time: 
     for alert in webhook.firing:
         old = known.get(key := alert.key)
         stored[key] = replace(alert, subject=old.subject, since=old.since) if old else alert
-    # A second Alertmanager may report the end of the previous firing after the first has reported the next one. The starts cannot
-    # tell: Alertmanager moves a start when it merges alerts, and lets an alert that has none start at its end, in the future.
+    # A second Alertmanager may report the end of the previous firing after the first has reported the next one. Start times
+    # do not help: Alertmanager moves a start when it merges alerts, and an alert without one starts at its end, in the future.
     notices = webhook.resolved
     ended = (k for k in notices if k in known and k not in stored)
     resolved = [k for k in ended if not notices[k] < known[k].starts_at <= known[k].seen_at]

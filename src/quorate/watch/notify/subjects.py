@@ -30,7 +30,7 @@ _OWNER_BY_NAME = {
 }
 
 Owners = Mapping[tuple[str, str, str], str]
-"""(kind, namespace, name) of a pod, claim, budget or objective -> the id of its workload."""
+"""(kind, namespace, name) of a pod, PVC, PDB or SLO -> the id of its workload."""
 
 
 def owners_of(workloads: Iterable[Workload]) -> Owners:
@@ -57,7 +57,7 @@ def other_cluster(labels: Mapping[str, str], cluster: str) -> str:
 
 
 def subject_of(labels: Mapping[str, str], owners: Owners, cluster: str) -> str:
-    """Return the id of the alert's workload, else a name for its object or objective, else for the alert itself."""
+    """Return the id of the alert's workload, else a name for its object or SLO, else for the alert itself."""
     if other := other_cluster(labels, cluster):
         return f"{other}{FOREIGN}{_subject(labels, {})}"
     return _subject(labels, owners)
@@ -81,8 +81,8 @@ def _subject(labels: Mapping[str, str], owners: Owners) -> str:
 
 
 @dataclass(frozen=True, slots=True)
-class Inquiry:
-    """A diagnosis that is wanted. `state` stands for what the subject was like, so that an outdated finding is recognised."""
+class DiagnosisJob:
+    """A diagnosis to run. `state` is a fingerprint of the subject, by which a stale finding is detected."""
 
     subject: str
     state: tuple[object, ...]
@@ -92,13 +92,13 @@ class Inquiry:
     is_page: bool
 
 
-def request_of(inquiry: Inquiry) -> DiagnosisRequest | None:
-    w = inquiry.workload
-    return request_for(inquiry.alerts, Target(w.kind, w.name, w.namespace) if w else None)
+def request_of(job: DiagnosisJob) -> DiagnosisRequest | None:
+    w = job.workload
+    return request_for(job.alerts, Target(w.kind, w.name, w.namespace) if w else None)
 
 
-def finding_of(result: DiagnosisResult, inquiry: Inquiry, context: str) -> Finding | None:
+def finding_of(result: DiagnosisResult, job: DiagnosisJob, context: str) -> Finding | None:
     """Return the problem of the workload itself, or for any other subject the most important one."""
-    w = inquiry.workload
+    w = job.workload
     own = [d for d in result.diagnoses if w and (d.kind, d.name) == (w.kind, w.name)]
-    return next(filter(None, (problem_of(d, context, inquiry.since) for d in own or result.diagnoses)), None)
+    return next(filter(None, (problem_of(d, context, job.since) for d in own or result.diagnoses)), None)

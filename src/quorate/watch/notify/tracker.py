@@ -1,4 +1,4 @@
-"""The state of all subjects: it feeds the policy, and says which diagnoses are wanted."""
+"""The state of all subjects: it feeds the policy, and queues diagnoses."""
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
@@ -11,7 +11,7 @@ from quorate.watch.notify.grouping import NODES, grouped_alerts, key_of
 from quorate.watch.notify.messages import notification_of
 from quorate.watch.notify.policy import FiringAlert, Incident, Situation, decide, firing_of, has_lasted, is_open, merged
 from quorate.watch.notify.received import ReceivedAlert
-from quorate.watch.notify.subjects import FOREIGN, Inquiry, objective_of
+from quorate.watch.notify.subjects import FOREIGN, DiagnosisJob, objective_of
 from quorate.watch.state import Alert, Workload, worst_first
 
 SWEEP = 10 * SECOND
@@ -47,7 +47,7 @@ def alert_of(received: ReceivedAlert) -> Alert:
 
 
 def _can_be_diagnosed(subject: str, workload: Workload | None) -> bool:
-    """Neither another cluster can, nor this one as a whole, which is a subject only while it does not respond."""
+    """False for another cluster, and for this one as a whole, which is a subject only while it does not respond."""
     return FOREIGN not in subject and (subject != NODES if workload is None else bool(workload.namespace))
 
 
@@ -60,7 +60,7 @@ class Tracker:
         self._workloads: dict[str, Workload] = {}
         self._received: Mapping[str, Sequence[ReceivedAlert]] = {}
         self._diagnosed: dict[str, _Diagnosed] = {}
-        self._wanted: dict[str, Inquiry] = {}
+        self._wanted: dict[str, DiagnosisJob] = {}
         self._running: set[str] = set()
         self._endings: dict[str, str] = {}
         self._changed: set[str] = set()
@@ -89,21 +89,21 @@ class Tracker:
         self._endings |= {subject: NOT_SENT for subject in unsent if subject in self._incidents}
         self._received = received
 
-    def next_inquiry(self, pages_only: bool = False) -> Inquiry | None:
+    def next_job(self, pages_only: bool = False) -> DiagnosisJob | None:
         """Return a diagnosis to run, those for pages first. `set_finding` must follow."""
         first = None if pages_only else next(iter(self._wanted.values()), None)
-        inquiry = next((inquiry for inquiry in self._wanted.values() if inquiry.is_page), first)
-        if inquiry is not None:
-            self._running.add(self._wanted.pop(inquiry.subject).subject)
-        return inquiry
+        job = next((job for job in self._wanted.values() if job.is_page), first)
+        if job is not None:
+            self._running.add(self._wanted.pop(job.subject).subject)
+        return job
 
-    def set_finding(self, inquiry: Inquiry, finding: Finding | None, now: Instant) -> None:
+    def set_finding(self, job: DiagnosisJob, finding: Finding | None, now: Instant) -> None:
         """`finding` is None if nothing is wrong, or if the diagnosis has failed."""
-        self._running.discard(inquiry.subject)
-        last = self._diagnosed.get(inquiry.subject)
-        retries = last.retries + 1 if last and last.state == inquiry.state else 0
-        self._diagnosed[inquiry.subject] = _Diagnosed(inquiry.state, now, finding, retries)
-        self._changed.add(inquiry.subject)
+        self._running.discard(job.subject)
+        last = self._diagnosed.get(job.subject)
+        retries = last.retries + 1 if last and last.state == job.state else 0
+        self._diagnosed[job.subject] = _Diagnosed(job.state, now, finding, retries)
+        self._changed.add(job.subject)
 
     def step(self, now: Instant) -> Outcome:
         subjects, self._changed = self._changed, set()
@@ -128,7 +128,7 @@ class Tracker:
             if after != before:
                 incidents[subject] = self._incidents.get(subject)
             if after.is_open:
-                self._inquire(situation, state, after, now)
+                self._queue_job(situation, state, after, now)
             else:
                 self._forget(subject)
         return Outcome(incidents, tuple(notifications))
@@ -194,7 +194,7 @@ class Tracker:
         self._restored.discard(situation.subject)
         return False
 
-    def _inquire(self, situation: Situation, state: tuple[object, ...], incident: Incident, now: Instant) -> None:
+    def _queue_job(self, situation: Situation, state: tuple[object, ...], incident: Incident, now: Instant) -> None:
         subject, last = situation.subject, self._diagnosed.get(situation.subject)
         audible = [alert for alert in situation.alerts if not alert.silenced]
         if not audible or subject in self._running or not _can_be_diagnosed(subject, situation.workload):
@@ -208,7 +208,7 @@ class Tracker:
         labels = {alert.name: alert.labels for alert in self._received.get(subject, ())}
         alerts = tuple(LabelledAlert(a.name, labels.get(a.name, {}), a.since) for a in audible)
         since = min(alert.since for alert in audible)
-        self._wanted[subject] = Inquiry(subject, state, alerts, situation.workload, since, is_open(incident.page))
+        self._wanted[subject] = DiagnosisJob(subject, state, alerts, situation.workload, since, is_open(incident.page))
 
     def _forget(self, subject: str) -> None:
         self._diagnosed.pop(subject, None)

@@ -1,4 +1,4 @@
-// Ready members and the error budget over time: as charts (uPlot), and in words.
+// Ready pods and the error budget over time: as charts (uPlot), and in words.
 
 import { h } from "./dom.js";
 import { cell, count, headings, percent } from "./signs.js";
@@ -23,8 +23,8 @@ function inWords(points) {
   const outages = points.filter((point, i) => lacks(point) && !(i && lacks(points[i - 1]))).length;
   const length = points.reduce((sum, point, i) => sum + (lacks(point) ? (points[i + 1] ?? point).at - point.at : 0), 0);
   const lowest = points.reduce((least, point) => Math.min(least, point.ready), Infinity);
-  const gaps = outages ? `too few were ready ${outages === 1 ? "once" : `${outages} times`}, for ${exactDuration(length)} in all` : "enough were always ready";
-  return ["Since ", clock(points[0].at), `: at least ${count(lowest, "member")} ready; ${gaps}.`];
+  const gaps = outages ? `down ${outages === 1 ? "once" : `${outages} times`}, for ${exactDuration(length)} in total` : "never down";
+  return ["Since ", clock(points[0].at), `: at least ${count(lowest, "pod")} ready; ${gaps}.`];
 }
 
 export function chartsView(points) {
@@ -35,11 +35,11 @@ export function chartsView(points) {
   return [
     h("p", null, inWords(points)),
     h("div", { class: "charts" },
-      chart("chart-members", "Ready members"),
+      chart("chart-members", "Ready pods"),
       points.some((point) => point.left != null) && chart("chart-budget", "Error budget left")),
     h("details", null,
-      h("summary", null, changes.length > MAX_LINES ? `The last ${MAX_LINES} changes as a table` : "The changes as a table"),
-      h("table", null, headings("From", "Ready", "Needed", "Budget left"), h("tbody", null, changes.slice(-MAX_LINES).reverse().map(line)))),
+      h("summary", null, changes.length > MAX_LINES ? `Last ${MAX_LINES} changes as a table` : "Changes as a table"),
+      h("table", null, headings("From", "Ready", "Needed", "Error budget left"), h("tbody", null, changes.slice(-MAX_LINES).reverse().map(line)))),
   ];
 }
 

@@ -3,6 +3,7 @@
 import { change, state, worstFirst } from "./state.js";
 
 const STORED = "quorate-watch-token";
+const EXPIRED = "expired"; // in place of a status: a proxy asks for a login
 const [RETRY_MS, POLL_MS, SILENCE_MS] = [1000, 10_000, 10_000];
 
 let offered = ""; // a token from the address or the form
@@ -42,15 +43,19 @@ class Refusal extends Error {
 }
 
 async function send(path, options = {}) {
-  const response = await fetch(path, { ...options, headers: { Authorization: `Bearer ${token()}` } });
+  // Without a token the request is still sent: a proxy that has authenticated the user may add it.
+  const headers = hasToken() ? { Authorization: `Bearer ${token()}` } : {};
+  const response = await fetch(path, { ...options, headers, redirect: "manual" });
   if (response.ok) return response;
+  const fromProxy = response.status === 401 && response.headers.get("WWW-Authenticate") !== "Bearer";
+  if (fromProxy || response.type === "opaqueredirect") throw new Refusal(EXPIRED, "Your login has expired. Reload the page.");
   const ours = response.headers.get("Content-Type")?.startsWith("text/plain");
-  throw new Refusal(response.status, ours ? (await response.text()).trim() : `The answer was HTTP ${response.status}.`);
+  throw new Refusal(response.status, ours ? (await response.text()).trim() : `HTTP ${response.status}.`);
 }
 
 export const get = async (path, query = {}) => (await send(`api/${path}?${new URLSearchParams(query)}`)).json();
 export const post = async (path, body) => (await send(`api/${path}`, { method: "POST", body: JSON.stringify(body) })).json();
-export const reasonOf = (error) => (error instanceof Refusal ? error.message : "quorate watch does not respond.");
+export const reasonOf = (error) => (error instanceof Refusal ? error.message : "quorate watch is not responding.");
 
 function apply(update) {
   // Only a token that was accepted is kept, so that an old link does not lock out the other tabs.
@@ -83,7 +88,7 @@ async function stream() {
 }
 
 async function poll() {
-  apply(await (await send("api/workloads", { signal: request.signal })).json());
+  apply(await (await send("api/state", { signal: request.signal })).json());
   await pause(POLL_MS);
 }
 
@@ -94,7 +99,7 @@ function pause(milliseconds) {
   });
 }
 
-/** A browser opens six connections to a server at most. So only one of the tabs in the background keeps a stream. */
+/** A browser opens up to six connections to a server, so only one background tab keeps a stream. */
 function follow() {
   if (!document.hidden) return stream();
   return navigator.locks?.request("stream", { ifAvailable: true }, (lock) => (lock ? stream() : poll())) ?? poll();
@@ -114,7 +119,6 @@ export async function connect() {
     request = new AbortController();
     lastSign = Date.now();
     try {
-      if (!hasToken()) throw new Refusal(401, "");
       await follow();
     } catch (error) {
       if (request.signal.reason === "again") continue;
@@ -124,8 +128,9 @@ export async function connect() {
         offered = "";
         continue;
       }
-      change({ connection: error.status === 401 ? "refused" : "lost", failure: error.status ? error.message : "" });
-      await pause(error.status === 401 ? POLL_MS : RETRY_MS);
+      const connection = { 401: "refused", [EXPIRED]: "expired" }[error.status] ?? "lost";
+      change({ connection, failure: error.status ? error.message : "" });
+      await pause(connection === "lost" ? RETRY_MS : POLL_MS);
     }
   }
 }

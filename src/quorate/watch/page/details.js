@@ -6,7 +6,7 @@ import { h, patch, spoken } from "./dom.js";
 import { history } from "./history.js";
 import { notice } from "./past.js";
 import { findings } from "./problems.js";
-import { badge, cell, headings, memberChip, memberState, percent, quorum } from "./signs.js";
+import { badge, cell, headings, memberChip, memberState, nameOf, percent, quorum } from "./signs.js";
 import { change, shownTime, shownWorkloads, staleSince, state } from "./state.js";
 import { duration, exactDuration, since } from "./time.js";
 import { filterTimeline } from "./timeline.js";
@@ -40,7 +40,7 @@ function memberRow(workload, member, index) {
     cell("Node", member.node || "–", member.zone && h("span", { class: "note" }, ` ${member.zone}`)),
     cell("Revision", member.revision ? h("code", { title: member.revision }, shortRevision(member.revision)) : "–"),
     cell("Volumes", member.volumes.length ? member.volumes.map(volume) : "none"),
-    cell("What if", question("pod-delete", `${workload.namespace}/${member.pod}`, "pod is deleted"), " ", question("node-fail", member.node, "node dies")));
+    cell("What if", question("pod-delete", `${workload.namespace}/${member.pod}`, "pod is deleted"), " ", question("node-fail", member.node, "node fails")));
 }
 
 function errorBudget({ slo, objective, period, outage, allowed, left, burn_1h, burn_6h }) {
@@ -61,16 +61,16 @@ function content(workload, series) {
     document.getElementById("timeline-title").focus();
   };
   return [
-    h("p", { class: "soft" }, [workload.kind, workload.software].filter(Boolean).join(", "), `; ${workload.state}`,
+    h("p", { class: "soft" }, [workload.software, workload.state].filter(Boolean).join(", "),
       since(troubled(workload) ? troubledSince(workload) : workload.since, shownTime())),
     findings(workload, "h3"),
     h("dl", { class: "facts" },
-      fact("Quorum", h("b", null, quorum(workload)), h("span", { class: "note" }, workload.needs === "one" ? " one member can serve" : " a majority must be ready")),
+      fact("Quorum", h("b", null, quorum(workload)), h("span", { class: "note" }, workload.needs === "one" ? " one ready pod is enough" : " a majority must be ready")),
       fact("Revision", revision(workload)),
-      fact("Disruption budget", evictions(workload), workload.budget && h("span", { class: "note" }, ` ${workload.budget.name}`)),
+      fact("PodDisruptionBudget", evictions(workload), workload.budget && h("span", { class: "note" }, ` ${workload.budget.name}`)),
       workload.error_budget && fact("Error budget", errorBudget(workload.error_budget))),
     workload.members.length > 0 && [
-      h("h3", { id: "members-title" }, "Members"),
+      h("h3", { id: "members-title" }, "Pods"),
       h("table", { class: "rows", "aria-labelledby": "members-title" },
         headings("Pod", "State", "Node", "Revision", "Volumes", "What if"),
         h("tbody", null, workload.members.map((member, index) => memberRow(workload, member, index)))),
@@ -78,7 +78,7 @@ function content(workload, series) {
     h("h3", null, "History"),
     points.failure && h("p", { class: "risk" }, points.failure),
     series && chartsView(series),
-    h("p", null, h("button", { type: "button", onclick: toTimeline }, "Show its timeline")),
+    h("p", null, h("button", { type: "button", onclick: toTimeline }, "Show timeline")),
   ];
 }
 
@@ -96,10 +96,10 @@ export function drawDetails() {
     h("div", { class: "top" },
       notice(false),
       h("div", { class: "title" },
-        h("h2", { id: "details-title", tabindex: -1, autofocus: true, class: "data" }, state.opened, " ", workload && badge(workload.state)),
+        h("h2", { id: "details-title", tabindex: -1, autofocus: true, class: "data" }, nameOf(state.opened), " ", workload && badge(workload.state)),
         h("button", { type: "button", onclick: close }, "Close"))),
     h("div", { key: state.opened, class: "body data" },
-      workload ? content(workload, series) : h("p", null, state.past ? "It did not exist at that time." : "No such workload is watched. It may have been deleted.")),
+      workload ? content(workload, series) : h("p", null, state.past ? "It did not exist at that time." : "Workload not found. It may have been deleted.")),
     announcer(), // the page's own is inert behind a dialog
   ]);
   if (!dialog.open) dialog.showModal();

@@ -21,7 +21,7 @@ export function history(load) {
     const current = (last = { subject, version, at: performance.now(), busy: true });
     const loaded = await load(subject, result.data).then(
       (data) => ({ data, failure: "" }),
-      (error) => ({ failure: `The history cannot be read. ${reasonOf(error)}` }),
+      (error) => ({ failure: `Cannot read the history. ${reasonOf(error)}` }),
     );
     current.busy = false;
     if (current !== last) return;

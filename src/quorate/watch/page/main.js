@@ -16,9 +16,9 @@ import { workloadsView } from "./workloads.js";
 const SECTIONS = { workloads: "Workloads", "what-if": "What if", timeline: "Timeline" };
 
 function testResult({ tested, test_failed }) {
-  if (test_failed) return h("p", { class: "tested failed" }, badge("problem", "The test of the alerts failed"), " ", tested);
+  if (test_failed) return h("p", { class: "tested failed" }, badge("problem", "Alert tests failed"), " ", tested);
   return h("p", { class: "tested soft" },
-    tested || ["Alerts: not tested. Give ", h("code", null, "--tested"), " the result of ", h("code", null, "quorate alerts test -o json"), "."]);
+    tested || ["Alerts: not tested. Set ", h("code", null, "--tested"), " to the output of ", h("code", null, "quorate alerts test -o json"), "."]);
 }
 
 function header(cluster) {

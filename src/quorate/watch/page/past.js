@@ -24,7 +24,7 @@ async function load() {
       }
     }
   } catch (error) {
-    if (slider) slider.failure = `That time cannot be shown. ${reasonOf(error)}`;
+    if (slider) slider.failure = `Cannot load that time. ${reasonOf(error)}`;
   }
   loading = false;
   await change();
@@ -70,12 +70,17 @@ export function notice(withSlider) {
   if (slider) {
     return h("div", { key: "past", class: "notice past" },
       h("p", null, state.past
-        ? [h("b", null, "The past: ", clock(state.past.at, true)), `, ${duration(state.cluster.now - state.past.at)} ago`]
-        : !slider.failure && "Loading the past…", " ", h("b", null, slider.failure)),
+        ? [h("b", null, "History: ", clock(state.past.at, true)), `, ${duration(state.cluster.now - state.past.at)} ago`]
+        : !slider.failure && "Loading…", " ", h("b", null, slider.failure)),
       withSlider && sliderView(),
       h("p", { class: "now" }, "Now: ", badge(live.level, live.text)),
       h("button", { type: "button", onclick: showLive }, "Back to live"));
   }
+  const { origin = "cluster", name } = state.cluster ?? {};
+  if (origin !== "cluster" && staleSince() == null) {
+    return h("div", { key: "snapshot", class: "notice stale" },
+      h("p", null, h("b", null, "Not a live cluster."), ` This is a snapshot of ${name}, and does not change.`));
+  }
   return staleSince() != null && h("div", { key: "stale", class: "notice stale" },
-    h("p", null, h("b", null, "Not live."), " This is how it was at ", clock(staleSince(), true), `: ${live.reason}.`));
+    h("p", null, h("b", null, "Not live."), " Last data from ", clock(staleSince(), true), `: ${live.reason}.`));
 }

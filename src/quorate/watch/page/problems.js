@@ -1,15 +1,15 @@
-// What is wrong, the worst first, each with its remedy.
+// The incidents, the worst first, each with its fix.
 
 import { h, spoken, whenUsed } from "./dom.js";
-import { badge, count, linkTo, list, members, quorum, section } from "./signs.js";
+import { badge, count, linkTo, list, members, nameOf, quorum, section } from "./signs.js";
 import { change, shownTime, shownWorkloads, state } from "./state.js";
 import { since } from "./time.js";
-import { reasonFor, troubled, troubledSince } from "./verdict.js";
+import { nodeFailure, reasonFor, troubled, troubledSince } from "./verdict.js";
 
 const MIN_GROUP = 4; // so many workloads with one cause share a card
 const [OPEN_CARDS, FIRST_CARDS, MAX_LISTED] = [2, 8, 50];
 let maxCards = FIRST_CARDS;
-const inUse = new Set(); // ids whose cards the reader has touched: no update takes them away while the trouble lasts
+const inUse = new Set(); // ids whose cards the reader has touched: no update takes them away while the problem lasts
 let copied = { text: null, result: "" };
 
 async function copy(text, code) {
@@ -50,21 +50,21 @@ function alertLine(alert) {
   ];
 }
 
-/** The diagnosis, remedy and alerts of a workload. `heading` is the tag of its headings. */
+/** The diagnosis, fix and alerts of a workload. `heading` is the tag of its headings. */
 export function findings(workload, heading) {
   const { problem, alerts, planned } = workload;
   const part = (title, ...content) => h("div", { key: title, class: "part" }, h(heading, null, title), h("div", null, content));
-  const remedy = (problem?.remedy ? "Remedy" : "Next steps") + (state.past ? " then" : "");
+  const remedy = (problem?.remedy ? "Fix" : "Next steps") + (state.past ? " at that time" : "");
   return [
     planned && part("Planned", h("p", null, planned)),
-    problem && part(problem.cause ? "Cause" : "Seen", h("p", null, problem.headline)),
-    !problem && !planned && workload.ready < workload.wanted && troubled(workload) && part("Cause", h("p", null, "None is known yet.")),
+    problem && part(problem.cause ? "Cause" : "Observed", h("p", null, problem.headline)),
+    !problem && !planned && workload.ready < workload.wanted && troubled(workload) && part("Cause", h("p", null, "Unknown so far.")),
     problem && (problem.remedy || problem.commands.length > 0) && part(remedy,
       problem.remedy && h("p", { class: "remedy" }, problem.remedy),
       problem.risk && h("p", { class: "risk" }, h("b", null, "Risk: "), problem.risk),
       problem.commands.map(command)),
     problem?.evidence.length > 0 && part("Evidence", list(problem.evidence, "evidence")),
-    problem?.others.length > 0 && part("Also found", list(problem.others)),
+    problem?.others.length > 0 && part("Other problems", list(problem.others)),
     alerts.length > 0 && part("Alerts", list(alerts.map(alertLine), "plain")),
     problem?.diagnose && part("Full diagnosis", command(problem.diagnose)),
   ];
@@ -72,7 +72,7 @@ export function findings(workload, heading) {
 
 /** Return lists of workloads: one for each card, in the order of their worst. */
 function grouped(workloads) {
-  const causeOf = (workload) => `${workload.problem?.cause ?? workload.alerts[0]?.name ?? ""}/${workload.state}`;
+  const causeOf = (w) => (w.node_failure ? "nodes" : `${w.problem?.cause ?? w.alerts[0]?.name ?? ""}/${w.state}`);
   const byCause = new Map();
   for (const workload of workloads) {
     if (!byCause.has(causeOf(workload))) byCause.set(causeOf(workload), []);
@@ -80,6 +80,7 @@ function grouped(workloads) {
   }
   return workloads.flatMap((workload) => {
     const group = byCause.get(causeOf(workload));
+    if (workload.node_failure) return group[0] === workload ? [group] : [];
     if (group[0] === workload && group.length >= MIN_GROUP) return [group];
     return group.length < MIN_GROUP || inUse.has(workload.id) ? [[workload]] : [];
   });
@@ -91,16 +92,30 @@ function limited(workloads, line) {
   return h("ul", { class: "plain" }, lines, rest > 0 && h("li", null, `and ${rest} more, under `, h("a", { href: "#workloads" }, "Workloads")));
 }
 
+/** The diagnosis is that of the worst workload. Another cause that one of them also has is named beside it. */
+function nodeFailureCard(workloads) {
+  const [worst] = workloads;
+  const { name, impact, at } = nodeFailure(workloads);
+  const other = ({ problem }) => problem?.cause && problem.cause !== worst.problem?.cause && `; ${problem.title}`;
+  return h("details", { key: "nodes", class: `card ${worst.state}`, opens: true },
+    h("summary", null, h("h3", null, name), " ", badge(worst.state, "down"), " ",
+      h("span", { class: "soft" }, since(at, shownTime())), " ", h("span", { class: "gist" }, impact)),
+    h("div", { class: "part" }, h("h4", null, "Workloads"),
+      limited(workloads, (w) => [" ", badge(w.state), " ", quorum(w), other(w)])),
+    findings(worst, "h4"));
+}
+
 function card([workload, ...others], index) {
+  if (workload.node_failure) return nodeFailureCard([workload, ...others]);
   const alike = workload.problem?.cause ? "the same kind of cause" : "no known cause either";
   const used = whenUsed(() => void inUse.add(workload.id));
   const opens = index < OPEN_CARDS && !inUse.has(workload.id);
   return h("details", { key: workload.id, class: `card ${workload.state}`, opens, ...used },
     h("summary", null,
-      h("h3", null, workload.id, others.length > 0 && ` and ${others.length} more`), " ", badge(workload.state), " ",
+      h("h3", null, nameOf(workload.id), others.length > 0 && ` and ${others.length} more`), " ", badge(workload.state), " ",
       h("span", { class: "soft" }, since(troubledSince(workload), shownTime())), " ",
       h("span", { class: "gist" }, reasonFor(workload))),
-    h("p", { class: "quorum" }, members(workload), h("span", null, quorum(workload)), h("span", null, "Members and history: ", linkTo(workload.id))),
+    h("p", { class: "quorum" }, members(workload), h("span", null, quorum(workload)), h("span", null, "Pods and history: ", linkTo(workload.id))),
     findings(workload, "h4"),
     others.length > 0 && h("details", { class: "others" },
       h("summary", null, `${count(others.length, "more workload")} with ${alike}; open one for its own commands`),
@@ -119,7 +134,7 @@ export function problemsView() {
     document.querySelectorAll("#problems .card > summary")[first].focus();
   };
   return [
-    cards.length > 0 && section("problems", state.past ? "What was wrong" : "What is wrong",
+    cards.length > 0 && section("problems", state.past ? "Incidents at that time" : "Incidents",
       shown.map(card),
       cards.length > shown.length && h("button", { type: "button", onclick: more }, `Show ${cards.length - shown.length} more`)),
     planned.length > 0 && section("planned", "Planned changes", limited(planned, (w) => `: ${w.planned} (${quorum(w)})`)),

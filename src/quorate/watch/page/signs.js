@@ -12,8 +12,15 @@ export const count = (number, noun) => `${number.toLocaleString("en")} ${noun}${
 export const sign = (text) => h("span", { class: "sign", "aria-hidden": "true" }, text);
 export const badge = (name, text = name) => h("span", { class: `badge ${name}` }, sign(SIGNS[name]), " ", text);
 export const list = (items, name) => items.length > 0 && h("ul", { class: name }, items.map((item) => h("li", null, item)));
-export const linkTo = (id) => h("a", { href: `#workload=${encodeURIComponent(id).replaceAll("%2F", "/")}` }, id);
-export const quorum = (w) => (w.wanted ? `${w.ready} of ${w.wanted} ready, needs ${w.needed}` : "wants no members");
+
+/** Return "statefulset/db in prod" for the id "prod/db", and "deployment/wiki in prod" for "prod/Deployment/wiki". */
+export function nameOf(id) {
+  const [namespace, kind, name] = id.split("/");
+  return `${name ? `${kind.toLowerCase()}/${name}` : `statefulset/${kind}`} in ${namespace}`;
+}
+
+export const linkTo = (id) => h("a", { href: `#workload=${encodeURIComponent(id).replaceAll("%2F", "/")}` }, nameOf(id));
+export const quorum = (w) => (w.wanted ? `${w.ready} of ${w.wanted} ready, needs ${w.needed}` : "scaled to 0");
 export const memberState = (member) => member.state.replace("-", " ") + (member.reason ? `: ${member.reason}` : "");
 
 export function memberChip(member, index) {
@@ -36,7 +43,7 @@ export const memberLegend = () =>
   h("p", { class: "legend", "aria-hidden": "true" }, Object.entries(MEMBER_SIGNS).map(([name, text]) =>
     h("span", null, h("span", { class: `member ${name}` }, text), ` ${name.replace("-", " ")}`)));
 
-/** Round down, so that a budget that was touched never reads 100 %. */
+/** Round down, so that an error budget that is partly spent never reads 100 %. */
 export const percent = (share) => `${Math.floor(share * 100 + 1e-9).toLocaleString("en")}\u00a0%`;
 
 export function budgetLeft({ left }) {

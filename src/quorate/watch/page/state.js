@@ -3,7 +3,7 @@
 export const STATES = ["down", "problem", "degraded", "changing", "healthy", "stopped"];
 
 export const state = {
-  connection: "connecting", // or "live", "lost", "refused"
+  connection: "connecting", // or "live", "lost", "refused" (the token), "expired" (the login at a proxy)
   failure: "", // the server's reason why the connection is lost, if it gave one
   cluster: null,
   workloads: [], // the worst first
@@ -40,7 +40,7 @@ export const keepIn = (object, name) => (event) => {
 export const shownWorkloads = () => state.past?.workloads ?? state.workloads;
 export const shownTime = () => state.past?.at ?? state.cluster.now;
 
-/** Return the time of the last data if what is known of the present is old, else null. */
+/** Return the time of the last data if it is stale, else null. */
 export function staleSince() {
   return state.cluster?.stale_since ?? (state.connection === "live" ? null : state.cluster?.now ?? null);
 }

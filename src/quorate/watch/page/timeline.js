@@ -4,7 +4,7 @@ import { get, reasonOf } from "./connection.js";
 import { h, spoken, whenUsed } from "./dom.js";
 import { history } from "./history.js";
 import { showPast } from "./past.js";
-import { badge, field, linkTo, section } from "./signs.js";
+import { badge, field, linkTo, nameOf, section } from "./signs.js";
 import { change, sortedNames, state } from "./state.js";
 import { clock } from "./time.js";
 
@@ -23,7 +23,7 @@ const newest = history(async (workload) => {
     page = await get("timeline", { workload, before: entries.at(-1).at, limit: 10 * PAGE });
   }
   if (kept && workload === chosen) older.entries = joined(entries, older.entries);
-  // A page that stays open for days must not grow for ever.
+  // A page that stays open for days must not grow without limit.
   if (entries.some((entry) => entry.at > kept?.at) && older.entries.length > MAX_ENTRIES) {
     older = { entries: older.entries.filter((entry) => entry.at >= older.entries[MAX_ENTRIES - 1].at), complete: false };
   }
@@ -65,7 +65,7 @@ function line(entry) {
 function workloadChoice() {
   const ids = new Set([chosen, ...state.workloads.map((workload) => workload.id), ""]);
   if (options.length !== ids.size || options.some((option) => !ids.has(option.properties.value))) {
-    options = ["", ...sortedNames(ids)].map((id) => h("option", { key: id, value: id }, id || "All"));
+    options = ["", ...sortedNames(ids)].map((id) => h("option", { key: id, value: id }, id ? nameOf(id) : "All"));
   }
   return h("select", { value: chosen, onchange: (event) => filterTimeline(event.target.value) }, options);
 }
@@ -77,9 +77,9 @@ export function timelineView() {
   return section("timeline", "Timeline",
     h("div", { class: "controls" },
       field("Workload", workloadChoice()),
-      h("button", { type: "button", onclick: () => showPast(state.past?.at ?? state.cluster.now) }, "Go back in time")),
-    h("p", { class: "soft" }, "Kept since ", clock(state.cluster.kept_since), ". Choose a time to see the page as it was then."),
+      h("button", { type: "button", onclick: () => showPast(state.past?.at ?? state.cluster.now) }, "Show an earlier time")),
+    h("p", { class: "soft" }, "Kept since ", clock(state.cluster.kept_since), ". Select a time to see the page as it was then."),
     newest.failure && h("p", { class: "risk" }, newest.failure),
-    shown.length > 0 ? h("ol", { class: "entries", ...whenUsed(keep) }, shown.map(line)) : newest.data && h("p", null, "Nothing has happened."),
+    shown.length > 0 ? h("ol", { class: "entries", ...whenUsed(keep) }, shown.map(line)) : newest.data && h("p", null, "No events."),
     shown.length >= PAGE && !older.complete && h("button", { type: "button", onclick: loadOlder }, "Load older"));
 }

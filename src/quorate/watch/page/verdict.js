@@ -2,50 +2,71 @@
 
 import { hasToken, offerToken } from "./connection.js";
 import { h } from "./dom.js";
-import { SIGNS, count, field, list, sign } from "./signs.js";
-import { STATES, shownTime, staleSince, state } from "./state.js";
+import { SIGNS, count, field, list, nameOf, sign } from "./signs.js";
+import { STATES, shownTime, sortedNames, staleSince, state } from "./state.js";
 import { clock, clockText, since } from "./time.js";
 
+const PREFIXES = { cluster: "", dump: "In the dump: ", simulation: "Simulated: " };
 const COLOURS = { down: "#c62828", problem: "#b26a00", degraded: "#b26a00", healthy: "#1f883d", changing: "#0b5cad" };
 
 export const troubled = (workload) => STATES.indexOf(workload.state) <= STATES.indexOf("degraded");
 const serves = (workload) => workload.wanted > 0 && workload.ready >= workload.needed;
 
-/** For an outage its start counts; a diagnosis may know that it was earlier than the watching began. */
-export function troubledSince({ state, since, problem, alerts }) {
-  return (state === "down" ? since ?? problem?.since : problem?.since ?? since) ?? alerts[0]?.since ?? null;
+/** For an outage its start counts; a diagnosis may know that it was before the watcher started. */
+export function troubledSince({ state, since, problem, alerts, node_failure }) {
+  return node_failure?.since ?? (state === "down" ? since ?? problem?.since : problem?.since ?? since) ?? alerts[0]?.since ?? null;
 }
 
 export function reasonFor({ problem, alerts, planned }) {
   return problem?.title || problem?.headline || planned || alerts[0]?.summary || "";
 }
 
+/** Return {name, impact, at} for workloads that share a node failure, the worst first. As `NodeFailure` in state.py. */
+export function nodeFailure(workloads) {
+  const failures = workloads.map((workload) => workload.node_failure);
+  const nodes = sortedNames(failures.flatMap((failure) => failure.nodes));
+  const zone = failures.every((failure) => failure.zone === failures[0].zone) && failures[0].zone;
+  const listed = nodes.slice(0, 3).join(", ") + (nodes.length > 3 ? ` and ${nodes.length - 3} more` : "");
+  const down = workloads.filter((workload) => workload.state === "down");
+  const [named, word] = down.length ? [down, "down"] : [workloads, "affected"];
+  const more = workloads.length > named.length ? `, ${workloads.length - named.length} more affected` : "";
+  return {
+    name: zone ? `zone/${zone}` : nodes.length > 1 ? `${nodes.length} nodes (${listed})` : `node/${nodes[0]}`,
+    impact: `${named.length > 1 ? `${named.length} workloads are` : `${nameOf(named[0].id)} is`} ${word}${more}`,
+    at: Math.min(...failures.map((failure) => failure.since)),
+  };
+}
+
 /** Return {level, text, at, reason} for workloads that are sorted with the worst first. */
 function verdictOf(workloads) {
   const [worst] = workloads;
-  if (!worst) return { level: "stopped", text: "No stateful workloads were found" };
+  if (!worst) return { level: "stopped", text: "No stateful workloads found" };
+  const alike = workloads.filter((workload) => workload.state === worst.state);
+  if (troubled(worst) && alike.every((workload) => workload.node_failure)) {
+    const { name, impact, at } = nodeFailure(workloads.filter((workload) => workload.node_failure && troubled(workload)));
+    return { level: worst.state, text: `${name} is down`, at, reason: impact };
+  }
   if (troubled(worst)) {
-    const more = workloads.filter((workload) => workload.state === worst.state).length - 1;
+    const more = alike.length - 1;
     const [one, many] = {
       down: ["is down", "are down"],
-      problem: serves(worst) && !more ? ["serves, but has a problem"] : ["has a problem", "have problems"],
-      degraded: [`serves with ${worst.ready} of ${worst.wanted} members`, "lack members"],
+      problem: serves(worst) && !more ? ["is available, but has a problem"] : ["has a problem", "have problems"],
+      degraded: [`is degraded (${worst.ready} of ${worst.wanted} ready)`, "are degraded"],
     }[worst.state];
-    const text = more ? `${worst.id} and ${more} more ${many}` : `${worst.id} ${one}`;
-    const alike = workloads.slice(0, more + 1);
+    const text = more ? `${nameOf(worst.id)} and ${more} more ${many}` : `${nameOf(worst.id)} ${one}`;
     const times = alike.map(troubledSince).filter((at) => at != null);
     const shared = alike.every((workload) => reasonFor(workload) === reasonFor(worst));
     return { level: worst.state, text, at: times.length ? Math.min(...times) : null, reason: shared ? reasonFor(worst) : "" };
   }
   const running = workloads.filter((workload) => workload.state !== "stopped");
   const waiting = running.filter((workload) => !serves(workload));
-  if (!running.length) return { level: "stopped", text: "No workload wants any members" };
+  if (!running.length) return { level: "stopped", text: "All workloads are scaled to 0" };
   if (waiting.length) {
-    const who = waiting.length > 1 ? `${waiting[0].id} and ${waiting.length - 1} more do` : `${waiting[0].id} does`;
-    return { level: "changing", text: `${who} not serve yet`, reason: waiting[0].planned };
+    const who = waiting.length > 1 ? `${nameOf(waiting[0].id)} and ${waiting.length - 1} more are` : `${nameOf(waiting[0].id)} is`;
+    return { level: "changing", text: `${who} not available yet`, reason: waiting[0].planned };
   }
   const all = running.length < workloads.length ? "running workloads" : "workloads";
-  const text = running.length > 1 ? `All ${running.length.toLocaleString("en")} ${all} serve` : `${running[0].id} serves`;
+  const text = running.length > 1 ? `All ${running.length.toLocaleString("en")} ${all} are available` : `${nameOf(running[0].id)} is available`;
   return { level: "healthy", text };
 }
 
@@ -54,10 +75,14 @@ export function liveVerdict() {
   const reason = {
     connecting: "connecting",
     live: state.cluster?.stale_since == null ? null : "the cluster cannot be read",
-    lost: state.failure || "quorate watch does not respond",
-    refused: hasToken() ? "the token is refused" : "this page needs its token",
+    lost: state.failure || "quorate watch is not responding",
+    expired: "your login has expired",
+    refused: hasToken() ? "invalid token" : "token required",
   }[state.connection];
-  if (reason === null) return verdictOf(state.workloads);
+  if (reason === null) {
+    const verdict = verdictOf(state.workloads);
+    return { ...verdict, text: PREFIXES[state.cluster.origin] + verdict.text };
+  }
   if (!state.cluster && state.connection === "connecting") return { level: "unknown", text: "Connecting" };
   return { level: "unknown", text: "No live data", at: staleSince(), reason };
 }
@@ -94,8 +119,8 @@ function tokenForm() {
     event.target.reset();
   };
   return [
-    h("p", null, "Open the link that ", h("code", null, "quorate watch"), " printed at its start, or paste it here. ",
-      "Each start makes a new token, unless one is given."),
+    h("p", null, "Open the link that ", h("code", null, "quorate watch"), " printed at startup, or paste the link or the token here. ",
+      "The token changes on every start unless you set one."),
     h("form", { class: "controls", onsubmit: submit },
       field("Link or token", h("input", { name: "token", type: "password", autocomplete: "off", required: true })),
       h("button", { class: "primary" }, "Connect")),
@@ -115,7 +140,8 @@ export function verdictView() {
         state.past && ["At ", clock(state.past.at, true), ": "], verdict.text, time,
         verdict.reason && [": ", h("span", { class: "reason" }, verdict.reason)]),
       workloads.length > 0 && h("p", { class: "soft" }, unknown && "Last known: ", tally(workloads)),
-      state.connection === "lost" && h("p", null, "This page reconnects by itself. Does ", h("code", null, "quorate watch"), " still run?"),
+      state.connection === "lost" && h("p", null, "Reconnecting. Is ", h("code", null, "quorate watch"), " still running?"),
+      state.connection === "expired" && h("p", null, h("button", { type: "button", class: "primary", onclick: () => location.reload() }, "Log in again")),
       state.connection === "refused" && tokenForm(),
       !state.past && list(state.cluster?.warnings ?? [], "warnings")));
 }

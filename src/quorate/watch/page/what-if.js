@@ -1,4 +1,4 @@
-// A failure is played in a copy of the cluster.
+// A failure is simulated from the current state of the cluster.
 
 import { post, reasonOf } from "./connection.js";
 import { h } from "./dom.js";
@@ -8,9 +8,9 @@ import { change, keepIn, sortedNames, state } from "./state.js";
 import { clock, exactDuration } from "./time.js";
 
 const EVENTS = {
-  "node-fail": { label: "a node dies", target: "Node", verb: "dies" },
+  "node-fail": { label: "a node fails", target: "Node", verb: "fails" },
   "node-drain": { label: "a node is drained", target: "Node", verb: "is drained" },
-  "zone-fail": { label: "a zone dies", target: "Zone", verb: "dies" },
+  "zone-fail": { label: "a zone fails", target: "Zone", verb: "fails" },
   "pod-delete": { label: "a pod is deleted", target: "Pod", verb: "is deleted" },
 };
 const [FIRST_EFFECTS, MAX_SUGGESTIONS] = [8, 50];
@@ -50,7 +50,7 @@ function targetControl(kind) {
 /** Commands stand between backticks. */
 function remedyView(remedy) {
   const parts = remedy.split("`").map((part, i) => (i % 2 ? command(part) : h("p", { class: "soft" }, part.replace(/^\. ?/, ""))));
-  return h("details", null, h("summary", { class: "soft" }, "What to do then"), parts);
+  return h("details", null, h("summary", { class: "soft" }, "How to recover"), parts);
 }
 
 function effectView(effect) {
@@ -58,7 +58,7 @@ function effectView(effect) {
   return h("li", { key: effect.workload },
     h("p", null, h("b", null, linkTo(effect.workload)), " ", badge(effect.verdict), " ", effect.summary),
     effect.remedy.length > 0 && remedyView(effect.remedy),
-    story.length > 0 && h("details", null, h("summary", { class: "soft" }, "Step by step"), h("ol", { class: "story" }, story)));
+    story.length > 0 && h("details", null, h("summary", { class: "soft" }, "Timeline"), h("ol", { class: "story" }, story)));
 }
 
 function answerView({ event, target, at, answer, failure }) {
@@ -66,13 +66,13 @@ function answerView({ event, target, at, answer, failure }) {
   const rest = answer?.effects.slice(FIRST_EFFECTS) ?? [];
   return h("div", { class: "card answer" },
     h("h3", { id: "answer", tabindex: -1 }, `What if ${target} ${EVENTS[event].verb}?`),
-    h("p", { class: failure ? "risk" : "remedy", role: "status" }, answer?.summary ?? failure ?? "Playing it in a copy of the cluster…"),
+    h("p", { class: failure ? "risk" : "remedy", role: "status" }, answer?.summary ?? failure ?? "Simulating…"),
     answer && [
       effects(answer.effects.slice(0, FIRST_EFFECTS)),
       rest.length > 0 && h("details", null, h("summary", null, count(rest.length, "more workload")), effects(rest)),
-      h("p", { class: "soft" }, `Played for ${exactDuration(answer.simulated)} in a copy that was made at `, clock(at, true), ". ",
+      h("p", { class: "soft" }, `Simulated for ${exactDuration(answer.simulated)}, from the state at `, clock(at, true), ". ",
         answer.unaffected > 0 && `Not affected: ${count(answer.unaffected, "workload")}.`),
-      answer.assumptions.length > 0 && h("details", null, h("summary", null, "What the copy assumes"), list(answer.assumptions)),
+      answer.assumptions.length > 0 && h("details", null, h("summary", null, "Assumptions"), list(answer.assumptions)),
     ]);
 }
 
@@ -83,10 +83,10 @@ export function whatIfView() {
     ask(form.event, form[kind].trim());
   };
   return section("what-if", "What if",
-    h("p", { class: "soft" }, "The failure is played in a simulated copy of the cluster as it is now. The cluster itself is not touched."),
+    h("p", { class: "soft" }, "Simulates a failure from the current state. The cluster itself is not changed."),
     h("form", { class: "controls", onsubmit: submit },
       field("Event", choice(form.event, keepIn(form, "event"), Object.entries(EVENTS).map(([name, { label }]) => [name, label]))),
       field(kind, targetControl(kind)),
-      h("button", { class: "primary" }, "Play it")),
+      h("button", { class: "primary" }, "Simulate")),
     result && answerView(result));
 }

@@ -1,7 +1,7 @@
 // Every workload in a row, with filters.
 
 import { h, whenUsed } from "./dom.js";
-import { badge, budgetLeft, cell, choice, count, field, headings, linkTo, memberLegend, members, section } from "./signs.js";
+import { badge, budgetLeft, cell, choice, count, field, headings, linkTo, memberLegend, members, nameOf, section } from "./signs.js";
 import { STATES, change, keepIn, shownWorkloads, sortedNames } from "./state.js";
 
 const FIRST_ROWS = 25;
@@ -42,7 +42,7 @@ function row(workload) {
       cell("Ready", h("b", null, `${workload.ready} of ${workload.wanted}`), h("span", { class: "soft" }, `, needs ${workload.needed}`)),
       cell("Revision", revision(workload)),
       cell("Volumes", volumes(workload)),
-      cell("Disruption budget", evictions(workload)),
+      cell("PDB", evictions(workload)),
       cell("Error budget", workload.error_budget ? budgetLeft(workload.error_budget) : "–")));
   }
   return rows.get(workload);
@@ -50,7 +50,7 @@ function row(workload) {
 
 function matching(workloads) {
   const words = filter.text.toLowerCase().split(/\s+/).filter(Boolean);
-  const textOf = (w) => [w.id, w.software, ...w.members.flatMap((m) => [m.pod, m.node, m.zone, m.reason])].join(" ").toLowerCase();
+  const textOf = (w) => [w.id, nameOf(w.id), w.software, ...w.members.flatMap((m) => [m.pod, m.node, m.zone, m.reason])].join(" ").toLowerCase();
   return workloads.filter((workload) =>
     ["", workload.namespace].includes(filter.namespace) &&
     ["", workload.state].includes(filter.state) &&
@@ -84,9 +84,9 @@ export function workloadsView() {
       field("State", choice(filter.state, keepIn(filter, "state"), options(STATES))),
       h("p", { class: "soft" }, found.length < all.length && `${found.length} of `, count(all.length, "workload"))),
     found.length > 0 && h("table", { class: "rows", "aria-labelledby": "workloads-title" },
-      headings("Workload", "State", "Members", "Ready", "Revision", "Volumes", "Disruption budget", "Error budget left"),
+      headings("Workload", "State", "Pods", "Ready", "Revision", "Volumes", "PDB", "Error budget left"),
       h("tbody", null, found.filter((workload, index) => index < maxRows || workload.id === inUse).map(row))),
-    !found.length && h("p", null, all.length ? "No workload matches these filters." : "StatefulSets and other pods with claims appear here."),
+    !found.length && h("p", null, all.length ? "No workload matches these filters." : "StatefulSets and other pods with PVCs appear here."),
     found.length > maxRows && h("p", null, h("button", { type: "button", onclick: showAll }, `Show all ${found.length.toLocaleString("en")}`)),
     found.length > 0 && memberLegend());
 }
