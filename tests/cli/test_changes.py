@@ -4,6 +4,7 @@ import json
 import shlex
 import sys
 from collections.abc import Callable, Iterator
+from contextlib import closing
 from pathlib import Path
 
 import pytest
@@ -17,7 +18,7 @@ from quorate.cli.main import main
 from quorate.model.fix import ObjectRef
 from quorate.sources.cluster.connect import connect
 from quorate.testing import Cluster
-from quorate.watch.exporting import ExportOptions, export_once
+from quorate.watch.watching import Watcher, WatchOptions
 
 Run = Callable[..., tuple[int, str, str]]
 
@@ -184,7 +185,8 @@ def test_a_drill_fails_without_a_backup_and_restores_the_newest_one(cluster: Clu
     code, out, _ = run("claims", "restore-test", "--history", "-o", "json")
     assert [line["restoreTest"]["verdict"] for line in json.loads(out)["items"]] == ["restorable", "failed"]
     labels = 'namespace="shop",configmap="quorate-restore-drills",statefulset="db"'
-    metrics = export_once(ExportOptions(cluster.kubeconfig, namespace=NAMESPACE), lambda _: None).decode()
+    with closing(Watcher(connect(cluster.kubeconfig), WatchOptions(NAMESPACE, once=True), print)) as watcher:
+        metrics = watcher.metrics().decode()
     assert f'quorate_restore_drill_seconds{{{labels},until="ready"}} {document["readySeconds"]}\n' in metrics
     assert f"quorate_restore_drill_size_bytes{{{labels}}} {2**30}\n" in metrics
 

@@ -182,6 +182,8 @@ class Service:
             created = min((instant(obj["metadata"].get("creationTimestamp")) or 0 for obj in objects), default=0)
             self.wanted, self.grew_at = group.wanted, created or at - TIME_TO_START
             self._known_until, last = self.outages.last_end, self.outages.last
+            if last is not None and last.start > self.grew_at:  # An earlier run has seen it finish starting.
+                self.grew_at -= TIME_TO_START
             if last is not None and last.planned and not self.planned and group.ready < group.wanted:
                 self.plan("a planned change continues", last.start)
         elif self.down_since is not None:

@@ -11,6 +11,7 @@ from tests.watch.test_monitor import set_ready
 
 from quorate.kube import Obj
 from quorate.kube.clock import EPOCH, HOUR, MINUTE, SECOND, Duration
+from quorate.simulator.faults.injector import fault_named
 from quorate.simulator.world_config import WorldConfig
 from quorate.watch.notify.messages import text_of
 from quorate.watch.notify.policy import load_incident
@@ -59,9 +60,10 @@ class Notified:
         return [n["subject"] for _, n in self.pages()]
 
 
-def shop(nodes: int = 3, *, single: bool = True) -> Notified:
+def shop(nodes: int = 3) -> Notified:
     """Three quorums with a member on each of three nodes; a single database and a Deployment with a PVC on node-1."""
     cluster = ScenarioCluster(1, WorldConfig(nodes=nodes, zones=3))
+    cluster.name = str  # without a suffix
     for name, numbers in (("a", "012"), ("b", "012"), ("c", "012" if nodes == 3 else "345")):
         apart = {"labelSelector": {"matchLabels": {"app": name}}, "topologyKey": HOSTNAME}
         among = {"key": HOSTNAME, "operator": "In", "values": [f"node-{number}" for number in numbers]}
@@ -71,13 +73,12 @@ def shop(nodes: int = 3, *, single: bool = True) -> Notified:
             "nodeAffinity": {required: {"nodeSelectorTerms": [{"matchExpressions": [among]}]}},
         }
         cluster.statefulset(name, pod={"affinity": affinity})
-    if single:
-        pinned = {"nodeSelector": {HOSTNAME: "node-1"}}
-        cluster.statefulset("pg", replicas=1, pod=pinned)
-        claim = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
-        cluster.create("persistentvolumeclaims", "v1", "PersistentVolumeClaim", "files", claim)
-        volumes = [{"name": "data", "persistentVolumeClaim": {"claimName": "files"}}]
-        cluster.deployment("wiki", 1, pod={**pinned, "volumes": volumes})
+    pinned = {"nodeSelector": {HOSTNAME: "node-1"}}
+    cluster.statefulset("pg", replicas=1, pod=pinned)
+    claim = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
+    cluster.create("persistentvolumeclaims", "v1", "PersistentVolumeClaim", "files", claim)
+    volumes = [{"name": "data", "persistentVolumeClaim": {"claimName": "files"}}]
+    cluster.deployment("wiki", 1, pod={**pinned, "volumes": volumes})
     cluster.run(16 * MINUTE)
     return Notified(cluster)
 
@@ -94,7 +95,7 @@ def test_a_node_or_a_zone_is_one_incident_until_its_last_alert_ends(nodes: int, 
     n.restart()
     n.run(17 * MINUTE, MINUTE)
     for fault in faults:
-        n.cluster.clear(fault)
+        fault_named("node-down").undo(n.cluster.world, fault)
     n.run(10 * MINUTE, MINUTE)
     n.restart()
     n.run(50 * MINUTE, 5 * MINUTE)
@@ -131,7 +132,7 @@ def test_a_workload_that_fails_after_its_node_has_recovered_has_its_own_page() -
     n = shop()
     fault = n.cluster.inject("node-down", node="node-1")
     n.run(4 * MINUTE)
-    n.cluster.clear(fault)
+    fault_named("node-down").undo(n.cluster.world, fault)
     n.run(4 * MINUTE)
     set_ready(n.m, False, "pg-0")
     n.run(100 * SECOND)
@@ -143,7 +144,7 @@ def test_a_workload_that_does_not_come_back_with_its_node_has_its_own_page() -> 
     fault = n.cluster.inject("node-down", node="node-1")
     n.run(3 * MINUTE)
     n.cluster.inject("pod-crashing", pod="pg-0", namespace=NAMESPACE)
-    n.cluster.clear(fault)
+    fault_named("node-down").undo(n.cluster.world, fault)
     n.run(12 * MINUTE, MINUTE)
     assert n.subjects() == ["node/node-1", f"statefulset/pg in {NAMESPACE}"]
 
@@ -162,7 +163,7 @@ def test_a_node_that_flaps_pages_a_few_times() -> None:
     for _ in range(10):
         fault = n.cluster.inject("node-down", node="node-1")
         n.run(3 * MINUTE, MINUTE)
-        n.cluster.clear(fault)
+        fault_named("node-down").undo(n.cluster.world, fault)
         n.run(3 * MINUTE, MINUTE)
     assert n.subjects() == ["node/node-1"] * 2 and len(n.sent) <= 8
 

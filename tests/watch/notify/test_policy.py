@@ -61,7 +61,7 @@ STORIES: dict[str, tuple[Story, str]] = {
     ),
     "a new loss while the burn lingers": (
         {**OUTAGE, 20: (1, "burn"), 22: (3, "burn"), 50: WELL},
-        f"{PAGED}, 21 page resolved, 21 page, 23 page update, 60 page resolved",
+        f"{PAGED}, 21 page resolved, 21 page, 24 page update, 60 page resolved",
     ),
     "a new loss just after the burn": (
         {**OUTAGE, 40: WELL, 42: (1, ""), 43: (1, "burn")},
@@ -73,8 +73,8 @@ STORIES: dict[str, tuple[Story, str]] = {
     ),
     "a lost node while the burn lingers": ({**OUTAGE, 20: (2, "burn node")}, f"{PAGED}, 20 page resolved, 20 page"),
     "a restart while the burn lingers": ({**OUTAGE, 20: (1, "burn"), 21: (3, "burn")}, PAGED),
-    "a loss right after the recovery": ({**OUTAGE, 12: (1, "burn")}, f"{PAGED}, 12 page update"),
-    "the quorum goes after a node": ({0: (2, "node"), 1: (1, "node")}, "0 page, 1 page update"),
+    "a loss right after the recovery": ({**OUTAGE, 12: (1, "burn")}, f"{PAGED}, 13 page resolved, 13 page"),
+    "the quorum goes after a node": ({0: (2, "node"), 1: (1, "node")}, "0 page, 1 page resolved, 1 page"),
     "a member comes back": ({0: (0, "quorum"), 1: (1, "quorum")}, "0 page, 5 page update"),
     "the cause is found late": ({0: (1, "quorum"), 1: (1, "quorum because:oom")}, "0 page, 1 page update"),
     "two causes take turns": (
@@ -88,7 +88,12 @@ STORIES: dict[str, tuple[Story, str]] = {
     ),
     "service that flaps": (
         {m: (1 if m % 4 == 0 else 3, "burn") for m in range(0, 60, 2)},
-        "0 page, 3 page update, 4 page update, 66 page update",
+        "0 page, 3 page update, 5 page resolved, 5 page, 66 page update",
+    ),
+    "an outage every 12 minutes pages three times, then only updates": (
+        {m: (1 if m % 12 == 0 else 3, "burn") for m in range(48) if m % 12 in (0, 2)},
+        "0 page, 3 page update, 13 page resolved, 13 page, 16 page update, 25 page resolved, 25 page, 30 page update, "
+        "36 page update, 46 page update",
     ),
     "down after its alerts have ended": ({0: (1, "quorum"), 5: (1, "")}, "0 page"),
     "a ticket": ({0: (2, "missing"), 30: WELL}, "2 ticket, 45 ticket resolved"),
@@ -105,7 +110,7 @@ STORIES: dict[str, tuple[Story, str]] = {
     "a silence ends": ({0: (1, "~burn"), 30: (1, "burn")}, "30 page"),
     "a silence begins": (
         {0: (2, "node"), 1: (1, "~node because:a"), 30: (1, "node because:a")},
-        "0 page, 30 page update",
+        "0 page, 30 page resolved, 30 page",
     ),
 }
 
