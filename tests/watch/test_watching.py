@@ -182,8 +182,9 @@ def test_manifests_are_simulated_and_a_name_selects(capsys: pytest.CaptureFixtur
     code, report = once(capsys, *files, "sts/etcd")
     assert (code, report["origin"], [w["name"] for w in report["workloads"]]) == (0, "simulation", ["etcd"])
     assert report["summary"].startswith("Simulated: ") and "assumed to work" in report["warnings"][0]
-    code, error = once(capsys, str(ETCD), "-l", "app=other")
-    assert (code, error["kind"]) == (2, "Error")
+    with pytest.raises(SystemExit) as ended:
+        main(["watch", str(ETCD), "-l", "app=other", "--once"])
+    assert ended.value.code == 2 and "matches -l app=other" in capsys.readouterr().err
 
 
 def test_a_failed_node_is_one_incident_in_the_report(cluster: Cluster, capsys: pytest.CaptureFixture[str]) -> None:

@@ -105,7 +105,7 @@ def _token_in(authorization: str) -> str:
     """Return a bearer token, or the password of basic authentication, which is what oauth2-proxy can add to a request."""
     scheme, _, token = authorization.partition(" ")
     try:
-        return token.strip() if scheme.lower() == "bearer" else BasicAuth.decode(authorization).password
+        return (token if scheme.lower() == "bearer" else BasicAuth.decode(authorization).password).strip()
     except ValueError:
         return ""
 
