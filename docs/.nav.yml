@@ -38,6 +38,7 @@ nav:
       - reference/software.md
       - reference/causes.md
       - reference/faults.md
+      - reference/json-output.md
       - reference/python.md
       - File formats: formats.md
       - reference/catalogue-entries.md

@@ -9,6 +9,7 @@ from collections.abc import Callable, Iterable, Iterator
 from inspect import cleandoc
 from itertools import groupby
 from pathlib import Path
+from typing import Any
 
 import click
 
@@ -223,6 +224,24 @@ def alerts() -> Blocks:
     yield table("Alert | Severity | For", ((f"[{n}](../alerts/{n}.md)", *rules.get(n, ("", ""))) for n in names))
 
 
+def json_output() -> Blocks:
+    whole = schema()
+    envelope = whole["properties"]
+    yield from (
+        "# JSON output",
+        "The top-level fields of `-o json`. The [JSON Schema](schema.json) also has the nested ones.",
+    )
+    yield fields_table(envelope)
+    for kind in envelope["kind"]["enum"]:
+        described = whole["definitions"][kind]
+        yield from (f"## {kind}", text(described["description"]))
+        yield fields_table({name: field for name, field in described["properties"].items() if name not in envelope})
+
+
+def fields_table(fields: dict[str, Any]) -> str:
+    return table("Field | Meaning", ((code(name), text(one.get("description", ""))) for name, one in fields.items()))
+
+
 def python() -> Blocks:
     yield from (
         "# Python API",
@@ -232,7 +251,7 @@ def python() -> Blocks:
 
 
 PAGES: tuple[Callable[[], Blocks], ...] = (
-    *(commands, checks, drills, software, catalogue_entries, causes, faults, alerts, python),
+    *(commands, checks, drills, software, catalogue_entries, causes, faults, alerts, json_output, python),
 )
 
 

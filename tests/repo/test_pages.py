@@ -110,3 +110,9 @@ def test_plain_text_is_not_read_as_markdown() -> None:
     assert make_reference.text("Kube* <pod> a|b\n  with --dry-run, `x|--y`") == (
         r"Kube\* &lt;pod> a\|b with `--dry-run`, `x|--y`"
     )
+
+
+def test_the_python_example_runs(monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]) -> None:
+    monkeypatch.chdir(ROOT)
+    exec((DOCS / "guides" / "python-and-assistants.md").read_text().partition("```python\n")[2].partition("```")[0], {})
+    assert capsys.readouterr().out == "error budget-missing etcd\n"
