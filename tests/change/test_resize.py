@@ -283,7 +283,7 @@ def test_a_repository_that_would_take_members_away_is_refused(settled: bytes) ->
     with pytest.raises(RefusedError, match="Commit `replicas: 3`"):
         check_repository(seen, seen.obj)
     fewer = {"metadata": {"annotations": {LAST_APPLIED: '{"spec": {"replicas": 2}}'}}}
-    with pytest.raises(RefusedError, match="says `replicas: 2`"):
+    with pytest.raises(RefusedError, match="has `replicas: 2`"):
         check_repository(seen, world.client().patch(STATEFULSETS, NAMESPACE, NAME, fewer))
 
 

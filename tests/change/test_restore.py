@@ -132,7 +132,7 @@ def test_a_drill_that_another_one_removes_says_nothing_about_the_backup(backed_u
     world = world_from_bytes(backed_up)
 
     def remove(event: Event) -> None:
-        if event.text == "create Pod/db-1":
+        if event.text == "create pod/db-1":
             world.client().patch("pods", DRILL, "db-1", {"metadata": {"finalizers": ["example.com/slow"]}})
             world.client().delete("namespaces", "", DRILL)
 
@@ -258,7 +258,7 @@ def test_a_test_that_does_not_end_is_given_up_at_the_deadline(
     client = world.client(manager="test")
 
     def disturb(event: Event) -> None:
-        if open_network and event.text == f"create Pod/{restored_pod.TESTER}":
+        if open_network and event.text == f"create pod/{restored_pod.TESTER}":
             client.patch("pods", DRILL, restored_pod.TESTER, {"metadata": {"annotations": {FAULT: None}}})
             client.patch(POLICIES, DRILL, "deny-all", {"spec": {"policyTypes": ["Ingress"]}})
 

@@ -122,7 +122,7 @@ def test_no_member_is_restarted_while_the_set_is_scaled_down() -> None:
     assert images(world) == ["db:1"] * 4
 
 
-def test_the_copy_plays_the_repository() -> None:
+def test_the_simulation_stands_in_for_the_repository() -> None:
     world, begin = led_by("db-2"), update("db:2", plan=Plan(dwell=2, committed=True))
     tried = rehearse_change(copy_of(world), NAMESPACE, NAME, begin, rollout.MACHINE)
     assert (tried.result, tried.restarted) == (Done("statefulset/db has db=db:2"), ("db-1", "db-0", "db-2"))

@@ -13,9 +13,9 @@ from tests.programs import program
 
 from quorate.cli.main import app
 from quorate.errors import QuorateError
+from quorate.inputs.apply import apply
 from quorate.monitoring.dashboards import NAMES, SCHEMAS, dashboard
 from quorate.testing.cluster import in_memory_world
-from quorate.testing.world import apply
 
 ANNOTATION_LIMIT = 256 * 1024
 needs_promtool = pytest.mark.skipif(program("promtool") is None, reason="no promtool")

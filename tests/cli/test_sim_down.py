@@ -10,6 +10,9 @@ from collections.abc import Callable, Iterator
 from pathlib import Path
 
 import pytest
+from tests.envelopes import validated
+
+from quorate.sources.cluster.connect import connect
 
 Quorate = Callable[..., subprocess.CompletedProcess[str]]
 QUORATE = (sys.executable, "-m", "quorate.cli.main")
@@ -86,3 +89,17 @@ def test_signals_are_passed_on_to_the_command(tmp_path: Path) -> None:
         assert process.stdout is not None and process.stdout.readline() == "on\n"
         process.send_signal(signal.SIGTERM)
         assert process.wait(60) == 5
+
+
+def test_a_cluster_starts_with_manifests_and_reports_as_json(quorate: Quorate, tmp_path: Path) -> None:
+    config = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "given", "namespace": "absent"}}
+    (tmp_path / "a.json").write_text(json.dumps(config))
+    failed = quorate("sim", "up", "-d", "--nodes", "0", "-f", "a.json")
+    assert failed.returncode == 2 and 'cannot apply a.json: namespaces "absent" not found' in failed.stderr
+    (tmp_path / "a.json").write_text(json.dumps({**config, "metadata": {"name": "given"}}))
+    started = quorate("sim", "up", "-d", "--nodes", "0", "-f", "a.json", "-o", "json")
+    (cluster,) = validated(json.loads(started.stdout))["items"]
+    assert "given" in [
+        c["metadata"]["name"] for c in connect(Path(cluster["kubeconfig"])).list("configmaps", "default")
+    ]
+    assert validated(json.loads(quorate("sim", "down", "-o", "json").stdout))["items"][0]["context"] == "quorate"

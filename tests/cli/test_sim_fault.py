@@ -7,6 +7,7 @@ import sys
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 from pathlib import Path
+from typing import Any
 
 import pytest
 import yaml
@@ -60,7 +61,7 @@ def quorate(served: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.Captur
 
 
 def test_inject_list_show_and_clear(quorate: Run) -> None:
-    made = quorate("sim", "fault", "inject", "node-down", "node-0", "--for", "10m")
+    made = quorate("sim", "fault", "inject", "node-down", "node/node-0", "--for", "10m")
     assert made.returncode == 0, made.stderr
     id = made.stdout.split()[0]
     assert made.stdout.startswith(f"{id} injected; until 20")
@@ -68,7 +69,7 @@ def test_inject_list_show_and_clear(quorate: Run) -> None:
     assert listed[0].split() == ["ID", "ARGUMENTS", "SINCE", "UNTIL"]
     assert listed[1].split()[:2] == [id, "node=node-0"]
     assert "A node loses power" in quorate("sim", "fault", "show", id).stdout
-    assert json.loads(quorate("sim", "fault", "show", id, "-o", "json").stdout)["arguments"] == {
+    assert json.loads(quorate("sim", "fault", "show", id, "-o", "json").stdout)["items"][0]["arguments"] == {
         "node": "node-0",
         "zone": "",
     }
@@ -96,16 +97,34 @@ def test_a_terminal_shows_why_ages_are_invalid(served: Path) -> None:
     os.close(theirs)
 
 
+def test_results_are_data_too(quorate: Run, tmp_path: Path) -> None:
+    def data(*words: str) -> Any:
+        return json.loads(quorate("sim", *words, "-o", "json").stdout)
+
+    (injected,) = data("fault", "inject", "node-down", "zone/zone-b")["items"]
+    assert injected["arguments"] == {"node": "", "zone": "zone-b"}
+    assert data("fault", "clear", injected["id"])["items"] == [injected]
+    assert "node-down" in [known["name"] for known in data("fault", "list", "--known")["items"]]
+    assert data("clock", "show")["now"] < data("clock", "advance", "1m")["now"]
+    assert data("snapshot", "save", str(tmp_path / "saved"))["objects"] > 0
+
+
 def test_all_are_cleared(quorate: Run) -> None:
     quorate("sim", "fault", "inject", "controller-slow", "statefulset", "--by", "1m")
     quorate("sim", "fault", "inject", "informer-lag")
-    assert all(line.endswith("  you clear it") for line in quorate("sim", "fault", "list").stdout.splitlines()[1:])
+    assert all(line.endswith("  cleared") for line in quorate("sim", "fault", "list").stdout.splitlines()[1:])
     assert len(json.loads(quorate("sim", "fault", "clear", "--all", "-o", "json").stdout)["items"]) == 2
 
 
 @pytest.mark.parametrize(
     ("words", "message"),
     [
+        (("inject", "node-down", "pod/db-0"), "node-down takes node/NAME or zone/NAME, not pod/db-0"),
+        (
+            ("inject", "spec-fought", "deploy/web", "-n", "shop"),
+            'no deployment is named "web": there is none in namespace shop',
+        ),
+        (("inject", "volume-lost", "pvc/data"), 'no PVC is named "data"'),
         (("inject", "nodedown"), "did you mean node-down"),
         (("inject", "node-down", "node-9"), 'no node is named "node-9"'),
         (("inject", "node-down", "--for", "long"), "not a duration"),
@@ -114,7 +133,7 @@ def test_all_are_cleared(quorate: Run) -> None:
         (("clear",), "--all"),
         (("clear", "node-down-1", "--all"), "--all"),
         (("show", "nothing"), "no active fault"),
-        (("list", "-o", "xml"), "(text, json, yaml)"),
+        (("list", "-o", "xml"), "(text, json, yaml, "),
         (("inject", "controller-stopped"), "Missing argument"),
         (("inject", "node-down", "--color", "red"), "No such option"),
     ],
@@ -136,9 +155,9 @@ def test_a_missing_kubeconfig_is_not_replaced_by_that_of_another_world(quorate: 
 def test_the_catalogue_needs_no_running_world(quorate: Run, tmp_path: Path) -> None:
     nowhere = tmp_path / "none"
     assert "lease-lost" in quorate("sim", "fault", "list", "--known", kubeconfig=nowhere).stdout
-    assert "--component COMPONENT" in quorate("sim", "fault", "show", "lease-lost", kubeconfig=nowhere).stdout
+    assert "COMPONENT" in quorate("sim", "fault", "show", "lease-lost", kubeconfig=nowhere).stdout
     output = quorate("sim", "fault", "inject", "pod-crashing", "--help", kubeconfig=nowhere).stdout
-    assert "--exit-code" in output and "quorate sim fault inject pod-crashing db-0" in output
+    assert "--exit-code" in output and "quorate sim fault inject pod-crashing pod/db-0" in output
 
 
 @pytest.mark.parametrize(

@@ -33,7 +33,7 @@ def test_save_up_from_and_restore(cluster: Cluster, tmp_path: Path, capsys: pyte
     assert any(b'"kept"' in v.json for v in persistence.load().versions)
     persistence.close()
     assert run("sim", "snapshot", "restore", str(file), "--data-dir", str(data)) == 2
-    assert "holds a world already" in capsys.readouterr().err
+    assert "already holds a cluster" in capsys.readouterr().err
 
 
 @pytest.mark.parametrize(
@@ -46,7 +46,7 @@ def test_an_invalid_snapshot_is_a_one_line_error(
     Path("it.snap").write_text("nothing")
     assert run(*command, "it.snap") == 2
     error = capsys.readouterr().err
-    assert error == "quorate: it.snap is not a snapshot of quorate\n"
+    assert error == "quorate: it.snap is not a quorate snapshot\n"
     assert sorted(p.name for p in tmp_path.iterdir()) == ["it.snap"]
 
 

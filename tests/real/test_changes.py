@@ -141,7 +141,7 @@ def test_the_holder_of_a_lease_goes_last_within_its_budget(kubernetes: tuple[Api
     words = ("rollout", "sts/db", "--image", "db:2", "--min-ready", "0s", "--timeout", "1m")
     code, output = run(*words)
     assert (code, images(server)) == (1, ["db:1"] * 3), output
-    assert "until PodDisruptionBudget/db allows the restart of db-2" in output
+    assert "until pdb/db allows the restart of db-2" in output
     assert server.send("PATCH", f"{budgets}/db", {"spec": {"minAvailable": 2}}, MERGE)
     code, output = run(*words)
     assert code == 0, output
@@ -168,7 +168,7 @@ def test_a_claim_that_nobody_uses_is_found_and_deleted(kubernetes: tuple[ApiServ
     assert [line.split(",")[1:6:2] for line in output.splitlines()[1:]] == [["data-db-2", "", "at least"]]
     code, output = run("claims", "backup", "data-db-2")
     assert code == 1
-    assert "this cluster has no VolumeSnapshots: back up claim data-db-2 by other means" in output
+    assert "this cluster does not support VolumeSnapshots: back up PVC data-db-2 by other means" in output
     code, output = run("claims", "delete", "data-db-2")
     assert code == 0, output
     names = [c["metadata"]["name"] for c in server.list("/api/v1/namespaces/shop/persistentvolumeclaims")]
@@ -180,7 +180,7 @@ def test_members_get_a_further_volume(kubernetes: tuple[ApiServer, Path], run: R
     before = uids(server)
     code, output = run("resize", "sts/db", "--add-claim", "wal=1Gi:/wal")
     assert code == 0, output
-    assert "db-0, db-1 restarted, at most 1 away at once" in output
+    assert "db-0, db-1 restarted, at most 1 unavailable at once" in output
     assert not before.items() & uids(server).items()
     claims = server.list("/api/v1/namespaces/shop/persistentvolumeclaims")
     assert {c["metadata"]["name"] for c in claims} >= {"wal-db-0", "wal-db-1"}

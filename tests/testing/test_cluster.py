@@ -324,7 +324,7 @@ def test_a_pod_is_not_rolled_out(world) -> None:
     from quorate.testing import apply
 
     apply(world, POD)
-    with pytest.raises(ValueError, match="a Pod is not rolled out"):
+    with pytest.raises(ValueError, match="a Pod has no rollout"):
         WaitCondition(world, "pod/web", "rollout", "default").holds()
 
 

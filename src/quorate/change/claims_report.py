@@ -183,4 +183,4 @@ def _since(text: str, now: Instant) -> str:
 def _table(rows: list[Row]) -> Block:
     """Leave out the columns that are empty."""
     heads = [head for head in rows[0] if any(row[head] for row in rows)]
-    return table(heads, ([row[head] for head in heads] for row in rows))
+    return table(heads, ([row[head] for head in heads] for row in rows), keys=1 + ("NAMESPACE" in heads))

@@ -9,7 +9,7 @@ from quorate.kube.times import human_duration
 from quorate.model.command import Command
 from quorate.model.fix import ObjectRef
 from quorate.report import output
-from quorate.report.document import Block, Document, Item, Paragraph, Span, Style, code
+from quorate.report.document import Block, Document, Paragraph, Span, Style, code
 from quorate.report.formats import Formats
 
 if TYPE_CHECKING:
@@ -27,7 +27,7 @@ INTERRUPTED = 130
 
 def input_warnings(given: Input) -> list[str]:
     """Return what was assumed about manifests or a dump."""
-    return [] if given.is_live else [f"this is {given.cluster.source}, not a live cluster", *given.snapshot.remarks]
+    return [] if given.is_live else [f"not a live cluster: {given.cluster.source}", *given.snapshot.remarks]
 
 
 class ChangePrinter:
@@ -105,4 +105,6 @@ class ChangePrinter:
 def _steps(rehearsal: "Rehearsal") -> Iterator[Block]:
     began = rehearsal.events[0].at if rehearsal.events else 0
     for number, event in enumerate((e for e in rehearsal.events if e.state == "done"), 1):
-        yield Item((Span(f"{human_duration(event.at - began):>6}  ", "dim"), event.text), mark=f"  {number:2}. ")
+        yield Paragraph(
+            (f"  {number:2}. ", Span(f"{human_duration(event.at - began):>6}  ", "dim"), event.text), hang=14
+        )

@@ -6,6 +6,7 @@ import signal
 from collections.abc import Sequence
 from contextlib import closing
 from datetime import UTC, datetime
+from functools import partial
 from ipaddress import IPv4Network
 from pathlib import Path
 from typing import Any
@@ -13,7 +14,7 @@ from urllib.parse import urlsplit
 
 import click
 
-from quorate.cli.options import sim_options
+from quorate.cli.options import output_option
 from quorate.cli.parsing import (
     DURATION,
     FILE,
@@ -29,8 +30,10 @@ from quorate.cli.parsing import (
     refuse_if,
     repeatable,
 )
-from quorate.cli.sim_fault import fault
+from quorate.cli.sim_fault import fault, sim_formats, sim_output
+from quorate.errors import UsageError
 from quorate.model.command import Command, quorate
+from quorate.report.document import Paragraph, code
 from quorate.report.output import echo, is_terminal
 
 COMMAND_NOT_FOUND = 127
@@ -52,6 +55,7 @@ UP = """\
 Examples:
   quorate sim up                               serve until Ctrl-C
   quorate sim up -d --nodes 5 --zones 3        serve in the background
+  quorate sim up -d -f k8s/                    start with these objects
   quorate sim up -- make test                  run a command against it
   quorate sim up --kubeconfig ~/.kube/config   add the context "quorate"
   quorate sim up --from before.snap            start from a snapshot
@@ -132,6 +136,7 @@ def _plugins(text: str) -> tuple[str, ...]:
 @option("--token", default="", help="Bearer token; by default a random one.")
 @flag("--http", help="Serve plain HTTP instead of TLS.")
 @option("--data-dir", type=FOLDER, help="Keep the state in this directory, and resume from it.")
+@repeatable("-f", "--filename", "manifests", type=click.Path(), help="Apply these manifests at the start.")
 @option("--from", "snapshot", type=FILE, help="Start from this snapshot, with its objects, nodes and time.")
 @option(
     "--speed",
@@ -173,12 +178,15 @@ def _plugins(text: str) -> tuple[str, ...]:
     help="Admission plugins to disable, as for kube-apiserver.",
 )
 @option("--dns", type=PORT, metavar="PORT", help="Serve DNS for cluster.local on this loopback port; 0: a free one.")
+@output_option
 def up(
     words: tuple[str, ...],
     detach: bool,
     http: bool,
     webhook: Sequence[tuple[str, str]],
     authorization_mode: str,
+    manifests: Sequence[str],
+    output: str,
     **settings: Any,
 ) -> int:
     """Start a simulated cluster: a Kubernetes control plane with simulated nodes."""
@@ -187,6 +195,8 @@ def up(
     from quorate.system.processes import detach as in_background
 
     settings["authorization"] = AUTHORIZATION_MODES[authorization_mode]
+    refuse_if(words and output != "text", "-o cannot be used with COMMAND, which prints its own output")
+    settings["prepare"] = partial(_apply, manifests) if manifests else None
     options = UpOptions(command=words, tls=not http, service_urls=dict(webhook), **settings)
     if words and shutil.which(words[0]) is None:
         echo(f"quorate: command not found: {words[0]}", err=True)
@@ -200,7 +210,7 @@ def up(
     detached = in_background() if detach else None
 
     def announce(served: Announcement) -> None:
-        world, err = served.world, bool(words)
+        world, err = served.world, bool(words) or output != "text"
         zones = min(options.nodes, options.zones) or options.zones
         description = f"from {options.snapshot}" if options.snapshot else f"{options.nodes} nodes in {zones} zones"
         name = "" if world.name == DEFAULT_NAME else f" as {world.name}, because {DEFAULT_NAME} is in use"
@@ -210,7 +220,10 @@ def up(
         if served.dns is not None:
             dig = Command(("dig", "@127.0.0.1", "-p", str(served.dns), "kubernetes.default.svc.cluster.local"))
             echo(f"DNS for cluster.local: {dig}", err=err)
-        if not words:
+        if output != "text":
+            item = {"context": world.name, "kubeconfig": world.kubeconfig, "url": served.url, "dnsPort": served.dns}
+            sim_formats("SimClusterList", {"items": [item]}, Paragraph(f"{world.name}: {served.url}")).print(output)
+        elif not words:
             echo(f"export KUBECONFIG={Command((world.kubeconfig,))}", redact=False)
         if served.merged:
             echo(f"Switched to context {world.name} until the cluster stops.", err=err)
@@ -228,6 +241,16 @@ def up(
     return exit_code
 
 
+def _apply(manifests: Sequence[str], world: Any) -> None:
+    from quorate.inputs.apply import apply
+    from quorate.kube.errors import StatusError
+
+    try:
+        apply(world, manifests, manager="kubectl")
+    except StatusError as error:
+        raise UsageError(f"cannot apply {', '.join(manifests)}: {error.message}") from None
+
+
 def _stop_on_signals() -> None:
     """SIGTERM and a closed terminal stop the server like Ctrl-C, unless it was started with nohup."""
     for number in signal.Signals:
@@ -237,19 +260,20 @@ def _stop_on_signals() -> None:
 
 @sim.command(epilog=DOWN)
 @flag("--all", help="Stop all of your simulated clusters.")
-@sim_options
-def down(all: bool, kubeconfig: Path | None, context: str | None) -> None:
+@sim_output
+def down(all: bool, kubeconfig: Path | None, context: str | None, output: str) -> int:
     """Stop a simulated cluster, and wait until it has exited."""
     from quorate.simulator.server.running import choose_world, running_worlds, stop
 
     refuse_if(all and (context or kubeconfig), "--all cannot be used with --context or --kubeconfig")
     worlds = running_worlds()
-    if not (worlds or context or kubeconfig):
-        echo("No simulated cluster is running.")
-        return
-    for world in worlds if all else [choose_world(worlds, context, kubeconfig)]:
+    if not all and (worlds or context or kubeconfig):
+        worlds = [choose_world(worlds, context, kubeconfig)]
+    for world in worlds:
         stop(world)
-        echo(f"{world.name} ({world.kubeconfig}) stopped.")
+    lines = [f"{world.name} ({world.kubeconfig}) stopped." for world in worlds] or ["No simulated cluster is running."]
+    items = [{"context": world.name, "kubeconfig": world.kubeconfig} for world in worlds]
+    return sim_formats("SimClusterList", {"items": items}, *map(Paragraph, lines)).print(output)
 
 
 @sim.group(cls=Group, epilog=CLOCK)
@@ -259,24 +283,25 @@ def clock() -> None:
 
 @clock.command(epilog="Example: quorate sim clock advance 10m")
 @argument("duration", help="How far, e.g. 90s, 10m or 1h30m.")
-@sim_options
-def advance(duration: str, kubeconfig: Path | None, context: str | None) -> None:
+@sim_output
+def advance(duration: str, kubeconfig: Path | None, context: str | None, output: str) -> int:
     """Advance the clock. Everything that is due by then happens immediately."""
     from quorate.simulator.server.world_client import WorldClient
 
-    now = WorldClient(kubeconfig, context).advance(duration)["now"]
-    echo(now)
-    if is_terminal(err=True) and datetime.fromisoformat(now) > datetime.now(UTC):
+    time = WorldClient(kubeconfig, context).advance(duration)
+    if is_terminal(err=True) and datetime.fromisoformat(time["now"]) > datetime.now(UTC):
         echo("Note: the simulated clock is ahead of yours, so kubectl describe shows ages as <invalid>.", err=True)
+    return sim_formats("SimClock", time, Paragraph(time["now"])).print(output)
 
 
 @clock.command(epilog="Example: quorate sim clock show")
-@sim_options
-def show(kubeconfig: Path | None, context: str | None) -> None:
+@sim_output
+def show(kubeconfig: Path | None, context: str | None, output: str) -> int:
     """Print the simulated time."""
     from quorate.simulator.server.world_client import WorldClient
 
-    echo(WorldClient(kubeconfig, context).clock()["now"])
+    time = WorldClient(kubeconfig, context).clock()
+    return sim_formats("SimClock", time, Paragraph(time["now"])).print(output)
 
 
 sim.add_command(fault)
@@ -292,8 +317,8 @@ snapshot_file = argument("file", type=FILE, help="The snapshot file.")
 
 @snapshot.command(epilog="Example: quorate sim snapshot save before.snap")
 @snapshot_file
-@sim_options
-def save(file: Path, kubeconfig: Path | None, context: str | None) -> None:
+@sim_output
+def save(file: Path, kubeconfig: Path | None, context: str | None, output: str) -> int:
     """Save all objects, the time and the seed to a file (mode 0600)."""
     from quorate.simulator.server.snapshots import unpack, write_snapshot
     from quorate.simulator.server.world_client import WorldClient
@@ -301,13 +326,16 @@ def save(file: Path, kubeconfig: Path | None, context: str | None) -> None:
     raw = WorldClient(kubeconfig, context).snapshot()
     saved = unpack(raw, "the server's response")
     write_snapshot(file, raw)
-    echo(f"Saved {len(saved.objects)} objects at revision {saved.revision} to {file}.")
+    data = {"file": str(file), "objects": len(saved.objects), "revision": saved.revision}
+    text = f"Saved {len(saved.objects)} objects at revision {saved.revision} to {file}."
+    return sim_formats("SimSnapshot", data, Paragraph(text)).print(output)
 
 
 @snapshot.command(epilog="Example: quorate sim snapshot restore before.snap --data-dir ./data")
 @snapshot_file
 @option("--data-dir", type=FOLDER, required=True, help="The data directory to create.")
-def restore(file: Path, data_dir: Path) -> None:
+@output_option
+def restore(file: Path, data_dir: Path, output: str) -> int:
     """Create a data directory from a snapshot, for quorate sim up --data-dir."""
     from quorate.simulator.server.persistence import Persistence
     from quorate.simulator.server.snapshots import read_snapshot
@@ -315,7 +343,7 @@ def restore(file: Path, data_dir: Path) -> None:
     saved = read_snapshot(file)
     with closing(Persistence(data_dir)) as persistence:
         persistence.import_versions(saved.versions(), saved.revision, saved.now, (saved.seed >> 32) + 1)
-    echo(
-        f"Restored {len(saved.objects)} objects at revision {saved.revision} into {data_dir}. "
-        f"Start it with: {quorate('sim', 'up').followed_by('--data-dir', str(data_dir))}"
-    )
+    data = {"file": str(file), "objects": len(saved.objects), "revision": saved.revision}
+    text = f"Restored {len(saved.objects)} objects at revision {saved.revision} into {data_dir}. To start it:"
+    start = quorate("sim", "up").followed_by("--data-dir", str(data_dir))
+    return sim_formats("SimSnapshot", data, Paragraph(text), *code([start])).print(output)

@@ -1,46 +1,41 @@
-"""quorate sim fault: inject faults into a running world, and clear them."""
+"""quorate sim fault: inject faults into a simulated cluster, and clear them."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 import click
 
-from quorate.cli.options import Typed, listed, object_names, sim_options, text_output, zones
+from quorate.cli.options import Typed, listed, object_names, output_option, sim_options, zones
 from quorate.cli.parsing import Decorator, Group, argument, combined, command, flag, group, option, refuse_if
 from quorate.model.command import quorate
-from quorate.report import terminal
-from quorate.report.document import Document, table
-from quorate.report.output import echo, print_data
-from quorate.simulator.faults.fault import Fault, Parameter
-from quorate.simulator.faults.injector import fault_named, names
+from quorate.report.document import Block, Document, Gap, Paragraph, Section, code, table
+from quorate.report.formats import Formats
 
 if TYPE_CHECKING:
+    from quorate.simulator.faults.fault import Fault, Parameter
     from quorate.simulator.server.world_client import WorldClient
 
 EPILOG = """\
 Examples:
-  quorate sim fault list --known                                     list all faults
-  quorate sim fault show lease-lost                                  what it does, and its parameters
-  quorate sim fault inject controller-stopped statefulset            a true generation mismatch
-  quorate sim fault inject node-down node-0 --for 10m                ends after ten minutes of the world's time
-  quorate sim fault list                                             list the active faults
-  quorate sim fault clear node-down-2                                end it
+  quorate sim fault list --known
+  quorate sim fault show lease-lost
+  quorate sim fault inject node-down node/node-0 --for 10m
+  quorate sim fault list
   quorate sim fault clear --all
 """
 LIST = """\
 Examples:
-  quorate sim fault list
-  quorate sim fault list -o json
-  quorate sim fault list --known         all faults; needs no running world
+  quorate sim fault list           the active faults
+  quorate sim fault list --known   all faults; needs no running cluster
 """
 SHOW = """\
 Examples:
-  quorate sim fault show node-down       what it does, and its parameters
-  quorate sim fault show node-down-2     an active fault
+  quorate sim fault show node-down     what it does, and its parameters
+  quorate sim fault show node-down-2   an active fault
 """
 CLEAR = """\
 Examples:
@@ -49,13 +44,12 @@ Examples:
 """
 INJECT = """\
 Examples:
+  quorate sim fault inject pod-crashing pod/db-0 -n prod
+  quorate sim fault inject node-down zone/zone-a --for 10m
   quorate sim fault inject controller-stopped statefulset
-  quorate sim fault inject node-down --zone zone-a --for 10m
-  quorate sim fault inject write-denied pods --message 'image is not signed'
 """
-UNTIL_CLEARED = "you clear it"
 COMPLETION_WAIT = 1.0
-"""Seconds that shell completion waits for the world."""
+"""Seconds that shell completion waits for the cluster."""
 RESOURCES = {
     "node": "nodes",
     "pod": "pods",
@@ -71,7 +65,22 @@ WORDS = {
     "operations": ("create", "update", "delete"),
     "resource": ("pods", "persistentvolumeclaims", *WORKLOADS),
 }
-world_options = combined(text_output, sim_options)
+sim_output = combined(output_option, sim_options)
+
+
+def sim_formats(kind: str, data: dict[str, Any], *blocks: Block) -> Formats:
+    """Return the result of a subcommand of quorate sim."""
+    return Formats(
+        kind=kind,
+        data=lambda: data,
+        document=lambda format: Document("" if format == "text" else "Simulated cluster", blocks),
+    )
+
+
+def _catalogue() -> dict[str, Fault]:
+    from quorate.simulator.faults.injector import catalogue
+
+    return {known.name: known for known in catalogue()}
 
 
 def _world(kubeconfig: Path | None, context: str | None, **settings: Any) -> WorldClient:
@@ -80,19 +89,12 @@ def _world(kubeconfig: Path | None, context: str | None, **settings: Any) -> Wor
     return WorldClient(kubeconfig, context, **settings)
 
 
-def _print(output: str, data: Any, text: str) -> None:
-    if output == "text":
-        echo(text)
-    else:
-        print_data(data, output)
+def _active_table(items: Sequence[dict[str, Any]]) -> Block:
+    def arguments(item: dict[str, Any]) -> str:
+        return " ".join(f"{name}={value}" for name, value in item["arguments"].items() if value != "") or "-"
 
-
-def _table(headings: Sequence[str], *rows: Sequence[str]) -> str:
-    return terminal.render(Document("", [table(headings, rows)])).removesuffix("\n")
-
-
-def _arguments_of(item: dict[str, Any]) -> str:
-    return " ".join(f"{name}={value}" for name, value in item["arguments"].items() if value != "") or "-"
+    rows = [(item["id"], arguments(item), item["since"], item["until"] or "cleared") for item in items]
+    return table(("ID", "ARGUMENTS", "SINCE", "UNTIL"), rows, keys=1) if rows else Paragraph("No active faults.")
 
 
 def _active_ids(typed: Typed) -> list[str]:
@@ -108,105 +110,92 @@ def _active_ids(typed: Typed) -> list[str]:
 
 @group(EPILOG)
 def fault() -> None:
-    """Inject faults into a simulated cluster (a world)."""
+    """Inject faults into a simulated cluster, and clear them."""
 
 
 @fault.command("list", epilog=LIST)
 @flag("--known", help="List all faults that can be injected.")
-@world_options
-def list_faults(known: bool, output: str, kubeconfig: Path | None, context: str | None) -> None:
+@sim_output
+def list_faults(known: bool, output: str, kubeconfig: Path | None, context: str | None) -> int:
     """List the active faults."""
     if known:
-        faults = [fault_named(name) for name in names()]
-        items = [f.to_dict() for f in faults]
-        text = _table(("FAULT", "WHAT HAPPENS"), *((f.name, f.about) for f in faults))
-    else:
-        items = _world(kubeconfig, context).faults()
-        rows = [(i["id"], _arguments_of(i), i["since"], i["until"] or UNTIL_CLEARED) for i in items]
-        text = _table(("ID", "ARGUMENTS", "SINCE", "UNTIL"), *rows) if rows else "No active faults."
-    _print(output, {"items": items}, text)
+        faults = _catalogue().values()
+        listing = table(("FAULT", "WHAT HAPPENS"), [(f.name, f.about) for f in faults], prose=30)
+        return sim_formats("FaultCatalog", {"items": [f.to_dict() for f in faults]}, listing).print(output)
+    items = _world(kubeconfig, context).faults()
+    return sim_formats("FaultList", {"items": items}, _active_table(items)).print(output)
 
 
 @fault.command(epilog=SHOW)
-@argument("name", complete=lambda typed: (*names(), *_active_ids(typed)), help="A fault, or the id of an active one.")
-@world_options
-def show(name: str, output: str, kubeconfig: Path | None, context: str | None) -> None:
+@argument("name", complete=lambda typed: (*_catalogue(), *_active_ids(typed)), help="A fault, or an active one's ID.")
+@sim_output
+def show(name: str, output: str, kubeconfig: Path | None, context: str | None) -> int:
     """Describe a fault, or an active one."""
-    if name in names():
-        _print(output, fault_named(name).to_dict(), _describe(fault_named(name)))
-        return
+    if known := _catalogue().get(name):
+        return sim_formats("FaultCatalog", {"items": [known.to_dict()]}, *_describe(known)).print(output)
     active = _world(kubeconfig, context).fault(name)
-    lines = (
-        f"{active['id']}: {fault_named(active['fault']).about}",
-        f"  since  {active['since']}",
-        f"  until  {active['until'] or UNTIL_CLEARED}",
-        f"  with  {_arguments_of(active)}",
-        f"\nClear it with: {quorate('sim', 'fault', 'clear', active['id'])}",
-    )
-    _print(output, active, "\n".join(lines))
+    about = Paragraph(f"{_catalogue()[active['fault']].about}.")
+    return sim_formats("FaultList", {"items": [active]}, about, _active_table([active])).print(output)
 
 
-def _describe(fault: Fault) -> str:
-    lines = [f"{fault.name}: {fault.about}."]
-    lines += ["", fault.story] if fault.story else []
-    lines += ["", "Parameters:"]
-    width = max(len(_format_option(p)) for p in fault.parameters)
-    for parameter in fault.parameters:
-        default = "" if parameter.default in (None, "") else f" (default: {parameter.default})"
-        lines.append(f"  {_format_option(parameter).ljust(width)}  {parameter.about}{default}")
-    lines += ["", "Examples:", *(f"  {example}" for example in fault.examples)]
-    return "\n".join(lines)
-
-
-def _format_option(parameter: Parameter) -> str:
-    return f"{parameter.option} {parameter.name.upper()}"
+def _describe(fault: Fault) -> Iterator[Block]:
+    yield from (Paragraph(f"{fault.name}: {fault.about}."), Gap(), Paragraph(fault.story))
+    rows = [
+        (f"{p.option} {p.name.upper()}", p.about + ("" if p.default in (None, "") else f" (default: {p.default})"))
+        for p in fault.parameters
+    ]
+    if fault.parameters[0].subject:
+        rows[0] = (fault.parameters[0].name.upper(), rows[0][1])
+    yield Section("Parameters", [table((), rows, prose=30)], indent=2)
+    yield Section("Examples", code(fault.examples))
 
 
 @fault.command(epilog=CLEAR)
-@argument("ids", nargs=-1, metavar="[ID]...", complete=_active_ids, help="Ids, as quorate sim fault list prints them.")
+@argument("ids", nargs=-1, metavar="[ID]...", complete=_active_ids, help="IDs, as quorate sim fault list prints them.")
 @flag("--all", help="Clear all active faults.")
-@world_options
-def clear(ids: Sequence[str], all: bool, output: str, kubeconfig: Path | None, context: str | None) -> None:
+@sim_output
+def clear(ids: Sequence[str], all: bool, output: str, kubeconfig: Path | None, context: str | None) -> int:
     """End faults and revert their changes."""
-    refuse_if(bool(ids) == all, "give the ids of the faults to clear, or --all")
+    refuse_if(bool(ids) == all, "pass either the IDs of the faults to clear, or --all")
     world = _world(kubeconfig, context)
-    done = world.clear_all() if all else [world.clear(id) for id in ids]
-    _print(output, {"items": done}, "\n".join(f"{item['id']} cleared" for item in done) or "No active faults.")
+    items = world.clear_all() if all else [world.clear(id) for id in ids]
+    lines = [f"{item['id']} cleared" for item in items] or ["No active faults."]
+    return sim_formats("FaultList", {"items": items}, *map(Paragraph, lines)).print(output)
 
 
 class Inject(Group):
-    """Has a command for each fault of the catalogue, made from its parameters. Loads a fault only when needed."""
+    """Has a command for each fault of the catalogue, made from its parameters."""
 
     def list_commands(self, ctx: click.Context) -> list[str]:
-        return list(names())
+        return list(_catalogue())
 
     def get_command(self, ctx: click.Context, cmd_name: str) -> click.Command | None:
         """Raises FaultNotFoundError."""
-        if cmd_name not in names() and (ctx.resilient_parsing or cmd_name.startswith("-")):
+        from quorate.simulator.faults.injector import fault_named
+
+        if cmd_name not in _catalogue() and (ctx.resilient_parsing or cmd_name.startswith("-")):
             return None
         chosen = fault_named(cmd_name)
         parameters = [_declared(p, is_positional=at == 0 and p.subject) for at, p in enumerate(chosen.parameters)]
-        lasting = option("--for", "lasting", metavar="DURATION", help="End it after this much of the world's time.")
+        duration = option("--for", "duration", metavar="DURATION", help="Clear it after this much simulated time.")
         epilog = "\n  ".join(("Examples:", *chosen.examples))
         declare = command(epilog, cmd_name, help=f"{chosen.about}.\n\n{chosen.story}", short_help=chosen.about)
-        return declare(combined(*parameters, lasting, world_options)(partial(_inject, cmd_name)))
+        return declare(combined(*parameters, duration, sim_output)(partial(_inject, cmd_name)))
 
 
 @fault.group(cls=Inject, epilog=INJECT)
 def inject() -> None:
-    """Inject a fault; quorate sim fault inject FAULT --help lists its parameters."""
+    """Inject a fault. Add --help after its name for its parameters."""
 
 
 def _inject(
-    name: str, /, lasting: str | None, output: str, kubeconfig: Path | None, context: str | None, **arguments: Any
-) -> None:
-    injected = _world(kubeconfig, context).inject(name, arguments, lasting)
-    end = (
-        f"until {injected['until']}"
-        if injected["until"]
-        else f"clear it with: {quorate('sim', 'fault', 'clear', injected['id'])}"
-    )
-    _print(output, injected, f"{injected['id']} injected; {end}")
+    name: str, /, duration: str | None, output: str, kubeconfig: Path | None, context: str | None, **arguments: Any
+) -> int:
+    injected = _world(kubeconfig, context).inject(name, arguments, duration)
+    clearing = quorate("sim", "fault", "clear", injected["id"], kubeconfig=str(kubeconfig or ""), context=context)
+    text = f"{injected['id']} injected" + (f"; until {injected['until']}" if injected["until"] else ". To clear it:")
+    blocks = (Paragraph(text), *code([] if injected["until"] else [clearing]))
+    return sim_formats("FaultList", {"items": [injected]}, *blocks).print(output)
 
 
 def _declared(parameter: Parameter, *, is_positional: bool) -> Decorator:
@@ -218,14 +207,14 @@ def _declared(parameter: Parameter, *, is_positional: bool) -> Decorator:
         **({"required": True} if parameter.default is None else {"default": parameter.default}),
     }
     if not is_positional:
-        return option(parameter.option, parameter.name, **settings)
+        return option(*["-n"] * (parameter.name == "namespace"), parameter.option, parameter.name, **settings)
     if parameter.default is not None:
         settings["metavar"] = f"[{settings['metavar']}]"
     return argument(parameter.name, **settings)
 
 
 def _values_of(name: str, typed: Typed) -> Iterable[str]:
-    """Return the values that a fault's parameter can have in the running world, as far as they can be known."""
+    """Return the values that a fault's parameter can have in the running cluster, as far as they can be known."""
     if name == "controller":
         from quorate.kube.clock import SECOND
         from quorate.simulator.controllers.registry import all_controllers

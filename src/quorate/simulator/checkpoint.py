@@ -1,4 +1,4 @@
-"""A state from which any number of independent copies go on, in any process."""
+"""A state from which any number of independent copies continue, in any process."""
 
 import pickle
 from typing import Generic, TypeVar
@@ -7,7 +7,7 @@ T = TypeVar("T")
 
 
 class Checkpoint(Generic[T]):
-    """The pickle of a state, such as a world with its applications."""
+    """The pickle of a state, such as a simulated cluster with its applications."""
 
     def __init__(self, state: T) -> None:
         self._pickled = pickle.dumps(state, pickle.HIGHEST_PROTOCOL)

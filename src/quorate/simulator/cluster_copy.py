@@ -25,7 +25,7 @@ FOR_CHANGES = WorldConfig(managed_fields=True, heartbeats=False)
 
 
 def copy_cluster(evidence: Evidence, new: Sequence[Obj] = (), config: WorldConfig = FOR_CHANGES) -> World:
-    """Return a world with the objects of the evidence, at its time. They are stored as they are, without admission.
+    """Return a simulated cluster with the objects of the evidence, at its time. They are stored as they are, without admission.
 
     What was not read is assumed to exist: namespaces, and what the StatefulSets refer to, such as Secrets. `new` are
     workloads that will be written, for which the same holds.

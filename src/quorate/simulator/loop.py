@@ -10,10 +10,10 @@ from typing import Any
 
 from quorate.kube.clock import MILLISECOND, SECOND, Clock, Duration, Instant
 
-# The simulation loop: one queue of calls, ordered by (due, sequence). Everything in a world runs from it.
+# The simulation loop: one queue of calls, ordered by (due, sequence). Everything in a simulated cluster runs from it.
 #
-# Calls are bound methods or module functions with plain arguments, never closures, so that a world can be pickled.
-# A rehearsal forks its world that way.
+# Calls are bound methods or module functions with plain arguments, never closures, so that a simulated cluster can be pickled.
+# A rehearsal forks its simulated cluster that way.
 
 
 class TimerHandle:

@@ -1,10 +1,10 @@
-"""A world: store, API server, controllers, scheduler and simulated nodes on one simulation loop.
+"""A simulated cluster: store, API server, controllers, scheduler and simulated nodes on one simulation loop.
 
     world = create_world(seed=1)
     world.client().create("statefulsets.apps", {...})
     world.run_for(5 * MINUTE)
 
-The same seed and the same calls give the same world, byte for byte. A world can be pickled, and thereby forked.
+The same seed and the same calls give the same cluster, byte for byte. A cluster can be pickled, and thereby forked.
 """
 
 import pickle
@@ -112,7 +112,7 @@ class World:
         return self.faults.inject(fault, arguments, duration)
 
     def undo(self, injected: ActiveFault) -> None:
-        """End a fault that was injected here, or in the world of which this is a fork. Raises FaultNotFoundError."""
+        """End a fault that was injected here, or in the simulated cluster of which this is a fork. Raises FaultNotFoundError."""
         self.faults.undo(injected.id)
 
     def serve_volume_snapshots(self) -> None:
@@ -133,7 +133,7 @@ class World:
         self.run_for(within)
 
     def fork(self) -> "World":
-        """Return an independent copy of the world in its current state."""
+        """Return an independent copy of the simulated cluster in its current state."""
         return Checkpoint(self).load()
 
     def to_bytes(self) -> bytes:
@@ -150,7 +150,7 @@ class World:
         return found is not None and found.namespaced
 
     def subscribe(self, on_change: Callable[[Change], None]) -> None:
-        """Call `on_change(change)` after each commit. It must be a bound method, because worlds are pickled."""
+        """Call `on_change(change)` after each commit. It must be a bound method, because simulated clusters are pickled."""
         self.store.subscribe(on_change)
 
     def get(self, resource: str, namespace: str, name: str) -> Obj | None:
@@ -165,7 +165,7 @@ def world_from_bytes(raw: bytes) -> World:
 def create_world(
     seed: int = 0, config: WorldConfig | None = None, store: Store | None = None, *, bootstrapped: bool = False
 ) -> World:
-    """Create a world with running controllers and the bootstrap objects: nodes, storage classes, namespaces.
+    """Create a simulated cluster with running controllers and the bootstrap objects: nodes, storage classes, namespaces.
 
     `store` may hold objects already. With `bootstrapped`, no bootstrap objects are created.
     """

@@ -1,4 +1,4 @@
-"""The configuration of a world."""
+"""The configuration of a simulated cluster."""
 
 from dataclasses import dataclass
 from typing import Literal
@@ -8,7 +8,7 @@ from quorate.kube.clock import EPOCH, SECOND, Duration, Instant
 
 @dataclass(frozen=True, slots=True)
 class WorldConfig:
-    """The configuration of a world.
+    """The configuration of a simulated cluster.
 
     nodes, zones                nodes are spread over the zones in turn: node-0 in zone-a, node-1 in zone-b, ...
     node_monitor_grace_period   time without a heartbeat after which a node is unreachable
@@ -16,7 +16,7 @@ class WorldConfig:
     watch_cache_size            changes in memory for watches to resume from
     leader_election             whether the control plane renews its Leases, which costs a write per simulated second
     heartbeats                  whether kubelets write the heartbeats that change nothing, which cost a write per node and 10 s
-    observed                    whether somebody looks: without, Normal events and the endpoints of Services are left out, which no
+    observed                    whether it is read: if not, Normal events and the endpoints of Services are left out, which no
                                 controller reads
     managed_fields              whether the API server maintains metadata.managedFields
     authorization               "always": authenticated users may do everything; "rbac": what roles and bindings grant

@@ -12,17 +12,17 @@ without pytest.
 from typing import TYPE_CHECKING, Any
 
 if TYPE_CHECKING:
+    from quorate.inputs.apply import apply
     from quorate.testing.clients import ClientMissingError
     from quorate.testing.cluster import Cluster, KubectlError
     from quorate.testing.conditions import WaitTimeoutError
-    from quorate.testing.world import apply
 
 _MODULES = {
-    "Cluster": "cluster",
-    "KubectlError": "cluster",
-    "ClientMissingError": "clients",
-    "WaitTimeoutError": "conditions",
-    "apply": "world",
+    "Cluster": "testing.cluster",
+    "KubectlError": "testing.cluster",
+    "ClientMissingError": "testing.clients",
+    "WaitTimeoutError": "testing.conditions",
+    "apply": "inputs.apply",
 }
 
 
@@ -32,7 +32,7 @@ def __getattr__(name: str) -> Any:
 
     if name not in _MODULES:
         raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
-    return getattr(import_module(f"{__name__}.{_MODULES[name]}"), name)
+    return getattr(import_module(f"quorate.{_MODULES[name]}"), name)
 
 
 __all__ = ["ClientMissingError", "Cluster", "KubectlError", "WaitTimeoutError", "apply"]

@@ -13,6 +13,7 @@ from typing import Any, cast
 
 import orjson
 
+from quorate.inputs.apply import Manifests, apply
 from quorate.kube import Obj
 from quorate.kube.clock import EPOCH, SECOND, Instant
 from quorate.kube.errors import StatusError
@@ -27,7 +28,7 @@ from quorate.simulator.server.snapshots import pack, read_snapshot, restore_worl
 from quorate.simulator.world import World, WorldConfig, create_world
 from quorate.system.wall_clock import WallClock, wall_microseconds
 from quorate.testing import clients, conditions
-from quorate.testing.world import CopyingClient, Faults, Manifests, ThreadProxy, apply
+from quorate.testing.world import CopyingClient, Faults, ThreadProxy
 
 
 class KubectlError(AssertionError):
@@ -43,7 +44,7 @@ def in_memory_world(
     node_grace: str = "40s",
     authorization: AuthorizationMode = "always",
 ) -> World:
-    """Create a world in the caller's thread, on virtual time from `start` (RFC 3339; by default 2026-01-01)."""
+    """Create a simulated cluster in the caller's thread, on virtual time from `start` (RFC 3339; by default 2026-01-01)."""
     world = create_world(seed, _config(nodes, zones, parse_time(start) if start else EPOCH, node_grace, authorization))
     world.client_type = CopyingClient
     return world
@@ -117,7 +118,7 @@ class Cluster:
         self.stop()
 
     def stop(self) -> None:
-        """Close all connections and discard the world. Raises WorldStoppedError if the world had crashed."""
+        """Close all connections and discard the cluster. Raises WorldStoppedError if the cluster had crashed."""
         self._cleanup.close()
 
     def save(self, path: Path) -> None:
@@ -182,7 +183,7 @@ class Cluster:
 
     @property
     def world(self) -> World:
-        """The world behind the API. Its methods run in the world's thread, between two events."""
+        """The `World` behind the API. Its methods run in the server's thread, between two events."""
         return cast(World, ThreadProxy(self._server.do, self._world))
 
     @property

@@ -22,7 +22,7 @@ def rolled_out(obj: Obj) -> bool:
     status, spec = status_of(obj), spec_of(obj)
     kind = obj.get("kind")
     if kind not in ("Deployment", "StatefulSet", "DaemonSet"):
-        raise ValueError(f"a {kind} is not rolled out: wait for a condition or a function of it")
+        raise ValueError(f"a {kind} has no rollout: wait for a condition, or pass a function")
     if status.get("observedGeneration", 0) < obj["metadata"].get("generation", 0):
         return False
     if kind == "DaemonSet":
@@ -54,14 +54,14 @@ def kind_named(world: World, word: str) -> APIResource:
         names = (kind.plural, kind.singular, kind.kind.lower(), *kind.short_names)
         if kind.stored and (low in names or low in [f"{name}.{kind.group}" for name in names]):
             return kind
-    raise ValueError(f"no kind is served as {word!r}")
+    raise ValueError(f"unknown resource type {word!r}")
 
 
 def find(world: World, what: str, namespace: str) -> Obj | None:
     """Return an object, e.g. find(world, "sts/web", "default"); None if it does not exist."""
     word, _, name = what.partition("/")
     if not name:
-        raise ValueError(f"{what!r} names no object: write KIND/NAME, e.g. statefulset/web")
+        raise ValueError(f"{what!r} is not an object: expected KIND/NAME, e.g. statefulset/web")
     kind = kind_named(world, word)
     return world.get(kind.stored_resource, namespace if kind.namespaced else "", name)
 
@@ -121,7 +121,8 @@ def _is_fulfilled(until: str | Callable[[Obj], Any]) -> Callable[[Obj | None], A
     }
     if until not in words:
         raise ValueError(
-            f"cannot wait for {until!r}: create, delete, rollout, condition=TYPE, jsonpath={{.path}}=VALUE or a function"
+            f"cannot wait for {until!r}: expected create, delete, rollout, condition=TYPE, "
+            f"jsonpath={{.path}}=VALUE or a function"
         )
     return words[until]
 
@@ -145,10 +146,10 @@ class _Commits:
 
 
 async def wait(condition_: WaitCondition, driver: Driver, timeout: float, within: Duration | None) -> Obj | None:
-    """Wait in the world's thread until the condition holds.
+    """Wait in the simulated cluster's thread until the condition holds.
 
     timeout   seconds of real time
-    within    run the world as fast as possible, up to this duration of its time; None: wait
+    within    run the simulated cluster as fast as possible, up to this duration of its time; None: wait
     """
     try:
         async with asyncio.timeout(timeout):

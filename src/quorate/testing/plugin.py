@@ -2,7 +2,7 @@
 
     cluster            a served cluster; `@pytest.mark.cluster(nodes=5, zones=3)` configures it
     cluster_factory    creates further clusters: cluster_factory(nodes=1)
-    world              a world without a socket, on virtual time; uses the same mark
+    world              a simulated cluster without a socket, on virtual time; uses the same mark
 
 Each cluster has its own port, token and folder, so tests may run in parallel (pytest-xdist).
 """
@@ -41,7 +41,7 @@ def cluster(request: pytest.FixtureRequest, cluster_factory: Callable[..., "Clus
 
 @pytest.fixture
 def world(request: pytest.FixtureRequest) -> "World":
-    """A world in this thread, without a socket. Its time passes only in methods such as `world.run_for`."""
+    """A simulated cluster in this thread, without a socket. Its time passes only in methods such as `world.run_for`."""
     from quorate.testing.cluster import in_memory_world
 
     return in_memory_world(**_cluster_arguments(request))

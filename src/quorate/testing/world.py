@@ -1,85 +1,23 @@
-"""A test's access to a world: manifests, a client that copies, calls from another thread, and faults."""
+"""A test's access to a simulated cluster: a client that copies, calls from another thread, and faults."""
 
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable
 from copy import deepcopy
-from dataclasses import replace
 from functools import partial
-from pathlib import Path
 from typing import Any, Literal
 
 from quorate.kube import Obj
-from quorate.kube.api_resources import APIResource
-from quorate.kube.clock import SECOND
 from quorate.kube.indexer import Indexer
 from quorate.kube.ports import Subresource
 from quorate.kube.times import parse_duration
 from quorate.simulator.apiserver.client import LocalClient
-from quorate.simulator.apiserver.negotiate import Body
 from quorate.simulator.apiserver.store import Store
 from quorate.simulator.faults.fault import ActiveFault
 from quorate.simulator.faults.injector import FaultInjector
 from quorate.simulator.world import World
-from quorate.sources.manifests.reader import ManifestError, manifests_in
-from quorate.sources.repository.reader import read_documents
 
-# Apply manifests to a world, like `kubectl apply --server-side --force-conflicts`.
-
-Manifests = str | Path | Mapping[str, Any] | Iterable["str | Path | Mapping[str, Any]"]
-"""A file or folder, YAML text, an object, or several of these. A string with several lines is YAML, otherwise a path."""
-
-MANAGER = "quorate-testing"
-
-
-def apply(world: World, manifests: Manifests, namespace: str = "default") -> list[Obj]:
-    """Apply manifests and return copies of the committed objects. Raises StatusError, ManifestError."""
-    client = world.client(manager=MANAGER)
-    options = replace(client.options, force=True, field_validation="Strict", internal=False)
-    out = []
-    for source, obj in _objects(manifests):
-        kind = _kind(world, source, obj)
-        meta = dict(obj["metadata"])
-        object_namespace = meta.get("namespace") or namespace if kind.namespaced else ""
-        if kind.namespaced:
-            meta["namespace"] = object_namespace
-        obj = {**obj, "metadata": meta}
-        if not meta.get("name"):  # generateName always creates a new object
-            out.append(world.server.create(kind, object_namespace, Body(obj), options).obj)
-        else:
-            out.append(world.server.patch(kind, object_namespace, meta["name"], Body(obj), "apply", options).obj)
-    return [deepcopy(obj) for obj in out]
-
-
-def _objects(manifests: Manifests) -> Iterable[tuple[str, Obj]]:
-    if isinstance(manifests, str) and "\n" in manifests:
-        found = manifests_in(manifests)
-    elif isinstance(manifests, str | Path):
-        found = read_documents([str(manifests)])
-    elif isinstance(manifests, Mapping):
-        yield "<object>", deepcopy(dict(manifests))  # a world keeps its parts, and the test may change them
-        return
-    else:
-        for item in manifests:
-            yield from _objects(item)
-        return
-    for manifest in found:
-        yield manifest.source, manifest.obj
-
-
-def _kind(world: World, source: str, obj: Obj) -> APIResource:
-    """Return the resource of a kind. A CRD that was just applied is served a moment later, so it may wait."""
-    api_version, name = obj.get("apiVersion", ""), obj.get("kind", "")
-    found = world.server.rest_mapper.by_kind(api_version, name)
-    if found is None:
-        world.run_for(SECOND)
-        found = world.server.rest_mapper.by_kind(api_version, name)
-    if found is None:
-        raise ManifestError(f"{source}: {name} of {api_version} is not served by this cluster")
-    return found
-
-
-# The client of a test's world.
+# The client of a test's simulated cluster.
 #
-# Worlds share the parts of their objects, also with other worlds, and remember results by identity. A test may change what it
+# Clusters share the parts of their objects, also with other clusters, and remember results by identity. A test may change what it
 # has sent or got, as with any other client, so it gets to hold no part of a committed object.
 
 
@@ -113,7 +51,7 @@ class CopyingClient(LocalClient):
         return deepcopy(super().delete(resource, namespace, name, **options))
 
 
-# Use a world from another thread than its own.
+# Use a simulated cluster from another thread than its own.
 
 PROXIED_TYPES = (World, Store, Indexer, LocalClient, FaultInjector)
 """Types that are wrapped in a proxy, too. Everything else is immutable data, such as committed objects."""
@@ -122,7 +60,7 @@ Do = Callable[[Callable[[], Any]], Any]
 
 
 class ThreadProxy:
-    """Proxy of `part`. `do` reads its attributes and calls its methods in the world's thread."""
+    """Proxy of `part`. `do` reads its attributes and calls its methods in the simulated cluster's thread."""
 
     __slots__ = ("_do", "_part")
 

@@ -7,11 +7,11 @@ from pathlib import Path
 from typing import Any
 
 from quorate.drills.sampling import Sampler, Samples, Scrape
+from quorate.inputs.apply import apply
 from quorate.kube.clock import MINUTE
 from quorate.kube.stateful_sets import RECORD_LABEL, RECORD_PREFIX
 from quorate.simulator.world import World
 from quorate.testing.cluster import in_memory_world
-from quorate.testing.world import apply
 
 ETCD = Path(__file__).parents[3] / "examples" / "etcd.yaml"
 SETS, DRIVERS = "statefulsets.apps", "csidrivers.storage.k8s.io"

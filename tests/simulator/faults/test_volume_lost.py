@@ -38,7 +38,7 @@ def test_the_volume_of_a_deleted_claim_is_not_restored(db: World) -> None:
 
 
 def test_a_claim_without_a_volume_is_refused(db: World) -> None:
-    with pytest.raises(FaultError, match='no claim is named "data-db-9"'):
+    with pytest.raises(FaultError, match='no PVC is named "data-db-9"'):
         db.inject("volume-lost", claim="data-db-9")
     undo = db.inject("provisioner-failing")
     db.client().patch("statefulsets.apps", "default", "db", {"spec": {"replicas": 4}})

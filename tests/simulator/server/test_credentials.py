@@ -97,6 +97,6 @@ def test_keys_are_kept_in_the_data_folder(tmp_path: Path) -> None:
     assert (tmp_path / FILE).stat().st_mode & 0o777 == 0o600
     assert TokenKeys().read(token) is None
     (tmp_path / FILE).write_text("nonsense")
-    with pytest.raises(DataError, match=r"sa.key is not a key of quorate"):
+    with pytest.raises(DataError, match=r"sa.key is not a valid quorate key"):
         load_or_create_keys(tmp_path)
     assert (tmp_path / FILE).read_text() == "nonsense"

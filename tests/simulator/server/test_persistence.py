@@ -147,20 +147,20 @@ def with_another_value(folder: Path) -> bytes:
 SPOILED: dict[str, tuple[Callable[[Path], bytes], str]] = {
     "a text": (
         lambda folder: b"somebody else's notes, long enough to be no database header" * 9,
-        "not a quorate world",
+        "not a quorate data file",
     ),
-    "nothing": (lambda folder: b"", "not a quorate world"),
-    "a database of others": (foreign, "not a quorate world"),
-    "a header cut off": (lambda folder: written(folder)[:50], "not a quorate world"),
+    "nothing": (lambda folder: b"", "not a quorate data file"),
+    "a database of others": (foreign, "not a quorate data file"),
+    "a header cut off": (lambda folder: written(folder)[:50], "not a quorate data file"),
     "another version": (of_another_version, "another version of quorate"),
-    "only its first page": (lambda folder: written(folder)[:4096], "damaged"),
-    "half of it": (lambda folder: written(folder)[: len(written(folder)) // 2], "damaged"),
+    "only its first page": (lambda folder: written(folder)[:4096], "corrupt"),
+    "half of it": (lambda folder: written(folder)[: len(written(folder)) // 2], "corrupt"),
     "zeroes from the middle on": (
         lambda folder: (whole := written(folder))[:8192] + bytes(len(whole) - 8192),
-        "damaged",
+        "corrupt",
     ),
-    "a missing table": (without_its_tables, "damaged"),
-    "a changed value": (with_another_value, "damaged .revision 7 is not what was written"),
+    "a missing table": (without_its_tables, "corrupt"),
+    "a changed value": (with_another_value, "corrupt .revision 7 has a wrong checksum"),
 }
 
 
@@ -170,7 +170,7 @@ def test_an_invalid_file_is_rejected_and_not_changed(what: str, tmp_path: Path) 
     content = make(tmp_path)
     (tmp_path / FILE).write_bytes(content)
     for _ in range(2):
-        with pytest.raises(DataError, match=f"{FILE} .*{message}.*left as it is"):
+        with pytest.raises(DataError, match=f"{FILE} .*{message}.*was not changed"):
             Persistence(tmp_path)
         assert (tmp_path / FILE).read_bytes() == content
     assert sorted(f.name for f in tmp_path.iterdir()) == ["lock", FILE]
@@ -216,11 +216,11 @@ def test_a_damaged_file_with_a_write_ahead_log_is_not_changed(tmp_path: Path) ->
     assert len(load(tmp_path)) == 400
     (tmp_path / FILE).write_bytes(whole[: len(whole) // 2])
     before = {name: (tmp_path / name).read_bytes() for name in (FILE, f"{FILE}-wal")}
-    with pytest.raises(DataError, match="damaged"):
+    with pytest.raises(DataError, match="corrupt"):
         Persistence(tmp_path)
     assert {name: (tmp_path / name).read_bytes() for name in before} == before
     (tmp_path / FILE).unlink()
-    with pytest.raises(DataError, match=r"has the log of a world but not world.sqlite3"):
+    with pytest.raises(DataError, match=r"has a write-ahead log but no world.sqlite3"):
         Persistence(tmp_path)
 
 

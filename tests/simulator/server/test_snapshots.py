@@ -61,15 +61,15 @@ HEAD = {"quorate": "0.1.0", "revision": 9, "now": 0, "seed": 0, "objects": 1}
 @pytest.mark.parametrize(
     ("content", "message"),
     [
-        (b"", "is not a snapshot of quorate"),
-        (b"apiVersion: v1\n", "is not a snapshot of quorate"),
-        (gzip.compress(b"x"), "is not a snapshot of quorate"),
+        (b"", "is not a quorate snapshot"),
+        (b"apiVersion: v1\n", "is not a quorate snapshot"),
+        (gzip.compress(b"x"), "is not a quorate snapshot"),
         (pack(SMALL).replace(b"snapshot 1", b"snapshot 2", 1), "was written by another version of quorate"),
         (pack(SMALL)[:-9], "is damaged"),
         (pack(SMALL)[:60], "is damaged"),
         (pack(SMALL)[:70] + b"\xff" + pack(SMALL)[71:], "is damaged"),
         (made({}), "is damaged"),
-        (made({**HEAD, "revision": "9"}, b'["configmaps",' + raw("a", 1) + b"]"), "revision is no number"),
+        (made({**HEAD, "revision": "9"}, b'["configmaps",' + raw("a", 1) + b"]"), "revision is not a number"),
         (made({**HEAD, "objects": 2}, b'["configmaps",' + raw("a", 1) + b"]"), "2 objects were written, 1 are there"),
         (made(HEAD, b'["configmaps",' + raw("a", 10) + b"]"), "contradict"),
         (made({**HEAD, "objects": 2}, *[b'["configmaps",' + raw(n, 1) + b"]" for n in "ab"]), "contradict"),
@@ -100,7 +100,7 @@ def test_a_snapshot_needs_an_empty_data_folder(tmp_path: Path) -> None:
     kept = durable.load()
     assert (kept.revision, kept.compacted, kept.now, kept.starts) == (9, 9, SMALL.now, 2)
     assert [v.json for v in kept.versions] == [raw("a\n", 3), raw("b", 7)]
-    with pytest.raises(DataError, match="holds a world already"):
+    with pytest.raises(DataError, match="already holds a cluster"):
         durable.import_versions(SMALL.versions(), SMALL.revision, SMALL.now, 1)
     durable.close()
 

@@ -24,7 +24,7 @@ from scenarios.cluster import ScenarioCluster
 from scenarios.plain_workloads import deployment, stateful_set
 from trace_scenario import BUSY, trace
 from world_convergence import repair
-from world_play import Play
+from world_runner import Simulation
 from world_scenarios import Scenario
 
 from quorate.drills.drill_file import default_drills
@@ -57,7 +57,7 @@ class Tracer:
 
 
 def played(moves: Scenario, managed: bool = False) -> bytes:
-    play = Play(moves, managed=managed, watched=False)
+    play = Simulation(moves, managed=managed, watched=False)
     play.play(moves.moves)
     repair(play)
     return trace(play)

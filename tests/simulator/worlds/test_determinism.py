@@ -8,7 +8,7 @@ from pathlib import Path
 
 from hypothesis import HealthCheck, given, settings
 from trace_scenario import HALF, begin, end
-from world_play import Play
+from world_runner import Simulation
 from world_scenarios import Scenario, scenarios
 
 SCRIPT = Path(__file__).parent / "trace_scenario.py"
@@ -48,7 +48,7 @@ def test_a_fork_behaves_like_its_original_and_does_not_affect_it() -> None:
 @settings(max_examples=10, deadline=None, derandomize=True, suppress_health_check=list(HealthCheck))
 @given(scenario=scenarios())
 def test_the_same_calls_give_the_same_world(scenario: Scenario) -> None:
-    plays = [Play(scenario) for _ in range(2)]
+    plays = [Simulation(scenario) for _ in range(2)]
     for play in plays:
         play.play(scenario.moves)
     one, other = (play.invariants.trace for play in plays)

@@ -6,7 +6,7 @@ import pytest
 from hypothesis import HealthCheck, given, settings
 from regressions import REGRESSIONS
 from world_convergence import check_convergence, repair
-from world_play import Play
+from world_runner import Simulation
 from world_scenarios import Scenario, scenarios
 
 LONG = int(os.environ.get("QUORATE_EXAMPLES", "0"))
@@ -14,7 +14,7 @@ LONG = int(os.environ.get("QUORATE_EXAMPLES", "0"))
 
 
 def run(scenario: Scenario) -> None:
-    play = Play(scenario)
+    play = Simulation(scenario)
     play.play(scenario.moves)
     repair(play)
     check_convergence(play)

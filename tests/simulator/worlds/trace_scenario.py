@@ -11,7 +11,7 @@ from pathlib import Path
 
 sys.path.insert(0, str(Path(__file__).parent))
 from world_convergence import repair
-from world_play import Play
+from world_runner import Simulation
 from world_scenarios import Scenario
 
 LAYOUT = {
@@ -60,19 +60,19 @@ BUSY = Scenario(
 HALF = 9
 
 
-def trace(play: Play) -> bytes:
+def trace(play: Simulation) -> bytes:
     """Return one line for each commit, with its time."""
     lines = (b"%d %d %s %s %s\n" % (at, n, t.encode(), r.encode(), raw) for at, n, t, r, raw in play.invariants.trace)
     return b"".join(lines)
 
 
-def begin(moves: int) -> Play:
-    play = Play(BUSY, managed=True)
+def begin(moves: int) -> Simulation:
+    play = Simulation(BUSY, managed=True)
     play.play(BUSY.moves[:moves])
     return play
 
 
-def end(play: Play, moves: int) -> bytes:
+def end(play: Simulation, moves: int) -> bytes:
     play.play(BUSY.moves[moves:])
     repair(play)
     return trace(play)

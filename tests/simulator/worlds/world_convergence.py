@@ -4,7 +4,7 @@ import contextlib
 from typing import Any
 
 from world_invariants import _cpu, _tolerated, healthy, reachable
-from world_play import BUDGETS, DEPLOYMENTS, GOOD, NAMESPACE, SETS, Play
+from world_runner import BUDGETS, DEPLOYMENTS, GOOD, NAMESPACE, SETS, Simulation
 
 from quorate.kube.clock import MINUTE
 from quorate.kube.pod import condition, is_finished, is_terminating
@@ -15,7 +15,7 @@ EXPECTED_CHANGES = ("events", "leases.coordination.k8s.io", "nodes")
 """Resources that change in a settled world: heartbeats and expiring events."""
 
 
-def repair(play: Play) -> None:
+def repair(play: Simulation) -> None:
     """Repair all faults as an operator would, and finally delete pods that block a rollback with a broken revision."""
     world, user = play.world, play.user
     for runner in world.manager.runners.values():
@@ -71,7 +71,7 @@ def _has_claims(pod: Obj, found: Obj) -> bool:
     return volumes >= {t["metadata"]["name"] for t in found["spec"].get("volumeClaimTemplates") or ()}
 
 
-def check_convergence(play: Play) -> None:
+def check_convergence(play: Simulation) -> None:
     """Assert that nothing changes, workloads are complete, no garbage is left, and pods wait only for a reason."""
     world = play.world
     before = _resource_versions(play)
@@ -96,7 +96,7 @@ def check_convergence(play: Play) -> None:
     _check_endpoints(play)
 
 
-def _resource_versions(play: Play) -> dict[str, list[tuple[str, str, str]]]:
+def _resource_versions(play: Simulation) -> dict[str, list[tuple[str, str, str]]]:
     reader = play.world.reader
     return {
         r: [
@@ -108,7 +108,7 @@ def _resource_versions(play: Play) -> dict[str, list[tuple[str, str, str]]]:
     }
 
 
-def _no_garbage(play: Play, resource: str, obj: Obj) -> None:
+def _no_garbage(play: Simulation, resource: str, obj: Obj) -> None:
     name = f"{resource} {obj['metadata']['name']}"
     refs = obj["metadata"].get("ownerReferences") or ()
     if refs:
@@ -120,7 +120,7 @@ def _no_garbage(play: Play, resource: str, obj: Obj) -> None:
         assert in_use or _waits_for_own_claim(play, obj), f"{name} does not finish its end"
 
 
-def _waits_for_own_claim(play: Play, obj: Obj) -> bool:
+def _waits_for_own_claim(play: Simulation, obj: Obj) -> bool:
     """Whether an object in foreground deletion waits for a claim, which is protected while its pod exists.
 
     Kubernetes has this deadlock, too: a pod that owns its claims (retention policy Delete) is deleted in the foreground.
@@ -135,7 +135,7 @@ def _waits_for_own_claim(play: Play, obj: Obj) -> bool:
     return False
 
 
-def _may_stay_unready(play: Play, pod: Obj) -> bool:
+def _may_stay_unready(play: Simulation, pod: Obj) -> bool:
     """Whether a pod has a reason to stay unready. Raises AssertionError if an unready pod has none."""
     if healthy(pod) or is_finished(pod):
         return False
@@ -160,7 +160,7 @@ def _may_stay_unready(play: Play, pod: Obj) -> bool:
     return True
 
 
-def _fits(play: Play, pod: Obj, node: Obj, claims: list[Any]) -> bool:
+def _fits(play: Simulation, pod: Obj, node: Obj, claims: list[Any]) -> bool:
     if node["spec"].get("unschedulable") or any(not _tolerated(pod, t) for t in node["spec"].get("taints") or ()):
         return False
     there = [p for p in play.world.reader.indexed("pods", "node", node["metadata"]["name"]) if not is_finished(p)]
@@ -178,7 +178,7 @@ def _fits(play: Play, pod: Obj, node: Obj, claims: list[Any]) -> bool:
     return True
 
 
-def _check_stateful_set(play: Play, found: Obj, excused: set[str]) -> None:
+def _check_stateful_set(play: Simulation, found: Obj, excused: set[str]) -> None:
     name, spec, status = found["metadata"]["name"], found["spec"], found["status"]
     assert status["observedGeneration"] == found["metadata"]["generation"], f"{name} is not observed"
     pods = play.world.reader.indexed("pods", "owner", found["metadata"]["uid"])
@@ -197,7 +197,7 @@ def _check_stateful_set(play: Play, found: Obj, excused: set[str]) -> None:
         assert pod["metadata"]["labels"]["statefulset.kubernetes.io/pod-name"] == pod["metadata"]["name"]
 
 
-def _check_deployment(play: Play, found: Obj, excused: set[str]) -> None:
+def _check_deployment(play: Simulation, found: Obj, excused: set[str]) -> None:
     status = found["status"]
     assert status["observedGeneration"] == found["metadata"]["generation"]
     if any(n.startswith("app-") for n in excused):
@@ -206,7 +206,7 @@ def _check_deployment(play: Play, found: Obj, excused: set[str]) -> None:
     assert counts == [found["spec"]["replicas"]] * 4
 
 
-def _check_endpoints(play: Play) -> None:
+def _check_endpoints(play: Simulation) -> None:
     """Assert that each Service has exactly its ready pods as endpoints."""
     for service in play.world.reader.list("services", NAMESPACE):
         name = service["metadata"]["name"]

@@ -407,7 +407,7 @@ class Compaction:
             self._next_interval = self._start + (interval + 1) * INTERVAL
 
     def catch_up(self) -> None:
-        """Forget what is too old now. Called before each list, so that a quiet world needs no timer."""
+        """Forget what is too old now. Called before each list, so that a quiet simulated cluster needs no timer."""
         last = self._interval() - 1
         if last < 1:
             return

@@ -171,7 +171,7 @@ class _Scanner:
         self.text, self.position = text, 0
 
     def take(self, pattern: str) -> bool:
-        """Whether the text goes on with the pattern, which is then skipped."""
+        """Whether the text continues with the pattern, which is then skipped."""
         match = re.compile(pattern).match(self.text, self.position)
         if match:
             self.position = match.end()

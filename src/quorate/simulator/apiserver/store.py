@@ -140,7 +140,7 @@ class Store:
         return self._commit(resource, "DELETED", old, {**old, "metadata": old["metadata"].copy()})
 
     def _commit(self, resource: str, type: ChangeType, old: Obj | None, new: Obj) -> Obj:
-        """Give `new`, which is a copy, its revision, and tell the subscribers."""
+        """Give `new`, which is a copy, its revision, and notify the subscribers."""
         self.revision = revision = self.revision + 1
         new["metadata"]["resourceVersion"] = str(revision)
         self.objects.apply(resource, old, None if type == "DELETED" else new, revision)

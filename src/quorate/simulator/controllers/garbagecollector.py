@@ -131,7 +131,7 @@ def _object_deleted(reader: Reader, old: Obj) -> Iterable[Key]:
 def _with_uid(reader: Reader, obj: Obj, ref: Obj) -> Obj | None:
     """Return the object with the uid of an owner reference.
 
-    Mostly it is the one that the reference names. Then the world needs no index of the uids of all its objects.
+    Mostly it is the one that the reference names. Then the simulated cluster needs no index of the uids of all its objects.
     """
     resource = resource_of(reader, ref["apiVersion"], ref["kind"])
     if resource is not None:

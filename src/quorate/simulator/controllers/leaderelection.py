@@ -1,6 +1,6 @@
 """Leader election of kube-controller-manager and kube-scheduler through Leases.
 
-A world has one process of each, so there are no competitors. But a restarted process (a world loaded from disk, a fault
+A cluster has one process of each, so there are no competitors. But a restarted process (a cluster loaded from disk, a fault
 that has ended) has a new identity and waits until the Lease of the old one has expired.
 
 Each process renews its Lease every two seconds of simulated time, so leader election is off by default.

@@ -1,1 +1,1 @@
-"""Faults that can be injected into a world, each a function with `@fault`. `injector` starts and ends them."""
+"""Faults that can be injected into a simulated cluster, each a function with `@fault`. `injector` starts and ends them."""

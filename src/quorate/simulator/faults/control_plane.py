@@ -27,7 +27,7 @@ def _undo_controller_slow(world: World, undo_data: tuple[str, ...]) -> None:
 
 
 @fault(
-    subject("controller", "its name, with or without -controller, or a process: kube-scheduler"),
+    subject("controller", "a controller such as statefulset, or a component such as kube-scheduler"),
     duration("by", "delay of each sync", "30s"),
     examples=("quorate sim fault inject controller-slow statefulset --by 2m",),
     undo=_undo_controller_slow,
@@ -56,7 +56,7 @@ def _undo_controller_stopped(world: World, undo_data: tuple[str, ...]) -> None:
 
 
 @fault(
-    subject("controller", "its name, with or without -controller, or a process: kube-scheduler"),
+    subject("controller", "a controller such as statefulset, or a component such as kube-scheduler"),
     examples=(
         "quorate sim fault inject controller-stopped statefulset-controller",
         "quorate sim fault inject controller-stopped deployment --for 10m",
@@ -156,19 +156,19 @@ FAULT = "sim.quorate.dev/fault"
 
 
 @fault(
-    subject("api_service", "name of the APIService, e.g. v1beta1.metrics.k8s.io"),
-    examples=("quorate sim fault inject api-service-down v1beta1.metrics.k8s.io --for 1h",),
+    subject("api_service", "apiservice/NAME", of=("APIService",)),
+    examples=("quorate sim fault inject api-service-down v1beta1.metrics.k8s.io",),
     undo=restore_all,
 )
 def api_service_down(world: World, *, api_service: str) -> OldValues:
-    """The server of an aggregated API does not answer: requests to its group fail, and no namespace can be deleted.
+    """The server of an aggregated API does not respond: requests to its group fail, and no namespace can be deleted.
 
     The APIService becomes unavailable (FailedDiscoveryCheck), requests to its group are answered with 503, discovery lists
     it as stale, and deleted namespaces stay Terminating. When the fault ends, the API is available again at once.
     """
     found = {name_of(a): a for a in world.reader.list(API_SERVICES) if is_remote(a)}
     if api_service not in found:
-        raise FaultError(unknown("APIService with a server of its own", api_service, found))
+        raise FaultError(unknown("aggregated APIService", api_service, found))
     return annotate_all(world, API_SERVICES, [found[api_service]], FAULT, "NoAnswer")
 
 
@@ -183,8 +183,8 @@ OPERATIONS = ("create", "update", "delete")
     Parameter("webhook", "name of the webhook", "policy.example.com"),
     Parameter("message", "message of the webhook", "not allowed by policy"),
     examples=(
-        "quorate sim fault inject write-denied controllerrevisions --namespace default",
-        "quorate sim fault inject write-denied pods --message 'image is not signed' --for 5m",
+        "quorate sim fault inject write-denied controllerrevisions -n default",
+        "quorate sim fault inject write-denied pods --message 'image is not signed'",
     ),
     undo=remove_webhook_rule,
 )

@@ -7,7 +7,9 @@ from typing import Any, Literal, NamedTuple
 
 from quorate.errors import QuorateError
 from quorate.kube.clock import Instant
+from quorate.kube.objects import without
 from quorate.kube.times import duration_text, parse_duration, time_text
+from quorate.model.target import parse_kind
 
 
 class FaultError(ValueError):
@@ -24,6 +26,7 @@ class Parameter(NamedTuple):
     default   None: the parameter is required
     kind      users write a "duration" like 30s or 10m; `inject` receives microseconds
     subject   whether it identifies the target: the same fault can be active only once for each target
+    kinds     those of the objects that it names; the first parameter then accepts KIND/NAME too
     """
 
     name: str
@@ -31,6 +34,7 @@ class Parameter(NamedTuple):
     default: str | int | None = None
     kind: Literal["text", "number", "duration"] = "text"
     subject: bool = False
+    kinds: tuple[str, ...] = ()
 
     def parse(self, value: Any) -> Any:
         """Convert the user's value to the one for `inject`. Raises FaultError."""
@@ -75,7 +79,7 @@ class Fault:
     def parse_arguments(self, arguments: dict[str, Any]) -> dict[str, Any]:
         """Check the user's arguments and add the defaults. Raises FaultError."""
         known = {p.name: p for p in self.parameters}
-        arguments = {name.replace("-", "_"): value for name, value in arguments.items()}
+        arguments = self._with_object({name.replace("-", "_"): value for name, value in arguments.items()})
         for name in arguments:
             if name not in known:
                 raise FaultError(f"{self.name}: {unknown('parameter', name, known)}")
@@ -86,6 +90,20 @@ class Fault:
                 raise FaultError(f"{self.name} requires {parameter.option}: {parameter.about}")
             out[name] = parameter.parse(value)
         return out
+
+    def _with_object(self, arguments: dict[str, Any]) -> dict[str, Any]:
+        """Give a KIND/NAME in the first parameter to the parameter for that kind, and the kind to `resource` if it has several."""
+        first = self.parameters[0]
+        word, slash, name = str(arguments.get(first.name)).partition("/")
+        if not (slash and first.kinds):
+            return arguments
+        kind = parse_kind(word)
+        parameter = next((p for p in self.parameters if kind in p.kinds), None)
+        if parameter is None:
+            expected = " or ".join(f"{k.lower()}/NAME" for p in self.parameters for k in p.kinds)
+            raise FaultError(f"{self.name} takes {expected}, not {word}/{name}")
+        resource = {"resource": f"{kind.lower()}s"} if len(parameter.kinds) > 1 else {}
+        return {**without(arguments, first.name), parameter.name: name, **resource}
 
     def to_dict(self) -> dict[str, Any]:
         """Return `name`, `about`, `story`, `parameters` and `examples` for the command line and the HTTP API."""
@@ -153,8 +171,8 @@ def duration(name: str, about: str, default: str | None = None) -> Parameter:
     return Parameter(name, about, default, "duration")
 
 
-def subject(name: str, about: str, default: str | None = None) -> Parameter:
-    return Parameter(name, about, default, subject=True)
+def subject(name: str, about: str, default: str | None = None, *, of: tuple[str, ...] = ()) -> Parameter:
+    return Parameter(name, about, default, subject=True, kinds=of)
 
 
 def unknown(kind: str, name: str, known: Iterable[str]) -> str:

@@ -1,4 +1,4 @@
-"""Finds faults by name, and starts and ends them in a world."""
+"""Finds faults by name, and starts and ends them in a simulated cluster."""
 
 from functools import cache
 from typing import Any
@@ -15,7 +15,7 @@ RETRY = 10 * SECOND
 @cache
 def catalogue() -> tuple[Fault, ...]:
     """Return all faults, sorted by name."""
-    from quorate.simulator.faults import control_plane, workloads  # most worlds have no faults
+    from quorate.simulator.faults import control_plane, workloads  # most simulated clusters have no faults
 
     declared = [value for module in (control_plane, workloads) for value in vars(module).values()]
     return tuple(sorted((value for value in declared if isinstance(value, Fault)), key=lambda fault: fault.name))
@@ -51,7 +51,7 @@ class FaultInjector:
         return fault
 
     def inject(self, name: str, arguments: dict[str, Any], duration: Duration | None = None) -> ActiveFault:
-        """Start a fault. It ends after `duration` of the world's time; None: when it is cleared. Raises FaultError."""
+        """Start a fault. It ends after `duration` of the simulated time; None: when it is cleared. Raises FaultError."""
         fault = fault_named(name)
         if duration is not None and duration <= 0:
             raise FaultError("the duration of a fault must be greater than 0")

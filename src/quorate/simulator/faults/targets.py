@@ -17,7 +17,7 @@ from quorate.simulator.loop import RandomStreams, SimulationLoop
 from quorate.simulator.runtime.informer import SharedInformer
 from quorate.simulator.runtime.runner import Manager, Runner
 
-# What faults need from a world. (The world imports the faults.)
+# What faults need from a `World`, which imports this package.
 
 
 class Server(Protocol):

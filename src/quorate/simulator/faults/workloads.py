@@ -28,13 +28,13 @@ from quorate.simulator.nodes.simulated.annotations import DOWN, REGISTRY_DOWN
 
 
 @fault(
-    subject("pod", "name of the pod, or a pattern: 'db-*'"),
+    subject("pod", "pod/NAME, or a pattern: 'pod/db-*'", of=("Pod",)),
     subject("namespace", "namespace of the pod", "default"),
     Parameter("exit_code", "exit code of the containers", 1, "number"),
     duration("after", "how long the containers run before each crash", "0s"),
     examples=(
-        "quorate sim fault inject pod-crashing db-0",
-        "quorate sim fault inject pod-crashing 'db-*' --namespace prod --exit-code 137 --after 20s --for 10m",
+        "quorate sim fault inject pod-crashing pod/db-0",
+        "quorate sim fault inject pod-crashing 'pod/db-*' --exit-code 137",
     ),
     undo=restore_pods,
 )
@@ -58,12 +58,12 @@ ANNOTATIONS = {"readiness": "sim.quorate.dev/ready", "liveness": "sim.quorate.de
 
 
 @fault(
-    subject("pod", "name of the pod, or a pattern: 'db-*'"),
+    subject("pod", "pod/NAME, or a pattern: 'pod/db-*'", of=("Pod",)),
     subject("namespace", "namespace of the pod", "default"),
     Parameter("probe", "readiness or liveness; liveness requires a pod with a liveness probe", "readiness"),
     examples=(
-        "quorate sim fault inject probe-failing db-0 --for 2m",
-        "quorate sim fault inject probe-failing 'db-*' --probe liveness",
+        "quorate sim fault inject probe-failing pod/db-0 --for 2m",
+        "quorate sim fault inject probe-failing 'pod/db-*' --probe liveness",
     ),
     undo=restore_pods,
 )
@@ -113,19 +113,21 @@ def _undo_spec_fought(world: World, undo_data: Rewriter) -> None:
 
 
 @fault(
-    subject("name", "name of the workload"),
-    subject("resource", "statefulsets, deployments or daemonsets", "statefulsets"),
+    subject(
+        "name", "statefulset/NAME, deployment/NAME or daemonset/NAME", of=("StatefulSet", "Deployment", "DaemonSet")
+    ),
+    subject("resource", "the kind, if only a name is given", "statefulsets"),
     subject("namespace", "namespace of the workload", "default"),
     duration("every", "time between two changes", "5s"),
     Parameter("manager", "field manager of the changes", "legacy-operator"),
     examples=(
-        "quorate sim fault inject spec-fought db --every 2s --for 5m",
-        "quorate sim fault inject spec-fought web --resource deployments --manager argocd-controller",
+        "quorate sim fault inject spec-fought sts/db --every 2s --for 5m",
+        "quorate sim fault inject spec-fought deploy/web --manager argocd",
     ),
     undo=_undo_spec_fought,
 )
 def spec_fought(world: World, *, name: str, resource: str, namespace: str, every: Duration, manager: str) -> Rewriter:
-    """A client changes a workload's pod template again and again: its generation keeps increasing.
+    """A client changes a workload's pod template repeatedly: its generation keeps increasing.
 
     This happens if two clients manage the same object, such as a GitOps controller and an operator. Every change creates a
     new revision, so the rollout never completes. When the fault ends, the template is restored.
@@ -149,11 +151,11 @@ def _undo_node_down(world: World, undo_data: tuple[str, ...]) -> None:
 
 
 @fault(
-    subject("node", "name of the node", ""),
-    subject("zone", "all nodes in this zone instead", ""),
+    subject("node", "node/NAME or zone/NAME; default: a random node", "", of=("Node",)),
+    subject("zone", "all nodes in this zone instead", "", of=("zone",)),
     examples=(
-        "quorate sim fault inject node-down node-0",
-        "quorate sim fault inject node-down --zone zone-a --for 10m",
+        "quorate sim fault inject node-down node/node-0",
+        "quorate sim fault inject node-down zone/zone-a --for 10m",
     ),
     undo=_undo_node_down,
 )
@@ -174,7 +176,7 @@ def node_down(world: World, *, node: str, zone: str) -> tuple[str, ...]:
         nodes = [n for n in nodes if labels_of(n).get(ZONE) == zone]
     running = [n for n in nodes if annotations_of(n).get(DOWN) != "true"]
     if not running:
-        raise FaultError(f"{node or zone or 'every node'} is down already")
+        raise FaultError(f"{node or zone or 'every node'} is already down")
     if not node and not zone:
         running = [world.rng.stream("faults").choice(running)]
     for n in running:
@@ -208,41 +210,41 @@ def registry_down(world: World, *, registry: str, node: str) -> OldValues:
 
 
 @fault(
-    subject("storage_class", "only this StorageClass; default: all", ""),
-    examples=("quorate sim fault inject provisioner-failing topology-aware --for 30m",),
+    subject("storage_class", "storageclass/NAME; default: all", "", of=("StorageClass",)),
+    examples=("quorate sim fault inject provisioner-failing sc/standard --for 30m",),
     undo=restore_all,
 )
 def provisioner_failing(world: World, *, storage_class: str) -> OldValues:
-    """The CSI provisioner fails: claims stay Pending with ProvisioningFailed, and it retries with back-off.
+    """The CSI provisioner fails: PVCs stay Pending with ProvisioningFailed, and it retries with back-off.
 
-    When the fault ends, the next retry of each claim succeeds, at most five minutes later.
+    When the fault ends, the next retry of each PVC succeeds, at most five minutes later.
     """
     return annotate_classes(world, storage_class, FAULT, "ProvisioningFailed")
 
 
 @fault(
-    subject("storage_class", "only this StorageClass; default: all", ""),
+    subject("storage_class", "storageclass/NAME; default: all", "", of=("StorageClass",)),
     duration("by", "how long the creation of a volume takes", "5m"),
-    examples=("quorate sim fault inject provisioner-slow standard --by 10m",),
+    examples=("quorate sim fault inject provisioner-slow sc/standard --by 10m",),
     undo=restore_all,
 )
 def provisioner_slow(world: World, *, storage_class: str, by: Duration) -> OldValues:
-    """The CSI provisioner is slow: new claims stay Pending until their volumes are created.
+    """The CSI provisioner is slow: new PVCs stay Pending until their volumes are created.
 
-    The annotation sim.quorate.dev/provision-after on a claim takes precedence.
+    The annotation sim.quorate.dev/provision-after on a PVC takes precedence.
     """
     return annotate_classes(world, storage_class, PROVISION_AFTER, duration_text(by))
 
 
 @fault(
-    subject("storage_class", "only this StorageClass; default: all", ""),
-    examples=("quorate sim fault inject expansion-failing standard --for 30m",),
+    subject("storage_class", "storageclass/NAME; default: all", "", of=("StorageClass",)),
+    examples=("quorate sim fault inject expansion-failing sc/standard --for 30m",),
     undo=restore_all,
 )
 def expansion_failing(world: World, *, storage_class: str) -> OldValues:
-    """The CSI driver cannot expand volumes: claims keep their old size, with VolumeResizeFailed, and it retries with back-off.
+    """The CSI driver cannot expand volumes: PVCs keep their old size, with VolumeResizeFailed, and it retries with back-off.
 
-    When the fault ends, the next retry of each claim succeeds, at most five minutes later.
+    When the fault ends, the next retry of each PVC succeeds, at most five minutes later.
     """
     return annotate_classes(world, storage_class, FAULT, "ExpansionFailed")
 
@@ -260,25 +262,25 @@ def _undo_volume_lost(world: World, undo_data: Obj) -> None:
 
 
 @fault(
-    subject("claim", "name of the PersistentVolumeClaim, e.g. data-db-0"),
-    subject("namespace", "namespace of the claim", "default"),
-    examples=("quorate sim fault inject volume-lost data-db-0 --for 5m",),
+    subject("claim", "pvc/NAME", of=("PersistentVolumeClaim",)),
+    subject("namespace", "namespace of the PVC", "default"),
+    examples=("quorate sim fault inject volume-lost pvc/data-db-0 --for 5m",),
     undo=_undo_volume_lost,
 )
 def volume_lost(world: World, *, claim: str, namespace: str) -> Obj:
-    """A claim's PersistentVolume is deleted: the claim becomes Lost.
+    """A PVC's PersistentVolume is deleted: the PVC becomes Lost.
 
     This happens if the finalizers that protect the volume are removed before it is deleted. Running pods keep the mounted
-    volume; new pods cannot mount it. When the fault ends, the volume is created again, and the claim becomes Bound.
+    volume; new pods cannot mount it. When the fault ends, the volume is created again, and the PVC becomes Bound.
     """
     found = world.reader.get(CLAIMS, namespace, claim)
     if found is None:
         known = [name_of(c) for c in world.reader.list(CLAIMS, namespace)]
-        raise FaultError(f"{unknown('claim', claim, known)} in namespace {namespace}")
+        raise FaultError(f"{unknown('PVC', claim, known)} in namespace {namespace}")
     name = found["spec"].get("volumeName")
     volume = world.reader.get(VOLUMES, "", name) if name else None
     if volume is None:
-        raise FaultError(f"claim {claim} has no volume")
+        raise FaultError(f"PVC {claim} has no volume")
     client = writer(world)
     client.patch(VOLUMES, "", name, {"metadata": {"finalizers": None}})
     client.delete(VOLUMES, "", name)

@@ -20,7 +20,7 @@ from quorate.simulator.loop import Backoff
 #
 # `resource` is always resource and group as kubectl writes them: "pods", "statefulsets.apps", "poddisruptionbudgets.policy".
 #
-# Nobody changes these values. Those that nearly every sync builds are not declared frozen, which would double their cost.
+# These values are never changed. Those that nearly every sync builds are not declared frozen, which would double their cost.
 
 Key = tuple[str, str]
 """(namespace, name); namespace is "" for cluster-scoped objects. The items of a controller's work queue."""
@@ -230,9 +230,9 @@ class Index:
     values: Callable[[Obj], Iterable[str]]
 
 
-@dataclass(frozen=True)  # with slots, each copy of a world would take a third longer
+@dataclass(frozen=True)  # with slots, each copy of a simulated cluster would take a third longer
 class Controller:
-    """One controller. Its functions are pure, and module-level because a world is pickled.
+    """One controller. Its functions are pure, and module-level because a simulated cluster is pickled.
 
     name            event source and workqueue name, e.g. "statefulset-controller"
     watches         the changes that enqueue keys

@@ -56,7 +56,7 @@ def _add(recent: Recent, key: str, value: Any) -> None:
 
 
 class EventRecorder:
-    """Writes Events for all controllers of a world (client-go: record.EventRecorder).
+    """Writes Events for all controllers of a simulated cluster (client-go: record.EventRecorder).
 
     `normal`: whether to write those of the type Normal. If not, they still count for the rate limit, so that the others
     are the same.

@@ -1,4 +1,4 @@
-"""The cache that controllers read. It receives each commit in order, with a lag if the world has one."""
+"""The cache that controllers read. It receives each commit in order, with a lag if the simulated cluster has one."""
 
 from collections import deque
 from collections.abc import Callable
@@ -33,7 +33,7 @@ class RandomSource(Protocol):
 
 
 class SharedInformer:
-    """One cache for all controllers of a world (client-go: SharedInformer).
+    """One cache for all controllers of a simulated cluster (client-go: SharedInformer).
 
     Without lag it is the store's own indexer (`shared`), which already holds each change. With lag each change arrives up to
     `lag` later, drawn from `rng` (exactly `lag` later without one), never out of order.

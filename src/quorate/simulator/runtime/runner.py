@@ -1,4 +1,4 @@
-"""Runs the controllers of a world: work queues, syncs, memory between them, expectations, retries."""
+"""Runs the controllers of a simulated cluster: work queues, syncs, memory between them, expectations, retries."""
 
 import warnings
 from collections.abc import Callable, Hashable, Iterable
@@ -118,9 +118,9 @@ class RateLimiter:
 
 
 class ControllerWarning(RuntimeWarning):
-    """A controller failed with an exception on one object. This is a defect of Quorate; everything else goes on.
+    """A controller failed with an exception on one object. This is a bug in Quorate; everything else continues.
 
-    Python shows each such warning once. Tests turn warnings into errors, so that there the world stops.
+    Python shows each such warning once. Tests turn warnings into errors, so that there the simulated cluster stops.
     """
 
 
@@ -265,17 +265,17 @@ def _warn(message: str, error: Exception) -> None:
     frame = extract_tb(error.__traceback__)[-1]
     where = f"{type(error).__name__}: {error} ({Path(frame.filename).name}:{frame.lineno})"
     warnings.warn(
-        f"{message}: {where}. Other objects are not affected. This is a defect of Quorate: please report it with the manifest.",
+        f"{message}: {where}. Other objects are not affected. This is a bug in Quorate: please report it with the manifest.",
         ControllerWarning,
         stacklevel=2,
     )
 
 
-# Runs all controllers of a world on one simulation loop: each change enqueues keys of the controllers that watch it.
+# Runs all controllers of a simulated cluster on one simulation loop: each change enqueues keys of the controllers that watch it.
 
 
 class Manager:
-    """The controllers of a world (controller-runtime: manager.Manager)."""
+    """The controllers of a simulated cluster (controller-runtime: manager.Manager)."""
 
     def __init__(
         self,

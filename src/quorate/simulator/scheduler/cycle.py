@@ -250,7 +250,7 @@ def select_host(pod: PodInfo, cluster: Cluster, nodes: NodeSet, first: int = 0) 
     """Return the node with the highest score.
 
     Kubernetes picks randomly among equal ones. Here a hash of the pod's uid and the node's name decides: it differs from seed
-    to seed, as the uid does, and repeats with the world. Of equal hashes the first from the position `first` on wins.
+    to seed, as the uid does, and repeats with the simulated cluster. Of equal hashes the first from the position `first` on wins.
     """
     if nodes.bit_count() > 1:
         totals = _totals(pod, cluster, nodes)
@@ -322,7 +322,7 @@ def preempt(cycle: Cycle, diagnosis: Diagnosis) -> Preemption:
             statuses.append(found)
         else:
             candidates.append(found)
-            # The search goes on until one candidate violates no budget.
+            # The search continues until one candidate violates no budget.
             if len(candidates) >= enough and any(not one.violations for one in candidates):
                 break
     if not candidates:

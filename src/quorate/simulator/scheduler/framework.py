@@ -40,7 +40,7 @@ class Check:
         raise NotImplementedError
 
     def fitting(self, nodes: NodeSet, table: NodeTable) -> NodeSet:
-        """Return those of the nodes that `check` accepts. Most filters can tell without going through them."""
+        """Return those of the nodes that `check` accepts. Most filters can decide without iterating over them."""
         return node_set([node for node in table.members(nodes) if self.check(node) is None])
 
     def count(self, pod: PodInfo, node: NodeInfo, by: int) -> None:
@@ -101,7 +101,7 @@ def claim_missing(name: str) -> str:
 
 # The plugins that rejected a pod, read back from the message of its PodScheduled condition.
 #
-# All copies of a world share the condition, and it survives a restart.
+# All copies of a simulated cluster share the condition, and it survives a restart.
 
 ANY = "*"
 """A pod that no plugin rejected (there were no nodes, or an error occurred): any event may help it."""

@@ -102,7 +102,7 @@ def add_count(counts: dict[Any, int], key: Hashable, by: int) -> None:
 
 # The nodes in order of their names, and sets of them as the bits of an integer.
 #
-# Filters and scores work on such sets: nodes that they cannot tell apart are handled together, and a result for a node is kept
+# Filters and scores work on such sets: nodes that they cannot distinguish are handled together, and a result for a node is kept
 # until that node changes.
 
 A = TypeVar("A")

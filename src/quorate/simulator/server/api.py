@@ -1,4 +1,4 @@
-"""The HTTP API of a served world: Kubernetes' API with its streams, metrics, and the endpoints that control the world."""
+"""The HTTP API of a served cluster: Kubernetes' API with its streams, metrics, and the endpoints that control the cluster."""
 
 import asyncio
 import math
@@ -47,7 +47,7 @@ WATCH_CACHE_SIZE = 20_000
 
 
 class WorldApi:
-    """A world with what it needs to be served: credentials, webhooks over HTTPS, and metrics.
+    """A cluster with what it needs to be served: credentials, webhooks over HTTPS, and metrics.
 
     token         the administrator's bearer token; "": every client is the administrator
     service_urls  URLs that replace Services of webhooks, see `HttpWebhookClient`
@@ -83,7 +83,7 @@ class WorldApi:
 
     def metrics(self) -> bytes:
         """Return the metrics in Prometheus' text format."""
-        # Counting begins with the first scrape, so a world that is never scraped does not pay for it.
+        # Counting begins with the first scrape, so a cluster that is never scraped does not pay for it.
         self._changes = self._changes or _count_changes(self.world)
         return self._exposition.render(self.world.reader, self.world.now) + self._changes.render()
 
@@ -174,7 +174,7 @@ class Stream:
         self._has_news.set()
 
     def _take(self, line: bytes) -> None:
-        """Add a line. An empty one tells that the source has ended."""
+        """Add a line. An empty one signals that the source has ended."""
         self._room -= len(line)
         if self._room >= 0:
             self._lines.append(line)
@@ -195,11 +195,11 @@ class Stream:
         self._set_timer(now, end)
 
 
-# The endpoints that control a simulated world, beside the Kubernetes API:
+# The endpoints that control a cluster, beside the Kubernetes API:
 #
 #     GET    /quorate/clock               {"now", "speed"}
 #     POST   /quorate/clock               {"advance": "10m"}; the response comes after that time has passed
-#     GET    /quorate/snapshot            the whole world as one file
+#     GET    /quorate/snapshot            the whole cluster as one file
 #     GET    /quorate/faults              {"items": [...]}: the active faults
 #     GET    /quorate/faults/catalogue    {"items": [...]}: all faults that can be injected
 #     GET    /quorate/faults/ID
@@ -264,7 +264,7 @@ class ControlApi:
                 duration = parse_duration(_text(request, "for")) if request.get("for") is not None else None
                 arguments = request.get("arguments") or {}
                 if not isinstance(arguments, dict):
-                    raise FaultError(f"arguments are an object, not {arguments!r}")
+                    raise FaultError(f"arguments must be an object, not {arguments!r}")
                 return json_response(201, faults.inject(_text(request, "fault"), arguments, duration).to_dict())
             case "DELETE" if not id:
                 return json_response(200, {"items": [u.to_dict() for u in faults.clear()]})
@@ -276,14 +276,14 @@ class ControlApi:
 def _object(body: bytes) -> dict[str, Any]:
     content = orjson.loads(body or b"{}")
     if not isinstance(content, dict):
-        raise ValueError("the body is a JSON object")
+        raise ValueError("the body must be a JSON object")
     return content
 
 
 def _text(request: dict[str, Any], field: str) -> str:
     value = request.get(field)
     if not isinstance(value, str):
-        raise ValueError(f"the body has no text as {field!r}")
+        raise ValueError(f"the body needs a string field {field!r}")
     return value
 
 
@@ -390,7 +390,7 @@ class App:
             await self._persistence.wait_until_synced()
 
     def _headers(self, response: Response) -> tuple[tuple[str, str], ...]:
-        """The date is the world's: clients compare it with the times in objects."""
+        """The date is the cluster's: clients compare it with the times in objects."""
         date = _date(self._api.world.now // SECOND)
         return (
             ("Cache-Control", "no-cache, private"),

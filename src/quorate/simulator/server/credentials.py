@@ -1,4 +1,4 @@
-"""What a served world authenticates with: its certificate authority, certificates, tokens and their keys."""
+"""What a served cluster authenticates with: its certificate authority, certificates, tokens and their keys."""
 
 import contextlib
 import datetime
@@ -212,7 +212,7 @@ class TokenKeys:
             return None
 
     def _claims(self, token: str) -> dict[str, Any]:
-        # Verify only the signature: times are in the world's clock, and the API server checks audiences and issuer.
+        # Verify only the signature: times are in the simulated clock, and the API server checks audiences and issuer.
         unchecked = {f"verify_{claim}": False for claim in ("exp", "nbf", "iat", "aud", "iss", "sub", "jti")}
         claims: dict[str, Any] = jwt.decode(token, self._public, [ALGORITHM], options=unchecked)  # type: ignore[arg-type]
         return claims
@@ -234,5 +234,5 @@ def load_or_create_keys(folder: Path) -> TokenKeys:
         raise DataError(f"cannot use {path}: {error.strerror}") from None
     except (ValueError, TypeError, UnsupportedAlgorithm):
         raise DataError(
-            f"{path} is not a key of quorate; it is left as it is. Remove it to create a new one."
+            f"{path} is not a valid quorate key; it was not changed. Remove it to create a new one."
         ) from None

@@ -1,4 +1,4 @@
-"""A DNS server on loopback: UDP and TCP on one port, in the event loop of the world. `quorate.simulator.dns` builds the answers."""
+"""A DNS server on loopback: UDP and TCP on one port, in the event loop of the API server. `simulator.dns` builds the answers."""
 
 import asyncio
 import contextlib
@@ -35,7 +35,7 @@ class DnsServer:
 
     @contextlib.asynccontextmanager
     async def serving(self, driver: Driver) -> AsyncIterator[None]:
-        """Respond from the current state of the world that `driver` runs."""
+        """Respond from the current state of the cluster that `driver` runs."""
         loop = asyncio.get_running_loop()
         clients: list[asyncio.Task[Any]] = []
 

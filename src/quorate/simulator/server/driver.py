@@ -1,4 +1,4 @@
-"""Runs a world from the event loop, on a wall clock that can be sped up or advanced."""
+"""Runs a simulated cluster from the event loop, on a wall clock that can be sped up or advanced."""
 
 import asyncio
 from collections.abc import Callable
@@ -9,7 +9,7 @@ from quorate.simulator.loop import SimulationLoop
 from quorate.system.wall_clock import WallClock
 
 SLICE = 0.05
-"""Seconds that the world runs before the event loop gets a turn: a busy world delays each request by no more than that."""
+"""Seconds that the cluster runs before the event loop gets a turn: a busy cluster delays each request by no more than that."""
 CALLS = 20
 """Simulated calls between two looks at the time."""
 
@@ -45,7 +45,7 @@ class Driver:
             self.wake()
 
     async def run(self) -> None:
-        """Run the world until cancelled."""
+        """Run the cluster until cancelled."""
         while True:
             self._is_behind = False
             if not self._run_slice():
@@ -71,7 +71,7 @@ class Driver:
             self._sleeping = None
 
     async def advance(self, by: Duration) -> Instant:
-        """Advance the clock, wait until the world has caught up, and return the world's time."""
+        """Advance the clock, wait until the cluster has caught up, and return the simulated time."""
         self.wall.advance(by)
         target = self.wall.target()
         self.wake()
@@ -80,11 +80,11 @@ class Driver:
         return self.simulation_loop.now()
 
     def align_clock(self) -> None:
-        """Advance the wall clock to the world's time if the world ran ahead of it."""
+        """Advance the wall clock to the simulated time if the cluster ran ahead of it."""
         self.wall.advance(max(0, self.simulation_loop.now() - self.wall.target()))
 
     async def fast_forward_until(self, holds: Callable[[], bool], within: Duration) -> bool:
-        """Run the world as fast as possible until `holds()`, for at most `within` of its time. Return whether it holds.
+        """Run the cluster as fast as possible until `holds()`, for at most `within` of its time. Return whether it holds.
 
         Requests are handled in between.
         """

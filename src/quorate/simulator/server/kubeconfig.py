@@ -1,4 +1,4 @@
-"""The kubeconfig of a served world: its entries, in a file of their own or merged into the user's."""
+"""The kubeconfig of a served cluster: its entries, in a file of their own or merged into the user's."""
 
 import base64
 import os
@@ -31,7 +31,7 @@ def kubeconfig(
 ) -> dict[str, Any]:
     """Build a kubeconfig. Context `name` uses the token, "NAME-certificate" the client's (certificate, key) as PEM.
 
-    client-go sends no token over plain HTTP, so there the URL contains it (see decision 22).
+    client-go sends no token over plain HTTP, so there the URL contains it.
     """
     if server.startswith("http://") and token:
         # Quoted twice, because client-go decodes the path and encodes it again.
@@ -63,7 +63,7 @@ def _base64(raw: bytes) -> str:
 
 
 def write_kubeconfig(path: Path, content: dict[str, Any]) -> None:
-    """Write a kubeconfig of its own. To add a world to an existing file, see `MergedKubeconfig`. Raises KubeconfigError."""
+    """Write a kubeconfig of its own. To add a cluster to an existing file, see `MergedKubeconfig`. Raises KubeconfigError."""
     write_file(path, go_yaml.dump(content).encode())
 
 
@@ -85,7 +85,7 @@ def read_endpoint(path: Path, name: str | None = None) -> tuple[str, str, bytes 
         context = _named(content["contexts"], name or content["current-context"])["context"]
         _named(context["extensions"], EXTENSION)  # never send the token of a real cluster
         cluster = _named(content["clusters"], context["cluster"])["cluster"]
-        # A client certificate is for kubectl: the world's own clients use the token of the same cluster.
+        # A client certificate is for kubectl: the cluster's own clients use the token of the same cluster.
         users = {c["context"]["user"] for c in content["contexts"] if c["context"]["cluster"] == context["cluster"]}
         tokens = [u["user"]["token"] for u in content["users"] if u["name"] in users and "token" in u["user"]]
         authority = cluster.get("certificate-authority-data")
@@ -106,10 +106,10 @@ def _named(entries: list[Mapping[str, Any]], name: str) -> Mapping[str, Any]:
     return found
 
 
-# Adds a world to a kubeconfig file that may contain other clusters, and removes it again.
+# Adds a cluster to a kubeconfig file that may contain other clusters, and removes it again.
 #
 # The file is edited as YAML nodes, so that entries of others keep every field and the exact text of every value. Comments are
-# lost, as with `kubectl config`; they are back when the world has been removed, unless the file was changed meanwhile.
+# lost, as with `kubectl config`; they are back when the cluster has been removed, unless the file was changed meanwhile.
 
 SECTIONS = ("clusters", "users", "contexts")
 LOCK_TIMEOUT = 5.0
@@ -119,7 +119,7 @@ PREVIOUS = "previous-context"
 
 
 class MergedKubeconfig:
-    """The entries of one world in a kubeconfig file. Constructing it adds them and makes them current.
+    """The entries of one cluster in a kubeconfig file. Constructing it adds them and makes them current.
 
     Entries of the same name are replaced: choose a name that is not in `foreign_names`. Raises KubeconfigError.
     """
@@ -156,7 +156,7 @@ class MergedKubeconfig:
 
 
 def remove_world(path: Path, name: str) -> None:
-    """Remove the entries that a killed world has left. Raises KubeconfigError."""
+    """Remove the entries that a killed cluster has left. Raises KubeconfigError."""
     with _locked(path) as file:
         content = _read(file)
         root = _parse(path, content)
@@ -235,7 +235,7 @@ def _parse(path: Path, content: bytes | None) -> MappingNode:
             isinstance(entry, MappingNode) for section in SECTIONS for entry in _entries(root, section)
         ):
             return root
-        message = "it is YAML, but no kubeconfig"
+        message = "it is valid YAML with another structure"
     except (yaml.YAMLError, ValueError) as error:
         message = " ".join(str(error).split())
     raise KubeconfigError(f"{path} is not a kubeconfig, and was not changed: {message}")
@@ -263,7 +263,7 @@ def _add(root: MappingNode, config: dict[str, Any]) -> None:
 
 
 def _remove(root: MappingNode, name: str) -> bool:
-    """Remove the entries of a world. Return whether there were any."""
+    """Remove the entries of a cluster. Return whether there were any."""
     names = {name, f"{name}{CERTIFICATE}"} & _own_names(root)
     if not names:
         return False
@@ -273,7 +273,7 @@ def _remove(root: MappingNode, name: str) -> bool:
         _set(root, section, SequenceNode("tag:yaml.org,2002:seq", [e for e in entries if _name(e) not in names]))
     left = {_name(context): context for context in _entries(root, "contexts")}
     back = previous.value if previous is not None and previous.value in left else ""
-    # A world that was started later returns to the context before this one.
+    # A cluster that was started later returns to the context before this one.
     for node in (_get(root, "current-context"), *map(_previous, left.values())):
         if isinstance(node, ScalarNode) and node.value in names:
             node.value = back

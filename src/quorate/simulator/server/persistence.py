@@ -1,4 +1,4 @@
-"""Keeps a served world on disk, in SQLite."""
+"""Keeps a served cluster on disk, in SQLite."""
 
 import asyncio
 import os
@@ -19,7 +19,7 @@ from quorate.errors import QuorateError
 from quorate.simulator.apiserver.store import Change
 from quorate.system.files import move_into_place, try_lock
 
-# The SQLite file of a world: created atomically, and verified without changing it.
+# The SQLite file of a cluster: created atomically, and verified without changing it.
 #
 # A file of another program, of another version, truncated or damaged is rejected before it is opened for writing.
 
@@ -44,7 +44,7 @@ Row = tuple[int, str, str, str, bool, bytes, int]
 
 
 class DataError(QuorateError):
-    """The data folder cannot be used. The message names it, with the reason and what to do."""
+    """The data directory cannot be used. The message names it, with the reason and what to do."""
 
 
 class Version(NamedTuple):
@@ -77,19 +77,22 @@ def create(path: Path) -> None:
 
 
 def read(path: Path) -> tuple[tuple[Version, ...], dict[str, int]]:
-    """Return all versions in order, and the facts. Raises DataError if the file is not a valid quorate world."""
+    """Return all versions in order, and the facts. Raises DataError if the file is not a valid quorate cluster."""
     try:
         with path.open("rb") as file:
             header = file.read(HEADER)
     except OSError as error:
         raise DataError(f"cannot read {path}: {error.strerror}") from None
     if not header.startswith(MAGIC) or int.from_bytes(header[68:72], "big") != APPLICATION_ID:
-        raise DataError(f"{path} is not a quorate world; it is left as it is. Choose another folder for --data-dir.")
+        raise DataError(
+            f"{path} is not a quorate data file; it was not changed. Choose another directory for --data-dir."
+        )
     format_ = int.from_bytes(header[60:64], "big")
     if format_ != FORMAT:
         raise DataError(
-            f"{path} was written by another version of quorate (format {format_}, this one reads {FORMAT}); it is left "
-            "as it is. Use that version, or choose another folder for --data-dir."
+            f"{path} was written by another version of quorate (format {format_}, this one reads {FORMAT}); it "
+            " "
+            "was not changed. Use that version, or choose another directory for --data-dir."
         )
     # Without a write-ahead log, immutable=1 keeps SQLite from creating one. With a log, mode=ro reads it without merging it.
     mode = "mode=ro" if Path(f"{path}-wal").exists() else "immutable=1"
@@ -104,7 +107,7 @@ def read(path: Path) -> tuple[tuple[Version, ...], dict[str, int]]:
                 "SELECT revision, resource, namespace, name, deleted, json, checksum FROM versions ORDER BY revision"
             ):
                 if row(revision, resource, namespace, name, bool(deleted), raw)[-1] != checksum:
-                    raise _damaged(path, f"revision {revision} is not what was written")
+                    raise _damaged(path, f"revision {revision} has a wrong checksum")
                 versions.append(Version(revision, resource, bool(deleted), raw))
     except (sqlite3.Error, TypeError, ValueError) as error:
         raise _damaged(path, str(error)) from None
@@ -112,10 +115,10 @@ def read(path: Path) -> tuple[tuple[Version, ...], dict[str, int]]:
 
 
 def _damaged(path: Path, reason: str) -> DataError:
-    return DataError(f"{path} is damaged ({reason}); it is left as it is. Restore a copy or choose another folder.")
+    return DataError(f"{path} is corrupt ({reason}); it was not changed. Restore a backup or choose another directory.")
 
 
-# Keeps a world on disk: every commit in one SQLite file, in WAL mode, written in groups.
+# Keeps a cluster on disk: every commit in one SQLite file, in WAL mode, written in groups.
 #
 # A client gets its response only after the commit is on disk (`Persistence.wait_until_synced`), so a crash loses no
 # acknowledged write. Compaction removes versions that no watch can resume from, which bounds the file.
@@ -126,7 +129,7 @@ COMPACT_EVERY = 10_000
 
 @dataclass(frozen=True, slots=True)
 class SavedWorld:
-    """The content of a data folder. `now` is the world's time at the last write in microseconds, 0 for a new folder."""
+    """The content of a data directory. `now` is the simulated time at the last write in microseconds, 0 for a new folder."""
 
     versions: tuple[Version, ...]
     revision: int
@@ -136,7 +139,7 @@ class SavedWorld:
 
 
 class Persistence:
-    """An open data folder, locked for one process. `clock` returns the world's time, which is saved with each group."""
+    """An open data directory, locked for one process. `clock` returns the simulated time, which is saved with each group."""
 
     def __init__(self, folder: Path) -> None:
         self.path = folder / "world.sqlite3"
@@ -144,10 +147,10 @@ class Persistence:
             folder.mkdir(parents=True, exist_ok=True)
             self._lock = os.open(folder / "lock", os.O_RDWR | os.O_CREAT, 0o600)
         except OSError as error:
-            raise DataError(f"cannot use the data folder {folder}: {error.strerror}") from None
+            raise DataError(f"cannot use the data directory {folder}: {error.strerror}") from None
         if not try_lock(self._lock):
             os.close(self._lock)
-            raise DataError(f"the data folder {folder} is in use by another quorate; stop it first") from None
+            raise DataError(f"the data directory {folder} is in use by another quorate; stop it first") from None
         try:
             self._versions, self._facts, self._database = self._open(folder)
         except BaseException:
@@ -166,7 +169,7 @@ class Persistence:
             if not self.path.exists():
                 if Path(f"{self.path}-wal").exists():
                     raise DataError(
-                        f"{folder} has the log of a world but not {self.path.name}; it is left as it is. Restore a copy."
+                        f"{folder} has a write-ahead log but no {self.path.name}; it was not changed. Restore a backup."
                     )
                 create(self.path)
             versions, facts = read(self.path)
@@ -175,9 +178,9 @@ class Persistence:
             database.execute("PRAGMA synchronous=FULL")
             return versions, facts, database
         except OSError as error:
-            raise DataError(f"cannot use the data folder {folder}: {error.strerror}") from None
+            raise DataError(f"cannot use the data directory {folder}: {error.strerror}") from None
         except sqlite3.Error as error:
-            raise DataError(f"cannot use {self.path}: {error}; it is left as it is.") from None
+            raise DataError(f"cannot use {self.path}: {error}; it was not changed.") from None
 
     def load(self) -> SavedWorld:
         """Return the saved content and count this start. Call it once. Raises DataError if the disk cannot be written."""
@@ -196,12 +199,14 @@ class Persistence:
     def import_versions(
         self, versions: Iterable[tuple[int, str, bool, bytes]], revision: int, now: int, starts: int
     ) -> None:
-        """Import the objects of another world, in the form of `Store.restore` and without history. Call it before `load`.
+        """Import the objects of another cluster, in the form of `Store.restore` and without history. Call it before `load`.
 
         Raises DataError unless the folder is new.
         """
         if self._database.execute("SELECT 1 FROM versions LIMIT 1").fetchone():
-            raise DataError(f"{self.path.parent} holds a world already; it is left as it is. Choose another folder.")
+            raise DataError(
+                f"{self.path.parent} already holds a cluster; it was not changed. Choose another directory."
+            )
         rows, imported = [], []
         for at, resource, deleted, raw in versions:
             meta = orjson.loads(raw)["metadata"]

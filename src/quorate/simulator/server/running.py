@@ -1,4 +1,4 @@
-"""The worlds of this user that `quorate sim up` serves now: NAME.json for each, in a folder for state.
+"""The simulated clusters of this user that `quorate sim up` serves now: NAME.json for each, in a folder for state.
 
 A process holds the lock of its NAME.lock as long as it lives: without a lock, the file is one that a killed process has left.
 """
@@ -22,19 +22,19 @@ from quorate.system.files import try_lock
 
 DEFAULT_NAME = "quorate"
 STOP_TIMEOUT = 30.0
-"""Seconds that a world may take to stop."""
+"""Seconds that a cluster may take to stop."""
 
 LOCK_TIMEOUT = 10.0
 """Seconds to wait for other processes that read or change the folder."""
 
 
 class RunningWorldError(QuorateError):
-    """No world has this name, or it does not stop. The message says what to do."""
+    """No cluster has this name, or it does not stop. The message says what to do."""
 
 
 @dataclass(frozen=True, slots=True)
 class RunningWorld:
-    """A served world. `name` is also that of its context in `kubeconfig`; `pid` is valid on `host`."""
+    """A served cluster. `name` is also that of its context in `kubeconfig`; `pid` is valid on `host`."""
 
     name: str
     pid: int
@@ -60,16 +60,16 @@ def state_folder() -> Path:
 
 
 def running_worlds() -> list[RunningWorld]:
-    """Return the running worlds by name."""
+    """Return the running clusters by name."""
     with _locked_folder() as folder:
         return [world for world, alive in _worlds(folder) if alive]
 
 
 @contextmanager
 def registered(kubeconfig: Path | None) -> Iterator[RunningWorld]:
-    """Register this process as a world under a free name: quorate, quorate-2, ...
+    """Register this process as a cluster under a free name: quorate, quorate-2, ...
 
-    `kubeconfig` None: quorate.kubeconfig in the current folder, or NAME.kubeconfig if a running world uses that.
+    `kubeconfig` None: quorate.kubeconfig in the current folder, or NAME.kubeconfig if a running cluster uses that.
     Raises KubeconfigError.
     """
     with _locked_folder() as folder:
@@ -135,7 +135,7 @@ def kubeconfig_variable() -> list[Path]:
 
 
 def stop(world: RunningWorld) -> None:
-    """Stop a world as SIGTERM does, and wait until it has ended. Raises RunningWorldError."""
+    """Stop a cluster as SIGTERM does, and wait until it has ended. Raises RunningWorldError."""
     if world.host != platform.node():
         raise RunningWorldError(f"{world.name} runs on {world.host}: stop it there")
     with suppress(ProcessLookupError):
@@ -154,7 +154,7 @@ def _names() -> Iterator[str]:
 
 @contextmanager
 def _locked_folder() -> Iterator[Path]:
-    """Hold the lock of the folder: registering and reading take no time, so nobody waits long. Raises RunningWorldError."""
+    """Hold the lock of the folder: registering and reading take no time, so the wait is short. Raises RunningWorldError."""
     folder = state_folder()
     end = time.monotonic() + LOCK_TIMEOUT
     with (folder / ".lock").open("w") as lock:
@@ -166,7 +166,7 @@ def _locked_folder() -> Iterator[Path]:
 
 
 def _worlds(folder: Path) -> list[tuple[RunningWorld, bool]]:
-    """Return the registered worlds, and whether they are alive."""
+    """Return the registered clusters, and whether they are alive."""
     found = []
     for file in sorted(folder.glob("*.json")):
         with suppress(OSError, ValueError, TypeError), file.with_suffix(".lock").open("w") as lock:
@@ -176,7 +176,7 @@ def _worlds(folder: Path) -> list[tuple[RunningWorld, bool]]:
 
 
 def _clean_up(folder: Path, world: RunningWorld) -> None:
-    """Remove what a killed world has left."""
+    """Remove what a killed cluster has left."""
     (folder / f"{world.name}.json").unlink(missing_ok=True)
     with suppress(KubeconfigError):  # it may be gone, or be another file now
         if Path(world.kubeconfig).exists():

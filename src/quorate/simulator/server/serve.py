@@ -1,4 +1,4 @@
-"""Serve a world: its socket and TLS, and the event loop that runs it, in this thread or in the background."""
+"""Serve a simulated cluster: its socket and TLS, and the event loop that runs it, in this thread or in the background."""
 
 import asyncio
 import contextlib
@@ -38,7 +38,7 @@ class ServingOptions:
 
 
 class SecureServing:
-    """The listening socket of a world with its certificate and kubeconfig. Close it. Raises ListenError."""
+    """The listening socket of a cluster with its certificate and kubeconfig. Close it. Raises ListenError."""
 
     def __init__(self, options: ServingOptions) -> None:
         self.socket = open_socket(options.host, options.port)
@@ -65,7 +65,7 @@ class SecureServing:
 
 
 Session = Callable[[SecureServing], Coroutine[Any, Any, None]]
-"""What happens while a world is served: it is announced, a command runs."""
+"""What happens while a cluster is served: it is announced, a command runs."""
 
 
 class SideServer(Protocol):
@@ -104,7 +104,7 @@ async def run_server(
     session: Callable[[], Coroutine[Any, Any, None]],
     persistence: Persistence | None = None,
 ) -> None:
-    """Serve and run the world until interrupted or cancelled, or until `session()` ends.
+    """Serve and run the cluster until interrupted or cancelled, or until `session()` ends.
 
     The session starts when the server accepts requests. If it is running when a signal arrives, it is cancelled.
     """
@@ -128,7 +128,7 @@ async def run_server(
         stack.callback(app.stop_streams)
         session_task = start(session())
         await asyncio.wait({start(ending.wait()), world_task, session_task}, return_when=asyncio.FIRST_COMPLETED)
-        # The session cleans up while the world still answers its command.
+        # The session cleans up while the cluster still answers its command.
         session_task.cancel()
         await asyncio.wait({session_task})
     for ended in (world_task, session_task):
@@ -158,7 +158,7 @@ def _ended_by_signals(ending: asyncio.Event) -> AbstractContextManager[None]:
 
 
 async def _run_world(driver: Driver, persistence: Persistence | None) -> None:
-    """Run the world and write it to disk until cancelled. Raises DataError if the disk cannot be written."""
+    """Run the cluster and write it to disk until cancelled. Raises DataError if the disk cannot be written."""
     if persistence is None:
         await driver.run()
         return
@@ -173,7 +173,7 @@ async def _run_world(driver: Driver, persistence: Persistence | None) -> None:
     raise error
 
 
-# Serves a world from a background thread, so that a test can act as its client.
+# Serves a cluster from a background thread, so that a test can act as its client.
 
 T = TypeVar("T")
 START_STOP_TIMEOUT = 60.0
@@ -181,11 +181,11 @@ START_STOP_TIMEOUT = 60.0
 
 
 class WorldStoppedError(Exception):
-    """The served world was stopped, or has crashed; then `__cause__` is the exception that ended it."""
+    """The served cluster was stopped, or has crashed; then `__cause__` is the exception that ended it."""
 
 
 class Background:
-    """Serves from construction until `stop`. The world belongs to the server's thread: use it only through `do` and `run`.
+    """Serves from construction until `stop`. The cluster belongs to the server's thread: use it only through `do` and `run`.
 
     Raises ListenError, and WorldStoppedError if the server does not start.
     """
@@ -239,7 +239,7 @@ class Background:
         await asyncio.Event().wait()
 
     def do(self, call: Callable[[], T]) -> T:
-        """Run `call()` in the world's thread, between two events. Raises what `call` raises, and WorldStoppedError."""
+        """Run `call()` in the cluster's thread, between two events. Raises what `call` raises, and WorldStoppedError."""
         return self.run(self._call(call))
 
     async def _call(self, call: Callable[[], T]) -> T:
@@ -251,7 +251,7 @@ class Background:
             self.driver.wake()
 
     def run(self, work: Coroutine[Any, Any, T]) -> T:
-        """Run a coroutine in the world's thread and wait for its result. Raises what it raises, and WorldStoppedError."""
+        """Run a coroutine in the cluster's thread and wait for its result. Raises what it raises, and WorldStoppedError."""
         result: Future[T] = Future()
 
         def begin() -> None:
@@ -279,15 +279,15 @@ class Background:
         if task.done():
             return task.result()
         task.cancel()
-        raise WorldStoppedError("the world has ended") from _exception_of(self._serving)
+        raise WorldStoppedError("the simulated cluster has stopped") from _exception_of(self._serving)
 
     def _raise_stopped(self) -> NoReturn:
-        raise WorldStoppedError("the world has ended") from (
+        raise WorldStoppedError("the simulated cluster has stopped") from (
             self._finished.exception() if self._finished.done() else None
         )
 
     def stop(self) -> None:
-        """Close all connections and end the thread. Raises WorldStoppedError if the world had crashed."""
+        """Close all connections and end the thread. Raises WorldStoppedError if the cluster had crashed."""
         with self._loop_lock:
             if self._loop is not None and self._serving is not None:
                 self._loop.call_soon_threadsafe(self._serving.cancel)

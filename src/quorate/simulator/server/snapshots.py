@@ -1,4 +1,4 @@
-"""Snapshots of worlds: how they are taken and restored, and their file format."""
+"""Snapshots of simulated clusters: how they are taken and restored, and their file format."""
 
 import gzip
 import zlib
@@ -16,7 +16,7 @@ from quorate.simulator.world_config import WorldConfig
 from quorate.system.files import replace_file
 from quorate.version import __version__
 
-# The file format of a world snapshot: a line with the format's version, then gzipped JSON lines: a header and every object.
+# The file format of a cluster snapshot: a line with the format's version, then gzipped JSON lines: a header and every object.
 #
 #     quorate-snapshot 1
 #     {"quorate": "0.1.0", "revision": 412, "now": 1767225600000000, "seed": 0, "objects": 2}
@@ -39,9 +39,9 @@ class SnapshotError(QuorateError):
 
 @dataclass(frozen=True, slots=True)
 class WorldSnapshot:
-    """The state of a world.
+    """The state of a cluster.
 
-    now       the world's time, microseconds since the epoch
+    now       the simulated time, microseconds since the epoch
     objects   (resource, JSON bytes of the committed object)
     """
 
@@ -77,7 +77,7 @@ def unpack(raw: bytes, source: str) -> WorldSnapshot:
     """Decode a snapshot. `source` names it in errors. Raises SnapshotError."""
     mark, _, packed = raw.partition(b"\n")
     if not mark.startswith(MARK):
-        raise SnapshotError(f"{source} is not a snapshot of quorate")
+        raise SnapshotError(f"{source} is not a quorate snapshot")
     if mark != MARK + b"%d" % FORMAT:
         raise SnapshotError(f"{source} was written by another version of quorate: {mark.decode('ascii', 'replace')!r}")
     try:
@@ -100,7 +100,7 @@ def unpack(raw: bytes, source: str) -> WorldSnapshot:
 def _number(header: Any, name: str) -> int:
     value = header[name]
     if not isinstance(value, int) or isinstance(value, bool):
-        raise ValueError(f"{name} is no number")
+        raise ValueError(f"{name} is not a number")
     return value
 
 
@@ -134,18 +134,18 @@ def read_snapshot(path: Path) -> WorldSnapshot:
     return unpack(raw, str(path))
 
 
-# Take snapshots of worlds, and restore them.
+# Take snapshots of clusters, and restore them.
 
 
 def take_snapshot(world: World) -> WorldSnapshot:
-    """Return a snapshot of the world. Objects are never changed in place, so it does not copy them."""
+    """Return a snapshot of the cluster. Objects are never changed in place, so it does not copy them."""
     store = world.store
     objects = tuple((r, store.json(r, obj)) for r in store.objects.resources() for obj in store.objects.list(r))
     return WorldSnapshot(store.revision, world.now, world.seed, objects)
 
 
 def restore_world(snapshot: WorldSnapshot, config: WorldConfig) -> World:
-    """Create a world from a snapshot: objects, nodes and time are the snapshot's, everything else is as in `config`.
+    """Create a cluster from a snapshot: objects, nodes and time are the snapshot's, everything else is as in `config`.
 
     A snapshot always continues in the same way. Its seed changes, so that random uids do not repeat earlier ones.
     """

@@ -1,4 +1,4 @@
-"""Serve a world as `quorate sim up` does: registered, in a kubeconfig, until it is interrupted or its command ends."""
+"""Serve a simulated cluster as `quorate sim up` does: registered, in a kubeconfig, until it is interrupted or its command ends."""
 
 import asyncio
 import signal
@@ -36,11 +36,11 @@ NODES_TIMEOUT = 60.0
 """Seconds that --wait gives the nodes to get Ready."""
 
 INTERRUPTED = 128 + signal.SIGTERM
-"""Exit code if the world ended before its command began."""
+"""Exit code if the cluster ended before its command began."""
 
 
 class ServiceRangeError(QuorateError):
-    """A saved world has another range of cluster IPs than the requested one."""
+    """A saved cluster has another range of cluster IPs than the requested one."""
 
 
 class NodesNotReadyError(QuorateError):
@@ -72,18 +72,20 @@ class UpOptions:
     disabled_admission_plugins: tuple[str, ...] = ()
     """Disabled admission plugins."""
     service_cidr: str = ""
-    """The range of cluster IPs; "": that of the saved world, or the default one."""
+    """The range of cluster IPs; "": that of the saved cluster, or the default one."""
     keep_context: bool = False
-    """Whether the kubeconfig keeps the world's context after the end."""
+    """Whether the kubeconfig keeps the cluster's context after the end."""
     wait: bool = False
-    """Whether to announce the world only when all nodes are Ready."""
+    """Whether to announce the cluster only when all nodes are Ready."""
+    prepare: Callable[[World], None] | None = None
+    """Called before the cluster is served."""
     command: tuple[str, ...] = ()
-    """The command to run; the world ends with it."""
+    """The command to run; the cluster ends with it."""
 
 
 @dataclass(frozen=True, slots=True)
 class Announcement:
-    """What a user needs to know of a served world. `dns` is the port of the DNS server."""
+    """What a user needs to know of a served cluster. `dns` is the port of the DNS server."""
 
     url: str
     world: RunningWorld
@@ -93,7 +95,7 @@ class Announcement:
 
 
 def run_up(options: UpOptions, announce: Callable[[Announcement], None]) -> int:
-    """Create the world, or load it from `data_dir`, and serve it until interrupted or until its command ends.
+    """Create the cluster, or load it from `data_dir`, and serve it until interrupted or until its command ends.
 
     Return the exit code of the command. Raises ListenError, KubeconfigError, DataError, SnapshotError, NodesNotReadyError,
     ServiceRangeError, RunningWorldError, OSError if the command cannot be started.
@@ -111,10 +113,12 @@ def run_up(options: UpOptions, announce: Callable[[Announcement], None]) -> int:
         addresses = str(service_range(world.reader))
         if options.service_cidr not in ("", addresses):
             raise ServiceRangeError(
-                f"the saved world has the range {addresses} for its Services: leave out --service-cluster-ip-range"
+                f"the saved cluster uses the Service IP range {addresses}: omit --service-cluster-ip-range"
             )
         if options.snapshot is None and world.config.runs_pods:
             world.loop.call_later(round(SNAPSHOTS_DELAY * options.speed), world.serve_volume_snapshots)
+        if options.prepare is not None:
+            options.prepare(world)
         keys = load_or_create_keys(options.data_dir) if options.data_dir is not None else TokenKeys()
         api = WorldApi(world, token, keys, options.service_urls)
         dns_server = cleanup.enter_context(_dns(options, world, api))

@@ -1,4 +1,4 @@
-"""Calls the admission webhooks of a served world over HTTPS. Errors have the messages of Go."""
+"""Calls the admission webhooks of a served cluster over HTTPS. Errors have the messages of Go."""
 
 import asyncio
 import base64
@@ -250,7 +250,7 @@ def _dial_error(error: BaseException, host: str, port: int | None) -> str:
     return f"dial tcp {target}: connect: failed"
 
 
-# Calls admission webhooks of a served world over HTTPS, without blocking other requests.
+# Calls admission webhooks of a served cluster over HTTPS, without blocking other requests.
 #
 # Each request has its own `WebhookResponses`. When WebhookPending is raised, `fetch` calls the webhooks and the request is
 # handled again. Webhooks for writes of controllers are called in the background; `WebhookPending.on_answer` reports the end.

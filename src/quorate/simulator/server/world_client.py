@@ -1,4 +1,4 @@
-"""Client of the control endpoints of a running world: clock, faults and snapshots (see `control_api`)."""
+"""Client of the control endpoints of a running simulated cluster: clock, faults and snapshots."""
 
 from functools import cached_property
 from pathlib import Path
@@ -14,12 +14,12 @@ if TYPE_CHECKING:
     import urllib3
 
 MAX_WAIT = 600.0
-"""Seconds. The response to an advance comes after the world has run through it."""
+"""Seconds. The response to an advance comes after the cluster has run through it."""
 Json = dict[str, Any]
 
 
 class WorldError(QuorateError):
-    """The world does not respond, or rejects the request. The message gives the reason."""
+    """The cluster does not respond, or rejects the request. The message gives the reason."""
 
 
 def find_world(kubeconfig: Path | None, context: str | None = None) -> tuple[Path, str | None]:
@@ -50,7 +50,7 @@ class WorldClient:
         return self._call("GET", "clock")
 
     def advance(self, by: str) -> Json:
-        """Advance the world's clock by `by`, e.g. "10m". Returns the same as `clock`."""
+        """Advance the simulated clock by `by`, e.g. "10m". Returns the same as `clock`."""
         return self._call("POST", "clock", {"advance": by})
 
     def faults(self) -> list[Json]:
@@ -73,7 +73,7 @@ class WorldClient:
         return items
 
     def snapshot(self) -> bytes:
-        """Return a snapshot of the world, as `snapshots.pack` packs it."""
+        """Return a snapshot of the cluster, as `snapshots.pack` packs it."""
         return self._request("GET", "snapshot", None).data
 
     @cached_property
@@ -87,7 +87,9 @@ class WorldClient:
     def _call(self, method: str, path: str, body: Json | None = None) -> Json:
         content = json_of(self._request(method, path, body))
         if not isinstance(content, dict):
-            raise WorldError(f"the server of {self.kubeconfig} is not a quorate world: unexpected response to {path}")
+            raise WorldError(
+                f"the server of {self.kubeconfig} is not a simulated cluster: unexpected response to {path}"
+            )
         return content
 
     def _request(self, method: str, path: str, body: Json | None) -> "urllib3.BaseHTTPResponse":
@@ -99,7 +101,9 @@ class WorldClient:
                     pool, method, f"{server}/quorate/{path}", json=body, headers=headers, timeout=self.wait
                 )
         except (NoResponseError, ValueError) as error:
-            raise WorldError(f"no world responds at {server} (from {self.kubeconfig}): {error}") from None
+            raise WorldError(
+                f"cannot connect to the simulated cluster at {server} (from {self.kubeconfig}): {error}"
+            ) from None
         if response.status >= 300:
             status = json_of(response)
             raise WorldError(status["message"] if isinstance(status, dict) and "message" in status else response.reason)

@@ -24,7 +24,7 @@ def daemon(image: str = "app:1", annotations: dict[str, str] | None = None, **sp
     }
 
 
-class Play:
+class Simulation:
     def __init__(self, made: World) -> None:
         self.world, self.client = made, made.client()
 
@@ -87,8 +87,8 @@ class Play:
 
 
 @pytest.fixture
-def play() -> Any:
-    def make(nodes: int = 3, **shape: Any) -> Play:
-        return Play(create_world(seed=3, config=WorldConfig(nodes=nodes, **shape)))
+def sim() -> Any:
+    def make(nodes: int = 3, **shape: Any) -> Simulation:
+        return Simulation(create_world(seed=3, config=WorldConfig(nodes=nodes, **shape)))
 
     return make

@@ -25,9 +25,9 @@ MOVES = st.one_of(
     moves=st.lists(MOVES, max_size=8),
 )
 def test_invariants_hold_and_updates_complete(
-    play: Any, surge: Any, unavailable: Any, min_ready: int, moves: Any
+    sim: Any, surge: Any, unavailable: Any, min_ready: int, moves: Any
 ) -> None:
-    on = play(nodes=NODES)
+    on = sim(nodes=NODES)
     rolling_update = {"maxSurge": surge, "maxUnavailable": 0 if surge else unavailable}
     annotations = {"sim.quorate.dev/ready-after": "2s", "sim.quorate.dev/stop-after": "1s"}
     on.apply(annotations=annotations, updateStrategy={"rollingUpdate": rolling_update}, minReadySeconds=min_ready)

@@ -146,7 +146,7 @@ class Stage:
                 return
         raise AssertionError("not settled")
 
-    def play(self, most: int = 200) -> None:
+    def sim(self, most: int = 200) -> None:
         """Run the controllers, remove terminating pods and make pending ones ready until nothing changes."""
         for _ in range(most):
             before = self.cache.revision
@@ -238,7 +238,7 @@ def running() -> Callable[..., Stage]:
 
     def make(**spec: Any) -> Stage:
         on = Stage(make_deployment(**spec))
-        on.play()
+        on.sim()
         on.events.clear()
         on.trail.clear()
         return on

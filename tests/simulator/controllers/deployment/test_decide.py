@@ -23,7 +23,7 @@ def test_a_first_rollout(stage: Any) -> None:
     assert on.deployment["metadata"]["annotations"] == {REVISION: "1"}
     assert [c["type"] for c in on.status["conditions"]] == ["Available", "Progressing"]
     assert on.reason() == "ReplicaSetUpdated"
-    on.play()
+    on.sim()
     assert on.reason() == "NewReplicaSetAvailable"
     conditions = on.status.pop("conditions")
     assert on.status == {
@@ -49,7 +49,7 @@ def test_a_complete_deployment_needs_no_changes(running: Any) -> None:
 def test_a_rolling_update_replaces_one_pod_at_a_time(running: Any) -> None:
     on = running(surge=1, unavailable=0)
     on.edit(image="app:2")
-    on.play()
+    on.sim()
     assert on.trail == ["+app:2", "-app:1"] * 3
     assert on.sizes() == [0, 3]
     assert on.deployment["metadata"]["annotations"][REVISION] == "2"
@@ -73,7 +73,7 @@ def test_a_broken_template_stops_at_the_limits(
     on = running(replicas=replicas, surge=surge, unavailable=unavailable)
     on.broken.add("bad")
     on.edit(image="bad")
-    on.play()
+    on.sim()
     assert on.sizes() == sizes
 
 
@@ -83,7 +83,7 @@ def test_unavailable_old_pods_are_deleted_first(running: Any) -> None:
     on.set_ready(bad, ready=False)
     on.broken.add("app:2")
     on.edit(image="app:2")
-    on.play()
+    on.sim()
     assert on.sizes() == [1, 1]
     assert bad["metadata"]["name"] not in [pod["metadata"]["name"] for pod in on.pods()]
 
@@ -92,9 +92,9 @@ def test_a_third_template_replaces_a_stuck_one(running: Any) -> None:
     on = running(replicas=2, surge=1, unavailable=0)
     on.broken.add("bad")
     on.edit(image="bad")
-    on.play()
+    on.sim()
     on.edit(image="app:3")
-    on.play()
+    on.sim()
     assert on.trail == ["+bad", "-bad", "+app:3", "-app:1", "+app:3", "-app:1"]
 
 
@@ -106,7 +106,7 @@ def test_recreate_waits_until_every_old_pod_is_gone(running: Any) -> None:
     assert len(on.replica_sets) == 1
     counts = {k: on.status.get(k) for k in ("replicas", "unavailableReplicas", "terminatingReplicas")}
     assert counts == {"replicas": None, "unavailableReplicas": None, "terminatingReplicas": 2}
-    on.play()
+    on.sim()
     assert on.trail[2:] == ["+app:2", "+app:2"]
 
 
@@ -120,33 +120,33 @@ def test_scaling_in_the_middle_of_a_rollout_is_proportional(
     on = running(replicas=replicas, surge=surge, unavailable=unavailable)
     on.broken.add("bad")
     on.edit(image="bad")
-    on.play()
+    on.sim()
     on.edit(replicas=to, paused=True)
-    on.play()
+    on.sim()
     assert on.sizes() == sizes
 
 
 def test_pause_and_resume(running: Any) -> None:
     on = running(replicas=2)
     on.edit(paused=True, image="app:2")
-    on.play()
+    on.sim()
     assert on.status["observedGeneration"] == 2
     assert on.reason() == "DeploymentPaused"
     assert on.trail == []
     on.edit(replicas=3)
-    on.play()
+    on.sim()
     assert on.trail == ["+app:1"]
     on.edit(paused=False)
     on.sync(0)[0][1]
     assert on.sync(0)[0][1].status.obj["status"]["conditions"][-1]["reason"] == "DeploymentResumed"
-    on.play()
+    on.sim()
     assert on.reason() == "NewReplicaSetAvailable"
     assert on.sizes() == [0, 3]
 
 
 def test_a_deployment_created_paused(stage: Any) -> None:
     on = stage(paused=True)
-    on.play()
+    on.sim()
     assert on.replica_sets == []
     assert [(c["type"], c["status"]) for c in on.status["conditions"]] == [
         ("Progressing", "Unknown"),
@@ -160,18 +160,18 @@ def test_the_progress_deadline(running: Any) -> None:
     on = running(replicas=1, progressDeadlineSeconds=3)
     on.broken.add("bad")
     on.edit(image="bad")
-    on.play()
+    on.sim()
     ((_, plan),) = on.sync(0)
     assert plan.requeue_at == on.now + 4 * SECOND
     on.now += 4 * SECOND
-    on.play()
+    on.sim()
     assert on.reason() == "ProgressDeadlineExceeded"
     condition = on.status["conditions"][-1]
     assert condition["status"] == "False"
     assert condition["message"].endswith("has timed out progressing.")
     assert on.sync(0)[0][1] == NOTHING
     on.edit(image="app:1")
-    on.play()
+    on.sim()
     assert on.reason() == "NewReplicaSetAvailable"
 
 
@@ -179,7 +179,7 @@ def test_without_a_deadline_there_is_no_progressing_condition(running: Any) -> N
     on = running(progressDeadlineSeconds=2**31 - 1)
     assert [c["type"] for c in on.status["conditions"]] == ["Available"]
     on.edit(progressDeadlineSeconds=60)
-    on.play()
+    on.sim()
     assert on.reason() == "NewReplicaSetAvailable"
 
 
@@ -187,7 +187,7 @@ def test_unready_pods_do_not_reset_a_complete_rollout(running: Any) -> None:
     on = running(replicas=2)
     for pod in on.pods():
         on.set_ready(pod, ready=False)
-    on.play()
+    on.sim()
     assert on.reason("Available") == "MinimumReplicasUnavailable"
     assert on.reason() == "NewReplicaSetAvailable"
     assert on.status["unavailableReplicas"] == 2
@@ -198,9 +198,9 @@ def test_a_rollback_reuses_the_old_replica_set(running: Any) -> None:
     on = running()
     first = on.replica_sets[0]["metadata"]["name"]
     on.edit(image="app:2")
-    on.play()
+    on.sim()
     on.edit(image="app:1")
-    on.play()
+    on.sim()
     newest = on.replica_sets[-1]
     assert newest["metadata"]["name"] == first
     assert newest["metadata"]["annotations"][REVISION] == "3"
@@ -211,7 +211,7 @@ def test_a_rollback_reuses_the_old_replica_set(running: Any) -> None:
 def test_annotations_are_copied_except_some(running: Any) -> None:
     on = running()
     on.annotate(**{"team": "blue", "kubectl.kubernetes.io/last-applied-configuration": "{}"})
-    on.play()
+    on.sim()
     held = on.replica_sets[0]["metadata"]["annotations"]
     assert held["team"] == "blue"
     assert "kubectl.kubernetes.io/last-applied-configuration" not in held
@@ -221,7 +221,7 @@ def test_min_ready_seconds_are_updated_in_place(running: Any) -> None:
     on = running(minReadySeconds=0)
     on.edit(minReadySeconds=5)
     on.now += 60 * SECOND
-    on.play()
+    on.sim()
     assert on.replica_sets[0]["spec"]["minReadySeconds"] == 5
     assert on.trail == []
 
@@ -230,10 +230,10 @@ def test_old_replica_sets_are_deleted_after_a_complete_rollout(running: Any) -> 
     on = running(replicas=1, revisionHistoryLimit=1)
     for n in (2, 3, 4):
         on.edit(image=f"app:{n}")
-        on.play()
+        on.sim()
     assert [on.revision(one) for one in on.replica_sets] == [3, 4]
     on.edit(revisionHistoryLimit=0)
-    on.play()
+    on.sim()
     assert [on.revision(one) for one in on.replica_sets] == [4]
 
 
@@ -247,19 +247,19 @@ def test_a_replica_set_that_cannot_be_created(stage: Any) -> None:
     assert "observedGeneration" not in on.status
     assert on.events[0].startswith('Deployment ReplicaSetCreateError: Failed to create new replica set "web-')
     on.refuse = lambda resource, obj: None
-    on.play()
+    on.sim()
     assert on.reason() == "NewReplicaSetAvailable"
 
 
 def test_failed_pod_creation_is_reported_by_both_controllers(stage: Any) -> None:
     on = stage()
     on.refuse = lambda resource, obj: "quota" if resource == "pods" and len(on.pods()) >= 2 else None
-    on.play()
+    on.sim()
     assert on.replica_sets[0]["status"]["conditions"][0]["message"] == "quota"
     assert on.reason("ReplicaFailure") == "FailedCreate"
     assert "ReplicaSet FailedCreate: Error creating: quota" in on.events
     on.refuse = lambda resource, obj: None
-    on.play()
+    on.sim()
     assert on.reason("ReplicaFailure") is None
     assert "conditions" not in on.replica_sets[0]["status"]
 
@@ -270,7 +270,7 @@ def test_a_name_conflict_increases_the_collision_count(stage: Any, running: Any)
     other = {"metadata": {"labels": {"app": "db"}}, "spec": {}}
     meta = {"name": name, "namespace": "default", "uid": "x"}
     on.put("replicasets.apps", {"metadata": meta, "spec": {"replicas": 0, "selector": {}, "template": other}})
-    on.play()
+    on.sim()
     assert on.status["collisionCount"] == 1
     assert on.reason() == "NewReplicaSetAvailable"
     assert len(on.replica_sets) == 2
@@ -286,7 +286,7 @@ def test_a_replica_set_of_the_same_template_is_adopted(stage: Any) -> None:
         "spec": {"replicas": 1, "selector": {"matchLabels": {"app": "web"}}, "template": template},
     }
     on.put("replicasets.apps", handmade)
-    on.play()
+    on.sim()
     (one,) = on.replica_sets
     assert one["metadata"]["ownerReferences"][0]["uid"] == "web-uid"
     assert one["metadata"]["annotations"] == {REVISION: "1"}

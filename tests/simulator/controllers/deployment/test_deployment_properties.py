@@ -46,7 +46,7 @@ def test_limits_hold_and_rollouts_complete(
             case "break":
                 on.broken.symmetric_difference_update({f"app:{n}"})
     on.broken.clear()
-    on.play()
+    on.sim()
     wanted = on.deployment["spec"]["template"]["spec"]["containers"][0]["image"]
     assert [on.image(pod) for pod in on.pods()] == [wanted] * replicas
     assert on.reason() == "NewReplicaSetAvailable"

@@ -261,7 +261,7 @@ class House:
                 meta = owner["metadata"]
                 assert meta.get("deletionTimestamp") and FOREGROUND in meta["finalizers"]
 
-    def play(self) -> None:
+    def sim(self) -> None:
         for _ in range(10_000):
             if not self.queue:
                 return
@@ -287,12 +287,12 @@ def test_exactly_the_objects_without_an_owner_are_deleted(
         # Owners come before their dependents; a reference may also name a missing owner.
         refs = [ref(f"t{o}", block) for o, block in owners if o < i or o >= len(graph)]
         house.commit(None, thing(f"t{i}", *refs))
-    house.play()
+    house.sim()
     # An object whose owners never existed is collected already.
     ordered = bool(orders) and house.get(f"t{orders[0][0]}") is not None
     for name, policy in orders:
         house.delete(f"t{name}", policy)
-        house.play()
+        house.sim()
     for obj in house.cache.list(MAPS):
         meta = obj["metadata"]
         assert not meta.get("deletionTimestamp"), "whoever is deleted goes in the end"

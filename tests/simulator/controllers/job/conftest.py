@@ -24,7 +24,7 @@ def make_job(name: str = "work", sim: dict[str, str] | None = None, policy: str 
     }
 
 
-class Play:
+class Simulation:
     def __init__(self, made: World) -> None:
         self.world, self.client = made, made.client()
         self.made: dict[str, Obj] = {}
@@ -76,8 +76,8 @@ class Play:
 
 
 @pytest.fixture
-def play() -> Any:
-    def make(nodes: int = 3, **shape: Any) -> Play:
-        return Play(create_world(seed=3, config=WorldConfig(nodes=nodes, **shape)))
+def sim() -> Any:
+    def make(nodes: int = 3, **shape: Any) -> Simulation:
+        return Simulation(create_world(seed=3, config=WorldConfig(nodes=nodes, **shape)))
 
     return make

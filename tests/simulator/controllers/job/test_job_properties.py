@@ -59,9 +59,9 @@ class Flaky:
     moves=st.lists(MOVES, max_size=30),
 )
 def test_every_pod_is_counted_exactly_once(
-    play: Any, parallelism: int, completions: int, mode: str, replacement: str, lag: int, moves: Any
+    sim: Any, parallelism: int, completions: int, mode: str, replacement: str, lag: int, moves: Any
 ) -> None:
-    on = play(lag=lag)
+    on = sim(lag=lag)
     spec: dict[str, Any] = {"completionMode": "NonIndexed" if mode == "NonIndexed" else "Indexed", "backoffLimit": 100}
     if mode == "PerIndex":
         spec |= {"backoffLimitPerIndex": 50}

@@ -13,8 +13,8 @@ def index_of(pod: Any) -> str:
     return str(pod["metadata"]["annotations"][INDEX])
 
 
-def test_fail_index_affects_only_its_index(play: Any) -> None:
-    on = play()
+def test_fail_index_affects_only_its_index(sim: Any) -> None:
+    on = sim()
     rules = [{"action": "FailIndex", "onExitCodes": CODES}]
     on.apply(
         parallelism=2,
@@ -35,8 +35,8 @@ def test_fail_index_affects_only_its_index(play: Any) -> None:
     assert on.events("FailedIndexes") == [failure[1]]
 
 
-def test_ignored_failures_of_an_index_are_counted_separately(play: Any) -> None:
-    on = play()
+def test_ignored_failures_of_an_index_are_counted_separately(sim: Any) -> None:
+    on = sim()
     rules = [{"action": "Ignore", "onExitCodes": CODES}]
     on.apply(completions=1, completionMode="Indexed", backoffLimitPerIndex=0, podFailurePolicy={"rules": rules})
     on.go(2 * SECOND)
@@ -48,8 +48,8 @@ def test_ignored_failures_of_an_index_are_counted_separately(play: Any) -> None:
     assert on.status == {"active": 1, "ready": 1}
 
 
-def test_a_resumed_indexed_job_keeps_its_completed_indexes(play: Any) -> None:
-    on = play()
+def test_a_resumed_indexed_job_keeps_its_completed_indexes(sim: Any) -> None:
+    on = sim()
     on.apply(parallelism=2, completions=3, completionMode="Indexed")
     on.go(2 * SECOND)
     on.finish(on.pods()[0])
@@ -63,8 +63,8 @@ def test_a_resumed_indexed_job_keeps_its_completed_indexes(play: Any) -> None:
     assert sorted(index_of(pod) for pod in on.pods() if pod["status"]["phase"] == "Running") == ["1", "2"]
 
 
-def test_a_zero_deadline_fails_the_job_at_once(play: Any) -> None:
-    on = play()
+def test_a_zero_deadline_fails_the_job_at_once(sim: Any) -> None:
+    on = sim()
     on.apply(activeDeadlineSeconds=0, ttlSecondsAfterFinished=5)
     on.go(2 * SECOND)
     assert on.made == {}
@@ -74,8 +74,8 @@ def test_a_zero_deadline_fails_the_job_at_once(play: Any) -> None:
     assert on.world.get("jobs.batch", "default", "work") is None
 
 
-def test_restarts_count_towards_the_backoff_limit(play: Any) -> None:
-    on = play()
+def test_restarts_count_towards_the_backoff_limit(sim: Any) -> None:
+    on = sim()
     on.apply(policy="OnFailure", backoffLimit=2, sim={"crash-after": "1s"})
     on.go(5 * MINUTE)
     assert len(on.made) == 1

@@ -13,7 +13,7 @@ LEASES, MANAGER, SCHEDULER = "leases.coordination.k8s.io", "kube-controller-mana
 
 
 @pytest.fixture
-def play() -> World:
+def sim() -> World:
     return create_world(seed=1, config=WorldConfig(nodes=1, leader_election=True))
 
 
@@ -35,89 +35,89 @@ def events(made: World) -> list[tuple[str, str, str]]:
 
 
 @pytest.mark.parametrize("name", [MANAGER, SCHEDULER])
-def test_the_lease_is_acquired_at_once_and_renewed_every_two_seconds(play: World, name: str) -> None:
-    first = spec(play, name)
+def test_the_lease_is_acquired_at_once_and_renewed_every_two_seconds(sim: World, name: str) -> None:
+    first = spec(sim, name)
     assert first["acquireTime"] == first["renewTime"]
     assert (first["leaseDurationSeconds"], first["leaseTransitions"]) == (15, 0)
     times = []
     for _ in range(50):
-        play.run_for(SECOND)
-        times.append(renewed(play, name))
+        sim.run_for(SECOND)
+        times.append(renewed(sim, name))
     assert {b - a for a, b in pairwise(times)} == {0, 2 * SECOND}
-    assert play.now - times[-1] < 2 * SECOND
-    assert spec(play, name) == {**first, "renewTime": spec(play, name)["renewTime"]}
+    assert sim.now - times[-1] < 2 * SECOND
+    assert spec(sim, name) == {**first, "renewTime": spec(sim, name)["renewTime"]}
 
 
-def test_each_process_reports_its_leadership_once(play: World) -> None:
-    play.run_for(MINUTE)
-    holders = [spec(play, name)["holderIdentity"] for name in (MANAGER, SCHEDULER)]
-    assert sorted(events(play)) == [
+def test_each_process_reports_its_leadership_once(sim: World) -> None:
+    sim.run_for(MINUTE)
+    holders = [spec(sim, name)["holderIdentity"] for name in (MANAGER, SCHEDULER)]
+    assert sorted(events(sim)) == [
         (MANAGER, MANAGER, f"{holders[0]} became leader"),
         (SCHEDULER, "default-scheduler", f"{holders[1]} became leader"),
     ]
     assert holders[0] != holders[1]
 
 
-def test_a_deleted_lease_is_created_again_by_its_holder(play: World) -> None:
-    holder = spec(play)["holderIdentity"]
-    play.run_for(10 * SECOND)
-    play.client().delete(LEASES, "kube-system", MANAGER)
-    play.run_for(2 * SECOND)
-    assert (spec(play)["holderIdentity"], spec(play)["leaseTransitions"]) == (holder, 0)
-    play.run_for(MINUTE)
-    assert len(events(play)) == 2
+def test_a_deleted_lease_is_created_again_by_its_holder(sim: World) -> None:
+    holder = spec(sim)["holderIdentity"]
+    sim.run_for(10 * SECOND)
+    sim.client().delete(LEASES, "kube-system", MANAGER)
+    sim.run_for(2 * SECOND)
+    assert (spec(sim)["holderIdentity"], spec(sim)["leaseTransitions"]) == (holder, 0)
+    sim.run_for(MINUTE)
+    assert len(events(sim)) == 2
 
 
-def test_a_new_process_waits_until_the_lease_expires(play: World) -> None:
-    before = spec(play)
-    undo = play.inject("lease-lost", component=MANAGER)
-    play.run_for(MINUTE)
-    assert play.now - renewed(play) >= MINUTE - 2 * SECOND
-    assert play.now - renewed(play, SCHEDULER) < 2 * SECOND
-    play.undo(undo)
-    play.run_for(14 * SECOND)
-    assert spec(play)["holderIdentity"] == before["holderIdentity"]
-    play.run_for(2 * SECOND)
-    after = spec(play)
+def test_a_new_process_waits_until_the_lease_expires(sim: World) -> None:
+    before = spec(sim)
+    undo = sim.inject("lease-lost", component=MANAGER)
+    sim.run_for(MINUTE)
+    assert sim.now - renewed(sim) >= MINUTE - 2 * SECOND
+    assert sim.now - renewed(sim, SCHEDULER) < 2 * SECOND
+    sim.undo(undo)
+    sim.run_for(14 * SECOND)
+    assert spec(sim)["holderIdentity"] == before["holderIdentity"]
+    sim.run_for(2 * SECOND)
+    after = spec(sim)
     assert after["holderIdentity"] != before["holderIdentity"]
     assert (after["leaseTransitions"], after["acquireTime"]) > (0, before["acquireTime"])
-    assert events(play)[-1] == (MANAGER, MANAGER, f"{after['holderIdentity']} became leader")
+    assert events(sim)[-1] == (MANAGER, MANAGER, f"{after['holderIdentity']} became leader")
 
 
-def test_a_short_fault_does_not_change_the_leader(play: World) -> None:
-    before = spec(play)
-    play.inject("lease-lost", component=MANAGER, duration=9 * SECOND)
-    play.run_for(MINUTE)
-    assert spec(play) == {**before, "renewTime": spec(play)["renewTime"]}
-    assert play.now - renewed(play) < 2 * SECOND
+def test_a_short_fault_does_not_change_the_leader(sim: World) -> None:
+    before = spec(sim)
+    sim.inject("lease-lost", component=MANAGER, duration=9 * SECOND)
+    sim.run_for(MINUTE)
+    assert spec(sim) == {**before, "renewTime": spec(sim)["renewTime"]}
+    assert sim.now - renewed(sim) < 2 * SECOND
 
 
-def test_it_waits_while_another_leads(play: World) -> None:
+def test_it_waits_while_another_leads(sim: World) -> None:
     for _ in range(30):
-        change = {"holderIdentity": "other", "leaseTransitions": 8, "renewTime": micro_time_text(play.now)}
-        made = play.client().patch(LEASES, "kube-system", MANAGER, {"spec": change})
-        play.run_for(2 * SECOND)
-        assert spec(play) == made["spec"]
-    play.run_for(13 * SECOND)
-    assert spec(play)["holderIdentity"] == "other"
-    play.run_for(3 * SECOND)
-    assert (spec(play)["holderIdentity"][:8], spec(play)["leaseTransitions"]) == ("quorate_", 9)
+        change = {"holderIdentity": "other", "leaseTransitions": 8, "renewTime": micro_time_text(sim.now)}
+        made = sim.client().patch(LEASES, "kube-system", MANAGER, {"spec": change})
+        sim.run_for(2 * SECOND)
+        assert spec(sim) == made["spec"]
+    sim.run_for(13 * SECOND)
+    assert spec(sim)["holderIdentity"] == "other"
+    sim.run_for(3 * SECOND)
+    assert (spec(sim)["holderIdentity"][:8], spec(sim)["leaseTransitions"]) == ("quorate_", 9)
 
 
-def test_a_released_lease_is_acquired_at_the_next_retry(play: World) -> None:
-    play.client().patch(LEASES, "kube-system", MANAGER, {"spec": {"holderIdentity": "", "leaseTransitions": 3}})
-    play.run_for(2 * SECOND)
-    assert (spec(play)["holderIdentity"][:8], spec(play)["leaseTransitions"]) == ("quorate_", 4)
+def test_a_released_lease_is_acquired_at_the_next_retry(sim: World) -> None:
+    sim.client().patch(LEASES, "kube-system", MANAGER, {"spec": {"holderIdentity": "", "leaseTransitions": 3}})
+    sim.run_for(2 * SECOND)
+    assert (spec(sim)["holderIdentity"][:8], spec(sim)["leaseTransitions"]) == ("quorate_", 4)
 
 
-def test_a_failed_renewal_is_retried_every_two_seconds(play: World) -> None:
-    undo = play.inject("lease-lost", component=SCHEDULER)
-    play.client().delete(LEASES, "kube-system", SCHEDULER)
-    play.run_for(8 * SECOND)
-    assert sum(play.manager.runners["lease-of-kube-scheduler"]._limiter._syncs.values()) <= 8
-    play.undo(undo)
-    play.run_for(2 * SECOND)
-    assert play.now - renewed(play, SCHEDULER) < 2 * SECOND
+def test_a_failed_renewal_is_retried_every_two_seconds(sim: World) -> None:
+    undo = sim.inject("lease-lost", component=SCHEDULER)
+    sim.client().delete(LEASES, "kube-system", SCHEDULER)
+    sim.run_for(8 * SECOND)
+    assert sum(sim.manager.runners["lease-of-kube-scheduler"]._limiter._syncs.values()) <= 8
+    sim.undo(undo)
+    sim.run_for(2 * SECOND)
+    assert sim.now - renewed(sim, SCHEDULER) < 2 * SECOND
 
 
 def test_leader_election_is_off_by_default() -> None:

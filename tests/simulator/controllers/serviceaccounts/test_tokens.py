@@ -14,7 +14,7 @@ CERTIFICATES = ("kube-system", "extension-apiserver-authentication")
 
 
 @pytest.fixture
-def play() -> World:
+def sim() -> World:
     made = create_world(seed=1, config=WorldConfig(nodes=0))
     made.client().create("serviceaccounts", named("robot"))
     return made
@@ -38,11 +38,11 @@ def uid(made: World, account: str = "robot") -> str:
     return str(found["metadata"]["uid"])
 
 
-def test_a_token_secret_is_filled(play: World) -> None:
-    made = token(play)
+def test_a_token_secret_is_filled(sim: World) -> None:
+    made = token(sim)
     data = {key: b64decode(value).decode() for key, value in made["data"].items()}
     assert set(data) == {"namespace", "token"} and data["namespace"] == "default"
-    assert made["metadata"]["annotations"] == {NAME: "robot", UID: uid(play)}
+    assert made["metadata"]["annotations"] == {NAME: "robot", UID: uid(sim)}
     payload = data["token"].split(".")[1]
     assert orjson.loads(urlsafe_b64decode(payload + "=" * (-len(payload) % 4))) == {
         "iss": "kubernetes/serviceaccount",
@@ -50,60 +50,60 @@ def test_a_token_secret_is_filled(play: World) -> None:
         "kubernetes.io/serviceaccount/namespace": "default",
         "kubernetes.io/serviceaccount/secret.name": "t",
         "kubernetes.io/serviceaccount/service-account.name": "robot",
-        "kubernetes.io/serviceaccount/service-account.uid": uid(play),
+        "kubernetes.io/serviceaccount/service-account.uid": uid(sim),
     }
 
 
-def test_removed_data_is_restored(play: World) -> None:
-    before = token(play)
-    play.client().patch("secrets", "default", "t", {"data": {"token": None, "more": "eA=="}})
-    play.settle()
-    after = play.get("secrets", "default", "t")
+def test_removed_data_is_restored(sim: World) -> None:
+    before = token(sim)
+    sim.client().patch("secrets", "default", "t", {"data": {"token": None, "more": "eA=="}})
+    sim.settle()
+    after = sim.get("secrets", "default", "t")
     assert after is not None and after["data"] == {**before["data"], "more": "eA=="}
 
 
 @pytest.mark.parametrize("annotations", [{}, {UID: "another"}])
-def test_a_token_without_account_is_deleted(play: World, annotations: dict[str, str]) -> None:
-    assert token(play, account="robot" if annotations else "nobody", **annotations) == {}
+def test_a_token_without_account_is_deleted(sim: World, annotations: dict[str, str]) -> None:
+    assert token(sim, account="robot" if annotations else "nobody", **annotations) == {}
     kept = {**named("plain", annotations={NAME: "nobody"}), "type": "Opaque"}
-    play.client().create("secrets", kept)
-    play.settle()
-    assert play.get("secrets", "default", "plain") is not None
+    sim.client().create("secrets", kept)
+    sim.settle()
+    assert sim.get("secrets", "default", "plain") is not None
 
 
-def test_a_token_is_deleted_with_its_account(play: World) -> None:
-    token(play), token(play, "other", "default")
-    play.client().delete("serviceaccounts", "default", "robot")
-    play.settle()
-    assert play.get("secrets", "default", "t") is None
-    assert play.get("secrets", "default", "other") is not None
+def test_a_token_is_deleted_with_its_account(sim: World) -> None:
+    token(sim), token(sim, "other", "default")
+    sim.client().delete("serviceaccounts", "default", "robot")
+    sim.settle()
+    assert sim.get("secrets", "default", "t") is None
+    assert sim.get("secrets", "default", "other") is not None
 
 
-def test_a_deleted_token_is_removed_from_its_account(play: World) -> None:
-    token(play), token(play, "u")
-    play.client().create("secrets", named("plain"))
+def test_a_deleted_token_is_removed_from_its_account(sim: World) -> None:
+    token(sim), token(sim, "u")
+    sim.client().create("secrets", named("plain"))
     refs = [{"name": "t"}, {"name": "plain"}, {"name": "u"}]
-    play.client().patch("serviceaccounts", "default", "robot", {"secrets": refs})
+    sim.client().patch("serviceaccounts", "default", "robot", {"secrets": refs})
     for name, left in (("t", refs[1:]), ("plain", refs[1:]), ("u", refs[1:2])):
-        play.client().delete("secrets", "default", name)
-        play.settle()
-        account = play.get("serviceaccounts", "default", "robot")
+        sim.client().delete("secrets", "default", name)
+        sim.settle()
+        account = sim.get("serviceaccounts", "default", "robot")
         assert account is not None and account["secrets"] == left
 
 
-def test_a_changed_root_ca_reaches_tokens_and_namespaces(play: World) -> None:
-    token(play)
+def test_a_changed_root_ca_reaches_tokens_and_namespaces(sim: World) -> None:
+    token(sim)
     for certificates in ("ONE", "TWO"):
         body = {
             "metadata": {"namespace": CERTIFICATES[0], "name": CERTIFICATES[1]},
             "data": {"client-ca-file": certificates},
         }
         if certificates == "ONE":
-            play.client().create("configmaps", body)
+            sim.client().create("configmaps", body)
         else:
-            play.client().update("configmaps", body)
-        play.settle()
-        secret = play.get("secrets", "default", "t")
-        published = play.get("configmaps", "default", "kube-root-ca.crt")
+            sim.client().update("configmaps", body)
+        sim.settle()
+        secret = sim.get("secrets", "default", "t")
+        published = sim.get("configmaps", "default", "kube-root-ca.crt")
         assert secret is not None and b64decode(secret["data"]["ca.crt"]).decode() == certificates
         assert published is not None and published["data"] == {"ca.crt": certificates}

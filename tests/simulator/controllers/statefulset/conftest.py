@@ -186,7 +186,7 @@ class Stage:
                 return
         raise AssertionError(f"not settled after {most} plans: {plan}")
 
-    def play(self, most: int = 100) -> None:
+    def sim(self, most: int = 100) -> None:
         """Execute plans, finish terminations, make pods ready and advance time until nothing changes."""
         for _ in range(most):
             before = self.cache.revision
@@ -292,7 +292,7 @@ class StageWriter:
 def up(**spec: Any) -> Stage:
     """Return a stage whose pods have been ready for ten seconds, without recorded events."""
     stage = Stage(make_set(**spec))
-    stage.play()
+    stage.sim()
     stage.now += 10 * SECOND
     stage.settle()
     stage.recorded.clear()

@@ -45,7 +45,7 @@ def test_ordered_pods_are_created_one_by_one(stage: Any) -> None:
     on.ready("web-0")
     on.settle()
     assert on.pods == ["web-0", "web-1"]
-    on.play()
+    on.sim()
     assert on.trail == ["+web-0@1", "web-0 ready", "+web-1@1", "web-1 ready", "+web-2@1", "web-2 ready"]
     assert on.events() == [f"SuccessfulCreate: Create Pod web-{n} in StatefulSet web successful" for n in range(3)]
 
@@ -83,11 +83,11 @@ def test_an_up_to_date_set_needs_no_changes(running: Any, policy: str) -> None:
 @BOTH
 def test_ordinals_start(stage: Any, policy: str) -> None:
     on = stage(podManagementPolicy=policy, replicas=2, ordinals={"start": 5})
-    on.play()
+    on.sim()
     assert on.pods == ["web-5", "web-6"]
     on.edit(ordinals={"start": 4})
     on.trail.clear()
-    on.play()
+    on.sim()
     moves = ["+web-4@1", "web-4 ready", "web-6 terminating", "-web-6"]
     assert on.trail == (
         moves if policy == "OrderedReady" else ["+web-4@1", "web-6 terminating", "-web-6", "web-4 ready"]
@@ -114,7 +114,7 @@ def test_min_ready_seconds_delay_the_next_pod(stage: Any) -> None:
 def test_a_finished_pod_is_replaced(running: Any, policy: str, phase: str) -> None:
     on = running(podManagementPolicy=policy)
     on.phase("web-1", phase)
-    on.play()
+    on.sim()
     assert on.trail == ["web-1 terminating", "-web-1", "+web-1@1", "web-1 ready"]
     assert on.events() == [
         "SuccessfulDelete: Delete Pod web-1 in StatefulSet web successful",
@@ -133,7 +133,7 @@ def test_a_failed_pod_creation_is_reported_and_the_status_updated(stage: Any) ->
 
 def test_a_pod_whose_deletion_fails_still_counts(stage: Any) -> None:
     on = stage(replicas=2)
-    on.play()
+    on.sim()
     on.edit(image="app:2")
     on.refuse = refusing(Delete, "web-1", "Forbidden")
     on.step()
@@ -188,10 +188,10 @@ def test_a_claim_is_kept_after_its_pod_is_deleted(running: Any) -> None:
     on = running(templates=["data"])
     kept = on.claim("data-web-1")
     on.delete("web-1")
-    on.play()
+    on.sim()
     assert on.claim("data-web-1") is kept
     on.edit(replicas=1)
-    on.play()
+    on.sim()
     assert on.claim("data-web-2") is not None
 
 
@@ -209,7 +209,7 @@ def test_a_pod_waits_for_the_deletion_of_its_stale_claim(running: Any) -> None:
     )
     assert plan.retry
     on.drop("persistentvolumeclaims", "data-web-0")
-    on.play()
+    on.sim()
     assert on.status["readyReplicas"] == 1
 
 
@@ -236,7 +236,7 @@ def test_when_scaled_delete_makes_the_pod_own_the_claim(running: Any) -> None:
     assert on.pods == ["web-0", "web-1"]
     assert on.sync() == NOTHING
     on.drop("persistentvolumeclaims", "data-web-2")
-    on.play()
+    on.sim()
     assert "web-2" in on.pods
     assert "ownerReferences" not in on.claim("data-web-2")["metadata"]
 
@@ -265,7 +265,7 @@ def test_ordered_scale_down_deletes_one_pod_at_a_time(running: Any) -> None:
     on.edit(replicas=0)
     on.settle()
     assert on.trail == ["web-2 terminating"]
-    on.play()
+    on.sim()
     assert on.trail == [x for n in (2, 1, 0) for x in (f"web-{n} terminating", f"-web-{n}")]
     assert on.status["replicas"] == 0
 
@@ -298,7 +298,7 @@ def test_an_ordinal_that_is_no_number_is_ignored(running: Any, policy: str) -> N
     pod = on.pod("web-0")
     on.put("pods", {**pod, "metadata": {**pod["metadata"], "name": "web-99999999999", "uid": "odd"}})
     on.edit(replicas=0)
-    on.play()
+    on.sim()
     assert on.pods == ["web-99999999999"]
     assert on.status["replicas"] == 0
 
@@ -312,7 +312,7 @@ def test_a_terminating_pod_blocks_scaling_up(running: Any) -> None:
     counts = {k: on.status[k] for k in ("replicas", "readyReplicas", "currentReplicas", "updatedReplicas")}
     assert counts == {"replicas": 2, "readyReplicas": 2, "currentReplicas": 1, "updatedReplicas": 1}
     on.trail.clear()
-    on.play()
+    on.sim()
     assert on.trail == ["-web-0", "+web-0@1", "web-0 ready", "+web-2@1", "web-2 ready"]
 
 
@@ -323,7 +323,7 @@ def test_a_terminating_pod_blocks_scaling_up(running: Any) -> None:
 def test_an_update_proceeds_from_the_highest_ordinal(running: Any, policy: str) -> None:
     on = running(podManagementPolicy=policy)
     on.edit(image="app:2")
-    on.play()
+    on.sim()
     assert on.trail == [
         x for n in (2, 1, 0) for x in (f"web-{n} terminating", f"-web-{n}", f"+web-{n}@2", f"web-{n} ready")
     ]
@@ -345,16 +345,16 @@ def test_a_partition_keeps_the_lower_pods(running: Any, policy: str) -> None:
     rolling = {"type": "RollingUpdate", "rollingUpdate": {"partition": 2}}
     on = running(podManagementPolicy=policy, updateStrategy=rolling)
     on.edit(image="app:2")
-    on.play()
+    on.sim()
     assert on.trail == ["web-2 terminating", "-web-2", "+web-2@2", "web-2 ready"]
     assert (on.status["currentReplicas"], on.status["updatedReplicas"]) == (2, 1)
     for name in ("web-0", "web-2"):
         on.delete(name)
         on.trail.clear()
-        on.play()
+        on.sim()
         assert on.trail[1] == f"+{name}@{1 if name == 'web-0' else 2}"
     on.edit(updateStrategy={"type": "RollingUpdate", "rollingUpdate": {"partition": 0}})
-    on.play()
+    on.sim()
     assert on.status["currentRevision"] == on.status["updateRevision"]
 
 
@@ -362,10 +362,10 @@ def test_a_partition_counts_from_the_first_ordinal(running: Any) -> None:
     rolling = {"type": "RollingUpdate", "rollingUpdate": {"partition": 1}}
     on = running(updateStrategy=rolling, ordinals={"start": 5}, replicas=2)
     on.edit(image="app:2")
-    on.play()
+    on.sim()
     assert on.trail == ["web-6 terminating", "-web-6", "+web-6@2", "web-6 ready"]
     on.delete("web-5")
-    on.play()
+    on.sim()
     assert on.trail[-2:] == ["+web-5@1", "web-5 ready"]
 
 
@@ -373,13 +373,13 @@ def test_a_partition_counts_from_the_first_ordinal(running: Any) -> None:
 def test_on_delete_updates_only_deleted_pods(running: Any, policy: str) -> None:
     on = running(podManagementPolicy=policy, updateStrategy={"type": "OnDelete"}, replicas=2)
     on.edit(image="app:2")
-    on.play()
+    on.sim()
     assert on.trail == []
     on.delete("web-0")
-    on.play()
+    on.sim()
     assert "+web-0@2" in on.trail
     on.delete("web-1")
-    on.play()
+    on.sim()
     assert on.status["updatedReplicas"] == 2
     assert on.status["currentRevision"] != on.status["updateRevision"]
 
@@ -416,7 +416,7 @@ def test_an_ordered_set_cannot_be_rolled_back_past_a_broken_pod(running: Any) ->
     assert [r["revision"] for r in on.revisions] == [2, 3]
     assert on.status["currentRevision"] == on.status["updateRevision"]
     on.delete("web-2")
-    on.play()
+    on.sim()
     assert on.trail == ["web-2 terminating", "-web-2", "+web-2@3", "web-2 ready"]
 
 
@@ -429,7 +429,7 @@ def test_a_parallel_set_recovers_from_a_broken_revision(running: Any) -> None:
     on.unready("web-2")
     on.edit(image="app:3")
     on.trail.clear()
-    on.play()
+    on.sim()
     assert on.trail[:4] == ["web-2 terminating", "-web-2", "+web-2@3", "web-2 ready"]
     assert on.status["updatedReplicas"] == 3
 
@@ -453,7 +453,7 @@ def test_a_parallel_update_waits_for_availability(running: Any) -> None:
 def test_scaling_goes_before_updating(running: Any) -> None:
     on = running()
     on.edit(image="app:2", replicas=2)
-    on.play()
+    on.sim()
     assert on.trail[:3] == ["web-2 terminating", "-web-2", "web-1 terminating"]
 
 
@@ -471,7 +471,7 @@ def test_a_collision_is_counted_in_the_status(running: Any, stage: Any) -> None:
     foreign = {"kind": "StatefulSet", "name": "old", "uid": "old", "controller": True}
     meta = {**revision["metadata"], "ownerReferences": [foreign]}
     on.put("controllerrevisions.apps", {**revision, "metadata": meta, "data": {"other": "data"}})
-    on.play()
+    on.sim()
     assert on.status["collisionCount"] == 1
     assert on.status["readyReplicas"] == 1
     assert len(on.revisions) == 2
@@ -498,7 +498,7 @@ def test_a_pod_without_a_revision_is_replaced(running: Any) -> None:
     pod = on.pod("web-2")
     labels = {k: v for k, v in pod["metadata"]["labels"].items() if k != "controller-revision-hash"}
     on.put("pods", {**pod, "metadata": {**pod["metadata"], "labels": labels}})
-    on.play()
+    on.sim()
     assert on.trail == ["web-2 terminating", "-web-2", "+web-2@1", "web-2 ready"]
 
 

@@ -31,7 +31,7 @@ def test_an_adopted_pod_is_labelled_then_rolled(stage: Any) -> None:
     on = stage(replicas=2)
     on.put("pods", bare("web-0"))
     on.ready("web-0")
-    on.play()
+    on.sim()
     assert "SuccessfulUpdate: Update Pod web-0 in StatefulSet web successful" in on.events()
     assert on.trail == [
         "web-0 ready",
@@ -67,7 +67,7 @@ def test_a_pod_that_no_longer_matches_is_released(running: Any) -> None:
     assert plan.retry and not plan.batches and not plan.actions
     assert on.events() == []
     on.gone("web-1")
-    on.play()
+    on.sim()
     assert on.status["readyReplicas"] == 2
 
 

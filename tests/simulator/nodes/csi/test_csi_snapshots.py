@@ -17,7 +17,7 @@ SNAPSHOTS, CONTENTS, CLASSES = (f"volumesnapshot{s}.snapshot.storage.k8s.io" for
 CLAIMS, VOLUMES = "persistentvolumeclaims", "persistentvolumes"
 
 
-class Play:
+class Simulation:
     """A world with the bound claim `data` of 2Gi."""
 
     def __init__(self) -> None:
@@ -91,11 +91,11 @@ class Play:
 
 
 @pytest.fixture
-def on() -> Play:
-    return Play()
+def on() -> Simulation:
+    return Simulation()
 
 
-def test_a_snapshot_is_taken_uploaded_and_ready(on: Play) -> None:
+def test_a_snapshot_is_taken_uploaded_and_ready(on: Simulation) -> None:
     on.snap(snapshot_after="10s", upload_after="30s")
     found, claim = on.get(SNAPSHOTS, "s"), on.get(CLAIMS, "data")
     assert found is not None and claim is not None
@@ -146,7 +146,7 @@ def test_a_snapshot_is_taken_uploaded_and_ready(on: Play) -> None:
     ]
 
 
-def test_a_claim_is_protected_until_its_snapshots_are_ready(on: Play) -> None:
+def test_a_claim_is_protected_until_its_snapshots_are_ready(on: Simulation) -> None:
     on.snap("one", upload_after="20s")
     on.snap("two", upload_after="60s")
     on.client.delete(CLAIMS, "default", "data")
@@ -161,7 +161,7 @@ def test_a_claim_is_protected_until_its_snapshots_are_ready(on: Play) -> None:
 
 
 @pytest.mark.parametrize("policy", ["Delete", "Retain"])
-def test_deletion_policy(on: Play, policy: str) -> None:
+def test_deletion_policy(on: Simulation, policy: str) -> None:
     on.class_("mine", deletionPolicy=policy)
     on.snap(chosen="mine")
     on.go()
@@ -178,7 +178,7 @@ def test_deletion_policy(on: Play, policy: str) -> None:
         assert on.get(CONTENTS, name) is None
 
 
-def test_a_content_that_is_deleted_alone_stays_with_its_snapshot(on: Play) -> None:
+def test_a_content_that_is_deleted_alone_stays_with_its_snapshot(on: Simulation) -> None:
     on.snap()
     name = on.bound()["metadata"]["name"]
     on.client.delete(CONTENTS, "", name)
@@ -189,7 +189,7 @@ def test_a_content_that_is_deleted_alone_stays_with_its_snapshot(on: Play) -> No
     assert on.get(CONTENTS, name) is None and on.get(SNAPSHOTS, "s") is None
 
 
-def test_a_snapshot_that_cannot_be_deleted(on: Play) -> None:
+def test_a_snapshot_that_cannot_be_deleted(on: Simulation) -> None:
     on.snap(fault="SnapshotDeleteError")
     name = on.bound()["metadata"]["name"]
     on.client.delete(SNAPSHOTS, "default", "s")
@@ -201,7 +201,7 @@ def test_a_snapshot_that_cannot_be_deleted(on: Play) -> None:
     assert on.get(SNAPSHOTS, "s") is None and on.get(CONTENTS, name) is None
 
 
-def test_a_pre_provisioned_snapshot(on: Play) -> None:
+def test_a_pre_provisioned_snapshot(on: Simulation) -> None:
     on.snap(source={"volumeSnapshotContentName": "old"})
     assert on.status()["error"]["message"] == "VolumeSnapshotContent is missing"
     assert on.events("s") == ["SnapshotContentMissing: VolumeSnapshotContent is missing"]
@@ -240,7 +240,7 @@ def test_a_pre_provisioned_snapshot(on: Play) -> None:
         ),
     ],
 )
-def test_a_content_that_does_not_match(on: Play, spec: Obj, reason: str, message: str) -> None:
+def test_a_content_that_does_not_match(on: Simulation, spec: Obj, reason: str, message: str) -> None:
     on.content(**spec)
     on.snap(source={"volumeSnapshotContentName": "old"})
     assert (on.status()["error"]["message"], on.status()["readyToUse"]) == (message, False)
@@ -249,7 +249,7 @@ def test_a_content_that_does_not_match(on: Play, spec: Obj, reason: str, message
     assert events[1].startswith("SnapshotFinalizerError: Failed to check and update snapshot: ")
 
 
-def test_a_ready_snapshot_without_its_content(on: Play) -> None:
+def test_a_ready_snapshot_without_its_content(on: Simulation) -> None:
     on.snap()
     name = on.bound()["metadata"]["name"]
     on.world.manager.runners["snapshot-controller"].pause()
@@ -300,7 +300,9 @@ NOT_FOUND = 'failed to retrieve PVC nothing from the lister: "persistentvolumecl
         ),
     ],
 )
-def test_missing_objects_are_reported_once(on: Play, claim: str, chosen: str | None, reason: str, message: str) -> None:
+def test_missing_objects_are_reported_once(
+    on: Simulation, claim: str, chosen: str | None, reason: str, message: str
+) -> None:
     on.claim("waits", storageClassName="topology-aware")
     on.snap(source={"persistentVolumeClaimName": claim}, chosen=chosen)
     on.go(MINUTE)
@@ -308,7 +310,7 @@ def test_missing_objects_are_reported_once(on: Play, claim: str, chosen: str | N
     assert on.events("s") == [f"{reason}: {message}"]
 
 
-def test_defaults(on: Play) -> None:
+def test_defaults(on: Simulation) -> None:
     on.mark(CLASSES, "standard", {"snapshot.storage.kubernetes.io/is-default-class": None})
     on.snap()
     prefix = "SetDefaultSnapshotClassFailed: Failed to set default snapshot class with error "
@@ -324,7 +326,7 @@ def test_defaults(on: Play) -> None:
     assert on.status()["readyToUse"]
 
 
-def test_a_failed_snapshot_is_retried_with_backoff(on: Play) -> None:
+def test_a_failed_snapshot_is_retried_with_backoff(on: Simulation) -> None:
     on.snap(fault="SnapshotCreationFailed")
     on.go(30 * SECOND)
     content = on.bound()
@@ -342,7 +344,7 @@ def test_a_failed_snapshot_is_retried_with_backoff(on: Play) -> None:
     assert on.status()["readyToUse"] and "error" not in on.status() and "error" not in on.bound()["status"]
 
 
-def test_annotations_of_the_class_apply_to_its_snapshots(on: Play) -> None:
+def test_annotations_of_the_class_apply_to_its_snapshots(on: Simulation) -> None:
     on.mark(CLASSES, "standard", {"sim.quorate.dev/snapshot-after": "30s"})
     on.snap("slow")
     on.snap("fast", snapshot_after="0s")
@@ -350,7 +352,7 @@ def test_annotations_of_the_class_apply_to_its_snapshots(on: Play) -> None:
     assert (on.status("slow")["readyToUse"], on.status("fast")["readyToUse"]) == (False, True)
 
 
-def test_a_restore_waits_until_the_snapshot_is_ready(on: Play) -> None:
+def test_a_restore_waits_until_the_snapshot_is_ready(on: Simulation) -> None:
     on.claim("back", "5Gi", "VolumeSnapshot/s")
     on.go(SECOND)
     on.snap(upload_after="20s")
@@ -370,7 +372,7 @@ def test_a_restore_waits_until_the_snapshot_is_ready(on: Play) -> None:
     assert volume is not None and volume["spec"]["capacity"] == {"storage": "5Gi"}
 
 
-def test_a_snapshot_is_kept_while_it_is_restored(on: Play) -> None:
+def test_a_snapshot_is_kept_while_it_is_restored(on: Simulation) -> None:
     on.snap()
     on.claim("back", "2Gi", "VolumeSnapshot/s")
     on.mark(CLAIMS, "back", {"sim.quorate.dev/fault": "ProvisioningFailed"}, "default")
@@ -399,7 +401,7 @@ def test_a_snapshot_is_kept_while_it_is_restored(on: Play) -> None:
         ("3Gi", {"storageClassName": "retained"}, ""),
     ],
 )
-def test_claims_that_cannot_restore_a_snapshot(on: Play, size: str, spec: Obj, message: str) -> None:
+def test_claims_that_cannot_restore_a_snapshot(on: Simulation, size: str, spec: Obj, message: str) -> None:
     on.client.create(
         "storageclasses.storage.k8s.io", {"metadata": {"name": "disk"}, "provisioner": "disk.csi.sim.quorate.dev"}
     )
@@ -440,7 +442,7 @@ def test_claims_that_cannot_restore_a_snapshot(on: Play, size: str, spec: Obj, m
         ),
     ],
 )
-def test_a_claim_may_be_cloned(on: Play, source: str, size: str, message: str) -> None:
+def test_a_claim_may_be_cloned(on: Simulation, source: str, size: str, message: str) -> None:
     on.claim("waits", storageClassName="topology-aware")
     on.claim("copy", size, f"PersistentVolumeClaim/{source}")
     on.go(5 * SECOND)
@@ -449,7 +451,7 @@ def test_a_claim_may_be_cloned(on: Play, source: str, size: str, message: str) -
     assert messages == ([message.format()] if message else [])
 
 
-def test_unknown_data_sources_are_ignored(on: Play) -> None:
+def test_unknown_data_sources_are_ignored(on: Simulation) -> None:
     on.claim("filled", "2Gi", "Backup/b")
     on.go(10 * MINUTE)
     assert on.phase("filled") == "Pending" and not on.events("filled", "ProvisioningFailed")
@@ -473,7 +475,7 @@ def test_unknown_data_sources_are_ignored(on: Play) -> None:
         ),
     ],
 )
-def test_invalid_snapshots(on: Play, spec: Obj, message: str) -> None:
+def test_invalid_snapshots(on: Simulation, spec: Obj, message: str) -> None:
     made = {
         "apiVersion": API,
         "kind": "VolumeSnapshot",
@@ -484,7 +486,7 @@ def test_invalid_snapshots(on: Play, spec: Obj, message: str) -> None:
         on.client.create(SNAPSHOTS, made)
 
 
-def test_the_source_is_immutable(on: Play) -> None:
+def test_the_source_is_immutable(on: Simulation) -> None:
     on.snap()
     with pytest.raises(StatusError, match="persistentVolumeClaimName is immutable"):
         on.client.patch(SNAPSHOTS, "default", "s", {"spec": {"source": {"persistentVolumeClaimName": "other"}}})
@@ -504,13 +506,13 @@ def test_the_source_is_immutable(on: Play) -> None:
         ("volumesnapshotclasses", "Name Driver DeletionPolicy Age"),
     ],
 )
-def test_columns(on: Play, path: str, columns: str) -> None:
+def test_columns(on: Simulation, path: str, columns: str) -> None:
     headers = {"accept": "application/json;as=Table;v=v1;g=meta.k8s.io"}
     made: Any = on.world.handler.handle(HttpRequest("GET", f"/apis/{API}/{path}", {}, headers))
     assert [c["name"] for c in orjson.loads(made.body)["columnDefinitions"]] == columns.split()
 
 
-def test_deleting_a_namespace_deletes_its_snapshots(on: Play) -> None:
+def test_deleting_a_namespace_deletes_its_snapshots(on: Simulation) -> None:
     on.client.create("namespaces", {"metadata": {"name": "n"}})
     on.go()
     spec = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}

@@ -85,7 +85,7 @@ def test_the_catalogue_lists_parameters(bench: Bench) -> None:
         ("PUT", "faults", {}, 405, "PUT is not served here"),
         ("DELETE", "clock", None, 405, "DELETE is not served here"),
         ("POST", "faults", {"fault": "nodedown"}, 404, "did you mean node-down"),
-        ("POST", "faults", {"fault": "node-down", "arguments": ["node-0"]}, 400, "arguments are an object"),
+        ("POST", "faults", {"fault": "node-down", "arguments": ["node-0"]}, 400, "arguments must be an object"),
         ("POST", "faults", {"fault": "node-down", "arguments": {"node": "n"}}, 400, "no node is named"),
         ("POST", "faults", {"fault": "node-down", "for": "soon"}, 400, "not a duration"),
         ("POST", "faults", {"fault": "node-down", "for": 5}, 400, "'for'"),

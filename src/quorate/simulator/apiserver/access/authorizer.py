@@ -24,7 +24,7 @@ AuthorizationMode = Literal["always", "rbac"]
 class Authorizer:
     """Decides what users can do.
 
-    authenticator   set when the world is served over the network; None before
+    authenticator   set when the simulated cluster is served over the network; None before
     authority       the CA that signs client certificates, if it is served with TLS
     """
 

@@ -23,7 +23,7 @@ class AdmissionAttributes:
     obj           the object as it would be committed; None for DELETE
     old           the committed object; None for CREATE
     user          the requesting user, e.g. "system:serviceaccount:kube-system:statefulset-controller"
-    rng           the world's random streams
+    rng           the simulated cluster's random streams
     request_kind  the kind that the request names; None if it is `resource`
     options       the request's options; None if unknown
     warnings      warnings of the admission plugins that have already run

@@ -1,6 +1,6 @@
 """The port through which an API server calls admission webhooks.
 
-A simulated world answers them with functions (`apiserver.admission`); `quorate sim up` calls them over HTTPS.
+A simulated cluster answers them with functions (`apiserver.admission`); `quorate sim up` calls them over HTTPS.
 """
 
 from collections.abc import Callable, Sequence

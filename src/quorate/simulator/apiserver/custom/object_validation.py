@@ -58,7 +58,7 @@ def _with_duplicates_and_rules(
         return errors, []
     if any(error.cause in BLOCKING_CAUSES for error in errors):
         return [*errors, invalid(value_validation.NIL_PATH, None, RULES_NOT_CHECKED)], []
-    # Imported here: most worlds have no CEL rules.
+    # Imported here: most simulated clusters have no CEL rules.
     from quorate.simulator.apiserver.custom import rules
 
     rule_errors, warnings = rules.validate(version.schema_json, new, old)

@@ -126,7 +126,7 @@ def put_scale(
 def apply_scale(
     server: ApiServer, resource: APIResource, namespace: str, name: str, config: object, options: Options
 ) -> WriteResult:
-    """Server-side apply of a Scale. Its replicas belong to whoever owns those of the workload.
+    """Server-side apply of a Scale. Its replicas belong to the manager that owns those of the workload.
 
     Raises StatusError: 400, 404, 422, 409 if another manager owns the replicas and `force` is not set.
     """

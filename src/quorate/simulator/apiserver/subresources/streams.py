@@ -42,7 +42,7 @@ def read_log(
         raise not_found("pods", "", name)
     container = _container(pod, query.get("container", ""))
     if logs is None:
-        raise StatusError("NotImplemented", "this world's nodes keep no logs")
+        raise StatusError("NotImplemented", "this cluster's simulated nodes have no logs")
     if not pod["spec"].get("nodeName"):
         return HttpResponse(200, b"", "text/plain")
     limit = number(query.get("limitBytes"))

@@ -44,7 +44,7 @@ def unchanged_selector(spec: Fields, old_spec: Obj) -> None:
 
 
 def _selector(spec: Fields, kind: str, invalid_detail: str) -> bool:
-    """Validate a required selector and match the template's labels. Return whether Kubernetes goes on to the template."""
+    """Validate a required selector and match the template's labels. Return whether Kubernetes proceeds to the template."""
     spec.require_set("selector")
     is_valid = meta.label_selector(spec)
     _not_empty_selector(spec, kind)

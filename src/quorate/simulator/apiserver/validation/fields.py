@@ -31,7 +31,7 @@ class Fields(dict[str, Any]):
     """An object or a part of one, with its path and the errors of the whole object (Kubernetes: field.Path, ErrorList).
 
     `name` is a field of this part. Errors can also name a path below it ("ports[0].name"), or the part itself ("").
-    The checks that return a bool tell whether the field has passed.
+    The checks that return a bool report whether the field has passed.
     """
 
     __slots__ = ("errors", "path")

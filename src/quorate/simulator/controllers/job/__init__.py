@@ -9,7 +9,7 @@ from quorate.simulator.runtime.controller import Controller, Plan
 
 
 def _decide(snapshot: Snapshot, now: Instant) -> Plan:
-    from quorate.simulator.controllers.job.decide import decide  # many worlds never need it
+    from quorate.simulator.controllers.job.decide import decide  # many simulated clusters never need it
 
     return decide(snapshot, now)
 

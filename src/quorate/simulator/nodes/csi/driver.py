@@ -51,7 +51,7 @@ def duration(claim: Obj, name: str, default: Duration = 0) -> Duration:
     return default if found is None else found
 
 
-# The storage objects that every world starts with.
+# The storage objects that every simulated cluster starts with.
 
 
 def storage_classes() -> list[Obj]:

@@ -399,7 +399,7 @@ def allocated_containers(pod: Obj, in_progress: bool) -> list[Obj]:
 
 
 def with_resize_condition(sync: SyncContext, lifecycle: PodLifecycle, conditions: list[Obj]) -> list[Obj]:
-    """Return the pod's conditions with the one that tells about its resize."""
+    """Return the pod's conditions with the one that reports its resize."""
     others = [c for c in conditions if c["type"] not in (PENDING, IN_PROGRESS)]
     if not lifecycle.resize:
         return others

@@ -86,7 +86,7 @@ def _is_address(host: str) -> bool:
 
 
 def _dns_answers(reader: Reader, pod: Obj) -> bool:
-    """Whether the pod reaches a DNS server. In a world without pods for it, it runs elsewhere in kube-system."""
+    """Whether the pod reaches a DNS server. In a simulated cluster without pods for it, it runs elsewhere in kube-system."""
     servers = [p for p in reader.list("pods", "kube-system") if labels_of(p).items() >= DNS.items()]
     if not servers:
         servers = [{"metadata": {"namespace": "kube-system", "labels": DNS}, "spec": {}}]
@@ -215,7 +215,7 @@ def _listens(pod: Obj, port: int, protocol: str) -> bool:
 # The connections of a running container: what it logs while one fails, and when it gives up.
 
 RETRY_INTERVAL: Duration = 5 * SECOND
-"""No event tells the pod about the others, so it tries again."""
+"""No event notifies the pod about the others, so it tries again."""
 CHECK_INTERVAL: Duration = 30 * SECOND
 """The same while all calls succeed."""
 PATIENCE: Duration = 10 * SECOND

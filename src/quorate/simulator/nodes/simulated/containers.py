@@ -184,7 +184,7 @@ def _wait(sync: SyncContext, container: Container, reason: str, message: str, fa
 
 PEERS_INTERVAL = 5 * SECOND
 NOT_YET = 24 * HOUR
-"""Until a hung container answers its probes, unless it goes on before."""
+"""Until a hung container answers its probes, unless it recovers earlier."""
 WARN_INTERVAL = 5 * MINUTE
 """After the first events the recorder limits them to one per five minutes, so more are not created."""
 
@@ -296,7 +296,7 @@ def _check_readiness(sync: SyncContext, spec: Obj, container: Container, role: R
 
 
 def _has_peers(sync: SyncContext) -> bool:
-    """Whether the pod finds enough peers. It checks periodically, because no event tells it about them."""
+    """Whether the pod finds enough peers. It checks periodically, because no event notifies it about them."""
     needed = sync.behaviour.needs_peers
     if not needed:
         return True

@@ -21,8 +21,8 @@ def failed(reason: str, message: str) -> list[tuple[str, str, str, str]]:
 LIMIT = ("BackoffLimitExceeded", "Job has reached the specified backoff limit")
 
 
-def test_parallelism_and_completions(play: Any) -> None:
-    on = play()
+def test_parallelism_and_completions(sim: Any) -> None:
+    on = sim()
     on.apply(parallelism=2, completions=3, sim=WINS)
     assert on.status == {"active": 2}
     assert all(TRACKING in pod["metadata"]["finalizers"] for pod in on.pods())
@@ -36,16 +36,16 @@ def test_parallelism_and_completions(play: Any) -> None:
     assert on.job["status"]["completionTime"] >= on.job["status"]["startTime"]
 
 
-def test_pod_changes_are_synced_after_a_second(play: Any) -> None:
-    on = play()
+def test_pod_changes_are_synced_after_a_second(sim: Any) -> None:
+    on = sim()
     on.apply(sim={"fault": "Succeeded"})
     assert on.conditions() == []
     on.go(SECOND)
     assert on.conditions() == DONE
 
 
-def test_without_completions_one_success_is_enough(play: Any) -> None:
-    on = play()
+def test_without_completions_one_success_is_enough(sim: Any) -> None:
+    on = sim()
     on.apply(parallelism=3)
     on.go(2 * SECOND)
     assert on.status == {"active": 3, "ready": 3}
@@ -59,8 +59,8 @@ def test_without_completions_one_success_is_enough(play: Any) -> None:
     assert on.conditions() == DONE
 
 
-def test_failed_pods_are_replaced_with_backoff_until_the_limit(play: Any) -> None:
-    on = play()
+def test_failed_pods_are_replaced_with_backoff_until_the_limit(sim: Any) -> None:
+    on = sim()
     on.apply(backoffLimit=2, sim=FAILS)
     begun = {}
     for second in range(60):
@@ -76,8 +76,8 @@ def test_failed_pods_are_replaced_with_backoff_until_the_limit(play: Any) -> Non
     assert len(on.made) == 3
 
 
-def test_a_deleted_pod_counts_as_failed(play: Any) -> None:
-    on = play()
+def test_a_deleted_pod_counts_as_failed(sim: Any) -> None:
+    on = sim()
     on.apply(parallelism=2, completions=2)
     on.go(3 * SECOND)
     on.client.delete("pods", "default", on.pods()[0]["metadata"]["name"])
@@ -87,8 +87,8 @@ def test_a_deleted_pod_counts_as_failed(play: Any) -> None:
     assert on.status == {"active": 2, "ready": 2, "failed": 1}
 
 
-def test_pod_replacement_policy_failed_waits_for_terminating_pods(play: Any) -> None:
-    on = play()
+def test_pod_replacement_policy_failed_waits_for_terminating_pods(sim: Any) -> None:
+    on = sim()
     on.apply(podReplacementPolicy="Failed", sim={"stop-after": "5s"})
     on.go(3 * SECOND)
     on.client.delete("pods", "default", on.pods()[0]["metadata"]["name"])
@@ -98,8 +98,8 @@ def test_pod_replacement_policy_failed_waits_for_terminating_pods(play: Any) -> 
     assert on.status == {"active": 1, "ready": 1, "failed": 1}
 
 
-def test_an_ignored_failure_does_not_count(play: Any) -> None:
-    on = play()
+def test_an_ignored_failure_does_not_count(sim: Any) -> None:
+    on = sim()
     rule = {"action": "Ignore", "onExitCodes": {"operator": "In", "values": [42]}}
     on.apply(backoffLimit=0, podFailurePolicy={"rules": [rule]}, sim={**FAILS, "exit-code": "42"})
     on.go(25 * SECOND)
@@ -108,8 +108,8 @@ def test_an_ignored_failure_does_not_count(play: Any) -> None:
     assert on.conditions() == []
 
 
-def test_fail_job_stops_the_others_before_it_fails(play: Any) -> None:
-    on = play()
+def test_fail_job_stops_the_others_before_it_fails(sim: Any) -> None:
+    on = sim()
     rule = {"action": "FailJob", "onExitCodes": {"operator": "In", "values": [137]}}
     on.apply(parallelism=3, completions=3, podFailurePolicy={"rules": [rule]}, sim={"stop-after": "5s"})
     on.go(3 * SECOND)
@@ -127,8 +127,8 @@ def test_fail_job_stops_the_others_before_it_fails(play: Any) -> None:
     assert on.status == {"failed": 3}
 
 
-def test_a_suspension_restarts_the_active_deadline(play: Any) -> None:
-    on = play()
+def test_a_suspension_restarts_the_active_deadline(sim: Any) -> None:
+    on = sim()
     on.apply(activeDeadlineSeconds=10)
     on.go(5 * SECOND)
     on.edit(suspend=True)
@@ -146,8 +146,8 @@ def test_a_suspension_restarts_the_active_deadline(play: Any) -> None:
     assert on.events("DeadlineExceeded") == [failure[1]]
 
 
-def test_pods_deleted_by_a_suspension_do_not_count_as_failed(play: Any) -> None:
-    on = play()
+def test_pods_deleted_by_a_suspension_do_not_count_as_failed(sim: Any) -> None:
+    on = sim()
     on.apply(parallelism=2, completions=2, suspend=True)
     on.go(5 * SECOND)
     assert on.pods() == []
@@ -160,8 +160,8 @@ def test_pods_deleted_by_a_suspension_do_not_count_as_failed(play: Any) -> None:
     assert len(on.events("SuccessfulDelete")) == 2
 
 
-def test_reducing_parallelism_deletes_pods_without_counting_them(play: Any) -> None:
-    on = play()
+def test_reducing_parallelism_deletes_pods_without_counting_them(sim: Any) -> None:
+    on = sim()
     on.apply(parallelism=3, completions=6)
     on.go(3 * SECOND)
     on.edit(parallelism=1)
@@ -169,8 +169,8 @@ def test_reducing_parallelism_deletes_pods_without_counting_them(play: Any) -> N
     assert on.status == {"active": 1, "ready": 1}
 
 
-def test_each_index_runs_once(play: Any) -> None:
-    on = play()
+def test_each_index_runs_once(sim: Any) -> None:
+    on = sim()
     on.apply(parallelism=2, completions=3, completionMode="Indexed", sim=WINS)
     first = on.pods()[0]
     assert first["metadata"]["name"].startswith("work-0-")
@@ -187,8 +187,8 @@ def test_each_index_runs_once(play: Any) -> None:
     assert sorted(pod["metadata"]["annotations"][INDEX] for pod in on.made.values()) == ["0", "1", "2"]
 
 
-def test_backoff_limit_per_index(play: Any) -> None:
-    on = play()
+def test_backoff_limit_per_index(sim: Any) -> None:
+    on = sim()
     on.apply(parallelism=3, completions=3, completionMode="Indexed", backoffLimitPerIndex=1)
     on.go(2 * SECOND)
 
@@ -217,8 +217,8 @@ def test_backoff_limit_per_index(play: Any) -> None:
     assert on.status == {"succeeded": 2, "failed": 2, "completedIndexes": "0,2", "failedIndexes": "1"}
 
 
-def test_max_failed_indexes(play: Any) -> None:
-    on = play()
+def test_max_failed_indexes(sim: Any) -> None:
+    on = sim()
     on.apply(parallelism=4, completions=4, completionMode="Indexed", backoffLimitPerIndex=0, maxFailedIndexes=1)
     on.go(2 * SECOND)
     for pod in on.pods()[:2]:
@@ -229,8 +229,8 @@ def test_max_failed_indexes(play: Any) -> None:
     assert on.status["failedIndexes"] == "0,1"
 
 
-def test_a_success_policy_completes_the_job_early(play: Any) -> None:
-    on = play()
+def test_a_success_policy_completes_the_job_early(sim: Any) -> None:
+    on = sim()
     rules = [{"succeededIndexes": "3"}, {"succeededIndexes": "1-3", "succeededCount": 2}]
     on.apply(
         parallelism=4, completions=4, completionMode="Indexed", successPolicy={"rules": rules}, sim={"stop-after": "3s"}
@@ -247,8 +247,8 @@ def test_a_success_policy_completes_the_job_early(play: Any) -> None:
     assert on.status == {"succeeded": 2, "completedIndexes": "1,2"}
 
 
-def test_indexes_can_be_removed_and_added(play: Any) -> None:
-    on = play()
+def test_indexes_can_be_removed_and_added(sim: Any) -> None:
+    on = sim()
     on.apply(parallelism=3, completions=3, completionMode="Indexed")
     on.go(2 * SECOND)
     on.edit(parallelism=1, completions=1)
@@ -259,16 +259,16 @@ def test_indexes_can_be_removed_and_added(play: Any) -> None:
     assert [pod["metadata"]["annotations"][INDEX] for pod in on.pods()] == ["0", "1"]
 
 
-def test_a_job_of_another_controller_is_left_alone(play: Any) -> None:
-    on = play()
+def test_a_job_of_another_controller_is_left_alone(sim: Any) -> None:
+    on = sim()
     on.apply(managedBy="example.com/mine")
     on.go(10 * SECOND)
     assert on.pods() == [] and on.job["status"] == {}
 
 
 @pytest.mark.parametrize("propagation", ["Background", "Foreground"])
-def test_pods_are_deleted_with_the_job(play: Any, propagation: str) -> None:
-    on = play()
+def test_pods_are_deleted_with_the_job(sim: Any, propagation: str) -> None:
+    on = sim()
     on.apply(parallelism=2)
     on.go(2 * SECOND)
     on.client.delete("jobs.batch", "default", "work", propagation=propagation)
@@ -277,8 +277,8 @@ def test_pods_are_deleted_with_the_job(play: Any, propagation: str) -> None:
     assert on.pods() == []
 
 
-def test_orphans_lose_their_finalizer(play: Any) -> None:
-    on = play()
+def test_orphans_lose_their_finalizer(sim: Any) -> None:
+    on = sim()
     on.apply()
     on.go(2 * SECOND)
     on.client.delete("jobs.batch", "default", "work", propagation="Orphan")
@@ -286,8 +286,8 @@ def test_orphans_lose_their_finalizer(play: Any) -> None:
     assert [pod["metadata"].get("finalizers") for pod in on.pods()] == [None]
 
 
-def test_finished_pods_are_counted_although_a_quota_blocks_new_ones(play: Any) -> None:
-    on = play()
+def test_finished_pods_are_counted_although_a_quota_blocks_new_ones(sim: Any) -> None:
+    on = sim()
     quota = {
         "apiVersion": "v1",
         "kind": "ResourceQuota",
@@ -308,8 +308,8 @@ def test_finished_pods_are_counted_although_a_quota_blocks_new_ones(play: Any) -
     assert on.status == {"active": 1, "ready": 1, "succeeded": 1}
 
 
-def test_ttl_seconds_after_finished(play: Any) -> None:
-    on = play()
+def test_ttl_seconds_after_finished(sim: Any) -> None:
+    on = sim()
     on.apply(ttlSecondsAfterFinished=30, sim=WINS)
     on.go(20 * SECOND)
     assert on.conditions() == DONE

@@ -8,8 +8,8 @@ READY_AFTER = {"sim.quorate.dev/ready-after": "5s"}
 ALL = {"node-0": "app:1", "node-1": "app:1", "node-2": "app:1"}
 
 
-def test_every_node_gets_a_pod_with_node_affinity(play: Any) -> None:
-    on = play()
+def test_every_node_gets_a_pod_with_node_affinity(sim: Any) -> None:
+    on = sim()
     on.apply()
     assert on.where() == ALL
     assert on.status == {
@@ -28,8 +28,8 @@ def test_every_node_gets_a_pod_with_node_affinity(play: Any) -> None:
     assert pod["metadata"]["labels"]["pod-template-generation"] == "1"
 
 
-def test_preferred_affinity_is_kept_required_affinity_is_replaced(play: Any) -> None:
-    on = play()
+def test_preferred_affinity_is_kept_required_affinity_is_replaced(sim: Any) -> None:
+    on = sim()
     preferred = [{"weight": 1, "preference": {"matchExpressions": [{"key": "kubernetes.io/os", "operator": "Exists"}]}}]
     term = {"matchExpressions": [{"key": "topology.kubernetes.io/zone", "operator": "In", "values": ["zone-b"]}]}
     affinity = {
@@ -44,8 +44,8 @@ def test_preferred_affinity_is_kept_required_affinity_is_replaced(play: Any) -> 
     assert [list(t) for t in terms] == [["matchFields"]]
 
 
-def test_a_no_schedule_taint_affects_only_new_pods(play: Any) -> None:
-    on = play()
+def test_a_no_schedule_taint_affects_only_new_pods(sim: Any) -> None:
+    on = sim()
     on.apply()
     on.node("node-0", spec={"taints": [{"key": "team", "effect": "NoSchedule"}]})
     on.go()
@@ -60,8 +60,8 @@ def test_a_no_schedule_taint_affects_only_new_pods(play: Any) -> None:
     assert on.where() == ALL
 
 
-def test_a_rolling_update_respects_max_unavailable(play: Any) -> None:
-    on = play(nodes=5)
+def test_a_rolling_update_respects_max_unavailable(sim: Any) -> None:
+    on = sim(nodes=5)
     on.apply(annotations=READY_AFTER, updateStrategy={"rollingUpdate": {"maxUnavailable": "30%"}})
     on.go(6 * SECOND)
     on.edit(image="app:2")
@@ -74,8 +74,8 @@ def test_a_rolling_update_respects_max_unavailable(play: Any) -> None:
     assert on.status["numberAvailable"] == on.status["updatedNumberScheduled"] == 5
 
 
-def test_a_broken_update_stops_at_the_first_node_until_it_is_fixed(play: Any) -> None:
-    on = play()
+def test_a_broken_update_stops_at_the_first_node_until_it_is_fixed(sim: Any) -> None:
+    on = sim()
     on.apply()
     on.edit(template={"metadata": {"annotations": {"sim.quorate.dev/fault": "ImagePullBackOff"}}})
     on.go(MINUTE)
@@ -86,8 +86,8 @@ def test_a_broken_update_stops_at_the_first_node_until_it_is_fixed(play: Any) ->
     assert on.revisions().keys() == {2, 3}
 
 
-def test_min_ready_seconds_delay_an_update(play: Any) -> None:
-    on = play()
+def test_min_ready_seconds_delay_an_update(sim: Any) -> None:
+    on = sim()
     on.apply(minReadySeconds=10)
     on.go(5 * SECOND)
     assert (on.status["numberReady"], on.status.get("numberAvailable")) == (3, None)
@@ -100,8 +100,8 @@ def test_min_ready_seconds_delay_an_update(play: Any) -> None:
     assert list(on.where().values()).count("app:2") == 3
 
 
-def test_a_surge_starts_the_new_pod_beside_the_old_one(play: Any) -> None:
-    on = play()
+def test_a_surge_starts_the_new_pod_beside_the_old_one(sim: Any) -> None:
+    on = sim()
     on.apply(annotations=READY_AFTER, updateStrategy={"rollingUpdate": {"maxSurge": 1, "maxUnavailable": 0}})
     on.go(6 * SECOND)
     on.edit(image="app:2")
@@ -112,8 +112,8 @@ def test_a_surge_starts_the_new_pod_beside_the_old_one(play: Any) -> None:
     assert set(on.where().values()) == {"app:2"}
 
 
-def test_a_surge_leaves_an_excluded_node_once_another_pod_is_available(play: Any) -> None:
-    on = play(nodes=2, zones=2)
+def test_a_surge_leaves_an_excluded_node_once_another_pod_is_available(sim: Any) -> None:
+    on = sim(nodes=2, zones=2)
     on.apply(
         annotations=READY_AFTER,
         pod={"nodeSelector": {"kubernetes.io/hostname": "node-0"}},
@@ -126,8 +126,8 @@ def test_a_surge_leaves_an_excluded_node_once_another_pod_is_available(play: Any
     assert on.where() == {"node-1": "app:1"}
 
 
-def test_failed_pods_are_deleted_with_backoff(play: Any) -> None:
-    on = play(nodes=1)
+def test_failed_pods_are_deleted_with_backoff(sim: Any) -> None:
+    on = sim(nodes=1)
     on.apply(annotations={"sim.quorate.dev/fault": "Failed"})
     on.go(20 * SECOND)
     events = on.events("FailedDaemonPod")
@@ -138,8 +138,8 @@ def test_failed_pods_are_deleted_with_backoff(play: Any) -> None:
     assert len(on.pods()) == 1
 
 
-def test_a_pod_that_succeeded_is_replaced(play: Any) -> None:
-    on = play(nodes=1)
+def test_a_pod_that_succeeded_is_replaced(sim: Any) -> None:
+    on = sim(nodes=1)
     on.apply()
     first = on.on("node-0")
     on.client.patch(
@@ -153,8 +153,8 @@ def test_a_pod_that_succeeded_is_replaced(play: Any) -> None:
     ]
 
 
-def test_a_rollback_renumbers_the_old_revision(play: Any) -> None:
-    on = play()
+def test_a_rollback_renumbers_the_old_revision(sim: Any) -> None:
+    on = sim()
     on.apply()
     on.edit(image="app:2")
     on.go()
@@ -165,8 +165,8 @@ def test_a_rollback_renumbers_the_old_revision(play: Any) -> None:
     assert on.where() == ALL
 
 
-def test_revision_history_limit(play: Any) -> None:
-    on = play()
+def test_revision_history_limit(sim: Any) -> None:
+    on = sim()
     on.apply(revisionHistoryLimit=1)
     for n in (2, 3, 4):
         on.edit(image=f"app:{n}")
@@ -174,8 +174,8 @@ def test_revision_history_limit(play: Any) -> None:
     assert on.revisions() == {3: "app:3", 4: "app:4"}
 
 
-def test_revisions_of_running_pods_are_kept(play: Any) -> None:
-    on = play()
+def test_revisions_of_running_pods_are_kept(sim: Any) -> None:
+    on = sim()
     on.apply(revisionHistoryLimit=0, updateStrategy={"type": "OnDelete"})
     on.edit(image="app:2")
     on.go()
@@ -184,8 +184,8 @@ def test_revisions_of_running_pods_are_kept(play: Any) -> None:
     assert on.revisions() == {1: "app:1", 3: "app:3"}
 
 
-def test_a_revision_name_conflict_increases_the_collision_count(play: Any) -> None:
-    on = play()
+def test_a_revision_name_conflict_increases_the_collision_count(sim: Any) -> None:
+    on = sim()
     on.apply()
     name = next(iter(on.world.reader.list("controllerrevisions.apps", "default")))["metadata"]["name"]
     on.client.delete("daemonsets.apps", "default", "agent")
@@ -204,8 +204,8 @@ def test_a_revision_name_conflict_increases_the_collision_count(play: Any) -> No
     assert {p["metadata"]["labels"]["controller-revision-hash"] for p in on.pods()} != {name.removeprefix("agent-")}
 
 
-def test_orphans_are_adopted_and_unmatched_pods_released(play: Any) -> None:
-    on = play()
+def test_orphans_are_adopted_and_unmatched_pods_released(sim: Any) -> None:
+    on = sim()
     on.apply()
     uids = {pod["metadata"]["uid"] for pod in on.pods()}
     on.client.delete("daemonsets.apps", "default", "agent", propagation="Orphan")
@@ -222,8 +222,8 @@ def test_orphans_are_adopted_and_unmatched_pods_released(play: Any) -> None:
     assert len(on.pods()) == 4
 
 
-def test_a_quota_error_stops_creation_and_is_reported(play: Any) -> None:
-    on = play(nodes=4)
+def test_a_quota_error_stops_creation_and_is_reported(sim: Any) -> None:
+    on = sim(nodes=4)
     quota = {
         "apiVersion": "v1",
         "kind": "ResourceQuota",
@@ -245,8 +245,8 @@ def test_a_quota_error_stops_creation_and_is_reported(play: Any) -> None:
     assert set(on.where()) == {"node-1", "node-2", "node-3"}
 
 
-def test_an_unreachable_node_keeps_its_pod_a_deleted_one_does_not(play: Any) -> None:
-    on = play()
+def test_an_unreachable_node_keeps_its_pod_a_deleted_one_does_not(sim: Any) -> None:
+    on = sim()
     on.apply()
     on.node("node-2", metadata={"annotations": {"sim.quorate.dev/down": "true"}})
     on.go(2 * MINUTE)
@@ -258,8 +258,8 @@ def test_an_unreachable_node_keeps_its_pod_a_deleted_one_does_not(play: Any) -> 
     assert on.status["numberMisscheduled"] == 0
 
 
-def test_a_new_node_gets_its_pod(play: Any) -> None:
-    on = play()
+def test_a_new_node_gets_its_pod(sim: Any) -> None:
+    on = sim()
     on.apply()
     held = on.world.get("nodes", "", "node-1")
     meta = {

@@ -17,7 +17,7 @@ ENOUGH = 2_000
 """Revisions after which a scenario no longer waits: pods that end at once are replaced several times a second."""
 
 
-class Play:
+class Simulation:
     """A world whose invariants are checked. `do` executes one move."""
 
     def __init__(self, scenario: Scenario, *, managed: bool = False, watched: bool = True) -> None:

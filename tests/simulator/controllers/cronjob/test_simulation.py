@@ -13,7 +13,7 @@ CRON_JOBS, JOBS = "cronjobs.batch", "jobs.batch"
 RUNS = {"sim.quorate.dev/fault": "Succeeded", "sim.quorate.dev/start-after": "5s"}
 
 
-class Play:
+class Simulation:
     def __init__(self, made: World) -> None:
         self.world, self.client = made, made.client()
 
@@ -68,11 +68,11 @@ class Play:
 
 
 @pytest.fixture
-def on() -> Play:
-    return Play(create_world(seed=3, config=WorldConfig(nodes=2)))
+def on() -> Simulation:
+    return Simulation(create_world(seed=3, config=WorldConfig(nodes=2)))
 
 
-def test_a_job_is_created_every_minute(on: Play) -> None:
+def test_a_job_is_created_every_minute(on: Simulation) -> None:
     on.apply()
     on.go_to("00:01:01")
     assert on.jobs() == ["00:01"]
@@ -90,14 +90,14 @@ def test_a_job_is_created_every_minute(on: Play) -> None:
     assert on.events() == ["Created job tick-29453761", "Saw completed job: tick-29453761, condition: Complete"]
 
 
-def test_successful_jobs_history_limit(on: Play) -> None:
+def test_successful_jobs_history_limit(on: Simulation) -> None:
     on.apply(successfulJobsHistoryLimit=2)
     on.go_to("00:05:30")
     assert on.jobs() == ["00:04", "00:05"]
     assert on.events("SuccessfulDelete") == [f"Deleted job tick-2945376{n}" for n in (1, 2, 3)]
 
 
-def test_failed_jobs_history_limit(on: Play) -> None:
+def test_failed_jobs_history_limit(on: Simulation) -> None:
     on.apply(sim={"sim.quorate.dev/fault": "Failed"}, job={"backoffLimit": 0}, failedJobsHistoryLimit=1)
     on.go_to("00:03:30")
     assert on.jobs() == ["00:03"]
@@ -109,7 +109,7 @@ def test_failed_jobs_history_limit(on: Play) -> None:
     ("policy", "jobs", "active"),
     [("Allow", ["00:01", "00:02", "00:03"], 3), ("Forbid", ["00:01"], 1), ("Replace", ["00:03"], 1)],
 )
-def test_concurrency_policy(on: Play, policy: str, jobs: list[str], active: int) -> None:
+def test_concurrency_policy(on: Simulation, policy: str, jobs: list[str], active: int) -> None:
     on.apply(sim=None, concurrencyPolicy=policy)
     on.go_to("00:03:30")
     assert on.jobs() == jobs
@@ -120,7 +120,7 @@ def test_concurrency_policy(on: Play, policy: str, jobs: list[str], active: int)
     assert len(on.events("SuccessfulDelete")) == (2 if policy == "Replace" else 0)
 
 
-def test_a_forbidden_job_starts_when_the_active_one_finishes(on: Play) -> None:
+def test_a_forbidden_job_starts_when_the_active_one_finishes(on: Simulation) -> None:
     on.apply(sim=None, concurrencyPolicy="Forbid")
     on.go_to("00:04:30")
     pod = on.world.reader.list("pods", "default")[0]
@@ -133,7 +133,7 @@ def test_a_forbidden_job_starts_when_the_active_one_finishes(on: Play) -> None:
     assert on.status["lastScheduleTime"] == "2026-01-01T00:04:00Z"
 
 
-def test_after_a_suspension_only_the_last_missed_job_starts(on: Play) -> None:
+def test_after_a_suspension_only_the_last_missed_job_starts(on: Simulation) -> None:
     on.apply(suspend=True)
     on.go_to("00:07:30")
     assert on.jobs() == []
@@ -142,7 +142,7 @@ def test_after_a_suspension_only_the_last_missed_job_starts(on: Play) -> None:
     assert on.jobs() == ["00:07"]
 
 
-def test_a_job_beyond_its_starting_deadline_is_skipped(on: Play) -> None:
+def test_a_job_beyond_its_starting_deadline_is_skipped(on: Simulation) -> None:
     on.apply("*/10 * * * *", suspend=True, startingDeadlineSeconds=30)
     on.go_to("00:12:00")
     on.edit(suspend=False)
@@ -152,7 +152,7 @@ def test_a_job_beyond_its_starting_deadline_is_skipped(on: Play) -> None:
     assert on.jobs() == ["00:20"]
 
 
-def test_a_deadline_passes_while_the_controller_is_down(on: Play) -> None:
+def test_a_deadline_passes_while_the_controller_is_down(on: Simulation) -> None:
     on.apply("*/10 * * * *", startingDeadlineSeconds=30)
     runner = on.world.manager.runners["cronjob-controller"]
     runner.pause()
@@ -169,7 +169,7 @@ def test_a_deadline_passes_while_the_controller_is_down(on: Play) -> None:
     assert on.jobs() == ["00:10", "00:40"]
 
 
-def test_too_many_missed_start_times_cause_an_event(on: Play) -> None:
+def test_too_many_missed_start_times_cause_an_event(on: Simulation) -> None:
     on.apply(suspend=True)
     on.go(2 * HOUR)
     on.edit(suspend=False)
@@ -179,7 +179,7 @@ def test_too_many_missed_start_times_cause_an_event(on: Play) -> None:
     assert len(on.jobs()) == 1
 
 
-def test_a_changed_schedule_starts_no_job_at_once(on: Play) -> None:
+def test_a_changed_schedule_starts_no_job_at_once(on: Simulation) -> None:
     on.apply("0 * * * *")
     on.go_to("00:30:30")
     on.edit(schedule="*/10 * * * *")
@@ -189,7 +189,7 @@ def test_a_changed_schedule_starts_no_job_at_once(on: Play) -> None:
     assert on.jobs() == ["00:40"]
 
 
-def test_the_schedule_uses_the_time_zone(on: Play) -> None:
+def test_the_schedule_uses_the_time_zone(on: Simulation) -> None:
     on.apply("0 9 * * *", timeZone="Asia/Tokyo")
     on.go(DAY - MINUTE)
     assert on.jobs() == []
@@ -199,7 +199,7 @@ def test_the_schedule_uses_the_time_zone(on: Play) -> None:
     assert stamp == "2026-01-02T09:00:00+09:00"
 
 
-def test_a_manually_created_job_does_not_affect_the_schedule(on: Play) -> None:
+def test_a_manually_created_job_does_not_affect_the_schedule(on: Simulation) -> None:
     on.apply("0 * * * *", sim=None, concurrencyPolicy="Forbid")
     owner = {
         "apiVersion": "batch/v1",
@@ -221,7 +221,7 @@ def test_a_manually_created_job_does_not_affect_the_schedule(on: Play) -> None:
     assert on.active() == ["tick-29453820"]
 
 
-def test_a_missing_active_job_is_reported(on: Play) -> None:
+def test_a_missing_active_job_is_reported(on: Simulation) -> None:
     on.apply(sim=None)
     on.go_to("00:01:30")
     on.client.delete(JOBS, "default", "tick-29453761", propagation="Background")
@@ -230,7 +230,7 @@ def test_a_missing_active_job_is_reported(on: Play) -> None:
     assert on.events("MissingJob") == ["Active job went missing: tick-29453761"]
 
 
-def test_a_foreign_job_of_the_same_name_is_left_alone(on: Play) -> None:
+def test_a_foreign_job_of_the_same_name_is_left_alone(on: Simulation) -> None:
     on.apply(sim=None)
     on.go_to("00:00:30")
     job = {
@@ -244,14 +244,14 @@ def test_a_foreign_job_of_the_same_name_is_left_alone(on: Play) -> None:
     assert on.active() == [] and on.events() == []
 
 
-def test_a_schedule_that_is_never_due_is_reported(on: Play) -> None:
+def test_a_schedule_that_is_never_due_is_reported(on: Simulation) -> None:
     on.apply("0 0 31 2 *")
     on.go(SECOND)
     text = "invalid schedule: 0 0 31 2 * : time difference between two schedules is less than 1 second"
     assert on.events("InvalidSchedule") == [text]
 
 
-def test_jobs_are_deleted_with_the_cron_job(on: Play) -> None:
+def test_jobs_are_deleted_with_the_cron_job(on: Simulation) -> None:
     on.apply(sim=None)
     on.go_to("00:02:30")
     on.client.delete(CRON_JOBS, "default", "tick", propagation="Background")

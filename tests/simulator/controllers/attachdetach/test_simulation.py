@@ -14,7 +14,7 @@ CLAIMS, VOLUMES = "persistentvolumeclaims", "persistentvolumes"
 SIM = "sim.quorate.dev/"
 
 
-class Play:
+class Simulation:
     def __init__(self, made: World) -> None:
         self.world, self.client = made, made.client()
         self.client.create(
@@ -110,11 +110,11 @@ class Play:
 
 
 @pytest.fixture
-def on() -> Play:
-    return Play(create_world(seed=3, config=WorldConfig(nodes=3)))
+def on() -> Simulation:
+    return Simulation(create_world(seed=3, config=WorldConfig(nodes=3)))
 
 
-def test_a_volume_is_attached_mounted_and_detached(on: Play) -> None:
+def test_a_volume_is_attached_mounted_and_detached(on: Simulation) -> None:
     on.claim(attach_after="5s", detach_after="3s")
     on.pod("a", "node-0")
     on.go(3 * SECOND)
@@ -140,7 +140,7 @@ def test_a_volume_is_attached_mounted_and_detached(on: Play) -> None:
     assert on.attached() == [] and list(on.world.reader.list(VOLUME_ATTACHMENTS)) == []
 
 
-def test_a_driver_without_attach_gets_no_volume_attachment(on: Play) -> None:
+def test_a_driver_without_attach_gets_no_volume_attachment(on: Simulation) -> None:
     on.client.create(
         CLAIMS,
         {
@@ -156,7 +156,7 @@ def test_a_driver_without_attach_gets_no_volume_attachment(on: Play) -> None:
     assert on.phase("a") == "Running" and list(on.world.reader.list(VOLUME_ATTACHMENTS)) == []
 
 
-def test_a_second_node_waits_for_the_detach(on: Play) -> None:
+def test_a_second_node_waits_for_the_detach(on: Simulation) -> None:
     on.claim()
     on.pod("a", "node-0")
     on.go()
@@ -173,7 +173,7 @@ def test_a_second_node_waits_for_the_detach(on: Play) -> None:
     assert (on.phase("b"), on.attached()) == ("Running", ["node-1"])
 
 
-def test_a_read_write_many_volume_is_attached_to_both_nodes(on: Play) -> None:
+def test_a_read_write_many_volume_is_attached_to_both_nodes(on: Simulation) -> None:
     on.claim(mode="ReadWriteMany")
     on.pod("a", "node-0")
     on.pod("b", "node-1")
@@ -182,7 +182,7 @@ def test_a_read_write_many_volume_is_attached_to_both_nodes(on: Play) -> None:
     assert on.phase("a") == on.phase("b") == "Running"
 
 
-def test_two_pods_on_one_node_share_an_attachment(on: Play) -> None:
+def test_two_pods_on_one_node_share_an_attachment(on: Simulation) -> None:
     on.claim()
     on.pod("a", "node-0")
     on.pod("b", "node-0")
@@ -192,7 +192,7 @@ def test_two_pods_on_one_node_share_an_attachment(on: Play) -> None:
     assert on.attached() == ["node-0"]
 
 
-def test_an_unreachable_node_keeps_its_volume_while_the_pod_exists(on: Play) -> None:
+def test_an_unreachable_node_keeps_its_volume_while_the_pod_exists(on: Simulation) -> None:
     on.claim()
     on.pod("a", "node-0")
     on.go()
@@ -203,7 +203,7 @@ def test_an_unreachable_node_keeps_its_volume_while_the_pod_exists(on: Play) -> 
     assert on.phase("a") == "Running" and on.attached() == ["node-0"]
 
 
-def test_a_volume_is_force_detached_after_six_minutes(on: Play) -> None:
+def test_a_volume_is_force_detached_after_six_minutes(on: Simulation) -> None:
     on.claim()
     on.pod("a", "node-0")
     on.go()
@@ -225,7 +225,7 @@ def test_a_volume_is_force_detached_after_six_minutes(on: Play) -> None:
     assert on.in_status("node-0") == ([], [])
 
 
-def test_a_ready_node_is_never_force_detached(on: Play) -> None:
+def test_a_ready_node_is_never_force_detached(on: Simulation) -> None:
     on.claim()
     on.pod("a", "node-0")
     on.go()
@@ -240,7 +240,7 @@ def test_a_ready_node_is_never_force_detached(on: Play) -> None:
     assert on.attached() == []
 
 
-def test_an_out_of_service_node_is_force_detached_at_once(on: Play) -> None:
+def test_an_out_of_service_node_is_force_detached_at_once(on: Simulation) -> None:
     on.claim()
     on.pod("a", "node-0")
     on.go()
@@ -253,7 +253,7 @@ def test_an_out_of_service_node_is_force_detached_at_once(on: Play) -> None:
     assert on.attached() == []
 
 
-def test_attach_errors_are_reported_until_the_attach_succeeds(on: Play) -> None:
+def test_attach_errors_are_reported_until_the_attach_succeeds(on: Simulation) -> None:
     on.claim(fault="AttachFailed")
     on.pod("a", "node-0")
     on.go(3 * SECOND)
@@ -269,7 +269,7 @@ def test_attach_errors_are_reported_until_the_attach_succeeds(on: Play) -> None:
     assert "attachError" not in on.world.reader.list(VOLUME_ATTACHMENTS)[0]["status"]
 
 
-def test_a_failed_detach_blocks_the_next_attach(on: Play) -> None:
+def test_a_failed_detach_blocks_the_next_attach(on: Simulation) -> None:
     on.claim(fault="DetachFailed")
     on.pod("a", "node-0")
     on.go()
@@ -283,14 +283,14 @@ def test_a_failed_detach_blocks_the_next_attach(on: Play) -> None:
     assert (on.attached(), on.phase("b")) == (["node-1"], "Running")
 
 
-def test_the_volume_of_a_finished_pod_is_detached(on: Play) -> None:
+def test_the_volume_of_a_finished_pod_is_detached(on: Simulation) -> None:
     on.claim()
     on.pod("a", "node-0", fault="Succeeded")
     on.go(5 * SECOND)
     assert (on.phase("a"), on.attached()) == ("Succeeded", [])
 
 
-def test_a_volume_is_deleted_once_it_is_detached(on: Play) -> None:
+def test_a_volume_is_deleted_once_it_is_detached(on: Simulation) -> None:
     on.claim()
     on.client.patch(VOLUMES, "", on.volume, {"metadata": {"annotations": {SIM + "detach-after": "10s"}}})
     on.pod("a", "node-0")
@@ -302,7 +302,7 @@ def test_a_volume_is_deleted_once_it_is_detached(on: Play) -> None:
     assert list(on.world.reader.list(VOLUMES)) == [] and list(on.world.reader.list(VOLUME_ATTACHMENTS)) == []
 
 
-def test_a_stateful_set_pod_moves_with_its_volume(on: Play) -> None:
+def test_a_stateful_set_pod_moves_with_its_volume(on: Simulation) -> None:
     template = {
         "metadata": {"name": "data"},
         "spec": {

@@ -15,7 +15,7 @@ SCALED = (
 )
 
 
-class Play:
+class Simulation:
     def __init__(self, made: World) -> None:
         self.world, self.client = made, made.client()
 
@@ -82,11 +82,11 @@ class Play:
 
 
 @pytest.fixture
-def on() -> Play:
-    return Play(create_world(seed=3, config=WorldConfig(nodes=3)))
+def on() -> Simulation:
+    return Simulation(create_world(seed=3, config=WorldConfig(nodes=3)))
 
 
-def test_scale_up_is_immediate_and_scale_down_after_five_minutes(on: Play) -> None:
+def test_scale_up_is_immediate_and_scale_down_after_five_minutes(on: Simulation) -> None:
     on.deploy(cpu="50m")
     on.go(MINUTE)
     on.scale()
@@ -126,7 +126,7 @@ def test_scale_up_is_immediate_and_scale_down_after_five_minutes(on: Play) -> No
     assert on.events()[-1] == "New size: 2; reason: All metrics below target"
 
 
-def test_an_autoscaler_syncs_every_fifteen_seconds(on: Play) -> None:
+def test_an_autoscaler_syncs_every_fifteen_seconds(on: Simulation) -> None:
     on.deploy(replicas=1, cpu="10m")
     on.scale(minReplicas=3)
     on.go(14 * SECOND)
@@ -141,7 +141,7 @@ def test_an_autoscaler_syncs_every_fifteen_seconds(on: Play) -> None:
     assert on.events()[-1] == "New size: 10; reason: Current number of replicas above Spec.MaxReplicas"
 
 
-def test_missing_metrics_are_reported(on: Play) -> None:
+def test_missing_metrics_are_reported(on: Simulation) -> None:
     on.deploy()
     on.scale()
     on.go(31 * SECOND)
@@ -159,7 +159,7 @@ def test_missing_metrics_are_reported(on: Play) -> None:
     assert (on.status()["currentReplicas"], on.status()["desiredReplicas"]) == (2, 0)
 
 
-def test_one_failing_metric_prevents_scaling_down(on: Play) -> None:
+def test_one_failing_metric_prevents_scaling_down(on: Simulation) -> None:
     on.deploy(replicas=4, cpu="10m")
     external = {
         "type": "External",
@@ -177,7 +177,7 @@ def test_one_failing_metric_prevents_scaling_down(on: Play) -> None:
     assert on.conditions()["ScalingActive"][1] == "ValidMetricFound"
 
 
-def test_a_target_with_zero_replicas_stays_at_zero(on: Play) -> None:
+def test_a_target_with_zero_replicas_stays_at_zero(on: Simulation) -> None:
     on.deploy(replicas=0)
     on.scale()
     on.go()
@@ -195,7 +195,7 @@ def test_a_target_with_zero_replicas_stays_at_zero(on: Play) -> None:
         ("DaemonSet", "web", "the server could not find the requested resource"),
     ],
 )
-def test_a_target_that_cannot_be_scaled(on: Play, kind: str, target: str, error: str) -> None:
+def test_a_target_that_cannot_be_scaled(on: Simulation, kind: str, target: str, error: str) -> None:
     on.deploy()
     on.scale(kind=kind, target=target)
     on.go()
@@ -204,7 +204,7 @@ def test_a_target_that_cannot_be_scaled(on: Play, kind: str, target: str, error:
     assert on.conditions() == {"AbleToScale": ("False", "FailedGetScale", text)}
 
 
-def test_two_autoscalers_for_the_same_pods(on: Play) -> None:
+def test_two_autoscalers_for_the_same_pods(on: Simulation) -> None:
     on.deploy(cpu="100m")
     on.scale("one")
     on.scale("two")
@@ -213,7 +213,7 @@ def test_two_autoscalers_for_the_same_pods(on: Play) -> None:
     assert on.conditions("one")["ScalingActive"] == ("False", "AmbiguousSelector", text)
 
 
-def test_a_stateful_set_and_a_behaviour(on: Play) -> None:
+def test_a_stateful_set_and_a_behaviour(on: Simulation) -> None:
     on.client.create(
         "statefulsets.apps",
         {
