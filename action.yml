@@ -1,5 +1,5 @@
-name: Rehearse
-description: Run failure and maintenance drills against Kubernetes manifests in a simulated cluster, or audit them
+name: Quorate
+description: Audit the stateful workloads in Kubernetes manifests, or simulate failures and maintenance against them
 inputs:
   command:
     description: rehearse or audit
@@ -8,11 +8,11 @@ inputs:
     description: Files and folders with manifests, one per line
     required: true
   drills:
-    description: For rehearse, names of the drills, with spaces between them; by default all (`quorate rehearse --list`)
+    description: For rehearse, the names of drills, separated by spaces; by default the usual ones (`quorate rehearse --list`)
     default: ""
   fail-on:
     description: >-
-      The step fails from this on, or never. For rehearse fail (the default) or degraded; for audit error (the default),
+      The result from which the step fails, or never. For rehearse fail (the default) or degraded; for audit error (the default),
       warning or note
     default: ""
   options:
@@ -22,19 +22,19 @@ inputs:
     description: For audit, a file of `quorate audit --write-baseline`; only new findings count
     default: ""
   sarif-file:
-    description: For audit, where to write the report for code scanning
-    default: quorate-audit.sarif
+    description: Where to write the report for code scanning; empty for none
+    default: quorate.sarif
   version:
     description: A branch, tag or commit of quorate to install instead of the one that `uses` names
     default: ""
 outputs:
   sarif-file:
-    description: The report of an audit for code scanning; empty if the audit did not get that far
-    value: ${{ steps.audit.outputs.sarif-file }}
+    description: The report for code scanning; empty if the command ended with an error
+    value: ${{ steps.run.outputs.sarif-file }}
 runs:
   using: composite
   steps:
-  - uses: actions/setup-python@v5
+  - uses: actions/setup-python@v6
     with:
       python-version: "3.12"
   - name: Install
@@ -56,49 +56,33 @@ runs:
         --override-channels --channel conda-forge --no-deps "${programs[@]}"; then
         echo "$RUNNER_TEMP/programs/bin" >> "$GITHUB_PATH"
       fi
-  - name: Rehearse
-    if: inputs.command != 'audit'
+  - name: Run
+    id: run
     shell: bash
     env:
       COMMAND: ${{ inputs.command }}
       PATHS: ${{ inputs.paths }}
-      OPTIONS: ${{ inputs.options }}
       DRILLS: ${{ inputs.drills }}
-      FAIL_ON: ${{ inputs.fail-on }}
-    run: |
-      if [ "$COMMAND" != rehearse ]; then echo "command must be rehearse or audit" >&2; exit 2; fi
-      arguments=(-o markdown --fail-on "${FAIL_ON:-fail}")
-      for drill in $DRILLS; do arguments+=(--drill "$drill"); done
-      while IFS= read -r word; do [ -z "$word" ] || arguments+=("$word"); done <<< "$OPTIONS"
-      arguments+=(--)
-      while IFS= read -r path; do [ -z "$path" ] || arguments+=("$path"); done <<< "$PATHS"
-      code=0
-      "$RUNNER_TEMP/quorate/bin/quorate" rehearse "${arguments[@]}" > "$RUNNER_TEMP/rehearsal.md" || code=$?
-      tee -a "$GITHUB_STEP_SUMMARY" < "$RUNNER_TEMP/rehearsal.md"
-      exit "$code"
-  - name: Audit
-    id: audit
-    if: inputs.command == 'audit'
-    shell: bash
-    env:
-      PATHS: ${{ inputs.paths }}
       FAIL_ON: ${{ inputs.fail-on }}
       OPTIONS: ${{ inputs.options }}
       BASELINE: ${{ inputs.baseline }}
       SARIF_FILE: ${{ inputs.sarif-file }}
     run: |
-      summary="$RUNNER_TEMP/audit.md"
+      if [ "$COMMAND" != rehearse ] && [ "$COMMAND" != audit ]; then echo "command must be rehearse or audit" >&2; exit 2; fi
+      summary="$RUNNER_TEMP/report.md"
       rm -f "$summary"
-      arguments=(--fail-on "${FAIL_ON:-error}" --report "$summary")
+      arguments=(--report "$summary")
+      if [ -n "$FAIL_ON" ]; then arguments+=(--fail-on "$FAIL_ON"); fi
       if [ -n "$SARIF_FILE" ]; then arguments+=(--report "$SARIF_FILE"); fi
       if [ -n "$BASELINE" ]; then arguments+=(--baseline "$BASELINE"); fi
+      for drill in $DRILLS; do arguments+=(--drill "$drill"); done
       while IFS= read -r word; do [ -z "$word" ] || arguments+=("$word"); done <<< "$OPTIONS"
       paths=()
-      while IFS= read -r path; do [ -z "$path" ] || paths+=("$path"); done <<< "$PATHS"
-      # Without paths it would audit the cluster of the runner's kubeconfig.
+      while IFS= read -r path; do [ -z "$path" ] || paths+=(--filename "$path"); done <<< "$PATHS"
+      # Without paths it would read the cluster of the runner's kubeconfig.
       if [ "${#paths[@]}" = 0 ]; then echo "paths is empty" >&2; exit 2; fi
       code=0
-      "$RUNNER_TEMP/quorate/bin/quorate" audit "${arguments[@]}" -- "${paths[@]}" || code=$?
+      "$RUNNER_TEMP/quorate/bin/quorate" "$COMMAND" "${arguments[@]}" "${paths[@]}" || code=$?
       if [ -f "$summary" ]; then
         cat "$summary" >> "$GITHUB_STEP_SUMMARY"
       fi
@@ -108,7 +92,7 @@ runs:
       import json, os, pathlib
       file = pathlib.Path(os.environ["SARIF_FILE"])
       log = json.loads(file.read_bytes())
-      log["runs"][0]["results"] = [result for result in log["runs"][0]["results"] if not result["suppressions"]]
+      log["runs"][0]["results"] = [result for result in log["runs"][0]["results"] if not result.get("suppressions")]
       file.write_text(json.dumps(log))
       END
         echo "sarif-file=$SARIF_FILE" >> "$GITHUB_OUTPUT"

@@ -18,7 +18,7 @@ folder=$(mktemp -d)
 trap 'rm -rf "$folder"' EXIT
 cp examples/spoiled/etcd-no-budget.yaml examples/broken-rollback.tar.xz "$folder"
 cd "$folder"
-export QUORATE_CACHE_DIR=$folder/cache UV_COMPILE_BYTECODE=1
+export QUORATE_CACHE_DIR=$folder/cache
 
 # expect EXIT_CODE TEXT COMMAND...
 expect() {
@@ -30,3 +30,20 @@ expect() {
 expect 1 budget-missing quorate audit etcd-no-budget.yaml --check budget-missing
 expect 1 PodDisruptionBudget quorate rehearse etcd-no-budget.yaml --drill node-drain
 expect 1 '"verdict": "problem"' quorate diagnose -A --dump broken-rollback.tar.xz -o json
+expect 0 '"AuditReport"' quorate --schema
+expect 0 'Usage: kubectl quorate audit' kubectl-quorate audit --help
+expect 0 rehearse kubectl_complete-quorate re
+expect 2 'quorate[mcp]' quorate mcp
+
+cat > client.py <<'END'
+import asyncio
+from mcp import Client, StdioServerParameters
+
+async def main():
+    server = StdioServerParameters(command="quorate", args=["mcp", "--dump", "broken-rollback.tar.xz"])
+    async with Client(server) as client:
+        print((await client.call_tool("diagnose", {"target": "statefulset/db"})).content[0].text)
+
+asyncio.run(main())
+END
+from="quorate[mcp] @ file://$wheel" expect 0 'A problem was found' python client.py

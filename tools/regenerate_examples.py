@@ -10,10 +10,10 @@ import shutil
 import sys
 from pathlib import Path
 
-from quorate import api
-from quorate.audit.report import Report, audit_formats
-from quorate.rehearse.report.overview import rehearsal_formats
-from quorate.system.parallel import cores
+from quorate.audit.api import audit_input
+from quorate.inputs.given import Input
+from quorate.rehearse.api import rehearsal_formats, rehearse_input
+from quorate.system.workers import workers
 
 ROOT = Path(__file__).parent.parent
 EXPECTED = ROOT / "examples" / "expected"
@@ -31,7 +31,8 @@ def examples() -> list[str]:
 
 def rehearsed(example: str, jobs: int | None = None) -> dict[str, str]:
     """The expected files of an example: {file name: content}. The working directory must be the root."""
-    result = api.rehearse(example, jobs=jobs or cores())
+    with workers(jobs):
+        result = rehearse_input(Input.of([example]))
     formats = rehearsal_formats(result)
     warnings = "".join(f"warning: {warning}\n" for warning in result.warnings)
     name = example.removeprefix("examples/").removesuffix(".yaml").replace("/", "-")
@@ -40,7 +41,7 @@ def rehearsed(example: str, jobs: int | None = None) -> dict[str, str]:
 
 def audited() -> dict[str, str]:
     """The expected file of the example repository. The working directory must be its folder."""
-    return {"gitops-audit.txt": audit_formats(Report(api.audit("."))).render("text", COLUMNS)}
+    return {"gitops-audit.txt": audit_input(Input.of(["."])).formats().render("text", COLUMNS)}
 
 
 def main() -> None:

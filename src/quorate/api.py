@@ -1,70 +1,248 @@
-"""Quorate as a library: paths in, a result out, whose `findings` are all of one type, `Finding`.
+"""The Python API, which users reach as `quorate.audit`, `quorate.rehearse` and `quorate.diagnose`."""
 
-Input that cannot be used raises `QuorateError`. Nothing is printed or changed. `jobs` above 1 starts worker processes.
-"""
-
-from collections.abc import Sequence
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import contextmanager
+from dataclasses import dataclass, field
 from pathlib import Path
+from typing import TYPE_CHECKING, Any, Literal, TypedDict, Unpack, get_args
 
-from quorate.audit.api import AuditResult, Configuration, read_configuration, run_audit
-from quorate.checks.registry import check_named, load, no_such_check
-from quorate.diagnose.api import DiagnosisRequest, DiagnosisResult, diagnose_dump, parse_target
+import orjson
+
 from quorate.errors import QuorateError, UsageError
 from quorate.inputs.given import Input
 from quorate.model.finding import Finding, Observed, Simulated, Unknown
-from quorate.rehearse.api import Rehearsal, RehearsalOptions, rehearse_input
-from quorate.sources.dump import reader as dumps
-from quorate.sources.manifests import reader as manifests
-from quorate.sources.repository.reader import read_environments
+from quorate.model.not_judged import NotJudged
+from quorate.report.formats import Formats
+from quorate.sources.software_dir import using
 from quorate.system.workers import workers
 
-__all__ = ["Finding", "Observed", "QuorateError", "Simulated", "Unknown", "audit", "diagnose", "rehearse"]
+if TYPE_CHECKING:
+    from quorate.rehearse.api import Rehearsal
+
+__all__ = [
+    "Finding",
+    "NotJudged",
+    "Observed",
+    "QuorateError",
+    "Result",
+    "Simulated",
+    "Unknown",
+    "audit",
+    "diagnose",
+    "rehearse",
+]
+
+Format = Literal["text", "json", "yaml", "markdown", "html", "sarif", "junit"]
+Names = str | Sequence[str]
+Paths = str | Path | Sequence[str | Path]
+
+
+class InputOptions(TypedDict, total=False):
+    """Further keywords of all three functions, named as the options of the commands. `set_values` is --set."""
+
+    selector: str
+    only: Names
+    kustomize: Paths
+    chart: str | Path
+    values: Paths
+    set_values: Names
+    release: str
+    offline: bool
+    charts_dir: Paths
+    allow_exec: bool
+    software_dir: Paths
+
+
+@dataclass(frozen=True)
+class Result:
+    """What a command has found. No findings is not a pass: check `exit_code`. It can be pickled.
+
+    Attributes:
+        exit_code: 0 no problem, 1 a problem was found, 2 the result is unknown.
+        findings: Each has a `proof` (`Observed`, `Simulated` or `Unknown`) and a `fix`. Secrets are not masked here.
+        not_judged: What could not be read, rendered or simulated, each with a `reason` and a `next_step`.
+        warnings: What the command prints on stderr.
+    """
+
+    exit_code: int
+    findings: tuple[Finding, ...]
+    not_judged: tuple[NotJudged, ...]
+    warnings: tuple[str, ...]
+    _render: Callable[[str], str] = field(repr=False, compare=False)
+
+    def render(self, format: Format = "text") -> str:
+        """Return the report as `-o FORMAT` prints it, with secrets masked. Raises QuorateError for an unknown format."""
+        return self._render(_one_of("format", format, get_args(Format)))
+
+    def to_dict(self) -> dict[str, Any]:
+        """Return the report as `-o json` prints it. `quorate --schema` describes it."""
+        return orjson.loads(self.render("json"))
+
+    def __getstate__(self) -> dict[str, Any]:
+        # The renderers are closures over all that was read.
+        return {**vars(self), "_render": {format: self.render(format) for format in get_args(Format)}.get}
 
 
 def audit(
-    *paths: str | Path,
-    dump: bool = False,
-    namespace: str = "",
-    checks: Sequence[str] = (),
+    *inputs: str | Path,
+    dump: Paths = (),
+    namespace: str | None = None,
+    all_namespaces: bool = False,
+    context: str | None = None,
+    kubeconfig: str | Path | None = None,
+    checks: Names = (),
+    skip: Names = (),
     config: str | Path | None = None,
+    baseline: str | Path | None = None,
+    fail_on: Literal["error", "warning", "note", "never"] = "error",
     jobs: int = 1,
-) -> AuditResult:
-    """Audit manifests, or with `dump` a dump, by the checks with these ids (default: all) and a configuration file.
+    **options: Unpack[InputOptions],
+) -> Result:
+    """Find misconfigurations that cause outages or data loss, as `quorate audit` does.
 
-    What the checks could not tell is in `undecided` and `not_judged`, not in `findings`: a gate should use `exit_code("error")`.
+    `inputs` are paths of manifests, and objects such as "statefulset/db". Without a path or a `dump`, the cluster of the
+    kubeconfig is read. `checks` and `skip` take IDs of checks. `jobs` above 1 starts worker processes.
+    Raises QuorateError if the input cannot be used.
+
+    >>> result = quorate.audit("examples/spoiled/etcd-no-budget.yaml", checks="budget-missing")
+    >>> [(finding.severity, finding.subject.name) for finding in result.findings]
+    [('error', 'etcd')]
+    >>> result.exit_code, result.to_dict()["kind"]
+    (1, 'AuditReport')
     """
-    for id in set(checks) - {check.id for check in load()}:
-        raise UsageError(no_such_check(id))
-    chosen = [check_named(id) for id in checks] or load()
-    if dump:
-        given = [dumps.read(map(Path, paths), namespace, as_lists=True)]
-    else:
-        given = read_environments([str(path) for path in paths], namespace=namespace)
-        for environment in given:
-            manifests.check_auditable(environment)
-    configuration = Configuration() if config is None else read_configuration(Path(config))
-    return run_audit(given, chosen, configuration, jobs=jobs)
+    from quorate.audit.api import audit_input
+
+    _one_of("fail_on", fail_on, ("error", "warning", "note", "never"))
+    with _reading(inputs, True, dump, namespace, all_namespaces, context, kubeconfig, options) as given, workers(jobs):
+        report = audit_input(
+            given,
+            checks=_many(checks),
+            skip=_many(skip),
+            config=_path(config),
+            baseline=_path(baseline),
+            fail_on=None if fail_on == "never" else fail_on,
+        )
+        return _result(report.formats(), report.result.findings, report.result.not_judged)
 
 
 def rehearse(
-    *paths: str | Path,
-    drills: Sequence[str] = (),
+    *inputs: str | Path,
+    dump: Paths = (),
+    namespace: str | None = None,
+    all_namespaces: bool = False,
+    context: str | None = None,
+    kubeconfig: str | Path | None = None,
+    drills: Names = (),
     seed: int = 0,
     fixes: bool = True,
     config: str | Path | None = None,
+    fail_on: Literal["fail", "degraded", "never"] = "fail",
     jobs: int = 1,
-) -> Rehearsal:
-    """Run the drills with these names (default: the usual ones) against manifests, and with `fixes` look for fixes.
+    **options: Unpack[InputOptions],
+) -> Result:
+    """Simulate drains, crashes and updates, as `quorate rehearse` does. A drill that does not pass is a finding.
 
-    What could not be rehearsed is in `not_judged`, not in `findings`: a gate should use `exit_code()`.
+    The input is that of `audit`. `drills` takes names, by default the usual ones. With `fixes`, fixes are simulated too.
+    Raises QuorateError if the input cannot be used.
+
+    >>> result = quorate.rehearse("examples/spoiled/etcd-no-budget.yaml", drills="node-drain")
+    >>> finding = result.findings[0]
+    >>> finding.check, [edit.ref.kind for edit in finding.fix.edits]
+    ('node-drain', ['PodDisruptionBudget'])
     """
-    configuration = Configuration() if config is None else read_configuration(Path(config))
-    with workers(jobs):
-        result = rehearse_input(Input.of([*map(Path, paths)]), RehearsalOptions(drills, seed=seed, fixes=fixes))
-    return result.accepting(configuration.acceptances)
+    from quorate.rehearse.api import FAIL_ON, RehearsalOptions, rehearsal_formats, rehearse_input
+
+    failing = FAIL_ON[_one_of("fail_on", fail_on, [*FAIL_ON])]
+    with _reading(inputs, True, dump, namespace, all_namespaces, context, kubeconfig, options) as given, workers(jobs):
+        result = rehearse_input(given, RehearsalOptions(drills=_many(drills), seed=seed, fixes=fixes))
+        result = with_configuration(result, given, _path(config))
+        return _result(rehearsal_formats(result, failing), result.findings, result.not_judged)
 
 
-def diagnose(*paths: str | Path, target: str = "", namespace: str | None = None) -> DiagnosisResult:
-    """Diagnose a dump: everything in it, or a `target` such as "statefulset/kafka"."""
-    found = parse_target([target], namespace)
-    return diagnose_dump([Path(path) for path in paths], DiagnosisRequest(((found, None),) if found else (), namespace))
+def diagnose(
+    *inputs: str | Path,
+    dump: Paths = (),
+    namespace: str | None = None,
+    all_namespaces: bool = False,
+    context: str | None = None,
+    kubeconfig: str | Path | None = None,
+    **options: Unpack[InputOptions],
+) -> Result:
+    """Find the cause of a problem, as `quorate diagnose` does. The most likely cause of each object comes first.
+
+    The input is that of `audit`, but a string such as "deploy/web" is always an object, never a folder.
+    Raises QuorateError if the input cannot be used.
+
+    >>> result = quorate.diagnose("statefulset/db", namespace="prod", dump="examples/broken-rollback.tar.xz")
+    >>> result.exit_code, result.findings[0].check
+    (1, 'broken-rollback')
+    """
+    from quorate.diagnose.api import diagnose_input
+
+    with _reading(inputs, False, dump, namespace, all_namespaces, context, kubeconfig, options) as given:
+        report = diagnose_input(given)
+        return _result(report.formats, report.result.findings, report.result.evidence.not_judged)
+
+
+def with_configuration(result: "Rehearsal", given: Input, config: Path | None = None) -> "Rehearsal":
+    """Apply what the configuration accepts as not judged. That loads all checks, so it is skipped where it changes nothing."""
+    if not (result.not_judged or config):
+        return result
+    from quorate.audit.api import read_configuration
+
+    return result.accepting(read_configuration(config, given.paths).acceptances)
+
+
+@contextmanager
+def _reading(
+    words: Sequence[str | Path],
+    prefer_paths: bool,
+    dump: Paths,
+    namespace: str | None,
+    everywhere: bool,
+    context: str | None,
+    kubeconfig: str | Path | None,
+    options: InputOptions,
+) -> Iterator[Input]:
+    """Yield the input, with the user's catalogue entries in use. Raises UsageError, and TypeError for an unknown keyword."""
+    if unknown := options.keys() - InputOptions.__optional_keys__:
+        raise TypeError(f"unexpected keyword argument {min(unknown)!r}")
+    given = Input.of(
+        words,
+        prefer_paths=prefer_paths,
+        dump=tuple(map(Path, _many(dump))),
+        namespace=namespace,
+        everywhere=everywhere,
+        context=context,
+        kubeconfig=_path(kubeconfig),
+        selector=options.get("selector", ""),
+        patterns=_many(options.get("only", ())),
+        kustomize=_many(options.get("kustomize", ())),
+        chart=str(options.get("chart") or "") or None,
+        values=_many(options.get("values", ())),
+        set_values=_many(options.get("set_values", ())),
+        release=options.get("release"),
+        offline=options.get("offline", False),
+        charts_dir=_many(options.get("charts_dir", ())),
+        allow_exec=options.get("allow_exec", False),
+    )
+    with using([*map(Path, _many(options.get("software_dir", ())))]):
+        yield given
+
+
+def _result(formats: Formats, findings: Sequence[Finding], not_judged: Sequence[NotJudged]) -> Result:
+    return Result(formats.exit_code, tuple(findings), tuple(not_judged), tuple(formats.warnings), formats.render)
+
+
+def _many(given: Paths) -> tuple[str, ...]:
+    return (str(given),) if isinstance(given, str | Path) else tuple(map(str, given))
+
+
+def _path(given: str | Path | None) -> Path | None:
+    return None if given is None else Path(given)
+
+
+def _one_of(name: str, value: str, choices: Sequence[str]) -> str:
+    if value not in choices:
+        raise UsageError(f"{name}={value!r}: choose one of {', '.join(choices)}")
+    return value

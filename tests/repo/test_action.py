@@ -6,7 +6,6 @@ import shlex
 import subprocess
 import sys
 from pathlib import Path
-from typing import Any
 
 import pytest
 import yaml
@@ -14,15 +13,15 @@ from tests.forks import forked_quorate
 
 ROOT = Path(__file__).parents[2]
 ACTION = yaml.safe_load((ROOT / "action.yml").read_text())
-INSTALL, REHEARSE, AUDIT = ACTION["runs"]["steps"][1:]
+INSTALL, RUN = ACTION["runs"]["steps"][1:]
 
 
 def test_every_input_reaches_a_step_as_a_variable() -> None:
     """Not as text in a script, where it could run commands."""
     for name in ACTION["inputs"]:
-        used = [step for step in (INSTALL, REHEARSE, AUDIT) if f"${{{{ inputs.{name} }}}}" in step["env"].values()]
+        used = [step for step in (INSTALL, RUN) if f"${{{{ inputs.{name} }}}}" in step["env"].values()]
         assert used, name
-    assert not any("${{" in step["run"] for step in (INSTALL, REHEARSE, AUDIT))
+    assert not any("${{" in step["run"] for step in (INSTALL, RUN))
 
 
 @pytest.mark.parametrize(
@@ -36,13 +35,16 @@ def test_the_report_is_in_the_summary(tmp_path: Path, inputs: dict[str, str], co
         o for o in yaml.safe_load_all((ROOT / "examples/etcd.yaml").read_text()) if o["kind"] != "PodDisruptionBudget"
     ]
     (folder / "etcd.yaml").write_text(yaml.safe_dump_all(objects))
-    done = run(REHEARSE, {"paths": f"{folder}\n", **inputs}, tmp_path)
+    done = run({"paths": f"{folder}\n", **inputs}, tmp_path)
     assert done.returncode == code, done.stderr
-    summary = (tmp_path / "summary.md").read_text()
+    summary = tmp_path / "summary.md"
     if code == 2:
-        assert "no such drill: no-such" in done.stderr and not summary
+        assert "no such drill: no-such" in done.stderr and not summary.exists()
     else:
-        assert summary.startswith("## ❌ Rehearsal of etcd\n") and "| node-drain | ❌ fail |" in summary
+        assert (
+            summary.read_text().startswith("## ❌ Rehearsal of etcd\n")
+            and "| node-drain | ❌ fail |" in summary.read_text()
+        )
 
 
 def test_an_audit_that_fails_has_its_summary_and_its_file_for_code_scanning(tmp_path: Path) -> None:
@@ -51,7 +53,7 @@ def test_an_audit_that_fails_has_its_summary_and_its_file_for_code_scanning(tmp_
     for obj in objects:
         obj["metadata"]["annotations"] = {"audit.quorate.dev/ignore.spread-missing": "there is only one node"}
     manifests.write_text(yaml.safe_dump_all(objects))
-    done = run(AUDIT, {"paths": f"{manifests}\n", "sarif-file": str(sarif)}, tmp_path)
+    done = run({"command": "audit", "paths": f"{manifests}\n", "sarif-file": str(sarif)}, tmp_path)
     assert done.returncode == 1 and "budget-missing" in done.stdout and "1 ignored" in done.stdout, done.stderr
     assert "**Problem (budget-missing):**" in (tmp_path / "summary.md").read_text()
     assert (tmp_path / "output").read_text() == f"sarif-file={sarif}\n"
@@ -60,22 +62,20 @@ def test_an_audit_that_fails_has_its_summary_and_its_file_for_code_scanning(tmp_
 
 
 @pytest.mark.parametrize(("options", "code"), [("", 2), ("--fail-on=never\n", 0)])
-@pytest.mark.parametrize("step", [REHEARSE, AUDIT])
-def test_what_was_not_judged_fails_the_step(tmp_path: Path, step: dict[str, Any], options: str, code: int) -> None:
+@pytest.mark.parametrize("command", ["rehearse", "audit"])
+def test_what_was_not_judged_fails_the_step(tmp_path: Path, command: str, options: str, code: int) -> None:
     (tmp_path / "m.yaml").write_text("{apiVersion: x.io/v1, kind: MongoDB, metadata: {name: m}, spec: {replicas: 3}}")
-    done = run(step, {"paths": str(tmp_path / "m.yaml"), "sarif-file": "", "options": options}, tmp_path)
+    done = run({"command": command, "paths": str(tmp_path / "m.yaml"), "sarif-file": "", "options": options}, tmp_path)
     assert done.returncode == code and "MongoDB/m" in (tmp_path / "summary.md").read_text()
 
 
-@pytest.mark.parametrize(
-    ("step", "inputs"), [(AUDIT, {"paths": "\n"}), (REHEARSE, {"command": "audits", "paths": "k8s"})]
-)
-def test_wrong_inputs_run_nothing(tmp_path: Path, step: dict[str, Any], inputs: dict[str, str]) -> None:
-    done = run(step, inputs, tmp_path)
+@pytest.mark.parametrize("inputs", [{"paths": "\n"}, {"command": "resize", "paths": "k8s"}])
+def test_wrong_inputs_run_nothing(tmp_path: Path, inputs: dict[str, str]) -> None:
+    done = run(inputs, tmp_path)
     assert done.returncode == 2 and not done.stderr.startswith("quorate")
 
 
-def run(step: dict[str, Any], inputs: dict[str, str], temporary: Path) -> subprocess.CompletedProcess[str]:
+def run(inputs: dict[str, str], temporary: Path) -> subprocess.CompletedProcess[str]:
     program = temporary / "quorate/bin/quorate"
     program.parent.mkdir(parents=True)
     program.write_text(f'#!/bin/sh\nexec {shlex.join(forked_quorate())} "$@"\n')
@@ -84,7 +84,7 @@ def run(step: dict[str, Any], inputs: dict[str, str], temporary: Path) -> subpro
     values = {
         f"${{{{ inputs.{name} }}}}": inputs.get(name, i.get("default", "")) for name, i in ACTION["inputs"].items()
     }
-    variables = {name: values[text] for name, text in step["env"].items()}
+    variables = {name: values[text] for name, text in RUN["env"].items()}
     environment = {
         **os.environ,
         **variables,
@@ -93,7 +93,9 @@ def run(step: dict[str, Any], inputs: dict[str, str], temporary: Path) -> subpro
         "GITHUB_OUTPUT": str(temporary / "output"),
     }
     script = temporary / "script.sh"
-    script.write_text(step["run"])
+    script.write_text(RUN["run"])
     # The shell that GitHub starts for `shell: bash`.
     command = ["bash", "--noprofile", "--norc", "-eo", "pipefail", str(script)]
-    return subprocess.run(command, env=environment, capture_output=True, text=True, timeout=120, check=False)
+    return subprocess.run(
+        command, cwd=temporary, env=environment, capture_output=True, text=True, timeout=120, check=False
+    )

@@ -33,7 +33,6 @@ from quorate.kube.objects import labels_of, name_of
 from quorate.report.output import echo
 
 if TYPE_CHECKING:
-    from quorate.audit.configuration import Configuration
     from quorate.sources.cluster.client import ClusterClient
     from quorate.sources.silences import Silencer
 
@@ -294,13 +293,6 @@ def worker_options(function: Callable[..., Any]) -> Callable[..., Any]:
             return function(**given)
 
     return call
-
-
-def read_configuration(file: Path | None, paths: Sequence[str]) -> Configuration:
-    """Read this file, else the one of the repository if there is one. Raises UsageError, ConfigError."""
-    from quorate.audit import configuration
-
-    return configuration.read_configuration(file, paths)
 
 
 config_option = option(

@@ -11,15 +11,7 @@ from typing import TYPE_CHECKING, Any
 import click
 
 from quorate.cli.inputs import input_options
-from quorate.cli.options import (
-    Typed,
-    cache_option,
-    config_option,
-    output_option,
-    read_configuration,
-    report_option,
-    worker_options,
-)
+from quorate.cli.options import Typed, cache_option, config_option, output_option, report_option, worker_options
 from quorate.cli.parsing import (
     PATH,
     POSITIVE,
@@ -65,8 +57,6 @@ Columns:
 Exit codes: 0 no drill fails, 1 a drill fails (--what-if: a workload goes down
 or blocks the drain), 2 an error, or a stateful workload was not judged.
 """
-FAIL_ON = {"fail": ("fail",), "degraded": ("fail", "degraded"), "never": ()}
-"""The verdicts that make the exit code 1, by the value of --fail-on."""
 Values = tuple[str, tuple[int | str, ...]]
 """(NAME or "", the values) of an option such as --replicas kafka=3,5."""
 
@@ -160,7 +150,7 @@ DRILLS_ONLY = (
     option("--quorum", type=POSITIVE, help="Members that must serve; by default as the software requires."),
     option(
         "--fail-on",
-        type=OneOf("verdict", *FAIL_ON),
+        type=OneOf("verdict", "fail", "degraded", "never"),
         default="fail",
         help="Exit with 1 from this verdict on: fail, degraded or never.",
     ),
@@ -205,7 +195,7 @@ def rehearse(given: Input, output: str, reports: Sequence[Path], verbose: bool, 
             options = api.with_variant(options, tuple(values[0] for values in parameters))
             options = replace(options, recording=Recording(chosen["trace"] is not None, has_page))
             result = _rehearse(given, options, chosen, on_progress)
-            formats = api.rehearsal_formats(result, FAIL_ON[chosen["fail_on"]], verbose)
+            formats = api.rehearsal_formats(result, api.FAIL_ON[chosen["fail_on"]], verbose)
     code = formats.print(output, reports=reports, verbose=verbose)
     if result is not None and chosen["write_fixes"] is not None:
         _write_fixes(chosen["write_fixes"], result, given)
@@ -246,13 +236,6 @@ def _description(given: Input, chosen: dict[str, Any]) -> Formats:
     return drill_formats(known.chosen([chosen["explain"]])[0])
 
 
-def _accepted(result: Rehearsal, given: Input, config: Path | None) -> Rehearsal:
-    """Reading the configuration loads all checks, so it is skipped where it changes nothing."""
-    return (
-        result.accepting(read_configuration(config, given.paths).acceptances) if result.not_judged or config else result
-    )
-
-
 def _sweep(
     given: Input,
     options: RehearsalOptions,
@@ -261,11 +244,14 @@ def _sweep(
     verbose: bool,
     on_progress: Callable[[str], None],
 ) -> Formats:
-    from quorate.rehearse.api import sweep_input
+    from quorate.api import with_configuration
+    from quorate.rehearse.api import FAIL_ON, sweep_input
     from quorate.rehearse.report.sweep import Repeat, sweep_formats
 
     sweep = sweep_input(given, options, parameters, on_progress)
-    rehearsals = {variant: _accepted(one, given, chosen["config"]) for variant, one in sweep.rehearsals.items()}
+    rehearsals = {
+        variant: with_configuration(one, given, chosen["config"]) for variant, one in sweep.rehearsals.items()
+    }
     shared = [("--drills", folder) for folder in options.drill_folders]
     shared += [("--software-dir", folder) for folder in click.get_current_context().params["software_dir"]]
     shared += [(f"--{name}", chosen[name]) for name in ("software", "quorum") if chosen[name]]
@@ -277,6 +263,7 @@ def _rehearse(
     given: Input, options: RehearsalOptions, chosen: dict[str, Any], on_progress: Callable[[str], None]
 ) -> Rehearsal:
     """Run the drills once, and write the trace. Raises UsageError first if an output would replace a file of the user."""
+    from quorate.api import with_configuration
     from quorate.rehearse.api import rehearse_input
     from quorate.report.data import json_bytes
     from quorate.system.files import OutputFile
@@ -295,7 +282,7 @@ def _rehearse(
     with OutputFile(trace, "trace") as file:
         result = rehearse_input(given, options, on_progress, one_environment=folder is not None)
         file.write(json_bytes(line) + b"\n" for part in result.parts for line in part.trace)
-    return _accepted(result, given, chosen["config"])
+    return with_configuration(result, given, chosen["config"])
 
 
 def _write_fixes(folder: Path, result: Rehearsal, given: Input) -> None:

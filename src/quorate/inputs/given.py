@@ -259,8 +259,10 @@ class Input:
         if self.dump_paths:
             return self._read_dump(self.dump_paths)
         from quorate.inputs.deployed import deployed
+        from quorate.sources.manifests.reader import check_auditable
 
-        return deployed(only_environment(self._manifests), self.namespace or "")
+        check_auditable(manifests := only_environment(self._manifests))
+        return deployed(manifests, self.namespace or "")
 
     def read(self, on_progress: Progress = _silent) -> Evidence:
         """Read one environment. Raises QuorateError, also if there are several."""

@@ -21,7 +21,7 @@ from quorate.rehearse.chart_values.offering import offer_replication, offer_valu
 from quorate.rehearse.drill_sources import known_drills
 from quorate.rehearse.engine import Rehearsal, Report, rehearse_prepared, rehearse_seeds
 from quorate.rehearse.environments import Rehearser
-from quorate.rehearse.options import DEFAULT_OPTIONS, RehearsalOptions
+from quorate.rehearse.options import DEFAULT_OPTIONS, FAIL_ON, RehearsalOptions
 from quorate.rehearse.report.overview import rehearsal_formats
 from quorate.rehearse.sweep import Choice, Sweep, Variant, with_variant
 from quorate.rehearse.what_if.effects import what_if
@@ -32,6 +32,7 @@ from quorate.rehearse.what_if.scenario import ACTIONS, Effect, Event, Scenario, 
 from quorate.system.workers import workers
 
 __all__ = [
+    "FAIL_ON",
     "WHAT_IF_RESOURCES",
     "Choice",
     "Effect",

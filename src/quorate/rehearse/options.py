@@ -30,3 +30,5 @@ class RehearsalOptions:
 
 
 DEFAULT_OPTIONS = RehearsalOptions()
+FAIL_ON = {"fail": ("fail",), "degraded": ("fail", "degraded"), "never": ()}
+"""The verdicts that make the exit code 1, by the value of --fail-on."""

@@ -1,0 +1,11 @@
+from quorate.api import Finding as Finding
+from quorate.api import NotJudged as NotJudged
+from quorate.api import Observed as Observed
+from quorate.api import QuorateError as QuorateError
+from quorate.api import Result as Result
+from quorate.api import Simulated as Simulated
+from quorate.api import Unknown as Unknown
+from quorate.api import audit as audit
+from quorate.api import diagnose as diagnose
+from quorate.api import rehearse as rehearse
+from quorate.version import __version__ as __version__

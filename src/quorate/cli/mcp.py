@@ -1,0 +1,36 @@
+"""quorate mcp: serve read-only tools to AI assistants."""
+
+from importlib.util import find_spec
+
+import click
+
+from quorate.cli.inputs import input_options
+from quorate.cli.parsing import command, refuse_if
+from quorate.inputs.given import Input
+
+EPILOG = """\
+The assistant starts this command and talks to it on stdin and stdout. Its tools are audit, diagnose, rehearse, what_if and
+evidence. They read only what the options select, change nothing, and mask secrets.
+
+Examples:
+  quorate mcp --context prod               a cluster, any namespace
+  quorate mcp --context prod -n shop       only this namespace
+  quorate mcp . --offline                  a repository; pull no charts
+  quorate mcp --dump incidents/            the dumps in a folder
+
+Exit code: 0 the assistant has disconnected, 2 an error.
+"""
+
+
+@command(EPILOG)
+@input_options(prefer_paths=True)
+def mcp(given: Input) -> int:
+    """Serve read-only tools to AI assistants, by the Model Context Protocol."""
+    refuse_if(find_spec("mcp") is None, "this command needs the MCP SDK: install Quorate with its extra, quorate[mcp]")
+    import asyncio
+
+    from quorate.mcp.limits import confined
+    from quorate.mcp.server import serve
+
+    asyncio.run(serve(confined(given), click.get_current_context().params["software_dir"]))
+    return 0

@@ -1,0 +1,1 @@
+"""`quorate mcp`: read-only tools for AI assistants, by the Model Context Protocol."""

@@ -1,0 +1,68 @@
+"""One object, its events or its logs, as text without secrets."""
+
+from quorate.errors import UsageError
+from quorate.inputs.given import Input
+from quorate.kube import Obj
+from quorate.kube.objects import name_of, namespace_of
+from quorate.kube.times import time_text
+from quorate.model.evidence import Evidence, is_namespaced, without_empty_spec
+from quorate.model.target import TargetError, unknown_kind
+from quorate.report.data import yaml_text
+from quorate.sources.cluster.client import LOG_LINES
+from quorate.sources.cluster.connection import RequestError
+
+LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
+
+
+def find(given: Input) -> Obj:
+    """Return the one object that the input names. Raises QuorateError."""
+    (target,) = given.targets
+    if not target.kind:
+        raise UsageError(f"target {target.name}: write KIND/NAME, such as pod/{target.name}")
+    custom = None if target.resource else given.cluster.custom_resource(target.kind)
+    if not (resource := custom.group_resource if custom else target.resource):
+        raise TargetError(unknown_kind(target.kind))
+    if resource == "secrets":
+        raise UsageError("Secrets are never shown")
+    listed = given.cluster.list(resource, (given.scope or "") if is_namespaced(resource) else "")
+    found = [obj for obj in listed if name_of(obj) == target.name] or given.select(listed, "object")
+    if len(found) > 1:
+        raise TargetError(f"{target.label} is in several namespaces: give one of {', '.join(map(namespace_of, found))}")
+    return found[0]
+
+
+def manifest(obj: Obj) -> str:
+    """Return it as YAML, without the fields that repeat it or hold encoded data, in which no secret would be recognised."""
+    meta = {key: value for key, value in obj["metadata"].items() if key != "managedFields"}
+    if annotations := meta.get("annotations"):
+        meta["annotations"] = {key: value for key, value in annotations.items() if key != LAST_APPLIED}
+    shown = without_empty_spec({**obj, "metadata": meta})
+    is_release = obj["kind"] == "ConfigMap" and (meta.get("labels") or {}).get("owner") == "helm"
+    for field in shown.keys() & ({"binaryData", "data"} if is_release else {"binaryData"}):
+        shown[field] = dict.fromkeys(shown[field] or (), "***")
+    return yaml_text(shown)
+
+
+def events(given: Input, obj: Obj) -> str:
+    """Return a line for each event of the object, the newest first. Raises QuorateError."""
+    listed = given.cluster.list("events", namespace_of(obj) or "default")  # which has those of nodes and PVs
+    lines = [
+        f"{time_text(event.last)} {event.type} {event.reason} (x{event.count}): {event.message}"
+        for event in reversed(Evidence.of_lists({"events": listed}, 0).events_of(obj))
+    ]
+    return "\n".join(lines) or "No events. A cluster keeps them for about an hour."
+
+
+def logs(given: Input, pod: Obj, previous: bool) -> str:
+    """Return the end of the log of each container, or why it was not read. Raises QuorateError."""
+    if pod["kind"] != "Pod":
+        raise UsageError(f"only pods have logs: give one of the pods of {given.targets[0].label}")
+    lines = []
+    for container in (*(pod["spec"].get("initContainers") or ()), *(pod["spec"].get("containers") or ())):
+        lines.append(f"==> container {container['name']}, up to the last {LOG_LINES} lines <==")
+        try:
+            log = given.cluster.log(namespace_of(pod), name_of(pod), container["name"], previous)
+            lines += log[-LOG_LINES:] or ["(empty)" if given.is_live else "(not in the input)"]
+        except RequestError as error:
+            lines.append(f"(not read: {error.message})")
+    return "\n".join(lines)

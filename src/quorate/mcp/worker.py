@@ -1,0 +1,49 @@
+"""The process of one tool call. It reads the pickled call on stdin, and writes messages for the server as lines of JSON.
+
+A process can be stopped in the middle of a simulation, and sees files and the cluster as they are now.
+"""
+
+import os
+import pickle
+import sys
+from typing import Literal
+
+import msgspec
+
+from quorate.errors import QuorateError
+from quorate.model.not_judged import unexpected
+from quorate.model.redaction import sanitize
+from quorate.sources.software_dir import using
+from quorate.system.memory import collect_seldom
+from quorate.system.signals import exit_on_signals
+
+
+class Message(msgspec.Struct):
+    """`summary` is Quorate's own line above an answer. Only `text` may quote the input."""
+
+    kind: Literal["progress", "answer", "error"]
+    text: str
+    summary: str = ""
+
+
+def main() -> None:
+    pipe = os.fdopen(os.dup(1), "wb")
+    os.dup2(2, 1)  # whatever else is printed goes to the server's log
+
+    def send(message: Message) -> None:
+        message.text = sanitize(message.text)
+        pipe.write(msgspec.json.encode(message) + b"\n")
+        pipe.flush()
+
+    collect_seldom()
+    call, given, software_dirs = pickle.load(sys.stdin.buffer)
+    try:
+        with exit_on_signals(), using(software_dirs):
+            summary, text = call.run(given, lambda text: send(Message("progress", text)))
+        send(Message("answer", text, summary))
+    except Exception as error:
+        send(Message("error", str(error) if isinstance(error, QuorateError) else unexpected(error), "The call failed."))
+
+
+if __name__ == "__main__":
+    main()
