@@ -186,7 +186,7 @@ def test_the_last_request_goes_to_the_node_of_a_member() -> None:
     kubelets = Kubelets(1)
     given = with_volume_stats(on_two_nodes().input, cast(ClusterClient, kubelets))
     assert kubelets.nodes == ["node-a"] and given.volume_stats == {CLAIM: VolumeStats(6, 2, 8, 0.1)}
-    assert given.unread_stats["node-0"].startswith("no requests were left")
+    assert given.unread_stats["node-0"].startswith("request limit reached")
 
 
 def test_after_a_refusal_no_further_kubelet_is_tried() -> None:

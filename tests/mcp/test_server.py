@@ -169,9 +169,8 @@ def test_a_cluster_and_the_pages_of_an_answer(tmp_path: Path) -> None:
             cluster.stop()
             second = assistant.call("evidence", target="cm/db", page=2)
     assert "Page 1 of 2" in first and "page=2" in first and "left out" not in second
-    assert (
-        len(re.findall(r"key-\d+: value", first + second)) == 700 and "password" in second and "hunter2" not in second
-    )
+    assert len(re.findall(r"key-\d+: value", first + second)) == 700
+    assert re.search(r"password: .?\*\*\*", first) and "hunter2" not in first + second
 
 
 @pytest.mark.parametrize("text", ["", "x" * (2 * PAGE_SIZE + 1), "line\n" * PAGE_SIZE], ids=["empty", "long", "lines"])
