@@ -7,6 +7,7 @@ import time
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
+from quorate.alerts.rule_tests.deploying import deploy_sample
 from quorate.alerts.rule_tests.report import summary
 from quorate.alerts.rule_tests.suite import Selection, read_suite, run_suite, write_unit_tests
 from quorate.monitoring.promtool import FOLDERS
@@ -18,10 +19,10 @@ def main() -> None:
         print("no promtool here: tools/prometheus.sh fetches it")
         return
     start, used = time.perf_counter(), sum(os.times()[:4])
-    result = run_suite(read_suite(Selection(is_strict=True)))
+    result = run_suite(read_suite(Selection(is_strict=True)), deploy_sample())
     print(summary(result))
     print(f"{time.perf_counter() - start:.1f} s, {sum(os.times()[:4]) - used:.1f} s of processor time")
-    assert not result.has_failed, [(v.rule.title, v.failures) for v in result.verdicts if v.failures]
+    assert result.exit_code == 0, [(v.rule.title, v.failures) for v in result.verdicts if v.failures]
     with TemporaryDirectory() as folder:
         number, start = write_unit_tests(result, Path(folder)), time.perf_counter()
         tests = sorted(Path(folder).glob("*.test.yaml"))

@@ -163,7 +163,9 @@ def test_notifications_link_to_the_runbook(watched: MonitoredCluster) -> None:
     assert document["version"] == "4"
     (alert,) = document["alerts"]
     assert alert["labels"]["pod"] == "db-2"
-    assert alert["annotations"]["description"].startswith("Pod rollback/db-2 has revision db-")
+    assert alert["annotations"]["description"].startswith(
+        "Pod rollback/db-2 of StatefulSet db has the old revision db-"
+    )
     assert alert["annotations"]["runbook_url"] == "https://wiki.example.com/alerts/QuorateStatefulSetRolloutBlocked.md"
 
 
@@ -233,9 +235,11 @@ def test_indicators_are_measured_or_missing(watched: MonitoredCluster) -> None:
     )
     found = {row["id"]: row for row in json.loads(done.stdout)["indicators"]}
     assert done.exit_code == 1
-    assert found["replication-lag"]["values"] == [{"subject": "no-room", "value": 0.03, "met": True}]
+    assert found["replication-lag"]["values"] == [
+        {"subject": "namespace/no-room", "object": None, "value": 0.03, "met": True}
+    ]
     (waiting,) = found["pending-time"]["values"]
-    assert waiting["subject"] == "no-room/db (db-0)" and waiting["value"] >= LASTS.total_seconds()
+    assert waiting["subject"] == "statefulset/db in no-room (db-0)" and waiting["value"] >= LASTS.total_seconds()
     assert (found["rollout-success"]["result"], found["controller-errors"]["result"]) == (
         "nothing-to-measure",
         "not-measurable",

@@ -106,7 +106,7 @@ class _Cluster:
                 self._attachments.setdefault(volume, []).append(attachment)
 
     def attachments(self, workload: AuditedWorkload) -> Iterator[tuple[str, Obj]]:
-        """Yield (claim, attachment)."""
+        """Yield (PVC, attachment)."""
         for claim in _claims(workload):
             volume = text(workload.scope.get(CLAIMS, claim), "spec.volumeName")
             yield from ((claim, attachment) for attachment in self._attachments.get(volume, ()))

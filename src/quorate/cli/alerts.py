@@ -60,7 +60,7 @@ Examples:
   quorate alerts test sts/db --drill node-crash  on a copy of a live one
   quorate alerts test --sample --rules my.yaml --unit-tests tests/
 
-Exit codes: 0 passed, 1 an alert is noisy, late or broken, or a long outage does not page, 2 error.
+Exit codes: 0 passed, 1 an alert is noisy, late or broken, or a long outage does not page, 2 error or not tested.
 """
 SLOS = """\
 Each SLO counts the time in which too few pods are ready: a majority or one, depending on the software.

@@ -19,7 +19,7 @@ def deployed(given: Evidence, namespace: str = "") -> Evidence:
 
     `namespace` is that of the objects that name none.
     """
-    prepared = prepare([_in_namespace(manifest, namespace) for manifest in given.documents])
+    prepared = prepare([in_namespace(manifest, namespace) for manifest in given.documents])
     world = replace(prepared.factory, observed=True)(prepared.manifests)
     skipped = [create_manifest(world, manifest) for manifest in in_creation_order(prepared.manifests)]
     world.run_for(SETTLING)
@@ -31,7 +31,8 @@ def deployed(given: Evidence, namespace: str = "") -> Evidence:
     )
 
 
-def _in_namespace(manifest: Manifest, namespace: str) -> Manifest:
+def in_namespace(manifest: Manifest, namespace: str) -> Manifest:
+    """Return the manifest with this namespace, unless it has one."""
     meta = manifest.obj.get("metadata")
     if not namespace or not isinstance(meta, dict) or meta.get("namespace"):
         return manifest

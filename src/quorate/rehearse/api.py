@@ -16,7 +16,7 @@ from quorate.model.evidence import Evidence
 from quorate.model.manifests import Manifest, latest
 from quorate.model.retired_versions import read_as_successors
 from quorate.model.workload import NO_JUDGEMENT, Judgement
-from quorate.rehearse.applications import manifests_in
+from quorate.rehearse.applications import groups_of, manifests_in
 from quorate.rehearse.chart_values.offering import offer_replication, offer_values
 from quorate.rehearse.drill_sources import known_drills
 from quorate.rehearse.engine import Rehearsal, Report, rehearse_prepared, rehearse_seeds
@@ -47,6 +47,7 @@ __all__ = [
     "WhatIfProcess",
     "WhatIfResult",
     "given_objects",
+    "groups_of",
     "known_drills",
     "rehearsal_formats",
     "rehearse_input",

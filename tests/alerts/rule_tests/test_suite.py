@@ -12,6 +12,7 @@ import pytest
 from click.testing import CliRunner
 from tests.programs import program
 
+from quorate.alerts.rule_tests.deploying import deploy_sample
 from quorate.alerts.rule_tests.report import report_data, result_formats
 from quorate.alerts.rule_tests.suite import Result, Selection, check_folder, read_suite, run_suite, write_unit_tests
 from quorate.alerts.rule_tests.verdicts import outages
@@ -60,7 +61,9 @@ RULES = [
 def result(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Result]:
     file = tmp_path_factory.mktemp("rules") / "rules.json"
     file.write_text(json.dumps({"groups": [{"name": "g", "rules": RULES}]}, ensure_ascii=False))
-    yield run_suite(read_suite(Selection([str(file)], drills=["rolling-update", "quorum-loss", "member-unready"])))
+    yield run_suite(
+        read_suite(Selection([str(file)], drills=["rolling-update", "quorum-loss", "member-unready"])), deploy_sample()
+    )
 
 
 @pytest.mark.parametrize(
@@ -102,7 +105,7 @@ def test_the_formats_agree(result: Result) -> None:
         "1 of 12 alerts fires in its drill and stays silent in 1 normal operation; 1 fires in a normal"
     )
     assert result_formats(result).render("text").splitlines()[0] == summary
-    assert "| quorum-loss | Lost | 4m | within 5m |" in result_formats(result).render("markdown")
+    assert "| quorum-loss | Lost | 4m | by 5m |" in result_formats(result).render("markdown")
     failed = [
         case.get("name") for case in fromstring(result_formats(result).render("junit")).iterfind(".//testcase[failure]")
     ]
@@ -129,7 +132,7 @@ def test_unit_tests_pass_until_the_rule_changes(result: Result, tmp_path: Path) 
 def test_our_rules_on_a_day_and_on_made_up_series() -> None:
     names = ["QuorateDeploymentPausedForgotten", "QuorateLeaderChurn", "QuorateQuorumLost"]
     drills = ["slow-first-start", "deployment-paused", "leader-churn"]
-    simulated = run_suite(read_suite(Selection(alerts=names, drills=drills)))
+    simulated = run_suite(read_suite(Selection(alerts=names, drills=drills)), deploy_sample())
     found = {v.rule.name: (v.main and v.main.after // 3600, v.is_synthetic) for v in simulated.verdicts}
     assert found == dict(zip(names, [(24, False), (0, True), (None, False)], strict=True))
     assert simulated.exit_code == 0 and not any(drill.skipped for drill in simulated.drills)
@@ -153,6 +156,18 @@ def test_the_rules_in_the_manifests_are_tested(rule: Any, code: int, tmp_path: P
     (tmp_path / "rules.json").write_text(json.dumps(resource))
     found = run(str(EXAMPLES / "etcd.yaml"), str(tmp_path / "rules.json"), "sts/etcd", "--drill", "quorum-loss")
     assert ([one["alert"] for one in found["rules"]], found["exitCode"]) == ([rule["alert"]], code)
+
+
+def test_an_application_that_cannot_be_simulated_is_not_a_pass(tmp_path: Path) -> None:
+    """The other one is still tested, in the namespace of -n."""
+    broken = {"apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": {"name": "broken"}, "spec": {}}
+    rules = prometheus_rule(
+        [{"name": "g", "rules": [alert("Down", f'{READY}{{namespace="shop"}} < 2', "2m", "page")]}], "r", "", {}
+    )
+    (tmp_path / "more.json").write_text(json.dumps(broken) + json.dumps(rules))
+    found = run(str(EXAMPLES / "etcd.yaml"), str(tmp_path / "more.json"), "-n", "shop", "--drill", "quorum-loss")
+    assert (found["exitCode"], found["passed"], found["rules"][0]["status"]) == (2, False, "fires")
+    assert len(found["untested"]) == 1 and "statefulset/broken in shop" in found["untested"][0]
 
 
 def test_the_drills_are_listed_without_a_cluster() -> None:

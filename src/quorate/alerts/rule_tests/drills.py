@@ -250,16 +250,19 @@ def _step(written: Obj) -> Step:
 
 
 @dataclass(frozen=True, slots=True)
-class DrillTask:
-    """Plain data, because another process may run it.
-
-    deployed, index  the simulated cluster with its applications, and the one against which the drill runs
-    metrics          what to sample
-    jobs             exporter -> its job label
-    """
+class Subject:
+    """The application at `index` in a simulated cluster, against which drills run. No other one has its `title`."""
 
     deployed: Deployed
     index: int
+    title: str
+
+
+@dataclass(frozen=True, slots=True)
+class DrillTask:
+    """Plain data, because another process may run it. `metrics` are sampled; `jobs` maps an exporter to its job label."""
+
+    subject: Subject
     drill: AlertDrill
     metrics: frozenset[str]
     jobs: Mapping[str, str]
@@ -283,9 +286,9 @@ def with_deployments(deployed: Deployed) -> Deployed:
 
 
 def run_alert_drill(task: DrillTask) -> SimulatedDrill:
-    world, applications = task.deployed.load()
-    application: SimulatedApplication = applications[task.index]
-    drill, title = task.drill, application.spec.title
+    world, applications = task.subject.deployed.load()
+    application: SimulatedApplication = applications[task.subject.index]
+    drill, title = task.drill, task.subject.title
     run = DrillRunner(world, application)
     pods = list(run.member_pods().values())
     generated = synthetic.steady(

@@ -14,7 +14,7 @@ from quorate.report.document import Document, Gap, Item, Paragraph, Section, tab
 from quorate.report.formats import Formats
 from quorate.report.junit import Case, Suite, Suites
 
-HEADER = ("Drill", "Alert", "After", "Expected", "Also in")
+HEADER = ("Drill", "Alert", "After", "Expected")
 NOISE_ADVICE = "For a noisy alert, raise `for`, or exclude StatefulSets that are starting or scaling up."
 
 
@@ -31,7 +31,7 @@ def summary(result: Result) -> str:
     who = f"{good} of {who}" if good < len(verdicts) else "The alert" if is_one else f"All {who}"
     parts = [
         f"{who} {'fires in its drill' if is_one else 'fire in their drills'}"
-        + f" ({synthetic_count} on synthetic series)" * bool(synthetic_count)
+        + f" ({synthetic_count} on synthetic series, marked *)" * bool(synthetic_count)
         + f" and stay{'s' * is_one} silent in {plural(len(changes), 'normal operation')}" * bool(changes)
     ]
     for number, one, several in (
@@ -41,10 +41,11 @@ def summary(result: Result) -> str:
         (statuses["always"], "always fires", "always fire"),
         (statuses["silent"], "fires in no drill", "fire in no drill"),
         (statuses["untestable"], "cannot be tested", "cannot be tested"),
+        (len(result.untested), "application was not tested", "applications were not tested"),
         (len(result.gaps), "outage does not page", "outages do not page"),
     ):
         parts += [plural(number, one, several)] * bool(number)
-    if result.outages and not result.gaps:
+    if result.outages and not (result.gaps or result.untested):
         parts.append("every long outage pages")
     return f"{'; '.join(parts)}."
 
@@ -56,7 +57,7 @@ def gap_text(outage: Outage, result: Result) -> str:
 
 
 def expected_text(verdict: Verdict) -> str:
-    """Return e.g. "within 5m", or "yes" if only the drill is stated."""
+    """Return e.g. "by 5m", or "yes" if only the drill is stated."""
     expected, main = verdict.expected, verdict.main
     if verdict.status == "noisy":
         return "silence"
@@ -64,7 +65,7 @@ def expected_text(verdict: Verdict) -> str:
         return "-"
     if main is None or main.case.simulated.drill.name not in expected.drills:
         return f"in {expected.drills[0]}"
-    return "yes" if expected.within is None else f"within {seconds_text(expected.within)}"
+    return "yes" if expected.within is None else f"by {seconds_text(expected.within)}"
 
 
 def skipped_drills(result: Result) -> Iterator[str]:
@@ -87,6 +88,7 @@ def report_data(result: Result) -> Obj:
         "summary": summary(result),
         "passed": result.exit_code == 0,
         "sample": result.is_sample,
+        "untested": list(result.untested),
         "rules": [_rule(verdict) for verdict in result.verdicts],
         "outages": [
             {
@@ -154,15 +156,12 @@ def _rows(result: Result) -> list[tuple[str, ...]]:
     rows: list[tuple[str, ...]] = []
     for verdict, main in sorted(shown, key=lambda s: (order.index(s[1].case.simulated.drill.name), s[1].after)):
         drill = main.case.simulated.drill.name
-        others = list(dict.fromkeys(n for f in verdict.firings if (n := f.case.simulated.drill.name) != drill))
-        also = ", ".join(others) if len(others) < 3 else plural(len(others), "other")
         rows.append(
             (
-                drill + " (synthetic)" * verdict.is_synthetic,
+                drill + "*" * verdict.is_synthetic,
                 verdict.rule.title,
                 seconds_text(main.after),
                 expected_text(verdict) + " (FAILS)" * bool(verdict.failures),
-                also,
             )
         )
     return rows
@@ -184,6 +183,7 @@ def _sections(result: Result) -> list[tuple[str, list[str]]]:
         ),
         ("Always firing, as intended", [v.rule.title for v in quiet if v.status == "always"]),
         ("Cannot be tested", list(_untestable([v for v in quiet if v.status == "untestable"]))),
+        ("Not tested", list(result.untested)),
         ("Never firing", [f"{v.rule.title}: {v.why}" for v in quiet if v.status == "silent"]),
         (
             "Failed",
@@ -235,6 +235,7 @@ def _suites(result: Result) -> Suites:
         rules.append(replace(case, result="failure", message="; ".join(v.failures)) if v.failures else case)
     for o in result.outages:
         outages.append(Case(o.workload, o.simulated.drill.name, "passed" if o.page else "failure", gap_text(o, result)))
+    outages += [Case("quorate", "not tested", "error", text) for text in result.untested]
     return Suites("quorate alerts test", [Suite("alerts", rules), Suite("outages", outages)])
 
 
@@ -242,7 +243,6 @@ def result_formats(result: Result) -> Formats:
     return Formats(
         kind="AlertTestReport",
         exit_code=result.exit_code,
-        warnings=result.warnings,
         data=partial(report_data, result),
         document=lambda _: result_document(result),
         suites=partial(_suites, result),

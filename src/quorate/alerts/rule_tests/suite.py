@@ -2,21 +2,15 @@
 
 import json
 import re
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from pathlib import Path
 
-from quorate.alerts.rule_tests import built_in, reasons, verdicts
+from quorate.alerts.rule_tests import reasons, verdicts
 from quorate.alerts.rule_tests.built_in import names_for
-from quorate.alerts.rule_tests.drills import (
-    ONE_UNREADY,
-    ROLLOUT,
-    DrillTask,
-    alert_drills,
-    run_alert_drill,
-    with_deployments,
-)
+from quorate.alerts.rule_tests.deploying import Workloads, deploy_input, deploy_sample
+from quorate.alerts.rule_tests.drills import ONE_UNREADY, ROLLOUT, DrillTask, alert_drills, run_alert_drill
 from quorate.alerts.rule_tests.verdicts import (
     AlertTestError,
     Expectation,
@@ -27,28 +21,22 @@ from quorate.alerts.rule_tests.verdicts import (
     seconds_text,
     untestable,
 )
-from quorate.checks.resources import SETS
 from quorate.drills.alerts.evaluation import HEALTHY, AlertDrill, Case, Inputs, SimulatedDrill, engine_task, evaluate
 from quorate.drills.alerts.rule import AlertRule, Definition, alert_rules, definitions_of, groups_of
 from quorate.drills.alerts.series import last_change, notation
-from quorate.drills.deploy import DeployedWorld, deploy
 from quorate.drills.errors import RehearsalError
-from quorate.drills.preparation import prepare
 from quorate.drills.trial import Mapper
 from quorate.errors import ConfigError
 from quorate.inputs.given import Input, Progress
 from quorate.kube import Obj, go_yaml
-from quorate.kube.objects import namespace_of, without
-from quorate.model.discovery import not_judged_in
+from quorate.kube.objects import without
 from quorate.model.manifests import Manifest
 from quorate.monitoring.alerting import matching
 from quorate.monitoring.objectives import read_objectives
 from quorate.monitoring.promtool import Promtool, PromtoolError
 from quorate.monitoring.rule_engine import Engine, EngineTask, FiringAlert
 from quorate.monitoring.slo.rules import all_groups
-from quorate.report.coverage import sentence
 from quorate.sources.cluster.client import ClusterError
-from quorate.sources.cluster.manifests import read_cluster
 from quorate.sources.rule_files import RuleFileError, read_rules, rules_in
 from quorate.system.parallel import ParallelMap, WorkerError
 
@@ -87,7 +75,7 @@ class Result:
     outages: tuple[Outage, ...]
     drills: tuple[SimulatedDrill, ...]
     inputs: Inputs
-    warnings: tuple[str, ...] = ()
+    untested: tuple[str, ...]
 
     @property
     def gaps(self) -> list[Outage]:
@@ -99,36 +87,27 @@ class Result:
 
     @property
     def exit_code(self) -> int:
-        """1 if a rule fails or an outage does not page; 2 if no rule could be tested."""
+        """1 if a rule fails or an outage does not page; 2 if an application, or every rule, could not be tested."""
         if self.gaps or any(verdict.failures for verdict in self.verdicts):
             return 1
-        return 2 if all(verdict.status == "untestable" for verdict in self.verdicts) else 0
+        return 2 if self.untested or all(verdict.status == "untestable" for verdict in self.verdicts) else 0
 
 
 def _evaluate_suite(
-    suite: Suite,
-    deployed: DeployedWorld,
-    workloads: Sequence[int],
-    *,
-    is_sample: bool,
-    engine: Engine,
-    mapper: Mapper,
-    on_progress: Callable[[str], None],
+    suite: Suite, workloads: Workloads, engine: Engine, mapper: Mapper, on_progress: Progress
 ) -> Result:
-    """Evaluate the rules in each drill against these workloads."""
     jobs = reasons.jobs_of(suite.rules)
     recorded = [d.body["record"] for d in suite.definitions if "record" in d.body]
     verdicts = {r.position: untestable(r, suite.expected.get(r.position), jobs, recorded) for r in suite.rules}
     testable = [rule for rule in suite.rules if verdicts[rule.position] is None]
     metrics = frozenset(selector.metric for rule in testable for selector in rule.inputs)
-    checkpoint = with_deployments(deployed.checkpoint)
-    tasks = [DrillTask(checkpoint, index, drill, metrics, jobs) for index in workloads for drill in suite.drills]
+    tasks = [DrillTask(subject, drill, metrics, jobs) for subject in workloads.subjects for drill in suite.drills]
     drills: list[SimulatedDrill] = []
     for simulated in mapper(run_alert_drill, tasks):
         drills.append(simulated)
         on_progress(f"{len(drills)} of {len(tasks)} drills done")
     ran = [simulated for simulated in drills if not simulated.skipped]
-    inputs = Inputs({rule.position: names_for(rule, is_sample=is_sample) for rule in testable})
+    inputs = Inputs({rule.position: names_for(rule, is_sample=workloads.is_sample) for rule in testable})
     evaluation = evaluate(testable, ran, inputs, engine)
     judged = tuple(
         verdicts[rule.position] or judge(rule, suite.expected.get(rule.position), evaluation, ran, inputs)
@@ -141,7 +120,7 @@ def _evaluate_suite(
         )
     # Rules that read only other exporters may well page: nothing is known about them.
     long = tuple(outages(judged, ran, inputs)) if suite.has_all_rules and any(r.inputs for r in testable) else ()
-    return Result(suite, is_sample, judged, long, tuple(drills), inputs)
+    return Result(suite, workloads.is_sample, judged, long, tuple(drills), inputs, workloads.untested)
 
 
 # Unit tests for promtool, from the drills: a rule does not fire just before its time, fires then, and is silent in a rollout.
@@ -280,11 +259,13 @@ class Selection:
 def run_tests(given: Input | None, selection: Selection, on_progress: Progress) -> Result:
     """Test the rules on the workloads of the input; None: on the sample. Raises QuorateError."""
     if given is None:
-        return run_suite(read_suite(selection), on_progress=on_progress)
+        return run_suite(read_suite(selection), deploy_sample(), on_progress)
     _check_manifests(given.paths, selection)
-    manifests, warnings = _manifests(given, on_progress)
-    result = run_suite(read_suite(selection, manifests), manifests, given.select, on_progress)
-    return replace(result, warnings=tuple(warnings))
+    try:
+        evidence = given.read(on_progress)
+    except ClusterError as error:
+        raise AlertTestError(f"{error}. To test without a cluster, give manifests or --sample") from None
+    return run_suite(read_suite(selection, evidence.documents), deploy_input(given, evidence, on_progress), on_progress)
 
 
 def _check_manifests(paths: Sequence[str], selection: Selection) -> None:
@@ -294,18 +275,6 @@ def _check_manifests(paths: Sequence[str], selection: Selection) -> None:
             with suppress(RuleFileError):
                 read_rules([path])
                 raise AlertTestError(f"{path} has rules, but no workload: use --rules {path}")
-
-
-def _manifests(given: Input, on_progress: Progress) -> tuple[Sequence[Manifest], list[str]]:
-    """Return the objects to deploy, and warnings about what is left out. Raises QuorateError."""
-    if given.has_manifests:
-        read = given.read(on_progress)
-        return read.documents, [sentence(entry) for entry in not_judged_in(read) if entry.is_blocking]
-    try:
-        namespaces = [given.scope] if given.scope else map(namespace_of, given.select(given.cluster.list(SETS, "")))
-        return [m for name in dict.fromkeys(namespaces) for m in read_cluster(given.cluster, name)], []
-    except ClusterError as error:
-        raise AlertTestError(f"{error}. To test without a cluster, give manifests or --sample") from None
 
 
 def read_suite(selection: Selection, manifests: Sequence[Manifest] | None = None) -> Suite:
@@ -359,37 +328,14 @@ def _expected(rules: Sequence[AlertRule], selection: Selection, is_sample: bool)
     return out
 
 
-def run_suite(
-    suite: Suite,
-    manifests: Sequence[Manifest] | None = None,
-    select: Callable[[list[Obj]], list[Obj]] = list,
-    on_progress: Callable[[str], None] = lambda text: None,
-) -> Result:
-    """Run it against the workloads of the manifests that `select` returns; None: the sample. Raises AlertTestError."""
-    on_progress("deploying the workload")
+def run_suite(suite: Suite, workloads: Workloads, on_progress: Progress = lambda _: None) -> Result:
+    """Evaluate the rules in each drill against each application. Raises AlertTestError."""
     try:
-        given = [Manifest("built-in", obj) for obj in built_in.objects()] if manifests is None else manifests
-        prepared = prepare(given)
-        deployed = deploy(replace(prepared.factory, monitored=True)(prepared.manifests), prepared.manifests)
-        engine = Promtool(lambda done, total: on_progress(f"Prometheus evaluates the rules: {done} of {total} runs"))
+        engine = Promtool(lambda done, total: on_progress(f"evaluating the rules: {done} of {total} runs"))
         with ParallelMap() as mapper:
-            return _evaluate_suite(
-                suite,
-                deployed,
-                _indexes(deployed, select),
-                is_sample=manifests is None,
-                engine=engine,
-                mapper=mapper,
-                on_progress=on_progress,
-            )
+            return _evaluate_suite(suite, workloads, engine, mapper, on_progress)
     except (PromtoolError, RehearsalError, WorkerError) as error:
         raise AlertTestError(str(error)) from None
-
-
-def _indexes(deployed: DeployedWorld, select: Callable[[list[Obj]], list[Obj]]) -> list[int]:
-    """Return the positions of the applications that have a selected workload."""
-    selected = select([workload.obj for application in deployed.workloads for workload in application.workloads])
-    return [n for n, app in enumerate(deployed.workloads) if any(w.obj in selected for w in app.workloads)]
 
 
 def check_folder(folder: Path) -> None:

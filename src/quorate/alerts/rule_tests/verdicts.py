@@ -21,7 +21,7 @@ from quorate.kube.config import Field, Texts, document, listed
 # In which drills a rule must fire, and how soon: from its annotations, or from a file.
 
 DRILL, WITHIN = "quorate_drill", "quorate_within"
-"""Annotations of a rule. Prometheus 2 refuses names with dots or slashes."""
+"""Annotations of a rule. Prometheus 2 rejects names with dots or slashes."""
 
 
 class AlertTestError(ConfigError):

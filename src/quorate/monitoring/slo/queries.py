@@ -101,8 +101,8 @@ def availability_of(query: str) -> Availability | None:
 
 # The expressions that measure an SLO over a window. Each reads the source itself, never the result for a shorter window.
 #
-# error ratio   the share of errors in what was observed
-# spent         the errors as a share of the whole window. Time before a series began counts as good, so that 30 s of outage in
+# error ratio   the fraction of errors in what was observed
+# spent         the errors as a fraction of the whole window. Time before a series began counts as good, so that 30 s of outage in
 #               its first two minutes are 0.8 % of an hour, and not 25 %
 
 MAX_STEPS = 1440
@@ -133,7 +133,7 @@ class ByTime:
 
 @dataclass(frozen=True, slots=True)
 class ByQuery:
-    """Measures the queries of a file. What is spent is the error ratio times the observed share of the window."""
+    """Measures the queries of a file. What is spent is the error ratio times the observed fraction of the window."""
 
     indicator: Events | Ratio
     sampled_from: str = ""
@@ -151,7 +151,7 @@ class ByQuery:
         return over(f"clamp({ratio}, 0, 1) >= 0", duration_text(window))
 
     def observed(self, window: Duration) -> str:
-        """Return the share of the window since the source began, which may be long before these rules."""
+        """Return the fraction of the window since the source began, which may be long before these rules."""
         step = max(min(window // 60, 10 * MINUTE), window // MAX_STEPS // SECOND * SECOND)
         first = f"min_over_time(timestamp{self._present()}[{duration_text(window)}:{duration_text(step)}])"
         return f"clamp_max((time() - {first}) / {(window - step) // SECOND}, 1)"

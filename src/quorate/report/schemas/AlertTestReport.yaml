@@ -3,6 +3,7 @@ properties:
   summary: {type: string, description: The result in one sentence.}
   passed: {type: boolean, description: Whether no rule failed and every long outage pages.}
   sample: {type: boolean, description: Whether the sample StatefulSet was used.}
+  untested: {ref: strings, description: "The applications that could not be read or simulated, with the reason."}
   rules:
     description: One entry for each alerting rule.
     items:
