@@ -29,6 +29,9 @@ atexit.register(shutil.rmtree, os.environ["XDG_STATE_HOME"], ignore_errors=True)
 # Never the user's cache. Each test has a folder of its own within this one, so none depends on another's entries.
 CACHES = os.environ["QUORATE_CACHE_DIR"] = os.path.join(os.environ["XDG_STATE_HOME"], "cache")
 
+# Output is not wrapped, whatever terminal the tests run in.
+os.environ.pop("COLUMNS", None)
+
 # Kubectl and promtool then take a quarter less time.
 os.environ.setdefault("GOGC", "400")
 os.environ.setdefault("GOMAXPROCS", "1")

@@ -57,9 +57,9 @@ def test_each_workload_has_one_line_the_worst_first() -> None:
         == """\
 RESULT      NAMESPACE     WORKLOAD                        ENVIRONMENT  FILE               FINDINGS
 error       shop-prod +1  statefulset/db                  prod, test   base/db.yaml:1     budget-missing
-not judged  shop          HelmRelease/redis                            apps/redis.yaml:3  the chart redis 1.0 is not in the cache
+not judged  shop          helmrelease/redis                            apps/redis.yaml:3  the chart redis 1.0 is not in the cache
 warning     shop          statefulset/logs (release elk)  prod, test   base/logs.yaml:1   zones-missing in prod
-passed      shop          Cluster/invoices                prod         base/pg.yaml:4
+passed      shop          cluster/invoices                prod         base/pg.yaml:4
 """
     )
 
@@ -71,21 +71,24 @@ def test_tenants_of_one_environment_keep_their_lines_also_in_80_columns() -> Non
     assert len(lines) == 201 and max(map(len, lines)) <= 80
 
 
-@pytest.mark.parametrize(("width", "file"), [(80, ""), (100, "…/app/release.yaml:1"), (160, "kubernetes/apps/")])
-def test_a_narrow_terminal_cuts_the_path_and_the_findings_but_wraps_no_line(width: int, file: str) -> None:
+@pytest.mark.parametrize(("width", "has_file"), [(80, False), (100, False), (120, True)])
+def test_a_narrow_terminal_leaves_out_the_path_but_cuts_nothing(width: int, has_file: bool) -> None:
     db = replace(workload("postgresql", "shop", "production"), place="kubernetes/apps/databases/app/release.yaml:1")
     labels = ("budget-missing", "spread-missing", "readiness-probe-missing", "retention-deletes", "zones-missing")
     observations = [Observation(db.ref, "error", label, db.environments) for label in labels]
-    heading, line = text_of(workload_table([db], observations, [], VERDICTS), width=width).splitlines()
-    assert file in line and ("FILE" in heading) == bool(file) and "budget-missing, " in line
-    assert len(line) == width and line.endswith("…")
+    text = text_of(workload_table([db], observations, [], VERDICTS), width=width)
+    assert (db.place in text, "FILE" in text) == (has_file, has_file) and ", ".join(labels) in " ".join(text.split())
+    assert max(map(len, text.splitlines())) <= width
 
 
-def test_long_names_are_cut_so_that_the_columns_stay_in_line() -> None:
-    sets = [workload(name, "shop", "prod") for name in ("db", *(f"{'long-' * 12}{end}" for end in ("main", "copy")))]
+def test_names_that_leave_no_room_for_columns_stay_whole() -> None:
+    sets = [workload(name, "shop", "prod") for name in ("db", f"{'long-' * 10}main")]
     observations = [Observation(w.ref, "error", "budget-missing", w.environments) for w in sets]
-    lines = text_of(workload_table(sets, observations, [], VERDICTS), width=80).splitlines()[1:]
-    assert len({line.index("budget-missing") for line in lines}) == 1 and len(set(lines)) == 3
+    assert text_of(workload_table(sets, observations, [], VERDICTS), width=80).splitlines() == [
+        "error  statefulset/db (prod): budget-missing",
+        f"error  statefulset/{'long-' * 10}main",
+        "       (prod): budget-missing",
+    ]
 
 
 def test_a_heading_fits_one_entry_and_several() -> None:

@@ -66,12 +66,22 @@ def test_html() -> None:
     assert '<li data-mark="+">delete &lt;it&gt;' in page and "<summary>1. Fix it</summary>" in page
 
 
-def test_words_and_commands_are_never_broken() -> None:
+def test_words_are_never_broken() -> None:
     word = "a-" * 40
     assert (
         rendered("text", Paragraph(f"b {word} c", hang=2), Code(f"x {word}"), width=40)
-        == f"b\n  {word}\n  c\n  x {word}\n"
+        == f"b\n{word}\n  c\n  x \\\n{word}\n"
     )
+
+
+def test_cells_that_do_not_fit_move_below_their_row() -> None:
+    wide = table(("Pod", "Node", "Zone", "Reason"), [("db-0", "node-" * 5, "zone-" * 4, "it is not ready")])
+    assert rendered("text", wide, width=40).splitlines() == [
+        "POD   NODE",
+        f"db-0  {'node-' * 5}",
+        f"      Zone: {'zone-' * 4}",
+        "      it is not ready",
+    ]
 
 
 def test_text_cannot_begin_a_line_or_a_heading() -> None:

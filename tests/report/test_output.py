@@ -5,6 +5,8 @@ import io
 import pytest
 
 from quorate.report import output
+from quorate.report.document import Paragraph
+from quorate.report.formats import error_formats
 
 UNSAFE, SAFE = "a\x1b]0;title\x07 [red]password=b", "a [red]password=***"
 
@@ -14,9 +16,9 @@ def test_each_way_to_print(capsys: pytest.CaptureFixture[str], monkeypatch: pyte
     monkeypatch.setenv("FORCE_COLOR", "1") if colours else monkeypatch.delenv("FORCE_COLOR", raising=False)
     monkeypatch.setattr("sys.stdin", io.StringIO("y\n"))
     output.echo(UNSAFE, style="bad")
-    output.say(UNSAFE)
+    output.show(Paragraph(UNSAFE))
     output.print_diff(UNSAFE)
-    output.print_data([UNSAFE], "json")
+    error_formats(UNSAFE).print("json")
     output.LossyOutput()(UNSAFE)
     assert output.confirm(UNSAFE)
     output.warn(UNSAFE)

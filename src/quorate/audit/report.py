@@ -49,9 +49,7 @@ from quorate.report.document import (
     Paragraph,
     Section,
     Span,
-    Table,
     optional,
-    plain,
     status,
     table,
     with_code,
@@ -544,7 +542,7 @@ def _checks_formats(checks: Sequence[Check], title: str, blocks: Sequence[Block]
 
 # An audit as a document: a row for each workload, the findings with their fixes, what is unknown, and the counts.
 
-MAX_GAPS, MAX_OPEN, MIN_FINDINGS_WIDTH = 15, 3, 24
+MAX_GAPS, MAX_OPEN = 15, 3
 VERDICTS = ("error", NOT_JUDGED, "warning", "unknown", "note", "passed")
 
 
@@ -555,7 +553,7 @@ def audit_document(report: Report, format: str = "text") -> Document:
     rows, overview = rows_of(report), list[Block]()
     if count_of(result.judged) > 1 or len(rows) > MAX_FIXES:
         workloads = workload_table(result.judged, _observations(report, rows), result.not_judged, VERDICTS, is_page)
-        overview.append(workloads if is_page else _for_terminal(workloads))
+        overview.append(workloads)
     if any(UNREFERENCED in name for workload in result.judged for name in workload.environments):
         overview.append(Paragraph(f"{UNREFERENCED}: nothing in the repository applies these manifests.", "dim"))
     findings = list(_findings(report, rows, format))
@@ -581,17 +579,6 @@ def audit_document(report: Report, format: str = "text") -> Document:
         checks = ((id, status(result.status(id)), check_named(id).title, result.skipped.get(id, "")) for id in ids)
         blocks.append(Section("All checks", [table(("Check", "Result", "Finds", "Why skipped"), checks)], "closed"))
     return Document(title, blocks, report.verdict)
-
-
-def _for_terminal(workloads: Table) -> Table:
-    """Keep names whole, so that they can be passed as KIND/NAME. If they leave no room for findings, drop the columns."""
-    rows = [dict(zip(workloads.headings, row.cells, strict=True)) for row in workloads.rows]
-    widths = (max(len(heading), *(len(plain(row[heading])) for row in rows)) + 2 for heading in workloads.headings[:-1])
-    if sum(widths) + MIN_FINDINGS_WIDTH <= 80:
-        return replace(workloads, spare=None, prose=MIN_FINDINGS_WIDTH)
-    parts = (("Workload", "{}"), ("Namespace", " in {}"), ("Environment", " ({})"), ("Findings", ": {}"))
-    texts = ("".join(form.format(text) for key, form in parts if (text := plain(row.get(key, "")))) for row in rows)
-    return table((), zip((row["Result"] for row in rows), texts, strict=True), prose=MIN_FINDINGS_WIDTH)
 
 
 def _next_steps(report: Report) -> Iterator[Block]:

@@ -5,6 +5,7 @@ import errno
 import gc
 import io
 import os
+import re
 import sys
 import warnings
 from collections.abc import Callable, Iterator
@@ -205,6 +206,8 @@ def main(argv: list[str] | None = None) -> NoReturn:
             import traceback
 
             _print_error(traceback.format_exc())
+            with suppress(OSError):
+                _print_envelope(f"unexpected error: {error!r}", sys.argv[1:] if argv is None else argv)
         _discard(sys.stdout)
         sys.exit(2)  # 1 is a result, such as a drill that fails
 
@@ -223,11 +226,23 @@ def _run(words: list[str]) -> int:
     except click.ClickException as error:
         error.show(message := io.StringIO())
         _print_error(message.getvalue())
+        _print_envelope(error.format_message(), words)
         return error.exit_code
     except QuorateError as error:
         _print_error(f"quorate: {error}")
+        _print_envelope(str(error), words)
         return 2
     return 0
+
+
+def _print_envelope(message: str, words: list[str]) -> None:
+    """Print an error on stdout too, if a program reads JSON or YAML there. The words may have failed to parse."""
+    own = " ".join(words[: words.index("--")] if "--" in words else words)
+    formats = re.findall(r"(?<!\S)(?:-o[ =]?|--output[ =])(\w+)", own)
+    if formats and formats[-1] in ("json", "yaml"):
+        from quorate.report.formats import error_formats
+
+        error_formats(message).print(formats[-1])
 
 
 def _print_error(text: str) -> None:

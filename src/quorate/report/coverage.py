@@ -19,14 +19,15 @@ from quorate.report.document import (
     Code,
     Item,
     Paragraph,
-    Row,
     Span,
     Table,
     Text,
     code,
     labelled,
     optional,
+    plain,
     status,
+    table,
 )
 
 NOT_JUDGED = "not judged"
@@ -34,6 +35,7 @@ MAX_LISTED, MAX_COMMANDS, LOG_WIDTH = 8, 3, 120
 """Unless it is verbose: with more names a paragraph leaves out their places; further commands are left out."""
 MAX_ENVIRONMENTS = 2
 """Further ones are only counted in the line of a workload."""
+MIN_FINDINGS_WIDTH = 24
 MAX_DETAIL = 60
 """Characters in which reasons may differ and still be folded: the name and version of a chart."""
 WHAT = {
@@ -84,36 +86,34 @@ def workload_table(
     )
     namespaces = {w.ref.namespace for line in lines for w in line.workloads} - {""}
     environments = {name for line in lines for w in line.workloads for name in w.environments}
-    headings = (
-        "Result",
-        "Namespace" * (len(namespaces) > 1),
-        "Workload",
-        "Environment" * bool(environments),
-        "File" * any(with_files and w.place for line in lines for w in line.workloads),
-        "Findings",
-    )
+    has_files = with_files and any(w.place for line in lines for w in line.workloads)
     rows = []
     for line in lines:
         line.observations.sort(key=lambda one: verdicts.index(one.verdict))
         first, verdict = line.workloads[0], line.observations[0].verdict if line.observations else verdicts[-1]
         names = list(dict.fromkeys(name for w in line.workloads for name in w.environments))
-        cells: Sequence[Text] = (
-            status(verdict),
-            _first_of(w.ref.namespace for w in line.workloads),
-            shown_name(first.ref) if first.release in first.ref.name else first.title,
-            ", ".join(names) if len(names) <= MAX_ENVIRONMENTS else _first_of(names),
-            Span(_first_of(w.place for w in line.workloads), "dim"),
-            list(_findings(line.observations, set(names))),
-        )
-        row = Row([cell for cell, heading in zip(cells, headings, strict=True) if heading])
-        rows.append(((verdicts.index(verdict), first.ref.namespace, first.ref.name), row))
-    shown = list(filter(None, headings))
-    return Table(
-        shown,
-        [row for _, row in sorted(rows, key=lambda pair: pair[0])],
-        prose=28,
-        spare=shown.index("File") if "File" in shown else len(shown),
-    )
+        cells: dict[str, Text] = {
+            "Result": status(verdict),
+            "Namespace": _first_of(w.ref.namespace for w in line.workloads) * (len(namespaces) > 1),
+            "Workload": shown_name(first.ref) if first.release in first.ref.name else first.title,
+            "Environment": ", ".join(names) if len(names) <= MAX_ENVIRONMENTS else _first_of(names),
+            "File": Span(_first_of(w.place for w in line.workloads), "dim"),
+            "Findings": list(_findings(line.observations, set(names))),
+        }
+        rows.append(((verdicts.index(verdict), first.ref.namespace, first.ref.name), cells))
+    ordered = [cells for _, cells in sorted(rows, key=lambda pair: pair[0])]
+    found = table((), ((cells["Result"], _in_words(cells)) for cells in ordered), prose=MIN_FINDINGS_WIDTH)
+    headings = ["Result", "Namespace" * (len(namespaces) > 1), "Workload", "Environment" * bool(environments)]
+    for last in (["Findings"], *[["File", "Findings"]] * has_files):
+        shown = [*filter(None, headings), *last]
+        found = table(shown, ([row[key] for key in shown] for row in ordered), prose=MIN_FINDINGS_WIDTH, narrower=found)
+    return found
+
+
+def _in_words(cells: dict[str, Text]) -> str:
+    """Return "statefulset/db in shop (prod): budget-missing". Names stay whole, so that they can be passed as KIND/NAME."""
+    forms = {"Workload": "{}", "Namespace": " in {}", "Environment": " ({})", "Findings": ": {}"}
+    return "".join(form.format(text) for key, form in forms.items() if (text := plain(cells[key])))
 
 
 def _lines(judged: Sequence[Judged], observations: Sequence[Observation]) -> list[_Line]:

@@ -61,7 +61,7 @@ class Item:
 
 @dataclass(frozen=True, slots=True)
 class Code:
-    """Commands or YAML to be pasted. They are never wrapped. A terminal indents them by `indent` columns."""
+    """Commands or YAML to be pasted. A terminal indents them by `indent` columns, and breaks only commands, with backslashes."""
 
     text: str
     language: str = "sh"
@@ -87,7 +87,7 @@ class Table:
     right    the columns that are aligned to the right
     prose    the last column is wrapped if it has at least this many columns beside the others, and else moves below them
     keys     columns that do not fit go to a further table, which repeats this many first columns
-    spare    with prose, each row is one line: to make that much room this column is cut or left out, then the others are cut
+    narrower the same content in fewer columns, for a terminal in which the prose does not fit beside the others
     """
 
     headings: Sequence[str]
@@ -95,7 +95,7 @@ class Table:
     right: Sequence[int] = ()
     prose: int = 0
     keys: int = 0
-    spare: int | None = None
+    narrower: "Table | None" = None
 
 
 @dataclass(frozen=True, slots=True)

@@ -6,7 +6,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from quorate.report import data, output, terminal
-from quorate.report.document import Code, Document, Section
+from quorate.report.document import Code, Document, Paragraph, Section
 from quorate.system.files import OutputFile
 from quorate.version import __version__
 
@@ -122,3 +122,9 @@ def file_formats(files: Mapping[str, str], warnings: Sequence[str] = (), text: s
         warnings=warnings,
         text="---\n".join(files.values()) if text is None else text,
     )
+
+
+def error_formats(message: str) -> Formats:
+    """Return the formats of an error that has ended a command."""
+    document = Document("Error", [Paragraph(message)], "error")
+    return Formats(kind="Error", exit_code=2, data=lambda: {"message": message}, document=lambda _: document)

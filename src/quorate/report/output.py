@@ -5,6 +5,7 @@ import os
 import re
 import select
 import sys
+import textwrap
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import ExitStack, contextmanager, suppress
 from typing import TYPE_CHECKING, Any, TextIO
@@ -22,42 +23,37 @@ DEFAULT_WIDTH = 80
 
 
 def echo(text: str = "", *, err: bool = False, end: str = "\n", style: Style = "", redact: bool = True) -> None:
-    """Print text as it is laid out, on stdout or with `err` on stderr, and flush.
+    """Print text on stdout or with `err` on stderr, and flush. Its lines are wrapped for a terminal.
 
-    `redact` False is for text that has no untrusted part and must stay exact: a generated rule file, the login URL of the page.
+    `redact` False is for text that has no untrusted part and must stay exact: a generated file, the login URL of the page.
     """
-    _write([[Span(as_called(sanitize(text)) if redact else printable(text), style)]], err, end)
+    _write([[Span(_shown(text, err) if redact else printable(text), style)]], err, end)
+
+
+def _shown(text: str, err: bool) -> str:
+    return terminal.wrap(as_called(sanitize(text)), _width(err))
 
 
 def warn(*warnings: str) -> None:
     """Print each on stderr, where it is seen if stdout is a file."""
-    show(
-        *(Paragraph((Span("warning:", "warning"), f" {text}")) for text in warnings), err=True, width=terminal.UNLIMITED
-    )
+    show(*(Paragraph((Span("warning:", "warning"), f" {text}"), hang=2) for text in warnings), err=True)
 
 
 def warn_of_some(warnings: Sequence[str], verbose: bool) -> None:
-    """A repository may have hundreds, which would bury the report: then of those that end alike, one is printed."""
+    """A repository may have hundreds, which would bury the report. Then only one of those with the same ending is printed."""
     shown = warnings
     if len(warnings) > MAX_WARNINGS and not verbose:
         shown = [*{tuple(text.split()[-5:]): text for text in warnings}.values()][:MAX_WARNINGS]
     warn(*shown, *[f"and {len(warnings) - len(shown)} more: add -v"] * (len(shown) < len(warnings)))
 
 
-def say(*text: str | Span, err: bool = False) -> None:
-    """Print one line of styled parts, which is not wrapped."""
-    show(Paragraph(text), err=err, width=terminal.UNLIMITED)
-
-
-def show(*blocks: Block, err: bool = False, width: int | None = None) -> None:
-    """Print blocks for a terminal. `width` None: that of the terminal."""
-    if lines := terminal.lines(Document("", blocks), width or _width(err)):
-        _write(lines, err)
+def show(*blocks: Block, err: bool = False) -> None:
+    print_document(Document("", blocks), err)
 
 
 def confirm(question: str, *, err: bool = False) -> bool:
     """Ask for yes or no. The end of the input is no."""
-    _write([[Span(sanitize(question), "strong"), Span(" [y/N] ")]], err, end="")
+    echo(f"{question} [y/N]", err=err, end=" ", style="strong")
     try:
         return input().strip().lower() in ("y", "yes")
     except EOFError:
@@ -72,9 +68,9 @@ def print_data(data: Any, format: str) -> None:
     print_rendered({"json": json_text, "yaml": yaml_text, "csv": csv_text}[format](data))
 
 
-def print_document(document: Document) -> None:
-    if lines := terminal.lines(document, _width(False)):
-        _write(lines, err=False)
+def print_document(document: Document, err: bool = False) -> None:
+    if lines := terminal.lines(document, _width(err)):
+        _write(lines, err)
 
 
 def print_rendered(text: str) -> None:
@@ -88,7 +84,7 @@ def print_diff(diff: str, *, err: bool = False) -> None:
     """Print a unified diff. Outside a terminal it keeps what `patch` needs: CRLF, and file names that are not UTF-8."""
     stream = _stream(err)
     if stream.isatty():
-        return echo(diff, err=err, end="")
+        return echo(sanitize(diff), err=err, end="", redact=False)
     if isinstance(stream, io.TextIOWrapper):
         stream.reconfigure(errors="surrogateescape")
     parts = re.split(r"(\r(?=\n)|[\udca0-\udcff]+)", diff)
@@ -121,7 +117,7 @@ def _console(err: bool = False) -> "Console":
     return Console(stderr=err, highlight=False, markup=False, emoji=False, soft_wrap=True)
 
 
-def rich_text(lines: Sequence[terminal.Line]) -> Any:
+def _rich_text(lines: Sequence[terminal.Line]) -> Any:
     """Return the lines as a Text of rich."""
     from rich.text import Text
 
@@ -132,7 +128,7 @@ def _write(lines: Sequence[terminal.Line], err: bool, end: str = "\n") -> None:
     stream = _stream(err)
     has_colours = stream.isatty() or "FORCE_COLOR" in os.environ or "TTY_COMPATIBLE" in os.environ
     if has_colours and any(span.style for line in lines for span in line):
-        _console(err).print(rich_text(lines), end=end)
+        _console(err).print(_rich_text(lines), end=end)
     else:
         stream.write("\n".join("".join(span.text for span in line) for line in lines) + end)
         stream.flush()
@@ -150,7 +146,8 @@ def progress() -> Iterator[Callable[[str], None]]:
         def update(text: str) -> None:
             nonlocal spinner
             if is_terminal(err=True):
-                shown = rich_text([[Span(sanitize(text))]])
+                room = max(terminal.MIN_WIDTH, _width(err=True) or DEFAULT_WIDTH) - 3  # beside the spinner
+                shown = _rich_text([[Span(textwrap.shorten(sanitize(text), room, placeholder=" …"))]])
                 spinner = spinner or cleanup.enter_context(_console(err=True).status(shown))
                 spinner.update(shown)
 
@@ -160,7 +157,7 @@ def progress() -> Iterator[Callable[[str], None]]:
 class LossyOutput:
     """Lines for a terminal or a log, from a process whose work matters more than its output.
 
-    Drops what nobody reads (`| less`, Ctrl-S) or what does not fit on the disk, and says later how much that was.
+    Drops what is not read (`| less`, Ctrl-S) or what does not fit on the disk, and later reports how much.
     When the reader has ended it raises BrokenPipeError, unless it `outlives` that.
     """
 
@@ -174,7 +171,7 @@ class LossyOutput:
 
     def __call__(self, line: str, *, redact: bool = True) -> None:
         """`redact`: as for `echo`."""
-        line = as_called(sanitize(line)) if redact else printable(line)
+        line = _shown(line, self._stream is sys.stderr) if redact else printable(line)
         text = f"({self._dropped} lines could not be written)\n" * bool(self._dropped) + f"{line}\n"
         try:
             for start in range(0, len(text), self.PIECE):
@@ -188,7 +185,7 @@ class LossyOutput:
     def _write(self, text: str) -> None:
         try:
             descriptor = self._stream.fileno()
-        except ValueError:  # It is no file.
+        except ValueError:  # not a file
             self._stream.write(text)
             return
         has_room = True

@@ -8,6 +8,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from typing import assert_never
 
+from quorate.report import shell
 from quorate.report.document import (
     Block,
     Code,
@@ -39,9 +40,10 @@ GAP = "  "
 MIN_WIDTH, UNLIMITED = 40, 1_000_000
 MAX_COLUMN = 44
 """In a table with prose, a longer cell moves the rest of its own row, not of all."""
-MIN_COLUMN = 12
-MIN_PATH, SHORT_PATH = 18, 22
-"""Columns for the end of a path: with fewer it says too little; up to the latter it goes before the last column."""
+MIN_PROSE = 20
+"""Columns that the last cell needs beside the others, in a table that does not say."""
+SHORT_COLUMN = 10
+"""Lines below a row begin under its second column, if the first is no wider than this."""
 
 
 def render(document: Document, width: int | None = None) -> str:
@@ -58,17 +60,20 @@ def lines(document: Document, width: int | None) -> list[Line]:
     blocks = [Paragraph(document.title, "strong"), *document.blocks]
     found: list[Line] = []
     for line in _blocks(blocks, 0, max(MIN_WIDTH, width or UNLIMITED)):
-        line = _slice(line, 0, len(_plain(line).rstrip()))
+        line = _stripped(line)
         if line or (found and found[-1]):
             found.append(line)
     return found if not found or found[-1] else found[:-1]
 
 
-def fitted(line: Line, width: int, *, pad: bool = False) -> Line:
-    """Return the line cut at this width with an ellipsis; `pad`: and filled up to it."""
-    if _length(line) > width:
-        return [*_slice(line, 0, width - 1), Span("…")]
-    return [*line, Span(" " * (width - _length(line)))] if pad else line
+def wrap(text: str, width: int | None) -> str:
+    """Wrap each line of a text. A further line is indented two columns more than the first."""
+    found = []
+    for line in text.split("\n"):
+        margin = len(line) - len(line.lstrip(" "))
+        parts = _wrapped([Span(line[:margin])], [Span(line[margin:])], margin + 2, max(MIN_WIDTH, width or UNLIMITED))
+        found += list(map(_plain, parts)) or [line]
+    return "\n".join(found)
 
 
 def _blocks(blocks: Iterable[Block], indent: int, width: int) -> Iterator[Line]:
@@ -88,7 +93,7 @@ def _blocks(blocks: Iterable[Block], indent: int, width: int) -> Iterator[Line]:
                 yield from _wrapped(head, spans(block.title, "strong"), _length(head), width)
                 yield from _blocks(block.blocks, _length(head) + block.indent, width)
             case Code():
-                yield from ([Span(" " * (indent + block.indent)), Span(line, "code")] for line in block.lines)
+                yield from ([Span(line, "code")] for line in _code(block, indent + block.indent, width))
             case Table():
                 yield from ([margin, *line] for line in _table(block, width - indent))
             case Gap():
@@ -99,14 +104,30 @@ def _blocks(blocks: Iterable[Block], indent: int, width: int) -> Iterator[Line]:
                 assert_never(block)
 
 
+def _code(code: Code, indent: int, width: int) -> Iterable[str]:
+    if code.language == "sh" and width < UNLIMITED:
+        return shell.wrap("\n".join(code.lines), indent, width)
+    return (" " * indent + line for line in code.lines)
+
+
 def _wrapped(head: Line, text: Line, indent: int, width: int) -> Iterator[Line]:
-    """Yield the text after `head`, further lines indented. Words stay whole, so that names can be copied."""
+    """Yield the text after `head`, further lines indented. Words stay whole, so that names can be copied.
+
+    A command at its end gets lines of its own, so that it can be pasted. A long word is indented less, so that it fits.
+    """
     whole, start, end = _plain(text), 0, 0
     if _length(head) + len(whole) > width:
+        if (at := shell.command_start(whole)) is not None:
+            yield from _wrapped(head, _stripped(_slice(text, 0, at)), indent, width)
+            first, *rest = shell.wrap(whole[at:], indent if at else _length(head), width)
+            yield [Span(first)] if at else [*head, Span(first.lstrip())]
+            yield from ([Span(line)] for line in rest)
+            return
         for word in re.finditer("[^ ]+", whole):
-            if end > start and _length(head) + word.end() - start > width:
-                yield head + _slice(text, start, end)
-                head, start = [Span(" " * indent)], word.start()
+            if _length(head) + word.end() - start > width:
+                if line := _stripped(head) if end <= start else head + _slice(text, start, end):
+                    yield line
+                head, start = [Span(" " * min(indent, width - len(word[0])))], word.start()
             end = word.end()
     if whole:
         yield head + _slice(text, start, len(whole))
@@ -118,6 +139,10 @@ def _plain(line: Line) -> str:
 
 def _length(line: Line) -> int:
     return sum(len(span.text) for span in line)
+
+
+def _stripped(line: Line) -> Line:
+    return _slice(line, 0, len(_plain(line).rstrip()))
 
 
 def _slice(line: Line, start: int, end: int) -> Line:
@@ -136,53 +161,22 @@ def _table(table: Table, width: int) -> Iterator[Line]:
     heading = [Row([Span(text.upper(), "strong") for text in table.headings])] if table.headings else []
     rows = [*heading, *table.rows] if table.rows else []
     cells = [[spans(cell) for cell in row.cells] for row in rows]
-    widths = _widths(cells, MAX_COLUMN if table.prose else UNLIMITED)
-    if table.spare is not None and rows:
-        yield from _line_for_each_row(cells, table.spare, table.prose, width)
+    if not rows:
         return
-    if table.prose and rows:
-        yield from _prose_table(table, rows, cells, widths[:-1], width)
-        return
-    for number, columns in enumerate(_column_groups(widths, table.keys, width)):
-        yield from [[]] if number else ()
-        for row, own in zip(rows, cells, strict=True):
-            yield _padded(own, widths, columns, table.right)
-            indent = widths[0] + len(GAP)
-            for note in row.notes:
-                yield from _wrapped([Span(" " * indent)], spans(note), indent, width)
-
-
-def _line_for_each_row(cells: Sequence[Sequence[Line]], spare: int, prose: int, width: int) -> Iterator[Line]:
-    """What does not fit is cut: first the spare column, which is a path, then all but the first in proportion."""
-    full = _widths(cells, UNLIMITED)
-    widths, longest = list(full), min(2 * prose, full[-1])
-    if spare < len(widths):
-        shared = full[spare] + _room(full, width)
-        room = min(full[spare], shared - min(prose, longest), max(shared - longest, SHORT_PATH))
-        widths[spare] = room if room >= min(MIN_PATH, full[spare]) else 0
-        cells = [[*own[:spare], _end_of(own[spare], widths[spare]), *own[spare + 1 :]] for own in cells]
-    while _room(widths, width) < min(prose, longest, width // 4):
-        if not (wide := [column for column in range(1, len(widths) - 1) if widths[column] > MIN_COLUMN]):
-            break
-        widths[max(wide, key=lambda column: widths[column] / full[column])] -= 1
-    for own in cells:
-        head = _padded(list(map(_shortened, own, widths)), widths, range(len(widths) - 1), ())
-        yield fitted(head + own[-1], width) if own[-1] else head
-
-
-def _shortened(cell: Line, width: int) -> Line:
-    """A long name keeps its end, in which those of one release differ."""
-    length, end = _length(cell), width // 4 * (width > SHORT_PATH)
-    return cell if length <= width else fitted(cell, width - end) + _slice(cell, length - end, length)
-
-
-def _end_of(path: Line, width: int) -> Line:
-    """Return the last folders that fit, after an ellipsis."""
-    text = _plain(path)
-    if len(text) <= width or not width:
-        return path if width else []
-    start = max(cut := len(text) - width + 1, text.find("/", cut))
-    return [Span("…", "dim"), *_slice(path, start, len(text))]
+    widths = _widths(cells, UNLIMITED)
+    room = _room(widths, width)
+    if table.narrower is not None and room < min(table.prose, widths[-1]):
+        yield from _table(table.narrower, width)
+    elif table.prose or (room < widths[-1] and not table.keys):
+        yield from _prose_table(table, rows, cells, width)
+    else:
+        for number, columns in enumerate(_column_groups(widths, table.keys, width)):
+            yield from [[]] if number else ()
+            for row, own in zip(rows, cells, strict=True):
+                yield from _wrapped([], _stripped(_padded(own, widths, columns, table.right)), len(GAP), width)
+                indent = widths[0] + len(GAP)
+                for note in row.notes:
+                    yield from _wrapped([Span(" " * indent)], spans(note), indent, width)
 
 
 def _widths(cells: Sequence[Sequence[Line]], limit: int) -> list[int]:
@@ -194,22 +188,24 @@ def _room(widths: Sequence[int], width: int) -> int:
     return width - sum(n + len(GAP) for n in widths[:-1] if n)
 
 
-def _prose_table(
-    table: Table, rows: Sequence[Row], cells: Sequence[Sequence[Line]], widths: Sequence[int], width: int
-) -> Iterator[Line]:
-    start = sum(n + len(GAP) for n in widths if n)
-    is_beside = width - start >= table.prose
-    indent = start if is_beside else len(GAP)
-    if start - len(GAP) > width:  # not even the columns fit: only figures stay aligned
-        widths = [n if column in table.right or column < 2 else 1 for column, n in enumerate(widths)]
+def _prose_table(table: Table, rows: Sequence[Row], cells: Sequence[Sequence[Line]], width: int) -> Iterator[Line]:
+    """The last cell is wrapped beside the others or moves below them, as do other cells for which there is no room."""
+    widths = _widths(cells, MAX_COLUMN)[:-1]
+    while len(widths) > 1 and _room([*widths, 0], width) < -len(GAP):
+        widths.pop()
+    room, moved = _room([*widths, 0], width), range(len(widths), len(cells[0]) - 1)
+    longest = max(_length(own[-1]) for own in cells)
+    is_beside = room >= min(table.prose or MIN_PROSE, longest) and not moved
+    indent = width - room if is_beside else len(GAP) + (widths[0] if widths and widths[0] <= SHORT_COLUMN else 0)
     for number, (row, own) in enumerate(zip(rows, cells, strict=True)):
         head, below = _padded(own, widths, range(len(widths)), table.right), [spans(note) for note in row.notes]
-        first = _plain(own[-1]).partition(" ")[0] if is_beside else _plain(own[-1])  # a short text stays in its row
-        if own[-1] and _length(head) + len(first) <= width:
+        if is_beside and own[-1] and _length(head) + max(map(len, _plain(own[-1]).split(" "))) <= width:
             yield from _wrapped(head, own[-1], indent, width)
         else:
-            yield head
-            below = [own[-1], *below] if number or not table.headings else below
+            yield from _wrapped([], _stripped(head), len(GAP), width)
+            labels = [f"{heading}: " for heading in table.headings] or [""] * len(own)
+            others = [[Span(labels[column], "dim"), *own[column]] for column in moved if own[column]]
+            below = [*others, own[-1], *below] if number or not table.headings else below
         for text in below:
             yield from _wrapped([Span(" " * indent)], text, indent, width)
 

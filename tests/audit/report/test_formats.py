@@ -107,7 +107,7 @@ def test_long_names_stay_whole_in_80_columns() -> None:
     text = terminal_text(Report(result(*(finding(name, f"team-{name[:20]}") for name in names))), 80)
     overview = " ".join(text.partition("\n1. ")[0].split())
     assert f"error statefulset/{names[0]} in team-{names[0][:20]}: {CHECK}" in overview and "…" not in text
-    assert max(map(len, text.splitlines())) <= 80
+    assert not [line for line in text.splitlines() if len(line) > 80]
 
 
 def test_a_page_opens_with_what_to_do() -> None:
