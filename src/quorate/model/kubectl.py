@@ -84,8 +84,10 @@ def shell_lines(steps: Iterable[Step]) -> tuple[str, ...]:
 
 
 def compact_yaml(value: Any) -> str:
-    """Return YAML in which short mappings and lists take one line."""
-    return go_yaml.dump(value, short=True, width=YAML_WIDTH).rstrip("\n")
+    """Return YAML in which short mappings and lists take one line, unless that would not fit a terminal."""
+    short = go_yaml.dump(value, short=True, width=YAML_WIDTH)
+    fits = max(map(len, short.splitlines())) <= YAML_WIDTH + 2
+    return (short if fits else go_yaml.dump(value, width=YAML_WIDTH - 12)).rstrip("\n")
 
 
 def _on(ref: ObjectRef, *verb: str, **options: Option) -> Command:

@@ -10,11 +10,11 @@ from quorate.drills.steps import definitions
 from quorate.drills.timeline import Timeline
 from quorate.drills.unavailability import join_words
 from quorate.drills.verdict import WORST_FIRST, Outcome
-from quorate.kube import go_yaml
 from quorate.kube.clock import SECOND, Duration
 from quorate.model.application import Application
 from quorate.model.command import quorate
 from quorate.model.fix import ObjectRef
+from quorate.model.kubectl import compact_yaml
 from quorate.model.operators.translation import is_made_by
 from quorate.model.wording import plural, short_duration
 from quorate.rehearse.engine import Report
@@ -237,7 +237,7 @@ def _fix_section(evaluated: EvaluatedFix, report: Report, mark: str) -> Section:
     blocks += parts if len(parts) > 1 else [Paragraph(proposal.why)]
     for title, data in snippets(evaluated, report):
         blocks.append(Paragraph(title + (":" if data else ""), "dim"))
-        blocks += [Code(go_yaml.dump(data, short=True, width=100), "yaml")] if data else []
+        blocks += [Code(compact_yaml(data), "yaml")] if data else []
     return Section(proposal.fix.title, blocks, mark=mark)
 
 
