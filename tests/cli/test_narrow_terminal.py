@@ -37,7 +37,7 @@ def too_long(text: str) -> list[str]:
         "diagnose --list -v",
         f"watch {DUMP} --once",
         f"claims {DUMP} --all",
-        f"resize {DUMP} sts/db -n prod --size 20Gi",
+        f"resize {DUMP} sts/db -n prod --storage 20Gi",
         "rollout examples/etcd.yaml sts/etcd --image etcd=etcd:v3.6.5",
         f"diagnose {DUMP} --playbook {'no-such-' * 5}playbook",
         f"diagnose --{'no-such-' * 8}option",

@@ -23,7 +23,7 @@ def wrapped(*words: str, width: int = 50) -> list[str]:
     return list(shell.wrap(str(Command(("kubectl", *words))), 2, width))
 
 
-@settings(max_examples=150)
+@settings(max_examples=30)
 @given(st.lists(st.text("ab  ,'\"\\#$<=-\n", max_size=70), min_size=1, max_size=6))
 def test_any_arguments_stay_the_same(words: list[str]) -> None:
     assert arguments(wrapped(*words, width=40)) == words

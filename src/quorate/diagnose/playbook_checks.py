@@ -225,7 +225,9 @@ def _creation_failures(case: Case) -> Observation:
     lines = tuple(
         f"{r.what} {r.name} refused: {r.message.strip()}".replace("  ", " ") for r in case.creation_failures[:4]
     )
-    signals = tuple(Signal(r.first, f"{r.what} refused", r.last) for r in case.creation_failures if r.first is not None)
+    signals = tuple(
+        Signal(r.first, f"{r.what} rejected", r.last) for r in case.creation_failures if r.first is not None
+    )
     known = case.was_read("events")
     return Observation(read, lines or ("no current failures",), signals, known, "" if known else "events were not read")
 

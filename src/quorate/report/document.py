@@ -152,7 +152,7 @@ def table(headings: Sequence[str], rows: Iterable[Sequence[Text]], **layout: Any
 
 def labelled(label: str, text: str, style: Style = "strong") -> list[Block]:
     """Return a paragraph such as "Risk: ..."; nothing if there is no text."""
-    return [Paragraph((Span(f"{label}:", style), f" {text}"))] if text else []
+    return [Paragraph((Span(f"{label}:", style), f" {text}"), hang=2)] if text else []
 
 
 def code(lines: Iterable[object], language: str = "sh", indent: int = 2) -> list[Block]:

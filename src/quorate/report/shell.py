@@ -4,6 +4,7 @@ import json
 import re
 import textwrap
 from collections.abc import Iterator, Sequence
+from itertools import pairwise
 
 from quorate.kube.regexes import lazy_regex
 
@@ -58,8 +59,8 @@ def _comment(text: str, margin: str, width: int) -> Iterator[str]:
 def _command(words: Sequence[str], margin: str, width: int) -> Iterator[str]:
     line, hang = margin + words[0], margin + HANG
     for number, word in enumerate(words[1:], 1):
-        # A short option stays with its value, if a line has room for both.
-        pair = " ".join(words[number : number + 2]) if re.fullmatch(r"-\w", word) else word
+        # A short option stays with its value and a pipe with its program, if a line has room for both.
+        pair = " ".join(words[number : number + 2]) if re.fullmatch(r"-\w|\||&&|>", word) else word
         (first, *rest), needed = word.split("\n"), len(pair.partition("\n")[0])
         room = width - (2 if number + 1 < len(words) and not rest else 0)
         if len(line) + 1 + (needed if len(hang) + needed + 2 <= width else len(first)) <= room:
@@ -76,16 +77,19 @@ def _command(words: Sequence[str], margin: str, width: int) -> Iterator[str]:
 
 def _pieces(word: str, option: str, hang: str, width: int) -> list[str]:
     """Return the lines of an argument. One that is too long is broken only within quotes, and else starts further left."""
-    quoted = re.fullmatch(r"([^\s'\"\\$]*)'([^']*)'", word)
-    if len(hang + word) <= width or quoted is None:
-        return [hang[: max(0, width - len(word))] + word]
-    if option == "-p" and _is_json(quoted[2]):  # JSON may have line breaks between its values
+    if len(hang + word) <= width:
+        return [hang + word]
+    if (
+        option == "-p" and word[0] == word[-1] == "'" and _is_json(word[1:-1])
+    ):  # JSON may have breaks between its values
         parts, end, start = re.findall(r'(?:"(?:[^"\\]|\\.)*"|[^,:"])+[,:]?', word), "", hang + HANG
     else:  # The quotes are closed and opened again. An indentation would end the argument.
-        parts, end, start = re.findall(r"[^ ,]*[ ,]|[^ ,]+", word), "'\\", "'"
-    lines = [hang + parts[0]]
+        quotes = (found for found in re.finditer(_QUOTED, word) if found[0].startswith("'"))
+        cuts = [quote.start() + found.end() for quote in quotes for found in re.finditer(r"[ ,{]+", quote[0])]
+        parts, end, start = [word[a:b] for a, b in pairwise((0, *cuts, len(word)))], "'\\", "'"
+    lines = [hang[: max(0, width - len(parts[0]))] + parts[0]]
     for part in parts[1:]:
-        if len(lines[-1] + part + end) > width and "'" in lines[0]:
+        if len(lines[-1] + part + end) > width:
             lines[-1:] = [lines[-1] + end, start[: max(1, width - len(part))]]
         lines[-1] += part
     return lines

@@ -42,7 +42,7 @@ MAX_COLUMN = 44
 """In a table with prose, a longer cell moves the rest of its own row, not of all."""
 MIN_PROSE = 20
 """Columns that the last cell needs beside the others, in a table that does not say."""
-SHORT_COLUMN = 10
+SHORT_COLUMN = 8
 """Lines below a row begin under its second column, if the first is no wider than this."""
 
 

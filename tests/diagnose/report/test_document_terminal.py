@@ -1,5 +1,6 @@
 """The terminal output: the first screen has the problem, its start, cause and confidence, and the commands."""
 
+import re
 from dataclasses import replace
 from typing import Any
 
@@ -44,8 +45,7 @@ def shown(
 def test_the_first_screen(case: Scenario) -> None:
     found = answer(case)
     lines = shown([found])
-    commands = {c for f in found.findings for c in shell_lines(f.advice.steps)}
-    assert all(len(line) <= 80 or line.strip() in commands for line in lines), lines
+    assert all(len(line) <= 80 or " " not in line.removesuffix(" \\") for line in lines), lines
     assert lines[0].startswith(f"{found.title} in {found.namespace}: {found.verdict}")
     if found.first is None:
         return
@@ -60,7 +60,8 @@ def test_the_first_screen(case: Scenario) -> None:
     if found.first.advice.title:
         assert f"Do: {found.first.advice.title[:60]}" in whole
     for command in shell_lines(found.first.advice.steps)[:1]:
-        assert any(line.strip() == command for line in lines[:DO]), "\n".join(screen)
+        start = next(n for n, line in enumerate(lines[:DO]) if line.split()[:2] == command.split()[:2])
+        assert re.sub(r"[\s'\\]", "", "".join(lines[start:])).startswith(re.sub(r"[\s'\\]", "", command))
 
 
 @pytest.mark.parametrize("case", SCENARIOS[::7], ids=lambda c: c.id)

@@ -141,7 +141,7 @@ def overview(
         detailed = causes if len(causes) <= DETAILED else [] if shared else causes[:1]
     yield from (_diagnosis(d, view, affected.get((d.label, d.namespace), ())) for d in detailed)
     if not verbose and any(d.findings for d in detailed):
-        yield _line("-v shows all evidence, every step of the playbook, and the timeline", "dim")
+        yield from (Gap(), Paragraph("-v shows all evidence, every step of the playbook, and the timeline", "dim"))
     yield from _healthy([d for d in diagnoses if d not in shown], "other " if shown else "")
     if not verbose and (others := [d for d in causes if d not in detailed] or dependents):
         yield Paragraph("Diagnose the next one (-v shows all):", "dim")
@@ -342,7 +342,7 @@ def _playbook(run: PlaybookRun, whole: bool) -> list[Block]:
     for rule in run.rules:
         window = f" (within {human_duration(rule.within)}{', widened' if rule.widened else ''})" if whole else ""
         if whole or rule.result == "correlated":
-            blocks.append(Paragraph((status(rule.result), f"{window} {rule.summary}: {rule.message}"), hang=2))
+            blocks.append(Paragraph((status(rule.result), f"{window}: {rule.summary}: {rule.message}"), hang=2))
     if whole:
         blocks.append(Paragraph(run.widened, hang=2))
         for dismissed in run.dismissed:
