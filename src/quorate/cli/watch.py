@@ -62,6 +62,7 @@ def _retention(text: str) -> int:
         help="Send incidents to a webhook URL, slack:URL, mailto:ADDRESS, env:NAME, file:PATH or -. "
         "The prefix page= or ticket= selects one route.",
     ),
+    option("--cluster-name", default="", metavar="NAME", help="Name to show; by default the context's."),
     option("--alertmanager", "silences", metavar="URL", help="Create silences here during drains and rollouts."),
     option("--cluster-label", default="", metavar="VALUE", help="This cluster's `cluster` label in Alertmanager."),
 )
@@ -89,6 +90,7 @@ def watch(
     slo: Sequence[Path],
     period: int,
     notify: Sequence[str],
+    cluster_name: str,
     silences: str | None,
     cluster_label: str,
     port: int,
@@ -112,7 +114,8 @@ def watch(
     refuse_if(sends and not given.is_live, "--notify and --alertmanager need a live cluster")
     refuse_if(cluster_label and not sends, "--cluster-label needs --notify or --alertmanager")
     refuse_if(page_url and not is_url(page_url), "--page-url: expected https://HOST[:PORT][/PATH]")
-    options = WatchOptions("", read_objectives(slo, period), period, data_dir, keep, *tested_of(tested), once=once)
+    slos = read_objectives(slo, period)
+    options = WatchOptions("", slos, period, data_dir, keep, *tested_of(tested), once=once, name=cluster_name)
     if once:
         return _print_once(given, options, output)
     from quorate.watch.serving import ServingOptions  # loads aiohttp
@@ -152,7 +155,8 @@ def _serve(given: Input, options: WatchOptions, serving: ServingOptions, *, show
             _watching(given, options, log) as watcher,
             closing(WatchService(watcher, serving, log)) as service,
         ):
-            given.select(watcher.monitor.owners())
+            if given.targets:  # A selector may match later.
+                given.select(watcher.monitor.owners())
             url = service.page.login_url if shows_token else f"{service.page.url}/  (asks for your token once)"
             scope = f"namespace {watcher.namespace}" if watcher.namespace else "all namespaces"
             say(f"Watching {scope} of {watcher.name}. Press Ctrl-C to stop.\n\n  {url}\n", redact=False)

@@ -107,6 +107,7 @@ class WatchOptions:
     namespace   "" for all
     data_dir    None: the user's folder for this cluster. A dump or a simulation has its history in memory
     once        for a single report: the history is only read, and there are no metrics
+    name        of the cluster; "" for that of its context
     selects     whether a workload is reported; `selection` is the same in words, "" for all
     remarks     what was assumed about a dump or a simulation
     """
@@ -119,6 +120,7 @@ class WatchOptions:
     tested: str = ""
     test_failed: bool = False
     once: bool = False
+    name: str = ""
     origin: Origin = "cluster"
     remarks: Sequence[str] = ()
     selects: Callable[[Obj], bool] = bool
@@ -147,8 +149,8 @@ class Watcher:
     """Reads the cluster on construction; then call `step` every INTERVAL, and `close`. Raises ClusterError, HistoryError."""
 
     def __init__(self, cluster: ClusterClient, options: WatchOptions, log: Callable[[str], None]) -> None:
-        self.name, self.context, self._options = cluster.context or cluster.source, cluster.context, options
-        self.namespace = options.namespace
+        self.name, self.context = options.name or cluster.context or cluster.source, cluster.context
+        self.namespace, self._options = options.namespace, options
         self.more_warnings: list[Callable[[], Sequence[str]]] = []
         self._changes: deque[Change] = deque()
         self._results: deque[tuple[str, Diagnosis]] = deque()

@@ -9,7 +9,7 @@ from hypothesis import strategies as st
 from tests.watch.notify.made_up import problem, workload
 
 from quorate.kube import Obj
-from quorate.kube.clock import EPOCH, MINUTE, SECOND
+from quorate.kube.clock import EPOCH, HOUR, MINUTE, SECOND
 from quorate.watch.notify.policy import Incident, Situation, decide, firing_of, load_incident
 from quorate.watch.notify.tracker import Tracker
 
@@ -153,6 +153,13 @@ def test_a_page_waits_five_seconds_for_its_diagnosis_and_the_finding_follows() -
     incident, (page,) = decide(incident, waiting, EPOCH + 5 * SECOND)
     _, (update,) = decide(incident, Situation(down.id, waiting.alerts, down, problem("oom")), EPOCH + 6 * SECOND)
     assert (page.kind, update.kind, update.changes) == ("firing", "update", ("Cause found: Oom.",))
+
+
+def test_a_page_that_replaces_another_does_not_wait_for_its_diagnosis() -> None:
+    degraded, down = workload(2, "node"), workload(1, "node", EPOCH + HOUR)
+    incident, _ = decide(Incident(), Situation(down.id, tuple(map(firing_of, degraded.alerts)), degraded), EPOCH)
+    waiting = Situation(down.id, tuple(map(firing_of, down.alerts)), down, is_diagnosing=True)
+    assert [message.kind for message in decide(incident, waiting, EPOCH + HOUR)[1]] == ["resolved", "firing"]
 
 
 def test_nothing_is_kept_of_a_deleted_workload() -> None:

@@ -11,6 +11,7 @@ from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
 from quorate.kube.times import human_duration, time_text
 from quorate.model.finding import Finding
 from quorate.model.fix import ObjectRef
+from quorate.model.wording import some
 from quorate.report.document import Code, Document, plain
 from quorate.report.formats import Formats
 from quorate.watch.notify.policy import ESCALATED, FiringAlert, Message, Report, Situation, Thread
@@ -193,6 +194,8 @@ def _details(notification: Obj) -> Iterator[Section]:
         yield Section("Fix" if finding["check"] else "Next steps", _some(fix["title"]), tuple(fix["commands"]))
         yield Section("Risk", _some(fix["risk"]))
         yield Section("Other problems", tuple(diagnosis["otherCauses"]))
+    elif failure := notification["nodeFailure"]:
+        yield Section("Cause", (f"NotReady: {some(failure['nodes'], 10)}. An update with the fix follows.",))
     elif notification["down"]:
         yield Section("Cause", ("Unknown. An update follows if the diagnosis finds one.",))
     lines = [": ".join(_some(f"{a['name']} ({a['severity']})", a["summary"])) for a in alerts[:MAX_SHOWN_ALERTS]]

@@ -310,6 +310,7 @@ def _page(page: Thread | None, ticket: Thread | None, situation: Situation, now:
         else:
             return _advance_page(_observed(page, situation, firing, now), situation, bool(firing and not audible), now)
         page, messages = _send("resolved", replace(ended, ended_at=now), situation, now, (reason,))
+        situation = replace(situation, is_diagnosing=False)  # A resolution must not stand alone during an outage.
     if not audible:
         return page, messages
     opened = _opened("page", repeats, situation, audible, now)
