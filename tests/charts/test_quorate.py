@@ -23,6 +23,18 @@ from quorate.watch.watching import Watcher, WatchOptions, resources_for
 
 pytestmark = pytest.mark.skipif(HELM is None, reason="tools/helm.sh has not been run")
 
+RBAC = {"apiVersion": "rbac.authorization.k8s.io/v1", "metadata": {"name": "clock"}}
+MAY_READ_THE_CLOCK = [
+    {**RBAC, "kind": "ClusterRole", "rules": [{"nonResourceURLs": ["/quorate/clock"], "verbs": ["get"]}]},
+    {
+        **RBAC,
+        "kind": "ClusterRoleBinding",
+        "roleRef": {"apiGroup": "rbac.authorization.k8s.io", "kind": "ClusterRole", "name": "clock"},
+        "subjects": [{"kind": "ServiceAccount", "name": "quorate", "namespace": "quorate"}],
+    },
+]
+"""Only a simulated cluster has this path, and only there does watch request it."""
+
 
 @cache
 def rendered(variant: str) -> dict[str, Obj]:
@@ -153,6 +165,7 @@ def test_watch_runs_as_the_service_account(variant: str, namespace: str, tmp_pat
     with Cluster(authorization="rbac") as cluster:
         cluster.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "quorate"}})
         cluster.apply([*rendered(variant).values(), needs_secret, stateful_set("too-large", 1, cpu="900")])
+        cluster.apply(MAY_READ_THE_CLOCK)
         cluster.apply(ROOT / "examples" / "etcd.yaml")
         cluster.wait_for("statefulset/etcd", "rollout", within="10m")
         cluster.faults.inject("pod-crashing", pod="etcd-1", exit_code=137)
@@ -173,4 +186,3 @@ def test_watch_runs_as_the_service_account(variant: str, namespace: str, tmp_pat
     assert causes["etcd"] == "crash-out-of-memory" and causes["needs-secret"] and causes["too-large"]
     # A diagnosis also asks about other namespaces, which a Role cannot grant.
     assert [path for path in forbidden if not namespace or "/namespaces/default/" in path] == []
-    print(forbidden)
