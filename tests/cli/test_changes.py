@@ -376,3 +376,20 @@ def test_a_dry_run_of_a_verb_writes_nothing(cluster: Cluster, run: Run) -> None:
         assert (code, json.loads(out)["state"]) == (0, "planned")
     assert written(cluster) == before
     assert run("rollout", "abort", "sts/db", "--yes")[0] == 0
+
+
+def test_the_status_in_a_dump_without_config_maps_is_unknown(cluster: Cluster, offline: Run) -> None:
+    resources = ("statefulsets.apps", "pods", "persistentvolumeclaims", "nodes", "storageclasses.storage.k8s.io")
+    items = [obj for resource in resources for obj in cluster.world.reader.list(resource)]
+    Path("dump.json").write_text(json.dumps({"apiVersion": "v1", "kind": "List", "items": items}))
+    code, _, err = offline("rollout", "status", "sts/db", "--dump", "dump.json")
+    assert code == 2 and "the input has no ConfigMaps" in err
+    code, out, err = offline("rollout", "sts/db", "--image", "db:9", "--dump", "dump.json", "-o", "markdown")
+    assert code == 0 and "update db-0" in out and "poddisruptionbudgets.policy" in err
+
+
+def test_a_kept_restore_test_is_cleaned_up_but_not_by_a_dry_run(run: Run) -> None:
+    words = ("claims", "restore-test", "sts/db", "-o", "json")
+    steps = ("--keep --yes --no-network-test", "--clean-up --dry-run", "--clean-up", "--clean-up")
+    states = [json.loads(run(*words, *step.split())[1])["state"] for step in steps]
+    assert states == ["starts", "planned", "done", "unneeded"]

@@ -1,5 +1,6 @@
 """Changes of live workloads against a real Kubernetes control plane, see control_plane.py."""
 
+import json
 import re
 import time
 from collections.abc import Callable, Iterator
@@ -33,7 +34,7 @@ def kubernetes(tmp_path_factory: pytest.TempPathFactory) -> Iterator[tuple[ApiSe
 def run(kubernetes: tuple[ApiServer, Path], capsys: pytest.CaptureFixture[str]) -> Run:
     def run(*words: str) -> tuple[int, str]:
         with pytest.raises(SystemExit) as ended:
-            main([*words, "-n", "shop", "--kubeconfig", str(kubernetes[1]), "--yes"])
+            main([*words, "-n", "shop", "--kubeconfig", str(kubernetes[1]), *["--yes"] * ("-o" not in words)])
         out, err = capsys.readouterr()
         return int(ended.value.code or 0), out + err
 
@@ -163,9 +164,11 @@ def test_a_claim_that_nobody_uses_is_found_and_deleted(kubernetes: tuple[ApiServ
     server, _ = kubernetes
     assert server.send("PATCH", f"{SETS}/db/scale", {"spec": {"replicas": 2}}, "application/merge-patch+json")
     until(lambda: len(uids(server)) == 2 and the_set(server)["status"]["replicas"] == 2)
-    code, output = run("claims", "-o", "csv")
+    code, output = run("claims", "-o", "json")
     assert code == 0, output
-    assert [line.split(",")[1:6:2] for line in output.splitlines()[1:]] == [["data-db-2", "", "at least"]]
+    assert [(c["name"], c["usedBy"], c["unusedSinceIs"]) for c in json.loads(output)["claims"]] == [
+        ("data-db-2", [], "at least")
+    ]
     code, output = run("claims", "backup", "data-db-2")
     assert code == 1
     assert "this cluster does not support VolumeSnapshots: back up PVC data-db-2 by other means" in output

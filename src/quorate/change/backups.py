@@ -26,7 +26,7 @@ RESTORES = "restores.velero.io"
 OF_RESTORE = "velero.io/restore-name"
 """Label of what a Restore has created: its name."""
 REBOUND = "velero.io/dynamic-pv-restore"
-"""In the selector of a claim whose data is on its way: no other volume fits."""
+"""In the selector of a PVC whose data is on its way: no other volume fits."""
 
 
 def newest_velero_backup(writer: ClusterWriter, namespace: str) -> Obj | None:
@@ -69,7 +69,7 @@ def unfinished(restore: Obj) -> Wait | Stop | None:
 
 
 def missing_data(claim: Obj) -> Stop | None:
-    """Stop if Velero has created the claim without its data: it would be a new, empty volume."""
+    """Stop if Velero has created the PVC without its data: it would be a new, empty volume."""
     selected = field_at(claim["spec"], "selector", "matchLabels")
     if restores(claim) or REBOUND in selected:
         return None

@@ -165,7 +165,7 @@ def backup_name(claim: Claim, seen: Evidence) -> str:
 
 
 def back_up(writer: ClusterWriter, claim: Claim, name: str, class_name: str, show: Show) -> Done | Stop:
-    """Take this VolumeSnapshot, unless it exists, and let its data outlive claim and namespace. Raises RequestError."""
+    """Take this VolumeSnapshot, unless it exists, and let its data outlive PVC and namespace. Raises RequestError."""
     decide = partial(_decide_backup, claim, name, class_name)
     return run(decide, writer, claim.obj["metadata"]["namespace"], name, show, read=_read_backup)
 
@@ -249,7 +249,7 @@ def _decide_backup(claim: Claim, name: str, class_name: str, seen: _Backup) -> D
     return Done(f"the data of PVC {meta['name']} is in {what}")
 
 
-# Marking, backing up and deleting claims, one after the other, with the user's consent.
+# Marking, backing up and deleting PVCs, one after the other, with the user's consent.
 
 Step = Callable[[Show], Done | Stop]
 

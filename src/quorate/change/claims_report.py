@@ -62,7 +62,7 @@ def claim_row(claim: Claim, price: float) -> Row:
 
 
 def _volume_row(volume: dict[str, Any], price: float) -> Row:
-    """Return a volume with the keys of a claim: those of the claim that it had."""
+    """Return a volume with the keys of a PVC: those of the PVC that it had."""
     claim, spec = volume["spec"].get("claimRef") or {}, volume["spec"]
     since = status_of(volume).get("lastPhaseTransitionTime")
     return {

@@ -23,7 +23,7 @@ ANSWER_TTL: Duration = 5 * SECOND
 
 
 class KnownLeaders:
-    """The last known leaders. They are valid for the few writes that replace one member: a user's command may take minutes."""
+    """The last known leaders. They are valid for the few writes that replace one pod: a user's command may take minutes."""
 
     def __init__(self, leads: Leads) -> None:
         self.leads = leads
@@ -60,7 +60,7 @@ def read_leaders(writer: ClusterWriter, view: SetView, stated: str) -> Leaders:
 
 
 def notes_on_leader(view: SetView, leaders: Leaders, stated: str, kept: int) -> Iterator[str]:
-    """Yield what the leadership means for a rollout that leaves the lowest `kept` members alone."""
+    """Yield what the leadership means for a rollout that leaves the lowest `kept` pods alone."""
     assert view.obj is not None
     members = ordinals(view.obj)[kept:]
     if len(members) < 2 or stated == NO_LEADER:

@@ -91,7 +91,7 @@ class Check:
 
 @dataclass(frozen=True, slots=True)
 class WhoLeads:
-    """Ask which members lead now; `then` takes their ordinals.
+    """Ask which pods are leaders; `then` takes their ordinals.
 
     stated       the pod that the user has named, or ""
     leaderless   what follows instead if a leader was known before, and none is now

@@ -47,7 +47,7 @@ from quorate.model.fix import Create, Delete, ObjectRef
 from quorate.model.kubectl import command_for
 from quorate.model.wording import verb
 
-# Replacing a StatefulSet by one with other immutable fields, while its pods and claims stay.
+# Replacing a StatefulSet by one with other immutable fields, while its pods and PVCs stay.
 
 
 IMMUTABLE = ("serviceName", "podManagementPolicy")
@@ -429,7 +429,7 @@ def _replace(view: SetView, obj: Obj, change: Change) -> Decision:
         meta["resourceVersion"],
         tried=again,
     )
-    # An abort may have to bring a lost member back, which is more urgent.
+    # An abort may have to bring a lost pod back, which is more urgent.
     return WhichNodes(partial(unless_drained, view, delete)) if change.drains and not change.aborting else delete
 
 

@@ -48,7 +48,7 @@ POD_SECURITY = "pod-security.kubernetes.io/"
 
 @dataclass(frozen=True, slots=True)
 class Drill:
-    """A planned drill.
+    """A planned test.
 
     namespace   the one that it creates
     objects     what it creates, in this order
@@ -69,7 +69,7 @@ class Drill:
 
 @dataclass(frozen=True, slots=True)
 class DrillView:
-    """The objects of a drill that exist, up to the first one that does not."""
+    """The objects of a test that exist, up to the first one that does not."""
 
     objects: Mapping[ObjectRef, Obj]
     now: Instant
@@ -85,7 +85,7 @@ def plan_drill(
     settled: Duration = 10 * SECOND,
     deadline: Duration = HOUR,
 ) -> Drill:
-    """Return what the drill will do. `test_image` "": do not test the isolation. Raises RefusedError, RequestError."""
+    """Return what the test will do. `test_image` "": do not test the isolation. Raises RefusedError, RequestError."""
     stateful_set = view.obj
     assert stateful_set is not None
     namespace = drill_namespace(view.namespace, view.name)
@@ -118,7 +118,7 @@ def plan_drill(
 
 
 def without_velero(drill: Drill) -> Drill:
-    """Return the drill for a cluster without Velero, where the claims are created empty: for trying it."""
+    """Return the test for a cluster without Velero, where the PVCs are created empty: for trying it."""
     return replace(drill, objects=tuple(o for o in drill.objects if o[0].resource != RESTORES), restored=frozenset())
 
 
@@ -206,7 +206,7 @@ def _namespace(writer: ClusterWriter, source: str, name: str) -> tuple[ObjectRef
 
 
 def _quota(namespace: str, pod_spec: Obj, restored: Sequence[tuple[ObjectRef, Obj]] | None) -> tuple[ObjectRef, Obj]:
-    """Return a quota for what the drill creates. `restored` None: only Velero knows which claims its backup has.
+    """Return a quota for what the test creates. `restored` None: only Velero knows which PVCs its backup has.
 
     It leaves out CPU and memory, as the server would then refuse containers without requests.
     """
@@ -222,7 +222,7 @@ def _quota(namespace: str, pod_spec: Obj, restored: Sequence[tuple[ObjectRef, Ob
 def _from_volume_snapshots(
     writer: ClusterWriter, view: SetView, backup: Backup, namespace: str
 ) -> tuple[list[tuple[ObjectRef, Obj]], list[Obj]]:
-    """Return the objects that restore the claims, and the nodes that can have them."""
+    """Return the objects that restore the PVCs, and the nodes that can have them."""
     assert view.obj is not None
     contents = read_contents(writer, backup)
     volumes = {name_of(v): v for v in writer.list("persistentvolumes", "")}
@@ -245,10 +245,10 @@ def _from_volume_snapshots(
 
 
 def _from_velero(view: SetView, backup: Backup, namespace: str) -> list[tuple[ObjectRef, Obj]]:
-    """Return the Restore and the claims for which the pod has to wait."""
+    """Return the Restore and the PVCs for which the pod has to wait."""
     assert view.obj is not None
     assert backup.velero is not None
-    labels = view.obj["spec"]["selector"].get("matchLabels") or {}  # which claims of a StatefulSet have, too
+    labels = view.obj["spec"]["selector"].get("matchLabels") or {}  # which PVCs of a StatefulSet have, too
     out = [restore_of(backup.velero, view.namespace, namespace, labels)]
     for template in view.obj["spec"]["volumeClaimTemplates"]:
         name = claim_name(name_of(template), view.name, backup.ordinal)
@@ -274,7 +274,7 @@ def _volume_snapshot(namespace: str, claim: str, content: Obj) -> Iterator[tuple
 
 
 def _class_for(source: Obj, classes: Sequence[Obj], driver: str) -> Obj:
-    """Return the class of the claim, or another of the driver that has the data. Raises RefusedError."""
+    """Return the class of the PVC, or another of the driver that has the data. Raises RefusedError."""
     name = source["spec"].get("storageClassName") or field_at(default_class(classes), "metadata").get("name")
     fitting = sorted((c for c in classes if c["provisioner"] == driver), key=lambda c: name_of(c) != name)
     if not fitting:

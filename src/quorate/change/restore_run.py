@@ -41,20 +41,20 @@ from quorate.sources.cluster.connection import ClusterError, RequestError
 from quorate.sources.cluster.writer import ClusterWriter, live_writer
 from quorate.system.signals import interrupted_by_signals
 
-# Removes what drills of restore.py have created, also those that were killed. What was there before is never deleted.
+# Removes what tests of restore.py have created, also those that were killed. What was there before is never deleted.
 #
-# The disks of a drill are deleted with its namespace, whatever their class says; the data of VolumeSnapshots is not.
+# The disks of a test are deleted with its namespace, whatever their class says; the data of VolumeSnapshots is not.
 
 
 @dataclass(frozen=True, slots=True)
 class Leftovers:
-    """What exists of the drills of a StatefulSet.
+    """What exists of the tests of a StatefulSet.
 
-    namespace   of the drill; None if it is gone
+    namespace   of the test; None if it is gone
     contents    its VolumeSnapshotContents
     restores    its Restores of Velero
-    volumes     the PersistentVolumes that were made for its claims
-    foreign     others that its claims have got: their disks are not the test's
+    volumes     the PersistentVolumes that were made for its PVCs
+    foreign     others that its PVCs have got: their disks are not the test's
     """
 
     namespace: Obj | None
@@ -109,7 +109,7 @@ def decide(leftovers: Leftovers) -> Decision:
 
 
 def _is_new(volume: Obj, namespace: Obj | None) -> bool:
-    """Whether the volume was made for a claim of the drill."""
+    """Whether the volume was made for a PVC of the test."""
     if namespace is not None:
         return bool(volume["metadata"]["creationTimestamp"] >= namespace["metadata"]["creationTimestamp"])
     return bool(name_of(volume).endswith(volume["spec"]["claimRef"].get("uid") or " "))
@@ -121,7 +121,7 @@ def _listed(writer: ClusterWriter, resource: str) -> list[Obj]:
 
 
 def _is_of(content: Obj, name: str) -> bool:
-    """Whether the drill has created the VolumeSnapshotContent, or Velero for it."""
+    """Whether the test has created the VolumeSnapshotContent, or Velero for it."""
     labels = labels_of(content)
     return name in (labels.get(DRILL), labels.get(OF_RESTORE), content_ref_of(content).get("namespace"))
 
@@ -143,10 +143,10 @@ CHECK_RETRY_TIMEOUT: Duration = MINUTE
 
 @dataclass(frozen=True, slots=True)
 class Result:
-    """How a drill ended. Durations count from the first request for data; None: it did not get that far.
+    """How a test ended. Durations count from the first request for data; None: it did not get that far.
 
     verdict    "restorable": the user's check passed; "starts": the data was not checked
-    taken      when the data was as it was restored: `loss` before the drill
+    taken      when the data was as it was restored: `loss` before the test
     size       of the pod's PVCs, in bytes
     """
 
@@ -230,7 +230,7 @@ def perform(
 
 
 def _is_removed(view: restore.DrillView) -> bool:
-    """Whether the drill's namespace is being deleted, which says nothing about the backup."""
+    """Whether the test's namespace is being deleted, which says nothing about the backup."""
     return any(ref.kind == "Namespace" and is_terminating(obj) for ref, obj in view.objects.items())
 
 
@@ -242,7 +242,7 @@ def _objection(judge: Judge, pod: str, writer: ClusterWriter) -> str:
 
 
 def clean_up(writer: ClusterWriter, namespace: str, set_name: str, show: Show) -> Done | Stop:
-    """Remove everything that drills of the StatefulSet have left. Raises RequestError."""
+    """Remove everything that tests of the StatefulSet have left. Raises RequestError."""
     return run(decide, writer, namespace, set_name, show, read=read_leftovers)
 
 

@@ -164,7 +164,7 @@ def pod_problem(pod: Obj) -> str:
 # Network isolation: all ingress and egress is denied, and this is tested before the restored pod is created.
 
 DRILL = "quorate.dev/restore-drill"
-"""Label of the namespace of a drill, and of its objects outside of it: the name of the namespace."""
+"""Label of the namespace of a test, and of its objects outside of it: the name of the namespace."""
 LISTENER, TESTER = "network-listener", "network-test"
 ACCOUNT = "restore-drill"
 """The pods' service account. It has no rights; the one of the namespace, "default", may not exist yet."""

@@ -136,7 +136,7 @@ def until_committed(view: SetView, which: str, template: Obj, how: str) -> Wait:
 
 
 def dwelling(view: SetView, change: Change, ordinal: int, dwell: int) -> Wait | None:
-    """Return the wait until a ready member has been so for `dwell` seconds; None if it has."""
+    """Return the wait until a ready pod has been so for `dwell` seconds; None if it has."""
     left = view.time_until_ready_for(ordinal, dwell)
     if not left:
         return None
@@ -155,7 +155,7 @@ def pod_names(view: SetView, members: Iterable[int]) -> str:
 
 
 def update_next(view: SetView, change: Change, old: list[int], leaders: Collection[int]) -> Do | Wait | Stop:
-    """Return the next step towards updating one of these members.
+    """Return the next step towards updating one of these pods.
 
     One at a time, as StatefulSets with the policy Parallel, or with maxUnavailable, would update several at once.
     """
@@ -176,7 +176,7 @@ def update_next(view: SetView, change: Change, old: list[int], leaders: Collecti
 
 
 def let_return(view: SetView, obj: Obj, change: Change, partition: int) -> Do | Wait | None:
-    """Return the next step for members below the partition that are away and have to come back new; None if there are none.
+    """Return the next step for pods below the partition that are gone and must be recreated with the new template, or None.
 
     These are the one that was just deleted, and an updated one that is lost. While any other is away too, all come back old.
     """
@@ -190,7 +190,7 @@ def let_return(view: SetView, obj: Obj, change: Change, partition: int) -> Do | 
 
 
 def hold(view: SetView) -> Do | None:
-    """Return the write that ends OnDelete, so that lost members come back old again; None if none is needed."""
+    """Return the write that ends OnDelete, so that lost pods get the old template again; None if none is needed."""
     obj = view.obj
     if view.record is None or obj is None or not is_on_delete(obj):
         return None
@@ -205,7 +205,7 @@ def hold(view: SetView) -> Do | None:
 
 
 def holding_partition(view: SetView, obj: Obj, change: Change) -> int:
-    """Return the lowest partition that restarts no member."""
+    """Return the lowest partition that restarts no pod."""
     if obj["spec"]["template"] != change.new:
         return FROZEN
     returning = set(view.away(ordinals(obj))).intersection(change.reached)
@@ -213,7 +213,7 @@ def holding_partition(view: SetView, obj: Obj, change: Change) -> int:
 
 
 def partition_for(obj: Obj, change: Change, new: Collection[int]) -> int:
-    """Return the lowest partition that releases only members among these; FROZEN if it releases none."""
+    """Return the lowest partition that releases only pods among these; FROZEN if it releases none."""
     members = ordinals(obj)
     index = len(members)
     while index > change.kept and members[index - 1] in new:
@@ -281,7 +281,7 @@ def go_back(view: SetView, obj: Obj, change: Change) -> Decision:
 def _take_back(
     view: SetView, obj: Obj, change: Change, updated: list[int], leaders: Collection[int]
 ) -> Do | Wait | Stop:
-    """Return the next step for the updated members: those that are not ready first, the leader last."""
+    """Return the next step for the updated pods: those that are not ready first, the leader last."""
     ordinal = min(updated, key=lambda i: (is_ready(view.pods[i]), i in leaders, -i))
     pod, name = view.pods[ordinal], pod_name(view.name, ordinal)
     others = [i for i in ordinals(obj) if i != ordinal]
@@ -318,7 +318,7 @@ def abort(view: SetView, /, **fields: int | str) -> Do:
 
 
 def pause(view: SetView) -> Do:
-    """Return the write after which no further member is updated."""
+    """Return the write after which no further pod is updated."""
     change = change_of(view)
     updated = len(updated_members(view, change))
     return record.update(view, "record the pause", asdict(_planned(change, {"stop_at": updated})))
@@ -412,7 +412,7 @@ def _go_on(view: SetView, obj: Obj, change: Change) -> Decision:
     if not old:
         end = Done(f"{view.ref.argument} has {difference(change.old, change.new)}", _kept(view, change, members))
         return finish(view, obj, change, end)
-    # A member that was lost after its update and came back old may not be able to read its data: it does not wait for its turn.
+    # A pod that was lost after its update and came back old may not be able to read its data: it does not wait for its turn.
     fallen = [i for i in old if i in change.reached and i in view.pods and not is_ready(view.pods[i])]
     if waiting := _before_next(view, obj, change, new, fallen):
         return hold(view) or waiting
@@ -438,7 +438,7 @@ def _give_template(view: SetView, obj: Obj, change: Change) -> Decision:
     if updated_members(view, change) or partition != change.kept:
         return Stop(f"another client reverted the pod template of {label}")
     if status_of(obj).get("currentRevision") != change.revision:
-        # After updates with OnDelete the status has a revision from long ago, which lost members would get.
+        # After updates with OnDelete the status has a revision from long ago, which lost pods would get.
         if not is_on_delete(obj):
             return Wait(f"until the status of {label} has its current revision")
         return patch(
@@ -487,7 +487,7 @@ def _not_yet_good(view: SetView, change: Change, ordinal: int, dwell: int, *, is
 
 
 def _before_next(view: SetView, obj: Obj, change: Change, new: set[int], fallen: list[int]) -> Wait | Stop | None:
-    """Return why no further member is updated now; None if one may be."""
+    """Return why no further pod is updated now; None if one may be."""
     plan, members = change.settings, ordinals(obj)
     available = min_ready_seconds(obj)
     if 0 <= plan.stop_at <= len(new):
@@ -503,7 +503,7 @@ def _before_next(view: SetView, obj: Obj, change: Change, new: set[int], fallen:
         return Wait(
             f"until {view.ref.argument} is scaled down, without {leaving}", plan.deadline * SECOND, view.diagnose_hint()
         )
-    # An old member that has only just come back may still be catching up.
+    # An old pod that has only just come back may still be catching up.
     waits = (dwelling(view, change, i, available if i in new else max(plan.dwell, available)) for i in others)
     return next(filter(None, waits), None)
 

@@ -169,7 +169,7 @@ def rehearse_change(
         leads = None if leaders is None else lambda *_: leaders
         return begin_and_run(writer, view, begin, replace(machine, decide=decide), show, leads=leads)
 
-    # Each sync looks at all members. With a short delay, one serves all the changes of a moment, as in a real controller.
+    # Each sync looks at all pods. With a short delay, one serves all the changes of a moment, as in a real controller.
     world.manager.runners[statefulset.CONTROLLERS[0].name].set_delay(MILLISECOND)
     done = rehearse(world, namespace, name, act)
     if isinstance(done.result, Done) or done.result.wanted:

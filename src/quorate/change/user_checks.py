@@ -64,7 +64,7 @@ class UserChecks:
 def _kubectl_variables(cluster: ClusterClient, namespace: str) -> Iterator[dict[str, str]]:
     """Yield the variables that point kubectl at this cluster and namespace.
 
-    In the user's current context a pod of the same name would answer: the original of a restored member, or one of another cluster.
+    In the user's current context a pod of the same name would answer: the original of a restored pod, or one of another cluster.
     """
     if not cluster.kubeconfigs:
         yield {"POD_NAMESPACE": namespace}  # In a pod, kubectl prefers it to the namespace of the service account.

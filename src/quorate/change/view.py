@@ -69,7 +69,7 @@ class SetView:
         return [pod_name(self.name, i) for i, pod in pods if pod is None or is_terminating(pod) or not is_ready(pod)]
 
     def time_until_ready_for(self, ordinal: int, seconds: int) -> Duration:
-        """Return how long it takes until a ready member has been so for these seconds; 0 if it has."""
+        """Return how long it takes until a ready pod has been so for these seconds; 0 if it has."""
         since = (condition(self.pods[ordinal], "Ready") or {}).get("lastTransitionTime") if seconds else None
         return max(0, parse_time(since) + seconds * SECOND - self.now) if since else 0
 

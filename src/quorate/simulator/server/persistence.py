@@ -91,7 +91,6 @@ def read(path: Path) -> tuple[tuple[Version, ...], dict[str, int]]:
     if format_ != FORMAT:
         raise DataError(
             f"{path} was written by another version of quorate (format {format_}, this one reads {FORMAT}); it "
-            " "
             "was not changed. Use that version, or choose another directory for --data-dir."
         )
     # Without a write-ahead log, immutable=1 keeps SQLite from creating one. With a log, mode=ro reads it without merging it.
