@@ -378,13 +378,18 @@ def test_a_dry_run_of_a_verb_writes_nothing(cluster: Cluster, run: Run) -> None:
     assert run("rollout", "abort", "sts/db", "--yes")[0] == 0
 
 
-def test_the_status_in_a_dump_without_config_maps_is_unknown(cluster: Cluster, offline: Run) -> None:
+def test_what_a_dump_lacks_is_unknown(cluster: Cluster, offline: Run) -> None:
     resources = ("statefulsets.apps", "pods", "persistentvolumeclaims", "nodes", "storageclasses.storage.k8s.io")
     items = [obj for resource in resources for obj in cluster.world.reader.list(resource)]
     Path("dump.json").write_text(json.dumps({"apiVersion": "v1", "kind": "List", "items": items}))
     code, _, err = offline("rollout", "status", "sts/db", "--dump", "dump.json")
     assert code == 2 and "the input has no ConfigMaps" in err
-    code, out, err = offline("rollout", "sts/db", "--image", "db:9", "--dump", "dump.json", "-o", "markdown")
+    words = ("rollout", "sts/db", "--image", "db:9", "--dump", "dump.json", "-o", "markdown")
+    code, _, err = offline(*words)
+    assert code == 2 and "the result is unknown" in err and "persistentvolumes" in err
+    items += cluster.world.reader.list("persistentvolumes")
+    Path("dump.json").write_text(json.dumps({"apiVersion": "v1", "kind": "List", "items": items}))
+    code, out, err = offline(*words)
     assert code == 0 and "update db-0" in out and "poddisruptionbudgets.policy" in err
 
 

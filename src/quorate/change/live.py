@@ -55,10 +55,11 @@ class LiveChange:
             raise_not_found(given, self.view.ref)
         self.printer = ChangePrinter(machine.kind, [self.view.ref], given, output)
         self.end = self.printer.end
-        if not given.is_live and (
-            unread := [r.resource for r in COPIED if not given.snapshot.was_read(r.resource, namespace)]
-        ):
-            self.printer.warnings.append(f"not in the input, so the plan ignores them: {', '.join(unread)}")
+        copied = () if given.is_live else (request.resource for request in COPIED)
+        self.unread = ", ".join(resource for resource in copied if not given.snapshot.was_read(resource, namespace))
+        """The resources that the simulation uses and a dump lacks."""
+        if self.unread:
+            self.printer.warnings.append(f"not in the input, so the plan ignores them: {self.unread}")
 
     def unless_in_progress(self) -> int | None:
         """Return None if a change of this kind is in progress. Otherwise say so, and return the exit code."""
@@ -116,6 +117,8 @@ class LiveChange:
                     notes = (*notes, *rehearsal.result.notes)
                 elif not rehearsal.result.wanted:
                     failure = f"the simulation failed: {rehearsal.result.reason}"
+                    if self.unread:
+                        raise UsageError(f"the result is unknown: the input lacks {self.unread}, and {failure}")
                     if view.record is None:
                         return self.end("refused", failure)
                     if yes and must_work:

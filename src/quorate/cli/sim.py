@@ -336,7 +336,7 @@ def save(file: Path, kubeconfig: Path | None, context: str | None, output: str) 
 @option("--data-dir", type=FOLDER, required=True, help="The data directory to create.")
 @output_option
 def restore(file: Path, data_dir: Path, output: str) -> int:
-    """Create a data directory from a snapshot, for quorate sim up --data-dir."""
+    """Create a data directory for quorate sim up from a snapshot."""
     from quorate.simulator.server.persistence import Persistence
     from quorate.simulator.server.snapshots import read_snapshot
 
