@@ -193,7 +193,7 @@ def test_only_pods_with_zonal_volumes_and_no_other_rule_stay_in_one_zone() -> No
     assert stays_in_one_zone(release()) and not any(stays_in_one_zone(release(change=change)) for change in changes)
 
 
-def test_the_steps_of_descriptions_exist() -> None:
+def test_the_normalizable_steps_exist() -> None:
     assert definitions().keys() > NORMALIZABLE_STEPS
 
 

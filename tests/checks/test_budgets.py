@@ -224,7 +224,7 @@ def test_the_quorum_of_unknown_software_is_that_of_its_annotation() -> None:
     assert [f.check for f in suspected([own, budget(minAvailable=3)])] == ["budget-too-loose"]
 
 
-@pytest.mark.parametrize(("replicas", "remedy"), [(1, "more members"), (2, "a third member")])
+@pytest.mark.parametrize(("replicas", "remedy"), [(1, "more replicas"), (2, "a third member")])
 def test_a_majority_of_one_or_two_is_all(replicas: int, remedy: str) -> None:
     (finding,) = suspected([members(replicas), budget(minAvailable=replicas // 2 + 1)])
     assert (

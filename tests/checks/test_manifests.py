@@ -57,7 +57,7 @@ def found(objects: list[Obj], version: str = "") -> tuple[Finding, ...]:
         (
             [with_container(comand=["etcd"])],
             "spec.template.spec.containers[db].comand",
-            "write command in place of comand",
+            "write command instead of comand",
         ),
         ([{**etcd(), "apiVersion": "v1"}], "apiVersion", "set apiVersion: apps/v1"),
     ],

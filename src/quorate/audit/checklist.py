@@ -114,9 +114,9 @@ class Checklist:
 
     @property
     def summary(self) -> str:
-        """Return e.g. "2 done, 1 check manually, 2 not done"."""
+        """Return e.g. "not done: 2, done: 3"."""
         states = [item.state for item in self.items]
-        return ", ".join(f"{states.count(state)} {state}" for state in STATES if state in states)
+        return ", ".join(f"{state}: {states.count(state)}" for state in STATES if state in states)
 
 
 def in_order(entries: list[ItemEntry]) -> tuple[ItemEntry, ...]:
@@ -791,7 +791,7 @@ def checklist_document(report: ChecklistReport) -> Document:
         ]
         blocks += (Gap(), Item((Span(item.title, "strong"), f": {item.state}"), entries, f"{SIGNS[item.state]} "))
     blocks += not_judged_sections(report.checklist.not_judged)
-    return Document(report.title, [*blocks, Gap(), Paragraph(f"{report.checklist.summary}.")])
+    return Document(report.title, [*blocks, Gap(), Paragraph(f"{report.checklist.summary.capitalize()}.")])
 
 
 def checklist_data(report: ChecklistReport) -> dict[str, Any]:

@@ -203,7 +203,9 @@ class InventoryReport:
     @property
     def title(self) -> str:
         count = len({entry.workload.written for entry in self.inventory.entries})
-        return f"Inventory of {self.subject}: {plural(count, 'stateful workload')}"
+        namespaces = {entry.workload.namespace for entry in self.inventory.entries}
+        where = f" in {min(namespaces)}" if len(namespaces) == 1 else ""
+        return f"Inventory of {self.subject}: {plural(count, 'stateful workload')}{where}"
 
     @property
     def rows(self) -> list[list[str]]:

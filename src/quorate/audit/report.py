@@ -25,7 +25,7 @@ from quorate.model.finding import NO_FIX, SEVERITIES, Finding, Severity, Simulat
 from quorate.model.fix import ChartValues, Edit, Fix, Manual, ObjectRef, Patch, Wait, one_for_each_object, value_at
 from quorate.model.kubectl import commands_for, compact_yaml
 from quorate.model.manifests import file_of, is_written, shown_place
-from quorate.model.not_judged import blocking, shown_name
+from quorate.model.not_judged import blocking
 from quorate.model.wording import join_words, plural, some, verb
 from quorate.report.coverage import (
     NOT_JUDGED,
@@ -607,10 +607,10 @@ def _observations(report: Report, rows: Sequence[FindingRow]) -> Iterator[Observ
 
 
 def _name_of(row: FindingRow, with_namespace: bool) -> str:
-    finding, name = row.finding, shown_name(row.finding.subject)
-    if finding.environments:
-        return f"{name} ({some(row.environments, 4)})"
-    return f"{name} in {finding.subject.namespace}" if with_namespace and finding.subject.namespace else name
+    """Findings that are alike are in different namespaces, so only their environments are named."""
+    ref = row.finding.subject
+    name = ref.full_name if with_namespace and not row.alike else ref.argument
+    return f"{name} ({some(row.environments, 4)})" if row.environments else name
 
 
 def _findings(report: Report, rows: Sequence[FindingRow], format: str) -> Iterator[Block]:
@@ -638,7 +638,7 @@ def _details(finding: Finding, report: Report, format: str) -> Iterator[Block]:
     yield line(fix_label(finding), finding.fix.title)
     for step in fix_steps(finding, report):
         yield Paragraph(with_code(step.text) if format == "html" else step.text, "dim" if step.code else "", hang=2)
-        yield from [Code(step.code, step.language)] if step.code else ()
+        yield from [Code(step.code, step.language, 4)] if step.code else ()
     if format == "html":
         yield Paragraph(f"About this check: {description(check_named(finding.check))}", "dim")
 
@@ -646,8 +646,8 @@ def _details(finding: Finding, report: Report, format: str) -> Iterator[Block]:
 def _gaps(report: Report, limit: int | None) -> Iterator[Block]:
     found = gaps(report)
     for gap in found[:limit]:
-        advice = Code(gap.advice) if gap.is_command else Paragraph(gap.advice)
-        yield Item(Span(gap.reason, "warning"), [Paragraph(gap.concerns), advice])
+        advice = Code(gap.advice) if gap.is_command else Paragraph(gap.advice and f"Next: {gap.advice}")
+        yield Item(Span(gap.reason, "warning"), [Paragraph(f"Affects {gap.concerns}"), advice])
     if limit is not None and len(found) > limit:
         yield Paragraph(f"and {plural(len(found) - limit, 'more reason')}: add -v", "dim")
 

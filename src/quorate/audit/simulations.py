@@ -233,7 +233,7 @@ def _prepare(objects: Sequence[Obj]) -> PreparedManifests:
 NORMALIZABLE_STEPS = frozenset(
     {
         *("drain", "uncordon", "replace-nodes", "reclaim", "crash", "out-of-service", "power-on", "cut-network"),
-        *("restore-network", "hang", "break", "go-on", "fill-disk", "free-disk", "slow-start", "delete-pod", "kill"),
+        *("restore-network", "hang", "break", "resume", "fill-disk", "free-disk", "slow-start", "delete-pod", "kill"),
         *("lose-volume", "update", "revert", "delete-blocking-pods", "finish-update"),
         *("sleep", "wait-until-healthy", "wait-for-rollout"),
     }

@@ -301,8 +301,10 @@ def _is_replayed(rule: Obj) -> bool:
 
 
 def replay_command(scope: Scope, file: str = RULE_FILE) -> Command:
-    """Return the command that tests the PrometheusRules of a cluster, else a rule file, against the drill."""
-    test = command_for(scope.evidence, scope.namespace, "alerts", "test").followed_by("--drill", DRILL, "--rules")
+    """Return the command that tests the PrometheusRules of a cluster, else a rule file, against the outage of one pod."""
+    test = command_for(scope.evidence, scope.namespace, "alerts", "test").followed_by(
+        "--drill", "member-unready", "--rules"
+    )
     if scope.is_live and scope.evidence.list(RULES):
         return get("prometheusrules", A=True, o="yaml") | test.followed_by("-")
     return test.followed_by(file)

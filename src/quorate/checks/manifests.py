@@ -70,7 +70,7 @@ def _corrected(shape: Type, value: Any, path: str, corrections: dict[str, str]) 
         )
         place = f"{path}.{key}".removeprefix(".")
         if name != key:
-            corrections[place] = f"{name} in place of {key}"
+            corrections[place] = f"{name} instead of {key}"
         out[name] = _corrected(shape.fields[name].type, item, place, corrections) if name in shape.fields else item
     return out
 

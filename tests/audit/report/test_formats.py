@@ -67,17 +67,17 @@ Audit of k8s/
    - node-drain: fail without the fix, pass with the fix
    Verified fix: add a budget
    Add to k8s/db.yaml:
-     apiVersion: policy/v1
-     kind: PodDisruptionBudget
-     metadata: {name: db, namespace: prod}
-     spec:
-       maxUnavailable: 1
-       selector:
-         matchLabels: {app: db}
+       apiVersion: policy/v1
+       kind: PodDisruptionBudget
+       metadata: {name: db, namespace: prod}
+       spec:
+         maxUnavailable: 1
+         selector:
+           matchLabels: {app: db}
 
 Unknown results
 - nodes: forbidden
-  spread-missing, for namespace a and namespace b
+  Affects spread-missing, for namespace a and namespace b
     kubectl auth can-i list nodes
 
 Not counted

@@ -158,7 +158,7 @@ def budget_selects_nothing(scope: Scope) -> Iterator[Finding]:
         )
         members = sum(group.replicas for group in groups)
         stopping = min_losses_for_outage(application) if application is not None else members
-        new, title = with_selector(budget.obj, right), f"select the pods of {workload.name}: {selector(right).text()}"
+        new, title = with_selector(budget.obj, right), f"set the selector to {selector(right).text()}"
         if not 1 <= allowed_evictions(new, members) < max(2, stopping):
             new = one_at_a_time(new).new
             title += f"; also set maxUnavailable: 1, as {budget.limit} does not suit them"
