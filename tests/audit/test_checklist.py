@@ -1,6 +1,7 @@
 """The checklists: what ticks an item, and that nothing else does."""
 
 import json
+import re
 from dataclasses import replace
 from pathlib import Path
 
@@ -132,9 +133,8 @@ def test_a_finding_is_not_done_and_an_ignored_one_is_not_done_either() -> None:
     checklist = fill_in("pre-production", cluster(objects, NOW), Configuration())
     assert [e.check for e in item(checklist, "backups").entries] == ["backup-missing"] and checklist.exit_code == 1
     report = ChecklistReport(checklist, "test", KubeconfigOptions("eu"))
-    assert "\n        quorate audit -n shop --check backup-missing --context eu\n" in checklist_formats(report).render(
-        "text", 40
-    )
+    as_pasted = re.sub(r"\\\n +", "", checklist_formats(report).render("text", 40))
+    assert "\n        quorate audit -n shop --check backup-missing --context eu\n" in as_pasted
     assert "- [x] **StorageClass validated**: done\n" in checklist_formats(report).render("markdown")
     objects[0]["metadata"]["annotations"] = {"audit.quorate.dev/ignore.backup-missing": "test data"}
     checklist = fill_in("pre-production", cluster(objects, NOW), Configuration())

@@ -1,6 +1,7 @@
 """The inventory: its cells, what it does not know, and the commands of its next steps."""
 
 import json
+import re
 import shlex
 from pathlib import Path
 from typing import Any
@@ -66,9 +67,8 @@ def test_the_commands_of_the_next_steps_exist() -> None:
 
 def test_the_formats() -> None:
     made = report(manifests([database()]))
-    assert "\n     quorate claims restore-test statefulset/db -n shop --context eu\n" in inventory_formats(made).render(
-        "text", 40
-    )
+    as_pasted = re.sub(r"\\\n +", "", inventory_formats(made).render("text", 40))
+    assert "\n     quorate claims restore-test statefulset/db -n shop --context eu\n" in as_pasted
     assert "| statefulset/db | PostgreSQL |" in inventory_formats(made).render("markdown")
     assert "<td>statefulset/db</td>" in inventory_formats(made).render("html") and "<test>" not in inventory_formats(
         made
