@@ -28,7 +28,7 @@ def every(command: Any, path: tuple[str, ...] = ()) -> list[tuple[tuple[str, ...
     return found
 
 
-COMMANDS = [(path, c) for path, c in every(app) if c and not c.hidden]
+COMMANDS = [(path, c) for path, c in every(app) if not c.hidden]
 LEAVES = [(path, c) for path, c in COMMANDS if not hasattr(c, "commands")]
 
 

@@ -12,7 +12,6 @@ from collections.abc import Callable, Iterator
 from contextlib import suppress
 from glob import glob
 from importlib import import_module
-from importlib.util import find_spec
 from typing import Any, NoReturn, TextIO, cast
 
 import click
@@ -78,9 +77,7 @@ class Program(Group):
     def get_command(self, ctx: click.Context, cmd_name: str) -> click.Command | None:
         if cmd_name in SHORTCUTS:
             return cast(Group, self.get_command(ctx, SHORTCUTS[cmd_name])).get_command(ctx, cmd_name)
-        if find_spec(f"quorate.cli.{cmd_name}") if cmd_name.isalpha() else False:  # TRANSITION
-            return getattr(import_module(f"quorate.cli.{cmd_name}"), cmd_name, None)
-        return None
+        return getattr(import_module(f"quorate.cli.{cmd_name}"), cmd_name) if cmd_name in SUMMARIES else None
 
     def parse_args(self, ctx: click.Context, args: list[str]) -> list[str]:
         """As kubectl does, accept `help COMMAND`, and the options of a command before its name."""

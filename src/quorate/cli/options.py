@@ -6,12 +6,12 @@ import os
 import sys
 from collections.abc import Callable, Iterable, Sequence
 from contextlib import suppress
-from dataclasses import dataclass
-from functools import cached_property, wraps
+from functools import wraps
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 import click
+from click.shell_completion import CompletionItem
 
 from quorate.cli.parsing import (
     FILE,
@@ -20,11 +20,9 @@ from quorate.cli.parsing import (
     POSITIVE,
     Decorator,
     OneOf,
-    argument,
     candidates,
     combined,
     flag,
-    gathered,
     option,
     refuse_if,
     repeatable,
@@ -33,7 +31,6 @@ from quorate.kube.objects import labels_of, name_of
 from quorate.report.output import echo
 
 if TYPE_CHECKING:
-    from quorate.sources.cluster.client import ClusterClient
     from quorate.sources.silences import Silencer
 
 Typed = dict[str, Any]
@@ -61,41 +58,6 @@ COMPLETION_TIMEOUTS = (2.0, 5.0)
 """Seconds that a completion waits for a connection, and for a response."""
 
 
-@dataclass(frozen=True)
-class KubeOptions:
-    """The options that select a cluster and a namespace, as kubectl has them."""
-
-    namespace: str | None = None
-    everywhere: bool = False
-    kubeconfig: Path | None = None
-    context: str | None = None
-
-    @cached_property
-    def cluster(self) -> ClusterClient:
-        """The connection. It is made once, so a command keeps its cluster if the current context changes.
-
-        Raises ClusterError.
-        """
-        from quorate.sources.cluster.connect import connect
-
-        return connect(self.kubeconfig, self.context)
-
-    @property
-    def current_namespace(self) -> str:
-        """That of -n, else the context's."""
-        return self.namespace or self.cluster.namespace
-
-    def check_namespace(self) -> None:
-        """Raises UsageError."""
-        from quorate.kube.names import dns1123_label_errors
-
-        refuse_if(self.everywhere and self.namespace, "give either -n or -A, not both")
-        refuse_if(
-            self.namespace and dns1123_label_errors(self.namespace),
-            f"-n {self.namespace}: that is no name of a namespace",
-        )
-
-
 def listed(typed: Typed, resource: str, *, in_context: bool = False) -> Sequence[dict[str, Any]]:
     """Return the objects of a resource in the cluster or dump: of the namespace of -n, else of all or `in_context`."""
     namespace = typed.get("namespace") or None
@@ -105,7 +67,9 @@ def listed(typed: Typed, resource: str, *, in_context: bool = False) -> Sequence
 
         found = (obj for obj in Dump(typed["dump"]).objects if resource_of(obj) == resource)
         return [obj for obj in found if namespace in (None, obj["metadata"].get("namespace", namespace))]
-    cluster = KubeOptions(kubeconfig=_kubeconfig(typed), context=typed.get("context")).cluster
+    from quorate.sources.cluster.connect import connect
+
+    cluster = connect(_kubeconfig(typed), typed.get("context"))
     cluster.timeouts = COMPLETION_TIMEOUTS
     return cluster.list(resource, namespace or (cluster.namespace if in_context else ""))
 
@@ -124,14 +88,14 @@ def _kubeconfig(typed: Typed) -> Path | None:
     return typed["kubeconfig"].expanduser() if typed.get("kubeconfig") else None
 
 
-def _contexts(typed: Typed) -> Iterable[str]:
+def contexts(typed: Typed) -> Iterable[str]:
     from quorate.sources.cluster.connect import context_names
 
     return context_names(_kubeconfig(typed))
 
 
-def complete_target(ctx: click.Context, _: click.Parameter, prefix: str) -> list[str]:
-    """Complete KIND/, and then the names of that kind."""
+def complete_target(ctx: click.Context, _: click.Parameter, prefix: str) -> list[str] | list[CompletionItem]:
+    """Complete KIND/, and then the names of that kind; else paths."""
     word, slash, _name = prefix.partition("/")
 
     def find(typed: Typed) -> list[str]:
@@ -146,12 +110,8 @@ def complete_target(ctx: click.Context, _: click.Parameter, prefix: str) -> list
         objects = listed(typed, resource or word, in_context=not typed.get("everywhere"))
         return [f"{word}/{name}" for name in object_names(objects)]
 
-    return candidates(find, ctx.params, prefix)
-
-
-def target_argument(metavar: str, help: str, *, required: bool = False) -> Decorator:
-    """The words that name objects, as `target`."""
-    return argument("target", nargs=-1, metavar=metavar, help=help, required=required, shell_complete=complete_target)
+    is_path = word in ("", ".", "..", "~") or os.path.isdir(word) if slash else False
+    return (not is_path and candidates(find, ctx.params, prefix)) or [CompletionItem(prefix, type="file")]
 
 
 def output_option(*formats: Any, help: str = "") -> Any:
@@ -211,24 +171,6 @@ def _check_report(file: Path, parameters: Iterable[Any]) -> None:
         refuse_if(has_objects, f"--report {file}: it holds Kubernetes objects, and is not overwritten")
     with OutputFile(file, "report"):
         pass
-
-
-def cluster_options(namespace_help: str) -> Decorator:
-    return combined(
-        option(
-            "-n",
-            "--namespace",
-            help=namespace_help,
-            complete=lambda typed: object_names(listed({**typed, "namespace": None}, "namespaces")),
-        ),
-        option("--kubeconfig", type=PATH, metavar="FILE", help="Kubeconfig; by default $KUBECONFIG or ~/.kube/config."),
-        option("--context", help="Kubeconfig context.", complete=_contexts),
-    )
-
-
-def kube_options(namespace_help: str = "The namespace; by default the context's.") -> Decorator:
-    """-n, --kubeconfig, --context and, if the command has it, -A, as `kube`."""
-    return combined(cluster_options(namespace_help), gathered("kube", KubeOptions))
 
 
 def prometheus_option(purpose: str) -> Decorator:
@@ -299,13 +241,11 @@ config_option = option(
     "--config", type=PATH, metavar="FILE", help="Ignore rules and severities; by default .quorate.yaml."
 )
 text_output = output_option("text", "json", "yaml")
-all_namespaces = flag("-A", "--all-namespaces", "everywhere", help="All namespaces.")
-dump_option = repeatable("--dump", type=PATH, help="Read a cluster dump: a folder, an archive, a file, or - for stdin.")
 sim_options = combined(
     option(
         "--kubeconfig", type=FILE, help="Kubeconfig; by default $KUBECONFIG, else that of the only running cluster."
     ),
-    option("--context", help="Context of the simulated cluster, as quorate sim up names it.", complete=_contexts),
+    option("--context", help="Context of the simulated cluster, as quorate sim up names it.", complete=contexts),
 )
 silence_options = combined(
     option(

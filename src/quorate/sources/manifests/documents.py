@@ -62,7 +62,7 @@ def documents_in(text: str, file: str) -> tuple[list[Manifest], list[NotAnObject
                 others.append(error)
     except YamlError as error:
         at = f":{error.line}" if error.line else ""
-        hint = " (a Helm template? helm template CHART | quorate rehearse -)" if "{{" in text else ""
+        hint = " (a Helm template? Give the chart's folder instead)" if "{{" in text else ""
         raise ManifestError(f"{file}{at}: {error}{hint}") from None
     return objects, others
 
