@@ -1,6 +1,6 @@
 # docker build -f Containerfile -t quorate .
 # docker run --rm -v "$PWD:/work:ro" quorate audit .
-# docker run --rm -v "$PWD:/work" --user "$(id -u)" -p 6443:6443 quorate sim up --port 6443 --bind-address 0.0.0.0
+# docker run --rm -v "$PWD:/work" --user "$(id -u)" -p 6443:6443 quorate sim up --port 6443 --listen 0.0.0.0
 FROM docker.io/library/python:3.12-slim AS build
 COPY pyproject.toml requirements.lock README.md LICENSE /source/
 COPY src /source/src

@@ -122,7 +122,7 @@ def test_promtool_checks_the_queries_of_a_file(run: Run) -> None:
 @needs_promtool
 def test_the_options_reach_every_rule(run: Run) -> None:
     Path("slos.yaml").write_text(run("slos", "sets.json")[1])
-    options = "--period 7d --interval 1m --runbooks https://wiki --format operator -n monitoring --alert QuorateE* --alert QuorateMet*"
+    options = "--period 7d --interval 1m --runbooks https://wiki --format operator -n monitoring --alertname QuorateE* --alertname QuorateMet*"
     code, text, warnings = run("rules", "--slo", "slos.yaml", "--job", 'odd"one', *options.split())
     groups = yaml.safe_load(text)["spec"]["groups"]
     Promtool().check([("rules", groups)])

@@ -4,6 +4,7 @@
 """
 
 import json
+import re
 from collections import defaultdict
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass
@@ -18,6 +19,7 @@ from tests.programs import program
 
 from quorate.cli.main import SUMMARIES, app, main
 from quorate.cli.options import FORMATS
+from quorate.sources.cluster.connect import connect
 from quorate.testing import Cluster
 
 EXAMPLES = Path(__file__).parents[2] / "examples"
@@ -75,11 +77,15 @@ def test_an_option_has_one_kind_of_value() -> None:
 
 @dataclass(frozen=True)
 class Row:
-    """`words` start a quick run. `problem` ends with 1; "" if the command only lists or generates. `name`: what it lists."""
+    """`words` start a quick run, which ends with 0 with `fine`, and with 1 with `problem`; "" if it only generates a file.
+
+    `name` is an object of the kind that it reports on.
+    """
 
     words: str
     problem: str
     name: str = "sts/etcd"
+    fine: str = "-n shop"
 
     @property
     def needs_name(self) -> bool:
@@ -93,10 +99,10 @@ ROWS = {
     "watch": Row("watch --once", "-n broken"),
     "rollout": Row("rollout --image etcd:v3.6.5 --dry-run", "sts/etcd -n broken"),
     "resize": Row("resize --storage 50Gi --dry-run", "sts/etcd -n broken"),
-    "claims": Row("claims --all", "", "pvc/data-etcd-0"),
+    "claims": Row("claims --all", "claims delete pvc/data-etcd-0 -n shop --dry-run", "pvc/data-etcd-0"),
     "alerts slos": Row("alerts slos", ""),
-    "alerts indicators": Row("alerts indicators", "-n broken"),
-    "alerts test": Row("alerts test --drill node-drain --alert QuorateQuorumLost", ""),
+    "alerts indicators": Row("alerts indicators", "-n broken", fine="-n bare"),
+    "alerts test": Row("alerts test --drill node-crash --alertname QuorateQuorumLost", "-n shop --strict"),
 }
 INPUTS = {
     "PATH": "{file}",
@@ -112,7 +118,7 @@ PARSERS: dict[str, Callable[[str], Any]] = {
     "text": lambda out: out.strip(),
     "json": lambda out: json.loads(out)["apiVersion"] == "quorate.dev/v1",
     "yaml": lambda out: yaml.safe_load(out)["apiVersion"] == "quorate.dev/v1",
-    "markdown": lambda out: out.startswith("#"),
+    "markdown": lambda out: re.search(r"^(#|\| )", out, re.M),
     "html": lambda out: out.lower().startswith("<!doctype html"),
     "sarif": lambda out: json.loads(out)["version"] == "2.1.0",
     "junit": lambda out: ElementTree.fromstring(out).tag == "testsuites",
@@ -121,7 +127,7 @@ PARSERS: dict[str, Callable[[str], Any]] = {
 
 @pytest.fixture(scope="module")
 def places(tmp_path_factory: pytest.TempPathFactory) -> Iterator[dict[str, Path]]:
-    """A cluster with etcd in three namespaces: sound, without its PDB, and crashing. The first is a file and a dump, too."""
+    """A cluster with etcd in three namespaces: sound, without PDB and volumes, and crashing. The first is a file and a dump, too."""
     folder = tmp_path_factory.mktemp("grammar")
     with Cluster() as cluster:
         for namespace in ("shop", "bare", "broken"):
@@ -131,6 +137,11 @@ def places(tmp_path_factory: pytest.TempPathFactory) -> Iterator[dict[str, Path]
                 obj["metadata"] |= {"namespace": namespace, "labels": {"team": namespace}}
                 if obj["kind"] == "StatefulSet":
                     obj["spec"]["volumeClaimTemplates"][0]["metadata"]["labels"] = {"team": namespace}
+                    if namespace == "bare":
+                        del (
+                            obj["spec"]["volumeClaimTemplates"],
+                            obj["spec"]["template"]["spec"]["containers"][0]["volumeMounts"],
+                        )
                     if namespace == "broken":
                         obj["spec"]["template"]["metadata"]["annotations"] = {
                             "sim.quorate.dev/fault": "CrashLoopBackOff"
@@ -140,7 +151,7 @@ def places(tmp_path_factory: pytest.TempPathFactory) -> Iterator[dict[str, Path]
         cluster.advance("30m")
         (folder / "dump").mkdir()
         for resource in DUMPED:
-            listed = cluster.client().list(resource)
+            listed = connect(cluster.kubeconfig).list(resource)
             items = [obj for obj in listed if obj["metadata"].get("namespace", "shop") == "shop"]
             (folder / "dump" / f"{resource}.json").write_text(json.dumps({"kind": "List", "items": items}))
         config = yaml.safe_load(cluster.kubeconfig.read_text())
@@ -168,9 +179,10 @@ def test_the_table_has_no_gaps(
 
     def run(words: str, format: str = "json") -> tuple[int, str, str]:
         words = words.format(**places, name=row.name, kind=row.name.replace("/", " "))
+        start = [] if words.startswith(name) else row.words.split()
         is_named = any(word in words for word in ("sts", "-l "))
         with pytest.raises(SystemExit) as end:
-            main([*row.words.split(), *words.split(), *[row.name] * (row.needs_name and not is_named), f"-o={format}"])
+            main([*start, *words.split(), *[row.name] * (row.needs_name and not is_named), f"-o={format}"])
         return (int(end.value.code or 0), *capsys.readouterr())
 
     for column, words in INPUTS.items():
@@ -181,7 +193,7 @@ def test_the_table_has_no_gaps(
     for format, parses in PARSERS.items():
         code, out, err = run("-n shop", format)
         cells[format] = "" if code == expected and parses(out) else f"{code} {err} {out[:300]}"
-    codes = {0: "-n shop", 1: row.problem, 2: f"{row.name}-missing -n shop"}
+    codes = {0: row.fine, 1: row.problem, 2: f"{row.name}-missing -n shop"}
     for wanted, words in ((code, words) for code, words in codes.items() if words):
         code, out, err = run(words)
         cells[f"exit {wanted}"] = "" if code == wanted == json.loads(out)["exitCode"] else f"{code} {err} {out[:300]}"

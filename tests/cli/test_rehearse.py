@@ -144,7 +144,7 @@ def test_the_cluster_s_size(rehearse) -> None:
         (["missing.yaml"], None, "missing.yaml: no such file or folder"),
         (["tests/forks"], None, "no Kubernetes object in tests/forks"),
         (["-"], "a: b: c\n", "<stdin>:1: mapping values are not allowed in this context"),
-        (["-"], "kind: {{ .Values.kind }}\n", "(a Helm template? helm template CHART | quorate rehearse -)"),
+        (["-"], "kind: {{ .Values.kind }}\n", "(a Helm template? Give the chart's folder instead)"),
         (["-"], "- 1\n", "<stdin>:1: expected a Kubernetes object, found a list"),
         (["-"], "--- {b: 2}\n", "<stdin>:1: invalid document separator: write a line break between --- and {b: 2}"),
         (["-"], "", "nothing to rehearse: these manifests contain no StatefulSet with replicas"),

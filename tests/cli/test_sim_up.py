@@ -206,7 +206,7 @@ def _data_of_a_world(folder: Path) -> Path:
 @pytest.mark.skipif(sys.platform != "linux", reason="only Linux has 127.0.0.2 without configuration")
 def test_another_address(tmp_path: Path) -> None:
     """A container listens on all addresses. Clients outside get the loopback address of the published port."""
-    command = [*UP, "--bind-address", "0.0.0.0", "--nodes", "0", "--kubeconfig", str(tmp_path / "kubeconfig"), "--"]
+    command = [*UP, "--listen", "0.0.0.0", "--nodes", "0", "--kubeconfig", str(tmp_path / "kubeconfig"), "--"]
     connect = (
         "import os, re, socket; text = open(os.environ['KUBECONFIG']).read()\n"
         "port = int(re.search(r'server: https://127.0.0.1:(.*)', text)[1])\n"

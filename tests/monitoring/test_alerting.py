@@ -208,7 +208,7 @@ def test_the_shortcut_prints_all_sets_and_the_default_slo() -> None:
 
 
 def test_a_rule_file() -> None:
-    (rule,) = alerts_in(yaml.safe_load(run("--select", SETS[0], "--alert", "Kube*").stdout))
+    (rule,) = alerts_in(yaml.safe_load(run("--select", SETS[0], "--alertname", "Kube*").stdout))
     assert rule["alert"] == "KubernetesDeploymentGenerationMismatch"
     assert (rule["for"], rule["labels"]) == ("10m", {"severity": "critical"})
     assert rule["expr"] == "kube_deployment_status_observed_generation != kube_deployment_metadata_generation"
@@ -216,7 +216,7 @@ def test_a_rule_file() -> None:
 
 
 def test_for_the_operator() -> None:
-    done = run("--format", "operator", "-n", "monitoring", "--label", "release=prometheus", "--alert", "KubePod*")
+    done = run("--format", "operator", "-n", "monitoring", "--label", "release=prometheus", "--alertname", "KubePod*")
     found = yaml.safe_load(done.stdout)
     assert (found["apiVersion"], found["kind"]) == ("monitoring.coreos.com/v1", "PrometheusRule")
     assert found["metadata"] == {"name": "quorate", "namespace": "monitoring", "labels": {"release": "prometheus"}}
@@ -233,7 +233,7 @@ def test_the_job_and_the_runbooks() -> None:
 @pytest.mark.parametrize(
     ("words", "message"),
     [
-        (("--alert", "KubeNothing"), "no alert is named KubeNothing"),
+        (("--alertname", "KubeNothing"), "no alert is named KubeNothing"),
         (("--select", "mine"), "no such rule set: mine"),
         (("--runbooks", "wiki/alerts"), "write a URL, https://..., not 'wiki/alerts'"),
         (("--format", "json"), "no such format: json"),

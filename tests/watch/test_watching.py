@@ -202,7 +202,7 @@ def test_a_failed_node_is_one_incident_in_the_report(cluster: Cluster, capsys: p
     ("words", "message"),
     [
         ([str(ETCD), "--notify", "-"], "need a live cluster"),
-        (["--keep", "5m"], "between 1h and 90d"),
+        (["--retention", "5m"], "between 1h and 90d"),
         (["--notify", "ftp://x"], "--notify"),
         (["--token-file", "/dev/null"], "at least 16"),
         (["--tested", __file__], "quorate alerts test -o json"),

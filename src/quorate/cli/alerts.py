@@ -192,7 +192,7 @@ period_option = option(
     help="Period of SLOs that specify none, 7d to 90d.",
 )
 _alert_option = repeatable(
-    "--alert", "alert_names", metavar="NAME", complete=_known_alerts, help="Only this alert; * matches any text."
+    "--alertname", "alert_names", metavar="NAME", complete=_known_alerts, help="Only this alert; * matches any text."
 )
 
 
@@ -255,7 +255,7 @@ def rules(
     objectives, default = read_objectives(slo, period), None if no_default_slo else replace(DEFAULT, period=period)
     selected = alerting.select_rules(select or alerting.SETS, job)
     groups = all_groups(objectives, job, interval=interval, runbooks=runbooks, alerts=selected, default=default)
-    with about("--alert"):
+    with about("--alertname"):
         groups = alerting.only_alerts(groups, alert_names)
     resource = alerting.prometheus_rule(groups, name, namespace, dict(label))
     text = go_yaml.dump(resource if is_operator else resource["spec"])

@@ -53,7 +53,7 @@ def _check_ids(_: Typed) -> list[str]:
 @command(EPILOG)
 @flag("--fix", help="Write the verified fixes to your files.")
 @flag("--dry-run", help="With --fix: only show the diff.")
-@option("--explain", metavar="CHECK", complete=_check_ids, help="Describe a check.")
+@option("--explain", metavar="NAME", complete=_check_ids, help="Describe a check.")
 @flag("-v", "--verbose", help="Show all findings, also ignored ones, with evidence.")
 @output_option
 @section(
@@ -73,7 +73,7 @@ def _check_ids(_: Typed) -> list[str]:
     option(
         "--fail-on",
         default="error",
-        metavar="SEVERITY",
+        metavar="LEVEL",
         complete=lambda _: (*SEVERITIES, "never"),
         help="Lowest severity that fails: error, warning, note or never.",
     ),

@@ -130,7 +130,7 @@ DRILLS_ONLY = (
     option("--seed", default=0, help="Random seed; the same seed gives the same result."),
     option("--seeds", type=POSITIVE, help="Run this many seeds, from --seed on, and report the distribution."),
     flag("--list", "list_drills", help="List the drills."),
-    option("--explain", metavar="DRILL", complete=drill_names, help="Describe a drill and its steps."),
+    option("--explain", metavar="NAME", complete=drill_names, help="Describe a drill and its steps."),
     flag("--drill-schema", help="Print the JSON Schema of drill files."),
 )
 @section(
@@ -151,6 +151,7 @@ DRILLS_ONLY = (
     option(
         "--fail-on",
         type=OneOf("verdict", "fail", "degraded", "never"),
+        metavar="LEVEL",
         default="fail",
         help="Exit with 1 from this verdict on: fail, degraded or never.",
     ),

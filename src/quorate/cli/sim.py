@@ -128,7 +128,13 @@ def _plugins(text: str) -> tuple[str, ...]:
 @flag("-d", "--detach", help="Run in the background; return when the API server responds.")
 @flag("--wait", help="Wait until all nodes are Ready. Implies --detach without COMMAND.")
 @option("--port", type=PORT, default=0, metavar="PORT", help="Port to listen on; by default a free one.")
-@option("--bind-address", default="127.0.0.1", metavar="IP", help="Address to listen on; 0.0.0.0 in a container.")
+@option(
+    "--listen",
+    "bind_address",
+    default="127.0.0.1",
+    metavar="ADDRESS",
+    help="Address to listen on; 0.0.0.0 in a container.",
+)
 @option("--nodes", type=click.IntRange(0, 10000), default=3, help="Number of nodes. With 0, pods stay Pending.")
 @option("--zones", type=click.IntRange(1, 1000), default=3, help="Number of zones to spread the nodes over.")
 @option("--kubeconfig", type=FILE, help="Add the context to this file and use it; by default ./quorate.kubeconfig.")

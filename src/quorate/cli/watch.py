@@ -78,7 +78,11 @@ def _retention(text: str) -> int:
         "--data-dir", type=PATH, metavar="DIR", help="Folder for the history; by default in ~/.local/state/quorate."
     ),
     option(
-        "--keep", type=Parsed("duration", _retention, quotes=False), default="24h", help="Retention of the timeline."
+        "--retention",
+        "keep",
+        type=Parsed("duration", _retention, quotes=False),
+        default="24h",
+        help="Retention of the timeline.",
     ),
     option("--tested", type=PATH, metavar="FILE", help="Show this output of quorate alerts test -o json on the page."),
 )

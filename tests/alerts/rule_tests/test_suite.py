@@ -145,7 +145,7 @@ def run(*words: str) -> Any:
 
 def test_manifests_keep_their_names_and_their_faults() -> None:
     manifests = str(EXAMPLES / "spoiled" / "etcd-no-anti-affinity.yaml")
-    assert run(manifests, "--alert", "QuorateQuorumLost", "--drill", "node-crash")["rules"][0]["fires"] == [
+    assert run(manifests, "--alertname", "QuorateQuorumLost", "--drill", "node-crash")["rules"][0]["fires"] == [
         {"drill": "node-crash", "application": "etcd", "afterSeconds": 240, "stepSeconds": 30}
     ]
 
@@ -182,7 +182,7 @@ def test_the_drills_are_listed_without_a_cluster() -> None:
 @pytest.mark.parametrize(
     ("words", "message"),
     [
-        (["--sample", "--alert", "QuorateQuorumLots"], "did you mean QuorateQuorumLost?"),
+        (["--sample", "--alertname", "QuorateQuorumLots"], "did you mean QuorateQuorumLost?"),
         (["--sample", "--drill", "node-crush"], "did you mean node-crash?"),
         (["--sample", "--expect", "{}/rules.yaml"], "unknown drill"),
         (["--unit-tests", "{}"], "was not generated"),

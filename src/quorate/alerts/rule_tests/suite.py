@@ -303,7 +303,7 @@ def _named(rules: tuple[AlertRule, ...], patterns: Sequence[str]) -> tuple[Alert
     try:
         names = matching([rule.name for rule in rules], patterns)
     except ValueError as error:
-        raise AlertTestError(f"--alert: {error}") from None
+        raise AlertTestError(f"--alertname: {error}") from None
     return tuple(rule for rule in rules if rule.name in names)
 
 
