@@ -83,7 +83,7 @@
     sentinel monitor mymaster a-0.a 6379 2
     sentinel down-after-milliseconds mymaster 60000
   pre_stop: redis-cli -p 26379 sentinel failover mymaster
-  hands_over: true
+  has_switchover: true
   settings:
     down-after: 60
 - id: redis-replication
@@ -543,7 +543,7 @@
       replication-factor 3
     }
   pre_stop: asinfo -v quiesce
-  hands_over: true
+  has_switchover: true
   settings:
     heartbeat-interval: 0.25
     heartbeat-timeout: 20

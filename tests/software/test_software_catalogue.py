@@ -17,7 +17,7 @@ from quorate.software.recognition import as_software, recognise
 class Case:
     """A container and the file of its ConfigMap; then what is expected of them.
 
-    tells   what a readiness probe with `probe` as its command tells
+    checks  what a readiness probe with `probe` as its command checks
     group   the name of its cluster
     """
 
