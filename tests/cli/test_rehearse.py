@@ -154,7 +154,7 @@ def test_the_cluster_s_size(rehearse) -> None:
             '<stdin>:1: Service a: unknown field "spec.prots"',
         ),
         ([ETCD, "--drill", "nap"], None, "no such drill: nap (there are node-drain, node-crash, "),
-        ([ETCD, "-o", "xml"], None, "no such output format: xml (table, json, yaml, markdown, junit, sarif)"),
+        ([ETCD, "-o", "xml"], None, "no such output format: xml (text, json, yaml, markdown, html, sarif, junit)"),
         (["--list", "-o", "xml"], None, "no such output format: xml"),
         (
             [ETCD, "--quorum", "9"],
@@ -168,9 +168,9 @@ def test_the_cluster_s_size(rehearse) -> None:
             None,
             "cannot write the report /nowhere/a.html: No such file or directory",
         ),
-        ([ETCD, "--report", "a", "--trace", "a"], None, "--report and --trace are the same file: a"),
-        ([ETCD, "--trace", ETCD], None, "--trace examples/etcd.yaml: it exists already and is no earlier output"),
-        ([ETCD, "--report", "examples/kafka.yaml"], None, "--report examples/kafka.yaml: it exists already"),
+        ([ETCD, "--report", "a.json", "--trace", "a.json"], None, "--report a.json: the command has this file twice"),
+        ([ETCD, "--trace", ETCD], None, "--trace examples/etcd.yaml: the file exists and is not an earlier trace"),
+        ([ETCD, "--report", "examples/kafka.yaml"], None, "--report examples/kafka.yaml: its name must end in"),
         ([ETCD, "--assume", "failover=soon"], None, 'failover="soon": expected a duration such as 30s'),
         (
             [ETCD, "--replicas", "2000000000"],

@@ -80,6 +80,12 @@ def test_the_pdb_of_the_cluster_delays_a_drain(run: Run, live: Cluster, words: s
     assert code == 0 and "the PDB delayed evictions" in out
 
 
+def test_commands_name_the_cluster_that_was_read(run: Run, live: Cluster) -> None:
+    kubeconfig = live.env["KUBECONFIG"]
+    code, out, _ = run("node/node-0", "--what-if", "drain", "--kubeconfig", kubeconfig)
+    assert code == 0 and "uncordon node-0" in out and f"--kubeconfig {kubeconfig}" in out
+
+
 def test_a_dump(run: Run) -> None:
     code, out, _ = run(str(ETCD.with_name("broken-rollback.tar.xz")), "--drill", "pod-delete", "--no-fixes")
     assert code == 0 and out.startswith("statefulset/db in prod: 3 members")

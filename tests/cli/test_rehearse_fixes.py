@@ -78,9 +78,9 @@ def test_the_drills_pass_with_the_written_values(tmp_path: Path, capsys, monkeyp
     template = text.replace("maxUnavailable: 1", "maxUnavailable: {{ .Values.podDisruptionBudget.maxUnavailable }}")
     (tmp_path / "db" / "templates" / "etcd.yaml").write_text(template)
     chart = ("--chart", str(tmp_path / "db"))
-    assert run(*chart, "-f", "-", "--write-fixes", str(tmp_path / "fixed")) == 1
+    assert run(*chart, "--values", "-", "--write-fixes", str(tmp_path / "fixed")) == 1
     assert "as values of chart db:\n     podDisruptionBudget: {maxUnavailable: 1}\n" in capsys.readouterr().out
-    assert run(*chart, "-f", str(tmp_path / "fixed" / "values-db.yaml")) == 0
+    assert run(*chart, "--values", str(tmp_path / "fixed" / "values-db.yaml")) == 0
 
 
 @pytest.mark.skipif(shutil.which("helm") is None, reason="no helm here")
@@ -95,13 +95,13 @@ def test_a_fix_that_only_the_chart_can_make_is_a_file_of_values(tmp_path: Path, 
     assert run(*given, "--write-fixes", str(tmp_path / "fixed")) == 1
     assert [f.name for f in (tmp_path / "fixed").iterdir()] == ["values-qdrant.yaml"]
     assert "kubectl diff" not in capsys.readouterr().err
-    assert run(*given, "-f", str(tmp_path / "fixed" / "values-qdrant.yaml")) == 0
+    assert run(*given, "--values", str(tmp_path / "fixed" / "values-qdrant.yaml")) == 0
 
 
 def test_nothing_is_overwritten(tmp_path: Path, capsys) -> None:
     (tmp_path / "mine").write_text("")
     assert run(str(EXAMPLES / "etcd.yaml"), "--write-fixes", str(tmp_path)) == 2
-    assert "it exists already, and nothing is overwritten" in capsys.readouterr().err
+    assert "it already exists, and is not overwritten" in capsys.readouterr().err
     assert [f.name for f in tmp_path.iterdir()] == ["mine"]
 
 

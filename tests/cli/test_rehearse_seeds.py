@@ -89,6 +89,11 @@ def test_errors_of_one_combination_do_not_end_the_others() -> None:
     )
 
 
+def test_seeds_without_any_outage() -> None:
+    done = run("rehearse", ETCD, "--drill", "scale-down-up", "--seeds", "1", "-o", "html")
+    assert done.returncode == 0 and "Nothing to do: every run passes." in done.stdout
+
+
 def test_the_page_opens_with_what_to_do_and_has_the_plot() -> None:
     done = run("rehearse", NO_BUDGET, "--drill", "node-drain", "--seeds", "2", "--fail-on", "never", "-o", "html")
     page = done.stdout
@@ -101,7 +106,6 @@ def test_the_page_opens_with_what_to_do_and_has_the_plot() -> None:
 @pytest.mark.parametrize(
     ("arguments", "message"),
     [
-        ((ETCD, "--seeds", "0"), "--seeds"),
         ((ETCD, "--zones", "1,x"), "--zones 1,x: write it as N, e.g. 3 or 3,5"),
         ((ETCD, "--zones", "a=1"), "--zones a=1: write it as N"),
         ((ETCD, "--assume", "10s,30s"), "--assume 10s,30s: write it as NAME=VALUE"),

@@ -27,7 +27,7 @@ def test_replicas_of_one_of_several_stateful_sets(etcd, rehearse) -> None:
     etcd.more = [other]
     report = rehearse(etcd, "pod-delete", cluster=ClusterOptions(replicas={"prod/other": 1}))
     assert {w.title: w.replicas for w in report.workloads} == {"etcd": 3, "prod/other": 1}
-    for replicas, message in (({"": 5}, "say of which StatefulSet, e.g. prod/other=5"), ({"x": 5}, "no StatefulSet x")):
+    for replicas, message in (({"": 5}, "name the StatefulSet, e.g. prod/other=5"), ({"x": 5}, "no StatefulSet x")):
         with pytest.raises(RehearsalError, match=message):
             rehearse(etcd, "pod-delete", cluster=ClusterOptions(replicas=replicas))
 
@@ -127,8 +127,8 @@ def test_volumes_of_the_manifests_are_used(etcd, rehearse) -> None:
     assert rehearse([LOCAL, *local, *copy.deepcopy(etcd).docs()], "pod-delete").warnings == ()
     report = rehearse([*(volume(i, hostPath={"path": "/d"}) for i in range(3)), *etcd.docs()], "pod-delete")
     (warning,) = report.warnings
-    assert "PersistentVolume disk-0: it is a folder of whichever node runs the pod" in warning
-    assert "so it is with 2 more" in warning
+    assert "PersistentVolume disk-0: it is a hostPath on any node" in warning
+    assert "likewise 2 more" in warning
 
 
 # Members whose volumes are on the disks of the nodes: they wait for their node, and a replaced node takes the data with it.

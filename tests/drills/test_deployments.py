@@ -56,13 +56,9 @@ POSTGRES, MYSQL = deployment("postgres:16"), with_probe(deployment("mysql:8"))
     ("obj", "cluster", "why"),
     [
         (POSTGRES, ClusterOptions(), 'FailedAttachVolume: Multi-Attach error for volume "pvc-'),
-        (
-            POSTGRES,
-            ONE_NODE,
-            "another server wrote to the volume of claim files, too, for 3s: PostgreSQL does not notice that",
-        ),
+        (POSTGRES, ONE_NODE, "another server wrote to PVC files for 3s: PostgreSQL does not detect that"),
         (MYSQL, ONE_NODE, "still runs on the data of PVC files"),
-        (deployment("redis:7", replicas=3), ONE_NODE, "Redis does not notice that"),
+        (deployment("redis:7", replicas=3), ONE_NODE, "Redis does not detect that"),
         (deployment("example.org/shop:1"), ClusterOptions(), "Multi-Attach error"),
     ],
     ids=["another node", "the same node", "locked", "several pods", "unknown software"],
@@ -120,14 +116,14 @@ def test_two_deployments_on_one_volume(rehearse: Any) -> None:
     report = rehearse([CLAIM, own, first, second], "node-drain", prove=True)
     assert any("it shares the ReadWriteOnce PVC files with deployment/reports" in w for w in report.warnings)
     outcome = report.outcomes[0]
-    assert outcome.verdict == "fail" and "waits for the volume of claim files, which reports-" in outcome.why
+    assert outcome.verdict == "fail" and "waits for PVC files, which reports-" in outcome.why
     assert all("node-drain" not in str(f.improvements) for f in report.fix_evaluation.fixes)
 
 
 def test_data_in_a_directory_with_the_host_name(rehearse: Any) -> None:
     queue = recreated(deployment("rabbitmq:4"))
     report = rehearse([CLAIM, queue], "pod-delete", prove=True)
-    assert "lost with the host name" in report.outcomes[0].why
+    assert "lost with the hostname" in report.outcomes[0].why
     (fix,) = report.fix_evaluation.fixes
     (change,) = fix.proposal.fix.edits
     assert snippet(change)["spec"]["template"]["spec"] == {"hostname": "db"}

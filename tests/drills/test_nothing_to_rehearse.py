@@ -61,9 +61,9 @@ def test_custom_resources_without_pods_have_no_members() -> None:
 @pytest.mark.parametrize(
     ("kind", "spec"), [("Job", {"template": {"spec": CLAIM}}), ("Pod", CLAIM), ("DaemonSet", {"template": None})]
 )
-def test_other_workloads_can_be_played_by_hand(kind: str, spec: Any) -> None:
+def test_other_workloads_can_be_simulated_manually(kind: str, spec: Any) -> None:
     text = message("k8s/a.yaml:1", "v1" if kind == "Pod" else "apps/v1", kind, spec=spec)
-    assert f"{kind} a is not a StatefulSet" in text and ("the claim files" in text) == (kind != "DaemonSet")
+    assert f"{kind} a is not a StatefulSet" in text and ("PVC files" in text) == (kind != "DaemonSet")
     assert "kubectl apply -f k8s/a.yaml && quorate sim fault inject node-down node-0" in text
 
 

@@ -101,7 +101,7 @@ def test_volumes_that_somebody_makes_by_hand(etcd, rehearse) -> None:
     etcd.spec["volumeClaimTemplates"][0]["spec"]["storageClassName"] = ""
     report = rehearse(etcd, "pod-delete")
     assert (report.outcomes[0].verdict, report.outcomes[0].lost_writes) == ("pass", 0)
-    assert 'claims with storageClassName "" are not in these manifests' in report.warnings[0]
+    assert 'PVCs with storageClassName "" are not in these manifests' in report.warnings[0]
 
 
 def test_another_scheduler_is_replaced(etcd, rehearse) -> None:

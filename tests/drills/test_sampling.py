@@ -1,13 +1,18 @@
 """Sampling: what changed when, times, kubelets, and that it changes nothing."""
 
-from collections.abc import Callable
+from dataclasses import replace
 from typing import Any
 
 import pytest
 
+from quorate.drills.deploy import deploy
+from quorate.drills.drill_file import drill_named
+from quorate.drills.preparation import prepare
 from quorate.drills.sampling import INTERVAL, Sampler, Scrape, is_time, known_metrics
-from quorate.drills.trial import UNRECOVERED_AFTERMATH, Recording
+from quorate.drills.trial import UNRECOVERED_AFTERMATH, DrillResult, Recording, run_drill
 from quorate.kube.clock import MINUTE, SECOND
+from quorate.model.manifests import Manifest
+from quorate.model.workload import Judgement
 from quorate.monitoring.metrics import render
 from quorate.simulator.world import create_world
 
@@ -60,19 +65,26 @@ def test_a_node_without_power_does_not_answer() -> None:
     assert series['up{instance="node-0:10250",job="kubelet"'] == ((0, 1),)
 
 
-def test_sampling_changes_no_outcome(etcd: Any, rehearse: Callable[..., Any]) -> None:
-    plain = rehearse(etcd, "node-crash", "pod-delete")
-    sampled = rehearse(etcd, "node-crash", "pod-delete", recording=Recording(scrape=Scrape(frozenset({READY}))))
-    assert sampled.outcomes == plain.outcomes
-    assert plain.samples == {}
-    ((changes,), _) = (list(samples.series.values()) for samples in sampled.samples.values())
+def result_of(etcd: Any, name: str, recording: Recording) -> DrillResult:
+    prepared, drill = prepare([Manifest("etcd.yaml", obj) for obj in etcd.docs()]), drill_named(name)
+    factory = replace(prepared.factory, observed=recording.scrape is not None)
+    assert drill is not None
+    return run_drill(
+        (deploy(factory(prepared.manifests), prepared.manifests, Judgement()).checkpoint, 0, drill, recording)
+    )
+
+
+def test_sampling_changes_no_outcome(etcd: Any) -> None:
+    plain, sampled = (result_of(etcd, "node-crash", Recording(scrape=s)) for s in (None, Scrape(frozenset({READY}))))
+    assert sampled.outcome == plain.outcome and plain.samples is None and sampled.samples is not None
+    (changes,) = sampled.samples.series.values()
     assert [value for _, value in changes] == [3, 2, 3]
 
 
-def test_samples_go_on_if_the_workload_does_not_recover(etcd: Any, rehearse: Callable[..., Any]) -> None:
+def test_sampling_continues_if_the_workload_does_not_recover(etcd: Any) -> None:
     """An alert may still wait for its "for" when the drill gives up."""
     etcd.without_spread().service["spec"]["publishNotReadyAddresses"] = False
-    report = rehearse(etcd, "node-crash", recording=Recording(timeline=True, scrape=Scrape(frozenset({READY}))))
-    assert report.outcomes[0].recovery is None
-    (samples,), (timeline,) = report.samples.values(), report.timelines
-    assert (samples.scrapes - 1) * INTERVAL == pytest.approx(timeline.length + UNRECOVERED_AFTERMATH, abs=INTERVAL)
+    result = result_of(etcd, "node-crash", Recording(timeline=True, scrape=Scrape(frozenset({READY}))))
+    assert result.outcome.recovery is None and result.samples is not None and result.timeline is not None
+    sampled = (result.samples.scrapes - 1) * INTERVAL
+    assert sampled == pytest.approx(result.timeline.length + UNRECOVERED_AFTERMATH, abs=INTERVAL)

@@ -121,12 +121,12 @@ def test_time_without_writes(
 @pytest.mark.parametrize(
     ("replicas", "drill", "why"),
     [
-        (6, "node-crash", r"no writes to one of 3 shards for 2\d(\.\d)?s, until failover: db-0 down .*lost power\)"),
+        (6, "node-crash", r"no writes to one of 3 shards for 2\d(\.\d)?s, until failover: db-0 down .*failed\)"),
         (6, "leader-killed", r"no writes to one of 3 shards for 11s, until it restarted: db-0 down \(starting\)"),
         (
             3,
             "node-crash",
-            r"no writes for 1\dm(\d+s)?: db-0 down \(node-\d lost power\); all shards stop when one has no member",
+            r"no writes for 1\dm(\d+s)?: db-0 down \(node-\d failed\); all shards stop when one has no member",
         ),
     ],
 )
@@ -147,12 +147,17 @@ def test_a_shard_of_redis_cluster_fails_over_by_itself(replicas: int, drill: str
 @pytest.mark.parametrize(
     ("on_boot", "drill", "verdict", "why"),
     [
-        ("on", "pod-delete", "pass", "another member took over"),
+        ("on", "pod-delete", "pass", "failover in"),
         ("off", "pod-delete", "fail", "START GROUP_REPLICATION"),
-        ("on", "restart-all", "fail", "wait for a person: start the group with group_replication_bootstrap_group=ON"),
+        (
+            "on",
+            "restart-all",
+            "fail",
+            "need manual intervention: start the group with group_replication_bootstrap_group=ON",
+        ),
     ],
 )
-def test_what_group_replication_leaves_to_a_person(on_boot: str, drill: str, verdict: str, why: str) -> None:
+def test_what_group_replication_leaves_to_manual_steps(on_boot: str, drill: str, verdict: str, why: str) -> None:
     config = f"group_replication_start_on_boot={on_boot}"
     text = MANIFEST.format(image="mysql", replicas=3, command="mysqld", config=config, probe="mysqladmin ping")
     found = drill_named(drill)
@@ -169,8 +174,8 @@ def test_what_group_replication_leaves_to_a_person(on_boot: str, drill: str, ver
         ("etcd", 3, "etcd", "pass", "recovered by itself after 1.*s, with all data"),
         ("postgres", 1, "postgres", "pass", "recovered by itself after 1.*s, with all data"),
         ("memcached", 2, "memcached", "pass", "other workloads ran without it for 1.*s"),
-        ("mariadb-galera", 3, "mysqld", "fail", "wait for a person: start the member first whose grastate.dat"),
-        ("vault", 3, 'echo storage "raft"', "fail", "wait for a person: unseal it"),
+        ("mariadb-galera", 3, "mysqld", "fail", "need manual intervention: start the member first whose grastate.dat"),
+        ("vault", 3, 'echo storage "raft"', "fail", "need manual intervention: unseal it"),
     ],
 )
 def test_a_restart_of_all_members_is_judged_by_how_they_come_back(

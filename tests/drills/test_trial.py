@@ -202,9 +202,9 @@ def test_without_claims_a_member_must_be_sent_everything(etcd, rehearse) -> None
 
 
 def test_etcd_admits_no_member_that_has_lost_its_disk(etcd, rehearse) -> None:
-    assert "somebody must remove the member" in why(rehearse(etcd, "volume-loss"))
+    assert "manual step: remove the member" in why(rehearse(etcd, "volume-loss"))
     report = rehearse(etcd.without_claims(), "pod-delete", prove=True)
-    assert report.outcomes[0].recovery is None and "waits for a person: remove the member" in why(report)
+    assert report.outcomes[0].recovery is None and "needs manual intervention: remove the member" in why(report)
     assert [f.proposal.id for f in report.fix_evaluation.fixes] == ["storage"]
 
 
@@ -318,7 +318,7 @@ def test_members_that_cannot_find_each_other_never_recover(etcd, rehearse) -> No
     assert verdicts(report) == {"zone-loss": "fail", "rolling-update": "pass"}
     lost = report.outcomes[0]
     assert lost.recovery is None and "the members cannot find each other: Service etcd" in lost.why
-    assert any("names only ready ones" in w for w in report.warnings)
+    assert any("publishes only ready pods" in w for w in report.warnings)
 
 
 @pytest.mark.parametrize("spread", [True, False])

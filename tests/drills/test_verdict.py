@@ -105,7 +105,7 @@ A, B, C = (UnavailableMember(f"db-{i}", "evicted") for i in range(3))
         (
             judged(9 * SECOND, away=(A, B), of=spec("x")),
             "degraded",
-            "2 of 3 members at once did not run for 9s: db-0 and db-1 down (evicted); whether it works with the others is not known",
+            "2 of 3 members were down for 9s: db-0 and db-1 down (evicted); unknown whether the others are enough",
         ),
         (
             judged(95 * SECOND, away=(A, B, C), of=spec("x")),
@@ -121,7 +121,7 @@ A, B, C = (UnavailableMember(f"db-{i}", "evicted") for i in range(3))
         (
             judged(lost=7, of=spec("x")),
             "fail",
-            "data were lost with the volumes; whether other members have a copy is not known",
+            "data was lost with the volumes; unknown whether other members have a replica",
         ),
         (judged(newest=2), "degraded", "the newest writes were lost (2 at 100 a second): replication lag"),
         (

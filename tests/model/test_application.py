@@ -82,7 +82,7 @@ RS = "mongod --replSet rs0"
         (
             [stateful_set("a", "rabbitmq")],
             "RabbitMQ; 2 of 3 must serve, failover after 200ms to 500ms, 5.5s to 9.6s if its node fails "
-            "(copies 3 by default). Assumed: quorum queues; classic queues are on one member and unavailable without it (--assume replication-factor=1)",
+            "(replication factor 3 by default). Assumed: quorum queues; classic queues are on one member and unavailable without it (--assume replication-factor=1)",
         ),
         (
             [stateful_set("a", "aerospike-server")],
@@ -293,7 +293,7 @@ def test_the_user_knows_better() -> None:
     (spec,) = specs(stateful_set("a", "example.org/x:1"), quorum=2)
     assert spec.judged_as.startswith("a consensus group; 2 of 3 must serve")
     (spec,) = specs(stateful_set("a", "example.org/x:1"), quorum=1)
-    assert spec.judged_as == "members that replace each other; one of 3 is enough"
+    assert spec.judged_as == "interchangeable replicas; one of 3 is enough"
 
 
 @pytest.mark.parametrize(

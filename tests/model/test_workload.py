@@ -29,7 +29,7 @@ def test_an_impossible_quorum_is_refused(etcd, value: str) -> None:
 
 
 def test_the_rest_of_it(etcd) -> None:
-    etcd.set["metadata"] |= {"namespace": "prod", "annotations": {"quorate.dev/settings": "failover=1m30s"}}
+    etcd.set["metadata"] |= {"namespace": "prod", "annotations": {"quorate.dev/settings": "failover=90s"}}
     etcd.spec.update({"ordinals": {"start": 4}, "updateStrategy": {"rollingUpdate": {"partition": 1}}})
     made = Workload(etcd.set, context=etcd.docs())
     assert (made.title, made.has_readiness_probe, made.claim_templates, made.ordinals.start) == (

@@ -42,7 +42,7 @@ def chaos_mesh(kind: str, spec: str, more: str = "") -> str:
         (
             "PodChaos",
             "{action: pod-failure, mode: one, duration: 30s}",
-            ["hang leader", "sleep 30s", "go on", "kill leader"],
+            ["hang leader", "sleep 30s", "resume", "kill leader"],
         ),
         (
             "NetworkChaos",

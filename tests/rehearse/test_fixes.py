@@ -180,8 +180,8 @@ def test_a_budget_keeps_the_members_with_one_task(etcd) -> None:
         ({"maxUnavailable": 1}, None),
         ({"minAvailable": 2}, None),
         ({"minAvailable": "51%"}, None),
-        ({"maxUnavailable": 0}, "Let PodDisruptionBudget etcd allow one eviction at a time"),
-        ({"minAvailable": 3}, "Let PodDisruptionBudget etcd allow one eviction at a time"),
+        ({"maxUnavailable": 0}, "Allow one eviction at a time in PodDisruptionBudget etcd"),
+        ({"minAvailable": 3}, "Allow one eviction at a time in PodDisruptionBudget etcd"),
         ({"maxUnavailable": 2}, "Limit PodDisruptionBudget etcd to one eviction at a time"),
         ({"minAvailable": 1}, "Limit PodDisruptionBudget etcd to one eviction at a time"),
     ],
@@ -504,7 +504,7 @@ def test_changes_that_help_only_together_are_combined(etcd, rehearse) -> None:
     report = rehearse(etcd, "zone-loss", "node-drain", prove=True)
     (proven,) = report.fix_evaluation.fixes
     assert proven.proposal.ids == {"budget", "spread", "zones"} and report.fix_evaluation.remaining == ()
-    assert [p.fix.title for p in proven.proposal.parts][-1] == "Let etcd use every zone"
+    assert [p.fix.title for p in proven.proposal.parts][-1] == "Allow etcd in every zone"
 
 
 def test_combined_changes_say_for_which_drills_one_of_them_is_enough(etcd, rehearse) -> None:
@@ -555,15 +555,14 @@ def test_servers_that_are_told_to_stay_alone_get_no_members(etcd, type: str, gro
 def test_fixes_say_what_they_would_do_to_members_that_run(etcd) -> None:
     etcd.without_claims().without_spread()
     assert proposed(etcd, "spread").why.endswith(
-        "Pending with fewer than 3 nodes or without nodes with the label topology.kubernetes.io/zone or if its volume is in the "
-        "zone of another's"
+        "Pending with fewer than 3 nodes or without nodes with the label topology.kubernetes.io/zone or if two volumes are in one zone"
     )
     storage = proposed(etcd, "storage").why
     assert "Back up the data first, as each member restarts with an empty volume" in storage
     assert "delete statefulset/etcd --cascade=orphan" in storage
     etcd.set = copy.deepcopy(etcd.set)
     etcd.spec["replicas"] = 1
-    assert "Let the new members join the one that runs" in proposed(etcd, "replicas").why
+    assert "Join the new members to the running one" in proposed(etcd, "replicas").why
 
 
 def test_the_command_to_replace_a_set_names_its_namespace(etcd) -> None:

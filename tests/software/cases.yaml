@@ -98,7 +98,7 @@
   command: redis-server --cluster-enabled yes --cluster-node-timeout 5000
   settings:
     node-timeout: 5
-    copies: 2
+    replication-factor: 2
 - id: mongodb
   image: mongo:7
   command: mongod --replSet rs0 --bind_ip_all
@@ -209,7 +209,7 @@
   env:
     cluster.name: logs
   settings:
-    copies: 2
+    replication-factor: 2
 
 - id: postgresql-repmgr
   image: bitnami/postgresql-repmgr:17
@@ -226,7 +226,7 @@
   probe: curl localhost:8080/health?ready=1
   checks: member
   settings:
-    copies: 3
+    replication-factor: 3
 - id: minio
   image: minio/minio:latest
   command: minio server http://minio-{0...3}.minio/data
@@ -272,7 +272,7 @@
   settings:
     tick: 0.5
     election-ticks: 10
-    copies: 3
+    replication-factor: 3
 - id: tidb-pd
   image: pingcap/pd:v8.5.0
   command: pd-server --initial-cluster=pd-0=http://pd-0.pd:2380
@@ -375,7 +375,7 @@
   file: |
     backup-count: 2
   settings:
-    copies: 3
+    replication-factor: 3
 - id: keycloak
   image: quay.io/keycloak/keycloak:26.0
 - id: jenkins
@@ -498,7 +498,7 @@
   image: apacheignite/ignite:2.16.0
   file: <property name="backups" value="1"/>
   settings:
-    copies: 2
+    replication-factor: 2
 - id: cratedb
   image: crate:5.10
   command: /docker-entrypoint.sh crate -Ccluster.name=metrics
@@ -600,7 +600,7 @@
   command: couchbase-cli setting-autofailover --auto-failover-timeout 30
   settings:
     failover-timeout: 30
-    copies: 2
+    replication-factor: 2
 - id: hdfs-namenode
   image: apache/hadoop:3
   command: hdfs namenode
@@ -617,7 +617,7 @@
     <name>dfs.replication</name>
     <value>2</value>
   settings:
-    copies: 2
+    replication-factor: 2
 - id: nifi
   image: apache/nifi:1.27
 - id: nifi
@@ -647,7 +647,7 @@
   file: |
     <distributed-cache name="sessions" owners="3"/>
   settings:
-    copies: 3
+    replication-factor: 3
 - id: state-in-database
   image: ghcr.io/zitadel/zitadel:v2
 - id: single-database

@@ -12,6 +12,7 @@ from quorate.drills.preparation import PreparedManifests, prepare
 from quorate.drills.trial import NO_RECORDING, Recording
 from quorate.errors import UsageError
 from quorate.inputs.given import Input, only_environment
+from quorate.model.command import Command
 from quorate.model.evidence import Evidence
 from quorate.model.manifests import Manifest, latest
 from quorate.model.retired_versions import read_as_successors
@@ -106,7 +107,7 @@ def what_if_input(given: Input, action: str, on_progress: Progress = lambda _: N
     evidence = read_state(given)
     on_progress("simulating")
     namespace = given.scope if scenario.event == "pod-delete" else given.namespace
-    result = what_if(scenario, evidence, namespace or "")
+    result = what_if(scenario, evidence, namespace or "", given.kubeconfig_options)
     return replace(result, warnings=evidence.remarks, not_judged=evidence.not_judged)
 
 
@@ -134,7 +135,10 @@ def _rehearse(
     )
     result = Rehearser(run, options.judgement, options.cluster, on_progress)(environments, given)
     documents = known.manifests if given.has_manifests else ()
-    return replace(result, warnings=(*known.warnings, *result.warnings), drills=drills, documents=documents)
+    warnings = [*known.warnings, *result.warnings]
+    if (given.context or given.kubeconfig) and result.findings:
+        warnings.append(f"the kubectl commands in this report need {Command(given.kubeconfig_options.words())}")
+    return replace(result, warnings=tuple(warnings), drills=drills, documents=documents)
 
 
 def _step(on_progress: Progress, step: str, text: str) -> None:

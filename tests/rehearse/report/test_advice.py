@@ -35,12 +35,12 @@ def report(image: str, command: str = "", claims: bool = True, replicas: int = 3
         (report("etcd", claims=False), "db keeps its data in its pods", True),
         (report("etcd"), "in its pods", False),
         (report("memcached", claims=False), "in its pods", False),
-        (report("mysql", "sh -c super-read-only"), "Nobody takes over for db-0", True),
+        (report("mysql", "sh -c super-read-only"), "db-0 has no failover", True),
         (report("zookeeper", replicas=1), "a cluster of three members, as the manual of ZooKeeper says.", True),
         (report("zookeeper"), "form a group", False),
         (
             report("redis", "redis-server --sentinel down-after-milliseconds main 60000"),
-            "try --set down-after=30s,",
+            "try --assume down-after=30s,",
             True,
         ),
         (report("redis", "redis-server --sentinel down-after-milliseconds main 40000"), "down after", False),
@@ -58,7 +58,8 @@ def test_what_no_fix_changes(given: Report, sentence: str, is_there: bool) -> No
 
 
 @pytest.mark.parametrize(
-    ("image", "text"), [("postgres", "change the architecture, as said below"), ("patroni", "read the reasons above")]
+    ("image", "text"),
+    [("postgres", "change the architecture as described below"), ("patroni", "read the reasons above")],
 )
 def test_what_to_do_if_no_fix_helps(image: str, text: str) -> None:
     assert text in what_to_do(replace(report(image), fix_evaluation=FixEvaluation())).splitlines()[0]

@@ -14,8 +14,13 @@ from quorate.rehearse.engine import Report
 FOLDER = PurePosixPath(__file__).parents[3]
 
 
+@pytest.fixture(autouse=True)
+def in_checkout(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.chdir(FOLDER)
+
+
 def sarif(report: Report) -> Any:
-    return json.loads(rehearsal_formats(report, drills(), folder=FOLDER).render("sarif"))
+    return json.loads(rehearsal_formats(report, drills()).render("sarif"))
 
 
 def test_a_result_for_each_drill_that_does_not_pass(recorded: Report) -> None:

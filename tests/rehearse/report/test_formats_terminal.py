@@ -31,16 +31,16 @@ def test_lines_fit_the_width_without_trailing_spaces(ill, width: int) -> None:
 
 def test_columns_line_up(ill) -> None:
     head, *rows = shown(ill, 120).splitlines()[2:5]
-    at = head.index("WHY")
-    assert [head.index(c) for c in ("VERDICT", "NO WRITES")] == [12, 21]
+    at = head.index("REASON")
+    assert [head.index(c) for c in ("VERDICT", "DOWNTIME")] == [12, 21]
     assert rows[0][at:].startswith("no writes for 17") and rows[0][at - 2 : at] == "  "
-    assert all(row[: head.index("NO WRITES")].split() for row in (rows[0],))
+    assert all(row[: head.index("DOWNTIME")].split() for row in (rows[0],))
 
 
-def test_reasons_move_below_in_a_narrow_terminal(ill) -> None:
+def test_long_reasons_move_below_in_a_narrow_terminal(ill) -> None:
     lines = shown(ill, 80).splitlines()
-    assert "WHY" not in lines[2]
     assert lines[5].startswith("  no writes for 17.5s: etcd-0 and etcd-1 down (evicted);")
+    assert any(line.startswith("pod-delete ") and line.endswith("  failover in 100ms") for line in lines)
 
 
 def test_colour_is_for_terminals(ill, capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch) -> None:
@@ -81,8 +81,8 @@ def test_what_else_helps(etcd, rehearse) -> None:
     etcd.set["metadata"]["annotations"] = {"quorate.dev/judged-as": "vault-single"}
     etcd.spec["replicas"] = 1
     text = " ".join(shown(rehearse(etcd, "node-crash"), 120).split())
-    assert 'Nobody takes over for etcd-0, so each of its restarts is an outage. To change that: storage "raft".' in text
-    assert "After each restart a member of etcd waits for a person. To avoid that: a seal stanza" in text
+    assert 'etcd-0 has no failover, so each of its restarts is an outage. To change that: storage "raft".' in text
+    assert "Each restart of a member of etcd needs manual intervention. To avoid that: auto-unseal" in text
     assert text.endswith("kubectl taint nodes NODE node.kubernetes.io/out-of-service=nodeshutdown:NoExecute.")
 
 
@@ -97,7 +97,7 @@ def test_skipped_drills_have_no_figures(etcd, rehearse) -> None:
     text = shown(rehearse(etcd, "scale-down-up"), 160)
     row = text.splitlines()[3].split()
     assert row[:6] == ["scale-down-up", "skipped", "-", "-", "-", "-"]
-    assert text.startswith("etcd: 1 member; seed 0\n")
+    assert text.startswith("statefulset/etcd in default: 1 member; seed 0\n")
 
 
 @pytest.mark.parametrize(

@@ -171,7 +171,7 @@ TICKS = (SHORTEST, SECOND, 10 * SECOND, MINUTE, 10 * MINUTE, HOUR, 10 * HOUR)
 
 def _plot(groups: Groups) -> Figure:
     longest = max((row.longest_outages.worst for rows in groups.values() for _, row in rows), default=0)
-    end = next((tick for tick in TICKS if tick > longest), max(TICKS[-1], longest))
+    end = next((tick for tick in TICKS[1:] if tick > longest), max(TICKS[-1], longest))
     ticks = [(short_duration(tick), _place(tick, end)) for tick in TICKS if tick <= end]
     lanes = [(title, [_lane(name, row, end) for name, row in rows]) for title, rows in groups.items()]
     return Figure("outages.svg", {"ticks": ticks, "groups": lanes})

@@ -13,6 +13,7 @@ from quorate.kube.objects import labels_of, spec_of, status_of
 from quorate.kube.pod import condition, container_statuses, is_finished, is_ready, is_terminating, node_of
 from quorate.kube.stateful_sets import ordinals, partition_of, pod_name
 from quorate.kube.suggestions import nearest
+from quorate.model.command import KubeconfigOptions
 from quorate.model.events import instant
 from quorate.model.evidence import Evidence
 from quorate.model.manifests import name_of
@@ -184,14 +185,20 @@ def _start_time(pod: Obj) -> Iterator[Duration]:
 
 # The nodes or the pod that a scenario names.
 
+NO_CLUSTER = KubeconfigOptions()
+
 
 @dataclass(frozen=True, slots=True)
 class Target:
-    """`scenario` has the target's full name. `pods` are those on the nodes, or the one that is deleted."""
+    """`scenario` has the target's full name. `pods` are those on the nodes, or the one that is deleted.
+
+    kubeconfig   what the commands of a remedy need to reach the cluster
+    """
 
     scenario: Scenario
     nodes: frozenset[str]
     pods: frozenset[PodKey]
+    kubeconfig: KubeconfigOptions = NO_CLUSTER
 
     @property
     def is_failure(self) -> bool:

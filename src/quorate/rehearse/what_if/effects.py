@@ -10,13 +10,13 @@ from quorate.kube.budgets import BUDGETS
 from quorate.kube.clock import SECOND, Duration
 from quorate.kube.pod import is_terminating, node_of
 from quorate.kube.taints import OUT_OF_SERVICE, tolerated
-from quorate.model.command import kubectl
+from quorate.model.command import KubeconfigOptions, kubectl
 from quorate.model.evidence import Evidence
 from quorate.model.manifests import name_of
 from quorate.model.pod_owner import REPLICATED
 from quorate.model.replication import replicas_needed
 from quorate.model.wording import join_words, short_duration, verb
-from quorate.rehearse.what_if.cluster import LiveCluster, Target, key_of, target_of
+from quorate.rehearse.what_if.cluster import NO_CLUSTER, LiveCluster, Target, key_of, target_of
 from quorate.rehearse.what_if.reduction import (
     ASSUMED_START,
     WORLD_CONFIG,
@@ -198,7 +198,8 @@ def _remedies(record: Record, target: Target) -> Iterator[str]:
         else:
             yield "Change its PDB to allow one disruption, or delete the pod at a safe time: deletion bypasses PDBs."
     if record.unschedulable and target.scenario.event == "node-drain":
-        yield f"It needs capacity on a node that can mount its volumes, or: `{kubectl('uncordon', target.scenario.target)}`."
+        uncordon = kubectl("uncordon", target.scenario.target).for_cluster(target.kubeconfig)
+        yield f"It needs capacity on a node that can mount its volumes, or: `{uncordon}`."
     elif record.unschedulable and not target.is_failure:
         yield "It needs capacity on a node that can mount its volumes."
     if record.lost and (step := record.part.application.recognised.manual_step("restart")):
@@ -241,7 +242,7 @@ def with_remedies(
         if bound := [pod for pod in pods if key_of(pod) not in movable]:
             remedy = _for_bound_volumes(bound, target)
         else:
-            remedy = _for_movable(record, pods, record.owner.id not in untried) if pods else ""
+            remedy = _for_movable(record, pods, record.owner.id not in untried, target.kubeconfig) if pods else ""
         yield replace(effect, remedy=f"{remedy} {effect.remedy}".strip())
 
 
@@ -252,7 +253,7 @@ def _for_bound_volumes(pods: list[Obj], target: Target) -> str:
     )
 
 
-def _for_movable(record: Record, pods: list[Obj], was_tried: bool) -> str:
+def _for_movable(record: Record, pods: list[Obj], was_tried: bool, kubeconfig: KubeconfigOptions) -> str:
     nodes = sorted({node_of(pod) for pod in pods})
     sentences = [f"Bring {join_words(nodes)} back."]
     if was_tried and len(record.serving) < len(record.history[0][1]):
@@ -263,12 +264,11 @@ def _for_movable(record: Record, pods: list[Obj], was_tried: bool) -> str:
     taint = kubectl("taint", "nodes", *nodes, f"{TAINT['key']}={TAINT['value']}:{TAINT['effect']}")
     sentences.append(
         "Only after confirming that the machine is powered off (a partitioned node still writes to its volumes): "
-        f"`{taint}`."
+        f"`{taint.for_cluster(kubeconfig)}`."
     )
     if tolerant := [name_of(pod) for pod in pods if tolerated(TAINT, pod["spec"].get("tolerations") or ())]:
-        sentences.append(
-            f"Its pods tolerate that, so also: `{kubectl('delete', 'pod', *tolerant, n=record.owner.namespace)}`."
-        )
+        delete = kubectl("delete", "pod", *tolerant, n=record.owner.namespace).for_cluster(kubeconfig)
+        sentences.append(f"Its pods tolerate that, so also: `{delete}`.")
     if was_tried:
         new = sorted(record.serving - (record.history[0][1] - set(record.lost)))
         moved = "a new pod" if record.owner.kind in REPLICATED else join_words(new)
@@ -286,13 +286,15 @@ VERDICTS = {
 PHRASES = {"node-fail": "fails", "node-drain": "is drained", "zone-fail": "fails", "pod-delete": "is deleted"}
 
 
-def what_if(scenario: Scenario, evidence: Evidence, namespace: str = "") -> WhatIfResult:
+def what_if(
+    scenario: Scenario, evidence: Evidence, namespace: str = "", kubeconfig: KubeconfigOptions = NO_CLUSTER
+) -> WhatIfResult:
     """Simulate the scenario against these objects. Raises WhatIfError.
 
     With `namespace` the result covers its workloads, and others only if they block a drain.
     """
     cluster = LiveCluster(evidence)
-    target, volumes = target_of(scenario, cluster, namespace), Volumes(cluster)
+    target, volumes = replace(target_of(scenario, cluster, namespace), kubeconfig=kubeconfig), Volumes(cluster)
 
     def simulate(selection: Selection) -> Simulation:
         simulation = Simulation(
