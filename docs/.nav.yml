@@ -40,6 +40,7 @@ nav:
       - reference/faults.md
       - reference/json-output.md
       - reference/python.md
+      - reference/helm-chart.md
       - File formats: formats.md
       - reference/catalogue-entries.md
       - annotations.md

@@ -5,11 +5,10 @@ import re
 import shutil
 import sys
 from collections import Counter
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Iterable, Iterator
 from inspect import cleandoc
 from itertools import groupby
 from pathlib import Path
-from typing import Any
 
 import click
 
@@ -23,6 +22,7 @@ from quorate.cli.main import app
 from quorate.diagnose import causes as diagnosis_causes
 from quorate.diagnose.fixing.remedies import REMEDIES
 from quorate.drills import drill_file, steps
+from quorate.kube import Obj
 from quorate.monitoring import alerting
 from quorate.report.schema import schema
 from quorate.simulator.faults import injector
@@ -94,14 +94,19 @@ def epilog_of(command: click.Command) -> Blocks:
             yield from map(text, filter(str.strip, block.split("\n\n")))
 
 
+def exit_codes_of(context: click.Context) -> str:
+    """Return those that its help lists, else those of its group."""
+    codes = re.findall(r"\b[012]\b", (context.command.epilog or "").partition("Exit code")[2])
+    return ", ".join(sorted(set(codes))) or (exit_codes_of(context.parent) if context.parent else "")
+
+
 def command_row(context: click.Context) -> tuple[str, ...]:
     names = {name for param in context.command.params for name in param.opts}
     flags = [name for name in ("-n", "-A", "--context", "--dump") if name in names]
     source = "all" if {"--chart", "--dump"} <= names else code(*flags) or "none"
-    codes = re.findall(r"\b[012]\b", (context.command.epilog or "").partition("Exit code")[2])
     path = path_of(context)
     link = f"[`{path.removeprefix('quorate ')}`](#{path.replace(' ', '-')})"
-    return link, source, "all" if "-o" in names else "none", ", ".join(sorted(set(codes)))
+    return link, source, "all" if "-o" in names else "none", exit_codes_of(context)
 
 
 def commands() -> Blocks:
@@ -231,15 +236,28 @@ def json_output() -> Blocks:
         "# JSON output",
         "The top-level fields of `-o json`. The [JSON Schema](schema.json) also has the nested ones.",
     )
-    yield fields_table(envelope)
+    yield fields_table(envelope, whole)
     for kind in envelope["kind"]["enum"]:
         described = whole["definitions"][kind]
         yield from (f"## {kind}", text(described["description"]))
-        yield fields_table({name: field for name, field in described["properties"].items() if name not in envelope})
+        yield fields_table({name: one for name, one in described["properties"].items() if name not in envelope}, whole)
 
 
-def fields_table(fields: dict[str, Any]) -> str:
-    return table("Field | Meaning", ((code(name), text(one.get("description", ""))) for name, one in fields.items()))
+def fields_table(fields: Obj, whole: Obj) -> str:
+    return table("Field | Meaning", ((code(name), text(meaning_of(one, whole))) for name, one in fields.items()))
+
+
+def meaning_of(field: Obj, whole: Obj) -> str:
+    """Return its description, else that of the definition that it refers to."""
+    name = field.get("anyOf", [{}])[0].get("$ref", "").rpartition("/")[2]
+    return field.get("description") or whole["definitions"].get(name, {}).get("description", "")
+
+
+def helm_chart() -> Blocks:
+    chart = ROOT / "charts" / "quorate"
+    body = (chart / "README.md").read_text().partition("\n")[2]
+    yield from ("# Helm chart", body.replace("](values.yaml)", "](#values)").strip())
+    yield from ("## Values", f"```yaml\n{(chart / 'values.yaml').read_text()}```")
 
 
 def python() -> Blocks:
@@ -248,11 +266,10 @@ def python() -> Blocks:
         "See [the guide](../guides/python-and-assistants.md). Other modules may change in any release.",
     )
     yield "::: quorate.api\n    options: {show_root_heading: false, show_root_toc_entry: false}"
+    yield "::: quorate.api.InputOptions\n    options: {show_if_no_docstring: true}"
 
 
-PAGES: tuple[Callable[[], Blocks], ...] = (
-    *(commands, checks, drills, software, catalogue_entries, causes, faults, alerts, json_output, python),
-)
+PAGES = (commands, checks, drills, software, catalogue_entries, causes, faults, alerts, json_output, helm_chart, python)
 
 
 def files() -> dict[str, str]:

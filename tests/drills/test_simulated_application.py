@@ -40,7 +40,7 @@ def test_the_loss_of_a_store_stops_those_that_depend_on_it(rehearse, needs_store
 
 # Small manifests of real software: what a deleted pod, a killed process and a lost machine cost.
 #
-# The times are those that were measured on real servers; docs/software.md names them. A test compares the catalogue with the
+# The times are those that were measured on real servers. A test compares the catalogue with the
 # measured
 # figures; this one plays the whole way from the manifest to the verdict.
 

@@ -284,7 +284,7 @@ def sentence(entry: NotJudged) -> str:
 
 
 def coverage_data(judged: Sequence[Judged], not_judged: Sequence[NotJudged]) -> dict[str, Any]:
-    """Return the fields that JSON reports share. docs/audit-ci.md describes them."""
+    """Return the fields that JSON reports share."""
     return {
         "environments": sorted(set().union(*(w.environments for w in judged), *(n.environments for n in not_judged))),
         "judged": [

@@ -67,7 +67,7 @@ class Cause:
 def cause(
     title: str, *, needs: tuple[str, ...] = ("pods",), explains: Iterable[str] = (), tells_why: bool = True
 ) -> Callable[[Detect], Cause]:
-    """Declare a cause. Its id is the name of its function with hyphens, and the docstring describes it in docs/causes.md.
+    """Declare a cause. Its id is the name of its function with hyphens, and the docstring describes it.
 
     title       the cause in a few words, for hypotheses without a title of their own
     needs       resources that it reads; built-in ones without their group
