@@ -106,7 +106,7 @@ def test_parameters_of_faults(cluster: Cluster, complete: Complete) -> None:
 
 
 def test_output_formats(complete: Complete) -> None:
-    assert complete("rehearse", "-o", "") == ["table", "json", "yaml", "markdown", "junit", "sarif"]
+    assert complete("rehearse", "-o", "") == ["text", "json", "yaml", "markdown", "html", "sarif", "junit"]
     assert complete("diagnose", "-o", "m") == ["markdown"]
 
 

@@ -10,7 +10,7 @@ import click
 import pytest
 from click.testing import CliRunner
 
-from quorate.cli.main import app
+from quorate.cli.main import app, main
 
 # Each command has a complete --help.
 
@@ -181,3 +181,34 @@ def test_a_rehearsal_loads_neither_http_nor_the_controllers_of_absent_kinds() ->
     }
     imported = imported_by("rehearse", "examples/etcd.yaml", "--drill", "pod-delete", "--no-fixes")
     assert not (NEVER | unused) & imported
+
+
+def run(capsys: pytest.CaptureFixture[str], *words: str) -> tuple[int, str]:
+    with pytest.raises(SystemExit) as end:
+        main([*words])
+    return int(end.value.code or 0), "".join(capsys.readouterr())
+
+
+@pytest.mark.parametrize(
+    ("word", "place"),
+    [("fault", "sim fault"), ("inventory", "audit --inventory"), ("version", "--version"), ("slos", "alerts slos")],
+)
+def test_an_unknown_command_is_looked_for_below(word: str, place: str, capsys: pytest.CaptureFixture[str]) -> None:
+    assert run(capsys, word) == (2, f"quorate: no such command: {word}. Did you mean: quorate {place}\n")
+
+
+@pytest.mark.parametrize(
+    "words",
+    [
+        "-n prod diagnose sts/db -ojson",
+        "--namespace=prod -o=json diagnose statefulsets.apps db",
+        "diagnose sts/db -nprod --output json --all-namespaces=false --verbose=true",
+    ],
+)
+def test_options_are_spelt_as_for_kubectl(words: str, capsys: pytest.CaptureFixture[str]) -> None:
+    code, out = run(capsys, *words.split(), "--dump", str(ROOT / "examples" / "broken-rollback.tar.xz"))
+    assert code == 1 and '"broken-rollback"' in out
+
+
+def test_a_namespace_may_have_the_name_of_a_command(capsys: pytest.CaptureFixture[str]) -> None:
+    assert run(capsys, "-n", "audit", "diagnose", "--help") == run(capsys, "help", "diagnose")

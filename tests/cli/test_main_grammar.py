@@ -101,7 +101,7 @@ ROWS = {
     "resize": Row("resize --storage 50Gi --dry-run", "sts/etcd -n broken"),
     "claims": Row("claims --all", "claims delete pvc/data-etcd-0 -n shop --dry-run", "pvc/data-etcd-0"),
     "alerts slos": Row("alerts slos", ""),
-    "alerts indicators": Row("alerts indicators", "-n broken", fine="-n bare"),
+    "alerts indicators": Row("alerts indicators", "-n broken", fine="-n plain"),
     "alerts test": Row("alerts test --drill node-crash --alertname QuorateQuorumLost", "-n shop --strict"),
 }
 INPUTS = {
@@ -127,21 +127,19 @@ PARSERS: dict[str, Callable[[str], Any]] = {
 
 @pytest.fixture(scope="module")
 def places(tmp_path_factory: pytest.TempPathFactory) -> Iterator[dict[str, Path]]:
-    """A cluster with etcd in three namespaces: sound, without PDB and volumes, and crashing. The first is a file and a dump, too."""
+    """etcd in four namespaces: sound, without a PDB, without PVCs, crashing. The first is a file and a dump, too."""
     folder = tmp_path_factory.mktemp("grammar")
     with Cluster() as cluster:
-        for namespace in ("shop", "bare", "broken"):
+        for namespace in ("shop", "bare", "plain", "broken"):
             objects = [*yaml.safe_load_all((EXAMPLES / "etcd.yaml").read_text())]
             objects = [obj for obj in objects if namespace != "bare" or obj["kind"] != "PodDisruptionBudget"]
             for obj in objects:
                 obj["metadata"] |= {"namespace": namespace, "labels": {"team": namespace}}
                 if obj["kind"] == "StatefulSet":
                     obj["spec"]["volumeClaimTemplates"][0]["metadata"]["labels"] = {"team": namespace}
-                    if namespace == "bare":
-                        del (
-                            obj["spec"]["volumeClaimTemplates"],
-                            obj["spec"]["template"]["spec"]["containers"][0]["volumeMounts"],
-                        )
+                    if namespace == "plain":
+                        del obj["spec"]["volumeClaimTemplates"]
+                        del obj["spec"]["template"]["spec"]["containers"][0]["volumeMounts"]
                     if namespace == "broken":
                         obj["spec"]["template"]["metadata"]["annotations"] = {
                             "sim.quorate.dev/fault": "CrashLoopBackOff"
