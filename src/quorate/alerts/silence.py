@@ -9,6 +9,7 @@ from typing import IO
 from quorate.checks.resources import PODS, SETS
 from quorate.errors import UsageError
 from quorate.inputs.given import Input
+from quorate.kube import Obj
 from quorate.kube.clock import SECOND, Duration
 from quorate.kube.indexer import key_of
 from quorate.kube.objects import name_of
@@ -16,6 +17,7 @@ from quorate.kube.times import human_duration
 from quorate.model.fix import ObjectRef
 from quorate.report.document import Document, Paragraph
 from quorate.report.formats import Formats
+from quorate.sources.cluster.connection import ClusterError, RequestError
 from quorate.sources.silences import SetKey, Silencer, sets_on, silenced
 from quorate.system.processes import run_command
 from quorate.system.signals import interrupted_by_signals
@@ -46,18 +48,25 @@ class Silence:
 def plan_silence(given: Input) -> Silence:
     """Find the selected StatefulSets, and those on the named nodes: without -n in all namespaces. Raises QuorateError."""
     is_node = [target.kind == "Node" for target in given.targets]
-    known = [*(given.cluster.list("nodes", "") if any(is_node) else ())]
+    known = [*(_list(given, "nodes", "") if any(is_node) else ())]
     if given.selector or not all(is_node):
-        known += given.cluster.list(SETS, given.scope or "")
+        known += _list(given, SETS, given.scope or "")
     found = given.select(known, "object")
     nodes = [name_of(obj) for obj in found if obj["kind"] == "Node"]
     selected = {key_of(obj) for obj in found if obj["kind"] != "Node"}
     if nodes:
-        selected |= sets_on(nodes, given.cluster.list(PODS, given.namespace or ""))
+        selected |= sets_on(nodes, _list(given, PODS, given.namespace or ""))
     warnings = (
         () if given.is_live else (*given.snapshot.remarks, "the input is not a live cluster, so this is a dry run")
     )
     return Silence(tuple(sorted(selected)), tuple(nodes), warnings)
+
+
+def _list(given: Input, resource: str, namespace: str) -> list[Obj]:
+    try:
+        return given.cluster.list(resource, namespace)
+    except RequestError as error:
+        raise ClusterError(f"{given.cluster.source}: cannot list {resource}: {error}") from None
 
 
 def run_silenced(
