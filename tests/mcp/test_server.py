@@ -4,9 +4,12 @@ import asyncio
 import os
 import re
 import shutil
+import signal
+import subprocess
 import sys
 from collections.abc import Iterator
 from contextlib import contextmanager
+from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -190,3 +193,13 @@ def test_without_the_sdk_the_error_names_the_extra(monkeypatch: pytest.MonkeyPat
     with pytest.raises(SystemExit, match="2"):
         main(["mcp"])
     assert "quorate[mcp]" in capsys.readouterr().err
+
+
+def test_ctrl_c_ends_it_while_stdin_is_open() -> None:
+    ready = partial(signal.signal, signal.SIGINT, signal.SIG_DFL)
+    command, pipe = [sys.executable, "-m", "quorate", "mcp", str(SPOILED)], subprocess.PIPE
+    with subprocess.Popen(command, stdin=pipe, stdout=pipe, preexec_fn=ready) as server:
+        os.write(server.stdin.fileno(), b'{"jsonrpc": "2.0", "id": 1, "method": "ping"}\n')
+        assert b'"id":1' in server.stdout.readline()
+        server.send_signal(signal.SIGINT)
+        assert server.wait(100) == -signal.SIGINT

@@ -1,5 +1,6 @@
 """quorate mcp: serve read-only tools to AI assistants."""
 
+import signal
 from importlib.util import find_spec
 
 import click
@@ -32,5 +33,7 @@ def mcp(given: Input) -> int:
     from quorate.mcp.limits import confined
     from quorate.mcp.server import serve
 
-    asyncio.run(serve(confined(given), click.get_current_context().params["software_dir"]))
+    served = confined(given)
+    signal.signal(signal.SIGINT, signal.SIG_DFL)  # or Ctrl-C waits for the SDK's thread that reads stdin
+    asyncio.run(serve(served, click.get_current_context().params["software_dir"]))
     return 0

@@ -32,8 +32,11 @@ def main() -> None:
 
     def send(message: Message) -> None:
         message.text = sanitize(message.text)
-        pipe.write(msgspec.json.encode(message) + b"\n")
-        pipe.flush()
+        try:
+            pipe.write(msgspec.json.encode(message) + b"\n")
+            pipe.flush()
+        except BrokenPipeError:  # the server has ended
+            sys.exit(1)
 
     collect_seldom()
     call, given, software_dirs = pickle.load(sys.stdin.buffer)
