@@ -37,7 +37,7 @@ def processor_seconds(pid: int) -> float:
 
 
 def seconds_until(url: str, holds: Callable[[list[Any]], object], start: float) -> float:
-    request = urllib.request.Request(f"{url}/api/workloads", headers={"Authorization": f"Bearer {TOKEN}"})
+    request = urllib.request.Request(f"{url}/api/state", headers={"Authorization": f"Bearer {TOKEN}"})
     while True:
         with urllib.request.urlopen(request) as response:
             if holds([w for w in json.load(response)["workloads"] if w["state"] != "healthy"]):

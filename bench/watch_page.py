@@ -40,7 +40,7 @@ def faults(tab: Tab, folder: Path) -> None:
             cluster.advance("20m")
             with watched(cluster, folder / str(run)) as url:
                 tab.open(url)
-                tab.wait_for(f"{VERDICT}.endsWith('serves')")
+                tab.wait_for(f"{VERDICT}.endsWith('is available')")
                 start = time.perf_counter()
                 cluster.faults.inject("pod-crashing", pod="etcd-[01]", exit_code=137)
                 down.append(seconds_until(tab, f"{VERDICT}.includes('is down')", start))

@@ -95,7 +95,7 @@ def firing(found: Iterable[Condition], pending: dict[str, Instant], is_planned: 
 
 
 def burn_alerts(service: Service, objective: Objective, before: Iterable[Alert], now: Instant) -> Iterator[Alert]:
-    """Yield at most a page and a ticket. One that only planned outages raise is silenced, also after the change has ended."""
+    """Yield up to one page and one ticket. One that only planned outages raise is silenced, also after the change has ended."""
     began = {alert.severity: alert.since for alert in before if alert.name == BURN}
     found: dict[AlertSeverity, Alert] = {}
     for planned in (False, True):
@@ -132,7 +132,7 @@ def blind_cluster(name: str, problem: str, now: Instant) -> Workload:
 
 AFTERWARDS = "a planned restart has spent error budget"
 LAG = MINUTE
-"""A scrape and an evaluation: so long an alert fires after the last member is back."""
+"""A scrape and an evaluation: an alert keeps firing this long after the last pod is ready."""
 SETTLING = "a planned change has just ended"
 
 

@@ -168,6 +168,13 @@ def test_a_node_that_flaps_pages_a_few_times() -> None:
     assert n.subjects() == ["node/node-1"] * 2 and len(n.sent) <= 8
 
 
+def test_an_alert_that_no_node_causes_stays_its_own_incident() -> None:
+    tracker = Tracker({}, "", "")
+    tracker.update([replace(workload(2, "node because:x"), node_failure=NodeFailure(("n",), EPOCH))], [], EPOCH)
+    tracker.set_received({"prod/db": parse_webhook(webhook(posted("KubePersistentVolumeFillingUp")), EPOCH).firing})
+    assert [n["subject"] for n in tracker.step(EPOCH).notifications] == ["node/n", "statefulset/db in prod"]
+
+
 def test_alertmanagers_alert_about_the_node_joins_the_incident() -> None:
     tracker = Tracker({}, "", "")
     tracker.update([replace(workload(2, "node because:x"), node_failure=NodeFailure(("n",), EPOCH))], [], EPOCH)

@@ -272,7 +272,7 @@ def test_a_failed_zone_is_one_card_and_another_outage_is_not_hidden_by_it(tab: T
     overview = ScriptedOverview([on("node-2", "a", 2), on("node-5", "b", 1), on("node-2", "c", 2)])
     with served(overview) as server:
         visit(tab, server.login_url)
-        until(tab, "h1", "zone/zone-c is down since 04:07 (9 min): statefulset/b in prod is down, 2 more affected")
+        until(tab, "h1", "Failure of zone/zone-c since 04:07 (9 min): statefulset/b in prod is down, 2 more affected")
         assert texts(tab, ".card h3") == ["zone/zone-c"] and len(texts(tab, ".card .plain a")) == 3
         overview.change(workload("other", 0), origin="dump")
         until(tab, "h1", "In the dump: statefulset/b in prod and 1 more are down")

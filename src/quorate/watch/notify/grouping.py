@@ -6,10 +6,13 @@ Nodes that are down at the same time are one incident: a zone, a rack, or a sing
 from collections.abc import Iterable, Sequence
 
 from quorate.kube.clock import Instant
+from quorate.kube.regexes import lazy_regex
 from quorate.watch.notify.policy import SETTLE, FiringAlert, Incident, has_lasted, is_open
 from quorate.watch.state import Workload
 
 NODES = "nodes"
+SYMPTOM = lazy_regex(r"QuorumLost|LostNode|MemberMissing|NotAttached|NotReady|Unreachable|Mismatch|NotEnough|Down$")
+"""The names of the alerts that a failed node causes, beside burn alerts. Any other, such as a full disk, stays its own incident."""
 
 
 def key_of(alert: FiringAlert) -> str:
@@ -32,7 +35,8 @@ def grouped_alerts(
     """
     if is_failed:
         kept = {key_of(a) for thread in (own.page, own.ticket) if thread and is_open(thread) for a in thread.alerts}
-        return tuple(key for key in map(key_of, alerts) if key in before or key not in kept)
+        symptoms = (alert for alert in alerts if alert.is_burn or SYMPTOM.search(alert.name))
+        return tuple(key for key in map(key_of, symptoms) if key in before or key not in kept)
     if workload is not None and workload.state == "down" and has_lasted(workload.since, SETTLE, now):
         return ()  # An outage with another cause must page, and it may have no other alerts than these.
     # Burn alerts outlast the failure by hours, and those of Alertmanager by minutes.

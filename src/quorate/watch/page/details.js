@@ -10,7 +10,7 @@ import { badge, cell, headings, memberChip, memberState, nameOf, percent, quorum
 import { change, shownTime, shownWorkloads, staleSince, state } from "./state.js";
 import { duration, exactDuration, since } from "./time.js";
 import { filterTimeline } from "./timeline.js";
-import { announcer, troubled, troubledSince } from "./verdict.js";
+import { announcer, unhealthy, unhealthySince } from "./verdict.js";
 import { ask } from "./what-if.js";
 import { evictions, revision, shortRevision } from "./workloads.js";
 
@@ -62,7 +62,7 @@ function content(workload, series) {
   };
   return [
     h("p", { class: "soft" }, [workload.software, workload.state].filter(Boolean).join(", "),
-      since(troubled(workload) ? troubledSince(workload) : workload.since, shownTime())),
+      since(unhealthy(workload) ? unhealthySince(workload) : workload.since, shownTime())),
     findings(workload, "h3"),
     h("dl", { class: "facts" },
       fact("Quorum", h("b", null, quorum(workload)), h("span", { class: "note" }, workload.needs === "one" ? " one ready pod is enough" : " a majority must be ready")),

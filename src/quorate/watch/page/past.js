@@ -76,10 +76,10 @@ export function notice(withSlider) {
       h("p", { class: "now" }, "Now: ", badge(live.level, live.text)),
       h("button", { type: "button", onclick: showLive }, "Back to live"));
   }
-  const { origin = "cluster", name } = state.cluster ?? {};
+  const { origin = "cluster" } = state.cluster ?? {};
   if (origin !== "cluster" && staleSince() == null) {
     return h("div", { key: "snapshot", class: "notice stale" },
-      h("p", null, h("b", null, "Not a live cluster."), ` This is a snapshot of ${name}, and does not change.`));
+      h("p", null, h("b", null, "Not a live cluster."), ` This ${origin} is a snapshot and does not change.`));
   }
   return staleSince() != null && h("div", { key: "stale", class: "notice stale" },
     h("p", null, h("b", null, "Not live."), " Last data from ", clock(staleSince(), true), `: ${live.reason}.`));

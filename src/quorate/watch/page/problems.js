@@ -4,7 +4,7 @@ import { h, spoken, whenUsed } from "./dom.js";
 import { badge, count, linkTo, list, members, nameOf, quorum, section } from "./signs.js";
 import { change, shownTime, shownWorkloads, state } from "./state.js";
 import { since } from "./time.js";
-import { nodeFailure, reasonFor, troubled, troubledSince } from "./verdict.js";
+import { nodeFailure, reasonFor, unhealthy, unhealthySince } from "./verdict.js";
 
 const MIN_GROUP = 4; // so many workloads with one cause share a card
 const [OPEN_CARDS, FIRST_CARDS, MAX_LISTED] = [2, 8, 50];
@@ -58,7 +58,7 @@ export function findings(workload, heading) {
   return [
     planned && part("Planned", h("p", null, planned)),
     problem && part(problem.cause ? "Cause" : "Observed", h("p", null, problem.headline)),
-    !problem && !planned && workload.ready < workload.wanted && troubled(workload) && part("Cause", h("p", null, "Unknown so far.")),
+    !problem && !planned && workload.ready < workload.wanted && unhealthy(workload) && part("Cause", h("p", null, "Unknown so far.")),
     problem && (problem.remedy || problem.commands.length > 0) && part(remedy,
       problem.remedy && h("p", { class: "remedy" }, problem.remedy),
       problem.risk && h("p", { class: "risk" }, h("b", null, "Risk: "), problem.risk),
@@ -98,10 +98,10 @@ function nodeFailureCard(workloads) {
   const { name, impact, at } = nodeFailure(workloads);
   const other = ({ problem }) => problem?.cause && problem.cause !== worst.problem?.cause && `; ${problem.title}`;
   return h("details", { key: "nodes", class: `card ${worst.state}`, opens: true },
-    h("summary", null, h("h3", null, name), " ", badge(worst.state, "down"), " ",
+    h("summary", null, h("h3", null, name), " ", badge(worst.state, "failed"), " ",
       h("span", { class: "soft" }, since(at, shownTime())), " ", h("span", { class: "gist" }, impact)),
     h("div", { class: "part" }, h("h4", null, "Workloads"),
-      limited(workloads, (w) => [" ", badge(w.state), " ", quorum(w), other(w)])),
+      limited(workloads, (w) => [" ", badge(w.state), " ", h("span", { class: "count" }, quorum(w)), other(w)])),
     findings(worst, "h4"));
 }
 
@@ -113,7 +113,7 @@ function card([workload, ...others], index) {
   return h("details", { key: workload.id, class: `card ${workload.state}`, opens, ...used },
     h("summary", null,
       h("h3", null, nameOf(workload.id), others.length > 0 && ` and ${others.length} more`), " ", badge(workload.state), " ",
-      h("span", { class: "soft" }, since(troubledSince(workload), shownTime())), " ",
+      h("span", { class: "soft" }, since(unhealthySince(workload), shownTime())), " ",
       h("span", { class: "gist" }, reasonFor(workload))),
     h("p", { class: "quorum" }, members(workload), h("span", null, quorum(workload)), h("span", null, "Pods and history: ", linkTo(workload.id))),
     findings(workload, "h4"),
@@ -123,10 +123,10 @@ function card([workload, ...others], index) {
 }
 
 export function problemsView() {
-  const cards = grouped(shownWorkloads().filter(troubled));
+  const cards = grouped(shownWorkloads().filter(unhealthy));
   for (const id of inUse) if (!cards.some(([workload]) => workload.id === id)) inUse.delete(id);
   const shown = cards.filter(([workload], index) => index < maxCards || inUse.has(workload.id));
-  const planned = shownWorkloads().filter((workload) => workload.planned && !troubled(workload));
+  const planned = shownWorkloads().filter((workload) => workload.planned && !unhealthy(workload));
   const more = async () => {
     const first = maxCards;
     maxCards = Infinity;

@@ -9,11 +9,11 @@ import { clock, clockText, since } from "./time.js";
 const PREFIXES = { cluster: "", dump: "In the dump: ", simulation: "Simulated: " };
 const COLOURS = { down: "#c62828", problem: "#b26a00", degraded: "#b26a00", healthy: "#1f883d", changing: "#0b5cad" };
 
-export const troubled = (workload) => STATES.indexOf(workload.state) <= STATES.indexOf("degraded");
+export const unhealthy = (workload) => STATES.indexOf(workload.state) <= STATES.indexOf("degraded");
 const serves = (workload) => workload.wanted > 0 && workload.ready >= workload.needed;
 
 /** For an outage its start counts; a diagnosis may know that it was before the watcher started. */
-export function troubledSince({ state, since, problem, alerts, node_failure }) {
+export function unhealthySince({ state, since, problem, alerts, node_failure }) {
   return node_failure?.since ?? (state === "down" ? since ?? problem?.since : problem?.since ?? since) ?? alerts[0]?.since ?? null;
 }
 
@@ -42,11 +42,11 @@ function verdictOf(workloads) {
   const [worst] = workloads;
   if (!worst) return { level: "stopped", text: "No stateful workloads found" };
   const alike = workloads.filter((workload) => workload.state === worst.state);
-  if (troubled(worst) && alike.every((workload) => workload.node_failure)) {
-    const { name, impact, at } = nodeFailure(workloads.filter((workload) => workload.node_failure && troubled(workload)));
-    return { level: worst.state, text: `${name} is down`, at, reason: impact };
+  if (unhealthy(worst) && alike.every((workload) => workload.node_failure)) {
+    const { name, impact, at } = nodeFailure(workloads.filter((workload) => workload.node_failure && unhealthy(workload)));
+    return { level: worst.state, text: `Failure of ${name}`, at, reason: impact };
   }
-  if (troubled(worst)) {
+  if (unhealthy(worst)) {
     const more = alike.length - 1;
     const [one, many] = {
       down: ["is down", "are down"],
@@ -54,7 +54,7 @@ function verdictOf(workloads) {
       degraded: [`is degraded (${worst.ready} of ${worst.wanted} ready)`, "are degraded"],
     }[worst.state];
     const text = more ? `${nameOf(worst.id)} and ${more} more ${many}` : `${nameOf(worst.id)} ${one}`;
-    const times = alike.map(troubledSince).filter((at) => at != null);
+    const times = alike.map(unhealthySince).filter((at) => at != null);
     const shared = alike.every((workload) => reasonFor(workload) === reasonFor(worst));
     return { level: worst.state, text, at: times.length ? Math.min(...times) : null, reason: shared ? reasonFor(worst) : "" };
   }
