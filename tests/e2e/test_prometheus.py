@@ -240,10 +240,7 @@ def test_indicators_are_measured_or_missing(watched: MonitoredCluster) -> None:
     ]
     (waiting,) = found["pending-time"]["values"]
     assert waiting["subject"] == "statefulset/db in no-room (db-0)" and waiting["value"] >= LASTS.total_seconds()
-    assert (found["rollout-success"]["result"], found["controller-errors"]["result"]) == (
-        "nothing-to-measure",
-        "not-measurable",
-    )
+    assert (found["rollout-success"]["result"], found["controller-errors"]["result"]) == ("no-data", "unknown")
     assert all(gap.startswith("missing: ") for row in found.values() for gap in row["gaps"])
     for query, message in (
         ("replication-lag=rate(", "--query replication-lag: "),
