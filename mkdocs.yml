@@ -26,7 +26,14 @@ plugins:
       handlers:
         python:
           paths: [src]
-          options: {show_source: false, show_root_heading: true, show_root_full_path: false, heading_level: 2}
+          options:
+            docstring_section_style: list
+            heading_level: 2
+            separate_signature: true
+            show_root_full_path: false
+            show_root_heading: true
+            show_signature_annotations: true
+            show_source: false
 
 markdown_extensions:
   - admonition

@@ -17,6 +17,7 @@ sys.path.insert(0, str(ROOT))
 
 from tools.make_software_schema import SCHEMA, field_rows
 
+from quorate import api
 from quorate.checks import registry
 from quorate.cli.main import app
 from quorate.diagnose import causes as diagnosis_causes
@@ -265,8 +266,8 @@ def python() -> Blocks:
         "# Python API",
         "See [the guide](../guides/python-and-assistants.md). Other modules may change in any release.",
     )
-    yield "::: quorate.api\n    options: {show_root_heading: false, show_root_toc_entry: false}"
-    yield "::: quorate.api.InputOptions\n    options: {show_if_no_docstring: true}"
+    for name in (*sorted(api.__all__, key=lambda name: (not name.islower(), name != "Result")), "InputOptions"):
+        yield f"::: quorate.api.{name}" + "\n    options: {show_if_no_docstring: true}" * (name == "InputOptions")
 
 
 PAGES = (commands, checks, drills, software, catalogue_entries, causes, faults, alerts, json_output, helm_chart, python)

@@ -34,13 +34,14 @@ class Observed:
 class Simulated:
     """It was tried in a simulated cluster.
 
-    text         what happened, on one line: "with both members on one node, its loss stops writes for 16s"
-    drill        the name of the drill, or of what else was simulated: "first-start", "eviction"
-    before       the result without the fix, e.g. "fail"; `after`: with it
-    detail       the drill's own reason for its verdict
-    fix_helps    whether the fix was simulated, and has ended the harm or lessened it
-    at_most      the worst severity that it supports
-    is_harmless  whether the simulation has refuted the finding
+    Attributes:
+        text: what happened, on one line: "with both members on one node, its loss stops writes for 16s"
+        drill: the name of the drill, or of what else was simulated: "first-start", "eviction"
+        before: the result without the fix, e.g. "fail"; `after`: with it
+        detail: the drill's own reason for its verdict
+        fix_helps: whether the fix was simulated, and has ended the harm or lessened it
+        at_most: the worst severity that it supports
+        is_harmless: whether the simulation has refuted the finding
     """
 
     text: str
@@ -82,21 +83,25 @@ NO_FIX, NOT_SIMULATED = Fix(""), Unknown("it was not simulated")
 class Finding:
     """One mistake or fault in one object.
 
-    check        the id of the check, the cause or the drill; "" if a diagnosis has found no cause
-    subject      the object. Without kind and name it stands for a namespace, without that too for the cluster
-    field        the path in the object, with names in place of positions: "spec.template.spec.containers[db].livenessProbe"
-    message      what is wrong, on one line; "" if the check could not tell whether anything is (see `undecided`)
-    evidence     the facts from which it is concluded, a line each
-    caused_by    another object whose problem is the cause of this one
-    workload     the workload that suffers; None for objects that belong to none
-    title        the kind of mistake or fault in a few words
-    place        where the subject is written, "k8s/db.yaml:12"; "" for objects of a cluster
-    environments those of a repository in which it is found
-    since        when it began; None if that is not known
-    related      the titles of further findings about the same subject
-    simulation   what can prove it: it takes a `quorate.checks.trial.Trial`, and must be picklable. None once it has run
-    if_refuted   what remains if the simulation shows no harm: a note, or None for nothing
-    explains     the checks whose drills would show its harm as theirs. Once it is proven, they keep silent about its workload
+    Attributes:
+        check: the id of the check, the cause or the drill; "" if a diagnosis has found no cause
+        subject: the object. Without kind and name it stands for a namespace, without that too for the cluster
+        field: the path in the object, with names in place of positions: "spec.template.spec.containers[db].livenessProbe"
+        message: what is wrong, on one line; "" if the result is unknown (see `is_undecided`)
+        severity: "error", "warning" or "note"
+        proof: `Observed`, `Simulated` or `Unknown`
+        fix: its title, and its edits and commands as data
+        evidence: the facts from which it is concluded, a line each
+        caused_by: another object whose problem is the cause of this one
+        workload: the affected workload; None for objects that belong to none
+        title: the kind of mistake or fault in a few words
+        place: where the subject is written, "k8s/db.yaml:12"; "" for objects of a cluster
+        environments: those of a repository in which it is found
+        since: when it began; None if that is not known
+        related: the titles of further findings about the same subject
+        simulation: what can prove it: it takes a `quorate.checks.trial.Trial`, and must be picklable. None once it has run
+        if_refuted: what remains if the simulation shows no harm: a note, or None for nothing
+        explains: the checks whose drills would show its harm as theirs. Once it is proven, they report nothing for its workload
     """
 
     check: str = ""

@@ -47,13 +47,14 @@ def shown_name(ref: ObjectRef) -> str:
 class NotJudged:
     """A workload, an application or a file.
 
-    name        "KIND/NAMESPACE/NAME" ("KIND/NAME" without a namespace), or a path. The configuration accepts it by this name
-    place       where it is written: "apps/db/release.yaml:3", or a path
-    reason      on one line: "the chart redis 20.1.0 is not in the cache"
-    next_step   what would let it be judged: a title, and commands to paste
-    stateful    "yes": a stateful workload; "maybe": it may hide one, as a chart that was not rendered does;
-                "no": it cannot, as an encrypted Secret
-    accepted    why the configuration accepts that, and where; "" if it does not
+    Attributes:
+        name: "KIND/NAMESPACE/NAME" ("KIND/NAME" without a namespace), or a path. The configuration accepts it by this name
+        place: where it is written: "apps/db/release.yaml:3", or a path
+        reason: on one line: "the chart redis 20.1.0 is not in the cache"
+        next_step: what would let it be judged: a title, and commands to paste
+        stateful: "yes": a stateful workload; "maybe": it may hide one, as a chart that was not rendered does;
+            "no": it cannot, as an encrypted Secret
+        accepted: why the configuration accepts that, and where; "" if it does not
     """
 
     name: str
