@@ -162,9 +162,10 @@ def arguments_of(step: steps.Definition) -> str:
 
 def software_row(one: entry.Software) -> tuple[str, ...]:
     found = as_software(one, Configuration((), frozenset(), ()), "")
-    seconds = (found.seconds(one.failover.takes[loss]) for loss in ("stopped", "hung") if loss in one.failover.takes)
+    takes = one.failover.takes
+    times = ("{:g}-{:g}".format(*found.seconds(takes[loss])) if loss in takes else "?" for loss in ("stopped", "hung"))
+    waits = "; ".join(times) if takes else ""
     source = re.match("measured|documented|general knowledge|", one.source)[0]
-    waits = "; ".join(f"{low:g}-{high:g}" for low, high in seconds)
     return code(one.id), text(one.name), one.leadership if one.known else "unknown", waits, source
 
 
@@ -174,6 +175,7 @@ def software() -> Blocks:
         "The leader is *elected* (with failover), *fixed* (without), *shared* (each member leads a part) "
         "or *separate* (no replication). "
         "The failover is in seconds, with default settings: after a clean stop; after a power loss. "
+        "It is empty if none is needed or the time is unknown. "
         "See [the sources](../concepts/simulated-and-measured.md#databases-are-a-model), "
         "or [add your own](../guides/unknown-software.md)."
     )

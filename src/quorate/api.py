@@ -104,11 +104,12 @@ def audit(
     kubeconfig is read. `checks` and `skip` take IDs of checks. `jobs` above 1 starts worker processes.
     Raises QuorateError if the input cannot be used.
 
-    >>> result = quorate.audit("examples/spoiled/etcd-no-budget.yaml", checks="budget-missing")
-    >>> [(finding.severity, finding.subject.name) for finding in result.findings]
-    [('error', 'etcd')]
-    >>> result.exit_code, result.to_dict()["kind"]
-    (1, 'AuditReport')
+    Examples:
+        >>> result = quorate.audit("examples/spoiled/etcd-no-budget.yaml", checks="budget-missing")
+        >>> [(finding.severity, finding.subject.name) for finding in result.findings]
+        [('error', 'etcd')]
+        >>> result.exit_code, result.to_dict()["kind"]
+        (1, 'AuditReport')
     """
     from quorate.audit.api import audit_input
 
@@ -145,10 +146,11 @@ def rehearse(
     The input is that of `audit`. `drills` takes names, by default the usual ones. With `fixes`, fixes are simulated too.
     Raises QuorateError if the input cannot be used.
 
-    >>> result = quorate.rehearse("examples/spoiled/etcd-no-budget.yaml", drills="node-drain")
-    >>> finding = result.findings[0]
-    >>> finding.check, [edit.ref.kind for edit in finding.fix.edits]
-    ('node-drain', ['PodDisruptionBudget'])
+    Examples:
+        >>> result = quorate.rehearse("examples/spoiled/etcd-no-budget.yaml", drills="node-drain")
+        >>> finding = result.findings[0]
+        >>> finding.check, [edit.ref.kind for edit in finding.fix.edits]
+        ('node-drain', ['PodDisruptionBudget'])
     """
     from quorate.rehearse.api import FAIL_ON, RehearsalOptions, rehearsal_formats, rehearse_input
 
@@ -173,9 +175,10 @@ def diagnose(
     The input is that of `audit`, but a string such as "deploy/web" is always an object, never a folder.
     Raises QuorateError if the input cannot be used.
 
-    >>> result = quorate.diagnose("statefulset/db", namespace="prod", dump="examples/broken-rollback.tar.xz")
-    >>> result.exit_code, result.findings[0].check
-    (1, 'broken-rollback')
+    Examples:
+        >>> result = quorate.diagnose("statefulset/db", namespace="prod", dump="examples/broken-rollback.tar.xz")
+        >>> result.exit_code, result.findings[0].check
+        (1, 'broken-rollback')
     """
     from quorate.diagnose.api import diagnose_input
 

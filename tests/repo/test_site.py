@@ -40,6 +40,7 @@ def test_the_search_answers_everyday_questions_offline(tmp_path: Path) -> None:
     shutil.copytree(ROOT / "docs", tmp_path / "docs", ignore=shutil.ignore_patterns("reference"))
     shutil.copy(ROOT / "mkdocs.yml", tmp_path)
     make_reference.write(tmp_path / "docs" / "reference")
+    (tmp_path / "docs" / "reference" / "python.md").write_text("# Python API\n")  # slow; `make docs` builds it
     subprocess.run([sys.executable, "-m", "zensical", "build", "--strict"], cwd=tmp_path, check=True)
     with browser(tmp_path / "profile") as tab:
         tab.open((tmp_path / "site" / "index.html").as_uri())
