@@ -8,7 +8,6 @@ import signal
 import tempfile
 from collections.abc import Generator, Iterator
 from types import FrameType
-from typing import Any
 from unittest.mock import patch
 from uuid import uuid4
 
@@ -52,11 +51,7 @@ def _validate_envelopes() -> Iterator[None]:
     """Whatever a test renders as JSON or YAML in this process must match the schema of its kind, field by field."""
     build = Formats.envelope
 
-    def envelope(formats: Formats) -> Any:
-        data = build(formats)
-        return validated(data) if formats.kind else data
-
-    with patch.object(Formats, "envelope", envelope):
+    with patch.object(Formats, "envelope", lambda formats: validated(build(formats))):
         yield
 
 

@@ -106,7 +106,7 @@ def test_a_missing_governing_service_is_the_thing_to_do(etcd, rehearse) -> None:
     assert warning.startswith(
         "a.yaml:2: StatefulSet etcd: the headless Service etcd in its serviceName is not in these manifests"
     )
-    text = rehearsal_formats(report).render("table", 120)
+    text = rehearsal_formats(report).render("text", 120)
     assert text.endswith("To do: add Service etcd (see the warning). The drills assume that it exists.\n")
     added = yaml.safe_load(warning.partition("Add: ")[2])
     assert all(

@@ -59,7 +59,7 @@ def test_equal_applications_are_rehearsed_once_and_in_every_format() -> None:
         ("db", ("test",)),
     ]
     formats = rehearsal_formats(replace(result, drills=tuple(DRILLS)))
-    assert "fail    statefulset/db    prod, test   db.yaml:1    node-drain in test\n" in formats.render("table")
+    assert "fail    statefulset/db    prod, test   db.yaml:1    node-drain in test\n" in formats.render("text")
     data = json.loads(formats.render("json"))
     assert [(d["verdict"], d["environments"]) for d in data["drills"]][1:] == [
         ("pass", ["prod", "test"]),
@@ -142,7 +142,7 @@ def test_an_unknown_database_fails_both_commands_until_it_is_accepted(
     Path("all.json").write_text(
         json.dumps({"apiVersion": "v1", "kind": "List", "items": [stateful_set(), budget(), UNKNOWN]})
     )
-    for format in ("table", "json", "yaml", "markdown", "junit", "sarif"):
+    for format in ("text", "json", "yaml", "markdown", "junit", "sarif"):
         code, out = run("-o", format)
         assert code == 2 and "MongoDB/" in out
     assert run("--fail-on", "never")[0] == 0

@@ -1,4 +1,4 @@
-"""One document in the terminal, Markdown and HTML; data as JSON, YAML and CSV."""
+"""One document in the terminal, Markdown and HTML; data as JSON and YAML; general SARIF and JUnit."""
 
 import json
 import subprocess
@@ -33,7 +33,9 @@ DOCUMENT = Document(
 
 
 def rendered(format: str, *blocks: Paragraph | Code | Table, width: int | None = None) -> str:
-    return Formats(dict, lambda _: Document("", blocks) if blocks else DOCUMENT).render(format, width)
+    return Formats(kind="Test", data=dict, document=lambda _: Document("", blocks) if blocks else DOCUMENT).render(
+        format, width
+    )
 
 
 def test_terminal() -> None:
@@ -155,7 +157,7 @@ def test_a_library_is_imported_only_for_its_format() -> None:
 import sys
 from quorate.report import document, formats, junit, sarif
 for format in ("text", "json", "markdown"):
-    formats.Formats(dict, lambda _: document.Document("a", ())).print(format)
+    formats.Formats(kind="Test", data=dict, document=lambda _: document.Document("a", ())).print(format)
 assert not {"rich", "jinja2", "junitparser"} & sys.modules.keys()
 """
     subprocess.run([sys.executable, "-c", code], check=True, capture_output=True)

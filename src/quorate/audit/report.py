@@ -102,7 +102,7 @@ def _writer(obj: Obj, evidence: Evidence) -> Writer | None:
     if owner is not None and owner.gitops:
         return Writer(f"the repository that {owner.name} applies", is_gitops=True)
     if owner is not None:
-        source = f"{owner.label}, which its operator reconciles" if owner.label else owner.name
+        source = f"{owner.ref.argument}, which its operator reconciles" if owner.ref else owner.name
         return Writer(source, owner.edit, is_operator=True)
     if release is not None:
         return Writer(

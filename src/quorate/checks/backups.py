@@ -134,7 +134,10 @@ def _signs_beside(scope: Scope) -> Iterator[tuple[str, Fix]]:
     deployments = (d for d in scope.evidence.list(DEPLOYMENTS) if d["metadata"]["namespace"] != "velero")
     tools = [d for d in deployments if CONTROLLER.search(f"{d['metadata']['namespace']} {name_of(d)}")]
     for ref in map(ObjectRef.of, (*jobs, *tools)):
-        yield f"{ref} may take backups, but names no workload", Fix("", (describe(ref.argument, n=ref.namespace),))
+        yield (
+            f"{ref.full_name} may take backups, but names no workload",
+            Fix("", (describe(ref.argument, n=ref.namespace),)),
+        )
 
 
 # Backups and their schedules as objects show them: VolumeSnapshots, Velero, CronJobs and the custom resources of operators.
@@ -689,7 +692,7 @@ def no_volume_snapshot_class(scope: Scope) -> Iterator[Finding]:
                 field="volumeSnapshotClasses",
                 message="no VolumeSnapshotClass exists for this driver",
                 evidence=(
-                    f"it provisions PVC {volume.name} of {workload.ref}",
+                    f"it provisions PVC {volume.name} of {workload.ref.full_name}",
                     f"VolumeSnapshotClasses exist for {others}" if others else "the cluster has no VolumeSnapshotClass",
                 ),
                 simulation=SnapshotAttempt(driver, classes),

@@ -49,9 +49,9 @@ class FinalizerOwner:
             return Fix(title, (get("deployments,statefulsets", A=True),), RISK)
         at = self.controller.subject
         if self.controller.desired == 0:
-            return Fix(f"scale {at.label} up again: it cleans up and removes the finalizer", (scale(at, 1),), RISK)
+            return Fix(f"scale {at.argument} up again: it cleans up and removes the finalizer", (scale(at, 1),), RISK)
         do = "Get it running" if self.down else "Check its log for a failing cleanup"
-        title = f"{at.label[0].lower()}{at.label[1:]} must remove {self.finalizer}. {do}"
+        title = f"{at.argument} must remove {self.finalizer}. {do}"
         return Fix(title, (logs(at.argument, at.namespace, tail=100),), RISK)
 
     @property
@@ -68,7 +68,7 @@ def finalizer_owner(evidence: Evidence, finalizer: str) -> FinalizerOwner:
     found = find_component(evidence, aliases or words_of(finalizer))
     if found is not None:
         state = "is not running" if found.is_down else f"is running ({found.ready} of {found.desired} ready)"
-        at = f"{found.subject.label} in {found.subject.namespace}"
+        at = found.subject.full_name
         return FinalizerOwner(finalizer, f"its likely controller, {at}, {state}", found)
     if evidence.was_read("deployments.apps"):
         return FinalizerOwner(finalizer, "no controller for it was found in the cluster: it may have been uninstalled")

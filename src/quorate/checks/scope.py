@@ -82,11 +82,11 @@ class AuditedWorkload(Workload):
 
     @cached_property
     def operator(self) -> str:
-        """The custom resource from which an operator makes it, e.g. "Kafka/prod"; "" if there is none."""
+        """The custom resource from which an operator makes it, as kubectl names it; "" if there is none."""
         if self.made_from:
-            return self.made_from
-        if self.owner is not None and self.owner.label:
-            return self.owner.label
+            return self.made_from if self.translation is None else self.translation.ref.argument
+        if self.owner is not None and self.owner.ref is not None:
+            return self.owner.ref.argument
         return "its custom resource" if self.is_equivalent or _has_operator_as_manager(self.obj) else ""
 
     @cached_property

@@ -114,21 +114,13 @@ def complete_target(ctx: click.Context, _: click.Parameter, prefix: str) -> list
     return (not is_path and candidates(find, ctx.params, prefix)) or [CompletionItem(prefix, type="file")]
 
 
-def output_option(*formats: Any, help: str = "") -> Any:
-    """-o, as `output`. Use it without arguments: every command has all formats."""
-    if callable(formats[0]):
-        return _output_option(formats[0])
-    help = help or f"{', '.join(formats[:-1])} or {formats[-1]}."
-    return option("-o", "--output", type=OneOf("output format", *formats), default=formats[0], help=help)
-
-
 class _Format(OneOf):
     def convert(self, value: str, param: click.Parameter | None, ctx: click.Context | None) -> str:
         """kubectl's names for a table are accepted too."""
         return super().convert("text" if value in ("table", "wide") else value, param, ctx)
 
 
-_output_option = option(
+output_option = option(
     "-o",
     "--output",
     type=_Format("output format", *FORMATS),
@@ -240,7 +232,6 @@ def worker_options(function: Callable[..., Any]) -> Callable[..., Any]:
 config_option = option(
     "--config", type=PATH, metavar="FILE", help="Ignore rules and severities; by default .quorate.yaml."
 )
-text_output = output_option("text", "json", "yaml")
 sim_options = combined(
     option(
         "--kubeconfig", type=FILE, help="Kubeconfig; by default $KUBECONFIG, else that of the only running cluster."

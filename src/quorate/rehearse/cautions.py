@@ -65,7 +65,7 @@ def operator_cautions(translations: Sequence[Translation]) -> list[Finding]:
 def warning_text(finding: Finding) -> str:
     """Return a caution on one line, with the object that is missing. JSON is YAML, too."""
     added = "".join(f". Add: {json.dumps(change.new)}" for change in finding.fix.edits if change.old is None)
-    return f"{finding.place}: {finding.subject.kind} {finding.subject.name}: {finding.message}. Fix: {finding.fix.title}{added}"
+    return f"{finding.place}: {finding.subject.argument}: {finding.message}. Fix: {finding.fix.title}{added}"
 
 
 def _folders_of_nodes(evidence: Evidence) -> Iterator[Finding]:

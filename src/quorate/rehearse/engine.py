@@ -86,7 +86,8 @@ class Report:
         """Return the first workload of an application, or the custom resource from which an operator creates it."""
         workload = self.application(title).workloads[0]
         kind, _, name = (workload.made_from or f"{workload.kind}/{workload.name}").partition("/")
-        return ObjectRef(kind, workload.namespace, name)
+        subject = ObjectRef(kind, workload.namespace, name)
+        return next((translation.ref for translation in self.translations if translation.ref == subject), subject)
 
     def place_of(self, workload: str) -> str:
         """Return the place of a workload's StatefulSet; of the first manifest if it has none of its own."""

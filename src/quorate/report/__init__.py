@@ -1,9 +1,9 @@
 """All output: one renderer for each format, behind one boundary for untrusted text.
 
 output      the only module that writes to stdout and stderr
-document    how a command describes its report; terminal, markdown and html render that
-formats     which renderer serves which value of -o
-data        JSON, YAML and CSV
+formats     a command's result, and the renderer for each value of -o
+document    how a command describes its report; terminal (with shell), markdown and html render it
+data        JSON and YAML; shapes has the parts that kinds share, and schema their JSON Schema
 sarif       findings for code scanning
 junit       test results for CI servers
 

@@ -1,7 +1,7 @@
 """The formats of `-o`. A command describes its result once, as `Formats`, and every format is rendered from that."""
 
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -20,34 +20,31 @@ SUFFIXES = {".html": "html", ".md": "markdown", ".sarif": "sarif", ".xml": "juni
 """The format of a file of --report. YAML is not among them, so that no manifest is overwritten."""
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True, slots=True, kw_only=True)
 class Formats:
     """The descriptions of one result. Only the one for the requested format is built.
 
+    kind        that of the envelope, e.g. "AuditReport"
     data        the kind's own fields, for JSON and YAML; schemas/KIND.yaml describes them
     document    for the terminal, Markdown and HTML. It gets the format, in case their content differs
+    warnings    printed on stderr, and part of the envelope
     suites      for JUnit; by default made from `findings`, else from the exit code and the text
     run         for SARIF; likewise
-    kind        that of the envelope, e.g. "AuditReport"
-    warnings    printed on stderr, and part of the envelope
     text        exact content for `-o text`, in place of the document: a generated file
     """
 
+    kind: str
+    exit_code: int = 0
     data: Callable[[], Mapping[str, Any]]
     document: Callable[[str], Document]
-    suites: "Callable[[], Suites] | None" = None
-    run: "Callable[[], Run] | None" = None
-    kind: str = ""
-    exit_code: int = 0
     warnings: Sequence[str] = ()
     findings: "Sequence[Finding]" = ()
+    suites: "Callable[[], Suites] | None" = None
+    run: "Callable[[], Run] | None" = None
     text: str | None = None
-    rows: Callable[[], Sequence[Mapping[str, Any]]] = list
 
-    def envelope(self) -> Any:
+    def envelope(self) -> dict[str, Any]:
         """Return the result as `-o json` prints it, but not yet sanitized."""
-        if not self.kind:
-            return self.data()
         head = {"apiVersion": API_VERSION, "kind": self.kind, "quorateVersion": __version__, "exitCode": self.exit_code}
         return {**head, "warnings": list(self.warnings), **self.data()}
 
@@ -58,9 +55,7 @@ class Formats:
                 return data.json_text(self.envelope(), exact=self.text is not None)
             case "yaml":
                 return data.yaml_text(self.envelope(), exact=self.text is not None)
-            case "csv":
-                return data.csv_text(self.rows())
-            case "text" | "table":
+            case "text":
                 return terminal.render(self.document("text"), width) if self.text is None else self.text
             case "markdown":
                 from quorate.report import markdown
@@ -69,7 +64,8 @@ class Formats:
             case "html":
                 from quorate.report import html
 
-                return html.render(self.document(format))
+                document = self.document(format)
+                return html.render(replace(document, title=document.title or self.kind))
             case "junit":
                 from quorate.report import junit
 
@@ -84,9 +80,7 @@ class Formats:
                 )
         raise ValueError(f"no such format: {format}")
 
-    def print(
-        self, format: str, width: int | None = None, *, reports: Sequence[Path] = (), verbose: bool = False
-    ) -> int:
+    def print(self, format: str, *, reports: Sequence[Path] = (), verbose: bool = False) -> int:
         """Print the warnings on stderr and the result on stdout, and return the exit code.
 
         `reports`: files to write too, in the format of their suffix. Unless `verbose`, a long list of warnings is shortened.
@@ -96,7 +90,7 @@ class Formats:
             with OutputFile(path, "report") as file:
                 file.write([self.render(SUFFIXES[path.suffix]).encode()])
         output.warn_of_some(self.warnings, verbose)
-        if format in ("text", "table") and self.text is None:
+        if format == "text" and self.text is None:
             output.print_document(self.document("text"))
         else:
             output.print_rendered(self.render(format))

@@ -61,13 +61,6 @@ def confirm(question: str, *, err: bool = False) -> bool:
         return False
 
 
-def print_data(data: Any, format: str) -> None:
-    """Print plain data as "json", "yaml" or "csv"."""
-    from quorate.report.data import csv_text, json_text, yaml_text
-
-    print_rendered({"json": json_text, "yaml": yaml_text, "csv": csv_text}[format](data))
-
-
 def print_document(document: Document, err: bool = False) -> None:
     if lines := terminal.lines(document, _width(err)):
         _write(lines, err)

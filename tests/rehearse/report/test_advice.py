@@ -59,7 +59,7 @@ def test_what_no_fix_changes(given: Report, sentence: str, is_there: bool) -> No
 
 @pytest.mark.parametrize(
     ("image", "text"),
-    [("postgres", "change the architecture as described below"), ("patroni", "read the reasons above")],
+    [("postgres", "change the architecture as described below"), ("patroni", "read each drill's reason")],
 )
 def test_what_to_do_if_no_fix_helps(image: str, text: str) -> None:
     assert text in what_to_do(replace(report(image), fix_evaluation=FixEvaluation())).splitlines()[0]

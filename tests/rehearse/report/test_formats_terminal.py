@@ -12,7 +12,7 @@ from quorate.rehearse.report.formats import duration_cell
 
 
 def shown(report, width: int) -> str:
-    return rehearsal_formats(report).render("table", width)
+    return rehearsal_formats(report).render("text", width)
 
 
 @pytest.fixture(scope="module")
@@ -47,7 +47,7 @@ def test_colour_is_for_terminals(ill, capsys: pytest.CaptureFixture[str], monkey
     monkeypatch.delenv("NO_COLOR", raising=False)
     for name, value in {"FORCE_COLOR": "1", "TERM": "xterm", "COLUMNS": "120"}.items():
         monkeypatch.setenv(name, value)
-    rehearsal_formats(ill).print("table", 120)
+    rehearsal_formats(ill).print("text")
     text = capsys.readouterr().out
     assert "\x1b[1;31mfail" in text and "\x1b[32mpass" in text
     assert re.sub(r"\x1b\[[0-9;]*m", "", text) == shown(ill, 120)
@@ -74,7 +74,7 @@ def test_the_last_line_says_when_there_is_nothing_to_do(etcd, rehearse) -> None:
 def test_no_effective_fix(etcd, rehearse) -> None:
     etcd.set["metadata"]["annotations"] = {"quorate.dev/settings": "failover=10m"}
     text = shown(rehearse(etcd, "node-crash", prove=True), 120)
-    assert text.endswith("To do: read the reasons above; no known fix improves a verdict.\n")
+    assert text.endswith("To do: read each drill's reason; no known fix improves a verdict.\n")
 
 
 def test_what_else_helps(etcd, rehearse) -> None:

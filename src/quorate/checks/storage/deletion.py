@@ -199,7 +199,7 @@ def _deleted_with_resource(workload: AuditedWorkload, change: Edit) -> Iterator[
     has_field = bool(as_resource_fix(fix, [translation]).edits)
     yield workload.finding(
         f"spec.{RETENTION}",
-        f"deleting {workload.made_from} also deletes its PVCs, even when a GitOps tool prunes it",
+        f"deleting {workload.operator} also deletes its PVCs, even when a GitOps tool prunes it",
         "their volumes are not known to be retained",
         proof=Observed(f"in the source code of {translation.operator.name} {translation.operator.version}"),
         fix=fix if has_field else Fix(keep),

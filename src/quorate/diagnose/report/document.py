@@ -75,17 +75,17 @@ def incident_report(result: DiagnosisResult, view: View) -> Document:
     sections = []
     for number, diagnosis in enumerate(diagnoses):
         section = _diagnosis(diagnosis, replace(view, verbose=True))
-        headline = [Paragraph(diagnosis.headline)] if diagnosis.verdict == "problem" else []
         unread = (Item(f"not read: {unread}") for unread in diagnosis.unread)
         fold: Fold = "closed" if number else "open"
-        sections.append(replace(section, blocks=[*headline, *section.blocks, *unread], fold=fold))
+        sections.append(replace(section, blocks=[*section.blocks, *unread], fold=fold))
     blocks = [
         *([_counts(diagnoses)] if diagnoses else nothing_found(result.is_blind)),
         Paragraph(result.node.message if result.node else ""),
         *notes(evidence.remarks, ()),
         *optional("What to do", _what_to_do(result)),
         *not_judged_sections(evidence.not_judged, verbose=True),
-        *optional(f"Details, as of {time_text(evidence.now)}", sections),
+        *optional("Details", sections),
+        Paragraph(f"As of {time_text(evidence.now)}.", "dim"),
     ]
     title = f"Diagnosis of {evidence.source}" if evidence.source else "Diagnosis"
     return Document(title, blocks, ("healthy", "problem", "unknown")[result.exit_code])

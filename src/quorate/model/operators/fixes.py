@@ -35,7 +35,7 @@ def as_resource_fix(fix: Fix, translations: Sequence[Translation]) -> Fix:
     for action in (a for a in fix.actions if a not in fix.edits):
         if made := origin_of(action.ref, translations):
             return Fix(
-                fix.title, risk=f"the operator of {made[0].ref.label} makes {made[1].key}, and reverts changes to it"
+                fix.title, risk=f"the operator of {made[0].ref.argument} makes {made[1].key}, and reverts changes to it"
             )
     edits: list[Edit] = []
     notes: dict[str, None] = {}
@@ -44,7 +44,7 @@ def as_resource_fix(fix: Fix, translations: Sequence[Translation]) -> Fix:
         patches, own = _patches(change, *origin) if origin is not None else ([], [])
         if origin is not None and not patches and (own or isinstance(change, Patch)):
             operator = origin[0].operator
-            unknown = f"no field of {origin[0].ref.label} is known to do that ({operator.name} {operator.version})"
+            unknown = f"no field of {origin[0].ref.argument} is known to do that ({operator.name} {operator.version})"
             return Fix(fix.title, risk=". ".join(own) or unknown)
         edits += patches or [change]
         notes |= dict.fromkeys(own)

@@ -89,7 +89,7 @@ class Translation:
     def remarks(self) -> list[str]:
         """What is assumed about it."""
         assumed = () if self.is_running else self.assumed
-        return [f"{self.resource.source}: {self.ref.label}: assumed: {text}" for text in assumed]
+        return [f"{self.resource.source}: {self.ref.argument}: assumed: {text}" for text in assumed]
 
 
 def translate(manifests: Sequence[Manifest]) -> tuple[list[Translation], list[NotJudged]]:

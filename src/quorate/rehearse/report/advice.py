@@ -54,7 +54,7 @@ def _advice(report: Report) -> str:
     if not evaluation.fixes:
         if any(w.needs_other_software and w.title in _failing(report) for w in report.workloads):
             return "To do: change the architecture as described below; no smaller change improves a verdict."
-        return "To do: read the reasons above; no known fix improves a verdict."
+        return "To do: read each drill's reason; no known fix improves a verdict."
     applied = _applied(evaluation.fixes, report)
     remaining = "; ".join(_problems(evaluation.remaining, report))
     if not remaining:
