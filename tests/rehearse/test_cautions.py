@@ -30,34 +30,34 @@ def headed(etcd) -> None:
     [
         (
             lambda e: e.service["spec"].pop("publishNotReadyAddresses"),
-            "a.yaml:3: StatefulSet etcd: the pods need each other to become ready, but Service etcd publishes only ready pods",
+            "a.yaml:3: statefulset/etcd: the pods need each other to become ready, but Service etcd publishes only ready pods",
         ),
-        (headed, "a.yaml:3: StatefulSet etcd: the Service etcd in its serviceName is not headless"),
+        (headed, "a.yaml:3: statefulset/etcd: the Service etcd in its serviceName is not headless"),
         (
             lambda e: e.budget["spec"]["selector"]["matchLabels"].update(tier="db"),
-            "a.yaml:2: PodDisruptionBudget etcd: the selector tier=db matches no pods",
+            "a.yaml:2: poddisruptionbudget/etcd: the selector tier=db matches no pods",
         ),
         (
             lambda e: e.budget["metadata"].update(namespace="other"),
-            "a.yaml:2: PodDisruptionBudget etcd: it selects none of the pods in these manifests",
+            "a.yaml:2: poddisruptionbudget/etcd: it selects none of the pods in these manifests",
         ),
         (
             lambda e: e.more.append({**e.budget, "metadata": {"name": "again"}}),
-            "a.yaml:3: PodDisruptionBudget etcd: this PDB and PDB again both select the pods of statefulset/etcd",
+            "a.yaml:3: poddisruptionbudget/etcd: this PDB and PDB again both select the pods of statefulset/etcd",
         ),
         (
             lambda e: e.pod["affinity"]["podAntiAffinity"]["requiredDuringSchedulingIgnoredDuringExecution"][0].update(
                 labelSelector={"matchExpressions": [{"key": "app", "operator": "In", "values": ["etcd"]}]}
             ),
-            "a.yaml:3: StatefulSet etcd: the labelSelector of its anti-affinity across nodes matches no pods",
+            "a.yaml:3: statefulset/etcd: the labelSelector of its anti-affinity across nodes matches no pods",
         ),
         (
             lambda e: e.pod["topologySpreadConstraints"][0].pop("labelSelector"),
-            "a.yaml:3: StatefulSet etcd: the labelSelector of its spread constraint across zones matches no pods",
+            "a.yaml:3: statefulset/etcd: the labelSelector of its spread constraint across zones matches no pods",
         ),
         (
             lambda e: e.spec.pop("podManagementPolicy"),
-            "a.yaml:3: StatefulSet etcd: etcd-0 needs its peers to become ready, but OrderedReady creates them only after that",
+            "a.yaml:3: statefulset/etcd: etcd-0 needs its peers to become ready, but OrderedReady creates them only after that",
         ),
     ],
 )
@@ -104,7 +104,7 @@ def test_a_missing_governing_service_is_the_thing_to_do(etcd, rehearse) -> None:
     report = rehearse(etcd, "pod-delete")
     (warning,) = report.warnings
     assert warning.startswith(
-        "a.yaml:2: StatefulSet etcd: the headless Service etcd in its serviceName is not in these manifests"
+        "a.yaml:2: statefulset/etcd: the headless Service etcd in its serviceName is not in these manifests"
     )
     text = rehearsal_formats(report).render("text", 120)
     assert text.endswith("To do: add Service etcd (see the warning). The drills assume that it exists.\n")

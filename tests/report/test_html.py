@@ -3,10 +3,10 @@
 from pathlib import Path
 
 import pytest
+from tests.browser import CHROMIUM, browser
 
 from quorate.report import html
 from quorate.report.document import Code, Document, Item, Paragraph, Section, table
-from tests.browser import CHROMIUM, browser
 
 LONG = "cluster.postgresql.cnpg.io/" + "invoices" * 8
 

@@ -7,9 +7,8 @@ import orjson
 from quorate.model.redaction import sanitize_data
 
 
-def json_text(data: Any, *, exact: bool = False) -> str:
-    """`exact`: the data holds generated files, which are not sanitized."""
-    return orjson.dumps(data if exact else sanitize_data(data), option=orjson.OPT_INDENT_2).decode() + "\n"
+def json_text(data: Any, *, is_sanitized: bool = False) -> str:
+    return orjson.dumps(data if is_sanitized else sanitize_data(data), option=orjson.OPT_INDENT_2).decode() + "\n"
 
 
 def json_bytes(data: Any) -> bytes:
@@ -17,7 +16,7 @@ def json_bytes(data: Any) -> bytes:
     return orjson.dumps(sanitize_data(data))
 
 
-def yaml_text(data: Any, *, exact: bool = False) -> str:
+def yaml_text(data: Any, *, is_sanitized: bool = False) -> str:
     from quorate.kube import go_yaml
 
-    return go_yaml.dump(data if exact else sanitize_data(data))
+    return go_yaml.dump(data if is_sanitized else sanitize_data(data))

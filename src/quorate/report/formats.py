@@ -5,6 +5,7 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
+from quorate.model.redaction import sanitize_data
 from quorate.report import data, output, terminal
 from quorate.report.document import Code, Document, Paragraph, Section
 from quorate.system.files import OutputFile
@@ -44,17 +45,22 @@ class Formats:
     text: str | None = None
 
     def envelope(self) -> dict[str, Any]:
-        """Return the result as `-o json` prints it, but not yet sanitized."""
+        """Return the result as `-o json` prints it. It is sanitized, except for the content of generated files."""
         head = {"apiVersion": API_VERSION, "kind": self.kind, "quorateVersion": __version__, "exitCode": self.exit_code}
-        return {**head, "warnings": list(self.warnings), **self.data()}
+        own = self.data()
+        return {
+            **head,
+            "warnings": sanitize_data(list(self.warnings)),
+            **(sanitize_data(own) if self.text is None else own),
+        }
 
     def render(self, format: str, width: int | None = None) -> str:
         """Return sanitized text. `width`: the columns of a terminal. Raises ValueError for an unknown format."""
         match format:
             case "json":
-                return data.json_text(self.envelope(), exact=self.text is not None)
+                return data.json_text(self.envelope(), is_sanitized=True)
             case "yaml":
-                return data.yaml_text(self.envelope(), exact=self.text is not None)
+                return data.yaml_text(self.envelope(), is_sanitized=True)
             case "text":
                 return terminal.render(self.document("text"), width) if self.text is None else self.text
             case "markdown":

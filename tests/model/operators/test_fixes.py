@@ -51,7 +51,7 @@ def test_what_no_field_does_is_said_in_words() -> None:
         Fix("wait", (edit(translation.made[0].obj, {"spec": {"minReadySeconds": 9}}),)), [translation]
     )
     assert not fix.steps
-    assert fix.risk.startswith("no field of Cluster/pg")
+    assert fix.risk.startswith("no field of cluster.postgresql.cnpg.io/pg")
 
 
 def test_a_new_budget_is_the_operators_own_if_it_has_a_switch() -> None:
