@@ -11,7 +11,6 @@ from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
 from quorate.kube.times import human_duration, time_text
 from quorate.model.finding import Finding
 from quorate.model.fix import ObjectRef
-from quorate.model.redaction import sanitize_data
 from quorate.model.wording import some
 from quorate.report.document import Code, Document, plain
 from quorate.report.formats import Formats
@@ -55,7 +54,7 @@ def notification_of(message: Message, situation: Situation, now: Instant, cluste
     formats = Formats(
         kind="Notification", exit_code=int(not is_resolved), data=lambda: fields, document=lambda _: Document("", ())
     )
-    return dict(sanitize_data(formats.envelope()))
+    return formats.envelope()
 
 
 def one_line(text: str) -> str:
