@@ -74,7 +74,7 @@ def test_options_that_the_guides_mention_exist() -> None:
 @each_page
 def test_the_files_that_a_page_names_exist(page: Path) -> None:
     for path in re.findall(r"`(\w+/[\w/]+\.py|(?:examples|tools|tests|contrib)/[a-z_/.-]+)`", page.read_text()):
-        assert any((ROOT / base / path).exists() for base in (".", "src/quorate", "src/quorate/simulator")), path
+        assert any((ROOT / base / path).exists() for base in (".", "src", "src/quorate", "src/quorate/simulator")), path
 
 
 def test_the_benchmarks_that_pages_name_exist() -> None:

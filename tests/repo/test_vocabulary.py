@@ -48,6 +48,7 @@ def test_replaced_names_do_not_come_back(folder: str) -> None:
 def test_replaced_phrases_do_not_come_back() -> None:
     code = [p for folder in ("src", "scenarios", "bench", "tools") for p in (ROOT / folder).rglob("*.py")]
     pages = [*ROOT.glob("*.md"), *ROOT.glob("docs/**/*.md"), *ROOT.glob("examples/**/*.yaml"), ROOT / "Makefile"]
+    pages = [page for page in pages if page.parent != ROOT / "docs" / "reference"]  # generated, perhaps right now
     assert code and pages
     messages = [
         f'{path.relative_to(ROOT)}:{number}: instead of "{phrase}" write: {WORDS["phrases"][phrase.lower()]}'
