@@ -184,7 +184,7 @@ def test_all_commands_say_the_same(cluster: Cluster, tmp_path: Path) -> None:
         "audit": {w["namespace"]: audited(w, findings) for w in ask("audit", "--inventory", "-A", *live)["workloads"]},
         "rehearse": {case.name: rehearsed(case, tmp_path) for case in GENERATED},
         "diagnose": {d["object"]["namespace"]: diagnosed(d) for d in ask("diagnose", "-A", *live)["diagnoses"]},
-        "watch": {w["namespace"]: watched(w) for w in ask("watch", "--once", *live)["workloads"]},
+        "watch": {w["namespace"]: watched(w) for w in ask("watch", "--once", "-A", *live)["workloads"]},
     }
     wrong = [
         f"{case.name}, budget {case.limit}: {command} says {question}: {answer}"
@@ -242,7 +242,10 @@ def test_an_application_of_several_stateful_sets() -> None:
                 cluster.world.client().patch("pods", namespace, pod, patch)
         cluster.advance("16m")
         live = ("--kubeconfig", str(cluster.kubeconfig))
-        diagnoses, workloads = ask("diagnose", "-A", *live)["diagnoses"], ask("watch", "--once", *live)["workloads"]
+        diagnoses, workloads = (
+            ask("diagnose", "-A", *live)["diagnoses"],
+            ask("watch", "--once", "-A", *live)["workloads"],
+        )
         deleted = {
             space: ask("rehearse", "pod/c-0", "-n", space, "--what-if", "delete", *live)["effects"] for space in needed
         }

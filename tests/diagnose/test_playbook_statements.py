@@ -29,4 +29,7 @@ def test_rules_name_causes_that_exist() -> None:
 
 def test_all_failure_modes_have_a_rule() -> None:
     rules = {r.id for r in built_in("stateful-failure-modes").rules}
-    assert rules == {f"F{i}" for i in range(1, 11)}
+    assert rules == {
+        *("pvc-unbound", "attach-error", "quorum-loss", "dns", "bad-update"),
+        *("pvc-deleted", "scheduling", "performance", "partition", "snapshot"),
+    }
