@@ -149,7 +149,7 @@ def watched(workload: Obj) -> Obj:
         "software": workload["software"] or UNKNOWN,
         "quorum": workload["needed"],
         "has quorum": workload["state"] != "down",
-        "evictions now": workload["budget"]["allowed"],
+        "evictions now": workload["pdb"]["disruptionsAllowed"],
     }
 
 
@@ -252,5 +252,5 @@ def test_an_application_of_several_stateful_sets() -> None:
     quorums = {(d["object"]["namespace"], d["object"]["name"]): d["impact"]["quorum"] or 0 for d in diagnoses}
     assert quorums == right
     assert {(w["namespace"], w["name"]): w["needed"] for w in workloads} == right
-    assert {w["id"] for w in workloads if w["state"] == "down"} == {"lost/a", "lost/b"}
+    assert {(w["namespace"], w["name"]) for w in workloads if w["state"] == "down"} == {("lost", "a"), ("lost", "b")}
     assert [deleted[space][0]["verdict"] for space in ("spare", "edge")] == ["degraded", "down"]
