@@ -149,7 +149,7 @@ def watched(workload: Obj) -> Obj:
         "software": workload["software"] or UNKNOWN,
         "quorum": workload["needed"],
         "has quorum": workload["state"] != "down",
-        "evictions now": workload["pdb"]["disruptionsAllowed"],
+        "evictions now": workload["podDisruptionBudget"]["disruptionsAllowed"],
     }
 
 
