@@ -205,7 +205,7 @@ def test_all_commands_say_the_same(cluster: Cluster, tmp_path: Path) -> None:
             "--dry-run",
             "--remedy",
             "delete-pod",
-            "--set",
+            "--param",
             "pod=db-0",
             *live,
         )
