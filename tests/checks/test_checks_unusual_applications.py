@@ -95,5 +95,5 @@ def test_a_budget_that_leaves_only_a_slow_failover_helps(seconds: int, is_found:
 
 
 def test_simulated_writes_are_not_counted() -> None:
-    why = "170 acknowledged writes were lost; the newest writes were lost (46 at 100 a second): copies lag behind"
-    assert without_counts(why) == "acknowledged writes were lost; the newest writes were lost: copies lag behind"
+    why = "170 acknowledged writes were lost; the newest writes were lost (46 at 100 a second): replication lag"
+    assert without_counts(why) == "acknowledged writes were lost; the newest writes were lost: replication lag"

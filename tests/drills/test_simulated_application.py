@@ -86,7 +86,7 @@ spec:
 DRILLS = ("pod-delete", "leader-killed", "node-crash")
 SENTINEL = "redis-server /c & exec redis-sentinel /c"
 NEVER = 900
-"""Seconds after which an operator declares the lost machine out of service: until then nobody takes over."""
+"""Seconds after which the failed node gets the out-of-service taint: until then there is no failover."""
 
 
 @pytest.mark.parametrize(

@@ -199,7 +199,11 @@ def _prose_table(table: Table, rows: Sequence[Row], cells: Sequence[Sequence[Lin
     indent = width - room if is_beside else len(GAP) + (widths[0] if widths and widths[0] <= SHORT_COLUMN else 0)
     for number, (row, own) in enumerate(zip(rows, cells, strict=True)):
         head, below = _padded(own, widths, range(len(widths)), table.right), [spans(note) for note in row.notes]
-        if is_beside and own[-1] and _length(head) + max(map(len, _plain(own[-1]).split(" "))) <= width:
+        is_short = (
+            table.right and not moved and _length(head) + _length(own[-1]) <= width
+        )  # it stays beside its figures
+        has_room = is_beside and _length(head) + max(map(len, _plain(own[-1]).split(" "))) <= width
+        if own[-1] and (is_short or has_room):
             yield from _wrapped(head, own[-1], indent, width)
         else:
             yield from _wrapped([], _stripped(head), len(GAP), width)

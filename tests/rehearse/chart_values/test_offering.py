@@ -112,7 +112,7 @@ def test_values_that_make_an_invalid_object_are_not_the_last_try(tmp_path: Path)
     assert fix_of(Chart(str(chart))).values.values == {"podDisruptionBudget": {"enabled": True, "maxUnavailable": 1}}
 
 
-# Values of well-known charts with which another member takes over, or the data has copies.
+# Values of well-known charts that enable failover or replication.
 
 TEMPLATE = """
 apiVersion: apps/v1

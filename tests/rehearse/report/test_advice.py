@@ -95,7 +95,7 @@ def test_nobody_gives_up_a_node_for_members_without_data(etcd, rehearse) -> None
 
 @pytest.mark.parametrize("change", [{"replicas": 1}, {"replicas": 2}])
 def test_a_node_is_given_up_only_when_its_machine_is_off(etcd, rehearse, change) -> None:
-    """Nobody takes over for the only member, or for a fixed primary."""
+    """The only member, or a fixed primary, has no failover."""
     etcd.spec.update(change)
     if etcd.spec["replicas"] > 1:
         etcd.container.update({"image": "postgres:17", "command": ["sh", "-c", "pg_basebackup -R; exec postgres"]})
