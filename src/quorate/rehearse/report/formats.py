@@ -138,13 +138,13 @@ MIN_REASON_WIDTH = 40
 
 
 def rehearsal_document(report: Report, format: str = "text") -> Document:
-    """A terminal ends with what to do. Markdown begins with it and folds the details; HTML has a card for each drill."""
+    """A terminal ends with what to do. Markdown begins with it and folds the details; HTML also begins with the fixes."""
     to_do, *more = what_to_do(report).splitlines()
     evaluation = report.fix_evaluation
     fixes = optional(
         ("Fixes, most effective first", Span(" (each was tested with all drills):", "dim")),
         (_fix_section(fix, report, f"{n}. ") for n, fix in enumerate(evaluation.fixes if evaluation else (), 1)),
-        fold="closed",
+        fold="open" if format == "html" else "closed",
     )
     applications = [_application(application, report, format) for application in report.workloads]
     if format not in ("markdown", "html"):
@@ -156,7 +156,8 @@ def rehearsal_document(report: Report, format: str = "text") -> Document:
     ]
     warnings = optional(plural(len(report.warnings), "warning"), map(Item, report.warnings), fold="closed")
     title = f"Rehearsal of {join_words(application.title for application in report.workloads)}"
-    return Document(title, [*blocks, *warnings, *applications, *fixes * (format != "html")], worst_verdict(report))
+    blocks += [*fixes, *warnings, *applications] if format == "html" else [*warnings, *applications, *fixes]
+    return Document(title, blocks, worst_verdict(report))
 
 
 def verdict_counts(outcomes: Iterable[Outcome]) -> str:
@@ -221,7 +222,7 @@ def _drill_section(outcome: Outcome, timeline: Timeline | None, report: Report) 
     if timeline is not None and outcome.verdict != "skipped":
         rows = table(("Time", "Event"), ((short_time(at), text) for at, text in events(timeline)))
         blocks += [picture(outcome.drill, timeline), Section("Timeline", [rows], "closed")]
-    blocks += (_fix_section(evaluated, report, "Fix: ") for evaluated in fixes_of(outcome, report))
+    blocks += map(Paragraph, _fixes(outcome, report))
     fold: Fold = "open" if outcome.verdict in ("fail", "degraded") else "closed"
     return Section((f"{outcome.drill} ", status(outcome.verdict)), blocks, fold, f"{outcome.workload}/{outcome.drill}")
 

@@ -116,7 +116,8 @@ def _to_do(rehearsal: Rehearsal, parts: Sequence[Part]) -> Iterator[Block]:
         return
     yield Paragraph("To do first:" if steps[MAX_DETAILS:] else "To do:", "strong")
     for number, part, text in steps[:MAX_DETAILS]:
-        yield Item((Span(_title(part), link=f"part-{number}"), f": {text}"))
+        fixes = [Item(evaluated.proposal.fix.title) for evaluated in part.report.fixes]
+        yield Item((Span(_title(part), link=f"part-{number}"), f": {text}"), fixes)
 
 
 def _title(part: Part) -> str:

@@ -16,6 +16,7 @@ from quorate.kube.suggestions import nearest
 from quorate.model.command import KubeconfigOptions
 from quorate.model.events import instant
 from quorate.model.evidence import Evidence
+from quorate.model.fix import ObjectRef
 from quorate.model.manifests import name_of
 from quorate.model.parts import Part, part_alone, parts_in, stand_in
 from quorate.model.pod_owner import REPLICATED, owner_of, workload_id
@@ -52,6 +53,10 @@ class Owner:
     @cached_property
     def id(self) -> str:
         return workload_id(self.kind, self.namespace, self.name)
+
+    @property
+    def title(self) -> str:
+        return ObjectRef(self.kind, self.namespace, self.name).full_name
 
     @property
     def is_set(self) -> bool:

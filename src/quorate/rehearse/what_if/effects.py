@@ -335,7 +335,7 @@ def _summary(cluster: LiveCluster, target: Target, simulation: Simulation, effec
         return f"{scenario.target} is already down: nothing changes."
     counts, parts = Counter(effect.verdict for effect in effects), []
     for verdict, (one, many) in VERDICTS.items():
-        names = [effect.workload for effect in effects if effect.verdict == verdict]
+        names = [effect.ref.full_name for effect in effects if effect.verdict == verdict]
         if names:
             subject = join_words(names) if len(names) <= 2 else f"{len(names)} workloads"
             parts.append(f"{subject} {one if len(names) == 1 else many}")
@@ -369,21 +369,21 @@ def _assumptions(
     if cluster.dead:
         yield f"These nodes stay NotReady: {join_words(sorted(cluster.dead))}."
     if owners:
-        unknown = [owner.id for owner in owners if cluster.start_time(owner) is None]
+        unknown = [owner.title for owner in owners if cluster.start_time(owner) is None]
         rest = (
             f"; {short_duration(ASSUMED_START)} for {join_words(unknown)}, whose startup time is unknown"
             if unknown
             else ""
         )
         yield f"New pods start as fast as the current ones did{rest}. Workloads do not depend on each other."
-    if operated := [owner.id for owner in owners if owner.is_operator]:
+    if operated := [owner.title for owner in owners if owner.is_operator]:
         yield (
             f"Operators are not simulated. The operator of {join_words(operated)} is assumed to keep the current pods, "
             "and to recreate each one that is deleted."
         )
     if roles := [name_of(b) for b, pods in selection.budgets if moves_roles(cluster.owner_of[key_of(pods[0])], pods)]:
         yield f"The operator switches over in time, so these PDBs allow one eviction: {join_words(roles)}."
-    if unread := [owner.id for owner in owners if not all(volumes.are_known(pod) for pod in owner.pods)]:
+    if unread := [owner.title for owner in owners if not all(volumes.are_known(pod) for pod in owner.pods)]:
         yield f"The volumes of {join_words(unread)} were not read: each is assumed to be a zonal disk."
     for only in cluster.evidence.namespaces or ():
         yield f"Only namespace {only} was read: pods in other namespaces use no capacity and block no drain."

@@ -8,7 +8,7 @@ from quorate.model.fix import ObjectRef
 from quorate.model.wording import short_duration
 from quorate.rehearse.what_if.scenario import Effect, Scenario, WhatIfResult
 from quorate.report.coverage import coverage_data, not_judged_sections
-from quorate.report.document import Block, Code, Document, Gap, Item, Paragraph, Span, status
+from quorate.report.document import Block, Code, Document, Gap, Item, Paragraph, Span, status, table
 from quorate.report.formats import Formats
 
 MAX_LISTED = 20
@@ -31,7 +31,7 @@ def _document(result: WhatIfResult, format: str, verbose: bool) -> Document:
     shown = [e for i, e in enumerate(result.effects) if verbose or i < MAX_LISTED or e.verdict != "degraded"]
     for effect in shown:
         verdict = status(effect.verdict)
-        head = (verdict, " ", Span(_workload(effect).full_name, "strong"))
+        head = (verdict, " ", Span(effect.ref.full_name, "strong"))
         blocks += (Gap(), Item(head, list(_details(effect, verbose))))
     blocks += [*not_judged_sections(result.not_judged, verbose), Gap()]
     if hidden := len(result.effects) - len(shown):
@@ -46,13 +46,13 @@ def _details(effect: Effect, verbose: bool) -> Iterator[Block]:
     for number, part in enumerate(effect.remedy.split("`")):  # a command gets its own line, so that it can be pasted
         text = part.lstrip(". ")
         yield Code(part) if number % 2 else Paragraph(f"To do: {text}" if text and not number else text)
-    for at, text in effect.timeline if verbose else ():
-        yield Item(text, mark=f"{short_duration(at) if at >= SECOND // 20 else '0s':>7}  ")
-
-
-def _workload(effect: Effect) -> ObjectRef:
-    namespace, *kind, name = effect.workload.split("/")
-    return ObjectRef(kind[0] if kind else "StatefulSet", namespace, name)
+    if verbose:
+        yield table(
+            (),
+            ((short_duration(at) if at >= SECOND // 20 else "0s", text) for at, text in effect.timeline),
+            right=[0],
+            prose=40,
+        )
 
 
 def _target(scenario: Scenario) -> ObjectRef:
@@ -75,7 +75,7 @@ def _data(result: WhatIfResult) -> Obj:
 
 def _effect_data(effect: Effect) -> Obj:
     return {
-        "workload": _workload(effect).data,
+        "workload": effect.ref.data,
         "verdict": effect.verdict,
         "summary": effect.summary,
         "remedy": effect.remedy,

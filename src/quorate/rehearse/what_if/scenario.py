@@ -6,6 +6,7 @@ from typing import Literal, cast
 
 from quorate.errors import QuorateError
 from quorate.kube.clock import Duration
+from quorate.model.fix import ObjectRef
 from quorate.model.not_judged import NotJudged, exit_code
 from quorate.model.target import Target
 
@@ -47,6 +48,11 @@ class Effect:
     before: int = 0
     needed: int = 0
     remedy: str = ""
+
+    @property
+    def ref(self) -> ObjectRef:
+        namespace, *kind, name = self.workload.split("/")
+        return ObjectRef(kind[0] if kind else "StatefulSet", namespace, name)
 
 
 @dataclass(frozen=True, slots=True)
