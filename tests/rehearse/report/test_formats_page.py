@@ -95,7 +95,7 @@ def test_the_page_works_by_keyboard(tab: Tab, page: str) -> None:
     tab.open(page)
     closed = "document.getElementById('etcd/node-crash').open"
     assert tab.evaluate(closed) is False
-    for _ in range(2):
+    for _ in range(5):  # the fixes, their YAML, its button, and two drills
         tab.press("Tab", 9)
     assert tab.evaluate("document.activeElement.textContent") == "node-crash"
     tab.press("Enter", 13)

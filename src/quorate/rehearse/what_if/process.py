@@ -10,7 +10,6 @@ from quorate.kube.clock import Instant
 from quorate.rehearse.what_if.reading import WHAT_IF_RESOURCES
 from quorate.rehearse.what_if.scenario import Scenario, WhatIfError, WhatIfResult
 from quorate.software.entry import added
-from quorate.system.processes import ChildError, ChildProcess
 
 TIME_LIMIT = 60.0
 """In seconds."""
@@ -26,11 +25,15 @@ class WhatIfProcess:
     def __init__(
         self, read: Callable[[], tuple[dict[str, list[Obj]], Instant]], namespace: str = "", seconds: float = TIME_LIMIT
     ) -> None:
+        from quorate.system.processes import ChildProcess  # it loads asyncio, which no other rehearsal needs
+
         self._read, self._namespace, self._seconds = read, namespace, seconds
         self._child = ChildProcess("quorate.rehearse.what_if.child")
 
     def __call__(self, scenario: Scenario) -> WhatIfResult:
         """Raises WhatIfError."""
+        from quorate.system.processes import ChildError
+
         objects, now = self._read()
         # Other threads get their turn between two objects.
         encoded = {
