@@ -38,7 +38,7 @@ spec:
             - --listen=0.0.0.0
             - --port=9747
             - --data-dir=/data
-            - --keep={{ .Values.retention }}
+            - --retention={{ .Values.retention }}
             - --token-file=/etc/quorate/token
             {{- with .Values.clusterName }}
             - {{ printf "--cluster-name=%s" . | quote }}
