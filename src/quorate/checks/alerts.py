@@ -69,7 +69,7 @@ def _ends(route: Obj, labels: Mapping[str, str], inherited: str) -> set[frozense
 
 
 def _fewer(possible: set[frozenset[str]]) -> set[frozenset[str]]:
-    """Drop the sets that are unions of others: many routes with `continue` would produce very many."""
+    """Drop the sets that are unions of others: many routes with `continue` would produce too many."""
     return {s for s in possible if not s or s != frozenset().union(*(other for other in possible if other < s))}
 
 
@@ -105,7 +105,7 @@ HEALTH = lazy_regex(
 USAGE = lazy_regex(r"kube_pod_container_resource_|kube_node_status_(?:capacity|allocatable)|container_")
 """Metrics of alerts about capacity, which read the state of pods only to count those that run."""
 PLATFORM = lazy_regex(r"(?:kube|kubelet|node|container|apiserver|machine|quorate)_")
-"""Metrics that the cluster has about itself."""
+"""Metrics of the cluster's own components."""
 TARGET_LABELS = ("job", "service", "pod", "app", "instance", "container", "statefulset", "release", "cluster")
 """Labels by which a rule selects a scrape target."""
 RUNBOOK = lazy_regex(r"(?i)run_?book|play_?book|doc|wiki|remed|action|resolution|troubleshoot|sop")
@@ -202,7 +202,7 @@ def unread_rules(scope: Scope) -> Iterator[Finding]:
 
 
 def _reads(rule: Obj, recorded: Mapping[str, Sequence[Obj]], seen: set[str]) -> Iterator[Selector]:
-    """A matcher on a recorded series holds for the series of which it is made, too."""
+    """A matcher on a recorded series also applies to its source series."""
     with suppress(IndexError, ValueError):  # Prometheus would not load it
         for selector in selectors(str(rule.get("expr") or "")):
             if not selector.metric or selector.metric not in recorded:

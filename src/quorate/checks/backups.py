@@ -49,17 +49,17 @@ from quorate.software.configuration import configuration_of, image_name
 TOOLS = r"wal-?[ge]\b|pgbackrest|barman|litestream|restic|kopia|borg|medusa|pbm-agent|duplicity"
 BACKS_UP = lazy_regex(rf"(?i)back-?up|dump|snapshot|\b(?:{TOOLS})|--rdb\b|\bbgsave\b")
 CLEANS_UP = lazy_regex(r"restore|clean|prune|purge|expire|verify|retention|rotate")
-"""In the name of a CronJob that handles backups without taking one."""
+"""Matches the name of a CronJob that handles backups without taking one."""
 SIDECAR = lazy_regex(rf"back-?up|dump|\b(?:{TOOLS})")
 ARCHIVES = r"^(?:WAL[GE]_|PGBACKREST_|BACKUP_SCHEDULE=)\S+|^\s*archive_command\b|--objstore\.config|\bs3\.client\."
-"""In the configuration of software that sends its data to an object store itself."""
+"""Matches the configuration of software that archives to an object store itself."""
 MARK = lazy_regex(r"backup|snapshot-?sched|kasten\.io|k8up\.io|stash\.appscode|recurring-?job|volsync|trilio")
-"""In the key of a label, an annotation or a parameter."""
+"""Matches the key of a label, an annotation or a parameter."""
 CONTROLLER = lazy_regex(r"backup|kasten|\bk10\b|k8up|\b(?:kube)?stash\b|volsync|trilio|kanister|snapscheduler")
 
 
 def backup_jobs_of(workload: AuditedWorkload) -> Iterator[Obj]:
-    """Yield the CronJobs that take backups and name a Service, a member or a claim of the workload's application."""
+    """Yield the CronJobs that take backups and name a Service, a member or a PVC of the workload's application."""
     jobs = _backup_jobs(workload.scope)
     names = {w.name for w in workload.peers} | {name_of(s) for w in workload.peers for s in w.services}
     names |= {claim for w in workload.peers for claims in member_claims(w) for claim in claims}
@@ -72,7 +72,7 @@ def backup_jobs_of(workload: AuditedWorkload) -> Iterator[Obj]:
 
 
 def _backup_jobs(scope: Scope) -> list[tuple[Obj, str]]:
-    """Return the CronJobs of all namespaces that take backups, each with its commands, environment, scripts and claims."""
+    """Return the CronJobs of all namespaces that take backups, each with its commands, environment, scripts and PVCs."""
     return scope.cached("backup jobs", lambda: list(_find_backup_jobs(scope)))
 
 
@@ -237,7 +237,7 @@ def is_sharded(workload: AuditedWorkload) -> bool:
 
 
 def velero_covers(spec: Obj, workload: AuditedWorkload) -> bool:
-    """Whether the spec of a Backup asks for the data of the workload. Velero adds the claims of a pod that it selects."""
+    """Whether the spec of a Backup includes the data of the workload. Velero adds the PVCs of a pod that it selects."""
     claims = (workload.scope.get(CLAIMS, name) for names in member_claims(workload) for name in names)
     of_claims = [labels_of(claim) for claim in claims if claim is not None]
     if not includes_claims(spec, workload.scope.namespace):
@@ -250,19 +250,19 @@ def velero_covers(spec: Obj, workload: AuditedWorkload) -> bool:
 
 
 def copies_files(spec: Obj, workload: AuditedWorkload) -> bool:
-    """Whether Velero copies the files of the volumes one by one, in place of taking snapshots of them."""
+    """Whether Velero uses file system backup instead of volume snapshots."""
     by_default = spec.get("defaultVolumesToFsBackup") or spec.get("defaultVolumesToRestic")
     return bool(by_default or FILES_OF in pod_annotations(workload))
 
 
 def pod_annotations(workload: AuditedWorkload) -> dict[str, str]:
-    """Return those of the template and of the pods."""
+    """Return the annotations of the template and of the pods."""
     objects = (workload.spec["template"], *workload.pods)
     return {k: v for o in objects for k, v in annotations_of(o).items()}
 
 
 def _has_data(backup: Obj, workload: AuditedWorkload) -> bool:
-    """Velero also calls a Backup complete that has saved the objects and none of the volumes."""
+    """Velero also reports a Backup as Completed if it saved the objects but no volumes."""
     status = status_of(backup)
     has_volumes = "progress" not in status or any(map(status.get, COPIED_VOLUMES))
     return (has_volumes or copies_files(backup["spec"], workload)) and velero_covers(backup["spec"], workload)
@@ -335,7 +335,7 @@ def unknown_backup(workload: AuditedWorkload) -> Finding:
 
 
 def snapshot_command(workload: AuditedWorkload) -> Command | None:
-    """Return the command that takes VolumeSnapshots of its application's claims; None if some cannot have one."""
+    """Return the command that takes VolumeSnapshots of its application's PVCs; None if some cannot have one."""
     volumes = member_volumes(workload)
     if not volumes or not all(v.snapshot_classes for v in volumes):
         return None
@@ -708,7 +708,7 @@ def _class_for(driver: str) -> Obj:
 
 @dataclass(frozen=True, slots=True)
 class SnapshotAttempt:
-    """A Simulation: take a VolumeSnapshot with these classes, then with the fix. The simulated driver stands for `driver`."""
+    """A Simulation: take a VolumeSnapshot with these classes, then with the fix. The simulated driver replaces `driver`."""
 
     driver: str
     classes: tuple[Obj, ...]

@@ -13,7 +13,7 @@ Detect = Callable[[Scope], Iterable[Finding]]
 
 MALFORMED = "an object does not match its API schema"
 MALFORMED_ERRORS = (AttributeError, IndexError, KeyError, TypeError, ValueError)
-"""What an object with a wrong shape causes in a check. One such object must not end the audit of all others."""
+"""The errors that a malformed object causes in a check. One such object must not abort the audit of all others."""
 
 
 @dataclass(frozen=True, slots=True)

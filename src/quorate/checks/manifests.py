@@ -76,14 +76,14 @@ def _corrected(shape: Type, value: Any, path: str, corrections: dict[str, str]) 
 
 
 def _meant_field(written: str, unused: list[str]) -> str:
-    """Return the only field with nearly this name; "" if there is none. With other words it is another field, in a wrong place."""
+    """Return the only field with nearly this name; "" if there is none. Different words mean another field, misplaced."""
     by_lower = {name.lower(): name for name in unused if abs(len(name) - len(written)) <= 2}
     similar = get_close_matches(written.lower(), by_lower, cutoff=0.85)
     return by_lower[similar[0]] if len(similar) == 1 else ""
 
 
 def _scalar(scalar: str, value: Any, path: str, corrections: dict[str, str]) -> Any:
-    """Quotes are only removed. What was written without them is not known any more: 0022 has been read as 18, 1.10 as 1.1."""
+    """Quotes are only removed. The original unquoted text is lost: 0022 has been read as 18, 1.10 as 1.1."""
     key = path.rpartition(".")[2]
     if scalar in ("int32", "int64") and isinstance(value, str) and re.fullmatch(r"0|[1-9][0-9]*", value):
         corrections[path] = f"{key}: {value}, without quotes"
@@ -182,7 +182,7 @@ def _in_repository(scope: Scope, finding: Finding) -> Finding:
 
 
 def _unless_dropped(scope: Scope, server: BareServer, finding: Finding) -> Finding:
-    """Return a warning if what is wrong does not reach the API server, so that the object may well be in use."""
+    """Return a warning if the invalid field never reaches the API server, so the object may well be in use."""
     manifest = manifest_of(scope.evidence, finding.subject)
     if manifest is None or manifest.source not in scope.evidence.discovered:
         return finding
@@ -214,7 +214,7 @@ def _refusal(server: BareServer, obj: Obj, *, keep: bool = False) -> StatusError
 
 
 def _causes(error: StatusError, obj: Obj) -> list[tuple[str, str]]:
-    """Return (the path or "", what is wrong) for each reason of a refusal."""
+    """Return (the path or "", the error) for each cause of a rejection."""
     if causes := (error.details or {}).get("causes"):
         return [(cause["field"], f"{cause['field']}: {cause['message']}") for cause in causes]
     if unknown := _UNKNOWN_FIELD.findall(error.message):
@@ -269,7 +269,7 @@ def _refused(server: BareServer, ref: ObjectRef, obj: Obj, refusal: StatusError,
 
 
 def _placeholder(obj: Obj, refusal: StatusError) -> str:
-    """Return the value that another tool replaces, if that is why the object is refused; else ""."""
+    """Return the value that another tool replaces, if that is why the object is rejected; else ""."""
     found = [text for text in strings_in(obj) if PLACEHOLDER.fullmatch(text)]
     is_unnamed = (
         refusal.code == 400 and "unknown field" not in refusal.message and "unmarshal number" not in refusal.message

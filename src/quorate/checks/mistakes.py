@@ -1,9 +1,8 @@
-"""Misconfigurations that are both a check of the audit and a cause of the diagnosis.
+"""Misconfigurations that are both an audit check and a diagnosis cause.
 
-The function with the name of an id decides whether the objects have the mistake, and builds its fix; None if they have not.
-The check calls it for every stateful workload and simulates the harm. The cause calls it where a symptom leads, and weighs that.
-All of it works on single objects, also on the incomplete ones of pasted text, and loads no simulator.
-The constants are JSON merge patches.
+The function named after an id returns the fix if the objects have the problem, else None. The check calls it for every
+stateful workload and simulates the harm; the cause calls it for a symptom. It works on single objects, also incomplete
+ones from pasted text, and loads no simulator. The constants are JSON merge patches.
 """
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
@@ -93,7 +92,7 @@ def _unsuitability(budget: Budget, peers: set[ObjectRef]) -> tuple[int, ...]:
 
 
 def _narrowed(wide: Budget, kept: Budget, is_partial: bool) -> Edit | None:
-    """Take the pods of `kept` out of `wide` by a label; None if it has no other pods, or no label distinguishes them."""
+    """Exclude the pods of `kept` from `wide` by a label; None if it has no other pods, or no label distinguishes them."""
     own, common = (field_at(budget.obj, "spec", "selector", "matchLabels") for budget in (kept, wide))
     if is_partial:
         # With several further labels, or expressions, pods that have only some of them would be left without any PDB.
@@ -173,7 +172,7 @@ def service_not_headless(scope: Scope, workload: Obj) -> Fix | None:
         return Fix(f"move its clients to a second Service, then recreate {name} with clusterIP: None", risk=obstacle)
     patch = {"spec": {"clusterIP": "None", "clusterIPs": None}}
     change = replace(edit(service, patch), recreate="cascade")
-    # A dump may lack clusterIPs. With them the new Service would be refused, after the old one is gone.
+    # A dump may lack clusterIPs. With them the new Service would be rejected, after the old one is gone.
     return Fix(
         f"make Service {name} headless",
         (replace(change, body=patch) if scope.is_live else change,),
@@ -195,7 +194,7 @@ def service_selector_mismatch(scope: Scope, service: Obj, workload: Obj, ignored
 
 
 def _is_role(key: str, value: str, is_new: bool) -> bool:
-    """Whether it is a label that the software, or a sidecar, gives to some pods at run time."""
+    """Whether it is a label that the software, or a sidecar, sets on some pods at run time."""
     is_role = value in ROLES
     return (is_new and is_role) or bool(ROLE_KEY.search(key) and (is_new or is_role or value in ("true", "false")))
 
@@ -205,7 +204,7 @@ def labels_text(labels: Mapping[str, str]) -> str:
 
 
 def _why_not_headless(service: Obj, pod_spec: Obj) -> str:
-    """Return why a Service for these pods must not be created again without its address; "" if it may."""
+    """Return why a Service for these pods must not be re-created without its cluster IP; "" if it may."""
     if (kind := service["spec"].get("type") or "ClusterIP") != "ClusterIP":
         return f"a Service of type {kind} cannot be headless"
     numbers = {port.get("name"): port.get("containerPort") for port in _ports(pod_spec)}
@@ -244,7 +243,7 @@ def position_of(stateful_set: Obj, pod: Obj) -> int:
 
 
 def member_pods(workload: Obj, pods: Iterable[Obj]) -> list[Obj]:
-    """Return the pods that the workload wants and that are not being deleted, the lowest ordinal first."""
+    """Return the pods of the desired replicas and that are not being deleted, the lowest ordinal first."""
     staying = [pod for pod in pods if not is_terminating(pod)]
     if workload["kind"] != "StatefulSet":
         return staying

@@ -65,7 +65,7 @@ def _finding(translation: Translation, mistake: Mistake, variables: Variables) -
 
 
 def _show_harm(drill: str, observed: Observed, trial: Trial) -> Proof:
-    """Only harm in a drill makes an error. A restart of all members is an outage for any workload, so there only a loss counts."""
+    """Only harm in a drill makes it an error. Restarting all members is always an outage, so there only data loss counts."""
     if not trial.workload:
         return observed
     outcome = trial.outcome(trial.objects, built_in_drill(drill or RESTART))

@@ -50,7 +50,7 @@ def probed_containers(workload: Obj) -> list[Obj]:
 
 
 def _probes_only_itself(sidecar: Obj, main: Obj) -> bool:
-    """A command may ask the server, and so does a request to a port that is not the sidecar's."""
+    """An exec probe may query the server, and so does a request to a port that is not the sidecar's."""
     probe = sidecar["readinessProbe"]
     request = probe.get("httpGet") or probe.get("tcpSocket") or probe.get("grpc")
     if not request or not WATCHER.search(f"{sidecar['name']} {image_name(sidecar)}"):
@@ -72,13 +72,13 @@ def add_readiness_probe(workload: Workload, application: Application) -> Patch |
 
 
 def _service_port(workload: Workload) -> Obj | None:
-    """A connection to the port to which one of its Services sends its clients."""
+    """A TCP probe of the target port of one of its Services."""
     port = next((port for service in workload.services for port in service["spec"].get("ports") or ()), None)
     return port and {"tcpSocket": {"port": port.get("targetPort") or port["port"]}}
 
 
 def _health_check(container: Obj, ordered: bool, recognised: Recognised) -> Obj | None:
-    """The health check of the server if it is known, else a connection to its port for clients, or to its first one."""
+    """The health check of the server if it is known, else a TCP probe of its client port, or of its first one."""
     image, ports = container.get("image", "").lower(), container.get("ports") or ()
     for watcher in (name for name in watcher_names() if name in image or name in container.get("name", "")):
         return {"tcpSocket": {"port": ports[0]["containerPort"] if ports else by_name()[watcher].server.port}}
@@ -101,7 +101,7 @@ def _health_check(container: Obj, ordered: bool, recognised: Recognised) -> Obj 
 
 
 def _port_of(readiness: Readiness) -> object:
-    """Return the number or name of the port that its probe asks; None for a command."""
+    """Return the number or name of the port that its probe checks; None for a command."""
     return next((request.get("port") for request in readiness.probe.values() if isinstance(request, dict)), None)
 
 
@@ -111,7 +111,7 @@ READY_AFTER = "sim.quorate.dev/ready-after"
 """Not start-after: that time passes before the container starts, when no probe runs yet."""
 KILLING_PROBES = ("startupProbe", "livenessProbe")
 ONLY_THE_PROCESS = r"\b(?:pgrep|pidof|kill -0|ps )|^(?:/bin/)?true$"
-"""Commands that succeed from the first moment on."""
+"""Commands that succeed as soon as the process starts."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -175,7 +175,7 @@ def declared_duration(workload: AuditedWorkload, annotation: str) -> Duration:
 
 
 def slow_start(workload: AuditedWorkload, container: Obj) -> SlowStart | None:
-    """Return the best reason to believe that the container is killed before it has started; None if there is none."""
+    """Return the best evidence that the container is killed before it has started; None if there is none."""
     field = first_killing_probe(container)
     if not field:
         return None
@@ -275,7 +275,7 @@ def readiness_probe_missing(scope: Scope) -> Iterator[Finding]:
         )
         # Unknown software may well serve with the few members that an ordinary update leaves.
         drills = UPDATES if application.is_known else UPDATES[::-1]
-        # The probe of a sidecar passes whatever the server does, but a rehearsal would take it for the server's.
+        # The probe of a sidecar passes whatever the server does, but a rehearsal would mistake it for the server's.
         sidecars = [(w.obj, c["name"]) for w in lacking for c in w.pod_spec["containers"] if c.get("readinessProbe")]
         setup = tuple(edit_container(obj, name, {"readinessProbe": None}) for obj, name in sidecars)
         fact = f"no container of {names} has a readiness probe"
@@ -417,7 +417,7 @@ def _simulate_slow_start(container: str, takes: Duration, trial: Trial) -> Simul
 
 
 def _for_slow_start(obj: Obj, workload: str, container: str) -> Obj:
-    """Shorten the first start, so that the members can be deployed; and take the probes from sidecars, which a drill slows down, too.
+    """Shorten the first start so that the members can be deployed, and remove sidecar probes, which a drill also slows down.
 
     With no time at all, a container would pass its startup probe before the drill has slowed it down.
     """
@@ -500,7 +500,7 @@ def _simulate_quorum_loss(only_leader: bool, lasting: Duration, trial: Trial) ->
 
 
 def _killed_healthy_pod(trial: Trial, objects: Sequence[Obj], only_leader: bool, lasting: Duration) -> str:
-    """Keep all members but one away, or none if the probe asks for the leader. Return that one if it is killed meanwhile."""
+    """Keep all members but one down, or none if the probe checks for the leader. Return that one if it is killed meanwhile."""
     run = drill_runner(trial, objects)
     application, own = run.application, [run.workload.pod_name(o) for o in run.workload.ordinals]
     member = next((name for name in own if name != application.leader), own[0])
@@ -523,9 +523,9 @@ GRACE_FIELD = "spec.template.spec.terminationGracePeriodSeconds"
 FEW_SECONDS = 5 * SECOND
 MIN_PROPOSED = 2 * MINUTE
 REPLACED_WITHIN = 5 * SECOND
-"""From the kill of a pod to the creation of its successor. After a longer time something else has held that up."""
+"""From the kill of a pod to the creation of its successor. After a longer time something else has delayed it."""
 BEGINS_WITH_SLEEP = r"(?:\S*sh -\w*c\s+)?(?:\S*/)?sleep\s+\d+[smh]?"
-"""A sleep later in a command may follow the signal to stop, or stand in a branch."""
+"""A sleep later in a command may follow the signal to stop, or be in a branch."""
 
 
 @check(

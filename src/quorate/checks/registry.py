@@ -1,4 +1,4 @@
-"""Finds the checks in the modules of this package: there is no other list."""
+"""Find the checks in the modules of this package: there is no other list."""
 
 from collections.abc import Sequence
 from functools import cache

@@ -15,9 +15,8 @@ POLICIES = "validatingadmissionpolicies.admissionregistration.k8s.io"
 POLICY_BINDINGS = "validatingadmissionpolicybindings.admissionregistration.k8s.io"
 
 
-# The command that makes a dump of all that an audit reads.
-#
-# A list without objects does not say what was asked for. So the command notes that beside the objects, if kubectl has succeeded.
+# The command that dumps all that an audit reads. An empty list does not show what was requested, so the command records
+# that beside the objects, if kubectl succeeded.
 
 RESOURCES = (
     SETS,

@@ -56,7 +56,7 @@ def are_all_ready(workload: AuditedWorkload) -> bool:
 
 
 def min_age(workload: AuditedWorkload) -> Duration | None:
-    """Return for how long, at least, the update has not moved; None if that is unknown.
+    """Return the minimum time for which the update has been stalled; None if that is unknown.
 
     kubectl leaves managedFields out of a dump. Then the youngest pod of the newest revision is used.
     """
@@ -305,7 +305,7 @@ def _blocked_now(workload: AuditedWorkload, pod: Obj) -> Finding:
 
 
 def _needs_its_last_member(workload: AuditedWorkload) -> bool:
-    """Whether a group has no quorum without the member that an update replaces first. Shards without replicas are no such group."""
+    """Whether a group has no quorum without the member that an update replaces first. Shards without replicas do not count."""
     application = workload.application
     if application is None or workload.operator or not application.is_known:
         return False

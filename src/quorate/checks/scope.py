@@ -91,7 +91,7 @@ class AuditedWorkload(Workload):
 
     @cached_property
     def operator_entry(self) -> Operator | None:
-        """What is known of the operator that makes it: by its resource, or by the labels of its pods."""
+        """What is known of the operator that creates it: by its resource, or by the labels of its pods."""
         if self.translation is not None:
             return self.translation.operator
         is_operated = self.made_from or self.is_equivalent or self.on_delete or controller_of(self.obj)
@@ -99,7 +99,7 @@ class AuditedWorkload(Workload):
 
     @cached_property
     def translation(self) -> Translation | None:
-        """That of its custom resource, if the manifests have it."""
+        """The translation of its custom resource, if the manifests have it."""
         found = (t for t in self.scope.evidence.translations if is_made_by(t.operator, t.resource.obj, self.obj))
         return next(found, None)
 
@@ -115,7 +115,7 @@ class AuditedWorkload(Workload):
 
     @cached_property
     def owner(self) -> Owner | None:
-        """The operator or GitOps tool that its references and marks name."""
+        """The operator or GitOps tool that its ownerReferences, labels and annotations name."""
         obj = self.pods[0] if self.is_equivalent and self.pods else self.obj
         entry = self.operator_entry
         if entry is not None and (controller_of(obj) or {}).get("kind") != entry.kind:
@@ -169,7 +169,7 @@ class Scope:
         return self.evidence.get(resource, self._namespace_of(resource), name)
 
     def volume_of(self, claim: Obj | None) -> Obj | None:
-        """Return the PersistentVolume that the claim names; None if it names none, or that was not read."""
+        """Return the PersistentVolume that the PVC names; None if it names none, or that was not read."""
         return self.get(VOLUMES, field_at(claim, "spec").get("volumeName") or "")
 
     def was_read(self, resource: str) -> bool:
@@ -198,7 +198,7 @@ class Scope:
 
     @cached_property
     def workloads(self) -> tuple[AuditedWorkload, ...]:
-        """The StatefulSets, also those at 0 replicas; what stands for an operator's pods; the Deployments that hold data."""
+        """The StatefulSets (also at 0 replicas), equivalents of operator-managed pods, and stateful Deployments."""
         return tuple(audited_workloads(self)) if self.namespace else ()
 
     def selects(self, obj: Obj) -> bool:
@@ -229,7 +229,7 @@ class Scope:
 
     @cached_property
     def _by_ref(self) -> dict[ObjectRef | None, AuditedWorkload]:
-        """A custom resource stands for the first workload that is made of it."""
+        """A custom resource maps to the first workload that is created from it."""
         made: dict[ObjectRef | None, AuditedWorkload]
         made = {w.translation.ref: w for w in reversed(self.workloads) if w.translation is not None}
         return {**made, **{w.ref: w for w in self.workloads}}

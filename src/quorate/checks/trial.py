@@ -81,7 +81,7 @@ class Simulator(Protocol):
         ...
 
     def copy_of(self, objects: Mapping[str, Sequence[Obj]], namespace: str, now: Instant) -> World:
-        """Return a simulated cluster with these objects of a cluster, by resource, as they are: nodes, pods, claims, volumes."""
+        """Return a simulated cluster with these objects of a cluster, by resource, as they are: nodes, pods, PVCs, PVs."""
         ...
 
 
@@ -89,7 +89,7 @@ class Simulator(Protocol):
 class Trial:
     """What a Simulation gets.
 
-    objects         the workloads of the application with their PDBs, Services, configuration, claims and classes, as manifests.
+    objects         the workloads of the application with their PDBs, Services, configuration, PVCs and classes, as manifests.
                     Empty if the finding has no workload
     workload        the title of the finding's workload
     changes         those of the finding's fix
@@ -289,7 +289,7 @@ def _with_settings_of_others(workload: AuditedWorkload) -> Obj:
 
 
 def _with_valid_images(obj: Obj) -> Obj:
-    """A pipeline fills in such images as ${REGISTRY}/postgres:${TAG}. As they are, no pod would start and nothing be simulated."""
+    """A pipeline fills in such images as ${REGISTRY}/postgres:${TAG}. Unchanged, they would keep every pod from starting."""
     spec = obj["spec"]["template"]["spec"]
     fields = [f for f in ("containers", "initContainers") if any(map(_has_invalid_image, spec.get(f) or ()))]
     if not fields:
@@ -330,8 +330,10 @@ def voters_of(application: Application) -> list[Member]:
 
 
 def third_voter(peers: Sequence[AuditedWorkload], application: Application) -> tuple[Edit, ...]:
-    """Return a change for a set of two members that only vote and must both serve. As it is, they fail every drill,
-    which hides what happens to the members with data. The check members-even reports them.
+    """Return a change for a StatefulSet of two members that only vote and must both serve.
+
+    As it is, they fail every drill, which hides what happens to the members with data. The check members-even reports
+    them.
     """
     voters = voters_of(application)
     titles = {m.workload.title for m in voters}

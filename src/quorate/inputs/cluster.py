@@ -1,4 +1,4 @@
-"""What an audit reads from a live cluster, the most important first. What no object calls for is left out."""
+"""What an audit reads from a live cluster, the most important first. Lists that no object needs are skipped."""
 
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress
@@ -49,7 +49,7 @@ ROLES_OF_EVERYONE = frozenset(
         "system:cluster-trust-bundle-discovery",
     }
 )
-"""Every cluster binds them to all service accounts. They allow nothing about claims."""
+"""Every cluster binds them to all service accounts. They allow nothing on PVCs."""
 
 
 def read_cluster(
@@ -81,7 +81,7 @@ def read_cluster(
 
 
 def _may_have(read: Evidence, *resources: str) -> bool:
-    """What could not be read may have anything that calls for more."""
+    """An unread list may contain anything that needs further lists."""
     return any(read.why_unread(r) or read.objects.count(r) for r in resources)
 
 
@@ -104,7 +104,7 @@ def _has_other_stateful_workloads(objects: Indexer) -> bool:
 
 
 def _has_claims(read: Evidence) -> bool:
-    """Or will have them."""
+    """Whether there are PVCs, or will be."""
     has_templates = any(s["spec"].get("volumeClaimTemplates") for s in read.list(SETS))
     return _may_have(read, CLAIMS) or bool(read.why_unread(SETS)) or has_templates or _names_claims(read)
 
@@ -115,7 +115,7 @@ def _names_claims(read: Evidence) -> bool:
 
 
 def _has_scripts(read: Evidence) -> bool:
-    """Whether there is a CronJob, and a claim that it could delete."""
+    """Whether there is a CronJob, and a PVC that it could delete."""
     return _may_have(read, CRON_JOBS) and _has_claims(read)
 
 
@@ -152,7 +152,7 @@ def _roles_of_scripts(read: Evidence) -> Iterator[tuple[str, Obj]]:
 
 
 def _needs_version(read: Evidence) -> bool:
-    """Whether a budget lacks a field that is advised only from some version on."""
+    """Whether a PDB lacks a field that is advised only from some version on."""
     return any("unhealthyPodEvictionPolicy" not in budget["spec"] for budget in read.list(BUDGETS))
 
 
@@ -173,7 +173,7 @@ NEEDS = (
     _need(PODS),
     _need(DEPLOYMENTS),
     _need(CLAIMS),
-    _need(VOLUMES),  # a released volume outlives its claim and its workload
+    _need(VOLUMES),  # a released volume outlives its PVC and its workload
     _need(SERVICES, _has_workloads),
     _need("configmaps", _has_workloads),
     _need(BUDGETS, _is_stateful),
@@ -196,7 +196,7 @@ NEEDS = (
     _need(POLICY_BINDINGS, _script_may_delete_claims),
     _need(POLICIES, _policy_may_refuse_it),
 )
-"""Each condition asks only about lists above it.
+"""Each condition depends only on lists above it.
 
 If all are needed, the last ones exceed the limit of requests, and are reported as not read.
 """

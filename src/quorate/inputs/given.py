@@ -281,7 +281,7 @@ class Input:
             from quorate.sources.manifests.reader import check_auditable
 
             found = self.read_manifests(on_progress)
-            for given in found:  # no objects, as from a program that has failed, is an error and no pass
+            for given in found:  # no objects, as from a failed program, is an error and not a pass
                 check_auditable(given)
         if not (self.prometheus or self.alertmanager):
             return found
@@ -334,7 +334,7 @@ class Input:
         return [*paths, *(root_of([path]) for path in paths)]
 
     def read_changed(self, on_progress: Progress = _silent) -> list[Evidence]:
-        """Take the paths for changed files, and read the applications that use them. Raises ManifestError."""
+        """Treat the paths as changed files, and read the applications that use them. Raises ManifestError."""
         from quorate.sources.repository.reader import read_changed
 
         return read_changed(self.paths, self.namespace or "", self.render_options, on_progress)

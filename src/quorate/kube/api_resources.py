@@ -41,7 +41,7 @@ class APIResource:
     list_kind: str = ""
     stored_as: str = ""
     custom: Any = field(default=None, compare=False, repr=False)
-    # Each write reads these many times, so they are made once.
+    # Each write reads these many times, so they are computed once.
     group_resource: str = field(init=False, compare=False, repr=False)
     stored_resource: str = field(init=False, compare=False, repr=False)
     api_version: str = field(init=False, compare=False, repr=False)
@@ -153,7 +153,7 @@ def by_kind(api_version: str, kind: str) -> APIResource | None:
 
 def resource_of(obj: dict[str, Any]) -> str:
     """Return the resource of an object's kind: "statefulsets.apps". For a custom resource it is the usual plural."""
-    # Text that was cut off may have a number here.
+    # Truncated text may have a number here.
     api_version, kind = str(obj.get("apiVersion", "")), obj.get("kind", "")
     known = by_kind(api_version, kind)
     if known is not None:

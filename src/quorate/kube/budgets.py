@@ -19,14 +19,14 @@ def needs_scale(spec: Obj) -> bool:
 
 
 def holds_orphans(spec: Obj) -> bool:
-    """Whether it lets no pod without a controller be evicted, as it cannot tell how many there should be."""
+    """Whether it blocks the eviction of pods without a controller, because their expected number is unknown."""
     return not expected_and_desired(spec, replicas=0, pods=1)[0]
 
 
 def expected_and_desired(spec: Obj, replicas: int, pods: int) -> tuple[int, int]:
     """Return (expectedPods, desiredHealthy) for `pods` selected pods whose controllers want `replicas`.
 
-    Percentages are rounded up. A budget with neither limit expects no pods. Raises ValueError for an invalid limit.
+    Percentages are rounded up. A PDB with neither limit expects no pods. Raises ValueError for an invalid limit.
     """
     max_unavailable, min_available = spec.get("maxUnavailable"), spec.get("minAvailable")
     if max_unavailable is not None:
@@ -37,7 +37,7 @@ def expected_and_desired(spec: Obj, replicas: int, pods: int) -> tuple[int, int]
 
 
 def disruptions_allowed(expected: int, desired: int, healthy: int) -> int:
-    """While no pods are expected none may go, so that new pods are not evicted before they are counted."""
+    """While no pods are expected none may be evicted, so that new pods are not evicted before they are counted."""
     return max(0, healthy - desired) if expected > 0 else 0
 
 
@@ -81,7 +81,7 @@ class Budget:
 
     @property
     def pods(self) -> int:
-        """How many pods it is about."""
+        """The number of pods that it covers."""
         return int(status_of(self.obj).get("expectedPods") or self.replicas)
 
     @property
@@ -96,7 +96,7 @@ class Budget:
 
     @property
     def allowed(self) -> int:
-        """How many evictions it allows now: what its status says, as that decides them; without one, what it will say."""
+        """How many evictions it allows now: from its status, which is authoritative; without one, as the status will be."""
         reported = status_of(self.obj).get("disruptionsAllowed")
         return allowed_evictions(self.obj, self.pods, self.healthy) if reported is None else int(reported)
 
@@ -108,17 +108,17 @@ def allowed_evictions(budget: Obj, replicas: int, healthy: int | None = None) ->
 
 
 def budgets_selecting(budgets: Iterable[Obj], labels: Mapping[str, str] | None) -> list[Obj]:
-    """Return those budgets of a namespace that select a pod with these labels."""
+    """Return the PDBs of a namespace that select a pod with these labels."""
     return [budget for budget in budgets if matches(spec_of(budget).get("selector"), labels)]
 
 
 def is_healthy(pod: Obj) -> bool:
-    """Whether a budget counts the pod."""
+    """Whether a PDB counts the pod as healthy."""
     return is_ready(pod) and not is_terminating(pod)
 
 
 def is_observed(budget: Obj) -> bool:
-    """Whether the status belongs to the present spec. Until then the API server evicts no pod."""
+    """Whether the status belongs to the current spec. Until then the API server evicts no pod."""
     return int(status_of(budget).get("observedGeneration") or 0) >= int(budget["metadata"].get("generation") or 0)
 
 
@@ -136,10 +136,10 @@ def lets_unready_go(budget: Obj) -> bool:
 
 
 def refusal(pods: Sequence[Obj], budgets: Sequence[Obj], *, evict: bool = False) -> str:
-    """Return why the budgets of their namespace, by their status, do not let these pods go at once; "" if they do.
+    """Return why the status of their namespace's PDBs forbids disrupting these pods at once; "" if it allows it.
 
-    Kubernetes asks no budget before a deletion; we do, for pods that are ready. `evict`: the rules of the Eviction API apply, by
-    which an unready pod may need the budget too, and a pod of two budgets never goes.
+    Kubernetes ignores PDBs for deletions; we respect them for ready pods. With `evict` the Eviction API's rules apply:
+    an unready pod may need the PDB too, and a pod with two PDBs is never evicted.
     """
     disruptions: dict[str, int] = {}
     for pod in pods:

@@ -7,9 +7,8 @@ from typing import Any, Generic, ParamSpec, TypeVar
 import orjson
 
 # Results remembered by the identity of an object that never changes, such as a committed API object or a part of one.
-#
-# An entry holds its object, so that no other object can get the same `id`. Caches belong to modules, never to a world: a world
-# is pickled, and ids mean nothing afterwards.
+# An entry holds its object, so that no other object can get the same `id`. Caches belong to modules, never to a World:
+# that is pickled, and ids mean nothing afterwards.
 
 T = TypeVar("T")
 R = TypeVar("R")
@@ -20,7 +19,7 @@ SIZE = 2048
 class IdentityCache(Generic[R]):
     """Holds the entries that were used last: at least `size`, at most twice as many.
 
-    Where a call is too much, `recent.get(id(obj))` gives (obj, result) of most entries, else None.
+    Where a call is too slow, `recent.get(id(obj))` gives (obj, result) of most entries, else None.
     """
 
     def __init__(self, size: int = SIZE) -> None:
@@ -73,10 +72,9 @@ def trimmed(json: bytes) -> bytes:
     return memoryview(json).tobytes()
 
 
-# Remembers which contents have passed a check, so that what the pods of a template share is checked once.
-#
-# The key is the JSON of a value, which takes a tenth of the time that a walk through it takes. Unlike the identity of an object,
-# it stays true if a client changes the object later, and it is the same in every fork of a world and in every HTTP body.
+# Remembers which contents have passed a check, so that what the pods of a template share is checked once. The key is
+# the value's JSON, which takes a tenth of the time of a walk. Unlike object identity, it stays valid if a client
+# changes the object later, and is the same in every fork of a World and in every HTTP body.
 
 P = ParamSpec("P")
 
@@ -130,7 +128,7 @@ def skipping_unchanged(change: Callable[..., Any]) -> Callable[..., Any]:
             text = orjson.dumps(value, option=_PLAIN)
         except TypeError:
             return change(value)
-        # The comparison tells apart what has the same JSON, such as a tuple and a list.
+        # The comparison distinguishes values with the same JSON, such as a tuple and a list.
         if text in copies and copies.get(text) == value:
             return value
         new = change(value)

@@ -21,7 +21,7 @@ class CertificateRequest(NamedTuple):
 
 def request_of(obj: dict[str, Any]) -> CertificateRequest:
     """Read spec.request of a CertificateSigningRequest. Raises ValueError."""
-    from cryptography import x509  # large, and few worlds have requests
+    from cryptography import x509  # large, and few clusters have requests
     from cryptography.x509.oid import NameOID
 
     request = x509.load_pem_x509_csr(b64decode(obj["spec"].get("request") or ""))

@@ -25,14 +25,14 @@ from quorate.kube.regexes import lazy_regex
 from quorate.kube.selectors import selector
 
 BIND_COMPLETED = "pv.kubernetes.io/bind-completed"
-"""On a claim that has been bound. If its volume is missing after that, the claim is Lost."""
+"""On a PVC that has been bound. If its PV is missing after that, the PVC is Lost."""
 BOUND_BY_CONTROLLER = "pv.kubernetes.io/bound-by-controller"
-"""On a claim or volume: the controller chose the binding, so the controller may undo it."""
+"""On a PVC or PV: the controller chose the binding, so the controller may undo it."""
 PROVISIONED_BY = "pv.kubernetes.io/provisioned-by"
 STORAGE_PROVISIONER = "volume.kubernetes.io/storage-provisioner"
 BETA_STORAGE_PROVISIONER = "volume.beta.kubernetes.io/storage-provisioner"
 SELECTED_NODE = "volume.kubernetes.io/selected-node"
-"""On a claim of a WaitForFirstConsumer class: the node that the scheduler chose. Provisioning starts then."""
+"""On a PVC of a WaitForFirstConsumer class: the node that the scheduler chose. Provisioning starts then."""
 BETA_CLASS = "volume.beta.kubernetes.io/storage-class"
 DEFAULT_CLASS = "storageclass.kubernetes.io/is-default-class"
 BETA_DEFAULT_CLASS = "storageclass.beta.kubernetes.io/is-default-class"
@@ -55,13 +55,13 @@ def annotation(obj: Obj, name: str) -> str | None:
 
 
 def storage_class_name(obj: Obj) -> str:
-    """The storage class of a claim or a volume; "" for none. The beta annotation takes precedence over the field."""
+    """The StorageClass of a PVC or a PV; "" for none. The beta annotation takes precedence over the field."""
     beta = annotations_of(obj).get(BETA_CLASS)
     return str(beta) if beta is not None else obj["spec"].get("storageClassName") or ""
 
 
 def has_class(claim: Obj) -> bool:
-    """Whether the claim names a class, including "" for no class. Only other claims get the default class."""
+    """Whether the PVC names a class, including "" for no class. Only other PVCs get the default class."""
     return annotation(claim, BETA_CLASS) is not None or claim["spec"].get("storageClassName") is not None
 
 
@@ -75,12 +75,12 @@ def default_class(classes: Iterable[Obj]) -> Obj | None:
 
 
 def waits_for_consumer(storage_class: Obj | None) -> bool:
-    """Whether claims of the class are bound only after a pod that uses them has been scheduled."""
+    """Whether PVCs of the class are bound only after a pod that uses them has been scheduled."""
     return storage_class is not None and storage_class.get("volumeBindingMode") == "WaitForFirstConsumer"
 
 
 def is_volume_bound_to(volume: Obj, claim: Obj) -> bool:
-    """Whether the volume's claimRef names this claim. A claimRef without uid matches any claim of that name."""
+    """Whether the PV's claimRef names this PVC. A claimRef without uid matches any PVC of that name."""
     ref, meta = volume["spec"].get("claimRef"), claim["metadata"]
     if not ref or ref.get("name") != meta["name"] or ref.get("namespace") != meta["namespace"]:
         return False
@@ -88,7 +88,7 @@ def is_volume_bound_to(volume: Obj, claim: Obj) -> bool:
 
 
 def requested_storage(claim: Obj) -> str:
-    """The storage that the claim requests, as a quantity."""
+    """The storage that the PVC requests, as a quantity."""
     return str(field_at(claim["spec"], "resources", "requests").get("storage") or "0")
 
 
@@ -97,7 +97,7 @@ def capacity(volume: Obj) -> str:
 
 
 def access_modes_match(claim: Obj, volume: Obj) -> bool:
-    """Whether the volume has all access modes that the claim requests."""
+    """Whether the PV has all access modes that the PVC requests."""
     wanted, offered = claim["spec"].get("accessModes") or (), volume["spec"].get("accessModes") or ()
     return wanted == offered or set(wanted) <= set(offered)
 
@@ -111,7 +111,7 @@ def attributes_class(obj: Obj) -> str:
 
 
 def satisfies_claim(volume: Obj, claim: Obj) -> bool:
-    """Whether the volume meets the requirements that apply even if it is reserved for the claim."""
+    """Whether the PV meets the requirements that apply even if it is reserved for the PVC."""
     if volume["spec"].get("claimRef") and not is_volume_bound_to(volume, claim):
         return False
     offered, requested = capacity(volume), requested_storage(claim)
@@ -124,7 +124,7 @@ def satisfies_claim(volume: Obj, claim: Obj) -> bool:
 
 
 def is_available_for(volume: Obj, claim: Obj) -> bool:
-    """Whether a volume that is not reserved for the claim may be chosen for it: phase, class and labels."""
+    """Whether a PV that is not reserved for the PVC may be chosen for it: phase, class and labels."""
     label_selector = claim["spec"].get("selector")
     return (
         status_of(volume).get("phase") == "Available"
@@ -142,7 +142,7 @@ def with_annotations(obj: Obj, new: dict[str, str]) -> Obj:
 
 
 def with_claim_ref(volume: Obj, claim: Obj) -> Obj:
-    """Return the volume bound to the claim: the same object if it is already (GetBindVolumeToClaim)."""
+    """Return the PV bound to the PVC: the same object if it is already (GetBindVolumeToClaim)."""
     meta, ref = claim["metadata"], volume["spec"].get("claimRef")
     is_reserved = is_volume_bound_to(volume, claim)
     updated = volume
@@ -155,7 +155,7 @@ def with_claim_ref(volume: Obj, claim: Obj) -> Obj:
 
 
 def claims_of(reader: Reader, pod: Obj) -> list[Obj]:
-    """Return those claims of a pod that exist."""
+    """Return the existing PVCs of a pod."""
     claims = (reader.get(CLAIMS, namespace_of(pod), name) for name in claim_names(pod))
     return [claim for claim in claims if claim is not None]
 
@@ -224,11 +224,11 @@ def allows_multi_attach(volume: Obj) -> bool:
 
 
 def is_growing(claim: Obj) -> bool:
-    """Whether a claim has a volume that is smaller than its request."""
+    """Whether a PVC's volume is smaller than its request."""
     capacity = (status_of(claim).get("capacity") or {}).get("storage")
     return bool(capacity) and compare(capacity or "0", requested_storage(claim)) < 0
 
 
 def is_on_nodes(name: str) -> bool:
-    """Whether the name of a provisioner or StorageClass tells that its volumes are on the disks of the nodes, like local-path."""
+    """Whether the name of a provisioner or StorageClass indicates node-local disks, like local-path."""
     return _LOCAL.search(name) is not None

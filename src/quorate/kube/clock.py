@@ -12,11 +12,11 @@ HOUR: Duration = 60 * MINUTE
 DAY: Duration = 24 * HOUR
 
 EPOCH: Instant = 1_767_225_600 * SECOND
-"""The start of virtual time: 2026-01-01T00:00:00Z, the same for every world so that runs compare."""
+"""The start of virtual time: 2026-01-01T00:00:00Z, the same for every simulation so that runs are comparable."""
 
 
 class Clock:
-    """The virtual time of a world. Only the simulation loop moves it, and only forwards. `instant` is now."""
+    """The virtual time of a simulation. Only the simulation loop moves it, and only forwards. `instant` is now."""
 
     def __init__(self, start: Instant = EPOCH) -> None:
         self.instant = start

@@ -1,6 +1,6 @@
-"""The one reader of files that people write by hand: configuration, drills, playbooks, objectives, the software catalogue.
+"""The reader of hand-written files: configuration, drills, playbooks, SLOs, the software catalog.
 
-msgspec checks a value against a type. This module finds the lines of its mistakes and says what to write instead.
+msgspec checks a value against a type. This module finds the lines of the errors and says what to write instead.
 """
 
 from collections.abc import Collection, Iterable, Iterator, Mapping
@@ -21,7 +21,7 @@ T = TypeVar("T")
 Text = Annotated[str, msgspec.Meta(pattern=r"\S", description="a text")]
 """Not empty. The description of a `Meta` completes the message "write ..."."""
 Texts = str | tuple[str, ...]
-"""One text stands for a list of one: see `listed`."""
+"""A single text counts as a list of one: see `listed`."""
 _KINDS = {str: "a text", bool: "true or false", int: "a whole number", float: "a number", dict: "a map", list: "a list"}
 
 
@@ -97,7 +97,7 @@ class Field:
     @overload
     def read(self, kind: object) -> Any: ...
     def read(self, kind: Any) -> Any:
-        """Return the value as this type. The error has a line for each mistake."""
+        """Return the value as this type. The error has a line for each problem."""
         try:
             return msgspec.convert(self.value, kind)
         except msgspec.ValidationError:
@@ -137,7 +137,7 @@ class Field:
         return [self[key].error(f"unknown field ({suggestion(key, known)})") for key in keys if key not in known]
 
     def _mistakes(self, kind: Any) -> list[ConfigError]:
-        """Go down to the innermost values that msgspec refuses. It reports only the first, and without its line."""
+        """Find the innermost values that msgspec rejects. It reports only the first, and without its line."""
         try:
             msgspec.convert(self.value, kind)
         except msgspec.ValidationError as error:

@@ -379,7 +379,7 @@ SHARED_BY_PODS = {
 """The large fields that many pods have in common: those of a template, those that change in the same second."""
 
 _OMITTED: Any = object()
-"""Stands for a value that is left out."""
+"""Marks an omitted value."""
 
 
 class _Struct:

@@ -172,7 +172,7 @@ class _Builder:
         return out
 
     def _merge(self, node: Any, out: dict[str, Any]) -> None:
-        """Add the keys of a map, or of several with the first one winning. Like Go, replace keys that stand before "<<"."""
+        """Add the keys of a map, or of several with the first one winning. Like Go, replace keys that come before "<<"."""
         nodes = reversed(node.value) if node.__class__ is SequenceNode else (node,)
         for part in nodes:
             if part.__class__ is not MappingNode:
@@ -220,7 +220,7 @@ def _plain(text: str) -> Any:
 
 
 def _scalar(node: Any) -> Any:
-    """Return the JSON value of a scalar with this tag. JSON does not tell 3.0 from 3."""
+    """Return the JSON value of a scalar with this tag. JSON does not distinguish 3.0 from 3."""
     value = _tagged(node)
     if value.__class__ is float:
         if not abs(value) < float("inf"):

@@ -1,7 +1,7 @@
 """Objects of all resources, by key and by index (client-go: cache.Indexer). The store and the informers' caches are these.
 
-An index function returns the values under which an object can be found. An index is built when it is first read, and kept up
-to date from then on: most worlds and dumps never read most indexes.
+An index function returns the values under which an object can be found. An index is built when it is first read, and
+kept up to date from then on: most simulations and dumps never read most indexes.
 """
 
 from bisect import bisect_left

@@ -141,7 +141,7 @@ def registry_host(image: str) -> str:
     return "registry-1.docker.io" if name == "docker.io" else name
 
 
-# The well-known labels of nodes that tell where they are.
+# The well-known topology labels of nodes.
 
 HOSTNAME = "kubernetes.io/hostname"
 ZONE, REGION = "topology.kubernetes.io/zone", "topology.kubernetes.io/region"

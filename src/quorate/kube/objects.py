@@ -195,7 +195,7 @@ WORKLOADS = {
 
 
 def hash_label(kind: str) -> str:
-    """Return the label that tells of which revision of its controller a pod is."""
+    """Return the label that holds a pod's controller revision."""
     return "pod-template-hash" if kind in ("Deployment", "ReplicaSet") else "controller-revision-hash"
 
 
@@ -234,7 +234,7 @@ def updated_pod_condition(pod: Obj, type: str, status: str, reason: str, message
 
 
 def label_of(obj: Obj) -> str:
-    """Return how sentences name it: "StatefulSet/db"."""
+    """Return its name for messages: "StatefulSet/db"."""
     return f"{obj['kind']}/{name_of(obj)}"
 
 

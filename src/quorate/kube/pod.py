@@ -67,7 +67,7 @@ def sidecar_statuses(pod: Obj) -> list[Obj]:
 
 
 def available_at(pod: Obj, min_ready_seconds: int) -> Instant | None:
-    """When a ready pod counts as available; None while it is not ready, or if nobody knows since when it is."""
+    """When a ready pod counts as available; None while it is not ready, or if its ready time is unknown."""
     found = condition(pod, "Ready")
     if found is None or found["status"] != "True":
         return None
@@ -100,7 +100,7 @@ def grace_period(pod: Obj) -> Duration:
 
 
 def claim_names(pod: Obj) -> list[str]:
-    """The claims that the pod mounts; a generic ephemeral volume's claim is POD-VOLUME."""
+    """The PVCs that the pod mounts; a generic ephemeral volume's PVC is POD-VOLUME."""
     out = []
     for volume in pod["spec"].get("volumes") or ():
         if "persistentVolumeClaim" in volume:

@@ -74,7 +74,7 @@ def scopes_of(quota: Obj) -> tuple[Scope, ...]:
 
 
 def matches_scopes(resource: str, obj: Obj, scopes: tuple[Scope, ...]) -> bool:
-    """Whether an object is in all these scopes. Only pods and, for one scope, claims can be."""
+    """Whether an object is in all these scopes. Only pods and, for one scope, PVCs can be."""
     return all(_in_scope(resource, obj, scope) for scope in scopes)
 
 
@@ -227,9 +227,8 @@ def unspecified_resources(pod: Obj, names: Iterable[str]) -> str:
     return "; ".join(f"{name} for: {','.join(sorted(missing[name]))}" for name in sorted(missing))
 
 
-# The quota usage of the pods and claims in each namespace, updated with every change.
-#
-# Totals are kept only for namespaces with quotas. Elsewhere a change costs one dictionary look-up.
+# The quota usage of the pods and PVCs in each namespace, updated with every change.  Totals are kept only for
+# namespaces with quotas. Elsewhere a change costs one dictionary look-up.
 
 Lister = Callable[[str, str], Iterable[Obj]]
 

@@ -255,7 +255,7 @@ def _plain(shape: str) -> Type:
 
 
 def minor_version(text: str) -> tuple[int, int] | None:
-    """Return (1, 35) for "1.35" and "v1.35.2-gke.1"; None if the text is no version."""
+    """Return (1, 35) for "1.35" and "v1.35.2-gke.1"; None if the text is not a version."""
     found = re.match(r"v?(\d+)\.(\d+)", text)
     return (int(found[1]), int(found[2])) if found is not None else None
 

@@ -438,7 +438,7 @@ class SelectorIndex:
         entries = [(selector, obj) for selector, obj in objects if not selector.nothing]
         counts = Counter(pair for selector, _ in entries for pair in _required(selector))
         for number, (selector, obj) in enumerate(entries):
-            # Many selectors require a label such as that of the release: the rarest tells most.
+            # Many selectors require a label such as that of the release: the rarest is the most selective.
             pair = min(_required(selector), key=counts.__getitem__, default=None)
             self._by_pair.setdefault(pair, []).append((number, selector, obj))
 

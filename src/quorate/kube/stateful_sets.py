@@ -1,4 +1,4 @@
-"""The names of a StatefulSet's pods and claims, which only this module builds or parses, and what its spec says about them."""
+"""The names of a StatefulSet's pods and PVCs, which only this module builds or parses, and what its spec says about them."""
 
 import re
 from functools import lru_cache
@@ -14,7 +14,7 @@ FROZEN = 2**31 - 1
 
 
 def ordinals(obj: Obj) -> range:
-    """Return the ordinals of a set's members."""
+    """Return the ordinals of a StatefulSet's members."""
     spec = obj["spec"]
     start, replicas = int((spec.get("ordinals") or {}).get("start") or 0), spec.get("replicas")
     return range(start, start + (1 if replicas is None else int(replicas)))
@@ -45,12 +45,12 @@ def is_unobserved(obj: Obj) -> bool:
     return int(status_of(obj).get("observedGeneration") or 0) < int(obj["metadata"].get("generation") or 0)
 
 
-# The names of a StatefulSet's pods and claims. Only this module builds or parses them.
+# The names of a StatefulSet's pods and PVCs. Only this module builds or parses them.
 
 STATEFULSETS, PODS = "statefulsets.apps", "pods"
 REVISIONS = "controllerrevisions.apps"
 RECORD_PREFIX, RECORD_LABEL = "quorate-change-", "quorate.dev/change"
-"""The ConfigMap in which Quorate records a running change: its name before that of the set, and its label with the kind."""
+"""The ConfigMap that records a running change: the prefix before the StatefulSet's name, and the label with the kind."""
 
 _POD = re.compile(r"(.*)-([0-9]+)\Z")
 _MAX_ORDINAL = 2**31 - 1
@@ -62,24 +62,24 @@ def pod_name(set_name: str, ordinal: int) -> str:
 
 
 def claim_name(template: str, set_name: str, ordinal: int) -> str:
-    """Return the name of an ordinal's claim for a volumeClaimTemplate: "data-web-0"."""
+    """Return the name of an ordinal's PVC for a volumeClaimTemplate: "data-web-0"."""
     return f"{template}-{set_name}-{ordinal}"
 
 
 def claim_prefix(template: str, set_name: str) -> str:
-    """Return what the names of a volumeClaimTemplate's claims have before the ordinal: "data-web"."""
+    """Return the name of a volumeClaimTemplate's PVCs without the ordinal: "data-web"."""
     return f"{template}-{set_name}"
 
 
 def split_claim_name(name: str) -> tuple[str, str]:
-    """Return the prefix and the rest of a claim's name: ("data-web", "0")."""
+    """Return the prefix and the rest of a PVC's name: ("data-web", "0")."""
     prefix, _, ordinal = name.rpartition("-")
     return prefix, ordinal
 
 
 @lru_cache(maxsize=65536)
 def parse_pod_name(name: str) -> tuple[str, int]:
-    """Return (set, ordinal) of a pod's name; ("", -1) without a number at its end, ordinal -1 if that is no int32.
+    """Return (StatefulSet, ordinal) of a pod's name; ("", -1) without a number at its end, ordinal -1 if that overflows.
 
     As in Kubernetes, "web-01" is ordinal 1 of "web".
     """

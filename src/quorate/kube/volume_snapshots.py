@@ -22,7 +22,7 @@ BEING_CREATED, BEING_DELETED = f"{_DOMAIN}/volumesnapshot-being-created", f"{_DO
 MODE_CHANGE = f"{_DOMAIN}/allow-volume-mode-change"
 
 OF_CLAIM, RESTORING, HANDLE = "snapshots-of-claim", "restoring", "volume-handle"
-"""Indexes: snapshots by their source claim, claims by the snapshot that they restore, volumes by handle."""
+"""Indexes: snapshots by their source PVC, PVCs by the snapshot that they restore, volumes by handle."""
 
 
 def is_ready(snapshot: Obj) -> bool:
@@ -30,7 +30,7 @@ def is_ready(snapshot: Obj) -> bool:
 
 
 def source_claim(snapshot: Obj) -> str:
-    """Return the name of the source claim; "" if the content is pre-provisioned."""
+    """Return the name of the source PVC; "" if the content is pre-provisioned."""
     return (snapshot["spec"].get("source") or {}).get("persistentVolumeClaimName") or ""
 
 
@@ -63,7 +63,7 @@ def data_source(claim: Obj) -> Obj | None:
 
 
 def restores(claim: Obj) -> str:
-    """Return the name of the snapshot that the claim restores; "" for none."""
+    """Return the name of the snapshot that the PVC restores; "" for none."""
     source = data_source(claim) or {}
     return source["name"] if source.get("kind") == KIND and source.get("apiGroup") == GROUP else ""
 
@@ -79,7 +79,7 @@ def by_claim(snapshot: Obj) -> Iterable[str]:
 
 
 def by_restored(claim: Obj) -> Iterable[str]:
-    """Index value of a claim: namespace/snapshot."""
+    """Index value of a PVC: namespace/snapshot."""
     name = restores(claim)
     return (f"{claim['metadata']['namespace']}/{name}",) if name else ()
 

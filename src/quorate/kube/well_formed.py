@@ -1,6 +1,6 @@
 """Repair objects that no API server returned: edited by hand, cut, or converted by other tools.
 
-Values of a type that the API does not have at their place are left out, as are items of lists that lack what they require.
+Values of the wrong type are dropped, as are list items that lack a required field.
 """
 
 from collections.abc import Callable

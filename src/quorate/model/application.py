@@ -1,4 +1,4 @@
-"""An application: the members of one or several workloads, their software, and which of them it can do without.
+"""An application: the members of one or several workloads, their software, and how many it can lose.
 
 Every command uses this model. None counts a majority or recognises software by itself.
 """
@@ -55,7 +55,7 @@ class Decision:
 
 @dataclass(frozen=True, slots=True)
 class Quorum:
-    """So many of these members must be up."""
+    """The number of these members that must be up."""
 
     members: tuple[Member, ...]
     needed: int
@@ -74,7 +74,7 @@ class Application:
 
     @property
     def title(self) -> str:
-        """The title of its first workload stands for all."""
+        """The title of its first workload."""
         return self.workloads[0].title
 
     @property

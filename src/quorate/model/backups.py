@@ -1,4 +1,4 @@
-"""When the data of a backup was taken, and what a Backup of Velero includes."""
+"""The point in time of a backup, and what a Velero Backup includes."""
 
 from collections.abc import Sequence
 from fnmatch import fnmatch
@@ -13,7 +13,7 @@ CLAIM_NAMES = ("persistentvolumeclaims", "persistentvolumeclaim", "pvc")
 
 
 def taken_at(volume_snapshot: Obj) -> Instant:
-    """Return when the data was as the VolumeSnapshot has it."""
+    """Return the point in time that the VolumeSnapshot captured."""
     taken = instant(status_of(volume_snapshot).get("creationTime"))
     return taken or created_at(volume_snapshot) or 0
 
@@ -23,7 +23,7 @@ def started_at(backup: Obj) -> Instant:
 
 
 def includes_claims(spec: Obj, namespace: str) -> bool:
-    """Whether the spec of a Backup, or the template of a Schedule, includes the claims of a namespace. Labels are not looked at."""
+    """Whether a Backup's spec or a Schedule's template includes the PVCs of a namespace. Labels are ignored."""
 
     def has(kind: str, names: Sequence[str]) -> bool:
         included, excluded = spec.get(f"included{kind}") or ["*"], spec.get(f"excluded{kind}") or ()

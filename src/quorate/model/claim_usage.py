@@ -1,4 +1,4 @@
-"""Which PersistentVolumeClaims nobody uses, since when, whose they were, and when they were last backed up."""
+"""Unused PVCs: since when, their former owner, and their last backup."""
 
 from dataclasses import dataclass
 
@@ -21,13 +21,13 @@ Key = tuple[str, str]
 VOLUMES, EVENTS = "persistentvolumes", "events"
 WORKLOADS = (STATEFULSETS, "deployments.apps", "daemonsets.apps", "jobs.batch", "cronjobs.batch")
 VELERO = ("podvolumebackups.velero.io", "datauploads.velero.io")
-"""Velero's backups of single volumes. Their label velero.io/pvc-uid names the claim."""
+"""Velero's backups of single volumes. Their label velero.io/pvc-uid names the PVC."""
 DELETE_AFTER = "quorate.dev/delete-after"
-"""On a claim: the time until which it is kept."""
+"""Annotation on a PVC: the time until which it is kept."""
 CONTROLLERS = "kube-controller-manager"
 DELETED = "set deleted"
 NEEDS = ("", "stopped", "scaled down", "finished")
-"""Why a workload does not use its claim, the one that needs it most first."""
+"""Reasons why a workload does not use its PVC, the one most likely to need it first."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -36,9 +36,9 @@ class Claim:
 
     users     the pods that use it, or the workload whose next pod will: "Pod/db-0", "CronJob/report"
     owner     the workload that it belongs to, or did: "StatefulSet/db"; "" if that is not known
-    member    the pod of the set that it belongs to: "db-2"; "" for other claims
+    member    the StatefulSet pod that it belongs to: "db-2"; "" for other PVCs
     idle      why the owner does not use it: "scaled down", "stopped", "set deleted", ...; "" if it does
-    since     nobody uses it since then; None if nothing tells
+    since     unused since then; None if unknown
     exact     whether that is when its last pod ended. Else it is unused since at least then
     volume    its PersistentVolume; None if it has none, or volumes cannot be read
     backup    the time of its last backup; None if none was found
@@ -65,13 +65,13 @@ class Claim:
 
 
 def marked_until(obj: Obj) -> Instant | None:
-    """Return the date or the time after which it may be deleted; None if it has no valid mark."""
+    """Return the time after which it may be deleted; None if it has no valid mark."""
     text = annotation(obj, DELETE_AFTER) or ""
     return instant(f"{text}T00:00:00Z" if len(text) == len("2026-01-01") else text)
 
 
 def claims_of(seen: Evidence, only: str | None = None) -> list[Claim]:
-    """Return the claims of the namespace `only`, or of all, the largest first."""
+    """Return the PVCs of the namespace `only`, or of all, the largest first."""
     pods: dict[Key, list[str]] = {}
     for pod in seen.list(PODS, only):
         for name in () if is_finished(pod) else claim_names(pod):
@@ -132,7 +132,7 @@ def claims_of(seen: Evidence, only: str | None = None) -> list[Claim]:
 
 
 def released_volumes(seen: Evidence, namespace: str) -> list[Obj]:
-    """Return the volumes whose claim, in this namespace or any (""), was deleted."""
+    """Return the PVs whose PVC, in this namespace or any (""), was deleted."""
     return [
         v
         for v in seen.list(VOLUMES)
@@ -146,15 +146,15 @@ def _label(obj: Obj) -> str:
 
 
 def _pod_of(workload: Obj) -> Obj:
-    """Return a pod of the workload, of which only the spec is known."""
+    """Return a pod of the workload that has only a spec."""
     spec = workload["spec"]
     return {"metadata": {"name": ""}, "spec": (spec.get("jobTemplate") or workload)["spec"]["template"]["spec"]}
 
 
 def _idleness(workload: Obj, ordinal: int | None) -> tuple[str, Instant | None]:
-    """Return why a workload has no pod for a claim, and since when at least; ("", None) if it has one.
+    """Return why a workload has no pod for a PVC, and since when at the latest; ("", None) if it has one.
 
-    `ordinal` is that of the claim if it was made from a claim template.
+    `ordinal` is the PVC's if it comes from a volumeClaimTemplate.
     """
     spec = workload["spec"]
     ended = next((c for t in ("Complete", "Failed") if (c := condition(workload, t)) and c["status"] == "True"), None)
@@ -166,8 +166,8 @@ def _idleness(workload: Obj, ordinal: int | None) -> tuple[str, Instant | None]:
         idle = "stopped" if spec.get("suspend") or spec.get("replicas") == 0 else ""
     if not idle:
         return "", None
-    # Whoever changes a field takes it over, so it is as it is since the first entry that has it. Writes by the subresource scale
-    # have no time. But then the status has changed, when the pod was gone.
+    # A manager that changes a field takes ownership, so the field is unchanged since the first entry that has it.
+    # Writes to the scale subresource have no time; for those, use the status change when the pod was removed.
     complete = (status_of(workload).get("replicas") or 0) == (spec.get("replicas") or 0)
     times = [
         w.at
@@ -178,9 +178,9 @@ def _idleness(workload: Obj, ordinal: int | None) -> tuple[str, Instant | None]:
 
 
 def _set_name(claim: Obj, prefix: str) -> str:
-    """Return the name of the StatefulSet for which a claim "data-my-db-0" was made; "" if it was not made for one.
+    """Return the name of the StatefulSet that created a PVC such as "data-my-db-0"; "" if none did.
 
-    The claim has the labels by which the set selected its pods. Usually one of them begins the set's name.
+    The PVC has the labels of the StatefulSet's selector. Usually one of them is a prefix of its name.
     """
     if not any(w.manager == CONTROLLERS for w in spec_writes(claim)):
         return ""
@@ -191,7 +191,7 @@ def _set_name(claim: Obj, prefix: str) -> str:
 
 
 def _backups(seen: Evidence) -> dict[Key | str, Instant]:
-    """Return the times of the last backups by the claim's key (VolumeSnapshots) or uid (Velero)."""
+    """Return the times of the last backups by PVC key (VolumeSnapshots) or uid (Velero)."""
     found: dict[Key | str, Instant] = {}
     for snapshot in filter(is_ready, seen.list(SNAPSHOTS)):
         key = snapshot["metadata"]["namespace"], source_claim(snapshot)

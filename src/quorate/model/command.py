@@ -13,7 +13,10 @@ from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass
 
 _OPEN, _CLOSE = "\ud800", "\ud801"
-"""Enclose the name of a placeholder. Lone surrogates: UTF-8, YAML and orjson refuse them. For `json` see `without_placeholders`."""
+"""Delimit the name of a placeholder.
+
+UTF-8, YAML and orjson reject lone surrogates; for `json` see `without_placeholders`.
+"""
 _PLACEHOLDER = re.compile(rf"{_OPEN}(\w[\w :@.-]*){_CLOSE}")
 _ESCAPES = {"\n": r"\n", "\t": r"\t", "\\": r"\\", "'": r"\047"}
 """Not \\': in a shell that does not know $'...', such as an older dash, that would end the quotes."""
@@ -26,16 +29,16 @@ Option = str | int | bool | None
 
 
 def placeholder(name: str) -> str:
-    """Return what stands for a value that only a person knows. It may be a part of an argument, or of a patch.
+    """Return a placeholder for a value that the user must supply. It may be part of an argument, or of a patch.
 
-    It is printed as <name> outside of quotes: a shell refuses that, while within quotes it would reach the cluster.
-    It cannot be encoded, so a sentence needs `with_brackets`.
+    It is printed as <name> outside of quotes: a shell rejects that, while within quotes it would reach the cluster. It
+    cannot be encoded, so a sentence needs `with_brackets`.
     """
     return f"{_OPEN}{name}{_CLOSE}"
 
 
 def has_placeholder(text: str) -> bool:
-    """Whether a person has to fill in a part of the text."""
+    """Whether the text contains a placeholder."""
     return _OPEN in text
 
 
@@ -51,7 +54,7 @@ def with_brackets(text: str) -> str:
 
 VALUE = placeholder("value")
 NUMBER = placeholder("number")
-"""Stands in a patch without the quotes of a string."""
+"""A placeholder that is not quoted in a patch."""
 
 
 class Syntax(str):
@@ -61,7 +64,7 @@ class Syntax(str):
 
 
 class Document(str):
-    """An argument of several lines that we have written, such as YAML: its line breaks are printed as such."""
+    """A multi-line argument that Quorate generated, such as YAML. Its line breaks are printed unescaped."""
 
     __slots__ = ()
 
@@ -89,7 +92,7 @@ class Command:
     words: tuple[str, ...]
 
     def __str__(self) -> str:
-        """Return the text for a POSIX shell. It has no comment: not every interactive shell takes one."""
+        """Return the text for a POSIX shell. It has no comment: some interactive shells do not support them."""
         return " ".join(map(_quoted, self.words))
 
     def __or__(self, other: "Command") -> "Command":
@@ -99,7 +102,7 @@ class Command:
         return self.followed_by(AND, *other.words)
 
     def followed_by(self, *words: str) -> "Command":
-        """Return it with more words. They may be options, so a name from a cluster does not belong here."""
+        """Return it with more arguments. They may be options, so do not pass names from a cluster."""
         return Command((*self.words, *words))
 
     def running(self, *words: str) -> "Command":
@@ -111,12 +114,12 @@ class Command:
         return self.words[: len(words)] == words
 
     def option(self, name: str) -> str:
-        """Return the value of an option that is a word of its own, such as "-n"; "" without it."""
+        """Return the value of an option given as a separate argument, such as "-n"; "" without it."""
         return self.words[self.words.index(name) + 1] if name in self.words[:-1] else ""
 
     @property
     def is_complete(self) -> bool:
-        """Whether it can be run without a value from a person."""
+        """Whether it has no placeholders."""
         return not any(map(has_placeholder, self.words))
 
     def map(self, change: Callable[[str], str]) -> "Command":
@@ -175,12 +178,12 @@ def command(program: str, /, *arguments: str, **options: Option) -> Command:
 
 
 def kubectl(*arguments: str, **options: Option) -> Command:
-    """Return a command of kubectl, as `command` does. What changes an object is an action of a fix instead."""
+    """Return a kubectl command, like `command`. For changes to objects, use the actions of a fix."""
     return command("kubectl", *arguments, **options)
 
 
 def quorate(*arguments: str, **options: Option) -> Command:
-    """Return one of our own commands, as `command` does."""
+    """Return a quorate command, like `command`."""
     return command("quorate", *arguments, **options)
 
 
@@ -229,7 +232,7 @@ def _quoted(word: str) -> str:
 
 
 def _literal(text: str) -> str:
-    """Quote a text. What a terminal would act on is written as an escape, in the quotes $'...' of POSIX.1-2024."""
+    """Quote a text. Control characters are escaped inside $'...' (POSIX.1-2024)."""
     if text.isprintable():
         return shlex.quote(text)
     return f"$'{''.join(_ESCAPES.get(c) or (c if c.isprintable() else _octal(c)) for c in text)}'"

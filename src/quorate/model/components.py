@@ -1,4 +1,4 @@
-"""The parts of a cluster that run in it: scheduler, DNS, CSI drivers, operators. They are found by words in their names."""
+"""Cluster components that run as pods: scheduler, DNS, CSI drivers, operators. They are found by name."""
 
 import re
 from collections.abc import Collection
@@ -42,7 +42,7 @@ _GENERAL = frozenset(
         "default",
     }
 )
-"""Words that tell nothing about whose a finalizer, a driver or an API group is."""
+"""Words too generic to identify the owner of a finalizer, a driver or an API group."""
 
 NETWORK_PLUGINS = (
     "calico",
@@ -64,7 +64,7 @@ NETWORK_PLUGINS = (
 
 @dataclass(frozen=True, slots=True)
 class Component:
-    """A workload, or a pod that a kubelet runs by itself, with its ready and its desired pods."""
+    """A workload or a static pod, with its ready and desired pod counts."""
 
     subject: ObjectRef
     ready: int
@@ -76,7 +76,7 @@ class Component:
 
 
 def words_of(name: str) -> set[str]:
-    """Return the words by which a workload belongs to a finalizer, a driver or an API group."""
+    """Return the keywords that link a finalizer, a driver or an API group to a workload."""
     parts = re.split(r"[./]", name.lower())
     words = {w for part in parts for w in (part, *part.split("-"))}
     return {w for w in words if len(w) > 2 and w not in _GENERAL and w not in ("com", "org", "net", "dev", "k8s")}
@@ -99,7 +99,7 @@ def find_component(evidence: Evidence, words: Collection[str]) -> Component | No
             p for p in evidence.list("pods") if (controller_of(p) or {}).get("kind") == "Node" and matches(p, words)
         ]
         ready_pods = [p for p in pods if is_ready(p)]
-        # Of several instances one is enough.
+        # One ready instance is enough.
         for pod in (ready_pods or pods)[:1]:
             found.append((1, Component(ObjectRef.of(pod), len(ready_pods), len(pods))))
     return max(found, key=lambda f: f[0])[1] if found else None
@@ -137,7 +137,7 @@ def pod_down_on(evidence: Evidence, node: str, words: Collection[str]) -> Object
 
 
 def network_down_on(evidence: Evidence, node: str) -> ObjectRef | None:
-    """Return the pod that should lead to Services, or connect the pods of this node, if it is not ready."""
+    """Return this node's kube-proxy or CNI pod if it is not ready."""
     known: dict[str, ObjectRef | None] = evidence.cache.setdefault("network agents that are down", {})
     if node not in known:
         parts = (("kube-proxy",), NETWORK_PLUGINS, ("node-local-dns", "nodelocaldns"))

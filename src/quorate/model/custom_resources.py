@@ -1,4 +1,4 @@
-"""Custom resources that look stateful. If no data file translates one, it is not judged, and that is no pass."""
+"""Custom resources that look stateful. If no data file translates one, it is reported as not judged, never as passed."""
 
 import re
 from collections.abc import Container, Iterator
@@ -22,11 +22,11 @@ WITHOUT_MEMBERS = lazy_regex(
     r"|(?:Backup|Restore|Snapshot|Schedule|Job|Run|Request|Task|Template|Class|Policy|Profile|Config|Configuration|Definition"
     r"|Version|Source|Destination|Migration|Import|Export|Monitor|Agent|Runner|RunnerSet|RunnerDeployment|Autoscaler|Pool|PodSet|Volume|Claim)s?$"
 )
-"""In "group/Kind": services of a cloud, machines, pipelines, and what only describes, copies or serves data."""
+"""Matches "group/Kind" of cloud services, machines, pipelines, and resources that only describe, copy or serve data."""
 FOREIGN = frozenset(
     {"values", "valuesObject", "forProvider", "patches", "config", "labels", "annotations", "matchLabels"}
 )
-"""Keys below which the fields are not the resource's own."""
+"""Keys whose subtrees describe other objects."""
 REPLICAS = lazy_regex(
     r"(?i)(?:replicas|replicaCount|instances|members|servers|nodes|^size|clusterSize|^count|nodeCount)$"
 )
@@ -38,14 +38,14 @@ CLAIM_TEMPLATE = lazy_regex(r"(?i)(?:VolumeClaim|pvc)(?:Template|Spec)s?$|^acces
 WHOLE = lazy_regex(
     r"(?:db)?(?:cluster|datacenter|server|instance|installation|ensemble|deployment|service|set|stack|cloud|db)?"
 )
-"""What may follow the name of a product in the kind that runs it: CassandraDatacenter, but not CassandraKeyspace."""
+"""Suffixes of a product name in a kind that runs the product: CassandraDatacenter, but not CassandraKeyspace."""
 MAX_FIELDS = 5000
 
 
 def unknown_stateful(evidence: Evidence, translated: Container[tuple[str, str]] = ()) -> list[NotJudged]:
     """Return the custom resources of manifests that look stateful, unless their (group, kind) is `translated`.
 
-    One that was exported together with what its operator made is left out: those objects are judged.
+    One that was exported together with the objects that its operator created is skipped: those objects are judged.
     """
     if evidence.is_live:
         return []
@@ -82,7 +82,7 @@ def looks_stateful(obj: Obj) -> str:
         # A kind that is only the product's name may be a logical database in a server that runs elsewhere.
         is_named = rest != kind.lower() and WHOLE.fullmatch(rest) and (rest or has_members)
         is_mentioned = any(names_server(name, product) for name in (group, *images))
-        # A cluster of a product may be called after its operator or its edition.
+        # A cluster of a product may be named after its operator or its edition.
         is_cluster = re.search("Cluster$|Server(?=[A-Z])", kind) and (is_mentioned or product in (*sections, *words))
         if is_named or (has_members and (is_cluster or (is_mentioned and WHOLE.fullmatch(kind.lower())))):
             return f"runs {product}"
@@ -90,7 +90,7 @@ def looks_stateful(obj: Obj) -> str:
 
 
 def _fields(spec: Any) -> Iterator[tuple[str, Any]]:
-    """Yield the keys at any depth with their values, the upper ones first. What is empty or switched off is left out."""
+    """Yield all nested keys with their values, upper levels first. Empty and disabled ones are skipped."""
     queue = [("", spec)]
     for key, value in queue:
         if isinstance(value, dict):

@@ -1,4 +1,4 @@
-"""Finds the applications in evidence: in manifests, a dump or a cluster."""
+"""Find the applications in evidence: in manifests, a dump or a cluster."""
 
 import re
 from collections.abc import Callable, Iterable, Iterator, Sequence
@@ -60,7 +60,7 @@ def can_lose(evidence: Evidence, pods: Sequence[Obj], *, evict: bool = False, bu
 
 
 def written_ref(evidence: Evidence, ref: ObjectRef) -> ObjectRef:
-    """Return the custom resource of which an operator makes this object; else the object."""
+    """Return the custom resource from which an operator creates this object; else the object itself."""
     origin = origin_of(ref, evidence.translations)
     return origin[0].ref if origin else ref
 
@@ -75,7 +75,7 @@ def judged_workload(evidence: Evidence, ref: ObjectRef) -> Judged:
 
 
 def not_judged_workload(evidence: Evidence, ref: ObjectRef, reason: str, next_step: Fix) -> NotJudged:
-    """Return that a workload of the evidence, or a whole Namespace, cannot be judged."""
+    """Return the NotJudged entry for a workload or a whole Namespace."""
     workload = judged_workload(evidence, ref)
     name = "/".join(filter(None, workload.ref.data.values()))
     stateful: Stateful = "maybe" if ref.kind == "Namespace" else "yes"
@@ -103,7 +103,7 @@ def manifest_of(evidence: Evidence, ref: ObjectRef) -> Manifest | None:
 
 
 def namespace_in(evidence: Evidence, name: str) -> "Namespace":
-    """Return the namespace with this name. What it has found out is kept as long as the evidence."""
+    """Return the Namespace with this name. Its results are cached with the evidence."""
     namespaces: dict[str, Namespace] = evidence.cache.setdefault("namespaces", {})
     return namespaces.get(name) or namespaces.setdefault(name, Namespace(evidence, name))
 
@@ -116,7 +116,7 @@ class Namespace:
         self._alone: dict[tuple[str, str], Application | None] = {}
 
     def workloads(self, create: Callable[[Obj], W]) -> list[W]:
-        """Return the StatefulSets, also at 0 replicas; what stands for an operator's pods; the Deployments that hold data."""
+        """Return the StatefulSets (also at 0 replicas), equivalents of operator-managed pods, and stateful Deployments."""
         sets = [obj for obj in self._list(RESOURCES["StatefulSet"]) if _is_complete(obj)]
         sources = [o for r in ("pods", "persistentvolumeclaims", *SETS_OF_OPERATORS) for o in self._list(r)]
         found = [self._observed(create(obj)) for obj in sets]
@@ -147,7 +147,7 @@ class Namespace:
         found = [self._observed(workload)] if workload.kind == "StatefulSet" else self._if_stateful(workload)
         if not found or not 0 < workload.replicas <= MOST_MEMBERS:
             return None
-        # Only known software has members in other workloads, and to look at all of them takes time.
+        # Only known software has members in other workloads, and checking all of them is slow.
         known = self._by_workload.get((workload.kind, workload.name)) if workload.own.software.known else None
         return known or Application(found)
 
@@ -164,7 +164,7 @@ class Namespace:
         return self.evidence.get(RESOURCES[owner.kind], self.name, owner.name) if owner.kind in RESOURCES else None
 
     def _if_stateful(self, deployment: W) -> list[W]:
-        """Whatever its software is, a single pod with a PVC has files that no other has: a web application's uploads."""
+        """A single pod with a PVC is stateful whatever its software, e.g. a web application with uploads."""
         deployment.context = self._context(deployment)
         is_stateful = (deployment.replicas == 1 and deployment.shared_claim) or deployment.is_stateful
         return [self._observed(deployment)] if is_stateful else []
@@ -230,7 +230,7 @@ def _with_selectors(budgets: Iterable[Obj]) -> Iterator[tuple[Selector, Obj]]:
 
 
 def _is_complete(obj: Obj) -> bool:
-    """Whether it has what the API server requires, as far as checks rely on it. The check "schema" reports the others."""
+    """Whether it has the required fields that checks rely on. The check "schema" reports the rest."""
     spec = spec_of(obj)
     containers = ((spec.get("template") or {}).get("spec") or {}).get("containers")
     has_names = all(metadata_of(t).get("name") and t.get("spec") for t in spec.get("volumeClaimTemplates") or ())

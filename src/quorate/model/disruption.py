@@ -27,7 +27,7 @@ class Disruption:
     pods: tuple[Obj, ...]
     is_rolling: bool = False
     after_wait: bool = False
-    """The fix has waited for the pods of its earlier actions to be back."""
+    """The fix has waited for the pods of its earlier actions to recover."""
 
 
 def gate(evidence: Evidence, actions: Iterable[Action]) -> Decision:
@@ -52,7 +52,7 @@ def gate(evidence: Evidence, actions: Iterable[Action]) -> Decision:
 
 
 def _concerned(evidence: Evidence, actions: Sequence[Action]) -> Iterator[Obj]:
-    """Yield the objects that the actions name, and the pods that may go with them."""
+    """Yield the objects that the actions name, and the pods that they may take down."""
     for ref in {a.ref: None for a in actions if isinstance(a, Patch | Delete | Evict | Manual) and a.ref is not None}:
         if (obj := evidence.get(ref.resource, ref.namespace, ref.name)) is not None:
             yield obj
@@ -82,7 +82,7 @@ def _decisions(evidence: Evidence, disruption: Disruption, groups: Iterable[Sequ
             reason = f"the pods of {ref.label} were not read: its quorum is not known"
             yield Decision(disruption.is_rolling and waits, reason)
             return
-    # Controllers do not ask PodDisruptionBudgets.
+    # Controllers ignore PDBs.
     rules = {"evict": isinstance(action, Evict), "budgets": ref.kind == "Pod"}
     for pods in groups:
         yield can_lose(evidence, list({ObjectRef.of(pod): pod for pod in pods}.values()), **rules)
@@ -127,7 +127,7 @@ def disruptions(actions: Iterable[Action], objects: Iterable[Obj]) -> Iterator[D
             continue
         old = new = by_ref[action.ref]
         if isinstance(action, Patch) and action.type != "text":
-            with suppress(PatchError):  # An object that was read from a description lacks fields.
+            with suppress(PatchError):  # An object parsed from `kubectl describe` lacks fields.
                 new = by_ref[action.ref] = patched(old, action)
         found = _disruption(action, old, new, _pods_of(old, pods))
         if found is not None:
@@ -157,7 +157,7 @@ def _disruption(action: Action, old: Obj, new: Obj, pods: Sequence[Obj]) -> Disr
 
 
 def _pods_of(obj: Obj, pods: Sequence[Obj]) -> list[Obj]:
-    """Return the pods that go with an object: itself, those of a workload, or those on a node."""
+    """Return the pods that an object takes down with it: itself, those of a workload, or those on a node."""
     ref = ObjectRef.of(obj)
     if ref.kind == "Pod":
         return [obj]

@@ -1,4 +1,4 @@
-"""Events in one form. The API has three for their times: core/v1 counts, series, and events.k8s.io."""
+"""Normalize events. The API records their times in three forms: core/v1 counts, series, and events.k8s.io."""
 
 from dataclasses import dataclass
 
@@ -12,21 +12,21 @@ EVENT_TTL: Duration = HOUR
 """How long an API server keeps events by default (--event-ttl)."""
 
 REFUSED = "ChangeRefused"
-"""The reason under which stands what kubectl or Helm printed about a change of an object that the API server refused."""
+"""Synthetic reason: kubectl or Helm printed that the API server rejected a change to the object."""
 CHANGED = "FieldChanged"
-"""The reason under which stands what the diff of that change shows."""
+"""Synthetic reason: the diff of that change."""
 PINGED = "Pinged"
-"""Not of a cluster: a pasted text shows a ping to the address of a Service."""
+"""Synthetic reason: pasted text shows a ping to a Service's IP."""
 WEBHOOK_FAILED = "WebhookCallFailed"
-"""The reason under which stands what a client printed because the API server could not call the webhook behind a Service."""
+"""Synthetic reason: a client printed that the API server could not call the webhook behind a Service."""
 FORWARD_FAILED = "PortForwardFailed"
-"""The reason under which stands the port of a pod to which `kubectl port-forward` could not connect, as nothing listens."""
+"""Synthetic reason: `kubectl port-forward` got "connection refused" on a port of the pod."""
 BYPASSED = "AnsweredByPod"
-"""Not of a cluster: names are resolved at the address of a DNS pod, and not at that of its Service, as a pasted text shows."""
+"""Synthetic reason: in pasted text, DNS lookups succeed at a DNS pod's IP but not at its Service's."""
 ONE_NODE = "AnsweredOnOneNode"
-"""Not of a cluster: the same server answers some lookups of a pasted text and not others."""
+"""Synthetic reason: in pasted text, the same DNS server answers only some lookups."""
 UNHEARD = "the DNS pods are running"
-"""How a message of that reason begins if the text shows no answer at all."""
+"""The prefix of that reason's message if no lookup was answered."""
 
 
 @dataclass(frozen=True, slots=True)

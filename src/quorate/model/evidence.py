@@ -1,4 +1,4 @@
-"""What a command knows: objects, events and logs, where each manifest stands, and what was not read.
+"""What a command knows: objects, events and logs, the location of each manifest, and what was not read.
 
 It has the same form for manifests, a dump, a live cluster and a simulated one. `quorate.sources` has a reader for each.
 """
@@ -34,12 +34,12 @@ About = tuple[str, str, str]
 """(kind, namespace, name) of the object that an event regards."""
 
 RUNTIME_TIME = lazy_regex(r"^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{9}(?:Z|[+-]\d\d:\d\d) ")
-"""What `kubectl logs --timestamps` puts before a line."""
+"""The prefix that `kubectl logs --timestamps` adds to a line."""
 UNREFERENCED = "unreferenced"
-"""The environment of what no cluster, application or kustomization of the repository refers to."""
+"""The environment of manifests that no cluster, application or kustomization of the repository refers to."""
 FORBIDDEN, NOT_SERVED = "forbidden", "not served"
 LISTED_FILE, LISTED = "listed.yaml", "# listed: "
-"""A note beside the objects of a dump, and its beginning: the resources asked for, which empty lists do not tell."""
+"""A file in a dump and its prefix. It names the requested resources, which empty lists do not show."""
 CLUSTER_SCOPED = frozenset(
     {"volumesnapshotclasses.snapshot.storage.k8s.io", "volumesnapshotcontents.snapshot.storage.k8s.io"}
 )
@@ -58,7 +58,7 @@ class ListRequest:
 
     namespace  another one than that of the command
     optional   a cluster that does not serve the resource has no such objects; otherwise they are unknown
-    required   the command cannot go on without it
+    required   the command cannot continue without it
     only_if    whether what was read before calls for it. If not, no request is spent on it, and it counts as read
     """
 
@@ -100,7 +100,7 @@ class Evidence:
     """Of Kubernetes, e.g. "1.35.2" or "1.35": the server's, or the one that the user aims at; "" if it is unknown."""
     logs: LogSource | Mapping[LogKey, Sequence[str]] = field(default_factory=dict)
     text: str = ""
-    """What somebody wrote and pasted, as a whole, if that is all the evidence."""
+    """The whole pasted text, if it is the only evidence."""
 
     # What was not read.
     read: frozenset[str] | None = None
@@ -123,19 +123,22 @@ class Evidence:
     manifests: tuple[Manifest, ...] = ()
     """Those of them that would be applied, each object once. `objects` has them well-formed and at served versions."""
     places: Mapping[ObjectRef, str] = field(default_factory=dict)
-    """Where each object stands, e.g. "k8s/db.yaml:12"."""
+    """The location of each object, e.g. "k8s/db.yaml:12"."""
     discovered: frozenset[str] = frozenset()
-    """The places of what was found in a repository, not in a file that the user has named."""
+    """The locations discovered in a repository, as opposed to files that the user named."""
     implicit: frozenset[ObjectRef] = frozenset()
     """Objects whose manifest names no namespace."""
     mistyped: Mapping[ObjectRef, str] = field(default_factory=dict)
-    """The first field that is left out of an object, as its value has a wrong type."""
+    """The first field dropped from an object because its value has the wrong type."""
     translations: tuple[Translation, ...] = ()
-    """What operators make of their custom resources. `objects` and `places` have those objects too, `manifests` has not."""
+    """The objects that operators would create from custom resources.
+
+    They are in `objects` and `places`, not in `manifests`.
+    """
     autoscaled: frozenset[ObjectRef] = frozenset()
     """Workloads whose manifest has no replicas; in `objects` they have the minimum of their autoscaler."""
 
-    # What no object of the API tells.
+    # Data from outside the API.
     volume_stats: Mapping[ClaimKey, VolumeStats] = field(default_factory=dict)
     unread_stats: Mapping[str, str] = field(default_factory=dict)
     """Node -> why its kubelet has not reported how full its volumes are."""
@@ -163,7 +166,7 @@ class Evidence:
 
     @property
     def environments(self) -> tuple[str, ...]:
-        """Its environment as results have it: none for a simple input."""
+        """Its environment as a tuple for results; empty for a simple input."""
         return (self.environment,) if self.environment else ()
 
     @cached_property
@@ -242,9 +245,9 @@ class Evidence:
 
 
 def remembered(function: Callable[Arguments, Result]) -> Callable[Arguments, Result]:
-    """Keep the results of a function in the cache of the Evidence that is its first argument.
+    """Cache the results of a function in the cache of the Evidence that is its first argument.
 
-    The other arguments are positional. Objects count by their uid, and all else must be hashable.
+    The other arguments are positional. Objects are keyed by uid; everything else must be hashable.
     """
 
     @wraps(function)
@@ -285,7 +288,7 @@ def collect(objects: Iterable[Obj], into: Indexer | None = None) -> Indexer:
 
 
 def without_empty_spec(obj: Obj) -> Obj:
-    """Return an object without the empty spec that `collect` gives to all, which the API server refuses in a ConfigMap."""
+    """Return an object without the empty spec that `collect` adds, which the API server rejects in a ConfigMap."""
     resource = api_resources.by_kind(str(obj.get("apiVersion")), str(obj.get("kind")))
     if obj.get("spec") != {} or resource is None or (known := type_of(resource)) is None or "spec" in known.fields:
         return obj

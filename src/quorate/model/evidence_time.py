@@ -37,7 +37,7 @@ def _stamps(obj: Obj) -> Iterator[Any]:
     status = obj.get("status")
     if isinstance(status, dict):
         conditions = status.get("conditions")
-        # A custom resource that was cut off may have anything here.
+        # A truncated custom resource may have any value here.
         for item in conditions if isinstance(conditions, list) else ():
             yield item.get("lastTransitionTime")
             yield item.get("lastHeartbeatTime")
@@ -52,7 +52,7 @@ def _stamps(obj: Obj) -> Iterator[Any]:
 
 
 def time_of_cluster(server_time: Instant, latest: Instant) -> Instant:
-    """Return the server's time, or the newest time in its objects if the two differ (a simulated world has its own clock)."""
+    """Return the server's time, or the newest time in its objects if the two differ (a simulated cluster has its own clock)."""
     return server_time if latest - MINUTE <= server_time <= latest + HOUR or not latest else latest
 
 

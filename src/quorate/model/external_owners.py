@@ -90,7 +90,7 @@ def _item(key: str) -> str:
 
 
 def last_applied(obj: Obj) -> Obj:
-    """Return the spec that kubectl or Argo CD applied last; empty if the object does not tell."""
+    """Return the spec that kubectl or Argo CD applied last; empty if the object does not record it."""
     try:
         return dict(orjson.loads(annotations_of(obj).get(LAST_APPLIED) or "{}")["spec"])
     except (ValueError, TypeError, KeyError):
@@ -126,7 +126,7 @@ HELM_RELEASE, HELM_NAMESPACE = "meta.helm.sh/release-name", "meta.helm.sh/releas
 class Owner:
     """An operator or GitOps tool. `name` is "Argo CD" or "Kafka/prod (an operator)"; `manager` is "" if not known.
 
-    `ref` is the custom resource from which an operator makes the object; None for others.
+    `ref` is the custom resource from which an operator creates the object; None for others.
     """
 
     name: str
@@ -137,7 +137,7 @@ class Owner:
 
     @property
     def label(self) -> str:
-        """That of the custom resource; "" if there is none."""
+        """The label of the custom resource; "" if there is none."""
         return self.ref.label if self.ref is not None else ""
 
     @property
@@ -186,7 +186,7 @@ def helm_release(obj: Obj) -> tuple[str, str] | None:
 
 
 def _first(ref: Obj, obj: Obj, evidence: Evidence | None) -> Obj:
-    """Return the reference to the custom resource that people write: Kafka/prod, not the StrimziPodSet that is made from it."""
+    """Return the top-level custom resource: Kafka/prod, not the StrimziPodSet that is created from it."""
     for _ in range(4):
         found = evidence.objects.indexed("*", "uid", str(ref.get("uid"))) if evidence is not None else ()
         above = controller_of(found[0]) if found else None

@@ -60,7 +60,7 @@ class Simulated:
 
 @dataclass(frozen=True, slots=True)
 class Unknown:
-    """There is no proof, and `text` says why: "nodes: forbidden". That is never a pass."""
+    """There is no proof, and `text` says why: "nodes: forbidden". It never counts as a pass."""
 
     text: str
 
@@ -72,7 +72,7 @@ Proof = Observed | Simulated | Unknown
 
 
 def refuted(text: str, drill: str = "", before: str = "", after: str = "") -> Simulated:
-    """Return the proof that a suspected mistake does no harm."""
+    """Return the proof that a suspected problem is harmless."""
     return Simulated(text, drill, before, after, at_most="note", is_harmless=True)
 
 
@@ -81,7 +81,7 @@ NO_FIX, NOT_SIMULATED = Fix(""), Unknown("it was not simulated")
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Finding:
-    """One mistake or fault in one object.
+    """One misconfiguration or fault in one object.
 
     Attributes:
         check: the id of the check, the cause or the drill; "" if a diagnosis has found no cause
@@ -144,14 +144,14 @@ class Finding:
 
     @property
     def proof_line(self) -> str:
-        """Its proof for people: "simulated: a drain stops writes for 32s"."""
+        """Its proof as text: "simulated: a drain stops writes for 32s"."""
         return f"{'simulated' if isinstance(self.proof, Simulated) else self.proof.kind}: {self.proof.text}"
 
 
 def undecided(about: ObjectRef | str, reason: str, fix: Fix = NO_FIX, *, check: str = "") -> Finding:
-    """Return that a check could not tell about an object, or about a whole namespace ("": the cluster).
+    """Return a finding with an unknown result, for an object or a whole namespace ("": the cluster).
 
-    `reason` says what is missing; `fix` what would let the check tell.
+    `reason` says what is missing, `fix` how to supply it.
     """
     subject = ObjectRef("", about, "") if isinstance(about, str) else about
     return Finding(check=check, subject=subject, message="", proof=Unknown(reason), fix=fix)

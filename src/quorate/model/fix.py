@@ -23,7 +23,7 @@ from quorate.model.manifests import ValuesPlace
 
 RESTARTED_AT = "kubectl.kubernetes.io/restartedAt"
 ALL_CONTAINERS = placeholder("container")
-"""Stands for the name of a container in a workload whose containers were not read."""
+"""The placeholder for a container name in a workload whose containers were not read."""
 
 
 @cache
@@ -72,7 +72,7 @@ class ObjectRef:
 
     @property
     def data(self) -> dict[str, str]:
-        """As JSON reports have it."""
+        """The reference as it appears in JSON reports."""
         return {"kind": self.kind, "namespace": self.namespace, "name": self.name}
 
     def __str__(self) -> str:
@@ -106,7 +106,7 @@ class Patch:
 
     @classmethod
     def between(cls, old: Obj, new: Obj) -> "Patch":
-        """Return the patch that makes `new` of `old`: a strategic merge patch, or a merge patch for a custom resource."""
+        """Return the patch that turns `old` into `new`: a strategic merge patch, or a merge patch for a custom resource."""
         resource = api_resources.by_kind(new["apiVersion"], new["kind"])
         if resource is None:
             return cls(ObjectRef.of(new), merge_difference(old, new), old=old, new=new)
@@ -131,7 +131,7 @@ class Create:
 
     @property
     def new(self) -> Obj:
-        """Like a patch, it has the object before and after."""
+        """The object after the creation, like `Patch.new`."""
         return self.obj
 
     body = new
@@ -176,7 +176,7 @@ class Wait:
 
 @dataclass(frozen=True, slots=True)
 class Manual:
-    """A change that only a person can make: with a value, a file or a tool that we do not have.
+    """A manual change: it needs a value, a file or a tool that we do not have.
 
     command    how to make it, if there is one; else the title of the fix says it
     ref        the object that it changes, if that is known
@@ -190,23 +190,23 @@ class Manual:
 
 Action = Patch | Create | Delete | Evict | Wait | Manual
 Edit = Patch | Create
-"""An action that knows the whole object before and after, so that it can be written into manifests, too."""
+"""An action that has the whole object before and after, so it can also be written into manifests."""
 
 
 @dataclass(frozen=True, slots=True)
 class Chain:
-    """Actions of which each needs the one before to have succeeded. They are printed as one command."""
+    """Actions that each run only if the previous one succeeded. They are printed as one command."""
 
     actions: tuple[Action, ...]
 
 
 Step = Action | Chain | Command
-"""A bare Command shows something, or is a line of a data file about objects that we cannot name."""
+"""A bare Command is read-only, or comes from a data file and affects objects that we cannot name."""
 
 
 @dataclass(frozen=True, slots=True)
 class Remedy:
-    """How `diagnose --fix` makes a fix: the name for --remedy, its target ("Pod/web-0") and its parameters.
+    """How `diagnose --fix` applies a fix: the name for --remedy, its target ("Pod/web-0") and its parameters.
 
     `to_set`: what a person has to give with --param, as it is proposed ("memory=1Gi"); None if it would be refused now.
     """
@@ -246,7 +246,7 @@ class ChartValues:
 
     @property
     def heading(self) -> str:
-        """What the values are and where they go, or that there are none, for people."""
+        """The heading that says where the values go, or that there are none."""
         where = f", in {self.at.file}" if self.at is not None else ""
         under = f" under {'.'.join(map(str, self.at.path))}" if self.at is not None and self.at.path else ""
         if self.key:
@@ -283,7 +283,7 @@ class Fix:
 
     @property
     def actions(self) -> tuple[Action, ...]:
-        """Its steps without the commands that only read."""
+        """Its steps without the read-only commands."""
         flat = (inner for step in self.steps for inner in (step.actions if isinstance(step, Chain) else (step,)))
         return tuple(step for step in flat if not isinstance(step, Command))
 
@@ -294,7 +294,7 @@ class Fix:
 
 
 def pod_template_path(kind: str) -> tuple[str, ...]:
-    """Return the fields under which a workload has its pod template; none for a pod."""
+    """Return the path to a workload's pod template; empty for a pod."""
     return {"Pod": (), "CronJob": ("spec", "jobTemplate", "spec", "template")}.get(kind, ("spec", "template"))
 
 
@@ -304,7 +304,7 @@ def nested(path: Iterable[str], value: Any) -> Any:
 
 
 def value_at(tree: Any, path: Iterable[str | int]) -> Any:
-    """Return the value under these fields and positions in lists; None if one is missing."""
+    """Return the value at this path of fields and list indexes; None if it is missing."""
     for key in path:
         parts = {str(number): item for number, item in enumerate(tree)} if isinstance(tree, list) else tree
         tree = parts.get(str(key)) if isinstance(parts, dict) else None
@@ -409,7 +409,7 @@ def scale(workload: ObjectRef, replicas: int) -> Patch:
 
 
 def restart(workload: ObjectRef) -> Patch:
-    """Return the patch that replaces all pods by a rolling update. kubectl writes the time in place of "now"."""
+    """Return the patch that replaces all pods by a rolling update. kubectl replaces "now" with the time."""
     return patch_template(workload, {"metadata": {"annotations": {RESTARTED_AT: "now"}}})
 
 
@@ -459,7 +459,7 @@ def is_restart(step: Step) -> bool:
 def patched(obj: Obj, patch: Patch) -> Obj:
     """Return the object after a patch. Raises PatchError if the patch does not fit it."""
     if patch.old is not None:
-        # A patch replaces most lists as a whole, and would take back what another fix has added to one.
+        # A patch replaces most lists as a whole, and would undo what another fix has added to one.
         merged: Obj = merge_three(obj, patch.old, patch.new)
         return merged
     if patch.type == "text":
@@ -496,7 +496,7 @@ def apply_actions(objects: Iterable[Obj], actions: Iterable[Action]) -> tuple[Ob
 
 
 def merge_three(current: Any, old: Any, new: Any) -> Any:
-    """Return `current` with what differs between `old` and `new`.
+    """Return `current` with the changes from `old` to `new` applied (a three-way merge).
 
     Items of lists are matched by their names; maps without names by position if no list has more; else by value.
     """
@@ -522,7 +522,7 @@ def merge_three(current: Any, old: Any, new: Any) -> Any:
 
 
 def item_name(item: Any) -> str:
-    """Return the name of an item of a list, such as a container or a claim template; "" if it has none."""
+    """Return the name of an item of a list, such as a container or a volumeClaimTemplate; "" if it has none."""
     named = item.get("metadata", item) if isinstance(item, dict) else None
     return str(named.get("name") or "") if isinstance(named, dict) else ""
 
@@ -532,7 +532,7 @@ def _have_different_names(items: Sequence[Any]) -> bool:
 
 
 def merge_difference(old: Any, new: Any) -> Any:
-    """Return the JSON merge patch that makes `new` of `old`."""
+    """Return the JSON merge patch that turns `old` into `new`."""
     if not (isinstance(old, dict) and isinstance(new, dict)):
         return new
     removed = {key: None for key in old if key not in new}

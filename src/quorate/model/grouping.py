@@ -11,7 +11,10 @@ from quorate.software.recognition import SettingError, as_software
 
 
 class _Mentions:
-    """Which workloads may name the members of which others. To compare all pairs of a large namespace would take seconds."""
+    """An index of which workloads may name each other's members.
+
+    Comparing all pairs in a large namespace takes seconds.
+    """
 
     def __init__(self, workloads: Sequence[Workload]) -> None:
         self._position = {workload: position for position, workload in enumerate(workloads)}
@@ -36,7 +39,7 @@ def grouped(workloads: Sequence[Workload]) -> list[list[Workload]]:
     for workload in workloads:
         _recognise_as_primary(workload, (w for w in mentions.related(workload) if w.own.software.leadership == "fixed"))
         if needed := workload.recognised.software.depends_on:
-            # Its settings may stand where that software runs: in the Sentinels, for example.
+            # Its settings may be in the workload that runs that software, e.g. the Sentinels.
             stores = (w for w in workloads if w.own.software.id in needed and w.namespace == workload.namespace)
             workload.recognised = workload.recognised.with_missing_settings([w.own.configuration for w in stores])
     groups = ([w for w in group if w.replicas] for group in _with_watchers(_groups(workloads, mentions), mentions))
@@ -44,7 +47,10 @@ def grouped(workloads: Sequence[Workload]) -> list[list[Workload]]:
 
 
 def _recognise_as_primary(one: Workload, replicas: Iterable[Workload]) -> None:
-    """Take a server for the primary of another StatefulSet whose members replicate from it: only their configuration says so."""
+    """Treat a server as the primary of a StatefulSet whose members replicate from it.
+
+    Only their configuration shows that.
+    """
     for other in replicas if one.own.software.leadership == "separate" else ():
         if (
             other.namespace == one.namespace
@@ -77,9 +83,10 @@ def _groups(workloads: Sequence[Workload], mentions: _Mentions) -> list[list[Wor
 
 
 def _traits(one: Workload) -> Iterator[tuple[str, str]]:
-    """Yield what the workloads of one cluster have in common, at least one of it.
+    """Yield the traits of which the workloads of one cluster share at least one.
 
-    That is the governing Service; and if the cluster has a name, their names but for numbers, or a label that names an application.
+    These are the governing Service and, if the cluster has a name, the workload's name without numbers or an
+    application label.
     """
     if service := one.obj["spec"].get("serviceName"):
         yield "serviceName", service
@@ -90,7 +97,7 @@ def _traits(one: Workload) -> Iterator[tuple[str, str]]:
 
 
 def _with_watchers(groups: list[list[Workload]], mentions: _Mentions) -> list[list[Workload]]:
-    """Join groups with those that watch them and decide on their failovers, unless these watch several."""
+    """Merge groups with the monitors that decide their failovers, unless those monitor several groups."""
     for software in (s for s in catalogue().values() if s.failover.watchers):
         for watchers in [g for g in groups if g[0].recognised.software.id == software.failover.watchers]:
             named = {one for w in watchers for one in mentions.related(w) if _is_watched(one, w, software)}
@@ -140,7 +147,7 @@ def _names_members(one: Workload, other: Workload) -> bool:
 
 
 def _lists_only_own_members(one: Workload, other: Workload) -> bool:
-    """Whether its configuration names several of its own pods, as the list of a group's first members does, and not the other's."""
+    """Whether its configuration names several of its own pods, as a seed list does, and none of the other's."""
     if any(f"{other.pod_name(o)}.".lower() in one.own_text for o in other.ordinals[:1]):
         return False
     return sum(f"{one.pod_name(o)}.".lower() in one.own_text for o in one.ordinals[:2]) == 2

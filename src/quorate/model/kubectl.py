@@ -1,4 +1,4 @@
-"""The kubectl command for an action: the one that people know (scale, cordon, set image), or else `kubectl patch`."""
+"""The kubectl command for an action: the idiomatic one (scale, cordon, set image), or else `kubectl patch`."""
 
 import json
 import re
@@ -36,7 +36,7 @@ SHORT_NAMES = {
 SCALABLE = ("Deployment", "ReplicaSet", "ReplicationController", "StatefulSet")
 WORKLOADS = (*SCALABLE, "CronJob", "DaemonSet", "Job")
 MAX_INLINE = 70
-"""Characters of a patch that stands on the line of its command, if YAML is wanted."""
+"""The longest patch, in characters, that stays on the line of its command in YAML mode."""
 YAML_WIDTH = 72
 JOB_IDENTITY = {
     "spec": {
@@ -44,7 +44,7 @@ JOB_IDENTITY = {
         "template": {"metadata": {"labels": {"controller-uid": None, "batch.kubernetes.io/controller-uid": None}}},
     }
 }
-"""Takes out what the API server has made from the uid of a Job: it refuses that in a new one."""
+"""Removes the fields that the API server derived from a Job's uid: it rejects them in a new Job."""
 
 
 def command_for(step: Step, *, as_yaml: bool = False) -> Command | None:
@@ -91,7 +91,7 @@ def compact_yaml(value: Any) -> str:
 
 
 def _on(ref: ObjectRef, *verb: str, **options: Option) -> Command:
-    """Return a command for an object, named as people do: statefulset/db, but pvc data-db-0."""
+    """Return a command for an object, with its usual spelling: statefulset/db, but pvc data-db-0."""
     kind, _, name = ref.argument.partition("/")
     has_slash = ref.kind in WORKLOADS or "." in kind or name.startswith("-") or verb[0] == "set"
     target = (ref.argument,) if has_slash else (SHORT_NAMES.get(ref.kind, kind), name)
@@ -201,7 +201,7 @@ def _wait(wait: Wait) -> Command | None:
     timeout = f"{wait.within // MINUTE}m" if wait.within % MINUTE == 0 else f"{wait.within // SECOND}s"
     match wait.until:
         case "observed":
-            return None  # A controller is faster than a person.
+            return None  # A controller would react before the user runs the next command.
         case "gone":
             return _on(wait.ref, "wait", for_="delete", timeout=timeout)
         case "replaced":

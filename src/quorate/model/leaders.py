@@ -1,4 +1,4 @@
-"""Which members of a group lead, as labels, a lock or a Lease tell."""
+"""Find the leaders of a group from labels, a lock or a Lease."""
 
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping
@@ -12,13 +12,13 @@ from quorate.model.events import instant
 from quorate.software.entry import Catalogue, catalogue, per_catalogue
 
 LEADING = ("primary", "master", "leader", "standby_leader", "standby-leader")
-"""What Patroni, Spilo, KubeDB and operators for Redis write into a label of the leader such as "role" or "spilo-role"."""
+"""Values of the leader's "role" or "spilo-role" label in Patroni, Spilo, KubeDB and Redis operators."""
 LEASES = "leases.coordination.k8s.io"
 
 
 @dataclass(frozen=True, slots=True)
 class Leaders:
-    """The ordinals that lead, several if each shard has its own; none if that is not known. `by`: what tells it."""
+    """The ordinals that lead, several if each shard has its own; none if that is not known. `by` is the source."""
 
     ordinals: tuple[int, ...] = ()
     by: str = ""
@@ -28,7 +28,7 @@ NO_LEADERS = Leaders()
 
 
 def leaders_of(members: Mapping[int, str], pods: Iterable[Obj], holders: Iterable[tuple[str, set[str]]]) -> Leaders:
-    """Return who leads by the labels of the pods, else by `lock_holders`. `members`: ordinal -> name of the pod."""
+    """Return the leaders according to pod labels, else to `lock_holders`. `members`: ordinal -> name of the pod."""
     labelled = {name_of(pod) for pod in pods if has_leading_label(pod)}
     sources = chain([("by its label", labelled)], holders)
     found = (leaders_among(members, names.__contains__, by) for by, names in sources)
@@ -36,7 +36,7 @@ def leaders_of(members: Mapping[int, str], pods: Iterable[Obj], holders: Iterabl
 
 
 def leaders_among(members: Mapping[int, str], leads: Callable[[str], bool], by: str) -> Leaders:
-    """Return the members of whose names this holds. What holds of all tells nothing."""
+    """Return the members whose names satisfy the predicate; none if all do."""
     found = tuple(ordinal for ordinal, name in members.items() if leads(name))
     return Leaders(found, by) if 0 < len(found) < len(members) else NO_LEADERS
 

@@ -1,4 +1,4 @@
-"""Manifests: objects as somebody has written them, each with its place."""
+"""Manifests: objects as written, each with its location."""
 
 from collections.abc import Sequence
 from contextlib import suppress
@@ -193,7 +193,7 @@ def identity_namespace(obj: Obj) -> str:
     return "" if obj.get("kind") in CLUSTER_SCOPED else metadata_of(obj).get("namespace") or "default"
 
 
-# Where a manifest stands. The lines of what helm has made, or of a pipe, are in no file.
+# The location of a manifest. Helm output and standard input have no file.
 
 
 def split_place(place: str) -> tuple[str, int]:
@@ -203,7 +203,7 @@ def split_place(place: str) -> tuple[str, int]:
 
 
 def file_of(place: str) -> str:
-    """Return the file with the manifest, or the one that it is made from; "" if there is none."""
+    """Return the file with the manifest, or the one that it is rendered from; "" if there is none."""
     file = split_place(place)[0]
     return "" if file == STDIN else file
 

@@ -1,4 +1,4 @@
-"""What no object of the API tells: how full volumes are, what monitoring has loaded, and what it says is wrong."""
+"""Data from outside the API: volume usage, the loaded monitoring configuration, and firing alerts."""
 
 from collections.abc import Iterator, Mapping
 from contextlib import suppress
@@ -14,7 +14,7 @@ ClaimKey = tuple[str, str]
 
 @dataclass(frozen=True, slots=True)
 class VolumeStats:
-    """The file system of a claim, in bytes.
+    """The file system of a PVC, in bytes.
 
     available     what a process may still write; without the blocks that are reserved for root
     inode_share   the part of its inodes that is used, 0 to 1; 0 if it has no limit
@@ -50,7 +50,7 @@ class Monitoring:
 
 @dataclass(frozen=True, slots=True)
 class Sign:
-    """Something that an alert or metric says is wrong since `since`. `labels` tell of what, as Prometheus has them."""
+    """A problem that an alert or metric reports since `since`. `labels` are its Prometheus labels."""
 
     kind: str
     text: str
@@ -59,12 +59,12 @@ class Sign:
 
 
 def stats_of_summary(summary: Any) -> Iterator[tuple[ClaimKey, VolumeStats]]:
-    """Yield the claims in a kubelet's /stats/summary. Whatever has another form is left out."""
+    """Yield the PVCs in a kubelet's /stats/summary. Malformed entries are skipped."""
     pods = summary.get("pods") if isinstance(summary, dict) else None
     for pod in pods if isinstance(pods, list) else ():
         volumes = pod.get("volume") if isinstance(pod, dict) else None
         for volume in volumes if isinstance(volumes, list) else ():
-            with suppress(KeyError, TypeError, ValueError):  # most volumes have no claim
+            with suppress(KeyError, TypeError, ValueError):  # most volumes have no PVC
                 key = str(volume["pvcRef"]["namespace"]), str(volume["pvcRef"]["name"])
                 used, available, capacity = (float(volume[f"{k}Bytes"]) for k in ("used", "available", "capacity"))
                 inodes = float(volume.get("inodesUsed") or 0) / float(volume["inodes"]) if volume.get("inodes") else 0

@@ -1,4 +1,4 @@
-"""What a command has judged, and what the input has beyond that. The latter is named in every report, and is no pass."""
+"""What a command has judged, and what it has not. Every report names the latter, which never counts as a pass."""
 
 from collections.abc import Callable, Hashable, Iterable, Sequence
 from dataclasses import dataclass, replace
@@ -20,7 +20,7 @@ Stateful = Literal["yes", "maybe", "no"]
 class Judged:
     """A stateful workload that was judged.
 
-    ref       the object that people write: of what an operator makes, its custom resource
+    ref       the object that the user writes: for an operator's workload, its custom resource
     place     where the user edits it; "" in a cluster
     release   the Helm release that installs it
     """
@@ -72,14 +72,14 @@ class NotJudged:
 
     @property
     def ref(self) -> ObjectRef:
-        """The object that its name stands for; for a path, one without a kind."""
+        """The object that its name refers to; without a kind for a path."""
         kind, *rest = self.name.split("/")
         is_object = kind[:1].isupper() and len(rest) in (1, 2) and not self.place.startswith(self.name)
         return ObjectRef(kind, "".join(rest[:-1]), rest[-1]) if is_object else ObjectRef("", "", self.name)
 
 
 def unexpected(error: Exception) -> str:
-    """Return an exception that nothing should have raised as a reason."""
+    """Format an unexpected exception as a reason."""
     return f"an unexpected error ({type(error).__name__}: {error})"
 
 
@@ -95,7 +95,7 @@ def exit_code(has_failed: bool, not_judged: Iterable[NotJudged]) -> int:
 
 @dataclass(frozen=True, slots=True)
 class Acceptance:
-    """An entry of the configuration. `names` and `environments` are patterns as in a shell; without environments, all."""
+    """An entry of the configuration. `names` and `environments` are globs; without environments, all."""
 
     names: tuple[str, ...]
     reason: str
@@ -103,7 +103,7 @@ class Acceptance:
 
 
 def matches_any(name: str, patterns: Sequence[str]) -> bool:
-    """Whether one of these patterns of a shell matches, or there is none."""
+    """Whether one of these globs matches, or there are none."""
     return not patterns or any(fnmatchcase(name, pattern) for pattern in patterns)
 
 
@@ -120,7 +120,7 @@ def with_acceptances(not_judged: Iterable[NotJudged], acceptances: Sequence[Acce
 
 
 def merge_environments(items: Iterable[T], key: Callable[[T], Hashable] = lambda item: item) -> tuple[T, ...]:
-    """Return the first of all items that have the same key but for their field `environments`, with those of all."""
+    """Merge items whose keys differ only in `environments`: keep the first, with the environments of all."""
     merged: dict[Hashable, tuple[Any, dict[str, None]]] = {}
     item: Any
     for item in items:

@@ -1,4 +1,4 @@
-"""What the status of a custom resource says: conditions, phases and errors, as operators write them."""
+"""Read the status of a custom resource: conditions, phases and errors, as operators write them."""
 
 import re
 from collections.abc import Iterator
@@ -15,24 +15,24 @@ _GOOD = lazy_regex(
     r"(Ready|Available|Healthy|Synced|Succeeded|Accepted|Programmed|ResolvedRefs|Reconciled|Released|Deployed|Established|Initialized|"
     r"Valid|Successful|Applied|Provisioned|Connected|Running|Online)$"
 )
-"""Ends of condition types that should be True."""
+"""Suffixes of condition types that should be True."""
 _BAD = lazy_regex(
     r"(NotReady|Degraded|Stalled|Failed|Failure|Error|Errored|Unhealthy|Blocked|Invalid|Conflicted|Unavailable|Denied)$"
 )
-"""Ends of condition types that should be False."""
+"""Suffixes of condition types that should be False."""
 _BUSY = lazy_regex(
     r"^(Progressing|Reconciling|Creating|Pending|InProgress|Provisioning|Installing|Upgrading|Updating|Initializing|Starting|Scaling|"
     r"DoesNotExist|Issuing|Waiting.*|.*InProgress|.*Progressing|.*Pending)$",
     re.I,
 )
-"""Reasons and phases of work that goes on."""
+"""Reasons and phases of work in progress."""
 _FAILED = lazy_regex(
     r"^(failed|failure|error|errored|degraded|unhealthy|red|stalled|invalid|crashed|lost|.*[a-z](Failed|Error|Failure)|HEALTH_ERR|"
     r".*(cannot|unable|fail).*)$",
     re.I,
 )
 _BROKEN = lazy_regex(r"not found|failed|cannot|unable to|denied|forbidden|invalid|refused|exceeded", re.I)
-"""Words in messages about work that cannot go on."""
+"""Words in messages about blocked work."""
 _PHASES = (
     "phase",
     "state",
@@ -65,7 +65,7 @@ def is_custom(obj: Obj) -> bool:
 
 
 def complaints(obj: Obj) -> list[Complaint]:
-    """Return what the status reports: failures first, and those that say most."""
+    """Return what the status reports: failures first, then the most informative."""
     status = obj.get("status")
     found = [*_conditions(status, "status"), *_phases(status, "status")] if isinstance(status, dict) else []
     return sorted(found, key=lambda c: (c.kind == "busy", -len(c.message)))
@@ -78,7 +78,7 @@ def _conditions(status: Obj, where: str) -> Iterator[Complaint]:
             continue
         type_, value, reason = (str(condition.get(f) or "") for f in ("type", "status", "reason"))
         bad = bool(_BAD.search(type_))
-        # Of a type that only its operator knows, the reason tells: ContinuousArchiving is False: ContinuousArchivingFailing.
+        # For an operator-specific type, the reason decides: ContinuousArchiving is False: ContinuousArchivingFailing.
         good = _GOOD.search(type_) or (value == "False" and _FAILED.match(reason))
         # Argo CD lists errors only while they hold, without a status.
         if not (value in ("True", "") if bad else value in ("False", "Unknown") and good):
@@ -109,7 +109,7 @@ def _phases(status: Obj, where: str) -> Iterator[Complaint]:
         elif isinstance(value, str) and _FAILED.match(value):
             yield Complaint("failed", f"{field} is {value}", message, f"{where}.{field}")
         elif isinstance(value, str) and _BUSY.match(value):
-            # An ACME Challenge is pending while its check fails again and again.
+            # An ACME Challenge is pending while its check keeps failing.
             yield Complaint(
                 "failed" if _BROKEN.search(message) else "busy", f"{field} is {value}", message, f"{where}.{field}"
             )

@@ -45,7 +45,7 @@ def parts_in(namespace: str, lists: Mapping[str, Iterable[Obj]]) -> dict[str, Pa
 
 
 def part_alone(obj: Obj, config_maps: Iterable[Obj] = (), pods: Iterable[Obj] = ()) -> Part:
-    """Return a StatefulSet or Deployment as an application of its own. One of the pods stands for a template that was not read."""
+    """Return a StatefulSet or Deployment as an application of its own. A pod replaces a template that was not read."""
     obj = with_template(obj, pods)
     workload = Workload(obj, config_maps_of(obj, config_maps))
     return Part(Application([workload]), workload)

@@ -1,4 +1,4 @@
-"""The workload that a pod belongs to, by the pod alone."""
+"""The workload that a pod belongs to, derived from the pod alone."""
 
 from dataclasses import dataclass
 

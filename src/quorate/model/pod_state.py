@@ -56,9 +56,9 @@ SETTLED: Duration = 10 * MINUTE
 """The kubelet resets the crash back-off after a run of this length, so earlier crashes no longer matter."""
 FEW_RESTARTS = 3
 LEAST_READY, LEAST_UNREADY = 30 * SECOND, 2 * MINUTE
-"""So long a container has to run at least, however short its last run was, before its crash loop counts as over."""
+"""The minimum time that a container must run, however short its last run, before its crash loop counts as over."""
 LEAKS: Duration = 6 * HOUR
-"""A container that runs out of memory more often than this has not recovered between."""
+"""A container that runs out of memory more often than this has not recovered in between."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -128,7 +128,7 @@ class PodState:
         return {}
 
     def in_stage_for(self, now: Instant, min_: Duration) -> bool:
-        # A description does not tell since when, but it was not before the pod was made.
+        # `kubectl describe` does not show since when, but it cannot be before the pod was created.
         since = self.since if self.since is not None else created_at(self.pod)
         return since is None or now - since >= min_
 
@@ -147,7 +147,7 @@ PAUSE = lazy_regex(r"(?:^|/)pause(?:-\w+)?(?:[:@]|$)")
 
 
 def is_placeholder(pod: Obj) -> bool:
-    """Whether a pod does nothing but keep room free for pods of higher priority, which preempt it (overprovisioning)."""
+    """Whether a pod only reserves capacity for pods of higher priority, which preempt it (overprovisioning)."""
     containers = pod["spec"].get("containers") or ()
     sleeps = bool(containers) and all(PAUSE.search(str(c.get("image") or "")) for c in containers)
     return sleeps and int(pod["spec"].get("priority") or 0) < 0
@@ -206,7 +206,10 @@ def state_of(
 
 
 def _order_of_blame(container: tuple[Obj, bool]) -> tuple[bool, bool, Instant]:
-    """Sort key for the containers of a failed pod: the first that ended with an error. The others were stopped, or had done their work."""
+    """Sort key for the containers of a failed pod: the first that ended with an error.
+
+    The others were stopped, or had completed.
+    """
     status, init = container
     exit_ = _exit_in(status, "state")
     has_failed = exit_ is not None and (exit_.code != 0 or exit_.reason == "OOMKilled")
@@ -267,7 +270,7 @@ def _on_node(pod: Obj, name: str, now: Instant, created: Instant | None, ordinal
         )
     done = containers_done(pod)
     others = [s for s in pod["status"].get("containerStatuses") or () if s not in done]
-    # The Ready condition is False while containers run beside one that has done its work.
+    # The Ready condition is False while containers run beside one that has completed.
     if is_ready(pod) or (done and all(s.get("ready") for s in others)):
         return state("ready", since, restarts=restarts)
     statuses = list(_containers(pod))
@@ -281,7 +284,7 @@ def _on_node(pod: Obj, name: str, now: Instant, created: Instant | None, ordinal
 
 
 def held_up_by_other(state: PodState, now: Instant) -> PodState:
-    """Return the state of a pod by another container that fails, too; the same state if there is none."""
+    """Return the state of a pod according to another failing container; the same state if there is none."""
     status = state.pod["status"]
     others = [s for s in status.get("containerStatuses") or () if s["name"] != state.container]
     without = {**state.pod, "status": {**status, "containerStatuses": others}}
@@ -371,7 +374,7 @@ def _loops(status: Obj, now: Instant) -> bool:
 
 
 def has_outlived_crash(status: Obj, now: Instant) -> bool:
-    """Whether the present run of a container tells how it fares, and no longer the one that ended before."""
+    """Whether the container's health is judged by its current run, and no longer by the previous one."""
     state, last = status.get("state") or {}, _exit_in(status, "lastState")
     if state.get("running") and _loops(status, now):
         return False
@@ -416,7 +419,7 @@ def _changed(pod: Obj, kind: str) -> Instant | None:
 
 
 def _ended(pod: Obj, exit_: Exit | None) -> Instant | None:
-    """Return when a pod failed: its eviction, as far as a condition tells, or the end of its container."""
+    """Return when a pod failed: its eviction time from a condition, or when its container terminated."""
     return (
         _changed(pod, "DisruptionTarget") or _changed(pod, "Ready") or (exit_.finished if exit_ is not None else None)
     )

@@ -73,7 +73,7 @@ _PROSE = lazy_regex(
     |[a-z]+\ (?:the|an?|it|its|them)\ |[{\[-]""",
     re.X | re.I,
 )
-"""How a message goes on after "...password: "."""
+"""How a message continues after "...password: "."""
 _NO_VALUE = lazy_regex(r"""\{\\*["'}]|(?<=:)\d{2,5}(?![\w@!#%+=-])|\d+/\d+ """)
 """What follows a host, a workload or a field that is called "auth" or "secret": a map of JSON, a port, "0/3 ready"."""
 _SENTENCE = lazy_regex(r"[A-Za-z][a-z]{0,14}[,:;]? (?![\w.-]+[=:])|\S{1,80} (?:is|was|has|does|not|cannot|failed)\b")
@@ -86,7 +86,7 @@ _NEXT = r"""(?:\\?["'], ?|\n *+- | +)"""
 _OPTION = r"""(?:[^\n|;]|\n {0,40}+- ){0,200}?(?<=[ "'])"""
 """From a program to one of its options."""
 _NO_WORD = r"""(?=[^\s"']{0,40}\d)(?P<bare>[A-Za-z\d][^\s"'/.:=-]{5,})(?![^\s"'])"""
-"""Where a sentence could go on as well, only what has a digit and is no name or path counts."""
+"""Where prose could also follow, only a value that has a digit and is not a name or path counts."""
 _FORMS = (
     # URLs, also those that were cut off, and the connection strings of Go and Oracle.
     ("://", r"""://[^\s:/"']{0,128}:(?!\d+[/,?])(?P<bare>[^\s"]{1,256}?)@(?![^\s"@?,=]{0,64}@)"""),

@@ -1,4 +1,4 @@
-"""The objects that a manifest refers to by name, each with the minimal contents that the manifest needs."""
+"""The objects that a manifest refers to by name, each with the minimal contents that it needs."""
 
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
@@ -19,7 +19,7 @@ T = TypeVar("T")
 
 DRIVER = "csi.sim.quorate.dev"
 BUILT_IN_CLASSES = frozenset({"standard", "topology-aware", "retained"})
-"""Storage classes that every world has."""
+"""Storage classes that every simulated cluster has."""
 EXISTS = "it is assumed to exist"
 
 
@@ -40,7 +40,7 @@ def referenced_objects(obj: Obj) -> Iterator[tuple[Obj, str]]:
         yield new_object("node.k8s.io/v1", "RuntimeClass", spec["runtimeClassName"], handler="assumed"), EXISTS
     templates = {name_of(t) for t in obj["spec"].get("volumeClaimTemplates") or ()}
     for volume in spec.get("volumes") or ():
-        # The StatefulSet controller replaces volumes that have the name of a claim template.
+        # The StatefulSet controller replaces volumes that have the name of a volumeClaimTemplate.
         if volume.get("persistentVolumeClaim") and volume["name"] not in templates:
             claim = new_object("v1", "PersistentVolumeClaim", volume["persistentVolumeClaim"]["claimName"], namespace)
             # Several replicas could not even start with ReadWriteOnce.

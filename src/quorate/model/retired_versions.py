@@ -1,4 +1,4 @@
-"""Reads objects of API versions that Kubernetes no longer serves as their successors, with the fields that changed.
+"""Convert objects of removed API versions to their successors, including the fields that changed.
 
 Source: the deprecation guide of Kubernetes (reference/using-api/deprecation-guide).
 """
@@ -54,7 +54,7 @@ _REMOVED: dict[tuple[int, int], dict[str, str]] = {
 
 
 def removed_in(obj: Obj) -> tuple[int, int] | None:
-    """Return the first version of Kubernetes that refuses the object's apiVersion; None if it was not removed."""
+    """Return the first version of Kubernetes that rejects the object's apiVersion; None if it was not removed."""
     return next((v for v, kinds in _REMOVED.items() if obj["kind"] in kinds.get(obj["apiVersion"], "").split()), None)
 
 

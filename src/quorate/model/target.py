@@ -72,7 +72,7 @@ def built_in_resource(kind: str) -> str:
 
 
 def unknown_kind(word: str) -> str:
-    """Say that no kind has this name, with suggestions."""
+    """Return the error for an unknown kind, with suggestions."""
     suggestions = nearest(word.lower(), built_in_names(), 3)
     hint = f"did you mean {', '.join(suggestions)}?" if suggestions else "neither built in nor among what was read"
     return f"no such kind: {word} ({hint})"

@@ -1,4 +1,4 @@
-"""What a dump leaves out: values that stand for it in objects that were read from tables and descriptions."""
+"""Placeholders for the values that kubectl's tables and descriptions omit."""
 
 import re
 from itertools import pairwise
@@ -10,40 +10,40 @@ from quorate.model.command import Command, command, kubectl, placeholder
 UNNAMED_CONTAINER = "(name not seen)"
 """The name of a container in a table of pods, which only counts them."""
 UNNAMED = UNNAMED_CONTAINER
-"""The name of an object that a text tells of without naming it: the pod of a log or of the events that were pasted alone."""
+"""The name of an object that a text mentions without naming it, e.g. the pod of a pasted log."""
 NO_ENDPOINTS = "<none>"
-"""What the description of a Service says if no ready pod is behind it. It stands in its status."""
+"""Stored in the status of a Service whose description shows no ready endpoints."""
 UNSEEN_GROUP = "group.unseen"
-"""The API group of a custom resource of which only the word for its kind is known."""
+"""The API group of a custom resource of which only the kind is known."""
 AT_LEAST = "replicasAtLeast"
-"""Stands in the status of a StatefulSet of which only pods were seen, if it may have members above these."""
+"""Stored in the status of a StatefulSet inferred from its pods, if it may have higher ordinals."""
 LINE_BREAK = "Cg=="
-"""What is kept of a value in a Secret that ends with a line break: nothing but this."""
+"""Replaces a Secret value that ends with a line break. Nothing else of the value is kept."""
 UNSEEN_EXIT_CODE = -1
 """The exit code of a container of which only the restarts are known."""
 
 
 OF_NO_POD = "({} outside of pods)"
-"""Stands for the pod of a log that no container wrote, but a program of a node or of the reader, such as the kubelet."""
+"""The pod name for a log that comes not from a container but from a node or a local program, such as the kubelet."""
 _OF_NO_POD = lazy_regex(r"(?:Pod/)?\(([\w-]+) outside of pods\)")
 CLIENT = "kubectl"
 
 
 def is_unnamed(name: str) -> bool:
-    """Whether a name only stands for one that was not seen."""
+    """Whether a name is a placeholder for an unknown one."""
     return name == UNNAMED or name.endswith(" outside of pods)")
 
 
 def is_from_text(obj: dict[str, Any]) -> bool:
-    """Whether an object was read from a table or description, which omit fields: it has no uid but the one of `collect`."""
+    """Whether an object was read from a table or description, which omit fields: its uid is from `collect`."""
     meta = obj["metadata"]
     return bool(meta.get("uid") == f"{obj.get('kind')}/{meta.get('namespace', '')}/{meta['name']}")
 
 
 def without_unseen(shown: Command) -> Command:
-    """Return a command that can be run, with placeholders for names that only a person knows.
+    """Return a command that can be run, with placeholders for names that the user must supply.
 
-    Where the name of a container was not seen, kubectl finds it itself.
+    An unknown container name is left to kubectl's default.
     """
     if program := next(filter(None, map(_OF_NO_POD.search, shown.words)), None):
         if program[1] == CLIENT:
@@ -52,7 +52,7 @@ def without_unseen(shown: Command) -> Command:
     words = list(shown.words)
     if shown.option("-c") == UNNAMED_CONTAINER:
         del words[words.index("-c") : words.index("-c") + 2]
-    is_unplaced = any(UNNAMED in word for word in words)  # then its namespace was not seen either
+    is_unplaced = any(UNNAMED in word for word in words)  # then its namespace is unknown too
     for i, (before, word) in enumerate(pairwise(tuple(words)), 1):
         if before == "-n" and is_unplaced:
             words[i] = placeholder("namespace")
@@ -65,14 +65,14 @@ def without_unseen(shown: Command) -> Command:
 
 
 _OF_NODE = lazy_regex(r"(?:(?<=^node/)|(?<=spec\.nodeName=)|(?<=/nodes/))(?:\(name not seen\))?(?=$|/)")
-"""The place of the name of a node in an argument, if it has none."""
+"""The position of a missing node name in an argument."""
 
 
 _OF_KIND = lazy_regex(r"\b([A-Z]\w+)/\(name not seen\)")
 
 
 def readable(text: str) -> str:
-    """Return a sentence without the values that stand for names."""
+    """Return a sentence without placeholder names."""
     if "outside of pods" in text:
         text = re.sub(r"the log of \([\w-]+ outside of pods\)", "this log", text)
         text = _OF_NO_POD.sub(lambda m: "the kubelet" if m[1] == "kubelet" else m[1], text)

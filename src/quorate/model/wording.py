@@ -1,4 +1,4 @@
-"""Durations, counts and lists of names as messages have them."""
+"""Format durations, counts and lists of names for messages."""
 
 from collections.abc import Iterable, Sequence, Sized
 
@@ -14,7 +14,7 @@ def short_duration(duration: Duration) -> str:
 
 
 MAX_WORDS = 7
-"""So many members are named one by one."""
+"""The most names that are listed individually."""
 
 
 def join_words(words: Iterable[str]) -> str:
@@ -40,6 +40,6 @@ PLURAL = {"is": "are", "was": "were", "has": "have", "does": "do", "crashes": "c
 
 
 def verb(subjects: Sized | int, singular: str) -> str:
-    """Return the verb for these subjects, or for so many: "waits" for one, "wait" for several."""
+    """Return the verb for these subjects, or for this count: "waits" for one, "wait" for several."""
     count = subjects if isinstance(subjects, int) else len(subjects)
     return singular if count == 1 else PLURAL.get(singular, singular.removesuffix("s"))

@@ -125,7 +125,7 @@ class Workload:
 
     @property
     def is_stateful_set(self) -> bool:
-        """Whether it is a StatefulSet object: neither a Deployment, nor what stands for an operator's pods."""
+        """Whether it is a StatefulSet object: neither a Deployment, nor the equivalent of an operator's pods."""
         return self.kind == "StatefulSet" and not self.is_equivalent
 
     @property
@@ -453,7 +453,7 @@ def as_rehearsed(obj: Obj) -> Obj:
 
 
 def with_template(obj: Obj, pods: Iterable[Obj] = ()) -> Obj:
-    """Return the workload with a template. One of its pods stands for it where it was not read, as in pasted text."""
+    """Return the workload with a template. One of its pods replaces it where it was not read, as in pasted text."""
     spec = spec_of(obj)
     template = spec.get("template") or {}
     if spec_of(template).get("containers"):
@@ -481,7 +481,7 @@ def namespace_field(obj: Obj) -> Obj:
 
 
 def pod_labels(obj: Obj) -> dict[str, str]:
-    """Return the labels of the pods that a controller makes."""
+    """Return the labels of the pods that a controller creates."""
     template = spec_of(obj).get("template")
     return labels_of(template) if isinstance(template, dict) else {}
 

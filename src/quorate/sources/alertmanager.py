@@ -19,7 +19,7 @@ _SILENCE_KEYS = frozenset({"id", "status", "matchers", "createdBy", "startsAt"})
 
 
 class Alertmanager(MonitoringServer):
-    """$ALERTMANAGER_TOKEN or the file $ALERTMANAGER_TOKEN_FILE has a bearer token, $ALERTMANAGER_USER and _PASSWORD a login."""
+    """$ALERTMANAGER_TOKEN or the file $ALERTMANAGER_TOKEN_FILE holds a bearer token; _USER and _PASSWORD are for basic auth."""
 
     NAME, KEY = "Alertmanager", "config"
 
@@ -47,7 +47,7 @@ class Alertmanager(MonitoringServer):
         return int(now) * SECOND, found
 
     def active_alerts(self, labels: Mapping[str, str]) -> list[Mapping[str, str]]:
-        """Return the labels of the alerts with these that nothing silences or inhibits. Raises InputError, NoResponseError."""
+        """Return the labels of matching alerts that are neither silenced nor inhibited. Raises InputError, NoResponseError."""
         filters = [("filter", f"{name}={json.dumps(value)}") for name, value in labels.items()]
         response = self._request("GET", ALERTS, fields=[("silenced", "false"), ("inhibited", "false"), *filters])
         found = json_of(response)

@@ -1,4 +1,4 @@
-"""Requests to a server of the monitoring, such as Prometheus or Alertmanager: its address, the login, and its errors."""
+"""Requests to a monitoring server, such as Prometheus or Alertmanager: its URL, authentication and errors."""
 
 import os
 import re
@@ -28,7 +28,7 @@ class MonitoringServer:
         self.url, self.prefix = url.rstrip("/"), self.NAME.upper()
         self.label = f"--{self.NAME.lower()} {re.sub('//[^/]*@', '//', self.url, count=1)}"
         if not self.url.startswith(("http://", "https://")):
-            host = url.rpartition("@")[2]  # What stands before it is a login.
+            host = url.rpartition("@")[2]  # strip the credentials
             raise InputError(f"--{self.NAME.lower()}: write the address with http:// or https://, not {host!r}")
         if not is_url(self.url):
             raise InputError(f"{self.label}: this address has no valid host or port")
@@ -36,7 +36,7 @@ class MonitoringServer:
         self._pool = pool_manager(self.url)
 
     def _get(self, path: str, fields: Mapping[str, str]) -> Any:
-        """Return the JSON of a response; also of one that refuses a query."""
+        """Return the JSON of a response; also for a rejected query."""
         response = self._request("GET", path, fields=fields)
         answer = json_of(response)
         if not isinstance(answer, dict) or self.KEY not in answer:
@@ -44,7 +44,7 @@ class MonitoringServer:
         return answer
 
     def _request(self, method: str, path: str, **content: Any) -> urllib3.BaseHTTPResponse:
-        """`content`: urllib3's `fields` or `json`. Raises NoResponseError, and InputError if the login is refused."""
+        """`content`: urllib3's `fields` or `json`. Raises NoResponseError, and InputError if authentication fails."""
         try:
             response = request(self._pool, method, self.url + path, headers=self._headers, timeout=TIMEOUT, **content)
         except NoResponseError as reason:

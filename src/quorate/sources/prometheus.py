@@ -1,4 +1,4 @@
-"""Reads alerts and metrics from Prometheus, or a server with its API, for a diagnosis or an audit. It only reads."""
+"""Read alerts and metrics from Prometheus, or a server with its API, for a diagnosis or an audit. It only reads."""
 
 from collections.abc import Mapping
 from contextlib import suppress
@@ -20,7 +20,8 @@ MALFORMED = (AttributeError, KeyError, TypeError, ValueError)
 class Prometheus(MonitoringServer):
     """`url` is that of the server, with a path if it has one.
 
-    $PROMETHEUS_TOKEN or the file $PROMETHEUS_TOKEN_FILE has a bearer token, $PROMETHEUS_USER and $PROMETHEUS_PASSWORD a login.
+    $PROMETHEUS_TOKEN or the file $PROMETHEUS_TOKEN_FILE holds a bearer token; $PROMETHEUS_USER and $PROMETHEUS_PASSWORD
+    are for basic auth.
     """
 
     NAME, KEY = "Prometheus", "status"
@@ -41,7 +42,7 @@ class Prometheus(MonitoringServer):
         return "" if result else f"{query} does not hold"
 
     def vector(self, query: str) -> list[Any]:
-        """Return the present series of a query. Raises InputError, NoResponseError."""
+        """Return the current series of a query. Raises InputError, NoResponseError."""
         answer = self.get("query", query=query, timeout="10s")
         try:
             return list(answer["data"]["result"] or ())
@@ -67,9 +68,9 @@ def _as_written(loaded: dict[str, Any]) -> dict[str, Any]:
 
 
 def with_monitoring(evidence: Evidence, prometheus: str | None, alertmanager: str | None) -> Evidence:
-    """Add what the servers with these addresses have loaded; for a cluster also how full its volumes are.
+    """Add the loaded configuration of these servers; for a cluster also its volume usage.
 
-    Raises InputError for a wrong address or login.
+    Raises InputError for a wrong URL or credentials.
     """
     monitoring = Monitoring()
     try:
@@ -88,7 +89,7 @@ def with_monitoring(evidence: Evidence, prometheus: str | None, alertmanager: st
 
 
 def _with_volume_stats(evidence: Evidence, prometheus: Prometheus) -> Evidence:
-    """Ask Prometheus, which also knows the growth. What a kubelet has reported is newer. Raises InputError."""
+    """Ask Prometheus, which also knows the growth. A kubelet's own report is newer. Raises InputError."""
     namespace = evidence.namespaces[0] if evidence.namespaces and len(evidence.namespaces) == 1 else None
     try:
         found = stats_of_series({field: prometheus.vector(query) for field, query in stats_queries(namespace).items()})

@@ -22,7 +22,7 @@ SetKey = tuple[str, str]
 """The namespace and the name of a StatefulSet."""
 
 LENGTH = 10 * MINUTE
-"""How long a silence lasts from its last renewal, and so how long it outlives a process that is killed."""
+"""How long a silence lasts after its last renewal, and thus how long it outlives a killed process."""
 RENEWAL = 2 * MINUTE
 RETRY = MINUTE // 2
 TAIL = 6 * MINUTE
@@ -53,7 +53,8 @@ def alert_labels(key: SetKey, cluster: str) -> dict[str, str]:
 def open_page(alerts: Iterable[Mapping[str, str]]) -> str:
     """Return the name of an alert that pages, and that a silence would cover; "" if there is none.
 
-    Alertmanager does not notice that a silenced alert ends: it would send no "resolved", and no page when the alert comes again.
+    Alertmanager does not notice when a silenced alert resolves: it would send no "resolved", and no page when the alert
+    fires again.
     """
     paging = (labels.get("alertname", "") for labels in alerts if labels.get("severity") in ("critical", "page"))
     return next((name for name in paging if name not in NEVER_SILENCED), "")
@@ -126,7 +127,7 @@ class Silencer:
             self._send(wanted, LENGTH)
 
     def give_up(self, why: str) -> None:
-        """End all silences before their change has ended."""
+        """End all silences before the change is complete."""
         if self._held:
             self._log(f"{why}: alerts are no longer silenced")
         self.close()

@@ -1,4 +1,4 @@
-"""A simulated cluster in this process as a source: its evidence, and the way to write to it."""
+"""A simulated cluster in this process as a source: reading its evidence, and writing to it."""
 
 from collections.abc import Sequence
 
@@ -12,12 +12,12 @@ from quorate.sources.cluster.writer import Query, Response
 
 
 def evidence_of_world(world: World) -> Evidence:
-    """Return all its objects. They are not copied, so the evidence holds only until the world runs on."""
+    """Return all its objects. They are not copied, so the evidence is valid only until the simulation continues."""
     return Evidence(world.store.objects, world.now, source="this world", logs=WorldLogs(world))
 
 
 class WorldLogs:
-    """Reads a world's logs (a LogSource), as many lines as of a live cluster."""
+    """Reads a simulated cluster's logs (a LogSource), with the same line limit as for a live cluster."""
 
     def __init__(self, world: World) -> None:
         self.world = world
@@ -35,7 +35,7 @@ class WorldLogs:
 
 
 class WorldTransport:
-    """Sends requests directly to a world's API server, and is the world's clock."""
+    """Sends requests directly to a simulated cluster's API server, and uses its clock."""
 
     def __init__(self, world: World) -> None:
         self.world = world

@@ -20,12 +20,12 @@ from quorate.system.parallel import around_tasks
 
 OPERATORS = "operators"
 MAX_NUMBER = 10**9
-"""Of seconds, settings and factors. More is a mistake, and overflows the simulated clock."""
+"""The limit for seconds, settings and factors. Larger values are typos, and overflow the simulated clock."""
 
 
 @contextmanager
 def using(folders: Sequence[Path]) -> Iterator[None]:
-    """Use their entries and operators meanwhile, also in worker processes. Raises ConfigError."""
+    """Use their entries and operators within the block, also in worker processes. Raises ConfigError."""
     with (
         entry.adding(read(folders)),
         operator_entry.adding(read_operators(folders)),
@@ -104,8 +104,8 @@ def _fields(field: Field, kind: Any) -> Iterator[tuple[Field, Any]]:
 
 
 def _check(field: Field, kind: Any, settings: Collection[str], ids: Collection[str]) -> None:
-    """Raise ConfigError for what a type cannot tell."""
-    # Only what is added may be negative.
+    """Raise ConfigError for errors that types cannot catch."""
+    # Only offsets may be negative.
     least = -MAX_NUMBER if field.path[-1:] in (("add",), ("plus",)) else 0
     if kind is not int and any(
         isinstance(n.value, int | float) and not least <= n.value <= MAX_NUMBER for n in field.each()

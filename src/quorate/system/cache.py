@@ -1,4 +1,4 @@
-"""The user's cache: bytes by the content that they were computed from (docs/decisions/042-simulation-cache.md).
+"""The user's cache: bytes, keyed by the content that they were computed from.
 
     key = cache_key("render", chart, values)
     if (text := load(key)) is None:
@@ -23,7 +23,7 @@ import msgspec
 import orjson
 
 MOST_BYTES = 512 * 2**20
-"""Above it, the entries that were not used for the longest time are removed."""
+"""Above this size, the least recently used entries are removed."""
 BLOCK = 4096
 """What a small file takes on disk."""
 PRUNE_SECONDS = 3600
@@ -38,7 +38,7 @@ _disabled: list[dict[str, bytes]] = []
 
 @contextmanager
 def cache_disabled() -> Iterator[None]:
-    """Meanwhile read and write no file, in all threads of this process."""
+    """Within the block, no thread of this process reads or writes cache files."""
     _disabled.append({})
     try:
         yield
@@ -79,7 +79,7 @@ def code_version() -> str:
 
 
 def cache_key(*parts: str | bytes, versioned: bool = True) -> str:
-    """Return the key of what is computed from these parts. Not `versioned`: our code has no part in it, as in a download."""
+    """Return the key of what is computed from these parts. `versioned` is false if our code does not affect it."""
     digest = sha256()
     for part in (code_version() if versioned else "", *parts):
         digest.update(sha256(part.encode(errors="surrogatepass") if isinstance(part, str) else part).digest())
@@ -147,7 +147,7 @@ def store(key: str, content: bytes) -> None:
     with suppress(OSError):
         if (folder := _entries(create=True)) is None:
             return
-        # Without fsync: the checksum tells what a crash has left.
+        # No fsync: the checksum detects entries that a crash damaged.
         descriptor, temporary = tempfile.mkstemp(dir=folder)
         try:
             with os.fdopen(descriptor, "wb") as file:
@@ -164,7 +164,7 @@ def _checksum(key: str, content: bytes) -> bytes:
 
 
 def _entries(create: bool = False) -> Path | None:
-    """Return the folder of the entries; None if it is not to be used. Who can write there decides verdicts. Raises OSError."""
+    """Return the folder of the entries; None if it is not to be used. Write access to it controls verdicts. Raises OSError."""
     folder = cache_folder() / "entries"
     if create:
         folder.mkdir(0o700, parents=True, exist_ok=True)
@@ -173,7 +173,7 @@ def _entries(create: bool = False) -> Path | None:
 
 
 def _prune(folder: Path) -> None:
-    """Keep the most recently used entries, up to MOST_BYTES. It looks at every file, so it does that once in a while."""
+    """Keep the most recently used entries, up to MOST_BYTES. This scans every file, so it runs only occasionally."""
     stamp = folder / "pruned"
     if stamp.exists() and abs(time.time() - stamp.stat().st_mtime) < PRUNE_SECONDS:
         return

@@ -14,7 +14,7 @@ R = TypeVar("R")
 TIMEOUT = 10
 """Seconds to reach the scheduler, and then for the first worker."""
 QUEUED = 2
-"""Tasks sent for each thread of the workers: the one that runs, and the next."""
+"""Tasks submitted per worker thread: the running one and the next."""
 
 
 class DaskError(QuorateError):

@@ -1,4 +1,4 @@
-"""Files: replaced whole or not at all, locked, and read by the folder."""
+"""Files: atomic replacement, locking, and reading folders."""
 
 import os
 import sys
@@ -13,7 +13,7 @@ from quorate.errors import ConfigError, UsageError
 
 
 def replace_file(path: Path, content: bytes) -> None:
-    """Write `content` to `path`, readable by its owner alone. A symbolic link stays one. Raises OSError."""
+    """Write `content` to `path`, readable by its owner alone. A symbolic link is preserved. Raises OSError."""
     path = path.resolve()
     descriptor, name = tempfile.mkstemp(prefix=f".{path.name}.", dir=path.parent)  # mode 0600
     temporary = Path(name)

@@ -57,7 +57,7 @@ def request(pool: "urllib3.PoolManager", method: str, url: str, **options: Any) 
 
 
 def json_of(response: "urllib3.BaseHTTPResponse") -> Any:
-    """Return None if the body is no JSON."""
+    """Return None if the body is not JSON."""
     try:
         return orjson.loads(response.data)
     except orjson.JSONDecodeError:

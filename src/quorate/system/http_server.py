@@ -3,8 +3,8 @@
     async with serving(open_socket(host, port), handler): ...       in a running event loop
     RouteServer(host, port, routes).start()                         blocking functions, from a thread of its own
 
-aiohttp parses, frames and limits sizes. It has no limit on connections, on the time for a request's head, or on clients that do
-not read; `_Connection` adds these (decision 6). Only commands that serve import this module: aiohttp is slow to load.
+aiohttp parses, frames and limits sizes. It has no limit on connections, on the time for a request's head, or on clients
+that do not read; `_Connection` adds these. Only commands that serve import this module: aiohttp is slow to load.
 """
 
 import asyncio
@@ -32,7 +32,7 @@ MAX_CONNECTIONS = 2048
 MAX_TARGET_BYTES, MAX_HEADER_BYTES, MAX_HEADERS = 64 * 1024, 16 * 1024, 64
 """Of a request's path and query, and of each header. Together they make 1 MiB, as in Go. Trailers count as headers."""
 MAX_REQUEST_BYTES = 8 * 1024 * 1024
-"""That may arrive before the next request is handled: pipelined requests, the framing of chunks, a refused body."""
+"""The most that may arrive before the next request is handled: pipelined requests, chunk framing, a rejected body."""
 HEAD_TIMEOUT = 20.0
 """Seconds for the TLS handshake and the head of the first request; for later heads from their first byte on."""
 BODY_TIMEOUT = 30.0
@@ -45,7 +45,7 @@ SHUTDOWN_GRACE = 1.0
 CHECK_INTERVAL = 1.0
 """Seconds between two searches for connections whose time is up."""
 BUFFER_BYTES = 32 * 1024
-"""Of a connection's buffers for reading."""
+"""The size of a connection's read buffers."""
 ACCEPTED_AT_ONCE, RESERVED_FILES = 32, 200
 """The reserve is for other files, and for connections that are accepted before older ones are closed."""
 TEXT, JSON = "text/plain; charset=utf-8", "application/json"
@@ -59,7 +59,7 @@ log.addFilter(lambda record: not (record.exc_info and isinstance(record.exc_info
 
 
 class RequestError(Exception):
-    """A request is refused with this HTTP status code. The message is for the client."""
+    """A request is rejected with this HTTP status code. The message is for the client."""
 
     def __init__(self, code: int, message: str) -> None:
         super().__init__(message)
@@ -177,10 +177,10 @@ class _Server(web.Server):
             connection.is_busy = False
 
     def add(self, connection: "_Connection") -> None:
-        """Beyond the limit, close a connection that waits for a request, so that silent clients cannot lock others out."""
+        """Beyond the limit, close a connection that waits for a request, so that idle clients cannot lock others out."""
         if len(self.open) >= self._max_connections:
             waiting = (other for other in self.open if not other.is_busy or other.awaits_body)
-            # Silent ones go first, but not those that have only just connected.
+            # Idle ones are closed first, but not those that have only just connected.
             newest = connection.head_due - CHECK_INTERVAL
             oldest = min(waiting, key=lambda other: other.has_served or other.head_due > newest, default=connection)
             oldest.abort()
@@ -297,7 +297,7 @@ WORKERS = 8
 """Threads for requests, beside one for each stream."""
 MAX_UNCOMPRESSED_BYTES = 8 * 1024
 STREAM_PAUSE = 0.2
-"""Seconds between two events at least. What changes meanwhile goes into one event."""
+"""The minimum seconds between two events. Changes in between are merged into one event."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,4 +1,4 @@
-"""Settings of Python's garbage collector for a world: many long-lived objects and hardly any cycles."""
+"""Settings of Python's garbage collector for a simulated cluster: many long-lived objects and hardly any cycles."""
 
 import gc
 from collections.abc import Iterator
@@ -6,13 +6,13 @@ from contextlib import contextmanager
 
 
 def collect_seldom() -> None:
-    """Collect rarely. A full collection visits the whole world, so its cost per pod grows with the number of pods."""
+    """Collect rarely. A full collection visits the whole simulated cluster, so its cost per pod grows with the number of pods."""
     gc.set_threshold(50_000, 20, 100)
 
 
 @contextmanager
 def loading_modules() -> Iterator[None]:
-    """Spare the collector the modules that are imported here: they hold no garbage, so they count as old at once."""
+    """Exempt the modules imported here from collection: they hold no garbage, so they count as old at once."""
     was_enabled = gc.isenabled()
     gc.disable()
     try:
@@ -26,7 +26,7 @@ def loading_modules() -> Iterator[None]:
 
 @contextmanager
 def short_lived_world() -> Iterator[None]:
-    """Collect once, when the world that is made here is garbage. Before, the collector would visit it several times in vain."""
+    """Collect once, after the simulated cluster created here is garbage. Earlier collections would scan it in vain."""
     was_enabled = gc.isenabled()
     gc.disable()
     gc.freeze()

@@ -1,4 +1,4 @@
-"""A parallel `map` over processes, which any signal ends at once (docs/decisions/021-worker-processes.md)."""
+"""A parallel `map` over processes, which any signal ends at once."""
 
 import contextlib
 import gc
@@ -39,7 +39,7 @@ _around: list[Callable[[Callable[[Any], Any], Any], Any]] = []
 
 @contextlib.contextmanager
 def around_tasks(around: Callable[[Callable[[Any], Any], Any], Any]) -> Iterator[None]:
-    """Meanwhile let workers run `around(call, task)`. It brings them a state of this process, which only a fork would inherit."""
+    """Within the block, workers run `around(call, task)`. This passes on process state that only a fork would inherit."""
     _around.append(around)
     try:
         yield
@@ -67,7 +67,7 @@ def in_order(completed: Iterable[tuple[int, R]]) -> Iterator[R]:
 class ParallelMap:
     """Like `map`, but uses processes for several tasks on several cores. The processes start at the first use.
 
-    Leaving the context, also by an exception such as Ctrl-C, kills the processes: nobody needs their results any more.
+    Leaving the context, also by an exception such as Ctrl-C, kills the processes: their results are no longer needed.
     """
 
     def __init__(self, jobs: int | None = None) -> None:
@@ -132,7 +132,7 @@ class ParallelMap:
                     start_next(worker)
                     yield position, result, error
         finally:
-            if running:  # their results would be taken for those of the next call
+            if running:  # their results would be mistaken for those of the next call
                 self._stop()
 
     def _start(self) -> None:
@@ -195,7 +195,7 @@ def _work(pipe: "Connection") -> None:
         signal.signal(number, signal.SIG_IGN if number == signal.SIGINT else signal.SIG_DFL)
     if hasattr(signal, "pthread_sigmask"):
         signal.pthread_sigmask(signal.SIG_UNBLOCK, SIGNALS)
-    gc.freeze()  # to visit what the parent has made would cost time, and copy its pages
+    gc.freeze()  # scanning the parent's objects would cost time, and copy its pages
     threading.Thread(target=_end_with_parent, daemon=True).start()
     with contextlib.suppress(EOFError, OSError):  # the parent has ended
         while True:

@@ -19,10 +19,10 @@ class ChildError(Exception):
 
 
 class ChildProcess:
-    """Runs `python -m module`, once at a time. Every thread may call it."""
+    """Runs `python -m module`, one run at a time. Every thread may call it."""
 
     def __init__(self, module: str) -> None:
-        # -P: no file in the working directory is taken for a module.
+        # -P: no file in the working directory is imported as a module.
         self._command = [sys.executable, "-P", "-m", module]
         self._turn, self._state = threading.Lock(), threading.Lock()
         self._process: subprocess.Popen[bytes] | None = None

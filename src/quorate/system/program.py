@@ -9,7 +9,7 @@ _CALL = re.compile(
     r"(-\w[\w-]* |kubectl |[\w/.=:-])?quorate (?=(audit|rehearse|diagnose|watch|rollout|resize|claims|alerts|sim|mcp"
     r"|--help|--version|--schema|--completion)\b)"
 )
-"""The first group matches where "quorate" is no program, as in `kubectl --context quorate rollout restart`."""
+"""The first group matches where "quorate" is not the program, as in `kubectl --context quorate rollout restart`."""
 
 
 def program_name() -> str:

@@ -15,7 +15,7 @@ def folders_up_to_root(start: Path = Path()) -> list[Path]:
 
 
 def refuse_links_out(*paths: str | Path | None) -> None:
-    """Raise UsageError if a path in a repository leads out of it: a pull request can make a link of any path that CI names."""
+    """Raise UsageError if a path in a repository leads out of it: a pull request can turn any path that CI uses into a link."""
     for path in (path for path in paths if path):
         root = next((folder for folder in Path(os.path.abspath(path)).parents if os.path.exists(folder / ".git")), None)
         if root and not (real := Path(os.path.realpath(path))).is_relative_to(root.resolve()):
@@ -25,7 +25,7 @@ def refuse_links_out(*paths: str | Path | None) -> None:
 def find_upwards(name: str, paths: Sequence[str] = ()) -> Path | None:
     """Return the nearest file of this name from the working directory, else from the only one of `paths`.
 
-    The latter may be a stranger's, so a link does not count there.
+    The latter is untrusted, so links are ignored there.
     """
     own = [folder / name for folder in folders_up_to_root()]
     if len(paths) == 1 and os.path.isdir(paths[0]):

@@ -1,4 +1,4 @@
-"""Signals that end a command: as exits, as interrupts, as callbacks of the event loop, or put off for a moment.
+"""Signals that end a command: as exits, as interrupts, as callbacks of the event loop, or deferred.
 
 Signals that are ignored (nohup, a job in the background) stay so. Call these functions in the main thread.
 """
@@ -64,7 +64,7 @@ def handle_signals(names: Collection[str], callback: Callable[[signal.Signals], 
 
 @contextmanager
 def signals_blocked() -> Iterator[None]:
-    """Put signals off until the end of the block. Threads and processes that start in it keep them blocked.
+    """Defer signals until the end of the block. Threads and processes that start in it keep them blocked.
 
     A handler that raises would leave work half done, and is ignored in finalizers and at some moments of an import.
     """

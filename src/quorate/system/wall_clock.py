@@ -16,7 +16,7 @@ def monotonic_microseconds() -> Instant:
 
 
 class WallClock:
-    """The virtual time that a world in real time should have reached: elapsed time times `speed`, plus `advance` calls.
+    """The virtual time that a real-time simulation should have reached: elapsed time times `speed`, plus `advance` calls.
 
     `read` returns monotonic microseconds.
     """
@@ -30,7 +30,7 @@ class WallClock:
         self._started_at = read()
 
     def target(self) -> Instant:
-        """Return the instant that the world should have reached by now."""
+        """Return the instant that the simulation should have reached by now."""
         return self._start + int((self._read() - self._started_at) * self.speed)
 
     def advance(self, by: Duration) -> None:
@@ -39,5 +39,5 @@ class WallClock:
         self._start += by
 
     def seconds_until(self, due: Instant) -> float:
-        """Return the real seconds until the world should reach `due`; 0 if `due` has passed."""
+        """Return the real seconds until the simulation should reach `due`; 0 if `due` has passed."""
         return max(0.0, (due - self.target()) / self.speed / SECOND)

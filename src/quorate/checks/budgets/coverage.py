@@ -254,7 +254,8 @@ def selector_of(workload: AuditedWorkload, *, alone: bool = False) -> Obj:
     peers = [workload] if alone else [p for p in workload.peers if p.kind == workload.kind]
     members = {id(peer.obj) for peer in peers}
     others = (o for resource in WITH_TEMPLATES for o in workload.scope.list(resource) if id(o) not in members)
-    # As ReplicaSets the others have their labels, but are no members. Those of Deployments have the same labels again.
+    # Passed as ReplicaSets, the others keep their labels but are not members. A Deployment's ReplicaSets repeat its
+    # labels.
     objects = [
         *(as_rehearsed(peer.obj) for peer in peers),
         *({**o, "kind": "ReplicaSet"} for o in others if o["kind"] != "ReplicaSet"),

@@ -462,7 +462,7 @@ def budget_keeps_broken_pods(scope: Scope) -> Iterator[Finding]:
 def _keeps_broken(budget: Budget, workload: AuditedWorkload) -> Finding | None:
     application = workload.application
     if application is None or workload.probe_scope in (None, "leader"):
-        return None  # a standby is never ready, and only the budget protects it
+        return None  # a standby is never ready, and only the PDB protects it
     broken = [name_of(pod) for pod in workload.pods if _is_broken(pod, workload.scope.now)]
     is_shared = workload.probe_scope in ("member", "group") and not application.is_single
     if len(broken) > budget.allowed or len(broken) == budget.pods:

@@ -21,7 +21,7 @@ from quorate.model.workload import namespace_field, namespace_of, pod_labels
 # What the checks of PodDisruptionBudgets share: which pods a PDB counts, and how many evictions it allows.
 
 _ROLE = lazy_regex(r"role|active|leader|primary|master|sealed|initialized|pod-name|pod-index")
-"""Keys of labels that pods get while they run."""
+"""Keys of labels that pods get at run time."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -121,7 +121,7 @@ def _pod_groups(scope: Scope, at_minimum: bool) -> Iterator[PodGroup]:
 
 
 def template_labels(workload: Obj) -> Mapping[str, str]:
-    """Return the labels of the pods that a workload makes; those of a CronJob's Jobs."""
+    """Return the labels of the pods that a workload creates; those of a CronJob's Jobs."""
     return pod_labels(spec_of(workload).get("jobTemplate") or workload)
 
 
@@ -148,7 +148,7 @@ def is_covered(workload: AuditedWorkload) -> bool:
 
 
 def selects_by_role(budget: Obj, labels: Mapping[str, str]) -> bool:
-    """Whether pods with these labels lack only such as role=primary, which their software or a controller may add."""
+    """Whether pods with these labels lack only runtime labels such as role=primary, which their software or a controller may add."""
     lacking = [r.key for r in selector(budget["spec"].get("selector")).requirements if not r.matches(labels)]
     return bool(lacking) and all(key not in labels and _ROLE.search(key.lower()) for key in lacking)
 
@@ -208,7 +208,7 @@ def _almost_selects(budget: Budget, workload: AuditedWorkload) -> bool:
 
 
 def _is_typo(requirement: Requirement, labels: Mapping[str, str]) -> bool:
-    """Whether the pods have the label with a few other letters, or have its value under another key."""
+    """Whether the pods have the label with a slightly different spelling, or have its value under another key."""
     if requirement.operator not in ("=", "in"):
         return False
     if requirement.key in labels:

@@ -25,7 +25,7 @@ OWN_NAME = lazy_regex(r"hostname\s+(?:-[fd]|--fqdn|--domain)\b")
 DISCOVERY = lazy_regex(
     r"(?i)dns(?:srv\w*)?\+|dns[._-]?(?:query|ping)|seed_hosts|unicast\.hosts|discovery|nslookup|getent|\bdig\s|peer-finder"
 )
-"""Settings and commands that expect the addresses of all members behind one name."""
+"""Settings and commands that expect one DNS name to resolve to all members."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -41,7 +41,7 @@ class NameUse:
 
 
 def running_sets(scope: Scope) -> Iterator[AuditedWorkload]:
-    """Yield the StatefulSets that have members, and whose Services no operator makes."""
+    """Yield the StatefulSets that have members, and whose Services no operator creates."""
     return (w for w in scope.stateful_sets if w.replicas and not w.operator)
 
 
@@ -80,7 +80,7 @@ def member_name_in_use(workload: AuditedWorkload, service: str) -> NameUse | Non
 
 
 def discovery_in_use(workload: AuditedWorkload, service: str) -> NameUse | None:
-    """Find where the members ask DNS for the Service's own name to learn each other's addresses."""
+    """Find where the members resolve the Service's own name to discover their peers."""
     name = re.escape(service)
     host = re.compile(
         rf"(?:[=+/,\[]\s*|[:\s]\s|(?:lookup|hosts|dig|short)\s)[\"']?{name}(?:\.(?:{re.escape(workload.namespace)}\b|\$|\w+\.svc)|:\d|[\"',\]]|\s*$)"
@@ -135,6 +135,6 @@ def is_running_well(stateful_set: Obj) -> bool:
 
 
 def set_immutable(scope: Scope, stateful_set: Obj, field: str, value: str) -> Patch:
-    """Return the edit of an immutable field. quorate resize makes it only while all members are ready."""
+    """Return the edit of an immutable field. quorate resize applies it only while all members are ready."""
     change = edit(stateful_set, {"spec": {field: value}})
     return replace(change, recreate="orphan") if scope.is_live and not is_running_well(stateful_set) else change

@@ -163,7 +163,7 @@ def _not_headless(workload: AuditedWorkload, service: Obj, fix: Fix) -> Finding 
     by_name = knows_members_by_name(workload)
     if use is None and not by_name and not _has_distinct_members(workload):
         return None
-    # Members that are all ready in a cluster probably have a DNS that answers their names.
+    # Members that are all ready in a cluster probably have a DNS that resolves their names.
     works = bool(workload.pods) and all(map(is_ready, workload.pods))
     severity: Severity = "error" if discovery or (use and not works) else "warning" if use or by_name else "note"
     fix, headless = (fix, name) if use or by_name else _another_service(workload)
@@ -231,7 +231,7 @@ def _resolve_members(service: str, headless: str, member_name: str, trial: Trial
 POD_NAME, POD_INDEX = "statefulset.kubernetes.io/pod-name", "apps.kubernetes.io/pod-index"
 SET_BY_CONTROLLERS = frozenset({POD_NAME, POD_INDEX, "controller-revision-hash", "pod-template-hash"})
 SUFFIXES = ("", "-headless", "-hl", "-svc", "-service", "-client")
-"""What the name of a workload's Service commonly adds to its own."""
+"""Common suffixes of a workload's Service name."""
 MISSPELT = 0.85
 
 
@@ -277,7 +277,7 @@ def _differences(wanted: Mapping[str, str], workload: AuditedWorkload) -> list[s
 
 
 def _is_for(service: Obj, wanted: Mapping[str, str], workload: AuditedWorkload) -> bool:
-    """Whether a Service that governs no set is meant for this workload, and not for pods that something else creates."""
+    """Whether a Service that governs no StatefulSet is meant for this workload, and not for pods that something else creates."""
     labels, differences = workload.pod_labels, _differences(wanted, workload)
     if len(differences) < len(wanted) and not any(key in labels for key in differences):
         return False  # any further label may be set at run time

@@ -120,7 +120,7 @@ def node_crash(first: Step | None = None) -> Drill:
 
 
 def _crash_worst_node(run: DrillRunner) -> None:
-    """Turn off the leader's node, unless only the loss of another one leaves too few members."""
+    """Power off the leader's node, unless only the loss of another one leaves too few members."""
     nodes = {name: pod["spec"]["nodeName"] for name, pod in run.member_pods().items()}
     leader_first = {name: nodes[name] for name in run.select("all")}
     power_off(run, crowded_domain(run.application.spec, leader_first) or run.nodes_of("leader")[0])
@@ -185,7 +185,7 @@ def _containers_with(workload: Obj, resources: Obj | None) -> Obj:
 
 
 def _too_large(workloads: list[Obj]) -> set[str]:
-    """Return the resources of which the pods together ask more than a simulated node is sure to have."""
+    """Return the resources for which the pods together request more than a simulated node is sure to have."""
     specs = [(w, w["spec"]["template"]["spec"]) for w in workloads]
     amounts = [
         (w["spec"].get("replicas") or 1, {**totals(spec, "limits"), **totals(spec, "requests")}) for w, spec in specs
@@ -223,7 +223,7 @@ def _gated(obj: Obj) -> Obj:
 
 
 def _assign_nodes(world: World, places: Places) -> dict[str, str]:
-    """Let simulated nodes stand for those of the places, and divide the others among their zones. Return pod -> simulated node."""
+    """Map the given nodes to simulated ones, and divide the others among their zones. Return pod -> simulated node."""
     distinct, client = list(dict.fromkeys(places.values())), world.client()
     zones = list(dict.fromkeys(zone for _, zone in distinct))
     names = [name_of(n) for n in world.reader.list(NODES)]
@@ -234,7 +234,7 @@ def _assign_nodes(world: World, places: Places) -> dict[str, str]:
 
 
 class _GateRemover:
-    """Ties the first pod of each member to its node. Later ones may go anywhere."""
+    """Pins the first pod of each member to its node. Later ones may go anywhere."""
 
     def __init__(self, world: World, nodes: dict[str, str]) -> None:
         self.world, self.nodes = world, nodes
@@ -357,7 +357,7 @@ def _votes_by_majority(application: Application, voters: list[Member]) -> bool:
 
 
 def _needs_both_copies(application: Application) -> bool:
-    """Whether two members are too few for the number of copies, of software that has this number in its manifests."""
+    """Whether two members are too few for the replication factor set in the manifests."""
     replication, settings = application.software.replication, application.software.settings
     if (
         not replication.factor_setting
@@ -413,7 +413,7 @@ def _outcome(trial: Trial, more: int, lost: int) -> Outcome:
 
 
 def _crash_voters(run: DrillRunner, count: int) -> None:
-    """Turn off the nodes of so many voters, the leader's first. If voters only watch a primary, its node goes too."""
+    """Power off the nodes of this many voters, the leader's first. If voters only monitor a primary, its node too."""
     application, pods, ranked = run.application.spec, run.member_pods(), run.select("all")
     voters = {m.name for m in voters_of(application)}
     lost = [name for name in ranked if name in voters][:count]
@@ -476,7 +476,7 @@ def _domains(group: MemberGroup, places: Places, key: str) -> dict[str, str]:
 
 
 def _better(group: MemberGroup, places: Places, free: list[tuple[str, str]], key: str) -> Places | None:
-    """Return a placement in which no domain has too many; None if the present one is such, or if there is none."""
+    """Return a placement in which no domain has too many; None if the current one already is, or if there is none."""
     out, free = dict(places), [place for place in free if place[key == ZONE]]
     for _ in group.members:
         domains = _domains(group, out, key)
@@ -559,7 +559,7 @@ def _blocker(group: MemberGroup, pod: Obj, pods: dict[str, Obj]) -> str:
 
 
 def _eviction(pod: Obj, others: list[Obj], nodes: list[str]) -> tuple[Action | Chain, ...]:
-    """Return the steps that evict one pod, if the others are still ready, and keep it from these nodes."""
+    """Return the steps that evict one pod, if the others are still ready, and keep it off these nodes."""
     ref = ObjectRef.of(pod)
     still_ready = (Wait(ObjectRef.of(other), "replaced", within=0) for other in others)
     node = get("pod", ref.name, n=ref.namespace, ignore_not_found=True, o="jsonpath={.spec.nodeName}")

@@ -164,7 +164,7 @@ class MemberGroup:
         """Return a selector of the members and of no other pods; None if their labels allow none."""
         scope, own = self.first.scope, {id(w.obj) for w in self.workloads}
         others = [o for resource in (SETS, DEPLOYMENTS) for o in scope.list(resource) if id(o) not in own]
-        # As ReplicaSets the others have their labels, but are not taken for members.
+        # Passed as ReplicaSets, the others keep their labels but do not count as members.
         objects = [*(as_rehearsed(w.obj) for w in self.workloads), *({**o, "kind": "ReplicaSet"} for o in others)]
         return selector_of_members(objects, self.application, self.first.obj)
 
@@ -227,7 +227,7 @@ def member_groups(scope: Scope) -> Iterator[MemberGroup]:
 # Rules that are meant to keep members apart, but select no pod.
 
 SIMILAR = 0.75
-"""From this ratio of difflib on, one word is taken for a misspelling of the other."""
+"""From this difflib ratio on, one word counts as a misspelling of the other."""
 
 
 def idle_rules(workload: AuditedWorkload) -> list[SpreadRule]:
@@ -256,7 +256,7 @@ def _labels_in(scope: Scope) -> Iterator[dict[str, str]]:
 
 
 def _resembles(selector: Obj | None, labels: dict[str, str]) -> bool:
-    """Whether the selector is absent, or each value that it asks for is nearly that of one of the labels."""
+    """Whether the selector is absent, or each value that it requires is nearly that of one of the labels."""
     if selector is None:
         return True
     wanted = [[v] for v in (selector.get("matchLabels") or {}).values()]
@@ -298,7 +298,7 @@ def zones_of_class(storage_class: Obj) -> set[str]:
 
 
 def _without_zone(node_affinity: Obj) -> Obj | None:
-    """Return the merge patch that takes out its zone, {} if nothing remains; None unless all required terms name one zone."""
+    """Return the merge patch that removes its zone, {} if nothing remains; None unless all required terms name one zone."""
     terms = (node_affinity.get(REQUIRED) or {}).get("nodeSelectorTerms") or ()
     zones = {tuple(e["values"]) for t in terms for e in t.get("matchExpressions") or () if _names_one_zone(e)}
     if len(zones) != 1 or not all(any(map(_names_one_zone, t.get("matchExpressions") or ())) for t in terms):
@@ -345,7 +345,7 @@ def selected_nodes(scope: Scope, pod_spec: Obj) -> list[Obj]:
 
 
 def usable_nodes(scope: Scope, pod_spec: Obj) -> list[Obj]:
-    """Return the selected nodes whose taints the pods tolerate. A node that is cordoned or not ready counts: that passes."""
+    """Return the selected nodes whose taints the pods tolerate. A node that is cordoned or not ready counts: that is temporary."""
     tolerations = pod_spec.get("tolerations")
     return [n for n in selected_nodes(scope, pod_spec) if not untolerated(lasting_taints(n), tolerations)]
 
@@ -424,7 +424,7 @@ def rolled_out(workloads: Sequence[AuditedWorkload], changes: Sequence[Edit]) ->
 
 
 def schedulable_fix(group: MemberGroup, key: str, fix: Fix) -> Fix:
-    """Return the fix if every member finds a node with its changes; else what has to be done first, without the changes."""
+    """Return the fix if every member finds a node with its changes; else its prerequisites, without the changes."""
     scope, pods = group.first.scope, [p for w in group.workloads for p in running_pods(w)]
     is_known = has_nodes(scope) and scope.was_read(PODS)
     pending = rolled_out(group.workloads, fix.edits) if is_known else ""

@@ -110,7 +110,7 @@ def may_share_a_node(group: MemberGroup) -> bool:
 
 
 def _effective_rules(group: MemberGroup) -> list[SpreadRule]:
-    """Anti-affinity over a label that no node has keeps no pod from any node."""
+    """Anti-affinity over a label that no node has has no effect."""
     scope = group.first.scope
     if not has_nodes(scope):
         return [r for r in group.rules if r.is_constraint or not _is_misspelt(r.key)]
@@ -118,14 +118,14 @@ def _effective_rules(group: MemberGroup) -> list[SpreadRule]:
 
 
 def _is_misspelt(key: str) -> bool:
-    """Whether it is meant to be the label of the host. Labels in other domains may be the cluster's own."""
+    """Whether it is meant to be the hostname label. Labels in other domains may be the cluster's own."""
     return key != HOSTNAME and bool(
         re.fullmatch(r"((\w+\.)?(kubernetes|k8s)\.io[/.])?host-?name|kubernetes\.io/(host|node)", key.lower())
     )
 
 
 def _is_tied_to_a_node(workload: AuditedWorkload) -> bool:
-    """Whether its pods name their node, must be beside other pods, or share a volume that only one node can have."""
+    """Whether its pods name their node, have pod affinity, or share a volume that only one node can attach."""
     spec = workload.pod_spec
     if workload.replicas < 2:
         return False
@@ -139,7 +139,7 @@ def _is_tied_to_a_node(workload: AuditedWorkload) -> bool:
 
 
 def _has_host_port(group: MemberGroup) -> bool:
-    """Whether all members take the same port of their node."""
+    """Whether all members use the same hostPort."""
     return bool(set.intersection(*(host_ports(w.obj) for w in group.workloads)))
 
 
@@ -357,7 +357,7 @@ def _not_spread(group: MemberGroup) -> Finding | None:
         return None
     if (bound := bound_domains(group, ZONE)) is not None:
         if crowded_domain(application, bound) is not None:
-            return None  # no rule moves a volume: members-together-now says what does
+            return None  # no rule moves a volume: members-together-now reports how to move it
         message, severity = f"only their current volumes keep {group.text} spread across zones", "note"
     rule = group.with_constraint(ZONE)
     evidence = [*dict.fromkeys(f"it has a {r.text}" for r in rules)] or ["no rule across zones selects its own pods"]
@@ -479,7 +479,7 @@ def _selector_fix(group: MemberGroup, rule: SpreadRule, change: Edit) -> Fix:
 def _schedule_on_one_node(
     rule: SpreadRule, pods: tuple[Obj, ...], fixed_pods: tuple[Obj, ...], trial: Trial
 ) -> Simulated:
-    """Of two nodes in different domains one is cordoned. A rule that works keeps some of the pods from the other."""
+    """Of two nodes in different domains one is cordoned. A working rule keeps some of the pods off the other."""
     nodes = [empty_node(name, {rule.key: name}, cordoned=name == "node-1") for name in ("node-0", "node-1")]
     before, after = (len(p) - len(left_pending(trial.simulator, nodes, p)) for p in (pods, fixed_pods))
     if after >= before:
@@ -591,7 +591,7 @@ def _room(workload: AuditedWorkload, rule: SpreadRule, nodes: Sequence[Obj]) -> 
 
 
 def _autoscaler(scope: Scope) -> str:
-    """Return the autoscaler of nodes that the cluster shows signs of; "" if it shows none."""
+    """Return the node autoscaler that the cluster shows signs of; "" if none."""
     marks = (k for n in scope.list(NODES) for part in ("labels", "annotations") for k in n["metadata"].get(part) or ())
     names = [k for k in marks if k.startswith(AUTOSCALER_KEYS)]
     names += [name_of(o) for r in (DEPLOYMENTS, "configmaps") for o in scope.evidence.objects.list(r)]

@@ -33,19 +33,19 @@ from quorate.simulator.apiserver.access.rbac import (
 from quorate.simulator.apiserver.access.rbac import RESOURCES as RBAC
 from quorate.simulator.apiserver.access.user import User, service_account_username, user_named
 
-# The roles and bindings by which a user may delete the claims of a namespace.
+# The roles and bindings by which a user may delete the PVCs of a namespace.
 
 DEFAULT_ROLES = {
     "cluster-admin": "cluster-admin",
     "admin": "system:aggregate-to-edit",
     "edit": "system:aggregate-to-edit",
 }
-"""The roles of every cluster that allow it -> the role that has the rule."""
+"""The default roles that allow it -> the role that has the rule."""
 
 
 @dataclass(frozen=True, slots=True)
 class Grant:
-    """A binding with its role, as manifests. `is_explicit`: whether the role was written for claims, rather than for everything."""
+    """A binding with its role, as manifests. `is_explicit`: whether the role was written for PVCs, rather than for everything."""
 
     binding: Obj
     role: Obj
@@ -56,7 +56,7 @@ class Grant:
 
 
 def grants_to_delete(scope: Scope, user: User, claim: str) -> Iterator[Grant]:
-    """Yield what lets the user delete this claim of the namespace."""
+    """Yield the grants that let the user delete this PVC."""
     attributes = Attributes("delete", resource=CLAIMS, name=claim, namespace=scope.namespace)
     for binding in (*scope.list(ROLE_BINDINGS), *scope.list(CLUSTER_ROLE_BINDINGS)):
         if matching_subject(user, binding.get("subjects") or (), namespace_of(binding)) is None:
@@ -90,7 +90,7 @@ _DELETES_CLAIMS = lazy_regex(r"\bdelete\b[^\n]*\b(?:pvc|persistentvolumeclaims?)
 
 @dataclass(frozen=True, slots=True)
 class Claim:
-    """One claim of a workload, with the labels that all of its claims have."""
+    """One PVC of a workload, with the labels that all of its PVCs have."""
 
     workload: ObjectRef
     name: str
@@ -134,7 +134,7 @@ def claims_unprotected(scope: Scope) -> Iterator[Finding]:
 
 
 def _claim_of(workload: AuditedWorkload) -> Claim | None:
-    """The controller gives the claims of a StatefulSet the labels of its selector, except to those that were there before."""
+    """The controller gives a StatefulSet's PVCs the labels of its selector, except pre-existing ones."""
     spec, scope = workload.spec, workload.scope
     if workload.application is not None and workload.application.is_known and not workload.application.holds_data:
         return None
@@ -195,7 +195,7 @@ def _policy(name: str, user: User) -> Obj:
 
 
 def _binding(policy: str, claim: Claim) -> Obj:
-    """If the claims have no label in common, it concerns all of the namespace."""
+    """If the PVCs have no label in common, it covers the whole namespace."""
     resources = {"namespaceSelector": {"matchLabels": {"kubernetes.io/metadata.name": claim.workload.namespace}}}
     resources |= {"objectSelector": {"matchLabels": dict(claim.labels)}} if claim.labels else {}
     return new_object(
@@ -208,7 +208,7 @@ def _binding(policy: str, claim: Claim) -> Obj:
 
 @dataclass(frozen=True, slots=True)
 class Deletion:
-    """A Simulation: the user asks whether it may delete the claim, and tries. `policies`: those that exist, with their bindings."""
+    """A Simulation: the user asks whether it may delete the PVC, and tries. `policies`: those that exist, with their bindings."""
 
     user: User
     claim: Claim
@@ -250,6 +250,6 @@ def _manifest(claim: Claim) -> Obj:
 
 
 def username_of(cron_job: Obj) -> str:
-    """Return the user as which its pods reach the API server."""
+    """Return the username with which its pods authenticate to the API server."""
     account = (pod_template(cron_job).get("spec") or {}).get("serviceAccountName") or "default"
     return service_account_username(namespace_of(cron_job), account)

@@ -228,7 +228,7 @@ def _loss(attachments: Attachments, pod: Obj, driver: str) -> NodeLoss | None:
 
 
 def _competing(attachments: Attachments, pod: Obj, driver: str, nodes: Sequence[Obj]) -> Iterator[Obj]:
-    """Yield the other pods of its node that have such volumes, and can go nowhere else than to these nodes."""
+    """Yield the other pods of its node that have such volumes, and can only move to these nodes."""
     node, ids = pod["spec"].get("nodeName"), set(map(id, nodes))
     for other in attachments.scope.evidence.objects.indexed(PODS, "node", node) if node else ():
         is_moved = other is not pod and not is_finished(other) and attachments.volumes(other, driver)
@@ -393,7 +393,7 @@ def _largest(source: ClaimSource) -> str:
 
 
 def _smaller(source: ClaimSource) -> list[Obj]:
-    """Return those of the template and its claims that request less than another one."""
+    """Return the template and PVCs that request less than another of them."""
     largest = _largest(source)
     return [c for c in (source.obj, *source.claims) if quantity.compare(requested_storage(c), largest) < 0]
 

@@ -18,16 +18,16 @@ from quorate.model.command import quorate
 from quorate.model.fix import Manual, ObjectRef
 from quorate.model.workload import Workload, claims_of, named_claims, title_of
 
-# Where the volumes of a workload come from: its claim templates, the claims that it names, and their classes.
+# Where the volumes of a workload come from: its volumeClaimTemplates, the PVCs that it names, and their classes.
 
 
 @dataclass(frozen=True, slots=True)
 class ClaimSource:
-    """A claim template, or a claim that the pod template names.
+    """A volumeClaimTemplate, or a PVC that the pod template names.
 
-    holder   the object in which it is written: the StatefulSet, or the claim itself
-    claims   the claims of the present members that exist; for manifests none of a template
-    wanted   how many claims the present members need
+    holder   the object in which it is written: the StatefulSet, or the PVC itself
+    claims   the existing PVCs of the current members; for manifests none of a template
+    wanted   how many PVCs the current members need
     """
 
     obj: Obj
@@ -45,7 +45,7 @@ class ClaimSource:
 
     @property
     def is_bound(self) -> bool:
-        """Whether all present members have their volume."""
+        """Whether all current members have their volume."""
         return sum(bool(c["spec"].get("volumeName")) for c in self.claims) >= self.wanted
 
     def field(self, path: str) -> str:
@@ -54,9 +54,9 @@ class ClaimSource:
 
 
 def claim_sources(workload: AuditedWorkload) -> list[ClaimSource]:
-    """Return its claim templates, then the claims that it names and that were read."""
+    """Return its volumeClaimTemplates, then the PVCs that it names and that were read."""
     if workload.is_equivalent:
-        # Its templates are made up from the claims, which the operator writes.
+        # Its templates are derived from the PVCs, which the operator writes.
         return [ClaimSource(c, c, (c,), 1) for c in claims_of_members(workload)]
     return list(_sources(workload.scope, workload.obj))
 
@@ -73,7 +73,7 @@ def _sources(scope: Scope, obj: Obj) -> Iterator[ClaimSource]:
 
 
 def claims_of_members(workload: AuditedWorkload) -> list[Obj]:
-    """Return the claims of its present members, as far as they exist."""
+    """Return the existing PVCs of its current members."""
     if not workload.is_equivalent:
         return [c for source in claim_sources(workload) for c in source.claims]
     names = dict.fromkeys(name for pod in workload.pods for name in claim_names(pod))
@@ -81,17 +81,17 @@ def claims_of_members(workload: AuditedWorkload) -> list[Obj]:
 
 
 def volumes_of_claims(scope: Scope, claims: Iterable[Obj]) -> list[Obj]:
-    """Return the PersistentVolumes to which these claims are bound, as far as they were read."""
+    """Return the PersistentVolumes to which these PVCs are bound, as far as they were read."""
     return [v for c in claims if (v := scope.volume_of(c)) is not None]
 
 
 def class_of(scope: Scope, claim: Obj) -> Obj | None:
-    """Return the StorageClass that a claim or a template gets; None if that is not among the objects."""
+    """Return the StorageClass that a PVC or a template gets; None if that is not among the objects."""
     return scope.get(CLASSES, storage_class_name(claim)) if has_class(claim) else default_class(scope.list(CLASSES))
 
 
 def audited_sources(scope: Scope) -> list[tuple[str, ClaimSource]]:
-    """Return (title of a StatefulSet or Deployment, a source of its claims) for all namespaces that are audited.
+    """Return (title of a StatefulSet or Deployment, a source of its PVCs) for all namespaces that are audited.
 
     With these, a finding about a class is the same whichever namespace yields it.
     """
@@ -112,26 +112,26 @@ def names_in(objects: Iterable[Obj]) -> list[str]:
 
 
 def resize(ref: ObjectRef, sizes: Sequence[tuple[str, str]]) -> Manual:
-    """Return the step that gives these claim templates, and their claims, these sizes. It asks before it writes."""
+    """Return the step that resizes these volumeClaimTemplates and their PVCs. It asks before it writes."""
     options = (word for template, size in sizes for word in ("--storage", f"{template}={size}"))
     return Manual(quorate("resize", ref.argument, n=ref.namespace).followed_by(*options), ref)
 
 
 def size_text(size: Fraction | float) -> str:
-    """Return bytes for people: "1.5Gi", "820Mi"."""
+    """Format bytes: "1.5Gi", "820Mi"."""
     power, unit = next(((p, u) for p, u in ((40, "Ti"), (30, "Gi")) if size >= 2**p), (20, "Mi"))
     return f"{round(float(size) / 2**power, 1 if size < 100 * 2**power else 0):g}{unit}"
 
 
-# The claims of a workload's members, each with its volume, class and driver, as far as they exist and were read.
+# The PVCs of a workload's members, each with its volume, class and driver, as far as they exist and were read.
 
 
 @dataclass(frozen=True, slots=True)
 class MemberVolume:
-    """One claim. Objects are None if they do not exist or were not read.
+    """One PVC. Objects are None if they do not exist or were not read.
 
     member             the position of its member in the workload
-    request            the claim, else its template
+    request            the PVC, else its template
     class_name         "" if it has none; None if that is not known, as it gets the default class
     snapshot_classes   the VolumeSnapshotClasses with the driver of its volume
     """
@@ -164,7 +164,7 @@ class MemberVolume:
 
     @property
     def reclaim_policy(self) -> str:
-        """That of its volume, or of the class if it has no volume yet; "" if it is not known."""
+        """The policy of its volume, or of the class if it has no volume yet; "" if it is not known."""
         if self.volume is not None:
             return str(self.volume["spec"].get("persistentVolumeReclaimPolicy") or "Retain")
         if self.is_bound or self.storage_class is None:
@@ -177,7 +177,7 @@ def _driver(volume: Obj | None) -> str:
 
 
 def member_claims(workload: AuditedWorkload) -> list[list[str]]:
-    """Return the names of the claims of each member."""
+    """Return the PVC names of each member."""
     if workload.is_equivalent and workload.pods:
         return list(map(claims_of, workload.pods))
     if not workload.templates:
@@ -186,7 +186,7 @@ def member_claims(workload: AuditedWorkload) -> list[list[str]]:
 
 
 def member_volumes(workload: AuditedWorkload) -> list[MemberVolume]:
-    """Return those of all workloads of its application."""
+    """Return the volumes of all workloads of its application."""
     return [volume for peer in workload.peers for volume in own_volumes(peer)]
 
 
@@ -253,25 +253,25 @@ def needs_no_attachment(scope: Scope, claim: Obj) -> bool:
 
 
 def has_own_size(storage_class: Obj) -> bool:
-    """Whether a volume gets the size that its claim requests, as folders and the disks of nodes do not."""
+    """Whether a volume gets the size that its PVC requests, unlike host directories and node-local disks."""
     provisioner = str(storage_class.get("provisioner"))
     return provisioner != NO_PROVISIONER and not _FOLDERS.search(provisioner)
 
 
-# What deletes the claims of a StatefulSet, and what becomes of their volumes.
+# What deletes the PVCs of a StatefulSet, and what becomes of their volumes.
 
 RETENTION = "persistentVolumeClaimRetentionPolicy"
 
 
 def deleting_rules(workload: Workload) -> list[str]:
-    """Return those of whenScaled and whenDeleted that delete the claims of its templates."""
+    """Return those of whenScaled and whenDeleted that delete the PVCs of its templates."""
     spec = workload.obj["spec"]
     policy = (spec.get(RETENTION) or {}) if spec.get("volumeClaimTemplates") and not workload.is_equivalent else {}
     return [rule for rule in ("whenScaled", "whenDeleted") if policy.get(rule) == "Delete"]
 
 
 def retains_volumes(workload: AuditedWorkload) -> bool:
-    """Whether the volumes of all its claim templates are known to outlive their claims."""
+    """Whether the volumes of all its volumeClaimTemplates are known to outlive their PVCs."""
     policies = []
     for source in (s for s in claim_sources(workload) if s.is_template):
         volumes = volumes_of_claims(workload.scope, source.claims)

@@ -116,7 +116,7 @@ def _no_class(workload: AuditedWorkload, source: ClaimSource) -> Finding | None:
 
 
 def _no_driver(workload: AuditedWorkload, source: ClaimSource) -> Finding | None:
-    """Provisioners need neither a CSIDriver nor a CSINode, so only a claim that waits for one shows that it is missing."""
+    """Provisioners need neither a CSIDriver nor a CSINode, so only a PVC that waits for one shows that it is missing."""
     scope = workload.scope
     claim = next((c for c in source.claims if _waits_for_provisioner(scope, c)), None)
     storage_class = class_of(scope, claim) if claim is not None else None
@@ -156,7 +156,7 @@ def _state(source: ClaimSource) -> str:
 
 
 def _commands(workload: AuditedWorkload, source: ClaimSource) -> tuple[Command, ...]:
-    """The diagnosis has the commands that replace claims which were never bound."""
+    """The diagnosis has the commands that replace PVCs that were never bound."""
     diagnose = diagnose_command(workload.ref)
     return (get("storageclass"), *(() if source.is_bound or workload.is_equivalent else (diagnose,)))
 
@@ -391,7 +391,7 @@ def volume_zone(scope: Scope) -> Iterator[Finding]:
 
 
 def _binds_early(scope: Scope, storage_class: Obj, source: ClaimSource) -> bool:
-    """Whether further claims get a volume in one of several zones before their pod has a node."""
+    """Whether new PVCs get a volume in one of several zones before their pod has a node."""
     if waits_for_consumer(storage_class) or len(_zones(scope, storage_class)) == 1:
         return False
     volumes = volumes_of_claims(scope, source.claims)
@@ -412,7 +412,7 @@ def _is_in_one_zone(volume: Obj) -> bool:
 
 
 def _placement(pod_spec: Obj) -> Obj:
-    """Return the fields of a pod's spec that keep it from nodes."""
+    """Return the fields of a pod's spec that restrict its nodes."""
     given = pod_spec.get("affinity") or {}
     kinds = ("nodeAffinity", "podAntiAffinity")
     spread = pod_spec.get("topologySpreadConstraints") or ()
@@ -459,7 +459,7 @@ def _early_binding(workload: AuditedWorkload, source: ClaimSource) -> Finding:
 
 
 def _some_nodes(scope: Scope, pod_spec: Obj, members: int) -> Iterator[Obj]:
-    """Yield of each zone as many nodes that the pods may use as there are members, and one that they may not use."""
+    """Yield for each zone as many usable nodes as there are members, and one unusable node."""
     usable = set(map(id, usable_nodes(scope, pod_spec)))
     taken = Counter[tuple[str, bool]]()
     for node in scope.list(NODES):

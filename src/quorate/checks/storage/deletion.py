@@ -244,7 +244,7 @@ class ClaimsDeleted:
     """A Simulation.
 
     rules      those of the retention policy that say Delete
-    is_alone   whether it is known software with one member: the drill scales no set to 0, but any scale-down of this one does
+    is_alone   whether it is known software with one member: the drill scales no StatefulSet to 0, but any scale-down of this one does
     """
 
     stateful_set: Obj
@@ -254,7 +254,7 @@ class ClaimsDeleted:
 
     def __call__(self, trial: Trial) -> Simulated:
         if "whenScaled" in self.rules and not self.is_alone:
-            with suppress(RehearsalError):  # what follows needs no more than the claim template
+            with suppress(RehearsalError):  # what follows needs no more than the volumeClaimTemplate
                 if (proof := _scale_down_up(trial)) is not None:
                     return proof
         action = "scaling it to 0" if "whenScaled" in self.rules else "deleting the StatefulSet"
@@ -368,7 +368,7 @@ def _state(scope: Scope, claim: Claim) -> str:
 # volume-released
 
 KEPT_FOR = 30 * DAY
-"""As long as quorate claims mark keeps a claim."""
+"""As long as quorate claims mark keeps a PVC."""
 
 
 @check(
@@ -389,7 +389,7 @@ def volume_released(scope: Scope) -> Iterator[Finding]:
     deleted manually.
     """
     if scope.namespace:
-        return  # The namespace of a volume's claim may be gone.
+        return  # The namespace of a volume's PVC may be gone.
     by_class: dict[str, list[Obj]] = {}
     for volume in (v for n in scope.evidence.namespaces or ("",) for v in released_volumes(scope.evidence, n)):
         is_retained = volume["spec"].get(POLICY) == "Retain" and not is_terminating(volume)
@@ -457,7 +457,7 @@ def finalizer_stuck(scope: Scope) -> Iterator[Finding]:
     kept: dict[FinalizerOwner, list[Obj]] = {}
     for obj in (o for o in _objects(scope) if _age(scope, o) >= STUCK_FOR and not _is_in_use(scope, o)):
         owner = mistakes.finalizer_stuck(scope.evidence, obj)
-        # The others of Kubernetes wait for dependents, or for another finalizer.
+        # The other built-in finalizers wait for dependents, or for another finalizer.
         if owner is not None and (owner.finalizer not in BUILT_IN or owner.finalizer == CLAIM_PROTECTION):
             kept.setdefault(owner, []).append(obj)
     for owner, objects in kept.items():
@@ -480,7 +480,7 @@ def _age(scope: Scope, obj: Obj) -> Duration:
 
 
 def _is_in_use(scope: Scope, obj: Obj) -> bool:
-    """A finished pod keeps its claim, too."""
+    """A finished pod keeps its PVC, too."""
     if obj["kind"] == "PersistentVolumeClaim":
         return bool(scope.evidence.objects.indexed(PODS, "claim", f"{scope.namespace}/{name_of(obj)}"))
     return bool(obj["kind"] == "PersistentVolume" and status_of(obj).get("phase") == "Bound")

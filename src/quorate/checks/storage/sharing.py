@@ -26,7 +26,7 @@ from quorate.model.finding import Finding, Simulated, refuted
 from quorate.model.fix import Edit, Fix, ObjectRef, Patch, apply_actions, edit, edit_pod_spec
 from quorate.model.workload import named_claims
 
-# Claims that a pod template names, so that all its pods share them, but that only one node can attach.
+# PVCs that a pod template names, so that all its pods share them, but that only one node can attach.
 
 TEMPLATE_FIELDS = ("accessModes", "storageClassName", "volumeMode", "resources")
 SEVERAL_NODES = frozenset({"ReadWriteMany", "ReadOnlyMany"})
@@ -36,7 +36,7 @@ def one_node_claims(workload: AuditedWorkload) -> dict[str, Obj]:
     """Return them by the names of their volumes; none if ready pods on several nodes show that the storage allows it."""
     if len({p["spec"].get("nodeName") for p in workload.pods if is_ready(p)}) > 1:
         return {}
-    # A claim template takes the place of a volume with its name.
+    # A volumeClaimTemplate replaces a volume with its name.
     replaced = {name_of(t) for t in workload.templates}
     found = {}
     for volume in (v for v in workload.pod_spec.get("volumes") or () if v["name"] not in replaced):
@@ -74,7 +74,7 @@ def _is_file_share(workload: AuditedWorkload, claim: Obj) -> bool:
 
 
 def is_pinned(workload: AuditedWorkload, claim: Obj) -> bool:
-    """Whether all its pods can share the claim: they must run on one node, or its class attaches nothing."""
+    """Whether all its pods can share the PVC: they must run on one node, or its class attaches nothing."""
     spec, volume = workload.pod_spec, workload.scope.volume_of(claim)
     if is_for_one_pod(claim):
         return False
@@ -93,7 +93,7 @@ def is_pinned(workload: AuditedWorkload, claim: Obj) -> bool:
 
 
 def other_users(workload: AuditedWorkload, claim: Obj) -> list[AuditedWorkload]:
-    """Return the other workloads that mount the claim, unless something may keep them on one node with this one."""
+    """Return the other workloads that mount the PVC, unless something may keep them on one node with this one."""
     scope, name = workload.scope, name_of(claim)
     others = [w for w in scope.workloads if w is not workload and w.replicas and name in named_claims(w.obj)]
     if not others or (has_nodes(scope) and len(usable_nodes(scope, workload.pod_spec)) < 2):
@@ -105,7 +105,7 @@ def other_users(workload: AuditedWorkload, claim: Obj) -> list[AuditedWorkload]:
 
 
 def with_claim_templates(stateful_set: Obj, claims: Mapping[str, Obj]) -> Obj:
-    """Return the StatefulSet with templates like these claims in place of the volumes with these names."""
+    """Return the StatefulSet with templates like these PVCs in place of the volumes with these names."""
     spec = stateful_set["spec"]
     volumes = [v for v in spec["template"]["spec"].get("volumes") or () if v["name"] not in claims]
     pod_spec = {k: v for k, v in {**spec["template"]["spec"], "volumes": volumes}.items() if k != "volumes" or v}
@@ -208,7 +208,7 @@ def _of_several_workloads(scope: Scope) -> Iterator[Finding]:
 
 
 def _simulate_update(others: Sequence[Obj], claims: frozenset[ObjectRef], trial: Trial) -> Simulated:
-    """Update the workload while the others run; then with claims that several nodes can attach."""
+    """Update the workload while the others run; then with PVCs that several nodes can attach."""
     objects = list({ObjectRef.of(o): o for o in (*trial.objects, *others)}.values())
     drill = built_in_drill("rolling-update")
     before = trial.outcome(objects, drill)
@@ -331,7 +331,7 @@ def _is_group(workload: AuditedWorkload) -> bool:
 
 
 def _two_pods_in_update(workload: AuditedWorkload, claims: Sequence[Obj]) -> Iterator[Finding]:
-    """If the pods can share the volumes, only software that needs its files for itself has a problem."""
+    """If the pods can share the volumes, only software that needs exclusive access to its files has a problem."""
     scope, claim = workload.scope, next((c for c in claims if not is_pinned(workload, c)), claims[0])
     is_exclusive = is_for_one_pod(claim) or workload.recognised.software.storage.second_server
     is_shared = is_pinned(workload, claim)

@@ -1,4 +1,4 @@
-"""Simulations with PVCs and classes. The members are reduced to what decides where they run, so that no other mistake interferes."""
+"""Simulations with PVCs and classes. The members are reduced to what decides where they run, so that no other problem interferes."""
 
 from collections.abc import Iterable, Sequence
 
@@ -29,14 +29,14 @@ def claim_spec(size: str = "1Gi") -> Obj:
 
 
 def plain_claim(name: str, size: str = "1Gi", storage_class: str | None = None) -> Obj:
-    """Return a claim, or a template of claims. `storage_class` None: the default."""
+    """Return a PVC or a volumeClaimTemplate. `storage_class` None: the default."""
     named = {} if storage_class is None else {"storageClassName": storage_class}
     meta = {"name": name, "namespace": NAMESPACE}
     return {"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": meta, "spec": claim_spec(size) | named}
 
 
 def plain_set(workload: AuditedWorkload, source: ClaimSource, replicas: int = 1, pod_fields: Obj | None = None) -> Obj:
-    """Return a StatefulSet with the name and the labels of the workload, and one claim template like `source`."""
+    """Return a StatefulSet with the name and the labels of the workload, and one volumeClaimTemplate like `source`."""
     storage_class = storage_class_name(source.obj) if has_class(source.obj) else None
     template = plain_claim("data", requested_storage(source.obj), storage_class)
     labels = workload.pod_labels or {"app": "member"}
@@ -131,7 +131,7 @@ def started(trial: Trial, stateful_set: Obj, classes: Sequence[Obj]) -> World:
 
 
 def bound_claim(trial: Trial, storage_class: Obj) -> tuple[World, Obj]:
-    """Return a simulated cluster with this class, and a claim that has a volume of it. Raises RehearsalError."""
+    """Return a simulated cluster with this class, and a PVC that is bound to a volume of it. Raises RehearsalError."""
     world = with_classes(trial.simulator.empty(), [simulated_class(storage_class, volumeBindingMode="Immediate")])
     client = world.client()
     client.create(CLAIMS, plain_claim("data", storage_class=name_of(storage_class)))
@@ -142,13 +142,14 @@ def bound_claim(trial: Trial, storage_class: Obj) -> tuple[World, Obj]:
     return world, claim
 
 
-# The proof that claims get no volume: a first start with the classes of the cluster, and one with a class that serves them.
+# The proof that PVCs get no volume: a first start with the classes of the cluster, and one with a class that serves
+# them.
 
 
 def simulate_never_bound(
     stateful_set: Obj, classes: tuple[Obj, ...], repaired: tuple[Obj, ...], trial: Trial
 ) -> Simulated:
-    """`classes` are those of the cluster, `repaired` the same with one that serves the claims of the StatefulSet."""
+    """`classes` are those of the cluster, `repaired` the same with one that serves the PVCs of the StatefulSet."""
     pod = first_start(with_classes(trial.simulator.empty(1), classes), stateful_set)
     if pod is None:
         return refuted("a new pod gets its volume", FIRST_START, "pass", "pass")

@@ -3,7 +3,7 @@
     program = compile_text("self.min <= self.max", {"self": some_type})      raises CompileError
     program.run({"self": {"min": 1, "max": 3}})                              raises CelError
 
-Programs are functions and are kept in caches, never in a world's state.
+Programs are functions and are kept in caches, never in a World's state.
 """
 
 from collections.abc import Callable, Mapping

@@ -445,7 +445,7 @@ def item_key(shape: Shape, item: Any) -> str:
         )
     try:
         return _keyed(names, values)
-    except TypeError:  # a list or map instead of a scalar; validation refuses it later
+    except TypeError:  # a list or map instead of a scalar; validation rejects it later
         return _keyed.__wrapped__(names, values)
 
 

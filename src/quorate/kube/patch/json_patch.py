@@ -96,7 +96,7 @@ Cause = dict[str, str]
 
 
 class PatchError(ValueError):
-    """A patch that Kubernetes refuses, with its message.
+    """A patch that Kubernetes rejects, with its message.
 
     `reason`, `code` and `details` are those of the Status. `reason` is "" and `details` None if Kubernetes sends none.
     """

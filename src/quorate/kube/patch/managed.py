@@ -130,7 +130,7 @@ _known_fields: dict[tuple[Shape, Hashable], tuple[Node, Node]] = {}
 
 
 def fields_of_new(shape: Shape, obj: Obj, reset: Node) -> Node:
-    """Return the ordered set of the fields of a new object, except those in `reset` and those that nobody owns."""
+    """Return the ordered set of the fields of a new object, except those in `reset` and unowned ones."""
     # `compare` looks into the object itself even if its type is atomic.
     key = shape, _outline(shape, obj, True)
     known = _known_fields.get(key)

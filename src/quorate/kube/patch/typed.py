@@ -286,7 +286,7 @@ def _merge_lists(shape: Shape, live: list[Any], config: list[Any]) -> list[Any]:
         else:
             key = right[j]
             old_items = live_items.get(key, [])
-            # Live items with the same key cannot be told apart, so the configuration's item replaces them all.
+            # Live items with the same key are indistinguishable, so the configuration's item replaces them all.
             out.append(
                 merge(shape.element, old_items[0], config_items[key]) if len(old_items) == 1 else config_items[key]
             )

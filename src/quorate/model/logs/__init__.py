@@ -1,1 +1,1 @@
-"""Logs as data: their lines, the messages that phrases find in them, and what has been overcome since."""
+"""Log analysis: lines, the messages that known phrases match, and which problems have since been resolved."""

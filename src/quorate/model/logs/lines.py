@@ -1,6 +1,6 @@
-"""Lines of container logs as messages: without the prefixes of runtimes and loggers, colours, stack frames and passwords.
+"""Parse container logs into messages, without runtime and logger prefixes, colours, stack frames and passwords.
 
-Reads what CRI runtimes, Docker and kubectl put before a line, JSON logs, logfmt, klog and plain text.
+Handles the prefixes of CRI runtimes, Docker and kubectl, JSON logs, logfmt, klog and plain text.
 """
 
 import json
@@ -22,7 +22,7 @@ Level = Literal["fatal", "error", "warning", "info", ""]
 
 
 class LogLine(NamedTuple):
-    """A message. `level` is "" if the line names none. `is_frame`: it only says where in the program something happened."""
+    """A message. `level` is "" if the line names none. `is_frame`: it is a stack frame."""
 
     text: str
     level: Level = ""
@@ -37,14 +37,18 @@ RUNTIME = lazy_regex(rf"({_TIME}) (?:stdout|stderr) ([FP]) ?(.*)", re.S)
 KUBECTL = lazy_regex(rf"(?:\[pod/\S+\] )?(?:({_TIME}) )?(.*)", re.S)
 """`kubectl logs --prefix --timestamps`."""
 JOURNAL = lazy_regex(r"[A-Z][a-z]{2} [ \d]\d \d\d:\d\d:\d\d \S+ [\w.@-]+\[\d+\]: ")
-"""What journalctl puts before the line of a service: "Nov 02 21:31:04 node-1 k3s[849]: "."""
+"""The prefix of journalctl: "Nov 02 21:31:04 node-1 k3s[849]: "."""
 KLOG = lazy_regex(r"([IWEF])\d{4} \d\d:\d\d:\d\d\.\d+\s+\d+ [\w./-]+:\d+\] (.*)", re.S)
 STAMP = lazy_regex(
     r"""(?:(?:[DIWEFA],\ )?\[?(\d{4}[-/]\d\d[-/]\d\d[T ]\d\d:\d\d:\d\d)(?:[.,:]\d+)?\ ?(?:Z|(?!INFO?|WARN|WRN|ERR|CRIT|DBG|FTL|LOG|NOTE)[A-Z]{3,4}\b|[+-]\d\d:?\d\d|\#\d+)?\]?\ ?
     |\d+:[A-Z]\ \d\d\ \w{3}\ \d{4}\ [\d:.]+\ ([\#*.-])\ )(?:\[\d+\]:?\ )?""",
     re.X,
 )
-"""A time with its zone, which is no level, and a process id. Redis writes "1:M 18 Dec 2026 02:40:11.101 # ", with another sign than # for what is no warning, Ruby "W, [2026-12-18T02:40:11.101 #1]  WARN -- : "."""
+"""A timestamp with its zone (not a level) and a process id.
+
+Redis writes "1:M 18 Dec 2026 02:40:11.101 # ", where # marks a warning, Ruby "W, [2026-12-18T02:40:11.101 #1]  WARN --
+: ".
+"""
 LOGGER = lazy_regex(r"^\s*[A-Z]{4,5} +(?:\d+ --- (?:\[[^\]]*\] ?)+ *\S+ +|-- [^\s:]*): ")
 """Level, process id, threads and class of Spring Boot's loggers; level and program of Ruby's."""
 PAIR = lazy_regex(r'(?<![\w.@-])([\w.@-]+)=("(?:[^"\\]|\\.)*(?:"|$)|\S*)(?:\s+|$)')
@@ -57,28 +61,29 @@ FRAME = lazy_regex(
 COLLECTED = lazy_regex(
     r'\s*"?(?:textPayload"?: *"(?P<text>.*?)"?,?|(?:severity|insertId|logName|receiveTimestamp)"?: *"[^"]*",?)\s*'
 )
-"""A field of a record of Google's log collector on a line of its own. It calls all that a program writes to stderr an error."""
+"""A field of a Google Cloud Logging record on its own line. That collector labels all of stderr as errors."""
 GONE = lazy_regex(
     r"""unable\ to\ retrieve\ container\ logs|failed\ to\ try\ resolving\ symlinks|previous\ terminated\ container
     |Error\ from\ server\ \((?!ServiceUnavailable|NotFound\):\ (?!pods?\b|namespaces|the\ )|[^\n]{1,1500}\):\ error\ when)|is\ waiting\ to\ start:""",
     re.X,
 )
-"""What stands in the place of a log that could not be had."""
+"""The text that appears in place of a log that could not be retrieved."""
 
 DETAIL = lazy_regex(r"(?:[\w-]+: )?(?:detail|hint): +|Code: \d{3}\. Errors:", re.I)
-"""How PostgreSQL and its programs, and Vault below the address of a request, begin a line that belongs to the one before it."""
+"""The start of a continuation line in PostgreSQL and its tools, and in Vault below a request URL."""
 
 CONTINUED = lazy_regex(r"\s+\| ?|\s+error=\s*$")
 """How Vault, Consul and Nomad write an error of several lines below their message."""
 
 LONGEST = 2000
-"""Characters of a message that are read: some programs print whole files in a line, which takes long to search."""
+"""The maximum characters read of a message: some programs print whole files in one line, which is slow to search."""
 
 LONGEST_RECORD = 100_000
-"""Characters of a line, which may be a record of JSON with a stack trace."""
+"""The maximum characters of a line, which may be a JSON record with a stack trace."""
 
 KNOWN_LINES = 1 << 12
-"""So many different lines are not read again: the pods of a workload write the same, and many programs repeat themselves."""
+"""The size of the cache of parsed lines: pods of one workload log the same lines, and many programs repeat themselves.
+"""
 
 MESSAGES = ("message", "msg", "@m", "@mt", "event", "text", "short_message", "body", "log")
 ERRORS = lazy_regex(r"err|exception|cause|stack|trace|detail|reason|attr", re.I)
@@ -110,7 +115,7 @@ _ORDER: tuple[Level, ...] = ("fatal", "error", "warning", "info")
 
 
 def searcher(pattern: re.Pattern[str]) -> Callable[[str], re.Match[str] | None]:
-    """Return the search for a pattern, which has no flag re.X, in lines of logs. It remembers its results."""
+    """Return a cached search function for a pattern (without re.X) in log lines."""
 
     def search(text: str) -> re.Match[str] | None:
         return pattern.search(text) if may_match(alternatives_of(pattern.pattern), text.lower()) else None
@@ -123,7 +128,7 @@ def parse_lines(lines: Iterable[str]) -> list[LogLine]:
     out: list[LogLine] = []
     for at, text in _whole_lines(lines):
         for line in _known_messages(text) if len(text) <= LONGEST else _messages(text):
-            # The source line below a frame of Python belongs to it.
+            # The source line below a Python stack frame belongs to it.
             below = text[:1].isspace() and bool(out) and out[-1].text.startswith('File "')
             if out and text[:1].isspace() and (more := CONTINUED.match(text)):
                 out[-1] = out[-1]._replace(text=f"{out[-1].text} {_clean(text[more.end() :])}".rstrip()[:LONGEST])
@@ -178,7 +183,7 @@ def _messages(text: str) -> Iterator[LogLine]:
         text = text[found.end() :]
     if not text.strip() or GONE.match(text):
         return
-    text = redact(text[:LONGEST_RECORD])  # now, while values still have their keys and nothing is cut off
+    text = redact(text[:LONGEST_RECORD])  # redact now, while values still have their keys and nothing is truncated
     fields = _passed_on(_fields(text if text.startswith("{") else text[:LONGEST]))
     if isinstance(fields.get("textPayload"), str):
         yield from _messages(fields["textPayload"])
@@ -229,7 +234,7 @@ def _fields(text: str) -> Mapping[str, Any]:
 
 
 def _passed_on(fields: Mapping[str, Any]) -> Mapping[str, Any]:
-    """Return the fields of a message of PostgreSQL as it writes them without JSON: "FATAL:  ...", and those within a collector's record.
+    """Return the fields of a PostgreSQL message in its plain form ("FATAL:  ..."), also from a collector's record.
 
     CloudNativePG logs it as {"level": "info", "msg": "record", "record": {"error_severity": "FATAL", "message": ...}}.
     """
@@ -291,7 +296,7 @@ LASTING, LAST_LINES = 3, 12
 
 
 def lasting_lines(lines: Sequence[LogLine], pattern: re.Pattern[str]) -> list[LogLine]:
-    """Return the lines with this pattern if the log ends with one, or if they come again and again up to its end; else none."""
+    """Return the matching lines if the log ends with one or they recur up to its end; else none."""
     messages = [w for w in lines if not w.is_frame]
     found = [w for w in messages if pattern.search(w.text)]
     if not found or found[-1] not in messages[-LAST_LINES:]:

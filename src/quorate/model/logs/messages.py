@@ -1,4 +1,4 @@
-"""What a container's log says is wrong: known phrases with what they name, the one that decides first."""
+"""Find known error phrases in a container's log, with the values that they name, the most decisive first."""
 
 import re
 from collections.abc import Iterable, Mapping, Sequence
@@ -25,11 +25,11 @@ class LogMessage:
     kind       one of log_phrases.KINDS
     text       the line, without passwords
     names      what it names: host, port, user, file, variable, version ... (log_phrases.NAMES)
-    count      how many lines say it
+    count      how many lines match
     lines_after  how many other messages followed the last of them
     share      of all messages, 0 to 1
-    at, first_at  when the last and the first of them was said
-    since      when it began to say it without a long pause
+    at, first_at  when the last and the first of them were logged
+    since      when its current run of repeats began
     """
 
     kind: str
@@ -49,7 +49,7 @@ class LogMessage:
 
     @property
     def subject(self) -> str:
-        """What it is about: a host, or a record that is tried again and again. Another record is another matter."""
+        """Its subject: a host, or a record that is retried repeatedly. Another record is another problem."""
         return self.named("host") or self.named("offset")
 
     @property
@@ -64,13 +64,13 @@ ADDRESS = lazy_regex(
     re.X | re.I,
 )
 ERLANG = lazy_regex(r"\{to_address,\{\\?\"(?P<host>[\w.-]*\w)\.?\\?\",(?P<port>\d+)\}")
-"""An address as RabbitMQ, EMQX and CouchDB write it."""
+"""An address as Erlang programs write it: RabbitMQ, EMQX, CouchDB."""
 LIBPQ = lazy_regex(r'server at "(?P<host>[^"]+)"(?: \([^)]*\))?, port (?P<port>\d+)')
-"""An address as the library of PostgreSQL writes it."""
+"""An address as libpq writes it."""
 SOURCE = lazy_regex(r"\.(java|go|py|js|ts|rb|php|cs|kt|scala|rs|cc?|cpp|h)$|^\d+\.\d+$", re.I)
 """File names before a line number look like hosts before a port."""
 CLIENT_PORTS = 32768
-"""From this port on Linux numbers the connections of clients: no server of a cluster listens there, as its node ports end below."""
+"""The start of Linux's ephemeral port range. No server listens there: the NodePort range ends below it."""
 LOOPBACK = ("localhost", "127.0.0.1", "[::1]", "::1")
 PEER_KINDS = frozenset(
     {
@@ -89,17 +89,17 @@ PEER_KINDS = frozenset(
         "unknown-host",
     }
 )
-"""Kinds that concern a server that it calls."""
+"""Kinds of errors about a server that the program calls."""
 UNREACHED = ("refused", "connection-gone", "unresolved")
-"""What clients say of a server that is not there."""
+"""Kinds that clients log when a server is unreachable."""
 OWN_STATES = ("replication", "archive")
-"""Kinds that say what a server cannot do. The same line may also say why: a login that is refused."""
+"""Kinds that describe a server's own state. The same line may also give the reason, e.g. failed authentication."""
 HARMLESS = "harmless"
-"""The kind of what sounds like an error and is none: the line tells of no trouble."""
+"""The kind of messages that look like errors but are harmless."""
 STOPS = lazy_regex(r"\bshut(ting)? ?down\b|\bstopp(ing|ed)\b|\bstepping down\b|\bexiting\b|\bbye\b", re.I)
-"""What a program says when it stops,"""
+"""Shutdown messages,"""
 STOPPING = 6
-"""with at most so many other lines in between."""
+"""with at most this many other lines in between."""
 REQUEST = lazy_regex(
     r"\b(GET|HEAD|PUT|POST|PATCH|DELETE) /|\brequest (started|completed?|finished|handled|received)\b", re.I
 )
@@ -108,27 +108,27 @@ PROBED = lazy_regex(
     r"kube-probe/|\b(GET|HEAD) /(\S*/)?[._-]*(health\w*|live\w*|ready|readiness|readyz|ping|metrics|prometheus|up)\b",
     re.I,
 )
-"""Requests of probes and scrapers are answered whatever else fails, and fill a log."""
+"""Probe and scrape requests succeed whatever else fails, and fill the log."""
 is_probed, is_request = searcher(PROBED), searcher(REQUEST)
 ANSWERED = lazy_regex(r"\b2\d\d\b(?! ?m?s\b)")
 OCCASIONAL = 3
-"""What failed so often is not overcome by a request that succeeds: that one needs something else."""
+"""After this many failures, one successful request is not a recovery: it takes another code path."""
 OVER = 4
-"""A problem of a ready pod is over if at its rate so many more messages about it would have followed by now,"""
+"""A ready pod's problem is resolved if, at its rate, this many more messages would have followed by now,"""
 SILENCE: Duration = 30 * MINUTE
-"""and it has said nothing about it for so long."""
+"""and none has been logged for this long."""
 PAUSE: Duration = 90 * MINUTE
-"""What is said again after a longer pause has begun again."""
+"""A message that recurs after a longer pause starts a new occurrence."""
 UNTIL_RESTART = ("deadlock", "gave-up", "leak")
-"""Kinds that last although a process says so only once, or for a while."""
+"""Kinds that persist although a process logs them only once, or only for a while."""
 RECENT_LINES = 100_000
-"""So many lines of logs are kept: several causes read the same ones, and all those of a large cluster would need much memory."""
+"""The size of the log line cache: several causes read the same logs, but all logs of a large cluster would not fit."""
 FRAMES = 12
-"""Lines below an error in which the place is that it comes from."""
+"""The number of lines below an error that are searched for its origin."""
 STACK = 200
 """Lines of an exception with its causes."""
 JUDGED_LINES = 50_000
-"""Of so many different lines it is kept what they say: pods of one workload say the same."""
+"""The size of the cache of classified lines: pods of one workload log the same lines."""
 ASIDE = lazy_regex(
     r"telemetry|\botel|\bspans?\b|\b(jaeger|zipkin|dogstatsd|statsd|geoip|profiler|pyroscope)\b|export\w*.{0,30}\b(traces|metrics)\b|\btraces export|"
     r"/v1/(traces|metrics|logs)\b|:(4317|4318|8125|8126|9411|14268)\b|usage.?(report|stat)|"
@@ -136,14 +136,14 @@ ASIDE = lazy_regex(
     r"\b(continu|carry|carri|proceed)\w* (on )?without\b|\bfall(ing|s)? ?back\b|handshake error from ",
     re.I,
 )
-"""What an application does beside its work (traces, statistics, looking for updates), can do without, or says of its clients."""
+"""Messages about side tasks (tracing, statistics, update checks), optional features, or the application's clients."""
 
 
 def messages_of(evidence: Evidence, pod: Obj, container: str) -> tuple[LogMessage, ...]:
-    """Return what is wrong according to the container's log, the message that decides first.
+    """Return the problems in the container's log, the most decisive first.
 
-    The log of the last crash counts, or that of the present run if there was none or its log is gone. What has been overcome
-    later in the same log is left out: a server that was not there yet, a lock that was waited for.
+    The log of the last crash is used, or that of the current run if there is none. Problems that are resolved later in
+    the same log are skipped: a server that was not up yet, a lock that was waited for.
     """
     key = f"log messages of {uid_of(pod)}/{container}"
     if key not in evidence.cache:
@@ -153,7 +153,7 @@ def messages_of(evidence: Evidence, pod: Obj, container: str) -> tuple[LogMessag
 
 
 def log_of(evidence: Evidence, pod: Obj, container: str) -> Sequence[LogLine]:
-    """Return the log that tells most: of the run that crashed last, with its termination message, or else of the present one."""
+    """Return the most informative log: that of the last crash with its termination message, else the current one."""
     recent: dict[tuple[str, str], list[LogLine]] = evidence.cache.setdefault("recent logs", {})
     key = uid_of(pod), container
     if key not in recent:
@@ -166,7 +166,7 @@ def log_of(evidence: Evidence, pod: Obj, container: str) -> Sequence[LogLine]:
 
 
 def may_say(evidence: Evidence, pod: Obj, container: str, words: Iterable[str]) -> bool:
-    """Whether one of these words, in lower case, is in a log of the container at all. This is much faster than `log_of`."""
+    """Whether any of these lower-case words is in a log of the container. Much faster than `log_of`."""
     status = next((s for s in _statuses(pod) if s.get("name") == container), {})
     logs = (*evidence.timed_log(pod, container), *evidence.timed_log(pod, container, True))
     text = "\n".join((*logs, str(status))).lower()
@@ -193,7 +193,7 @@ def _statuses(pod: Obj) -> Iterable[Obj]:
 
 
 def _judged(evidence: Evidence, lines: Sequence[LogLine]) -> Mapping[str, LogMessage | None]:
-    """Return what each of the lines says, by its text."""
+    """Return the message of each line, keyed by its text."""
     known: dict[str, LogMessage | None] = evidence.cache.setdefault("judged lines", {})
     if len(known) > JUDGED_LINES:
         known.clear()
@@ -209,7 +209,7 @@ def _judged(evidence: Evidence, lines: Sequence[LogLine]) -> Mapping[str, LogMes
 
 
 def messages_in(evidence: Evidence, lines: Sequence[LogLine], ready: bool) -> tuple[LogMessage, ...]:
-    """Return what is wrong according to these lines of a pod that is `ready` or not."""
+    """Return the problems in these log lines of a pod that is `ready` or not."""
     judged = _judged(evidence, lines)
     found: dict[tuple[str, str, str], LogMessage] = {}
     order: dict[tuple[str, str, str], tuple[bool, int]] = {}
@@ -220,9 +220,9 @@ def messages_in(evidence: Evidence, lines: Sequence[LogLine], ready: bool) -> tu
         if message is None or message.kind == HARMLESS:
             continue
         if message.kind == "unresolved" and not message.named("host") and i and line.at is None:
-            # The error goes on in a second line, and the first one has the name.
+            # The error continues on a second line, and the first one has the name.
             message = replace(message, names={**message.names, **_address(lines[i - 1].text, "")})
-        # An exception has no time of its own: it stands below the line that has it.
+        # An exception has no timestamp of its own: it follows the line that has one.
         at = next((w.at for w in reversed(lines[max(0, i - 1) : i + 1]) if w.at is not None), None)
         if message.kind == "refused" and not message.names and line.text.startswith("Caused by"):
             message = replace(message, names=_server_above(judged, lines[max(0, i - STACK) : i]))
@@ -230,7 +230,7 @@ def messages_in(evidence: Evidence, lines: Sequence[LogLine], ready: bool) -> tu
         if (old := found.pop(key, None)) is None:
             message = replace(message, at=at, first_at=at, since=at)
         else:
-            # What certain software says tells more than what any program may say after it.
+            # A software-specific message is more informative than a generic one after it.
             is_vague = message.phrase.software == GENERAL or len(message.names) < len(old.names)
             is_vague = (
                 is_vague if bool(old.phrase.meaning) == bool(message.phrase.meaning) else bool(old.phrase.meaning)
@@ -244,7 +244,7 @@ def messages_in(evidence: Evidence, lines: Sequence[LogLine], ready: bool) -> tu
                 first_at=old.first_at,
                 since=old.since if old.at and at and at - old.at <= PAUSE else at,
             )
-        # That nothing listens in its own pod follows from what else is wrong there.
+        # A refused connection to localhost is a consequence of the pod's other problem.
         is_own = message.kind == "refused" and message.named("host") in LOOPBACK
         found[key], order[key] = message, (not is_own and line.level not in ("warning", "info"), i)
     if not found:
@@ -266,13 +266,13 @@ def messages_in(evidence: Evidence, lines: Sequence[LogLine], ready: bool) -> tu
 
 
 def _only_sums_up(message: LogMessage, index: int, unreached: Sequence[int]) -> bool:
-    """Whether a line says in general words that the configuration is not there, right after the server that has it did not answer."""
+    """Whether a line is a generic "no configuration" error right after the configuration server did not answer."""
     is_general = message.kind == "invalid-setting" and message.phrase.software == GENERAL and not message.names
     return is_general and any(0 < index - other <= 2 for other in unreached)
 
 
 def _server_above(judged: Mapping[str, LogMessage | None], lines: Sequence[LogLine]) -> Mapping[str, str]:
-    """Return the server that the exception names of which these lines are the end: its causes only say how it failed."""
+    """Return the server named by the exception that ends with these lines. Its causes only say how it failed."""
     for line in (w for w in reversed(lines) if not w.is_frame):
         message = judged[line.text]
         if message is not None and message.kind == "refused" and message.named("host"):
@@ -283,7 +283,7 @@ def _server_above(judged: Mapping[str, LogMessage | None], lines: Sequence[LogLi
 
 
 def end_of(lines: Sequence[LogLine]) -> int:
-    """Return the index at which a program begins to stop, or else the length of its log. What follows there does not make an error older."""
+    """Return the index at which shutdown begins, else the length of the log. Later lines do not age an error."""
     at = len(lines)
     for i in range(len(lines) - 1, -1, -1):
         if at - i > STOPPING:
@@ -294,7 +294,7 @@ def end_of(lines: Sequence[LogLine]) -> int:
 
 
 def _length_of_a_peer(evidence: Evidence, lines: Sequence[LogLine]) -> LogMessage | None:
-    """Return what the frames below an error of memory say: it may come from reading the answer of another protocol as a length."""
+    """Interpret the frames below an out-of-memory error: another protocol's response may have been read as a length."""
     frames = list(takewhile(lambda w: w.is_frame or w.text.startswith("at "), lines))
     phrases = evidence.cache["phrases"].phrases_in("\n".join(w.text for w in frames).lower())
     found = (message_in(frame, phrases) for frame in frames)
@@ -302,16 +302,16 @@ def _length_of_a_peer(evidence: Evidence, lines: Sequence[LogLine]) -> LogMessag
 
 
 def phrases_for(lines: Iterable[LogLine]) -> list[Phrase]:
-    """Return the built-in phrases that one of these lines may say."""
+    """Return the built-in phrases that one of these lines may match."""
     return built_in_index().phrases_in("\n".join(line.text for line in lines).lower())
 
 
 def message_in(line: LogLine, phrases: Iterable[Phrase]) -> LogMessage | None:
-    """Return what a line says by the phrase that fits best: that of certain software, with a meaning of its own, that which names most, the longest."""
+    """Return a line's message by the best phrase: software-specific, then with its own meaning, most captures, longest."""
     text, best, exacts = line.text.lower(), None, []
     for phrase in phrases:
         if phrase.may_be_in(text) and (names := phrase.names_in(line.text)) is not None:
-            # What it is itself, or that it no longer tries, says more than why something failed.
+            # Its own state, or that it has stopped retrying, is more informative than why something failed.
             own = phrase.kind in (*OWN_STATES, "gave-up", HARMLESS)
             exact = phrase.software != GENERAL, not phrase.vague, bool(phrase.meaning)
             fit = own, *exact, len(names), max(map(len, phrase.literals))
@@ -353,14 +353,14 @@ def _address(text: str, host: str) -> dict[str, str]:
 
 
 def has_ended(message: LogMessage, now: Instant) -> bool:
-    """Whether what was said again and again has no longer been said for long."""
+    """Whether a recurring message has not been logged for a long time."""
     if message.count < OCCASIONAL or message.at is None or message.first_at is None:
         return False
     return now - message.at > max(SILENCE, OVER * (message.at - message.first_at) // (message.count - 1))
 
 
 def _is_of_the_start(before: Sequence[LogLine], later: Sequence[LogLine]) -> bool:
-    """Whether a program said it only before it began its work, and nothing but good since. Its lines need have no times."""
+    """Whether it was logged only during startup, with no problem since. The lines need no timestamps."""
     if len(later) < 2 or any(is_request(w.text) or SERVING.search(w.text) for w in before):
         return False
     is_good = not any(
@@ -374,7 +374,7 @@ def _is_overcome(message: LogMessage, later: Sequence[LogLine], ready: bool) -> 
         return any(ending.names_in(w.text) is not None for w in later)
     last = next((w.at for w in reversed(later) if w.at is not None), None)
     if ready and last is not None and message.kind not in UNTIL_RESTART and has_ended(message, last):
-        # The log goes on without it: requests succeed again, or there are none.
+        # The log continues without it: requests succeed again, or there are none.
         requests = [w.text for w in later if is_request(w.text)]
         if not requests or any(SERVED.search(text) for text in requests):
             return True
@@ -391,7 +391,7 @@ def _is_overcome(message: LogMessage, later: Sequence[LogLine], ready: bool) -> 
     if message.named("host")[:1].isalpha() and any(server.search(text) and THERE.search(text) for text in good):
         return True
     if WAITS.match(message.text) and good:
-        return True  # Who waits for a server does nothing else until it is there.
+        return True  # A program that waits for a server does nothing else until it is up.
     return any(
         message.count < OCCASIONAL and SERVED.search(text) if is_request(text) else SERVING.search(text)
         for text in good

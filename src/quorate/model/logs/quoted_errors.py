@@ -1,4 +1,4 @@
-"""Errors in logs that no phrase knows: the line that decides can be quoted, if not explained."""
+"""Log errors that match no known phrase: the decisive line can be quoted, though not explained."""
 
 import re
 from collections.abc import Iterable, Sequence
@@ -15,26 +15,26 @@ _WORDS = (
 COMPLAINT = lazy_regex(
     _WORDS + r"|\"status\" ?: ?\"(?:red|yellow)\"|HEALTH_(?:ERR|WARN)|cluster_state:fail|CLUSTERDOWN", re.I
 )
-"""What stands in a line that says what went wrong, or in the answer of a server that is not well."""
+"""Words in a line that reports an error, or in the response of an unhealthy server."""
 _ERROR = lazy_regex(_WORDS, re.I)
 _NONE = lazy_regex(
     r"\b(?:no|0|without(?: any)?) (?:errors?|failures?)\b|\b(?:errors?|failed|failures?)[=:] ?(?:0|nil|none|null|false)\b",
     re.I,
 )
-"""It says that nothing did."""
+"""Phrases that report the absence of errors."""
 _END = lazy_regex(
     r"\b(?:exit(?:ed|ing)?|terminat\w+) (?:with )?(?:status|code)|shutting down|\bstopp(?:ed|ing)\b|\bentered FATAL state\b|\bcode=(?:exited|killed|dumped)\b|\bFailed with result\b|\bback-?off\b",
     re.I,
 )
-"""What follows from an error."""
+"""Consequences of an error."""
 _CAUSE = lazy_regex(r"^\s*Caused by: ")
 _WELL = lazy_regex(
     r"\b(?:initiali[sz]ed|started|connected|completed) successfully\b|\bsuccessfully (?:initiali[sz]ed|started|connected)\b|\b[1-9]\d* Online, 0 Offline",
     re.I,
 )
-"""After this an earlier error was part of the start."""
+"""After this, an earlier error was part of startup."""
 WHOLE = 20
-"""So many characters of a message within a sentence are no accident."""
+"""A match of this many characters within a sentence is not accidental."""
 _RANKS = {"fatal": 2, "error": 1, "": 0}
 
 
@@ -45,7 +45,7 @@ def is_known(text: str) -> bool:
 
 
 def message_within(sentence: str) -> str:
-    """Return the message of certain software that stands within a sentence, with what follows it; "" if there is none."""
+    """Return a software-specific message quoted in a sentence, with the text after it; "" if there is none."""
     for phrase in built_in_index().phrases_in(sentence.lower()):
         if (
             phrase.software == GENERAL
@@ -62,7 +62,7 @@ def message_within(sentence: str) -> str:
 
 
 def harmless_meaning(lines: Iterable[str]) -> str:
-    """Return what the last line of a log means that sounds like an error and is none; "" if there is none."""
+    """Return the meaning of the last line that looks like an error but is harmless; "" if there is none."""
     parsed = parse_lines(lines)
     harmless = [p for p in phrases_for(parsed) if p.kind == HARMLESS and p.meaning]
     found = (message_in(line, harmless) for line in reversed(parsed))
@@ -70,10 +70,10 @@ def harmless_meaning(lines: Iterable[str]) -> str:
 
 
 def deciding_error(lines: Sequence[LogLine], still: int) -> str:
-    """Return the error that decides: the last cause of an exception, else the last of the worst errors; "" if there is none.
+    """Return the decisive error: the last cause of an exception, else the last of the worst errors; "" if there is none.
 
-    It no longer counts if more than `still` other messages followed.
-    An error right above it belongs to it: many programs say first what failed, and then in which of their parts.
+    It no longer counts if more than `still` other messages followed. An error right above it belongs to it: many
+    programs say first what failed, and then in which component.
     """
     errors = {i: line for i, line in enumerate(lines) if _is_error(line)}
     phrases = [p for p in phrases_for(errors.values()) if p.kind == HARMLESS or p.over] if errors else []
@@ -94,7 +94,7 @@ def deciding_error(lines: Sequence[LogLine], still: int) -> str:
 
 
 def _is_over(message: LogMessage, later: Sequence[LogLine]) -> bool:
-    """Whether nothing is wrong, or no longer."""
+    """Whether there is no problem, or it is resolved."""
     ending = message.phrase.ending
     return message.kind == HARMLESS or (ending is not None and any(ending.names_in(w.text) is not None for w in later))
 
@@ -106,5 +106,5 @@ def _is_error(line: LogLine) -> bool:
 
 
 def complaining_lines(lines: Iterable[str]) -> list[str]:
-    """Return the lines that say what went wrong."""
+    """Return the lines that report an error."""
     return [line for line in lines if COMPLAINT.search(line)]

@@ -1,4 +1,4 @@
-"""Words by which a log says that a program works again, and those that take this back."""
+"""Log phrases that report a recovery, and those that negate it."""
 
 import re
 

@@ -1,4 +1,4 @@
-"""Times at the beginning of a log line that have the name of a month, or AM and PM: as C, Apache, Boost, Java, PHP, Redis and Node.js write them."""
+"""Log timestamps with a month name or AM/PM, as C, Apache, Boost, Java, PHP, Redis and Node.js write them."""
 
 from quorate.kube.clock import Instant
 from quorate.kube.regexes import lazy_regex
@@ -6,7 +6,7 @@ from quorate.model.events import instant
 
 MONTHS = ("Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec")
 BEGINNING = 64
-"""Characters of a line in which its own time stands. A later one is part of what it says."""
+"""A line's timestamp is within this many characters. A later time is part of the message."""
 _MONTH = f"(?P<month>{'|'.join(MONTHS)})"
 _CLOCK = r"(?P<hour>\d{1,2}):(?P<rest>\d\d:\d\d)"
 is_named = lazy_regex(rf"{_MONTH}|\b[AP]M\b")
@@ -25,7 +25,10 @@ STAMPS = (
 
 
 def named_time(line: str) -> Instant | None:
-    """Return the time at the beginning of a line if it names the month or half of the day, and has a year; else None. Without a zone it is UTC."""
+    """Return the time at the beginning of a line if it names the month or AM/PM, and has a year; else None.
+
+    Without a zone it is UTC.
+    """
     beginning = line[:BEGINNING]
     if is_named.search(beginning) is None:
         return None

@@ -1,4 +1,4 @@
-"""Errors that programs write around each other, as in "no subnets found: no credentials": the last one caused the others."""
+"""Wrapped errors, as in "no subnets found: no credentials": the last one caused the others."""
 
 from collections.abc import Iterable
 
@@ -6,12 +6,12 @@ from quorate.kube.regexes import lazy_regex
 from quorate.software.log_phrases import Phrase
 
 Found = tuple[Phrase, dict[str, str]]
-"""A phrase that a line says, with what the line names."""
+"""A phrase that a line matches, with its captures."""
 _BETWEEN = lazy_regex(r"[^:.,;]{0,40}: ")
 
 
 def innermost(text: str, best: Found, others: Iterable[Found]) -> Found:
-    """Return what a line says within the error that fits it best; that itself if there is nothing."""
+    """Return the innermost error wrapped by the line's best match; that match if it wraps none."""
     found = best[0].regex.search(text)
     end = found.end() if found is not None else len(text)
     for phrase, names in others:

@@ -1,1 +1,1 @@
-"""Custom resources, and the workloads that their operators make of them."""
+"""Custom resources, and the workloads that their operators create from them."""

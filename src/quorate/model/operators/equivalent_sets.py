@@ -1,7 +1,7 @@
-"""StatefulSets that are equivalent to pods with stable names that an operator makes by itself.
+"""StatefulSets that are equivalent to pods with stable names that an operator creates directly.
 
-Strimzi's StrimziPodSet, CloudNativePG's Cluster and others create pods such as pg-1, pg-2 and their claims without a
-StatefulSet. A StatefulSet with the same names, ordinals, claims and rules stands for them in a rehearsal.
+Strimzi's StrimziPodSet, CloudNativePG's Cluster and others create pods such as pg-1, pg-2 and their PVCs without a
+StatefulSet. A StatefulSet with the same names, ordinals, PVCs and rules represents them in a rehearsal.
 """
 
 from collections.abc import Iterator, Sequence
@@ -73,7 +73,7 @@ class Group:
 
 
 def with_equivalent_sets(manifests: Sequence[Manifest]) -> tuple[list[Manifest], list[str]]:
-    """Return (the manifests with StatefulSets in place of such pods, their claims and budgets; a warning for each set)."""
+    """Return (the manifests with StatefulSets in place of such pods, their PVCs and PDBs; a warning for each)."""
     manifests = [_as_stateful_set(m) for m in manifests]
     names = {(namespace_of(m.obj), name_of(m.obj)) for m in manifests if m.obj["kind"] == "StatefulSet"}
     groups = [g for g in _groups(manifests) if (g.namespace, g.name) not in names]
@@ -97,14 +97,14 @@ def with_equivalent_sets(manifests: Sequence[Manifest]) -> tuple[list[Manifest],
 
 
 def equivalent_sets(objects: Sequence[Obj], sets: Sequence[Obj]) -> list[Obj]:
-    """Return the StatefulSets that stand for the pods and custom sets among these objects. `sets`: the real ones."""
+    """Return the StatefulSets that represent the pods and custom workloads among these objects. `sets`: the real ones."""
     real = set(map(id, sets))
     found, _ = with_equivalent_sets([Manifest("", obj) for obj in (*sets, *objects)])
     return [m.obj for m in found if m.obj["kind"] == "StatefulSet" and id(m.obj) not in real]
 
 
 def _as_stateful_set(manifest: Manifest) -> Manifest:
-    """Read custom resources that extend StatefulSets as what they extend."""
+    """Read custom resources that extend StatefulSets as StatefulSets."""
     obj = manifest.obj
     if not any(obj["apiVersion"].startswith(group) and obj["kind"] == kind for group, kind in OWN_SETS):
         return manifest
@@ -113,7 +113,7 @@ def _as_stateful_set(manifest: Manifest) -> Manifest:
 
 
 def as_operated(manifests: Sequence[Manifest]) -> list[Manifest]:
-    """Return the manifests with what known operators have really made changed so that it behaves as with its operator."""
+    """Return the manifests with the objects of known operators adjusted to behave as they do under the operator."""
     sets = [m.obj for m in manifests if m.obj["kind"] == "StatefulSet"]
     out = []
     for manifest in manifests:
@@ -141,7 +141,7 @@ def _with_rolling_update(obj: Obj) -> Obj:
 
 
 def _without_role(obj: Obj, sets: Sequence[Obj]) -> Obj:
-    """Let the budget of a primary select all members: the operator moves that role before the pod is evicted."""
+    """Let a primary's PDB select all members: the operator moves that role before the pod is evicted."""
     labels = field_at(obj, "spec", "selector", "matchLabels")
     others = {key: value for key, value in labels.items() if "role" not in key.lower()}
     if others == labels or (operator := operator_of_pods(others)) is None or not operator.behaviour.switchover:
@@ -170,7 +170,7 @@ def _groups(manifests: Sequence[Manifest]) -> list[Group]:
 
 
 def _is_finished(pod: Obj) -> bool:
-    """Whether the pod has done its work, like those that initialize a member."""
+    """Whether the pod has completed, like those that initialize a member."""
     return status_of(pod).get("phase") in ("Succeeded", "Failed") or pod["spec"].get("restartPolicy") == "Never"
 
 
@@ -189,7 +189,7 @@ def _pods(manifests: Sequence[Manifest]) -> Iterator[tuple[Manifest, Obj]]:
 
 
 def _stateful_set(group: Group, claims: dict[tuple[str, str], Obj]) -> tuple[Obj, set[str]]:
-    """Return (the set, the names of its members' claims)."""
+    """Return (the StatefulSet, the names of its members' PVCs)."""
     pod = group.pods[min(group.pods)]
     names = {p["metadata"]["name"] for p in group.pods.values()}
     templates, volumes, own_claims = [], [], set()
@@ -233,7 +233,7 @@ def _without_token(container: Any) -> Any:
 
 
 def _selects_some(obj: Obj, group: Group) -> bool:
-    """Whether it is a budget for a part of the pods, such as the primary. The operator moves that role, labels and all."""
+    """Whether it is a PDB for only some pods, such as the primary. The operator moves that role with its labels."""
     if obj["kind"] != "PodDisruptionBudget" or namespace_of(obj) != group.namespace:
         return False
     selector = spec_of(obj).get("selector")
@@ -242,9 +242,9 @@ def _selects_some(obj: Obj, group: Group) -> bool:
 
 
 def _common_budget(budgets: Sequence[Obj], group: Group) -> Obj:
-    """Return one budget that allows as many disruptions as those for the roles did together, at least one.
+    """Return one PDB that allows as many disruptions as those for the roles did together, at least one.
 
-    An operator moves the primary away before its pod is evicted, so a budget for the primary alone blocks no drain.
+    An operator moves the primary away before its pod is evicted, so a PDB for the primary alone blocks no drain.
     """
     allowed = sum(status_of(b).get("disruptionsAllowed", 0) for b in budgets)
     spec = {"maxUnavailable": max(1, allowed), "selector": {"matchLabels": group.labels}}

@@ -1,4 +1,4 @@
-"""Turns a change of what an operator makes into the change of its resource. The operator would revert any other."""
+"""Turn a change to an operator's object into a change to its custom resource. The operator would revert any other."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
@@ -22,13 +22,13 @@ Choice = tuple[FieldFix, Variables]
 
 
 def origin_of(ref: ObjectRef | None, translations: Sequence[Translation]) -> tuple[Translation, Product] | None:
-    """Return the translation that makes an object, and its product; None for objects that people write."""
+    """Return the translation that creates an object, and its product; None for hand-written objects."""
     found = ((t, p) for t in translations if not t.is_running for p in t.products)
     return next((pair for pair in found if ref is not None and _is(pair[1].obj, ref)), None)
 
 
 def as_resource_fix(fix: Fix, translations: Sequence[Translation]) -> Fix:
-    """Return a fix whose edits of made objects are patches of their resources; in words only if no field makes one of them.
+    """Return a fix with edits of generated objects as patches of their custom resources; text only if no field maps to one.
 
     Each patch is confirmed by translating again, and has the `place` of the document that it changes.
     """
@@ -56,7 +56,7 @@ def as_resource_fix(fix: Fix, translations: Sequence[Translation]) -> Fix:
 
 
 def for_resource(finding: Finding, translations: Sequence[Translation]) -> Finding:
-    """Return a finding about made objects as one about their resource: with its name, field and fix."""
+    """Restate a finding about generated objects for their custom resource: with its name, field and fix."""
     finding = replace(finding, fix=as_resource_fix(finding.fix, translations))
     if workload := origin_of(finding.workload, translations):
         assumed = [f"assumed: {text}" for text, checks in workload[0].assumed.items() if finding.check in checks]
@@ -77,7 +77,7 @@ def for_resource(finding: Finding, translations: Sequence[Translation]) -> Findi
 
 
 def _written_field(field: str, product: Product) -> str:
-    """Return the field of the resource that decides on a field of a made object, both with dots; "" if none is known."""
+    """Return the custom resource's field that controls a generated object's field, both dotted; "" if unknown."""
     for entry in (e for e in product.entry.fixes if e.set):
         own = f"{entry.of.removeprefix('/').replace('/', '.')}."
         if own.startswith(f"{field}.") or f"{field}.".startswith(own):
@@ -125,7 +125,7 @@ def _sets(translation: Translation) -> list[Product]:
 
 
 def _changed_products(change: Edit, translations: Sequence[Translation]) -> Iterator[tuple[Translation, Product]]:
-    """Yield the products that an edit changes or that stand for its real object, and the sets that a new budget selects."""
+    """Yield the products that an edit changes or that represent its object, and the StatefulSets that a new PDB selects."""
     for translation in translations:
         if isinstance(change, Create):
             yield from ((translation, p) for p in _sets(translation) if budgets_for([change.obj], p.obj))
@@ -134,7 +134,10 @@ def _changed_products(change: Edit, translations: Sequence[Translation]) -> Iter
 
 
 def _patches(change: Edit, translation: Translation, product: Product) -> tuple[list[Edit], list[str]]:
-    """Try the entries for the changed fields in their order. Return (the patches, the notes), or ([], how to do it by hand)."""
+    """Try the entries for the changed fields in their order.
+
+    Return (the patches, the notes), or ([], manual instructions).
+    """
     old = {ObjectRef.of(m.obj): m for m in (translation.resource, *translation.related)}
     candidates = _choices(change, product).values()
     for choices in combinations(*candidates):
@@ -176,7 +179,7 @@ def _makes(translation: Translation, change: Edit, product: Product) -> bool:
 
 
 def _has_change(got: Any, old: Any, new: Any, pods: Sequence[Mapping[str, str]]) -> bool:
-    """Whether `got` has what differs between `old` and `new`. Operators word their selectors differently, for the same pods."""
+    """Whether `got` has the changes from `old` to `new`. Operators may use other selectors for the same pods."""
     if old == new:
         return True
     if isinstance(new, dict) and isinstance(got, dict):

@@ -1,4 +1,4 @@
-"""Translates custom resources into the objects that their operators would create, by the files in software/operators."""
+"""Translate custom resources into the objects that their operators would create, by the files in software/operators."""
 
 from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
@@ -30,11 +30,11 @@ from quorate.software.templates import Variables, render
 
 TYPES = {dict: "a map", list: "a list", bool: "true or false", int: "a whole number", str: "a text"}
 UNTRANSLATABLE = (ValueError, AttributeError, KeyError, TypeError)
-"""TranslationError and TemplateError; and what an override, or the file of a user, causes if it gives an object a wrong shape."""
+"""TranslationError, TemplateError, and the errors that a malformed override or user file causes."""
 
 
 class TranslationError(ValueError):
-    """Why it is not known what the operator makes of a resource."""
+    """It is unknown what the operator would create from a resource."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -52,10 +52,10 @@ class Product:
 
 @dataclass(frozen=True, slots=True)
 class Translation:
-    """What an operator makes of one resource.
+    """The objects that an operator creates from one resource.
 
     related      the other objects that it reads, such as node pools
-    assumed      what no manifest tells, as a sentence -> the checks that rest on it
+    assumed      each assumption, as a sentence -> the checks that depend on it
     backups      those that are configured; None if the operator's file does not describe them
     is_running   whether the input also has the workloads that it has really made. These are judged then
     """
@@ -116,7 +116,10 @@ def translate(manifests: Sequence[Manifest]) -> tuple[list[Translation], list[No
 
 
 def in_place_of_resources(manifests: Sequence[Manifest], translations: Sequence[Translation]) -> list[Manifest]:
-    """Return the manifests with what operators make in place of their resources. An object that is there is not made again."""
+    """Return the manifests with custom resources replaced by generated objects.
+
+    Existing objects are not generated again.
+    """
     given = {_identity(m.obj) for m in manifests}
     resources = {id(m) for t in translations for m in (t.resource, *t.related) if is_custom(m.obj)}
     made = (m for t in translations for m in t.made if _identity(m.obj) not in given)
@@ -246,7 +249,7 @@ def _stateful_set(operator: Operator, entry: MadeSet, variables: Variables) -> O
 
 
 def _governing_services(products: Sequence[Product]) -> list[Product]:
-    """Operators give their pods names in DNS. A file need not say so."""
+    """Operators give their pods DNS names, even if the file does not say so."""
     named: dict[str, list[Product]] = {}
     for product in (p for p in products if p.obj["kind"] == "StatefulSet"):
         named.setdefault(str(product.obj["spec"].get("serviceName")), []).append(product)
@@ -290,7 +293,7 @@ def _belongs_to(resource: Obj, operator: Operator, entry: Related, part: Manifes
 
 
 def not_translated(manifest: Manifest, reason: str) -> NotJudged:
-    """Return a custom resource as not judged, with the commands that judge what its operator made."""
+    """Return a custom resource as not judged, with the commands that judge what its operator created."""
     namespace = str(manifest.obj["metadata"].get("namespace") or "")
     export = get("sts,deploy,pod,pvc,pdb,svc,cm", n=namespace, o="yaml")
     steps = (quorate("audit", n=namespace), export | quorate("audit").followed_by("-"))

@@ -1,1 +1,1 @@
-"""Finds the values of a Helm chart that make a change of its objects: reads its templates, and renders it again."""
+"""Find the Helm values that produce a change in a chart's objects, by reading its templates and rendering it again."""

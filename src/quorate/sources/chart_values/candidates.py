@@ -1,4 +1,4 @@
-"""Values that may give a field of a chart's object a new value: those that its templates write there, and the usual ones."""
+"""Candidate values for a field of a chart's object: those that its templates write there, and the conventional ones."""
 
 import re
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
@@ -29,7 +29,7 @@ def words_of(*names: str) -> tuple[str, ...]:
 
 
 def _distance(keys: Iterable[str], words: Collection[str]) -> int:
-    """Return a number that is lower for keys that are called like a component."""
+    """Return a number that is lower for keys that are named like a component."""
     return sum(-1 if _is_named(key, words) else 1 for key in keys)
 
 
@@ -37,7 +37,7 @@ def _is_named(key: str, words: Collection[str]) -> bool:
     return any(word.startswith(key.lower()) or key.lower().startswith(word) for word in words if len(word) > 2)
 
 
-# What the templates say.
+# Candidates from the templates.
 
 
 @dataclass(frozen=True, slots=True)
@@ -57,7 +57,7 @@ class TemplateValues:
 
     mentioned   the paths of all values that it reads
     values      those of the chart with those of the user
-    words       what the container and the component are called, the most telling first
+    words       what the container and the component are called, the most specific first
     members     the number of pods of the workload
     """
 
@@ -80,7 +80,7 @@ class TemplateValues:
             own = [o for o in self.outputs[start:end] if _starts_with(o.conditions, kind)]
             if is_new:
                 found += replace(self, outputs=own)._settings(field) + self._solved([_Assignment({}, kind)])
-            else:  # they hold, as the object is there
+            else:  # they hold, since the object exists
                 outputs = [o._replace(conditions=o.conditions[len(kind) :]) for o in own]
                 found += replace(self, outputs=outputs)._settings(field)
         found = found or ([] if is_new else self._settings(field))
@@ -98,7 +98,7 @@ class TemplateValues:
                 _Assignment({p: rest}, o.conditions) for o, p in written if o.keys == field.path[:depth]
             )
         if not field.container and field.old is not None:
-            # The default of Kubernetes may do in place of what the chart spells out.
+            # The Kubernetes default may replace what the chart spells out.
             guards = (value for o in self._fitting(field.path, field.name) for value, _ in o.conditions[-1:])
             found += [{keys: False} for guard in guards for keys in self._paths(guard) if self._at(keys) is True]
         return found
@@ -121,7 +121,7 @@ class TemplateValues:
         return [_known_part(values, keys) for values in usual_values(field.name, value, keys, self.words)]
 
     def _limits(self, field: Field) -> list[_Assignment]:
-        """One eviction at a time can be said in two ways. A chart may have only one of them, or a default for the other."""
+        """One eviction at a time can be expressed in two ways. A chart may have only one, or a default for the other."""
         old = {key: value for key, value in (field.old or {}).items() if key in LIMITS}
         new = {key: value for key, value in field.new.items() if key in LIMITS}
         if new == old:
@@ -134,7 +134,7 @@ class TemplateValues:
             for assignment in (
                 w for key, value in limits.items() for w in self._direct(("spec", key), key, None, value)
             ):
-                # The limits of other budgets of the template are in other sections.
+                # The limits of other PDBs in the template are in other sections.
                 sections = {path[:-1] for path in assignment.settings}
                 assignments.append(_Assignment({p: None for p in others if p[:-1] in sections}, ()) + assignment)
             for output, path in self._written(("spec",), "spec"):
@@ -237,7 +237,7 @@ class TemplateValues:
         return switches | assignment.settings
 
     def _making(self, value: Value, is_true: bool, settings: Settings) -> Settings | None:
-        """Return the further values that make an expression true or false. What is not understood needs none."""
+        """Return the further values that make an expression true or false. An unsupported expression needs none."""
         if is_true and (answers := [o.conditions for o in value if o.term == "true" and o.conditions and not o.keys]):
             return self._either([self._solve(_Assignment({}, conditions)) for conditions in answers], needs_all=False)
         terms = [None if o.keys else o.term for o in value]
@@ -259,11 +259,11 @@ class TemplateValues:
             return None
         if is_true:
             return {keys: True} if current is False or (current is None and self._is_switch(keys)) else None
-        # What else the user has set, such as an affinity or an existing PVC, is never given up.
+        # Other settings of the user, such as an affinity or an existing PVC, are never dropped.
         return {keys: False} if current is True else {keys: None} if AMOUNT.fullmatch(str(current)) else None
 
     def _is_switch(self, keys: Keys) -> bool:
-        """Whether the template only asks if there is such a value."""
+        """Whether the template only tests for the value's presence."""
         has_parts = any(path[: len(keys)] == keys != path for path in self.mentioned)
         return not has_parts and not any(o.term == Path(("Values", *keys)) for o in self.outputs)
 
@@ -297,7 +297,7 @@ class TemplateValues:
 
 
 def _with_key(output: Output, key: str) -> Output:
-    """Take a computed key, as in `{{ $key }}: {{ $value }}`, for this one."""
+    """Match a computed key, as in `{{ $key }}: {{ $value }}`, to this one."""
     term = output.term
     term = Path((*term.keys[:-1], key)) if isinstance(term, Path) and term.keys[-1:] == (ANY,) else term
     return Output(term, (*output.keys[:-1], key), output.conditions)
@@ -312,16 +312,16 @@ def _text(value: Any) -> str:
 
 
 def _size(value: Any) -> int:
-    """Text of several lines counts as more than the structure that it spells."""
+    """Multi-line text counts as larger than the structure that it spells out."""
     if isinstance(value, dict | list):
         return sum(map(_size, value.values() if isinstance(value, dict) else value))
     return 1 + str(value).count("\n")
 
 
-# What charts usually call a field, for templates that compute their objects, and for charts that are not at hand.
+# Conventional names of a field, for templates that compute their objects and for charts that are not available.
 
 MAX_DEPTH = 4
-"""How deep a chart's values for one component are nested at most, e.g. server.ha."""
+"""The maximum nesting depth of a chart's values for one component, e.g. server.ha."""
 
 
 def usual_values(field: str, value: Any, chart_values: Obj, words: Collection[str]) -> list[Obj]:

@@ -34,12 +34,12 @@ class Field:
 
     @property
     def name(self) -> str:
-        """What keys.yaml calls it."""
+        """Its name in keys.yaml."""
         return "budget" if self.kind == BUDGET else self.path[-1] if self.path else self.kind
 
 
 def changed_fields(edits: Iterable[Edit]) -> list[Field]:
-    """Return the fields that these edits change. Volumes only make room for PVCs, and one value says both."""
+    """Return the fields that these edits change. A volume that a PVC replaces is skipped: one value controls both."""
     return [f for change in edits for f in differences(change.old, change.new) if f.name != "volumes"]
 
 

@@ -1,4 +1,4 @@
-"""Tries values for a fix by rendering the chart with them, until whoever proposed the fix has nothing left to change."""
+"""Try values for a fix by rendering the chart with them, until the check that proposed the fix is satisfied."""
 
 import os
 from collections.abc import Callable, Iterator, Sequence
@@ -23,7 +23,10 @@ from quorate.system.cache import cache_key
 Wanted = Callable[[Sequence[Manifest]], Sequence[Edit] | None]
 """Returns the edits that these manifests still need; None if they are worse than before."""
 MAX_TRIES = 4
-"""Renders for one field. One takes a second, or ten if it makes certificates. The first or second value is nearly always right."""
+"""The maximum renders per field.
+
+One takes a second, or ten if it generates certificates. The first or second is nearly always right.
+"""
 MARKER = {"quorate": "marker"}
 RENAMED_OFTEN = frozenset({"ConfigMap", "Secret", "Job", "Pod"})
 RUNNING = frozenset({"StatefulSet", "Deployment", "DaemonSet", "CronJob"})
@@ -63,7 +66,7 @@ class ValuesSearch:
         return {} if remaining else found
 
     def key_of(self, manifest: Manifest, path: Sequence[str]) -> str:
-        """Return the value that becomes this field of an object, with dots; "" if a marker in no value arrives there."""
+        """Return the dotted key of the value that becomes this field; "" if no marker value reaches it."""
         marker = old + 1 if type(old := value_at(manifest.obj, path)) is int else MARKER
         field = Field(*_name(manifest), tuple(path[:2]), new=nested(path[2:], marker))
         with suppress(RenderError):
@@ -102,7 +105,7 @@ class ValuesSearch:
         return [*(m for m in documents if m.chart != self.chart), *kept, *(new[n] for n in new if n not in old)]
 
     def offer(self, workload: Manifest, values: Obj, edits: Sequence[Edit]) -> ChartValues:
-        """Return these values with their place; if there are none, what else makes these edits."""
+        """Return these values with their location; if there are none, another way to make these edits."""
         name = str(self.chart.reference or workload.template.partition("/")[0] or self.chart.path)
         offer = ChartValues(name, release_name(self.chart), values, at=_values_place(self.chart))
         if values:
@@ -124,7 +127,7 @@ class ValuesSearch:
 
     @cached_property
     def key(self) -> str:
-        """Stands for the content of the chart and for all that the release gives it. Raises RenderError."""
+        """A hash of the chart's content and of all inputs of the release. Raises RenderError."""
         files = (part for file in sorted(self._files.items()) for part in file)
         return cache_key(repr(replace(self.chart, place="", values_at=None)), *values_given(self.chart), *files)
 
@@ -156,7 +159,7 @@ class ValuesSearch:
         texts = [files.get(f"templates/{template}", b"")]
         if owner is None:
             names = [n for n, text in files.items() if n.startswith("templates/") and field.kind.encode() in text]
-            # The template of a new object is likely to be called like that of its workload, or to be in its folder.
+            # The template of a new object is likely to be named like that of its workload, or to be in its folder.
             names.sort(key=lambda name: -sum(takewhile(bool, map(str.__eq__, name, f"templates/{template}"))))
             texts = [*(files[name] for name in names), *texts]
         members = spec_of(workload.obj).get("replicas")
@@ -174,7 +177,7 @@ class ValuesSearch:
 
 
 def _without_settings_of(values: Obj, chart: Chart) -> Chart:
-    """A setting would win over these values. If a file has it, it is changed there."""
+    """A --set parameter would override these values. If a file has it, it is changed there."""
     kept = (s for s in chart.settings if value_at(values, s.partition("=")[0].split(".")) is None)
     return replace(chart, settings=tuple(kept)) if chart.place else chart
 

@@ -1,4 +1,4 @@
-"""Reads from the templates of a chart which value is written under which YAML key, and on which conditions.
+"""Find which value a chart's templates write under which YAML key, and on which conditions.
 
 Nothing is rendered here. Both branches of each `if` are followed, with the paths of values in place of the values, through
 `with`, `range`, variables and named templates. The result is a good guess, which helm has to confirm.
@@ -25,7 +25,7 @@ PASSING = lazy_regex(
     r"(must)?(to|from)(yaml|json|string)\w*|n?indent|s?quote|int(64)?|default|coalesce|required|(must)?merge\w*|(must)?deepcopy"
     r"|omit|pick|concat|append|uniq|compact|trim\w*|lower|upper|print|add1?"
 )
-"""Functions whose result is as good as their arguments."""
+"""Functions whose result is treated as their arguments."""
 LOGIC = ("and", "or", "not", "empty", "eq", "ne")
 
 
@@ -46,7 +46,7 @@ class Output(NamedTuple):
     """Something that a template may write, or that an expression may stand for.
 
     term         a Path, Logic, literal text (also of a number or boolean; "" after a bare key), or None: unknown
-    keys         the YAML keys above it, as far as the indentation tells
+    keys         the YAML keys above it, from the indentation
     conditions   (expression, whether it is true), the outermost first
     """
 
@@ -56,7 +56,7 @@ class Output(NamedTuple):
 
 
 Value = list[Output]
-"""All that an expression may stand for, the most specific first. The entries of a dict have keys."""
+"""All possible values of an expression, the most specific first. The entries of a dict have keys."""
 Conditions = tuple[tuple[Value, bool], ...]
 
 
@@ -73,7 +73,7 @@ class _Block:
 def _parse(text: str) -> list[Any]:
     root: list[Any] = []
     nodes = root
-    opened: list[tuple[_Block, list[Any]]] = []  # each with the nodes that go on after its end
+    opened: list[tuple[_Block, list[Any]]] = []  # each with the nodes that continue after its end
     for number, part in enumerate(ACTION.split("\n" + text)):
         keyword, *tokens = (TOKEN.findall(part or "") if number % 2 else None) or [""]
         if number % 2 == 0:
@@ -139,7 +139,7 @@ class _Reading:
         return list(self.results[key])
 
     def get(self, value: Value, keys: Iterable[str]) -> Value:
-        """Return what stands under these keys."""
+        """Return the value under these keys."""
         for key in keys:
             self.steps += len(value)
             inner = [o._replace(keys=o.keys[1:]) for o in value if o.keys and (o.keys[0] == key or key == ANY)]
@@ -154,10 +154,10 @@ def _literal(value: Value) -> str:
 
 
 def _distinct(value: Value) -> Value:
-    """Charts that compute much would else multiply what a variable may stand for. Of equal outputs, the first stays."""
+    """Deduplicate outputs, keeping the first. Otherwise complex charts would multiply a variable's possible values."""
     found: dict[object, Output] = {}
     for output in value:
-        is_text = isinstance(output.term, str) and output.keys  # its conditions are all that it tells
+        is_text = isinstance(output.term, str) and output.keys  # only its conditions matter
         found.setdefault(id(output) if is_text or isinstance(output.term, Logic) else output[:2], output)
     return list(found.values())
 
@@ -198,7 +198,7 @@ class _Frame:
         self.outputs += _under(tuple(keys), value, self.conditions)
 
     def _text(self, text: str) -> None:
-        if text.strip() == "true":  # how a named template answers a question
+        if text.strip() == "true":  # how a named template returns a boolean
             self._write((), [Output("true")])
         for number, line in enumerate(text.split("\n")):
             if number:

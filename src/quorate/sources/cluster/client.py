@@ -34,9 +34,9 @@ Objs = list[Obj]
 MAX_REQUESTS = 25
 LOG_LINES, LOG_BYTES = 60, 32 << 10
 MAX_FAILED = 3
-"""After so many requests without a result, no further ones are made."""
+"""After this many failed requests, no more are made."""
 RETRIES, MAX_WAIT = 2, 5.0
-"""How often a request is repeated that the server wants to have later, and for how many seconds at most each time."""
+"""How often a throttled request is retried, and the maximum wait in seconds each time."""
 AGGREGATED_DISCOVERY = ",".join(
     f"application/json;g=apidiscovery.k8s.io;v={version};as=APIGroupDiscoveryList" for version in ("v2", "v2beta1")
 )
@@ -103,7 +103,7 @@ class ClusterClient:
         return found[1].decode()
 
     def kubelet_summary(self, node: str) -> Any:
-        """Return the statistics of a node's pods and their volumes. It takes the right to get nodes/proxy. Raises RequestError."""
+        """Return the statistics of a node's pods and their volumes. It needs permission to get nodes/proxy. Raises RequestError."""
         try:
             return orjson.loads(self._request(f"/api/v1/nodes/{node}/proxy/stats/summary"))
         except orjson.JSONDecodeError:
@@ -111,7 +111,7 @@ class ClusterClient:
 
     def custom_resource(self, name: str) -> APIResource | None:
         """Return the custom resource with this name, as kubectl accepts it; None if there is none. Raises RequestError."""
-        if self._custom is None:  # asked for once, even if the server refuses
+        if self._custom is None:  # requested only once, even if the server refuses
             try:
                 self._custom = list(
                     _custom_resources(orjson.loads(self._request("/apis", {"Accept": AGGREGATED_DISCOVERY})))
@@ -186,7 +186,7 @@ class ClusterClient:
 
 
 def _wait(response: Any) -> float:
-    """Return after how many seconds the server wants to have the request again; 0 if it does not say so."""
+    """Return the server's Retry-After in seconds; 0 if there is none."""
     later = str(response.headers.get("Retry-After") or "")
     return min(float(later), MAX_WAIT) if response.status in (429, 503) and later.isdecimal() else 0.0
 

@@ -1,4 +1,4 @@
-"""Sends requests to an API server: TLS, proxies and credentials, over urllib3.
+"""Send requests to an API server: TLS, proxies and credentials, over urllib3.
 
 urllib3 and ssl are imported when they are used: most commands that may read a cluster read files.
 """
@@ -36,7 +36,7 @@ class ClusterError(QuorateError):
 
 
 class NoResponseError(ClusterError):
-    """The server is there, but did not respond to a request: `reason`. It may respond to others."""
+    """The server is reachable, but did not respond to one request (`reason`). It may respond to others."""
 
     def __init__(self, message: str, reason: str) -> None:
         super().__init__(message)
@@ -60,7 +60,7 @@ def status_message(body: bytes) -> str:
 
 
 def read_error(code: int, body: bytes) -> RequestError:
-    """Return the error for a refused GET request, in the few words that reports give beside the resource."""
+    """Return the error for a rejected GET request, in the short form that reports show beside the resource."""
     if status_message(body) == NOT_IN_DUMP:
         return RequestError(NOT_IN_DUMP, code)
     known = {401: UNAUTHORIZED, 403: FORBIDDEN, 404: NOT_SERVED}

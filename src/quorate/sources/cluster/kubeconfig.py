@@ -149,7 +149,7 @@ class ExecPlugin:
 
     def run(self) -> Credential:
         """Run the plugin. Raises ClusterError."""
-        # What it says to a person, such as the address of a login page, has to be seen at once.
+        # Its prompts, such as the URL of a login page, must be visible at once.
         errors = None if sys.stderr is not None and sys.stderr.isatty() else subprocess.PIPE
         try:
             done = subprocess.run(

@@ -39,7 +39,7 @@ def read_cluster(cluster: ClusterClient, namespace: str | None = None) -> list[M
 
 
 def _without_unused_classes(manifests: Sequence[Manifest]) -> list[Manifest]:
-    """Leave out the storage classes that no claim uses, except the default one."""
+    """Leave out the storage classes that no PVC uses, except the default one."""
     claims = [m.obj for m in manifests if m.obj["kind"] == "PersistentVolumeClaim"]
     for manifest in manifests:
         if manifest.obj["kind"] == "StatefulSet":

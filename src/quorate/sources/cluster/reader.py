@@ -31,7 +31,7 @@ Request = ListRequest | LogKey
 
 
 class UnreadError(ClusterError):
-    """A required list could not be read. The message says how to check the right to it."""
+    """A required list could not be read. The message says how to check the permission."""
 
     def __init__(self, source: str, unread: UnreadResource) -> None:
         resource, namespace = unread.resource, unread.namespace
@@ -57,7 +57,7 @@ def read(
 
 
 class ClusterReader:
-    """For commands that decide what to read next by what they have read. Each request is made once."""
+    """A reader for commands whose next request depends on earlier results. Each request is made once."""
 
     def __init__(
         self, cluster: ClusterClient, namespace: str = "", on_progress: Callable[[str], None] | None = None
@@ -67,17 +67,17 @@ class ClusterReader:
         self._latest: Instant = 0
         self._listed: set[str] = set()
         self._asked: dict[str, set[str]] = {}
-        """The namespaces in which each resource was asked for; "" for all."""
+        """The namespaces in which each resource was requested; "" for all."""
         self._asked_logs: set[tuple[str, str, str]] = set()
         self._unread: list[UnreadResource] = []
         self._remarks: list[str] = []
         self._partly: set[str] = set()
         self._logs: dict[LogKey, list[str]] = {}
         self.evidence = self._evidence()
-        """As far as it has been read."""
+        """The evidence read so far."""
 
     def read(self, needs: Iterable[Request]) -> Evidence:
-        """Make those of the requests that are new, and return all that has been read. Raises as `read` does."""
+        """Make the requests that are new, and return everything read so far. Raises the same errors as `read`."""
         for request in filter(self.is_new, needs):
             if isinstance(request, ListRequest):
                 self._list(request)
@@ -120,7 +120,7 @@ class ClusterReader:
             self._partly.add(unread.resource)
 
     def _log(self, key: LogKey) -> None:
-        """Read a log. Where that of the previous run is gone, the present one is read."""
+        """Read a log. If the previous run's log is gone, read the current one."""
         namespace, pod, container, previous = key
         self._asked_logs.add(key[:3])
         message = ""
@@ -138,7 +138,7 @@ class ClusterReader:
             if not message:
                 break
         found = self._objects.get("pods", namespace, pod)
-        # That a ready pod has written nothing is no gap, but that its kubelet does not answer is one.
+        # An empty log of a ready pod is not a gap; an unresponsive kubelet is.
         if message and found is not None and (not is_ready(found) or message.startswith("5")):
             self._unread.append(UnreadResource(f"log of {pod}", namespace, message))
 

@@ -1,7 +1,7 @@
-"""Keeps a copy of a live cluster's objects: lists each resource once, then watches it. It never writes.
+"""Cache a live cluster's objects: list each resource once, then watch it. It never writes.
 
-Each resource has its own thread. A watch that ends is resumed. After a failure it lists again: the server may have come back
-with other data. A resource that is forbidden or not served is reported once and retried now and then.
+Each resource has its own thread. A watch that ends is resumed. After a failure it lists again: the server may have come
+back with other data. A resource that is forbidden or not served is reported once and retried periodically.
 """
 
 import contextlib
@@ -80,11 +80,11 @@ class ListWatch:
             if error.code == 401:
                 raise ClusterError(f"{self.cluster.source}: {error}") from None
         else:
-            # A simulated world tells its time exactly, and may run faster than this machine's clock.
+            # A simulated cluster reports its exact time, and may run faster than this machine's clock.
             self._has_clock = b'"quorate-' in response.data
 
     def check_storage(self, kind: APIResource) -> None:
-        """Check that the server can read objects. One that has lost etcd still tells its version, and keeps its watches open."""
+        """Check that the server can read objects. One that has lost etcd still reports its version, and keeps its watches open."""
         try:
             self._request(path_of(kind, self.namespace), {"limit": "1"}, _accept(kind, "List"))
         except RequestError as error:
@@ -163,7 +163,7 @@ OnChange = Callable[[str, Obj | None, Obj | None], None]
 MAX_CONCURRENT_LISTS = 4
 """Lists that run at the same time."""
 BACKOFF, FORBIDDEN_DELAY = Backoff(SECOND, 30 * SECOND), 300 * SECOND
-"""Until the next attempt: after failures, and for a forbidden resource."""
+"""The delay before the next attempt: after failures, and for a forbidden resource."""
 BETWEEN_WATCHES = 200 * MILLISECOND
 ADD_ONS = {SNAPSHOTS: EXTERNAL[SNAPSHOTS]}
 """Custom resources that can be read too. A cluster that does not serve one simply has no such objects."""
@@ -225,7 +225,7 @@ class Reflector:
         self.renew_watches()
 
     def renew_watches(self) -> None:
-        """End the open watches, so that they are resumed: after a break of the network they may be dead without an error."""
+        """End the open watches, so that they are resumed: after a network outage they may be dead without an error."""
         for watched in list(self._open.values()):
             watched.end()
 
@@ -243,7 +243,7 @@ class Reflector:
             return call(self._objects)
 
     def listed(self, resource: str, namespace: str) -> list[Obj] | None:
-        """Return what a request for this list would; None if the copy does not have it whole. `namespace` "": all."""
+        """Return what a list request would; None if the cache is incomplete for it. `namespace` "": all."""
         kind = next((kind for kind in self._resources if kind.group_resource == resource), None)
         if kind is None or resource in METADATA_ONLY or resource in self.unread or resource in self._unsynced:
             return None
@@ -285,7 +285,7 @@ class Reflector:
                 else:
                     version, delay = version if error.code == 429 else "", backoff
                     self._on_failure(kind, error.message)
-            except Exception as error:  # If this thread ended, the copy would be old and nobody would know.
+            except Exception as error:  # If this thread ended, the cache would silently go stale.
                 version, delay = "", backoff
                 self._on_failure(kind, str(error) if isinstance(error, ClusterError) else repr(error))
             if delay >= backoff:

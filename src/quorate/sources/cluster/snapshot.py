@@ -1,6 +1,6 @@
 """Evidence behind the interface of a cluster, so that a command for clusters reads a dump or simulated objects too.
 
-It is read-only, its clock stands still, and what the evidence has not read is refused instead of being empty.
+It is read-only, its clock is frozen, and unread resources return an error instead of an empty list.
 """
 
 import io

@@ -41,7 +41,7 @@ PATCHES = {"merge": "application/merge-patch+json", "json": "application/json-pa
 
 
 class Transport(Protocol):
-    """The way to an API server, and the clock by which to wait for it."""
+    """The connection to an API server, and the clock for waiting on it."""
 
     def request(self, method: str, path: str, query: Query, content_type: str, body: bytes) -> Response:
         """Raises RequestError if there is no response."""
@@ -62,7 +62,7 @@ class ClusterWriter:
 
     @property
     def now(self) -> Instant:
-        """The present time of a clock that never goes back."""
+        """The current time of a monotonic clock."""
         return self.transport.now()
 
     @property
@@ -84,7 +84,7 @@ class ClusterWriter:
         return [] if isinstance(found, int) else found
 
     def list_or_code(self, resource: str, namespace: str, passed: Container[int] = (403, 404)) -> list[Obj] | int:
-        """Return the objects, or the status of a refusal that is among those `passed`: then they are unknown."""
+        """Return the objects, or the error status if it is among those `passed`: then they are unknown."""
         try:
             return self.list(resource, namespace)
         except RequestError as error:
@@ -128,7 +128,7 @@ JSON = "application/json"
 
 
 def _guarded(patch: Patch, uid: str, version: str) -> Any:
-    """Return the body with the preconditions: the server refuses it (409) if the object is another one, or has changed."""
+    """Return the body with the preconditions: the server rejects it (409) if the object was replaced or changed."""
     if not version:
         return patch.body
     if patch.type == "json":

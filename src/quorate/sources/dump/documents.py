@@ -1,4 +1,4 @@
-"""The documents in the files of a dump, and the objects in them: single ones, lists, and lists without a head."""
+"""The documents in the files of a dump, and the objects in them: single ones, lists, and lists without a header."""
 
 import base64
 import binascii
@@ -33,7 +33,7 @@ class ParseError(Exception):
     """A file cannot be parsed. The message gives the problem and the line."""
 
     is_cut_off = False
-    """Whether the end of a list is missing. Half of a dump must not look like a whole one."""
+    """Whether a list is truncated. A partial dump must not look complete."""
 
 
 def parse_documents(data: bytes, logs: Logs) -> Iterator[Any]:
@@ -138,7 +138,7 @@ def _by_items(text: str) -> list[Obj]:
         frame = go_yaml.load(text[: start.start()] + text[end.start() :]) or {}
         items = [item for part in _ITEM.split(text[start.end() : end.start()])[1:] for item in go_yaml.load(part)]
         return [{**frame, "items": items}]
-    except (YamlError, TypeError):  # an anchor in another item, or a mistake whose line only the whole text tells
+    except (YamlError, TypeError):  # an anchor in another item, or an error whose line needs the whole text
         return []
 
 
@@ -208,7 +208,7 @@ def _redact(obj: Obj) -> Obj:
 
 
 def _without_value(encoded: object) -> str:
-    """Return what is kept of a value of a Secret."""
+    """Return the redacted form of a Secret value."""
     try:
         value = base64.b64decode(str(encoded), validate=True)
     except (binascii.Error, ValueError):

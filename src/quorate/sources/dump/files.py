@@ -1,7 +1,7 @@
 """The files of a dump, on disk or in an archive, and the logs among them.
 
-A dump comes from somebody else, and a small archive can expand to any size. So an archive is read once, as a stream. Of a log
-only its end is kept, an archive within it is not opened, and all that is kept of it must fit a budget.
+A dump is untrusted, and a small archive can expand to any size. So an archive is read once, as a stream. Only the tail
+of a log is kept, nested archives are not opened, and the total has a size limit.
 """
 
 import bz2
@@ -31,19 +31,19 @@ ARCHIVE_SUFFIXES = (".zip", ".tar", ".tgz", ".gz", ".xz", ".bz2", ".zst")
 # All limits are in bytes.
 BLOCK = 1 << 20
 LOG_TAIL = 16 << 10
-"""What is read of a container's log, from its end."""
+"""The size of the tail that is read of a container's log."""
 MAX_LINE = 16 << 10
-"""What is read of a line of a log, in characters."""
+"""The maximum characters read of a log line."""
 MAX_TEXT = 8 << 20
 """Up to this size a whole file is searched for pasted output."""
 MAX_UNPACKED = 16 << 30
 """All files of an archive together. Most of that is not kept, but it takes time."""
 MIN_BUDGET, MAX_EXPANSION = 64 << 20, 200
-"""What is kept of an archive may be so many times as large as the archive; the JSON of a cluster packs 20 to 50 times."""
+"""The kept content may be this many times as large as the archive; a cluster's JSON compresses 20 to 50 times."""
 FILE_COST = 1 << 10
-"""What each file counts against that budget, so that empty ones are limited, too."""
+"""The cost of each file against that limit, so that empty files are limited too."""
 VALUE_COST = 16
-"""What each line, comma and opening bracket counts: once parsed, tiny values take many times their size."""
+"""The cost of each line, comma and opening bracket: once parsed, tiny values take many times their size."""
 
 DECOMPRESSORS: dict[bytes, Callable[[IO[bytes]], Any]] = {
     b"\x1f\x8b": gzip.open,
@@ -180,14 +180,15 @@ class _Unpacker:
                 self._spend(kept=len(info.name) + FILE_COST)
                 if info.isfile() and (content := archive.extractfile(info)) is not None:
                     yield self._file(f"{self.packed.path}/{info.name}", info.mtime, content)
-        # tarfile takes a damaged header for the end, which is a block of zeros. Checksums of compressed files come last.
+        # tarfile mistakes a damaged header for the end marker, a block of zeros. Checksums of compressed files come
+        # last.
         if stream.read(tarfile.BLOCKSIZE).strip(b"\0"):
             raise tarfile.ReadError("a file in it does not begin where it should")
         while block := stream.read(BLOCK):
             self._spend(unpacked=len(block))
 
     def _file(self, path: str, modified: float, content: IO[bytes]) -> DumpFile:
-        """Keep all of a file that may hold objects, as the only one may under any name; of others the last MAX_TEXT bytes."""
+        """Keep a whole file if it may hold objects or is the only one; of others, the last MAX_TEXT bytes."""
         self.count += 1
         keeps_all = path.endswith(MANIFEST_SUFFIXES) or (self.count == 1 and not is_log(path))
         blocks: deque[bytes] = deque(maxlen=None if keeps_all else MAX_TEXT // BLOCK + 1)
@@ -202,7 +203,7 @@ class _Unpacker:
         return DumpFile(path, modified, size, partial(_end_of, b"".join(blocks)))
 
     def _spend(self, *, unpacked: int = 0, kept: int = 0) -> None:
-        """Raise DumpError beyond a limit: a part of an archive must not look like a whole one, in which nothing is wrong."""
+        """Raise DumpError beyond a limit: a partial archive must not look like a complete, healthy one."""
         self.unpacked += unpacked
         self.kept += kept
         if self.kept > self.budget or self.unpacked > MAX_UNPACKED:
@@ -239,7 +240,7 @@ class Logs:
         return bool(self._lines or self._of_pods)
 
     def add_file(self, file: DumpFile) -> None:
-        """Add a log whose path tells its container. Raises OSError."""
+        """Add a log whose path names its container. Raises OSError."""
         *folders, name = file.path.split("/")
         if len(folders) < 2:
             return
@@ -267,7 +268,7 @@ class Logs:
             lines = next((own for k, own in self._lines.items() if (*k[:2], k[3]) == (namespace, pod, previous)), None)
         if lines is None and not previous and (namespace, pod) in self._of_pods:
             lines = _of_container(self._of_pods[namespace, pod], container)
-        # What kubectl itself was pasted to have said is no log that is missing.
+        # Pasted kubectl errors are not a missing log.
         if lines is None or (not is_unnamed(pod) and len(lines) <= 3 and any(map(_REFUSAL.match, lines))):
             return default
         return lines

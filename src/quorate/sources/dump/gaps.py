@@ -1,4 +1,4 @@
-"""What a dump leaves out: workloads that only their pods tell of, and lists that lack pods."""
+"""Gaps in a dump: workloads known only from their pods, and incomplete pod lists."""
 
 from collections.abc import Container, Iterable, Iterator
 
@@ -33,7 +33,7 @@ OWN_LABELS = (
     "topology.kubernetes.io/region",
     "pod-template-generation",
 )
-"""Labels that a pod does not have from its template."""
+"""Pod labels that do not come from the template."""
 
 
 INFERRED = ("StatefulSet", "DaemonSet", "Deployment", "Job")
@@ -49,7 +49,7 @@ def infer_workloads(objects: Indexer, read: Iterable[str], listed: Container[str
         if ref is None or ref["kind"] not in INFERRED or WORKLOADS[ref["kind"]] in read_resources:
             continue
         if ref["kind"] == "Job" and is_finished(pod):
-            continue  # It does not tell how its Job has ended.
+            continue  # A pod does not show how its Job ended.
         namespace = namespace_of(pod)
         if objects.get(WORKLOADS[ref["kind"]], namespace, ref["name"]) is not None:
             continue
@@ -74,7 +74,7 @@ def add_inferred_workloads(objects: Indexer, read: Iterable[str], listed: Contai
 
 
 def _note_size(workload: Obj, pods: list[Obj], are_all: bool) -> None:
-    """Say of a StatefulSet that it may be larger: not all pods were read, or the last is not ready and holds up the next."""
+    """Mark a StatefulSet as possibly larger: not all pods were read, or the last is not ready and blocks the next."""
     last = f"{name_of(workload)}-{workload['spec']['replicas'] - 1}"
     if not are_all or not any(is_ready(p) for p in pods if name_of(p) == last):
         workload["status"][AT_LEAST] = True
@@ -92,7 +92,7 @@ def _workload_of(objects: Indexer, pod: Obj) -> Obj | None:
 
 
 def _own_volumes(pod: Obj) -> list[Obj]:
-    """Return the volumes that a member has from claim templates, and does not share: their claims are named after it."""
+    """Return a member's volumes from volumeClaimTemplates. They are not shared: their PVCs are named after it."""
     name, volumes = name_of(pod), pod["spec"].get("volumes") or ()
     return [v for v in volumes if (v.get("persistentVolumeClaim") or {}).get("claimName") == f"{v.get('name')}-{name}"]
 
@@ -136,7 +136,7 @@ def _infer_workload(ref: Obj, namespace: str, pods: list[Obj]) -> Obj:
     }
 
 
-# Lists of a dump that lack objects: people send a set and its one sick pod.
+# Incomplete lists: users often send a StatefulSet and only its failing pod.
 
 
 def partial_pod_lists(objects: Indexer) -> Iterator[UnreadResource]:

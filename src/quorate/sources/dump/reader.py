@@ -41,7 +41,7 @@ NOT_TOLD = "the text does not show the state of an object; send the output of"
 PASTED_LINES = 1000
 """Lines of a pasted log that are read: people choose what they paste, and the error need not be at its end."""
 MIN_WORDS = 4
-"""What has fewer is no output of kubectl, but a note beside the dump."""
+"""A text with fewer words is a note beside the dump, not kubectl output."""
 TEXT_TAIL = 1 << 20
 """The bytes that are read of a text longer than MAX_TEXT, from its end."""
 
@@ -84,7 +84,7 @@ class Dump:
     ) -> None:
         """Read all files. Raises DumpError. `now` None: derive it from the objects and the files.
 
-        Pasted text does not tell everything. Its objects without a namespace are in `namespace`, and `expected` are workloads
+        Pasted text is incomplete. Its objects without a namespace are in `namespace`, and `expected` are workloads
         (kind, namespace, name) that exist even if only their pods are shown.
         """
         self.paths, self.now, self.namespace = list(paths), now, namespace or ""
@@ -139,7 +139,7 @@ class Dump:
         )
 
     def repair(self) -> None:
-        """Leave out the values that the API cannot have at their place, with a remark. It takes longer than the reading."""
+        """Drop values that are invalid for their field, with a remark. This is slower than reading."""
         from quorate.kube.well_formed import well_formed
 
         repaired, wrong = [], []
@@ -252,7 +252,7 @@ class Dump:
 
 @contextmanager
 def _without_collection() -> Iterator[None]:
-    """The garbage collector would scan millions of small dicts that are all in use, again and again."""
+    """The garbage collector would scan millions of small dicts that are all in use, repeatedly."""
     was_enabled = gc.isenabled()
     gc.disable()
     try:

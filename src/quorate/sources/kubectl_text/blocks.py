@@ -23,24 +23,24 @@ Form = Literal["manifest", "description", "table", "events", "rows", "log", "tex
 
 _ESCAPES = lazy_regex(r"\x1b\[[0-9;?]*[A-Za-z]|\x1b\][^\x07]*\x07|[\u200b\ufeff]")
 MAX_GAP = 300
-"""Spaces in a row that are kept: no column is wider, and searches in longer ones take long."""
+"""The longest run of spaces that is kept: no column is wider, and longer runs are slow to search."""
 _LONG_GAP = lazy_regex(rf"[ \t]{{{MAX_GAP},}}")
 _LINK = lazy_regex(r"\[(https?://[^\]\s]{1,500})\]\(https?://[^)\s]{1,500}\)")
-"""What editors make of an address."""
+"""A URL that an editor has turned into a link."""
 _LOOKUP = ("Address", "Non-authoritative answer", "** server")
-"""How nslookup begins the lines above a name."""
+"""The prefix of nslookup's lines above a name."""
 _TAGS = lazy_regex(r"</?(?:pre|code|p|div|span|details|summary|br|blockquote)\b[^>\n]{0,200}/?>", re.I)
 _FENCE = lazy_regex(r"^\s*(?:`{3,}|\{code\b.*\}|\{noformat\})|^ {0,3}~{3,}[\w -]*$")
 """Tildes that are indented further underline a call in a traceback of Python."""
 _FENCED_LINE = lazy_regex(r"^\s*`{3,}([^`]+)`{3,}\s*$")
 _EMPHASISED = lazy_regex(r"\s*\*\*([a-z0-9][a-z0-9.-]+(?:\s+[^\s*]+){3,})\s*\*\*\s*$")
-"""A row of a table that somebody has marked."""
+"""A table row in bold or italics."""
 _BESIDE_FENCE = lazy_regex(r"^\s*`{3,}\s*(\S+\s+\S+\s+\S.*)$")
-"""Text on the line of the fence that opens: more words than the name of a language and an option."""
+"""Text on the line of an opening fence: more than a language name and an option."""
 _HEADING = lazy_regex(r"#{1,6} (?:\[[\w/ -]+\]:? )?[A-Z][\w'.]*[ :]|# \[[\w/ -]+\]:? ")
-"""A heading or a comment, where a prompt would have a command behind it."""
+"""A heading or a comment, as opposed to a prompt with a command."""
 _TITLE = lazy_regex(r"# \w\S*(?: [\w\"'`(]\S*){3}")
-"""Several words without an option above an empty line: a title, where the output of a command would follow."""
+"""A title, not a command: several words without an option, above an empty line."""
 _FRAME = lazy_regex(r"^\s*[│┃|║]\s?(.*?)\s*[│┃|║]?\s*$|^[\s┌┐└┘├┤─━═╔╗╚╝╭╮╰╯]*[─━═]{3}.*$")
 _QUOTED = lazy_regex(r"^\s{0,3}(?:> ?)+")
 _HELM_KIND = lazy_regex(r"==> (?:\S+/)?([A-Z]\w+)(?:\(\w+\))?\s*$")
@@ -118,14 +118,16 @@ def _clean(text: str) -> str:
 
 
 def _parts(text: str) -> Iterator[tuple[Command | None, list[str], bool]]:
-    """Yield what stands between fences and prompts, without its common indentation, quote marks and frames."""
+    """Yield the text between fences and prompts, without its common indentation, quote marks and frames."""
     command: Command | None = None
     lines: list[str] = []
     is_fenced = False
     raws = text.split("\n")
     for raw, below in zip(raws, [*raws[1:], ""], strict=True):
         line = raw
-        if line[:4].lstrip().startswith(">") and not line.startswith(">>> '"):  # so Redis quotes its configuration
+        if line[:4].lstrip().startswith(">") and not line.startswith(
+            ">>> '"
+        ):  # Redis quotes its configuration this way
             line = _QUOTED.sub("", line)
         if line[:40].lstrip()[:1] in "│┃║┌└├╔╚╭╰" and line.strip():
             framed = _FRAME.match(line)
@@ -140,7 +142,7 @@ def _parts(text: str) -> Iterator[tuple[Command | None, list[str], bool]]:
             lines, line = [*lines, line.rstrip("`")], "```"
         if _FENCE.match(line):
             yield command, _dedented(lines), is_fenced
-            # "```console" only opens. What follows the output of a command is a sentence, not a further line of its log.
+            # "```console" only opens. Text after a command's output is prose, not more of its log.
             is_fenced = not is_fenced or line.strip(" `~") not in ("", "{code}", "{noformat}")
             if any(map(LOG_LINE.match, lines)) if is_fenced else any(lines):
                 command = None
@@ -266,7 +268,7 @@ def _form_after_object(line: str, block: Block) -> Form | None:
 
 
 def _begins_again(line: str, block: Block) -> bool:
-    """Whether a manifest follows another without a separator: a key of its top level comes a second time."""
+    """Whether a manifest follows another without a separator: a top-level key repeats."""
     if not line.startswith(("apiVersion:", "kind:")):
         return False
     key = line[: line.index(":") + 1]
@@ -280,7 +282,7 @@ _SCHEDULED = lazy_regex(r"^\s+Normal\s+Scheduled\s+(\S+)\s+default-scheduler", r
 
 
 def printing_time(text: str, found: Iterable[Block], written: Instant) -> Instant:
-    """Return when the text was printed: by a moment that it gives as a time and as an age, else not before any time in it."""
+    """Return when the text was printed: from a moment given both as a time and as an age, else the latest time in it."""
     latest = max((at for at in times_in(text) if at <= written + 24 * HOUR), default=0)
     by_age, precision = max((_by_age(block) for block in found if block.form == "description"), default=(0, 0))
     if by_age and not by_age <= written <= by_age + precision:

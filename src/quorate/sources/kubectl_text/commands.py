@@ -1,4 +1,4 @@
-"""The commands above pasted output: what was asked for tells the kind, the namespace, and whether a list is complete."""
+"""Commands above pasted output. They give the kind, the namespace, and whether a list is complete."""
 
 import re
 from dataclasses import dataclass
@@ -16,14 +16,14 @@ _WRAPPER = lazy_regex(
     r"^\s*[`$#>%* ]*(?:(?i:command|cmd) ?:[ *`]*)?"
     r"(?:(?:sudo|watch|time|microk8s|k3s|minikube|rke2|-\S+|\d+|Every [\d.]+s:)\s+)*"
 )
-"""What stands before a command: programs that run it, the number of a history, the header of watch."""
+"""Prefixes of a command: wrapper programs, a history number, the header of watch."""
 _PROMPT = lazy_regex(
     r"^(?!% [A-Z]+: )\s*(?:[^\s]{0,80}[\w~\])/:)}]\s?)?[$#%❯➜»>]+\s+\S"
     r"|^(?:PS )?[A-Z]:\\[^>]*>|^[^\s{\"']{1,60}@\S{1,80}[$#%>:]|^\[[^\]]{1,80}\][$#%]"
 )
-"""A shell prompt with something behind it."""
+"""A shell prompt with text after it."""
 _PLACEHOLDER = lazy_regex(r"<[a-z][^<>]{0,80}>")
-"""Where a person wrote what stands there, such as <pod>."""
+"""A placeholder that the user wrote, such as <pod>."""
 _WITH_VALUE = frozenset(
     (
         "-n",
@@ -83,7 +83,7 @@ def is_prompt(line: str) -> bool:
 _TOLD = lazy_regex(
     r"[`'\"]?\s*(?:fails?|failed|says?|gives?|shows?|returns?|prints?|reports?|hangs?|stopped|does|do not|did|is)\b(?!-)"
 )
-"""What follows a command that a sentence speaks of."""
+"""Words after a command that a sentence only mentions."""
 
 
 def parse_command(line: str) -> Command | None:
@@ -99,9 +99,9 @@ def parse_command(line: str) -> Command | None:
         return None
     before, rest = _WRAPPER.sub("", line[: found.start()]).strip(" `$#>%*"), found["rest"]
     if "`" in line[: found.start("tool")]:
-        rest = rest.partition("`")[0]  # a sentence goes on behind it
+        rest = rest.partition("`")[0]  # a sentence continues after it
     elif line.startswith("Every "):
-        rest = rest.partition("  ")[0]  # watch prints the host and the time behind it
+        rest = rest.partition("  ")[0]  # watch prints the host and the time after it
     elif before and not is_prompt(line):
         if not rest.endswith(":") or rest.startswith(","):
             return None  # a sentence that mentions a command, and not one before its output

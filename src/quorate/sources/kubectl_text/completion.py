@@ -1,4 +1,4 @@
-"""Complete what was read from text with what the rest tells: objects of which only events were pasted, probes, owners."""
+"""Complete objects parsed from text with the rest of that text: objects known only from events, probes, owners."""
 
 import re
 from collections.abc import Container, Iterable, Iterator, Sequence
@@ -35,14 +35,14 @@ from quorate.sources.kubectl_text.fields import (
     scheduled_status,
 )
 
-# Complete objects that were read from text with what the rest of the text tells.
+# Complete objects from the rest of the text.
 
 _NAMED_AFTER = ("ReplicaSet", "DaemonSet", "Job", "ReplicationController")
 """Controllers that add only a random part to their names."""
 
 
 def complete(objects: Sequence[Obj], expected: Iterable[Key] = ()) -> None:
-    """Add what other objects of the text tell: the owners of pods, and why the scheduler found no node.
+    """Add what other objects in the text show: the owners of pods, and why scheduling failed.
 
     `expected` are workloads that exist although the text does not show them, because the user asks about them.
     """
@@ -53,7 +53,7 @@ def complete(objects: Sequence[Obj], expected: Iterable[Key] = ()) -> None:
 
 
 def _link_claims(objects: Sequence[Obj]) -> None:
-    """Give pods that are only rows of a table the claims that a StatefulSet names after them: data-db-0."""
+    """Give pods known only from table rows the PVCs that a StatefulSet names after them: data-db-0."""
     claims = [o["metadata"] for o in objects if o["kind"] == "PersistentVolumeClaim"]
     for pod in objects if claims else ():
         meta, spec = pod["metadata"], pod.get("spec")
@@ -128,14 +128,14 @@ def _link_owners(objs: Sequence[Obj], expected: Iterable[Key]) -> None:
 
 
 _SAFE = "[bcdfghjklmnpqrstvwxz2456789]"
-"""The letters of which Kubernetes makes hashes and random names."""
+"""The alphabet of Kubernetes' hashes and random names."""
 _HASH = lazy_regex(rf"(?:{_SAFE}|[013])+$")
 """Up to 1.9 it was a number. "agent" is a word: the pod web-agent-x7k2p is not one of web."""
 _OF_DEPLOYMENT = lazy_regex(rf"(.+)-(?=[a-z]*\d){_SAFE}{{7,10}}-{_SAFE}{{5}}$")
 
 
 def implied(objs: Iterable[Obj]) -> Iterator[Key]:
-    """Yield the workloads after which pods in trouble are named: web-6d4b75cb6d-x7k2p, or db-0 beside db-1."""
+    """Yield the workloads after which failing pods are named: web-6d4b75cb6d-x7k2p, or db-0 beside db-1."""
     found_pods = of_kind(objs, "Pod")
     pods = {key_of(o): status_of(o) for o in found_pods}
     yield from _with_replaced_pod(found_pods)
@@ -153,7 +153,7 @@ def implied(objs: Iterable[Obj]) -> Iterator[Key]:
 
 
 def _with_replaced_pod(pods: Iterable[Obj]) -> Iterator[Key]:
-    """Yield the Deployments of which a table shows a single evicted pod beside ready ones: it was only left there."""
+    """Yield the Deployments for which a table shows one evicted pod beside ready ones: it was already replaced."""
     groups: dict[Key, list[Obj]] = {}
     for pod in pods:
         if (found := _OF_DEPLOYMENT.match(name_of(pod))) is not None:
@@ -187,7 +187,7 @@ def _owner_by_name(by_key: dict[Key, Obj], obj: Obj, namespace: str) -> Obj | No
     return new_object("ReplicaSet", base)
 
 
-# Objects of which only events were pasted: the last ones tell their state.
+# Objects known only from events: the last events give their state.
 
 _CRASH = lazy_regex(r"Back-off restarting failed (?:container(?: (?P<name>[\w.-]+) in pod)?|\w+)")
 _PULL = lazy_regex(r"(?:Back-off pulling image|Failed to pull image) \"(?P<image>[^\"]+)\"")
@@ -196,11 +196,11 @@ _CONFIG = lazy_regex(
     r"|failed to prepare subPath).*)",
     re.S,
 )
-"""What the kubelet says when it cannot create a container from its configuration."""
+"""Kubelet messages for a container with an invalid configuration."""
 _NOT_STARTED = lazy_regex(r"Error: failed to (?:start container \"?(?P<name>[\w.-]+)|create (?:containerd|shim) task)")
-"""What it says of a program that does not begin to run."""
+"""Kubelet messages for a command that fails to start."""
 _NOT_CREATED = lazy_regex(r"Error: (?!Err|ImagePull|Invalid)(.*)", re.S)
-"""What it says of any other container that cannot be created."""
+"""Kubelet messages for other failures to create a container."""
 _DEPLOYED = lazy_regex(r"([a-z0-9][a-z0-9.-]*)-(?=[a-z]*\d)[bcdfghjklmnpqrstvwxz2456789]{8,10}$")
 """A ReplicaSet of a Deployment, by its hash."""
 _ASSIGNED = lazy_regex(r"^Successfully assigned \S+ to (\S+)$")
@@ -231,31 +231,31 @@ _REJECTED = frozenset(
 _UNBOUND = frozenset(
     ("ProvisioningFailed", "ExternalProvisioning", "FailedBinding", "WaitForFirstConsumer", "Provisioning")
 )
-"""Reasons of events about claims that are not bound."""
+"""Reasons of events about unbound PVCs."""
 _UNMEASURED = frozenset(
     ("FailedGetResourceMetric", "FailedComputeMetricsReplicas", "FailedGetExternalMetric", "FailedGetPodsMetric")
 )
 """Reasons of events about autoscalers that cannot measure the load."""
 _CLASS = lazy_regex(r"(?:with StorageClass|for class|storageclass\S*) \"([a-z0-9][a-z0-9.-]*)\"")
-"""Where a provisioner or a controller names the class of a claim."""
+"""Where a provisioner or a controller names the StorageClass of a PVC."""
 _NODE_STATES = {
     "NodeHasDiskPressure": ("DiskPressure", "True"),
     "NodeHasInsufficientMemory": ("MemoryPressure", "True"),
     "NodeHasInsufficientPID": ("PIDPressure", "True"),
     "NodeNotReady": ("Ready", "False"),
 }
-"""Reasons of events about nodes, with the condition that they tell."""
+"""Reasons of events about nodes, with the condition that they report."""
 _READINESS = lazy_regex(r"(?:Readiness|Startup) probe failed")
 BURST = 20
 QUIET: Duration = 5 * MINUTE
-"""So long at least, and longer than it had failed, nothing was reported if a probe or a measurement no longer fails."""
+"""A probe or a measurement has recovered after this long without events, and longer than it had failed."""
 _STARTS = frozenset(("Scheduled", "Pulling", "Pulled", "Created", "Started"))
 
 
 def objects_of_events(objects: Sequence[Obj], listed: Container[str], now: Instant) -> list[Obj]:
     """Return the objects that events are about and that the text does not show, unless all of their kind were `listed`.
 
-    Pods have the state that their events tell, others only if the last of them is a warning.
+    Pods get their state from their events; other objects only if the last of them is a warning.
     """
     known = {(o["kind"], o["metadata"].get("namespace"), name_of(o)) for o in objects}
     latest: dict[tuple[str, str | None, str], Obj] = {}
@@ -294,7 +294,7 @@ def objects_of_events(objects: Sequence[Obj], listed: Container[str], now: Insta
 
 
 def without_waiting(objects: Sequence[Obj]) -> list[Obj]:
-    """Leave out that a pod without a name waits for its claims, if the text shows the claims that are not bound."""
+    """Drop an unnamed pod's "waiting for PVCs" if the text shows the unbound PVCs themselves."""
     if not any(o["kind"] == "PersistentVolumeClaim" and status_of(o).get("phase") == "Pending" for o in objects):
         return [*objects]
     return [o for o in objects if involved(o).get("name") != UNNAMED or not _waits_for_claim(o)]
@@ -306,14 +306,14 @@ def _waits_for_claim(event: Obj) -> bool:
 
 
 def pods_of_events(objects: Iterable[Obj], now: Instant) -> Iterator[Obj]:
-    """Yield the pods that events are about. Those whose last events do not tell a state have none."""
+    """Yield the pods that events are about. They have no state if their last events give none."""
     by_pod: dict[tuple[str, str], list[Obj]] = {}
     for event in objects:
         about = involved(event)
         if event["kind"] == "Event" and about.get("kind") == "Pod":
             by_pod.setdefault((str(about.get("namespace") or "default"), str(about.get("name"))), []).append(event)
     for (namespace, name), events in by_pod.items():
-        # Messages that were copied without their times are sorted by the life of a pod.
+        # Messages that were copied without their times are sorted by the pod lifecycle.
         events.sort(key=lambda e: (str(e.get("lastTimestamp")), e.get("reason") != "FailedScheduling"))
         assigned = (found[1] for e in events if (found := _ASSIGNED.search(str(e.get("message")))))
         sources = (e.get("source") or {} for e in events)
@@ -326,7 +326,7 @@ def pods_of_events(objects: Iterable[Obj], now: Instant) -> Iterator[Obj]:
             continue
         if any(e.get("reason") == "Killing" and _DELETED.search(str(e.get("message"))) for e in events[-2:]):
             continue  # it is being deleted, and may be gone
-        # Between two crashes the container starts again, which is no news.
+        # Between two crashes the container starts again; that is not a new state.
         loops = any(_CRASH.search(str(e.get("message"))) and _is_recent(e, events[-1]) for e in events)
         telling = [e for e in reversed(events) if not loops or e.get("reason") not in _STARTS]
         if _READINESS.match(str(telling[0].get("message"))) and has_ceased(telling, now):
@@ -337,7 +337,7 @@ def pods_of_events(objects: Iterable[Obj], now: Instant) -> Iterator[Obj]:
 
 
 def _status(event: Obj) -> Obj | None:
-    """Return the status that an event tells; {} if the pod has moved on since; None if the event says nothing about it."""
+    """Return the status that an event implies; {} if the pod has moved on since; None if it implies none."""
     reason, message = str(event.get("reason")), str(event.get("message"))
     crash, pull = _CRASH.search(message), _PULL.search(message)
     if reason in ("FailedScheduling", "NotTriggerScaleUp"):
@@ -368,7 +368,7 @@ def _status(event: Obj) -> Obj | None:
 
 
 def has_ceased(events: Iterable[Obj], now: Instant) -> bool:
-    """Whether what is checked every few seconds, and each failure reported, has not failed again for long.
+    """Whether a periodic check that reports each failure has not failed for a long time.
 
     After some BURST events about an object Kubernetes reports only one in five minutes.
     """
@@ -394,7 +394,7 @@ def _waiting(reason: str, message: str, container: str = "", image: str = "") ->
     )
 
 
-# The probes of pods whose specification was not pasted: the messages of failed ones say what they ask.
+# Probes of pods whose spec was not pasted, inferred from probe failure messages.
 
 _FAILED = lazy_regex(
     r"(?P<which>Readiness|Liveness|Startup) probe failed: (?:"
@@ -405,7 +405,7 @@ _FAILED = lazy_regex(
 
 
 def add_probes(objects: Sequence[Obj]) -> None:
-    """Give pods with one container that is not known the probes that the kubelet speaks of."""
+    """Add the probes that the kubelet mentions to pods with one unknown container."""
     found: dict[tuple[str, str], dict[str, Obj]] = {}
     for event in objects:
         about = involved(event)

@@ -1,4 +1,4 @@
-"""What a pasted text tells: each object once, and which one a log or an event without a name is about."""
+"""The content of a pasted text: each object once, and the subject of each unnamed log or event."""
 
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
@@ -17,7 +17,7 @@ from quorate.sources.kubectl_text.commands import Command
 from quorate.sources.kubectl_text.events import pod_in
 from quorate.sources.kubectl_text.fields import bare_pod, controlled_by, kind_named, new_object, of_kind
 
-# Which object a log or event is about that was pasted without a name: the only one of the text that it can be.
+# The subject of an unnamed log or event: the only candidate in the text.
 
 _FOR_PODS = lazy_regex(r"pods \"(?P<name>[a-z0-9][a-z0-9.-]*?)-\" is forbidden")
 """What a controller calls the pods that it may not create: its own name and a dash."""
@@ -25,7 +25,7 @@ _SCHEDULED = lazy_regex(r"-(?:1[4-9]\d{8}|2[4-9]\d{6})$")
 """What a CronJob adds to the names of its Jobs: a time in seconds or minutes since 1970."""
 _NAMESPACE = lazy_regex(r"\bin (?:the )?namespace \"?([a-z0-9][a-z0-9-]*)|\bin ([a-z0-9][a-z0-9-]*) namespace\b")
 UNSEEN_HASH = "unseen"
-"""Stands for the hash of a ReplicaSet of which only the Deployment is known."""
+"""A placeholder for the hash of a ReplicaSet of which only the Deployment is known."""
 _HASH = lazy_regex(r"(?:-[a-z0-9]{8,10})?-[a-z0-9]{5}$|-\d{1,4}$")
 
 
@@ -64,9 +64,9 @@ def _is_troubled(obj: Obj) -> bool:
 
 
 def settle_names(objects: Sequence[Obj], named: Sequence[tuple[str, str]]) -> list[Obj]:
-    """Name the objects, and those of events, that were pasted without a name, as far as the text tells it.
+    """Name the objects and event subjects that were pasted without a name, where the text allows.
 
-    Returns further events: what the scheduler says holds for every pod of the text that waits for a node.
+    Returns more events: a scheduler message applies to every pending pod in the text.
     """
     more: list[Obj] = []
     subjects = [(o.get("involvedObject") or {"kind": o["kind"], "name": name_of(o)}) for o in objects]
@@ -101,7 +101,7 @@ def settle_names(objects: Sequence[Obj], named: Sequence[tuple[str, str]]) -> li
 
 
 def _can_be_about(event: Obj, obj: Obj) -> bool:
-    """Whether an event fits the state of a pod: the scheduler speaks of those that wait for a node, a probe of those that run."""
+    """Whether an event fits a pod's state: scheduler events fit pending pods, probe events running ones."""
     if obj["kind"] != "Pod" or name_of(obj) == UNNAMED:
         return False
     status = status_of(obj)
@@ -135,13 +135,13 @@ class UnnamedLog(NamedTuple):
 
 
 def pod_of_log(log: UnnamedLog, objects: Iterable[Obj]) -> Obj:
-    """Return the pod of the text to which a log belongs, or one that is not known but has the owner that the command names."""
+    """Return the pod that a log belongs to, or an unknown pod with the owner that the command names."""
     pods = of_kind(objects, "Pod")
     of_container = [p for p in pods if log.about and any(map(log.about.startswith, _container_ids(p)))]
     of_name = [p for p in pods if log.about and log.about in (name_of(p), base_name(name_of(p)))]
     found = of_container or [p for p in of_name if _is_troubled(p)] or of_name
     if not found and log.command.tool in ("docker", "crictl", "nerdctl"):
-        # Who looks for the log of a container on its node means the pod that is in trouble.
+        # A container log fetched on a node is assumed to be that of the failing pod.
         found = [p for p in pods if _is_troubled(p)]
         found = found if len(found) == 1 else []
     if found:
@@ -181,7 +181,7 @@ def only_configures(obj: Obj) -> bool:
 
 
 def only_custom_resource(objects: Sequence[Obj]) -> Obj | None:
-    """Return the custom resource that is all that a text shows: an operator runs the pods whose log stands beside it."""
+    """Return the custom resource if the text shows nothing else: its operator runs the pods whose log is beside it."""
     others = [o for o in objects if o["kind"] not in ("Secret", "ConfigMap", "Namespace")]
     is_custom = (
         len(others) == 1 and "." in others[0]["apiVersion"] and not by_kind(others[0]["apiVersion"], others[0]["kind"])
@@ -190,7 +190,7 @@ def only_custom_resource(objects: Sequence[Obj]) -> Obj | None:
 
 
 def pod_of_custom_resource(resource: Obj) -> Obj:
-    """Return the pod, which is not known, that an operator runs for a custom resource, with the user that this gives it."""
+    """Return the unknown pod that an operator runs for a custom resource, with the user that the resource sets."""
     pod = bare_pod(resource["metadata"].get("namespace") or "default", UNNAMED)
     pod["metadata"] |= _owned(resource["apiVersion"], resource["kind"], name_of(resource))
     if isinstance(security := spec_of(resource).get("securityContext"), dict):
@@ -199,7 +199,7 @@ def pod_of_custom_resource(resource: Obj) -> Obj:
 
 
 def adopt(objects: Sequence[Obj]) -> None:
-    """Give the pod that is not known to the only workload of the text, if that has no other pods."""
+    """Assign the unknown pod to the only workload in the text, if that has no other pods."""
     workloads = of_kind(objects, "Deployment", "StatefulSet", "DaemonSet")
     pods = of_kind(objects, "Pod")
     if len(workloads) != 1 or len(pods) != 1 or name_of(pods[0]) != UNNAMED:
@@ -225,14 +225,14 @@ def _container_ids(pod: Obj) -> list[str]:
     return [str(c["containerID"]).rpartition("/")[2][:12] for c in statuses if c.get("containerID")]
 
 
-# What a pasted text tells.
+# The content of a pasted text.
 
 MAX_TOLD = 100_000
 
 
 @dataclass(slots=True)
 class Pasted:
-    """What a text tells.
+    """The content of a text.
 
     objects  API objects with the fields that the text has
     listed   resources that were listed in full, and in which namespaces; "": in all
@@ -241,7 +241,7 @@ class Pasted:
     custom   custom resources of rows that report no trouble
     now      the time at which the text was printed
     commands, mentioned  the commands in the text, and the (kind, name) in its sentences, for a hint on what else to send
-    has_unserved        whether a Service has no endpoints: only then do the few labels that a selector tells count
+    has_unserved        whether a Service has no endpoints: only then do the partial labels from a selector count
     text     its first MAX_TOLD characters, as sentences may say what no output shows
     """
 
@@ -265,20 +265,20 @@ class Pasted:
 
     @property
     def hints(self) -> list[str]:
-        """Commands whose output would tell what this text does not."""
+        """Commands whose output would supply what this text lacks."""
         named = [(c.kinds[0], next(iter(c.names), ""), c.namespace) for c in self.commands if c.kinds]
         named += [(kind_named(word)[0], name, "") for word, name in self.mentioned if kind_named(word)]
         return [str(get(kind.singular, *filter(None, [name]), n=space, o="yaml")) for kind, name, space in named[:3]]
 
 
-# Put together what several blocks say of the same object.
+# Merge what several blocks say about the same object.
 
 Key = tuple[str, str, str]
 """(kind, namespace, name)."""
 
 
 class Statement(NamedTuple):
-    """An object as one block tells it. `rank`: 3 for a manifest, 2 for a description, 1 for a log of the node, 0 for a table."""
+    """An object as one block shows it. `rank`: 3 for a manifest, 2 for a description, 1 for a log of the node, 0 for a table."""
 
     rank: int
     obj: Obj
@@ -310,7 +310,7 @@ def merge(statements: Iterable[Statement], namespace: str = "") -> list[Obj]:
             status = obj.get("status")
             out[key] = Statement(statement.rank, filled(obj, earlier.obj))
             if status and earlier.rank == statement.rank == 0 and obj["kind"] == "Pod":
-                # Each row tells the whole state: what an init container did before is over.
+                # Each row has the whole state: an init container's earlier state no longer applies.
                 out[key].obj["status"] = {
                     **{k: v for k, v in earlier.obj["status"].items() if k.endswith("IP")},
                     **status,
@@ -326,7 +326,7 @@ def _succeeds(row: Obj, other: Obj) -> bool:
 
 
 def _is_newer(row: Obj, other: Obj) -> bool:
-    """Whether a row was printed after another of the same object: then it was older. People paste "now" above "before"."""
+    """Whether a row is newer than another of the same object, by its age. Users paste "now" above "before"."""
     is_same = row["kind"] == "Node" or (row["kind"] == "Pod" and not name_of(row).rpartition("-")[2].isdecimal())
     created = [o["metadata"].get("creationTimestamp") for o in (row, other)]
     return is_same and all(created) and created[0] < created[1]

@@ -1,4 +1,4 @@
-"""The kinds that `kubectl describe` prints, each known by the keys that only it has."""
+"""The kinds that `kubectl describe` prints, each identified by its unique keys."""
 
 import re
 from collections.abc import Callable
@@ -31,7 +31,7 @@ _PORT = lazy_regex(r"(?:(\d+)(?:-(\d+))?|[^/\s]+)/(\w+)$")
 
 
 def network_policy(section: Section) -> Obj:
-    """Return the policy; without a spec if its end was cut off, as a rule that is missing would seem to forbid something."""
+    """Return the policy; without a spec if it is truncated, since a missing rule would seem to forbid something."""
     spec = section.section("Spec") or Section("")
     if not spec.get("Policy Types"):
         return {}
@@ -80,7 +80,7 @@ def _expression(found: re.Match[str]) -> Obj:
 
 
 def node_affinity(section: Section | None) -> Obj:
-    """Return that of a PersistentVolume, whose terms are printed much like selectors."""
+    """Return a PV's node affinity, whose terms are printed much like selectors."""
     terms = section.below("Required Terms") if section is not None else ()
     expressions = [
         [_expression(r) for line in t.lines() if (r := _REQUIREMENT.fullmatch(line)) and r["set"]] for t in terms
@@ -92,7 +92,7 @@ def node_affinity(section: Section | None) -> Obj:
     )
 
 
-# Read `kubectl describe ingress`, which shows behind each path whether pods are there.
+# Read `kubectl describe ingress`, which shows the endpoints of each path.
 
 _BACKEND = lazy_regex(
     r"(?P<path>/\S*)?\s*(?P<service>[a-z0-9][a-z0-9-]*):(?P<port>[\w-]+) \((?P<pods><error: .*?>|[^)]*)\)\s*$"
@@ -102,7 +102,7 @@ _NOBODY = lazy_regex(r"<none>$|$|<error: ")
 
 
 def ingress(section: Section) -> Obj:
-    """Return an Ingress. Its status names the backends without pods: {"service": ..., "port": ..., "pods": what stood there}."""
+    """Return an Ingress. Its status names the backends without pods: {"service": ..., "port": ..., "pods": as printed}."""
     rules: list[Obj] = []
     empty: list[Obj] = []
     for line in section.lines_of("Rules"):
@@ -311,7 +311,7 @@ def _label_selector(section: Section) -> Obj:
 
 
 def _pods(section: Section) -> Obj:
-    """Return the part of a workload's spec that says which pods it has."""
+    """Return the part of a workload's spec that defines its pods."""
     return {"selector": _label_selector(section), "template": template(section.section("Pod Template"))}
 
 

@@ -133,7 +133,7 @@ _NAME = lazy_regex(r"[a-z0-9][a-z0-9-]*:$")
 
 
 def indented(lines: list[str]) -> list[str]:
-    """Return the lines of a description with the indentation that kubectl gives them. Text that has one is left as it is."""
+    """Return the lines of a description with the indentation that kubectl gives them. Indented text is unchanged."""
     if any(line.startswith(" ") for line in lines) or not any(_HEADS.match(line) for line in lines):
         return lines
     out: list[str] = []
@@ -188,7 +188,7 @@ def with_data(kind: str, lines: Sequence[str]) -> Obj:
     return {"data": {key: value.rstrip("\n") for key, value in zip(parts[::2], parts[1::2], strict=True)}}
 
 
-# restartPolicy, which `kubectl describe` does not print: the states of the containers tell it.
+# restartPolicy, which `kubectl describe` does not print: it is inferred from the container states.
 
 
 def add_restart_policies(spec: Obj, status: Obj) -> None:
@@ -204,7 +204,7 @@ def add_restart_policies(spec: Obj, status: Obj) -> None:
 
 
 def _runs_to_completion(statuses: Sequence[Obj]) -> bool:
-    """Whether one container has done its work and stays ended while another runs."""
+    """Whether one container has completed and stays terminated while another runs."""
     ended = [s for s in statuses if (s["state"].get("terminated") or {}).get("reason") == "Completed"]
     is_left = all(not s["restartCount"] and not s.get("lastState") for s in ended)
     return bool(ended) and is_left and any("running" in s["state"] for s in statuses)
@@ -259,7 +259,8 @@ def pod(section: Section) -> Obj:
         if found == {"type": "Ready", "status": "True"} and starts and all(starts):
             found["lastTransitionTime"] = max(starts)  # Not printed: it was no earlier than this.
     if not status["conditions"] and status["phase"] == "Pending" and section.get("QoS Class"):
-        status["conditions"] = [{"type": "Ready", "status": "False"}]  # It is whole: no scheduler has said anything.
+        # The description is complete, and has no scheduler event.
+        status["conditions"] = [{"type": "Ready", "status": "False"}]
     add_restart_policies(spec, status)
     out: Obj = {"apiVersion": "v1", "kind": "Pod", "metadata": {}, "spec": spec, "status": status}
     if status["phase"] == "Terminating":

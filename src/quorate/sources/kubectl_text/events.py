@@ -1,4 +1,4 @@
-"""Events in tables, and what the logs of kubelets, controllers and operators tell about other objects."""
+"""Events in tables, and what kubelet, controller and operator logs report about other objects."""
 
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
@@ -31,11 +31,11 @@ _FIELD = lazy_regex(
     r"\"?\b(?P<key>controllerGroup|controllerKind|reconciler ?[gG]roup|reconciler ?[kK]ind|name|namespace|error|err)\"?[:=] ?"
     r"\"(?P<value>(?:[^\"\\]|\\.)*)(?:\"|$)"
 )
-"""Fields of a line of controller-runtime, as JSON or behind a text. The last one may be cut off."""
+"""Fields of a controller-runtime log line, as JSON or after a message. The last one may be truncated."""
 _OF_OPERATOR = lazy_regex(
     r"is forbidden: User |failed calling webhook|no matches for kind|the object has been modified|context canceled"
 )
-"""Errors that are not about the custom resource, but about what its operator may do, or that pass."""
+"""Errors that are transient, or about the operator's permissions rather than the custom resource."""
 _PHASES = ("PHASE", "STATE", "HEALTH", "STATUS")
 _KINDS = {
     "helm-controller": ("helm.toolkit.fluxcd.io", "HelmRelease"),
@@ -48,7 +48,7 @@ _WRITES = lazy_regex(r"(?:[\w-]+-)?(?:controller|operator)$")
 
 
 def custom_resource(word: str, name: str, namespace: str = "", status: Obj | None = None) -> Obj:
-    """Return a custom resource by the word that kubectl was asked for: its group was not seen."""
+    """Return a custom resource by the name passed to kubectl; its group is unknown."""
     kind, _, group = word.partition(".")
     return new_object(kind, name, namespace, apiVersion=f"{group or UNSEEN_GROUP}/v1", status=status or {})
 
@@ -62,7 +62,7 @@ def row_of(word: str, cells: Mapping[str, str]) -> Obj:
 
 
 def subject_of(source: str) -> Obj | None:
-    """Return the custom resource, which is not named, that the events of an operator are about; None if others write them."""
+    """Return the unnamed custom resource that an operator's events are about; None if they are from another source."""
     if source in _KINDS:
         group, kind = _KINDS[source]
         return custom_resource(f"{kind}.{group}", UNNAMED)
@@ -107,9 +107,9 @@ def _is_unseen(obj: Obj) -> bool:
 
 
 def add_warnings(objects: Sequence[Obj], seen: Sequence[Obj]) -> list[Obj]:
-    """Tell custom resources what the last event about them says, if it is a warning and their status reports nothing.
+    """Add the last event to a custom resource's status, if it is a warning and the status reports nothing.
 
-    `seen` are custom resources of rows that report nothing. Returns those of which nothing else but events was read.
+    `seen` are custom resources of rows that report nothing. Returns those known only from events.
     """
     known = {(o["kind"], name_of(o)): o for o in objects if o["kind"] != "Event" and is_custom(o)}
     events_by_object: dict[tuple[str, str], list[Obj]] = {}
@@ -131,7 +131,7 @@ def add_warnings(objects: Sequence[Obj], seen: Sequence[Obj]) -> list[Obj]:
         about, bad = events[-1]["involvedObject"], [e for e in events if _is_bad(e)]
         if not _is_bad(events[-1]):
             continue
-        # The last one may only say that it was tried often enough.
+        # The last one may only say that the retries are exhausted.
         message = next((e["message"] for e in reversed(bad) if is_known(e["message"])), events[-1]["message"])
         obj = known.get(key)
         if obj is None:
@@ -144,7 +144,7 @@ def add_warnings(objects: Sequence[Obj], seen: Sequence[Obj]) -> list[Obj]:
 
 
 def _is_bad(event: Obj) -> bool:
-    """Whether an event tells of trouble: Flux wrote its errors as normal events with the reason "error" once."""
+    """Whether an event reports a problem. Older Flux wrote errors as Normal events with the reason "error"."""
     return event["type"] == "Warning" or event["reason"] in ("error", "Error")
 
 
@@ -190,7 +190,7 @@ _KINDS_BY_SOURCE = {
     "metallb-controller": "Service",
     "ingress": "Ingress",
 }
-"""Whose events a component writes. Others write about pods."""
+"""The kind that each component's events are about. Other components write about pods."""
 _OF_PODS = frozenset(
     ("attachdetach-controller", "taint-eviction-controller", "node-lifecycle-controller", "vpa-controller")
 )
@@ -198,7 +198,7 @@ _OF_PODS = frozenset(
 
 
 _GOES_ON = lazy_regex(r"(?:but|and|so|I|we|my|our|it|this|how|what|why|can|could|please|thanks?|any)\b[ ,']", re.I)
-"""How people begin a sentence below what they have pasted."""
+"""The start of a user's sentence below pasted output."""
 
 
 class Row(NamedTuple):
@@ -213,7 +213,7 @@ class Row(NamedTuple):
 
 def parse_event_row(text: str) -> Row | None:
     """Return the cells of a row of the events in a description, of any version; None if it is none."""
-    text = text.replace("**", "")  # somebody has marked a part of it
+    text = text.replace("**", "")  # part of it is in bold or italics
     found = _ROW.match(text)
     if found is not None:
         return Row(found["type"], found["reason"], found["age"], found["source"] or "", [found["message"]])
@@ -233,7 +233,7 @@ def described_events(lines: list[str], about: Obj | None, now: Instant) -> list[
     for number, line in enumerate(lines):
         text = line.strip()
         if rows and _GOES_ON.match(text) and not lines[number - 1].strip():
-            break  # somebody goes on below the events
+            break  # prose follows the events
         row = parse_event_row(text)
         if row is not None:
             rows.append(row)
@@ -241,7 +241,8 @@ def described_events(lines: list[str], about: Obj | None, now: Instant) -> list[
             rows[-1].message.append(text)  # a message with line breaks
     subject = about or _subject(rows)
     made = [event(subject, r.type, r.reason, r.age, _joined(r.message), r.source, now) for r in rows]
-    # The oldest stand first. "<unknown>" is the scheduler's time up to 1.19, "<invalid>" one that is ahead of the reader's clock.
+    # The oldest come first. "<unknown>" is the scheduler's time up to 1.19, "<invalid>" one that is ahead of the
+    # reader's clock.
     later = time_text(now)
     for made_event in reversed(made):
         later = made_event["firstTimestamp"] = made_event["firstTimestamp"] or later
@@ -259,7 +260,7 @@ def set_ages(rows: list[dict[str, str]]) -> None:
 
 
 def _joined(lines: list[str]) -> str:
-    """Return a message with its line breaks, but without those behind a colon, which a window or a person put there."""
+    """Return a message with its line breaks, but without those after a colon, which a terminal or the user added."""
     out = lines[0]
     for line in lines[1:]:
         out += f"{' ' if out.endswith(':') else chr(10)}{line}"
@@ -267,7 +268,7 @@ def _joined(lines: list[str]) -> str:
 
 
 def _subject(rows: list[Row]) -> Obj:
-    """Return the object that a table of events is about: by a message that names it, else by who wrote them."""
+    """Return the object that a table of events is about: by a message that names it, else by their source."""
     for row in rows:
         found = pod_in(row.message[0])
         if found is not None:
@@ -318,7 +319,7 @@ def _moment(now: Instant, text: str) -> str | None:
     return before(now, text) or described_time(text)
 
 
-# What the kubelet's log (journalctl -u kubelet) and crictl tell about pods.
+# Pod states from the kubelet's log (journalctl -u kubelet) and crictl.
 
 _SYNC = lazy_regex(
     r'failed to \\*"(?:StartContainer|CreatePodSandbox|KillContainer)\\*" for \\*"(?P<container>[^"\\]+)\\*" '
@@ -420,7 +421,7 @@ def _container_status(name: str, cells: dict[str, str]) -> Obj:
     )
 
 
-# What the logs of controllers tell about other objects: the events that they record, and CronJobs that are not started.
+# What controller logs report about other objects: recorded events, and CronJobs that are not started.
 
 _RECORDED = (
     # record.EventRecorder up to 1.18, and since then
@@ -439,12 +440,12 @@ _NOT_STARTED = lazy_regex(
 _NOT_PROVISIONED = lazy_regex(
     r'error syncing claim "(?P<namespace>[^"/]+)/(?P<name>[^"]+)": (?P<message>failed to provision .+)', re.I
 )
-"""What provisioners say of a claim. The event that they record beside it may be missing."""
+"""Provisioner messages about a PVC. The matching event may be missing."""
 _NOT_FITTING = lazy_regex(
     r"\b[Pp]od (?:(?P<namespace>[\w-]+)/)?(?P<name>[a-z0-9][\w.-]*) can't be scheduled on (?P<group>\S+?),? "
     r"predicate (?:failed|checking error): (?:.*cannot put (?P<place>[\w-]+)/)?(?:.*?\breasons?: )?(?P<message>[^;]+)"
 )
-"""What the cluster autoscaler says of each node group; its event only counts them."""
+"""Cluster autoscaler messages about each node group; its event only counts them."""
 _NOT_PLACED = (
     re.compile(
         r'ould not schedule pod, (?P<message>.+?)(?:",|\s*\{)"commit": ?.*?"pod": ?"(?P<namespace>[\w-]+)/(?P<name>[\w.-]+)"'
@@ -454,7 +455,7 @@ _NOT_PLACED = (
         r'.*?"error": ?"(?P<message>(?:[^"\\]|\\.)+)'
     ),
 )
-"""What Karpenter says of a pod for which it makes no node, up to 0.x and since 1.0."""
+"""Karpenter messages about a pod for which it creates no node, in 0.x and since 1.0."""
 _DEFAULTS = {
     **{form: {"kind": "Pod", "reason": "FailedScheduling"} for form in _NOT_PLACED},
     _NOT_STARTED: {"kind": "CronJob", "reason": "FailedNeedsStart"},
@@ -463,7 +464,7 @@ _DEFAULTS = {
 }
 _DEFAULTS_BY_PATTERN = {form.pattern: cells for form, cells in _DEFAULTS.items()}
 _OWN = ("ConfigMap", "Lease", "Endpoints")
-"""Events about these tell of the controller itself: the cluster autoscaler keeps its status in a ConfigMap."""
+"""Events about these concern the controller itself: the cluster autoscaler keeps its status in a ConfigMap."""
 _NO_LOG = lazy_regex(
     r"(?i)error(?: from server)?\b.*(?:is waiting to start|pod is not in|previous terminated container|container name must be)"
 )
@@ -485,7 +486,7 @@ def own_lines(lines: Iterable[str]) -> list[str]:
 
 
 def is_own(event: Obj) -> bool:
-    """Whether an event tells of the controller that recorded it, so that its line belongs to its log, too."""
+    """Whether an event concerns the controller that recorded it, so that its line belongs to its log, too."""
     return involved(event).get("kind") in _OWN
 
 

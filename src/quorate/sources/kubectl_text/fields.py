@@ -1,4 +1,4 @@
-"""The values in pasted text, and the parts of which objects are built: a text tells only some fields of each."""
+"""Values in pasted text, and builders for partial objects: a text gives only some fields of each."""
 
 from collections.abc import Iterable, Iterator
 from functools import lru_cache
@@ -11,7 +11,7 @@ from quorate.kube.regexes import lazy_regex
 from quorate.kube.times import parse_time, time_text
 from quorate.model.unseen import UNNAMED_CONTAINER
 
-# The parts of which objects are built: a text tells only some fields of each.
+# Builders for partial objects.
 
 _NUMBER = lazy_regex(r"\d+")
 
@@ -57,7 +57,7 @@ def new_object(kind: str, name: str, namespace: str | None = "", **parts: Any) -
 
 
 def bare_pod(namespace: str, name: str) -> Obj:
-    """Return a pod of which nothing is known but its log."""
+    """Return a pod known only from its log."""
     return new_object("Pod", name, namespace, spec={"containers": [{"name": UNNAMED_CONTAINER}]})
 
 
@@ -70,7 +70,7 @@ def container_status(
 
 
 def scheduled_status(containers: list[Obj], ready: bool | None = None, phase: str = "Running") -> Obj:
-    """Return the status of a pod on a node. `ready` None: the text does not tell."""
+    """Return the status of a pod on a node. `ready` None: unknown."""
     conditions = [
         {"type": "PodScheduled", "status": "True"},
         *([] if ready is None else [{"type": "Ready", "status": str(ready)}]),
@@ -88,14 +88,14 @@ def involved(obj: Obj) -> Obj:
 
 
 def controlled_by(api_version: str, kind: str, name: str) -> Obj:
-    """Return an owner reference, without the uid that no text tells."""
+    """Return an owner reference, without a uid, which pasted text never has."""
     return {"apiVersion": api_version, "kind": kind, "name": name, "controller": True}
 
 
 # Times in pasted text: kubectl prints ages ("5m32s", "3d4h"), describe prints RFC 1123 ("Thu, 24 Dec 2026 10:41:03 +0000").
 
 UNKNOWN = "<unknown>"
-"""kubectl's word for a time that it cannot tell. Stands for a deletion whose time was not printed."""
+"""kubectl's word for an unknown time. Also used for a deletion whose time was not printed."""
 UNITS = {"y": 365 * 24 * HOUR, "d": 24 * HOUR, "h": HOUR, "m": MINUTE, "s": SECOND}
 _AGE = lazy_regex(r"(?:\d+[ydhms])+$")
 _PART = lazy_regex(r"(\d+)([ydhms])")

@@ -1,4 +1,4 @@
-"""Lines that a program logged, pasted without the command that printed them, and whose log they are."""
+"""Log lines pasted without their command, and the pod that they belong to."""
 
 import re
 from collections.abc import Iterable, Iterator, Sequence
@@ -22,42 +22,42 @@ from quorate.sources.kubectl_text.content import (
 from quorate.sources.kubectl_text.fields import bare_pod
 from quorate.sources.kubectl_text.sentences import PASSED, PASSES
 
-# Lines that a program logged, pasted without the command that printed them, and what people write around them.
+# Separate log lines from the user's prose around them.
 
 _QUOTES = " `*\"'“”„«»"
 _PROBE = lazy_regex(r"\b(?:Readiness|Liveness|Startup) probe (?:failed|errored)")
-"""What the kubelet says, and no container."""
+"""Messages from the kubelet, not from a container."""
 _HEADING = lazy_regex(r"#{1,6} ")
 _PERSON = lazy_regex(
     r"\bI(?:['’](?:m|ve|d|ll))? [a-z]|\b(?:my|our|we)(?:['’]\w+)? [a-z]|^\W*(?:thank|please help|hello|hi\b|any ideas?)"
     r"|^\W*(?:how|what|why|where|does|do|can|could|should|has|any\w*)\b[^:]*\?",
     re.I,
 )
-"""Somebody speaks of what happened to them, or asks."""
+"""First-person prose, or a question."""
 _OF_THE_START = lazy_regex(
     r"(?:\b(?:error|failed|unable|invalid)\b.*)?"
     r"(?:did not receive metrics for|no metrics (?:to serve|returned)|unable to (?:get|fetch) metrics).*",
     re.I,
 )
-"""What is said of pods until their first measurement."""
+"""Messages about pods that have no metrics yet."""
 _PARTS = lazy_regex(r"(?<=[.!?]) (?=[A-Z])")
 _STEP = lazy_regex(r"\d{1,2}[.)] [A-Z]")
 _SENTENCES = lazy_regex(r"[a-z)`][.!?] [A-Z][a-z]* ")
 """Where a sentence ends and another begins. Programs print few in a line."""
 _REMARK = lazy_regex(r"[A-Z][a-z]*(?: [a-z-]+){2,}\.$")
 _PRINTED = lazy_regex(r"^[\w./-]+: line \d+: |\bexited with code \d")
-"""What shells and start scripts print: beside the log of a pod, it is a part of that."""
+"""Output of shells and start scripts. Next to a pod's log, it is part of that log."""
 _INTRODUCTION = lazy_regex(
     r"\b(?:following|this|these|below|here|get|getting|says?|see|shows?)\b[^:]{0,60}:\W*$|\b(?:following|below) error\W*$",
     re.I,
 )
-"""The message comes below."""
+"""A line that introduces the message below it."""
 _QUOTATION = lazy_regex(r"`([^`]{12,})`|\"([^\"]{12,})\"|“([^”]{12,})”|(?::|=>|->) +(?![`\"“])(\S+ \S+ \S.*)$")
-"""What a sentence quotes: at least a few words."""
+"""A quotation of at least a few words."""
 
 
 def said_by_programs(block: Block) -> Iterator[str]:
-    """Yield the lines of a block that a program can have printed: what people write themselves is left out, but what they quote."""
+    """Yield the lines of a block that a program may have printed. Prose is skipped, but its quotations are kept."""
     for line in block.lines:
         text = line.strip(_QUOTES)
         if _PROBE.search(text):
@@ -77,14 +77,15 @@ def said_by_programs(block: Block) -> Iterator[str]:
 
 
 def _is_told(text: str) -> bool:
-    """Whether it is a step of a description, or a paragraph."""
+    """Whether it is prose: a numbered step or a paragraph."""
     return _STEP.match(text) is not None or (len(text) > 200 and len(_SENTENCES.findall(text)) > 1)
 
 
 def loose_log(blocks: Sequence[Block], *, alone: bool) -> tuple[str, bool]:
     """Return the log in a text that no command printed, and whether it is only a sentence; "" if there is none.
 
-    `alone`: nothing else was read, so that an error counts that no phrase knows. What explains it in a configuration follows.
+    `alone`: nothing else was read, so errors that match no phrase count too. Configuration that explains them is
+    appended.
     """
     text, is_sentence = _loose_log(blocks, alone=alone)
     if any(PASSES.search(line) for b in blocks if not b.fenced for line in b.lines):
@@ -111,7 +112,7 @@ def _loose_log(blocks: Iterable[Block], *, alone: bool) -> tuple[str, bool]:
         return printed, False
     for text in (prose, headings):
         if text and is_known(text):
-            # What people write around a message does not follow it in a log, nor settle it.
+            # Prose around a message is not a later log line, and does not resolve it.
             return "\n".join(filter(is_known, text.split("\n"))) or text, True
     complaining = [text for text in (logged, fenced) if text and (text is logged or COMPLAINT.search(text))]
     within = (message_within(part) for b in texts if not b.fenced for line in b.lines for part in _PARTS.split(line))
@@ -119,7 +120,7 @@ def _loose_log(blocks: Iterable[Block], *, alone: bool) -> tuple[str, bool]:
         return found, False
     if not alone:
         return "", False
-    # People may name a message within their own words.
+    # Users may quote a message within a sentence.
     known = "\n".join(line for block in texts for line in block.lines if is_known(line))
     if known:
         return known, True
@@ -127,7 +128,7 @@ def _loose_log(blocks: Iterable[Block], *, alone: bool) -> tuple[str, bool]:
 
 
 def _what_counts(text: str) -> str:
-    """Return the complaints of an answer in single words, such as CLUSTER INFO: it is no log, where only the last lines count."""
+    """Return the errors in a key-value response such as CLUSTER INFO. Unlike in a log, all its lines count."""
     lines = text.split("\n")
     is_answer = sum(" " not in line.strip() for line in lines) > len(lines) / 2
     return ("\n".join(complaining_lines(lines)) if is_answer else "") or text
@@ -147,11 +148,11 @@ _PREFIX = lazy_regex(
     r"(?=\S*\d{4}[-/]\d\d[-/]\d\d|[{\[]|[A-Z]))",
     re.M,
 )
-"""What `kubectl logs --prefix` and stern put before a line: the pod and the container."""
+"""The line prefix of `kubectl logs --prefix` and stern: the pod and the container."""
 
 
 def writers_of(text: str) -> set[str]:
-    """Return the names of the pods that wrote the lines of a log, as far as these tell it."""
+    """Return the names of the pods that wrote the lines of a log, where the lines show it."""
     return {*_OWN_NAME.findall(text), *(m["pod"] or m["stern"] for m in _PREFIX.finditer(text))}
 
 
@@ -159,19 +160,19 @@ def without_prefixes(text: str) -> str:
     return _PREFIX.sub("", text)
 
 
-# Whose log it is that was pasted without the command that printed it.
+# The owner of a log that was pasted without its command.
 
 _CLIENT = lazy_regex(
     r"Error from server|error when \w+ing \"|^error: |Unable to connect to the server|(?:INSTALLATION|UPGRADE) FAILED",
     re.M,
 )
-"""What kubectl and Helm print, and no container."""
+"""Output of kubectl and Helm, not of a container."""
 _BY_HAND = lazy_regex(
     r"^ERROR \d{4} \([0-9A-Z]{5}\)(?: at line \d+)?: |^Could not connect to (?:Redis|Valkey) at "
     r"|^Connection error: \('Unable to connect",
     re.M,
 )
-"""What the clients of databases print for who types them: it is the log of no pod that the text shows."""
+"""Output of interactive database clients. It is not the log of any pod in the text."""
 _PASSIVE = frozenset(
     (
         "Service",
@@ -190,7 +191,7 @@ _PASSIVE = frozenset(
         "Endpoints",
     )
 )
-"""Beside these alone, an error without a name is that of a server which the text does not show."""
+"""With only these kinds in the text, an unnamed error belongs to a server that is not shown."""
 _PROGRAMS = (
     (
         CLIENT,
@@ -213,22 +214,22 @@ _PROGRAMS = (
     ),
     ("containerd", lazy_regex(r"\bcontainerd\[\d+\]: ")),
 )
-"""What programs print that run in no pod, each with its systemd unit. kubeadm speaks of the kubelet."""
+"""Output of programs that do not run in a pod, each with its systemd unit. kubeadm reports on the kubelet."""
 
 
 _CUT = lazy_regex(r"^x509: ", re.M)
-"""The rest of what kubectl prints if it does not accept the API server."""
+"""The rest of kubectl's error when it does not trust the API server."""
 
 
 def _program(text: str) -> str:
-    """Return what stands for the pod of a log: the program that wrote it if that runs in none."""
+    """Return the placeholder pod name for a log: the program's name if it does not run in a pod."""
     return next((OF_NO_POD.format(name) for name, form in _PROGRAMS if form.search(text)), UNNAMED)
 
 
 def take_loose_log(found: list[Block], out: Pasted, *, alone: bool) -> None:
-    """Take lines that a program logged, without the command that printed them, as the log of the only pod in question.
+    """Assign log lines without a command to the only candidate pod.
 
-    If that can be several, or none, and there is nothing else to read (`alone`), the log is that of a pod that is not known.
+    With several candidates or none, and nothing else to read (`alone`), they belong to an unknown pod.
     """
     text, is_sentence = loose_log(found, alone=alone and not out.objects and not out.listed and not out.logs)
     if not text or (is_sentence and _repeats_a_status(text, out.objects)):
@@ -245,7 +246,7 @@ def take_loose_log(found: list[Block], out: Pasted, *, alone: bool) -> None:
     has_owner = (is_only_workload(out.objects) or _are_passive(out.objects)) and not _CLIENT.search(text)
     made_from = only_custom_resource(out.objects) if alone and not _CLIENT.search(text) else None
     if made_from is not None and is_sentence and complaints(made_from):
-        made_from["status"].setdefault("error", {"message": text})  # a title says why the row is not well
+        made_from["status"].setdefault("error", {"message": text})  # a title says why the row is unhealthy
         return
     if pod is None and made_from is not None:
         pod = pod_of_custom_resource(made_from)

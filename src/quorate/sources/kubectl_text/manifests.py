@@ -1,4 +1,4 @@
-"""Manifests and descriptions as people paste them: with parts left out, cut off, or without their head."""
+"""Manifests and descriptions as people paste them: with parts left out, cut off, or without their header."""
 
 import re
 from collections.abc import Iterator, Mapping
@@ -13,7 +13,7 @@ from quorate.model.unseen import UNNAMED, UNNAMED_CONTAINER
 from quorate.sources.kubectl_text.descriptions import Section, indented, parse_sections
 from quorate.sources.kubectl_text.fields import container_status, kind_named
 
-# YAML and JSON as people paste them: with parts left out, cut off at the end, or with a line too many.
+# YAML and JSON as users paste them: with parts left out, cut off at the end, or with a line too many.
 
 _OMITTED = lazy_regex(
     r"\s*(?:- *)?(?:#.*|\.{3,}|…|[\[(<{]\s*(?:\.{3}|…|snip\w*|omitted|truncated|redacted|cut).{0,40}"
@@ -104,7 +104,7 @@ def _yaml(text: str) -> tuple[list[Any], bool]:
 
 
 def _without(lines: list[str], number: int) -> list[str]:
-    """Leave out the line of an error. Near the end, the text was cut off there."""
+    """Drop the line of an error. Near the end, the text was cut off there."""
     at = min(max(number, 1), len(lines)) - 1
     if at >= len(lines) - 3:
         while len(lines) > 1 and not lines[-1].strip():
@@ -114,7 +114,7 @@ def _without(lines: list[str], number: int) -> list[str]:
 
 
 def objects_in(document: Any) -> Iterator[dict[str, Any]]:
-    """Yield the mappings of a document: itself, or the items of a list without a head."""
+    """Yield the mappings of a document: itself, or the items of a list without a header."""
     if isinstance(document, dict):
         yield document
     elif isinstance(document, list):
@@ -122,7 +122,7 @@ def objects_in(document: Any) -> Iterator[dict[str, Any]]:
             yield from objects_in(item)
 
 
-# Parts of objects and descriptions that were pasted without their head: the fields tell the kind.
+# Parts of objects and descriptions that were pasted without their header: the fields identify the kind.
 
 _STATUS = frozenset(
     ("phase", "conditions", "containerStatuses", "initContainerStatuses", "hostIP", "podIP", "qosClass")
@@ -147,7 +147,7 @@ _PLACE = "container"
 
 
 def whole(document: Any, about: Obj | None) -> Obj | None:
-    """Return the object that a part of a manifest belongs to; None if its fields do not tell. `about` is the requested object."""
+    """Return the object that a part of a manifest belongs to; None if its kind is unclear. `about` is the requested object."""
     body = _body(document)
     if body is None:
         return None

@@ -1,4 +1,4 @@
-"""Read pasted text, block by block: the objects, events and logs that it tells."""
+"""Read pasted text, block by block, into objects, events and logs."""
 
 import re
 from collections.abc import Iterator
@@ -67,9 +67,10 @@ _MENTIONED = lazy_regex(
     r"(?:[a-z0-9-]+/)?(?![0-9a-f]{8}-[0-9a-f]{4}-)([a-z0-9]+(?:[-.][a-z0-9]+)+)(?![\w/-])(?!\W+is forbidden)",
     re.I,
 )
-"""A name in a sentence is marked as one, or has a digit: "the pod anti-affinity" names none. A namespace may stand before it.
+"""A name in a sentence is quoted or has a digit: "the pod anti-affinity" is not one. A namespace may precede it.
 
-What is forbidden to create does not exist."""
+An object whose creation was forbidden does not exist.
+"""
 _OF_NODE = lazy_regex(r"^\s*(?:(?:Memory|Disk|PID)Pressure|Ready\s+\w+\s+\w{3},)\s|^Taints:|^System Info:", re.M)
 _EVENT_HEADER = lazy_regex(r"\s*(?:Type\s+Reason\s+Age\s+From\s+Message|FirstSeen\s+LastSeen\s+Count)\b")
 
@@ -137,7 +138,7 @@ def _manifest(block: Block, out: Pasted) -> Iterator[Statement]:
             if obj is not None and "apiVersion" not in obj:  # it was cut off
                 kind = kind_named(str(obj.get("kind")))
                 obj = {**obj, "apiVersion": kind[0].api_version} if kind else None
-            if obj is not None:  # of what was cut off in the middle only a word may be left
+            if obj is not None:  # after a cut in the middle, only one word may be left
                 obj = {k: v for k, v in obj.items() if k not in ("spec", "status") or isinstance(v, dict)}
             if obj is not None and isinstance(obj["metadata"].get("name"), str) and name_of(obj):
                 # A value that was cut may have another type.
@@ -168,7 +169,7 @@ def _description(block: Block, out: Pasted) -> Iterator[Statement]:
     resource = kind_named(obj["kind"])
     if resource:
         _list(out, resource[0].stored_resource, block.command)
-    # What is not named may be by a message of the events.
+    # An event's message may name an unnamed object.
     subject = obj if name_of(obj) != UNNAMED else None
     made = described_events(events, subject, out.now)
     if subject is None and made:
@@ -198,7 +199,7 @@ def _before_events(lines: list[str]) -> tuple[list[str], list[str]]:
 def _table(block: Block, out: Pasted) -> Iterator[Statement]:
     header = parse_header(block.lines[0])
     command = block.command
-    # The names of `docker ps` have parts, and a copy moves the cells behind an empty address.
+    # The names of `docker ps` have parts, and copying shifts the cells after an empty address.
     is_bare = "HOSTS" in header.names
     rows = [
         row
@@ -217,7 +218,7 @@ def _table(block: Block, out: Pasted) -> Iterator[Statement]:
 
 
 def _rows(rows: list[dict[str, str]], block: Block, out: Pasted) -> Iterator[Statement]:
-    """Yield the objects of rows. What the columns do not tell, the command above does."""
+    """Yield the objects of rows. The command above supplies what the columns lack."""
     command = block.command
     requested = block.requested_kind
     yield from (Statement(1, pod) for pod in runtime_pods(row for row in rows if "POD ID" in row))
@@ -285,23 +286,23 @@ def _log(block: Block, out: Pasted) -> None:
         out.unnamed.append(UnnamedLog(command, pod or command.selected, text))
 
 
-# Read pasted text: the objects, events and logs that it tells.
+# Read the whole text.
 
 _SYSTEM_POD = lazy_regex(r"(?:etcd|kube-(?:apiserver|controller-manager|scheduler|proxy)|coredns)-[a-z0-9]")
 """A pod that is in kube-system, and so are those that were listed with it."""
 _INSTALLED = lazy_regex(r"\bhelm [^\n|;&]{0,300}?\s(?:--namespace[ =]|-n[ =])([a-z0-9][a-z0-9-]*)")
-"""The namespace of a release, where nothing else tells one."""
+"""The namespace of a release, used if the text names no other."""
 _CONSEQUENCES = ("BackOff", "Unhealthy")
-"""Reasons of events that do not say why: a line of the same text may."""
+"""Event reasons that give no cause; a line of the same text may."""
 LEADING = ("Ingress", "Service", "NetworkPolicy")
-"""Kinds at which a trouble is reported of which only sentences tell."""
+"""Kinds on which a problem is reported that only prose describes."""
 _UNSERVED = lazy_regex(r"^\s*Endpoints:\s+<none>", re.M)
 
 
 def read_text(text: str, *, now: Instant | None, written: Instant, namespace: str = "", alone: bool = True) -> Pasted:
     """Read a text. `now` None: derive it from the text, or else take `written`. `namespace` is that of objects without one.
 
-    `alone`: there is nothing else to read, so that lines of no known form are the log of a pod that is not known.
+    `alone`: there is nothing else to read, so that lines of no known form are the log of an unknown pod.
     """
     found = list(blocks(text))
     out = Pasted(now if now is not None else printing_time(text, found, written))
@@ -316,15 +317,15 @@ def read_text(text: str, *, now: Instant | None, written: Instant, namespace: st
                     statement.obj["metadata"]["namespace"] = "kube-system"
         statements += read
     statements += [Statement(1, e) for e in settle_names([s.obj for s in statements], out.named)]
-    # A row without a namespace is in that of the only one that the text speaks of.
+    # A row without a namespace is in the only namespace that the text mentions.
     named = {c.namespace for c in out.commands if c.namespace}
     is_told = any(s.obj["metadata"].get("namespace") for s in statements)
     out.objects = merge(statements, namespace or (named.pop() if len(named) == 1 and not is_told else ""))
     if any(name_of(o) != UNNAMED for o in out.objects):
-        # What somebody means to create is no subject beside what exists.
+        # An object that the user only intends to create is not a subject beside existing ones.
         out.objects = [o for o in out.objects if name_of(o) != UNNAMED or o["kind"] == "Event" or o.get("status")]
     if bare := [o for o in out.objects if o["kind"] == "NetworkPolicy" and "spec" not in o]:
-        # A policy whose rules were not seen would seem to allow nothing.
+        # A policy whose rules were not read would seem to allow nothing.
         out.objects = [o for o in out.objects if o not in bare]
         out.listed.pop(POLICIES, None)
     out.objects = without_waiting(out.objects)

@@ -1,4 +1,4 @@
-"""What stands between the outputs: quoted messages of events, errors of clients, and the states that people tell."""
+"""The prose between outputs: quoted event messages, client errors, and object states that the user describes."""
 
 import re
 from collections.abc import Iterable, Iterator, Sequence
@@ -19,11 +19,11 @@ from quorate.sources.kubectl_text.content import base_name
 from quorate.sources.kubectl_text.events import event, is_kubelet_line, pod_in
 from quorate.sources.kubectl_text.fields import kind_named, new_object, of_kind
 
-# Messages of events that were copied without their row: the words tell who wrote them, and why.
+# Event messages copied without their row: the wording identifies the source and the reason.
 
 
 class Writer(NamedTuple):
-    """What the row of a message would have said. `kind` is that of the object that it is about."""
+    """The source and reason that a message's row would have had. `kind` is that of its subject."""
 
     words: str
     reason: str
@@ -84,7 +84,7 @@ _PULL = lazy_regex(
     r"(?:Error response from daemon: |rpc error: .{0,200}?)"
     r"(?:manifest for (?P<image>\S+) not found|failed to resolve reference \"(?P<reference>[^\"]+)\")"
 )
-"""What a program says that pulls an image, and is no kubelet: the kubelet will get the same answer."""
+"""Image pull errors from programs other than the kubelet, which will get the same response."""
 _PATTERNS = tuple((lazy_regex(writer.words), writer) for writer in _WRITERS)
 _ANY = lazy_regex("|".join(re.sub(r"\?P<\w+>", "?:", writer.words) for writer in _WRITERS))
 PASSED = lazy_regex(
@@ -99,18 +99,18 @@ PASSES = lazy_regex(
     r"(?:an? |one |two |about |around |~)?(?:few|couple of|minute|\d+)\b(?![^.]*\b(?:again|return|comes? back|restart))",
     re.I,
 )
-"""A sentence by which what is quoted near it is over within minutes."""
+"""A sentence saying that a nearby quoted message clears within minutes."""
 _WAITING = lazy_regex(
     r"(?P<name>[a-z0-9]+(?:-[a-z0-9]+)*-(?=[a-z]*\d)[a-z0-9]+)\b[`'\"*]* (?:pod )?"
     r"(?:(?:is|are|gets?|keeps?|stays?|remains?) (?!running|ready|up|fine|ok)"
     r"|hangs?\b|stuck\b|can(?:'t|not| not)\b|fails?\b|(?:doesn't|does not|won't) )"
 )
-"""The pod of which a sentence says that it is in trouble, before it quotes the message."""
+"""The pod that a sentence describes as failing, before it quotes the message."""
 _CUT = lazy_regex(r"(?:(\d+) )?nodes?(?:\(s\))? (had .*)", re.S)
-"""The scheduler's words without their beginning, as people put them into titles."""
+"""Scheduler messages without their beginning, as users put them in titles."""
 LONGEST = 4000
 AGE = "1m"
-"""So long ago a message without its row was written at least: somebody has read and copied it since."""
+"""The minimum age of a message without its row: the user has read and copied it since."""
 
 
 _WELL = lazy_regex(
@@ -119,7 +119,7 @@ _WELL = lazy_regex(
     r"(?! (?:locally|before|until|on|in|with))",
     re.I,
 )
-"""Somebody asks about the message of a probe although nothing is amiss: it is left over from the start."""
+"""The user asks about a probe message although all is healthy: it is left over from startup."""
 
 
 def copied_messages(lines: Iterable[str], about: Obj | None, now: Instant) -> list[Obj]:
@@ -154,7 +154,7 @@ def copied_messages(lines: Iterable[str], about: Obj | None, now: Instant) -> li
 
 
 def _parse_message(line: str) -> tuple[Writer, str, str] | None:
-    """Return who wrote the message in a line, the message, and the name of its object if it tells it; None if there is none."""
+    """Return the source of the message in a line, the message, and its object's name if given; None if there is none."""
     if (pull := _PULL.match(line.strip("` "))) is not None:
         line = f'Failed to pull image "{pull["image"] or pull["reference"]}": {line.strip("` ")}'
     found = _ANY.search(line[:LONGEST])
@@ -162,7 +162,7 @@ def _parse_message(line: str) -> tuple[Writer, str, str] | None:
         return None
     message = line[found.start() :]
     if line[: found.start()].endswith("`"):
-        message = message.partition("`")[0]  # the sentence goes on behind what it quotes
+        message = message.partition("`")[0]  # the sentence continues after the quotation
     message = message.strip().rstrip("`*'")
     for pattern, writer in _PATTERNS:
         match = pattern.match(message)
@@ -172,7 +172,7 @@ def _parse_message(line: str) -> tuple[Writer, str, str] | None:
     return None
 
 
-# What kubectl or Helm printed because the API server refused a change of an object that the text shows.
+# What kubectl or Helm printed because the API server rejected a change to an object that the text shows.
 
 _FORMS = (
     lazy_regex(r'error when evicting (?P<kind>pod)s?[/ ]"(?P<name>[^"]+)"[^:]*: (?P<message>.+)'),
@@ -183,14 +183,14 @@ _WEBHOOK = lazy_regex(
     r'failed calling webhook "[^"]+": .*?https://(?P<name>[a-z0-9-]+)\.(?P<namespace>[a-z0-9-]+)\.svc.*'
 )
 _CALL = lazy_regex(r'\bPost "?https://(?P<name>[a-z0-9-]+)\.(?P<namespace>[a-z0-9-]+)\.svc[:/]\S*\?timeout=\d+s\b.+')
-"""The API server tells the server of a webhook its time limit in this way."""
+"""The timeout parameter that the API server passes to a webhook."""
 _FORWARD = lazy_regex(r"error forwarding port (\d+) to pod .*(?:[Cc]onnection refused|actively refused)")
 
 
 _PINGED = lazy_regex(r"^PING \S+ \(([\d.]+)\)", re.M)
 _SILENT = "no servers could be reached"
 _HANGS = lazy_regex(r"\bhangs\b|\btimes out\b", re.I)
-"""How people tell it who did not wait for the end of nslookup."""
+"""How users describe an nslookup that they interrupted."""
 _ANSWERED = lazy_regex(
     r"^Server:\s+((?:10|172|192\.168|100)\.[\d.]+)\nAddress(?: 1)?:.*\n+(?:Non-authoritative answer:\n)?Name:", re.M
 )
@@ -202,9 +202,9 @@ _CHANGE = lazy_regex(r"^-[ \t]*(?P<key>[\w.-]+): *(?P<old>\S.*)\n\+[ \t]*(?P=key
 
 
 def refusals(blocks: Iterable[Block], objects: Iterable[Obj], now: Instant) -> Iterator[Obj]:
-    """Yield an event for each object whose change was refused, with the last message. The lines are then no log.
+    """Yield an event for each object whose change was rejected, with the last message. Those lines are then not a log.
 
-    If a diff in the text has a single change, a second event says it.
+    If a diff in the text has a single change, a second event carries it.
     """
     blocks = list(blocks)
     existing = list(objects)
@@ -237,7 +237,7 @@ def refusals(blocks: Iterable[Block], objects: Iterable[Obj], now: Instant) -> I
                 block.is_understood = True
     services = {spec_of(o).get("clusterIP"): o for o in existing if o["kind"] == "Service"}
     for block in blocks:
-        # The address of a Service answers no ping, and need not.
+        # A Service IP does not answer pings, and need not.
         pinged = set(_PINGED.findall(block.text))
         if pinged and pinged <= services.keys():
             block.is_understood = True
@@ -265,7 +265,7 @@ def _owner(kind: APIResource, name: str, objects: Iterable[Obj]) -> Obj | None:
 
 
 def _lookups(text: str) -> tuple[str, str] | None:
-    """Return what lookups tell together of which some are answered and some time out: a reason and a message."""
+    """Return the reason and message implied by DNS lookups of which some succeed and some time out."""
     answered = _ANSWERED.search(text) if _SILENT in text or _HANGS.search(text) else None
     if answered is None:
         is_unheard = _SILENT in text and _DNS_RUNS.search(text) and not _POLICIES.search(text)
@@ -285,13 +285,13 @@ def _lookups(text: str) -> tuple[str, str] | None:
 
 
 def _is_beside(address: str, text: str) -> bool:
-    """Whether the text names another pod of the same range, of which each node mostly has one."""
+    """Whether the text names another pod in the same CIDR, which usually means the same node."""
     near = re.escape(address.rpartition(".")[0])
     return re.search(rf"\bpod(?:'s)? ip\W{{1,4}}(?!{re.escape(address)}\b){near}\.\d+\b", text, re.I) is not None
 
 
 def _forwarded(blocks: Iterable[Block], known: dict[tuple[str, str], Obj]) -> Obj:
-    """Return the object that a `kubectl port-forward` of the text names; a pod that is not known if there is none."""
+    """Return the object that a `kubectl port-forward` of the text names; an unknown pod if there is none."""
     lines = (line for block in blocks for line in block.lines if "port-forward" in line)
     for command in (*(b.command for b in blocks), *map(parse_command, lines)):
         if command is not None and command.verb == "port-forward" and command.names:
@@ -300,7 +300,7 @@ def _forwarded(blocks: Iterable[Block], known: dict[tuple[str, str], Obj]) -> Ob
     return new_object("Pod", UNNAMED, "default")
 
 
-# What sentences say of the state of objects, where tables show an earlier one or none: "the volume is Released".
+# Object states from prose, where tables show an earlier state or none: "the volume is Released".
 
 _RELEASED = lazy_regex(
     r"\b(?:persistent ?volumes?|volumes?|pvs?)\b[^.\n]{0,60}"
@@ -315,20 +315,20 @@ _READY = lazy_regex(
 
 
 _OF_CRON_JOB = lazy_regex(r"-(?:1[4-9]\d{8}|2[4-9]\d{6})-[a-z0-9]{5}$")
-"""What the pods of a CronJob have behind its name: the time of the run, and five characters."""
+"""The suffix of a CronJob's pod names: the time of the run, and five characters."""
 _PROXIES = (
     (lazy_regex(r"\bistio\b", re.I), "istio-proxy"),
     (lazy_regex(r"\blinkerd\b", re.I), "linkerd-proxy"),
     (lazy_regex(r"\bcloud[ _-]?sql[ _-]?(?:auth[ _-])?proxy\b", re.I), "cloud-sql-proxy"),
     (lazy_regex(r"\bdapr\b", re.I), "daprd"),
 )
-"""What a text says of the proxy beside the work of a pod, and the name of that container."""
+"""Mentions of a sidecar proxy, and the name of its container."""
 
 
 def tell_done(objects: Sequence[Obj], text: str) -> None:
-    """Name the containers of pods of a CronJob that run on in part, if the text speaks of a proxy: only the work ends by itself.
+    """Name the containers of partly running CronJob pods if the text mentions a proxy: only the job container exits.
 
-    A table only counts them, and pods of Jobs have no readiness probes as a rule: who is not ready has ended.
+    A table only counts containers, and Job pods rarely have readiness probes, so one that is not ready has exited.
     """
     proxy = next((name for words, name in _PROXIES if words.search(text)), "")
     for pod in objects if proxy else ():
@@ -347,7 +347,7 @@ def tell_done(objects: Sequence[Obj], text: str) -> None:
 
 
 def tell_ready(objects: Sequence[Obj], text: str) -> None:
-    """Set the only pod that events tell of ready if a sentence says that it is so still, in spite of the probe that fails."""
+    """Mark the only pod known from events as ready if a sentence says so, despite its failing probe."""
     pods = of_kind(objects, "Pod")
     if len(pods) != 1 or not _READY.search(text):
         return
@@ -359,9 +359,9 @@ def tell_ready(objects: Sequence[Obj], text: str) -> None:
 
 
 def tell_phases(objects: Sequence[Obj], text: str) -> None:
-    """Set the phases of the only volume and the only claim, if a sentence says that it is released, and that the claim waits.
+    """Set the phases of the only PV and the only PVC if a sentence says that they are Released and Pending.
 
-    The tables of such a text show how it was before the claim was deleted.
+    The tables in such a text show the state before the PVC was deleted.
     """
     volumes = of_kind(objects, "PersistentVolume")
     claims = of_kind(objects, "PersistentVolumeClaim")

@@ -40,7 +40,7 @@ WIDE_HEADERS = (
     "REFRESH INTERVAL",
     "LAST SYNC",
 )
-"""Headers of two words. Other spaces separate columns, also where a copy has kept only one of them."""
+"""Headers of two words. Other spaces separate columns, also where copying has kept only one of them."""
 _HEADER = lazy_regex("|".join(WIDE_HEADERS) + r"|\S+")
 _LINE = lazy_regex(r"[A-Z][A-Z0-9 %/():._+↑↓-]*$")
 _TELLING = frozenset(("NAME", "OBJECT", "CONTAINER", "REASON"))
@@ -104,7 +104,7 @@ def _by_spaces(header: Header, line: str) -> list[str] | None:
     return [cell.replace("_(", " (").replace("_ago)", " ago)").replace("_over_", " over ") for cell in cells]
 
 
-# Rows of kubectl's tables without their header, as `| grep` leaves them: the form of the cells tells the columns.
+# Rows of kubectl's tables without their header, as `| grep` leaves them: the cell formats identify the columns.
 
 _NAME = r"(?:[a-z]+(?:\.[a-z0-9.]+)?/)?[a-z0-9][a-z0-9.-]*"
 _AGE = r"(?:\d+[ydhms])+"
@@ -133,15 +133,15 @@ _ROWS = tuple(
         # nodes
         rf"(?P<NAME>{_NAME})\s+(?P<STATUS>(?:Not)?Ready(?:,SchedulingDisabled)?)\s+(?P<ROLES>[a-z][\w,-]*|{_NONE})\s+"
         rf"(?P<AGE>{_AGE})\s+(?P<VERSION>v\d\S+){_TAIL}",
-        # deployments, stateful sets, jobs
+        # deployments, statefulsets, jobs
         rf"(?P<NAME>{_NAME})\s+(?P<READY>\d+/\d+)\s+(?P<UP_TO_DATE>\d+)\s+(?P<AVAILABLE>\d+)\s+(?P<AGE>{_AGE}){_TAIL}",
         rf"(?P<NAME>{_NAME})\s+(?P<COMPLETIONS>\d+/\d+)\s+(?P<DURATION>{_AGE})\s+(?P<AGE>{_AGE}){_TAIL}",
         rf"(?P<NAME>{_NAME})\s+(?P<READY>\d+/\d+)\s+(?P<AGE>{_AGE})(?:\s+\S+\s+\S+)?",
-        # daemon sets, replica sets
+        # daemonsets, replicasets
         rf"(?P<NAME>{_NAME})\s+(?P<DESIRED>\d+)\s+(?P<CURRENT>\d+)\s+(?P<READY>\d+)\s+(?P<UP_TO_DATE>\d+)\s+(?P<AVAILABLE>\d+)\s+"
         rf"(?P<NODE_SELECTOR>\S+)\s+(?P<AGE>{_AGE}){_TAIL}",
         rf"(?P<NAME>{_NAME})\s+(?P<DESIRED>\d+)\s+(?P<CURRENT>\d+)\s+(?P<READY>\d+)\s+(?P<AGE>{_AGE}){_TAIL}",
-        # claims, volumes
+        # PVCs, PVs
         rf"(?P<NAME>{_NAME})\s+(?P<STATUS>Pending|Bound|Lost|Terminating)\s+"
         rf"(?:(?P<VOLUME>\S+)\s+(?P<CAPACITY>\d[\d.]*[A-Za-z]*)\s+(?P<ACCESS_MODES>R\w+(?:,R\w+)*)\s+)?"
         rf"(?:(?P<STORAGECLASS>[a-z][a-z0-9.-]*)\s+)?(?:<unset>\s+)?(?P<AGE>{_AGE}){_TAIL}",
@@ -156,7 +156,7 @@ _ROWS = tuple(
     )
 )
 _CUT_EVENT = lazy_regex(rf"\s{{2,}}{_EVENT}$")
-"""A row behind the end of the message above it."""
+"""A row that follows the previous message on the same line."""
 _COLUMNS = {"CLUSTER_IP": "CLUSTER-IP", "EXTERNAL_IP": "EXTERNAL-IP", "PORT_S": "PORT(S)", "UP_TO_DATE": "UP-TO-DATE"}
 _HINT = lazy_regex(
     rf"(?:^|\s){_AGE}(?:\s|$)|\b(?:Normal|Warning)\s| ago\s|\s(?:Running|Pending|Succeeded|Failed|Unknown)\s"
@@ -177,7 +177,7 @@ def parse_bare_row(line: str) -> dict[str, str] | None:
     return cells
 
 
-# Rows of `kubectl get` as objects, with the fields that the columns tell.
+# Rows of `kubectl get` as objects, with the fields that the columns give.
 
 Cells = dict[str, str]
 
@@ -222,7 +222,7 @@ AMBIGUOUS = frozenset((("DESIRED", "CURRENT"), ("READY", "AGE"), ("STATUS", "AGE
 
 
 def kind_of_table(columns: tuple[str, ...], requested: APIResource | None = None) -> APIResource | None:
-    """Return the resource whose table has these columns, else what was `requested`; None if neither tells."""
+    """Return the resource whose table has these columns, else what was `requested`; None if both fail."""
     found = next(((needed, name) for needed, name in KINDS if all(column in columns for column in needed)), None)
     if found is None or (requested is not None and found[0] in AMBIGUOUS):
         return requested
@@ -463,7 +463,7 @@ def _certificate_request(out: Obj, cells: Cells, now: Instant) -> None:
 
 SERVING = "kubernetes.io/kubelet-serving"
 FIRST_METRICS = 5 * MINUTE
-"""So long an autoscaler may have no value yet."""
+"""How long a new autoscaler may have no metrics."""
 READERS: dict[str, Callable[[Obj, Cells, Instant], None]] = {
     "Pod": _pod,
     "Deployment": _deployment,
@@ -504,7 +504,7 @@ CUSTOM_KINDS = (
 )
 """Columns that only the table of one kind has, most specific first. Flux shows Kustomizations and its sources in the same way."""
 CONDITION_STATES = ("True", "False", "Unknown")
-"""What stands under the name of a condition, where other tables have counts."""
+"""Values in a condition's column, where other tables have counts."""
 
 
 def custom_row(name: str, cells: dict[str, str], now: Instant) -> Obj | None:
@@ -540,7 +540,7 @@ def custom_row(name: str, cells: dict[str, str], now: Instant) -> Obj | None:
 
 
 def _api_service(name: str, cells: dict[str, str]) -> Obj:
-    """Return an APIService: "False (MissingEndpoints)" stands under AVAILABLE."""
+    """Return an APIService: "False (MissingEndpoints)" is under AVAILABLE."""
     value, _, reason = cells["AVAILABLE"].partition(" ")
     namespace, slash, server = cells["SERVICE"].partition("/")
     version, _, group = name.partition(".")

@@ -1,4 +1,4 @@
-"""What people tell of a trouble, and the settings that they show with it: together these name a cause that no message names.
+"""Match a user's description of a problem, and the settings shown with it, to a cause that no message names.
 
 Reads the files of told/:
 
@@ -17,9 +17,9 @@ from quorate.kube.regexes import lazy_regex
 
 FOLDER = Path(__file__).with_name("told")
 LONGEST = 20_000
-"""Characters of a text in which it is looked for: people tell what is wrong before they paste whole logs."""
+"""The number of characters searched: users describe the problem before they paste whole logs."""
 SHORT = 4000
-"""Characters of a text in which all that is shown belongs together."""
+"""In a text up to this many characters, everything shown is related."""
 _SENTENCE = lazy_regex(r"(?:[#>*-]+ )?[A-Za-z][A-Za-z']*,?(?: [^\s=]+){4}")
 
 
@@ -35,7 +35,7 @@ class ToldTrouble(Section):
     example: str = ""
 
     def told_in(self, text: str) -> tuple[str, ...]:
-        """Return the parts of a text that tell it, one for each expression; none if the text does not."""
+        """Return the matching parts of a text, one for each expression; none if it does not match."""
         found = []
         for pattern in listed(self.all):
             match = _search(pattern, text)
@@ -44,7 +44,7 @@ class ToldTrouble(Section):
             found.append(" ".join(match[0].split()))
         if any(_search(pattern, text) for pattern in listed(self.none)):
             return ()
-        # In pages of output each common word stands somewhere.
+        # Pages of output contain every common word somewhere.
         is_told = len(found) == 1 or len(text) <= SHORT or any(_search(p, _sentences(text)) for p in listed(self.all))
         return tuple(found) if is_told else ()
 
@@ -66,7 +66,7 @@ def _search(pattern: str, text: str) -> re.Match[str] | None:
 
 @lru_cache(maxsize=4)
 def told_trouble(text: str) -> tuple[ToldTrouble, tuple[str, ...]] | None:
-    """Return the first trouble that a text tells, with the parts that do; None if it tells none."""
+    """Return the first problem that a text describes, with the matching parts; None if there is none."""
     if not text:
         return None
     beginning = text[:LONGEST]

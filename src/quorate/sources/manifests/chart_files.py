@@ -73,7 +73,7 @@ def unpacked(package: Package) -> Files:
             content = stream.read(MAX_CHART + 1)
         if len(content) <= MAX_CHART:
             with tarfile.open(fileobj=BytesIO(content), mode="r:") as tar:
-                members = [m for m in tar if m.isfile() and not m.name.endswith("/.helmignore")]  # it has been applied
+                members = [m for m in tar if m.isfile() and not m.name.endswith("/.helmignore")]  # already applied
                 if len(members) <= MAX_FILES and sum(member.size for member in members) <= MAX_CHART:
                     return {_name_of(m): file.read() for m in members if (file := tar.extractfile(m))}
     except (OSError, EOFError, zlib.error, tarfile.TarError) as error:
@@ -82,7 +82,7 @@ def unpacked(package: Package) -> Files:
 
 
 def _name_of(member: tarfile.TarInfo) -> str:
-    """As helm reads it."""
+    """Return the name as Helm reads it."""
     return posixpath.normpath(member.name.replace("\\", "/").partition("/")[2])
 
 
@@ -112,7 +112,7 @@ def write_files(files: Files, folder: Path) -> None:
 
 
 def mapping_in(text: str | bytes) -> Obj:
-    """Return the YAML mapping of a text; {} if it has none. Helm says what is wrong with it."""
+    """Return the YAML mapping of a text; {} if it has none. Helm reports any errors in it."""
     try:
         value = go_yaml.load(text)
     except go_yaml.YamlError:

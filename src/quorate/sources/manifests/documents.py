@@ -23,13 +23,13 @@ class ManifestError(QuorateError):
 
 
 class NotAnObjectError(ManifestError):
-    """A YAML document is not a Kubernetes object. `is_meant`: it is meant to be one, but lacks its name or the like."""
+    """A YAML document is not a Kubernetes object. `is_meant`: it is intended as one, but lacks e.g. a name."""
 
     is_meant = False
 
 
 def manifests_in(text: str, source: str = "<text>", *, strict: bool = True) -> list[Manifest]:
-    """Return the objects of a text. Raises ManifestError; unless `strict`, not for documents that are no objects."""
+    """Return the objects of a text. Raises ManifestError; unless `strict`, not for documents that are not objects."""
     objects, others = documents_in(text, source)
     if strict and others:
         raise others[0]
@@ -37,7 +37,7 @@ def manifests_in(text: str, source: str = "<text>", *, strict: bool = True) -> l
 
 
 def documents_in(text: str, file: str) -> tuple[list[Manifest], list[NotAnObjectError]]:
-    """Return (the objects of a text, what is wrong with its other documents). Raises ManifestError if it is no YAML."""
+    """Return (the objects of a text, the errors in its other documents). Raises ManifestError for invalid YAML."""
     objects, others = [], []
     templates = [(0, ""), *((text.count("\n", 0, m.start()) + 1, m[1]) for m in TEMPLATE.finditer(text))]
     try:
@@ -71,7 +71,9 @@ def complete(objects: Sequence[Manifest], others: Sequence[NotAnObjectError] = (
     """Return the objects. Raises ManifestError if a document that is meant to be one is not, or the next has replaced it."""
     for error in (error for error in others if error.is_meant):
         raise error
-    for place in (m.unseparated for m in objects if m.unseparated and not m.template):  # few may edit the chart
+    for place in (
+        m.unseparated for m in objects if m.unseparated and not m.template
+    ):  # most users cannot edit the chart
         raise ManifestError(f"{place}: --- is missing above this object; kubectl would drop the one before")
     return list(objects)
 

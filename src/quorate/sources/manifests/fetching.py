@@ -1,4 +1,4 @@
-"""Get a chart that is only referred to: from the user's folders of charts, from the cache, or by `helm pull`."""
+"""Fetch a referenced chart: from --charts-dir, from the cache, or with `helm pull`."""
 
 import json
 import os
@@ -22,7 +22,7 @@ from quorate.system.cache import cache_key, load, store
 
 VERSION = lazy_regex(r"v?(\d+)\.(\d+)\.(\d+)(-[\w.-]+)?(\+[\w.-]+)?")
 ARCHIVE = lazy_regex(r"(.+?)[-@](v?\d+\.\d+\.\d+.*|sha256-\w+)\.tgz")
-"""What `helm pull` calls a file: the chart's name, and its version or digest."""
+"""The file name that `helm pull` uses: the chart's name, and its version or digest."""
 WELL_FORMED = {
     "name": r"\w[\w.-]*(/\w[\w.-]*)*",
     "repository": r"(@|alias:)\w[\w.-]*|[a-z][\w+]*://([^\s/@\[\]]+@)?([\w.-]+|\[[\da-f:]+\])(:\d{1,5})?(/[!-~]*)?",
@@ -38,7 +38,7 @@ kind: List"""
 
 @dataclass(frozen=True, slots=True)
 class FetchedChart:
-    """A chart and its version. `note` says what was taken if the reference leaves a choice; else it is ""."""
+    """A chart and its version. `note` says which version was chosen if the reference allows several; else it is ""."""
 
     package: Package
     version: str
@@ -51,7 +51,7 @@ _dead_hosts: dict[str, str] = {}
 
 
 def fetch_chart(reference: ChartReference, options: RenderOptions) -> FetchedChart:
-    """Return the chart. Nothing is asked of the network for an exact version that is at hand. Raises RenderError."""
+    """Return the chart. An exact version that is available locally needs no network. Raises RenderError."""
     for field, pattern in WELL_FORMED.items():
         if not re.fullmatch(pattern, value := getattr(reference, field)):
             raise RenderError(f"the {field} of a chart cannot be {_without_password(value)!r}")
@@ -101,7 +101,7 @@ def _fetched(reference: ChartReference, package: Package, version: str, where: s
 
 
 def _choose(reference: ChartReference, versions: list[str]) -> str:
-    """Return the version that helm would take of these; "" if none fits."""
+    """Return the version that helm would choose among these; "" if none fits."""
     wanted = reference.version.removeprefix("v")
     for version in sorted(versions, key=lambda version: version != reference.digest.replace(":", "-")):
         if version == reference.digest.replace(":", "-") or wanted in (v := version.removeprefix("v"), v.split("+")[0]):
@@ -150,7 +150,7 @@ def _listing(folder: str, changed: float) -> dict[str, list[tuple[str, Path]]]:
 def _in_folders(reference: ChartReference, folders: tuple[str, ...]) -> dict[str, list[Path]]:
     """Return the paths of each version of a chart. An archive does not say where it is from, but its subfolder may.
 
-    Those below the repository's host or name count alone. Those below another host never do.
+    Those under the repository's host or name take precedence. Those under another host are ignored.
     """
     words = set(re.split(r"[/:@]", reference.repository))
     by_score: dict[int, dict[str, list[Path]]] = defaultdict(lambda: defaultdict(list))
@@ -228,7 +228,7 @@ def _pull(reference: ChartReference, allow_exec: bool) -> tuple[str, bytes]:
         if not added:
             variables["HELM_REPOSITORY_CONFIG"] = os.path.join(folder, "none")
         if reference.plain_http and not (is_loopback or allow_exec):
-            # A repository must not have credentials sent in the clear. Without any entry helm would ask the key chain.
+            # Never send credentials in clear text. Without an entry, helm would query the keychain.
             write_files({"config.json": b'{"auths": {"none": {}}}'}, Path(folder))
             variables |= {"HELM_REGISTRY_CONFIG": os.path.join(folder, "config.json"), "DOCKER_CONFIG": folder}
 
@@ -270,7 +270,7 @@ def _added_repository(repository: str) -> Obj:
 
 
 def _check_reachable(scheme: str, host: str) -> None:
-    """Ask each host once, through the user's proxy: helm would wait for minutes, for each chart. Raises RenderError."""
+    """Probe each host once, through the user's proxy: helm would wait for minutes, for each chart. Raises RenderError."""
     from http.client import HTTPException
     from ssl import SSLError
     from urllib import request

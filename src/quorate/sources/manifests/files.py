@@ -32,13 +32,13 @@ def read_bytes(path: Path, limit: int = -1) -> bytes:
 
 @cache
 def read_once(stream: BinaryIO) -> bytes:
-    """Return all of standard input, also when the input is read a second time."""
+    """Return all of standard input; it is cached for later reads."""
     return stream.read()
 
 
 @contextmanager
 def as_if_written(contents: Mapping[Path, bytes]) -> Iterator[None]:
-    """Let all threads read these contents in place of those of the files. So edits are tried before a file is touched."""
+    """Make all threads read these contents instead of the files, so that edits are tested before any file is touched."""
     _edited.update((os.path.realpath(path), content) for path, content in contents.items())
     try:
         yield
@@ -111,6 +111,6 @@ def replace_texts(files: Sequence[tuple[ManifestFile, str]], others: Sequence[Ma
 def _copy_rights(source: Path, target: Path) -> None:
     status = source.stat()
     if os.name == "posix":
-        with suppress(PermissionError):  # only root may give a file away
+        with suppress(PermissionError):  # only root may change a file's owner
             os.chown(target, status.st_uid, status.st_gid)
     target.chmod(stat.S_IMODE(status.st_mode))

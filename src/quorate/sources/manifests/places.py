@@ -1,4 +1,4 @@
-"""Where the user makes a fix: in the manifest, in the kustomize patch that sets the field, or in the values of a chart."""
+"""Where a fix belongs: in the manifest, in the kustomize patch that sets the field, or in the values of a chart."""
 
 import re
 from collections.abc import Callable, Iterator, Sequence
@@ -58,9 +58,9 @@ def changed_paths(old: Any, new: Any) -> Iterator[tuple[Key, ...]]:
 def patch_with(
     manifest: Manifest, paths: Sequence[tuple[Key, ...]], texts: Texts
 ) -> tuple[ValuesPlace, list[str]] | None:
-    """Return the last kustomize patch that sets one of these fields, and the keys in the object of what it holds.
+    """Return the last kustomize patch that sets one of these fields, and the object path of its content.
 
-    These are none for a strategic merge patch. Of a JSON patch the place is that of the operation's value.
+    The path is empty for a strategic merge patch. For a JSON patch, the location is that of the operation's value.
     """
     for at in reversed([at for place in manifest.patches for at in _patches_at(place, manifest, texts)]):
         patch = value_in(texts(at.file), at.line, at.path)
@@ -103,7 +103,7 @@ def _leads_to(keys: Sequence[str], path: Sequence[Key], tree: Any) -> bool:
 
 
 def with_lines(findings: Sequence[Finding], given: Evidence) -> list[Finding]:
-    """Return the findings, each with the line that its fix changes as its place, or the nearest that is written yet."""
+    """Return the findings, each located at the line that its fix changes, or the nearest existing one."""
     texts = cache(lambda file: decode(read_bytes(Path(file))) if Path(file).is_file() else "")
     # To parse each file again would take a fifth of an audit whose proofs are in the cache.
     entry = cache_key("lines", str(Path.cwd()), given.source, given.environment)
@@ -148,7 +148,7 @@ def _paths_of_named(tree: Any, name: str) -> Iterator[tuple[Key, ...]]:
 
 
 def _in_template(finding: Finding, texts: Texts) -> Finding:
-    """A template is no YAML, so its line is the first that names the kind, or a kind."""
+    """A template is not YAML, so use the first line that names this kind, or any kind."""
     text = "" if is_written(finding.place) else texts(finding.place)
     found = re.search(rf"(?m)^kind: *{re.escape(finding.subject.kind)}\b", text) or re.search("(?m)^kind:", text)
     return replace(finding, place=f"{finding.place}:{len(text[: found.end()].splitlines())}") if found else finding

@@ -1,4 +1,4 @@
-"""Run the programs that render manifests. Their input may be a stranger's, so each is confined."""
+"""Run the programs that render manifests. Their input is untrusted, so each is confined."""
 
 import os
 import signal
@@ -35,7 +35,7 @@ KEPT = (
 )
 """The variables that a program, or the version manager that starts it, needs to run at all."""
 NO_NETWORK = dict.fromkeys(("HTTP_PROXY", "HTTPS_PROXY", "http_proxy", "https_proxy"), "http://127.0.0.1:0")
-"""A proxy that refuses at once."""
+"""A proxy that refuses every connection."""
 NO_CLUSTER = {"KUBECONFIG": os.devnull, "KUBERNETES_SERVICE_HOST": "", "HELM_KUBEAPISERVER": ""}
 TRUST = Fix("If you trust the repository, pass --allow-exec")
 
@@ -80,7 +80,7 @@ def locate(*names: str) -> str:
 
 
 def installed(*names: str) -> str:
-    """Return what changes when one of these programs is replaced, for a key of the cache."""
+    """Return a fingerprint of the installed programs, for a cache key."""
     found = []
     for name in names:
         with suppress(RenderError):
@@ -106,7 +106,7 @@ def run(
 ) -> str:
     """Return the output of a program. It has no terminal and no cluster. Every thread may call this. Raises RenderError.
 
-    cwd           never among a stranger's files: there they tell a version manager, such as asdf, which program to start
+    cwd           never an untrusted folder: its files can make a version manager, such as asdf, start another program
     environment   further variables
     network       it gets all of the user's variables, for proxies and credential helpers: never let it evaluate templates
     """
@@ -192,7 +192,7 @@ def _error_in(printed: bytes) -> str:
 
 
 def side_by_side(function: Callable[[T], R], items: Iterable[T], threads: int = 4) -> list[R]:
-    """Return the results in order, from threads. Ctrl-C or an exception kills all programs that are running."""
+    """Run the calls in threads and return the results in order. Ctrl-C or an exception kills all running programs."""
     from concurrent.futures import ThreadPoolExecutor
 
     with ThreadPoolExecutor(threads) as pool:

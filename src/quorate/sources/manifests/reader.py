@@ -78,7 +78,7 @@ def evidence_of(documents: Sequence[Manifest], source: str = "", namespace: str 
 
 
 def _scale_to_minimum(objects: Indexer) -> frozenset[ObjectRef]:
-    """Do what the autoscalers will. The manifest of an autoscaled workload should have no replicas, which apply would reset."""
+    """Set replicas to the autoscalers' minimum. An autoscaled workload's manifest should omit replicas, which apply would reset."""
     scaled = set()
     for autoscaler in objects.list("horizontalpodautoscalers.autoscaling"):
         spec = spec_of(autoscaler)

@@ -51,7 +51,7 @@ kind: MissingChart
 metadata: {name: {{ quote .Chart.Name }}}
 chart: {{ quote .Chart.Description }}
 values: {{ omit .Values "global" | toJson }}"""
-"""The template of a dependency that cannot be had. So helm tells whether it is on, under which alias, and with which values."""
+"""A stub template for an unavailable dependency. It shows whether that is enabled, its alias and its values."""
 
 
 def render(chart: Chart, values: Obj | None = None) -> list[Manifest | NotJudged]:
@@ -77,14 +77,16 @@ def render(chart: Chart, values: Obj | None = None) -> list[Manifest | NotJudged
             obj["metadata"]["namespace"] = chart.namespace
         file = f"{chart.path or chart.reference}/{template.partition('/')[2]}".removeprefix("./")
         source = chart.place if chart.place and not os.path.isfile(file) else file
-        own = [] if chart.reference else [f"{source}: {warning}" for warning in warnings]  # nobody edits a pulled one
+        own = (
+            [] if chart.reference else [f"{source}: {warning}" for warning in warnings]
+        )  # a pulled chart is not edited
         manifests.append(Manifest(source, obj, warnings=(*notes, *own), template=template, chart=chart))
         notes = ()
     return [*manifests, *missing]
 
 
 def objects_of(rendered: Iterable[Manifest | NotJudged]) -> list[Manifest]:
-    """Leave out what is not judged."""
+    """Drop the objects that are not judged."""
     return [item for item in rendered if isinstance(item, Manifest)]
 
 
@@ -92,7 +94,7 @@ def release_name(chart: Chart) -> str:
     """Return the name of the release; by default that of the chart."""
     file = Path(chart.reference.name if chart.reference else chart.path).resolve().name
     name = re.sub(r"[-:]v?\d[^/]*$|\.tgz$", "", file).lower()
-    return chart.release or re.sub(r"[^a-z0-9.]+", "-", name).strip("-.")  # a folder may have a name that helm refuses
+    return chart.release or re.sub(r"[^a-z0-9.]+", "-", name).strip("-.")  # a folder may have a name that helm rejects
 
 
 def files_of(chart: Chart) -> Files:
@@ -101,7 +103,7 @@ def files_of(chart: Chart) -> Files:
 
 
 def values_given(chart: Chart) -> list[bytes]:
-    """Return the texts of a release's values, the weakest first. Raises RenderError."""
+    """Return the texts of a release's values, lowest precedence first. Raises RenderError."""
     loaded = _LoadedChart(chart)
     if chart.default_values:
         loaded.load()
@@ -123,7 +125,7 @@ class _LoadedChart:
         self._subcharts = 0
         path = Path(os.path.abspath(chart.path))
         work_tree = next((folder for folder in (path, *path.parents) if (folder / ".git").exists()), None)
-        # Outside of a repository, what the command line names is the user's own.
+        # Outside a repository, paths on the command line are trusted.
         self._root = Path(chart.options.root or work_tree or (path.parent if chart.place else path.anchor))
 
     def load(self) -> Package:
@@ -148,7 +150,7 @@ class _LoadedChart:
         return [files[n] if n in files else read_file(within(Path(self.chart.path, n), self._root)) for n in names]
 
     def not_judged(self, stand_in: Obj) -> NotJudged:
-        """Return the dependency that has this stand-in. Raises RenderError for a chart of the command line."""
+        """Return the dependency that has this stub. Raises RenderError for a chart of the command line."""
         chart, name = self.chart, stand_in["chart"]
         cause = self.missing[name]
         if not chart.place:
@@ -238,7 +240,7 @@ def _cached(loaded: _LoadedChart, texts: list[bytes], values: Obj | None) -> Obj
             elif len(notes) < MAX_RETRIES and (needless := _needless(files, error.reason, bool(chart.place))):
                 files[needless[0]] = b""
                 notes.append(f"rendered without {needless[1]}")
-            elif loaded.missing and "execution error at" not in error.reason:  # else the chart asks for a value
+            elif loaded.missing and "execution error at" not in error.reason:  # else the chart requires a value
                 raise next(iter(loaded.missing.values())) from None  # it needs their named templates or defaults
             else:
                 raise RenderError(error.reason, error.next_step or (FAILED if chart.place else None)) from None
@@ -297,7 +299,7 @@ def _template(files: Files, values: list[bytes], arguments: list[str]) -> str:
 
 
 def _needless(files: Files, error: str, may_lack_secrets: bool) -> tuple[str, str] | None:
-    """Return a template that no verdict needs, and that the error names or a named one includes; and what it makes."""
+    """Return a template that no verdict needs and that the error names (or that includes it), and what it creates."""
     names = re.findall(r"(?<![\w./-])[\w.-]+/((?:charts/[\w.-]+/)*templates/[\w./-]+)", error)
     included = re.findall(rb'BasePath "/([\w./-]+)"', files.get(names[0], b"")) if names else []
     names += [f"{names[0].rpartition('templates/')[0]}templates/{name.decode()}" for name in included]
@@ -352,7 +354,7 @@ def _post_rendered(objects: list[Any], post_renderer: str) -> list[Any]:
 
 
 def _stateful(loaded: _LoadedChart, texts: list[bytes]) -> Stateful:
-    """Tell from its name, values and files whether a chart that was not rendered has a stateful workload."""
+    """Infer from its name, values and files whether a chart that was not rendered has a stateful workload."""
     chart = loaded.chart
     if _surely_stateful(chart.reference.name if chart.reference else Path(chart.path).name, [*map(mapping_in, texts)]):
         return "yes"
@@ -373,14 +375,14 @@ def _servers() -> set[str]:
 
 
 def _surely_stateful(name: str, values: Sequence[Obj]) -> bool:
-    """Whether a chart is called like a server with data, or its values ask for one or for a StatefulSet.
+    """Whether a chart is named like a data store, or its values ask for one or for a StatefulSet.
 
-    A PVC does not tell: it may have a cache, or be for the resources of an operator, which are judged by themselves.
+    A PVC is not enough: it may hold a cache, or be for an operator's resources, which are judged separately.
     """
     if name.endswith("operator"):
         return False
     images = images_where(lambda entry: entry.storage.holds_data and not entry.storage.only_in_volumes)
-    # Many charts only work with a server, and are called after it: PRODUCT-webhook.
+    # Many charts only work with a server, and are named after it: PRODUCT-webhook.
     product = re.sub(r"(-(k8s|stack|single|standalone|cluster|ha|distributed))+$", "", name)
     subcharts = [key for own in values for key in own if value_at(own, (key, "enabled")) is True]
     return (

@@ -145,7 +145,7 @@ def _child(node: Node, key: Key) -> tuple[Node, Node] | None:
 
 
 def line_of(text: str, line: int, path: Sequence[Key]) -> tuple[int, int]:
-    """Follow a path in the document at a line, also into a text of YAML. Return (how many keys are there, the last one's line).
+    """Follow a path in the document at a line, also into a text of YAML. Return (how many keys exist, the last one's line).
 
     Raises EditError.
     """
@@ -175,7 +175,7 @@ def line_start(text: str, offset: int) -> int:
 
 
 def line_end(text: str, offset: int) -> int:
-    """Return the offset of the line break, "\\n" or "\\r\\n", or the end of the text."""
+    """Return the offset of the line break, "\\n" or "\\r\\n", or of the end of the text."""
     end = text.find("\n", offset)
     return len(text) if end < 0 else end - 1 if end > offset and text[end - 1] == "\r" else end
 
@@ -189,13 +189,13 @@ def begins_line(text: str, offset: int) -> bool:
 
 
 def indentation(text: str, offset: int) -> str:
-    """Return the blanks with which the line begins."""
+    """Return the line's leading whitespace."""
     line = text[line_start(text, offset) : line_end(text, offset)]
     return line[: len(line) - len(line.lstrip())]
 
 
 def dash_of(text: str, item: Node) -> int:
-    """Return the offset of the "-" before an item of a block list. Comments may stand between them."""
+    """Return the offset of the "-" before an item of a block list. Comments may be between them."""
     end = item.start
     while end > 0:
         start = line_start(text, end)
@@ -294,7 +294,7 @@ def _literal(value: Any) -> list[str]:
 
 
 def style_of(text: str, root: Node, newline: str, is_json: bool) -> Style:
-    """Return the style that is the most frequent in a document."""
+    """Return the most frequent style in a document."""
     if is_json:
         return Style(newline, json_indent=indentation(text, root.children[0].start) if root.children else "")
     nodes = list(root.walk())
@@ -412,7 +412,7 @@ class Editor:
             self._replace_lines(start, node, f" {anchor}{head}".rstrip(), below, column(text, key.start))
 
     def _replace_lines(self, start: int, node: Node, head: str, below: Sequence[str], columns: int) -> None:
-        """A comment behind a value of one line stays on that line."""
+        """A trailing comment on a one-line value stays on that line."""
         end = line_end(self.text, node.end)
         comment = self.text[node.end : end] if "\n" not in self.text[start : node.end] else ""
         self._edits.append((start, end, head + comment + self.style.below(below, columns)))
@@ -431,7 +431,7 @@ class Editor:
             inserted = style.below(lines, columns).lstrip() + style.newline + " " * columns
             return self._edits.append((start, start, inserted))
         end = line_end(text, end)
-        # Comments that are indented further belong to what stands above them.
+        # Comments that are indented further belong to the node above them.
         comments = re.compile(rf"(\r?\n {{{columns + 1},}}#[^\r\n]*)*").match(text, end)
         end = comments.end() if comments else end
         return self._edits.append((end, end, style.below(lines, columns)))
@@ -454,7 +454,7 @@ class Editor:
             self._edits.append((end, end, "".join(f",{gap}{one}" for one in written)))
 
     def _remove(self, node: Node, spans: Sequence[tuple[int, int]], position: int) -> None:
-        """Remove an entry or item that is not the only one, with the comment behind it."""
+        """Remove an entry or item that is not the only one, with its trailing comment."""
         text = self.text
         start, end = spans[position]
         following = spans[position + 1][0] if position + 1 < len(spans) else None
@@ -462,7 +462,7 @@ class Editor:
             start, end = (start, following) if following is not None else (spans[position - 1][1], end)
         elif begins_line(text, start) and line_start(text, start):
             start, end = len(text[: line_start(text, start) - 1].removesuffix("\r")), line_end(text, end)
-        else:  # the first entry of an item, behind its dash
+        else:  # the first entry of an item, after its dash
             end = line_end(text, end)
             end = following if following is not None and not text[end:following].strip() else end
         self._edits.append((start, end, ""))

@@ -1,4 +1,4 @@
-"""ApplicationSets of Argo CD: the Applications that their generators and templates make (applicationset/ of Argo CD 3.5)."""
+"""ApplicationSets of Argo CD: the Applications that their generators and templates produce (applicationset/ of Argo CD 3.5)."""
 
 import json
 import re
@@ -199,7 +199,7 @@ def _flat(parameters: Obj) -> dict[str, str]:
 
 
 def _pruned(value: Obj) -> Obj:
-    """Return it without empty fields, which do not override others."""
+    """Drop empty fields, which do not override others."""
     items = ((key, _pruned(item) if isinstance(item, dict) else item) for key, item in value.items())
     return {key: item for key, item in items if item}
 

@@ -48,7 +48,7 @@ def find(repository: Repository) -> Declared:
 
 
 def application_set(manifest: Manifest, context: Context) -> Declared:
-    """Declare the Applications of each generator. One that needs a server does not keep the others from it."""
+    """Declare the Applications of each generator. One that needs a server does not block the others."""
     generated = ApplicationSet(manifest, context.repository, _clusters(context))
     for generator in spec_of(manifest.obj).get("generators") or ():
         try:
@@ -113,7 +113,7 @@ def _clusters(context: Context) -> list[Obj]:
 
 
 def _environment(destination: Obj, context: Context) -> str | None:
-    """Return the cluster's name; None for that in which Argo CD runs."""
+    """Return the cluster's name; None for the one in which Argo CD runs."""
     name, server = destination.get("name"), str(destination.get("server") or "").rstrip("/")
     if name == IN_CLUSTER["name"] or server.startswith("https://kubernetes.default") or not (name or server):
         return None
@@ -158,7 +158,7 @@ class _Source:
         return self._kustomize(folder) if has_kustomization else self._directory(root, folder)
 
     def _expanded(self, text: object) -> str:
-        """Return a value with the variables of Argo CD's build environment."""
+        """Return a value with Argo CD's build environment variables expanded."""
         variables = {
             "ARGOCD_APP_NAME": name_of(self.manifest.obj),
             "ARGOCD_APP_NAMESPACE": self.namespace,

@@ -17,7 +17,7 @@ from quorate.sources.repository.units import is_workload, key_of
 from quorate.sources.repository.walk import Visit
 
 DEFAULT = "default"
-"""Beside other environments, that of what belongs to none of them, and of a chart with its own values."""
+"""The name, among other environments, for what belongs to none of them and for a chart with its default values."""
 MAX_SHARING = 8
 """With more environments than this, the folder is a collection of examples, and a workload beside them is judged once."""
 GENERIC = frozenset(("overlays", "overlay", "environments", "envs", "env", "clusters", "stages"))
@@ -32,7 +32,7 @@ class _Entry:
 
     @cached_property
     def keys(self) -> frozenset[tuple[str, ...]]:
-        """What it defines, by which it is named."""
+        """The keys that it defines, from which it is named."""
         return self.visits[0].unit.defines or _keys(self.visits[:1])
 
     @cached_property
@@ -55,7 +55,7 @@ def sort_into_environments(visits: Sequence[Visit]) -> dict[str, list[Visit]]:
             environments.setdefault(visit.environment, []).append(visit)
         else:
             entries.setdefault(visit.lineage[0], _Entry()).visits.append(visit)
-    if environments:  # beside others, the cluster in which Argo CD runs has a name too, as has the only one of Flux
+    if environments:  # among several, the cluster in which Argo CD runs gets a name too, as does Flux's only cluster
         has_flux = any(v.unit.name.startswith("Kustomization/") for group in environments.values() for v in group)
         parents = ("Application/",) if has_flux else ("Application/", "Kustomization/")
         managing = {v.lineage[0] for v in visits if v.unit.name.startswith(parents)}
@@ -67,7 +67,7 @@ def sort_into_environments(visits: Sequence[Visit]) -> dict[str, list[Visit]]:
     for name, group in _split(unreferenced).items():
         if _keys(group) or any(item.stateful != "no" for visit in group for item in visit.not_judged):
             environments[f"{name} ({UNREFERENCED})" if name else UNREFERENCED] = group
-        else:  # these are no environment, and no part of another
+        else:  # these are neither an environment nor part of one
             first = environments.setdefault(next(iter(environments), ""), [])
             first += [replace(visit, manifests=[], selected=[]) for visit in group]
     return environments
@@ -96,13 +96,13 @@ def _split(entries: Sequence[_Entry]) -> dict[str, list[Visit]]:
 
 
 def _names_of_variants(entries: Sequence[_Entry]) -> dict[_Entry, str]:
-    """Name those that define the same workload by where their paths part: db/overlays/dev is "dev" beside db/overlays/prod."""
+    """Name those that define the same workload by where their paths diverge: db/overlays/dev is "dev" beside db/overlays/prod."""
     by_key: dict[tuple[str, ...], list[_Entry]] = {}
     for entry in entries:
         for key in sorted(entry.keys):
             by_key.setdefault(key, []).append(entry)
     names: dict[_Entry, str] = {}
-    # The name among the variants with most workloads in common counts, as long as it tells them apart.
+    # The name among the variants with most workloads in common counts, as long as it distinguishes them.
     for variants, _ in Counter(tuple(variants) for variants in by_key.values() if len(variants) > 1).most_common():
         common = GENERIC.union(set.intersection(*(set(entry.parts) for entry in variants)))
         paths = [[part for part in entry.parts if part not in common] for entry in variants]
@@ -116,9 +116,9 @@ def _names_of_variants(entries: Sequence[_Entry]) -> dict[_Entry, str]:
 
 
 def with_context(selected: Sequence[Manifest], everything: Sequence[Manifest]) -> list[Manifest]:
-    """Return the selected objects, and what is needed to judge them, so that a part has the findings that the whole has.
+    """Return the selected objects with the context needed to judge them, so that a part has the same findings as the whole.
 
-    A PodDisruptionBudget or Service comes with the workloads that it selects, and they with it.
+    A PDB or Service is included with the workloads that it selects, and vice versa.
     """
     chosen = set(map(id, selected))
     workloads = [m for m in everything if is_workload(m.obj)]
@@ -147,7 +147,7 @@ def _belongs_to(obj: Obj, other: Obj) -> bool:
 
 
 def _selecting(selectors: Sequence[Manifest], workloads: Sequence[Manifest]) -> Iterator[tuple[Manifest, Manifest]]:
-    """The labels of an operator's pods are not known yet, so its resource goes with what names it."""
+    """The labels of an operator's pods are not known yet, so its resource is included with the objects that name it."""
     for manifest in selectors:
         selector = mapping_at(manifest.obj, "spec", "selector")
         selector = {"matchLabels": selector} if manifest.obj["kind"] == "Service" else selector

@@ -44,7 +44,7 @@ GENERIC_FOLDERS = (
     "config",
     "setup",
 )
-"""They are no part of the name of a cluster."""
+"""These are not part of a cluster's name."""
 BUILD_FIELDS = ("targetNamespace", "namePrefix", "nameSuffix", "commonMetadata", "images", "patches")
 
 
@@ -64,7 +64,7 @@ def find(repository: Repository) -> Declared:
 
 
 def _bootstrapped(repository: Repository) -> Iterator[tuple[Path, Manifest]]:
-    """Yield the folders of clusters, each with its Kustomization: that of flux bootstrap, or the one that flux-operator makes."""
+    """Yield the folders of clusters, each with its Kustomization: that of flux bootstrap, or the one that flux-operator creates."""
     roots = []
     for file in (f for f in repository.files if f.suffix == ".yaml" and any(repository.findall('sync[:"]', [f]))):
         documents = [m.obj for m in repository.manifests(file)]
@@ -96,7 +96,7 @@ def _cluster(repository: Repository, folder: Path, root: Manifest) -> Unit:
 
     def render() -> Rendered:
         overlay = Overlay(repository, folder)
-        with suppress(RenderError):  # flux build will say what is wrong
+        with suppress(RenderError):  # flux build will report the error
             if repository.file_of(root) in overlay.reads and repository.mentions(overlay.reads, ["postBuild"]):
                 built = (m for m in overlay.build() if isinstance(m, Manifest))
                 return [m for m in built if full_name(m.obj) == full_name(root.obj)] or [root]
@@ -107,7 +107,7 @@ def _cluster(repository: Repository, folder: Path, root: Manifest) -> Unit:
 
 
 def _implied(repository: Repository, unit: Unit, taken: set[str | None]) -> Unit:
-    """Kustomizations in clusters/NAME are those of a cluster, even if the repository does not say how it begins."""
+    """Kustomizations in clusters/NAME are those of a cluster, even if the repository has no bootstrap files."""
     own = path_of(unit.name)
     inside = (
         f for f in (own, *own.parents) if f.parent.name == "clusters" and f.parent.is_relative_to(repository.root)
@@ -157,7 +157,7 @@ def _build(spec: Obj, folder: Path) -> str:
 
 
 def _marked_if_encrypted(found: Manifest | NotJudged) -> Manifest | NotJudged:
-    """flux build masks the values of an encrypted Secret, and removes the key by which it is known."""
+    """flux build masks the values of an encrypted Secret, and removes the key that identifies it."""
     if isinstance(found, Manifest) and found.obj["kind"] == "Secret" and re.search(MASKED, str(found.obj)):
         return replace(found, obj={**found.obj, "sops": {}})
     return found
@@ -182,7 +182,7 @@ def _variables(
         known |= data_of(source.obj) if source else {}
         if source is None or INCOMPLETE in annotations_of(source.obj):
             absent.append(ref)
-    # Settings with defaults are what a required ConfigMap is there for. A Secret rarely has them.
+    # A required ConfigMap exists to override defaults. A Secret rarely does.
     has_settings = any(ref["kind"] == "ConfigMap" and not ref.get("optional") for ref in absent)
     unknown = {name: None for name, default in uses if absent and (has_settings or not default)}
     values = unknown | known | inline
@@ -200,7 +200,7 @@ def _variables(
 
 
 def resource_set(manifest: Manifest, _: Context) -> Declared:
-    """Name a ResourceSet of flux-operator whose templates may make a workload."""
+    """Name a ResourceSet of flux-operator whose templates may create a workload."""
     if re.search("HelmRelease|Kustomization|StatefulSet|[sS]torage", str(spec_of(manifest.obj))):
         step = Fix("Audit the output of flux-operator build resourceset")
         yield NotJudged(

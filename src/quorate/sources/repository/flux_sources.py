@@ -14,7 +14,7 @@ from quorate.sources.repository.units import Context
 SOURCES = "source.toolkit.fluxcd.io"
 GENERATOR = ("source.extensions.fluxcd.io", "ArtifactGenerator")
 BOOTSTRAP = "flux-system"
-"""The namespace of Flux, and the name of the source and of the Kustomization with which a cluster begins."""
+"""The namespace of Flux, and the name of the source and of the Kustomization that bootstrap a cluster."""
 
 
 def source_of(context: Context, owner: Manifest, ref: Obj) -> Manifest:
@@ -27,7 +27,7 @@ def source_of(context: Context, owner: Manifest, ref: Obj) -> Manifest:
 
 
 def folder_of(context: Context, owner: Manifest, ref: Obj, path: str) -> Path:
-    """Return what a path in a source is in this repository. Raises RenderError if the source is another one."""
+    """Map a path in a source to this repository. Raises RenderError if the source is another repository."""
     kind, namespace = ref.get("kind", ""), ref.get("namespace") or namespace_of(owner.obj)
     if kind == "ExternalArtifact":
         return _in_artifact(context, owner, ref["name"], path)

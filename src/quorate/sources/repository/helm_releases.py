@@ -58,7 +58,7 @@ def helm_release(manifest: Manifest, context: Context) -> Iterator[Unit]:
 
 
 def refusal(chart: Chart, reason: str, next_step: Fix = NEXT_STEP) -> RenderError:
-    """Return the error for a release that is not judged. It is rendered only to tell whether it is stateful."""
+    """Return the error for a release that is not judged. It is rendered only to determine whether it is stateful."""
     try:
         has_data = any(is_stateful(m.obj) for m in objects_of(render(chart)))
     except RenderError as error:  # it may require the unknown values
@@ -102,7 +102,7 @@ def _chart(manifest: Manifest, context: Context) -> Chart:
 
 
 def _with_values(chart: Chart, obj: Obj, context: Context) -> tuple[Chart, str, list[str]]:
-    """Return the chart with valuesFrom and values, which of them are too unknown to judge it, and what is assumed."""
+    """Return the chart with valuesFrom and values, the unknown ones that prevent a verdict, and the assumptions."""
     own = field_at(obj, "spec", "values")
     layers: list[Obj] = []
     targets, unknown, assumed = [], [], []

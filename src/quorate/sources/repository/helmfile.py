@@ -79,7 +79,7 @@ def _states(repository: Repository, root: Path) -> Iterator[tuple[StateReader, S
             for state in reader.states(file) if file not in reader.reads else ():
                 covered.add(state.file)
                 yield reader, state
-    # Beside others, `default` counts only if it is written out. Without values it is often there to fail.
+    # Among others, `default` counts only if it is explicit. Without values it often exists only to fail.
     has_values = defined.get(DEFAULT, {})
     for state in default_states:
         is_meant = has_values and (isinstance(state, State) or any(has_values.values()))
@@ -96,7 +96,7 @@ def _units(repository: Repository, root: Path) -> Iterator[Unit]:
             if isinstance(state, State)
             else [_unreadable(reader, state.file, state.error)]
         )
-        # A file without releases is no manifest either.
+        # A file without releases is not a manifest either.
         name = repository.shown(state.file)
         for unit in units or [Unit(name, name, list, frozenset(reader.reads))]:
             yield replace(unit, environment=environment)
@@ -129,7 +129,7 @@ def _releases(reader: StateReader, state: State) -> Iterator[Unit]:
 
 
 def _place(repository: Repository, release: Obj, used: set[str]) -> str:
-    """Return the line with the release's name; the first line if a template has made the name."""
+    """Return the line with the release's name; the first line if a template generated the name."""
     shown = repository.shown(release["file"])
     with suppress(RenderError):
         text = repository.text(release["file"])
@@ -196,7 +196,7 @@ def _by_helmfile(state: State, release: Obj) -> Fix:
 
 
 def _is_prepared(state: State, release: Obj, files: list[Path]) -> bool:
-    """Whether a `prepare` hook may make the chart or the values: one that names them, or that of a local chart's release."""
+    """Whether a `prepare` hook may create the chart or the values: one that names them, or that of a local chart's release."""
     own, shared = (
         [hook for hook in mappings_in(spec.get("hooks")) if "prepare" in (hook.get("events") or ())]
         for spec in (release, state.spec)

@@ -1,6 +1,6 @@
 """Read a helmfile for one environment: its parts, bases, nested helmfiles and release templates, as helmfile 1.5 does.
 
-A state file can name commands, so helmfile sees none without --allow-exec. It evaluates each template alone.
+A state file can name commands, so helmfile is not given one without --allow-exec. It evaluates each template alone.
 """
 
 import glob
@@ -174,14 +174,16 @@ class StateReader:
             raise NeedsExecError(f"only helmfile itself can read {re.sub('://[^/]*@', '://', pattern)}")
         path = state.resolve(pattern)
         files = [self.repository.root]
-        for part in path.relative_to(self.repository.root).parts:  # in one step, links could multiply the matches
+        for part in path.relative_to(
+            self.repository.root
+        ).parts:  # expanded in one step, links could multiply the matches
             files = sorted({self.repository.resolve(f, name) for f in files for name in glob.glob(part, root_dir=f)})
         if not files and handler.get("missingFileHandler", "Error") == "Error":
             raise RenderError(f"{self.repository.shown(path)} does not exist")
         return [inner for file in files for inner in (sorted(file.glob("*.y*ml*")) if file.is_dir() else [file])]
 
     def _built(self, file: Path) -> Iterator[State | FailedState]:
-        """Leave it all to helmfile, which also fetches remote files and runs `prepare` hooks."""
+        """Delegate to helmfile, which also fetches remote files and runs `prepare` hooks."""
         command = [
             "helmfile",
             "build",

@@ -28,18 +28,18 @@ FIELD = lazy_regex(r"\{\{ *\.(Release|Environment)\.(Name|Namespace) *\}\}")
 OWN_WORDS = (
     r'^helmfile.*error calling tpl: (template: )?(stringTemplate:)?|executing "stringTemplate" |at <[^>]{100,}>: '
 )
-"""What an error of helmfile says about the way in which we pass it a template."""
+"""The parts of a helmfile error that describe how we pass it the template."""
 STAND_INS = {
     "env": 'printf "%.0s"',
     "requiredEnv": f'printf "{PREFIX}variable%.0s"',
     "fetchSecretValue": f'printf "{PREFIX}secret%.0s"',
     "expandSecretRefs": "default dict",
 }
-"""What is called instead of the functions that read the user's variables and secrets."""
+"""Replacements for the functions that read the user's variables and secrets."""
 
 
 class NeedsExecError(RenderError):
-    """What it is made of may run commands, or read more than the repository."""
+    """The source may run commands, or read outside the repository."""
 
     def __init__(self, reason: str) -> None:
         super().__init__(reason, TRUST)
@@ -47,7 +47,7 @@ class NeedsExecError(RenderError):
 
 @dataclass(frozen=True, slots=True)
 class Templates:
-    """Evaluates the templates of a helmfile. `assumed` collects what a result rests on."""
+    """Evaluates the templates of a helmfile. `assumed` collects the assumptions behind a result."""
 
     repository: Repository
     assumed: set[str] = field(default_factory=set)
@@ -123,7 +123,7 @@ def _encoded(text: str) -> str:
 
 
 def _evaluated(text: str, data: Obj, folder: Path, variables: dict[str, str]) -> str:
-    """The result is the name of a release, in Base64: helmfile must not take it for hooks or references to secrets."""
+    """The result is the name of a release, in Base64: helmfile must not mistake it for hooks or references to secrets."""
     state = (
         f"{{{{ $text := b64dec {_encoded(text)} }}}}{{{{ $data := b64dec {_encoded(json.dumps(data, ensure_ascii=False))} }}}}"
         '\nreleases: [{chart: a/a, name: "x{{ tpl $text (fromYaml $data) | b64enc }}"}]'

@@ -28,7 +28,7 @@ MARGIN = 8
 
 
 def programs(repository: Repository) -> Iterator[Unit]:
-    """Yield the .jsonnet files that may make Kubernetes objects, and that no other imports."""
+    """Yield the .jsonnet files that may produce Kubernetes objects, and that no other imports."""
     found = {f: Program(repository, f) for f in repository.unclaimed() if f.suffix == ".jsonnet"}
     imported = {read for file, program in found.items() for read in program.reads if read != file}
     for file, program in found.items():

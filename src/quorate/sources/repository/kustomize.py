@@ -1,7 +1,7 @@
 """Build a kustomization in a copy that has only the files it refers to, and find where each object is written.
 
 Every reference is rewritten to a file of the copy, so kustomize reads nothing else, fetches nothing and runs nothing.
-What cannot be had is left out and named, and the rest is built.
+Unavailable references are skipped and reported, and the rest is built.
 """
 
 import json
@@ -140,7 +140,7 @@ class Overlay:
         place = self._repository.shown(file or folder)
         own = self._kustomizations[folder] = {}
         self._components.update([folder] if written.get("kind") == "Component" else ())
-        fields = {key.casefold(): key for key in written}  # Go takes a key in any case
+        fields = {key.casefold(): key for key in written}  # Go matches keys in any case
         try:
             charts = self._charts(folder, {field: written[key] for field, key in fields.items()}, place)
             for field, key in fields.items():
@@ -202,7 +202,7 @@ class Overlay:
         return "./" + os.path.relpath(file, folder)
 
     def _as_file(self, folder: Path, text: str) -> str:
-        """Return the name of a file with this text. Where a field takes either, kustomize may read a text as a path."""
+        """Return the name of a file with this text. Where a field accepts either, kustomize may read a text as a path."""
         self._inline[folder / (name := f"inline-{len(self._inline)}.quorate.yaml")] = text.encode()
         return name
 
@@ -379,7 +379,7 @@ class Overlay:
         return [*(self._located(obj, name, line, included) for obj, name, line in orjson.loads(stored)), *left_out]
 
     def _is_also_written(self, manifest: Manifest) -> bool:
-        """We tell charts of common CRDs and kustomize does not, so people write such objects themselves."""
+        """We pass common CRDs to charts and kustomize does not, so users write such objects by hand."""
         kind, name = manifest.obj["kind"], name_of(manifest.obj)
         files = (file for file in self._resources if is_custom(manifest.obj) and kind in self._repository.kinds(file))
         return any(
@@ -452,7 +452,7 @@ class Overlay:
 
 
 def built_from(obj: Obj, candidates: Sequence[Manifest]) -> Manifest | None:
-    """Return the document from which an object was built. Its name may have got a prefix, a suffix or a variable's value."""
+    """Return the document from which an object was built. Its name may have a prefix, a suffix or a variable's value."""
 
     def likeness(manifest: Manifest) -> tuple[bool, int, bool]:
         name, namespace = name_of(manifest.obj), manifest.obj["metadata"].get("namespace")
@@ -477,7 +477,7 @@ def _fetched(url: str, options: RenderOptions) -> list[Manifest]:
         if stored is None:
             with TemporaryDirectory() as folder:
                 write_files({KUSTOMIZATIONS[0]: orjson.dumps({"resources": [url]})}, Path(folder))
-                # SSH logs in with the user's keys wherever the base, or a base of that, tells it to.
+                # SSH would use the user's keys on any host that the base, or one of its bases, names.
                 protocols = "http:https" + ":ssh" * options.allow_exec
                 variables = {"GIT_TERMINAL_PROMPT": "0", "GIT_ALLOW_PROTOCOL": protocols}
                 stored = run([*kustomize_command(), "."], cwd=folder, network=True, environment=variables).encode()

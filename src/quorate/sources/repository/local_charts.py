@@ -1,4 +1,4 @@
-"""Charts of the repository that no release refers to, each with its files of values for environments."""
+"""Charts of the repository that no release refers to, each with its per-environment values files."""
 
 import re
 from collections.abc import Iterator
@@ -13,7 +13,7 @@ from quorate.sources.repository.tree import CHART, FileError, Repository, mappin
 from quorate.sources.repository.units import Rendered, Unit
 
 VALUES = r"(?:.*[-_./])?(?:values|env|envs|environments?|stages|clusters)[-_./].*ya?ml"
-"""The path of a file of values, from the chart or from the folder that has both."""
+"""The path of a values file, from the chart or from the folder that has both."""
 OWN = r"(templates|charts|crds|ci|tests?|files|values)/|[^/]+$"
 NO_ENVIRONMENT = r"^(templates|charts|crds|ci|tests?|files)/|secret|schema|example|sample|\.enc\."
 
@@ -32,12 +32,12 @@ def chart_files(repository: Repository, folder: Path) -> frozenset[Path]:
 
 
 def is_of_chart(repository: Repository, chart: Path, file: Path) -> bool:
-    """Whether a file below a chart is a part of it. Below a chart at the root lies all the rest, too."""
+    """Whether a file under a chart is part of it. A chart at the root has the whole repository under it."""
     return chart not in repository.possible_roots or bool(re.match(OWN, file.relative_to(chart).as_posix()))
 
 
 def local_charts(repository: Repository) -> Iterator[Unit]:
-    """Yield a unit for each file of values of each chart, except libraries and subcharts."""
+    """Yield a unit for each values file of each chart, except libraries and subcharts."""
     unclaimed = repository.unclaimed()
     charts = {file.parent: chart_files(repository, file.parent) for file in unclaimed if file.name == CHART}
     inner = {f.parent for chart, files in charts.items() for f in files if f.name == CHART and f.parent != chart}

@@ -107,7 +107,7 @@ def _may_be_manifest(file: Path) -> bool:
 
 
 def _is_meant(text: str) -> bool:
-    """Whether a text is meant for Kubernetes. Talos, Ansible and kind have a kind, but no metadata or spec beside it."""
+    """Whether a text is intended for Kubernetes. Talos, Ansible and kind have a kind, but no metadata or spec beside it."""
     keys = set(re.findall(r"""^(?:\{? {0,4}["'])?(\w+)["']?:""", text, re.MULTILINE))
     head = keys & {"apiVersion", "kind"}
     return bool(head and (keys & {"metadata", "spec", "items"} or keys == head))

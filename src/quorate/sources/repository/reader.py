@@ -11,7 +11,7 @@ from quorate.sources.manifests.documents import ManifestError
 from quorate.sources.manifests.reader import evidence_of, read_manifests
 
 DECLARING = ("template.openshift.io/", ".fluxcd.io/", "argoproj.io/", "helm.cattle.io/", "fluxcd.controlplane.io/")
-"""Of the API groups whose objects stand for others. A file without them is read without the walk, which is slow to load."""
+"""The API groups whose objects declare others. A file without them skips the walk, which is slow to load."""
 
 
 def read_environments(
@@ -69,7 +69,7 @@ def _is_helmfile(path: str) -> bool:
 def read_changed(
     paths: Sequence[str], namespace: str, options: RenderOptions, on_progress: Callable[[str], None], root: str = ""
 ) -> list[Evidence]:
-    """Return of each environment of the repository the part that these files have a share in. Raises ManifestError."""
+    """Return the part of each environment that depends on these files. Raises ManifestError."""
     from quorate.sources.repository.reading import Reading
     from quorate.system.repository import folders_up_to_root
 

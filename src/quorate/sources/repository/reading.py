@@ -1,4 +1,4 @@
-"""One reading of a repository: the walk, its environments, and the part of them that is asked for."""
+"""One reading of a repository: the walk, its environments, and the requested part of them."""
 
 import json
 import os
@@ -30,7 +30,7 @@ from quorate.sources.repository.walk import Visit, Walk
 VARIABLE = (
     r'"(?:replicas|instances|storage|size|storageClassName|cpu|memory|name|namespace)": "[^"]*?(\$\{\w+\}|\$[A-Z_]{2,})'
 )
-"""In JSON: a placeholder of envsubst in a field that is no script."""
+"""In JSON: a placeholder of envsubst in a field that is not a script."""
 NAMED = "the command line"
 
 

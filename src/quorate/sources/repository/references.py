@@ -17,14 +17,14 @@ from quorate.sources.repository.tree import CHART, SUFFIXES, Repository
 from quorate.sources.repository.units import Context
 
 ENCRYPTED = ("ENC[", "**SOPS**")
-"""How a value begins that SOPS has encrypted, in a file and in the output of flux build."""
+"""The prefix of a SOPS-encrypted value, in a file and in the output of flux build."""
 URL = r"""(?:url|repoURL)["']?: *["']?([^\s"']+)"""
 
 
 def look_up(context: Context, group: str, kind: str, namespace: str, name: str) -> Manifest | None:
     """Return an object of the environment; else that of the whole repository, unless several differ.
 
-    The latter is for a part of a repository, and for what is applied by hand to bootstrap a cluster.
+    The latter is for a part of a repository, and for what is applied manually to bootstrap a cluster.
     """
     if found := context.get(kind, namespace, name):
         return found
@@ -54,7 +54,7 @@ def _decoded(text: str) -> str:
 
 
 def as_yaml(value: Obj) -> str:
-    """Return JSON that Go's YAML parser accepts: it refuses the surrogate pairs by which emoji are escaped."""
+    """Return JSON that Go's YAML parser accepts: it rejects the surrogate pairs that escape emoji."""
     return json.dumps(value, ensure_ascii=False)
 
 
@@ -80,7 +80,7 @@ def checkout_of(repository: Repository, manifest: Manifest, url: str, path: str 
     if url and _project(url) in {*remotes, root.name.lower()}:
         return root
     above = [folder for folder in reversed(repository.file_of(manifest).parents) if folder.is_relative_to(root)]
-    if url:  # what the user has pointed at may be the copy of a repository within another
+    if url:  # the given folder may be a repository nested in another
         given = [folder for folder in above if folder != root and folder in (*repository.scope, Path.cwd())]
         own = [] if _names_itself(repository) else [root]
         # Every repository has a root, but few have a chart there.
@@ -121,7 +121,7 @@ def values_place(place: str, *path: str | int) -> ValuesPlace | None:
 def components_of(repository: Repository, folder: Path, spec: Obj) -> list[str]:
     """Return the components that an object adds to a kustomization, relative to its folder. Raises RenderError."""
     paths = [repository.resolve(folder, name) for name in spec.get("components") or ()]
-    # Without "./", kustomize may take a folder's name for a URL.
+    # Without "./", kustomize may mistake a folder name for a URL.
     return [
         "./" + os.path.relpath(path, folder)
         for path in paths

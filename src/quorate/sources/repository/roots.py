@@ -1,4 +1,4 @@
-"""Where to begin among folders, overlays and charts whose objects refer to other folders of the repository."""
+"""Find the entry points among folders, overlays and charts whose objects refer to other folders of the repository."""
 
 from collections import Counter
 from pathlib import Path

@@ -1,4 +1,4 @@
-"""Which part of a repository is asked for: by --only, or by the files that have changed."""
+"""The selected part of a repository: by --only, or by changed files."""
 
 import re
 from collections.abc import Collection, Iterable, Sequence
@@ -41,7 +41,7 @@ class Selection:
             self._words += [] if repository.manifests(file) or file.name in KUSTOMIZATIONS else [file.name]
 
     def _glob(self, pattern: str) -> str:
-        """A path that exists is taken from the working directory, if it is more than a name."""
+        """An existing path is relative to the working directory, unless it is a bare name."""
         path = Path(pattern).resolve()
         if ("/" in pattern or pattern == ".") and path.exists() and path.is_relative_to(self._repository.root):
             return re.sub(r"([*?[])", r"[\1]", f"/{self._relative(path)}/").replace("/./", "/") + "*"
@@ -62,7 +62,7 @@ class Selection:
         return [file for file in files if file in self._changed or (self._globs and self.matches(self._relative(file)))]
 
     def has_unit(self, unit: Unit, environment: str | None) -> bool:
-        """Whether all of a unit is asked for, and all that it declares."""
+        """Whether a whole unit is selected, with all that it declares."""
         if self.is_all:
             return True
         name = self._relative(path_of(unit.name)) if unit.name == unit.place else unit.name
@@ -71,14 +71,14 @@ class Selection:
         )
 
     def has_input(self, unit: Unit, objects: Sequence[Manifest], not_judged: Sequence[NotJudged]) -> bool:
-        """Whether a file is asked for that may change any object of the unit, such as a patch or a file of values."""
+        """Whether a file is selected that may change any object of the unit, such as a patch or a values file."""
         written = {path_of(manifest.source) for manifest in objects if manifest.chart is None}
         if unit.origin != "rendered":
             return bool(self._has_files(path_of(item.place) for item in not_judged))
         return any(file not in written for file in self._has_files(unit.reads))
 
     def has_object(self, manifest: Manifest) -> bool:
-        """Whether an object is asked for. A changed file stands for its folder: it may configure what is beside it."""
+        """Whether an object is selected. A changed file selects its folder: it may configure its siblings."""
         if self.is_all:
             return True
         obj, file = manifest.obj, path_of(manifest.source)
@@ -86,7 +86,7 @@ class Selection:
         return file.parent in self._folders or self.matches(name, f"{obj['kind']}/{name_of(obj)}", self._relative(file))
 
     def needs(self, unit: Unit, declaring: set[str]) -> bool:
-        """Whether a unit that is not asked for as a whole must be rendered, for a part of it or as context."""
+        """Whether a unit that is not selected as a whole must be rendered, for a part of it or as context."""
         if unit.origin != "rendered" or not self._is_lazy or self._has_files(unit.reads):
             return True
         kinds = kinds_in(self._repository, unit)

@@ -26,12 +26,12 @@ CHART = "Chart.yaml"
 FOREIGN = (".git", "node_modules", "vendor")
 """Folders that are only read where something refers to them."""
 VISIBLE = (".k8s", ".kubernetes", ".helm", ".kustomize", ".manifests", ".deploy", ".argocd")
-"""The hidden folders in which applications keep their manifests. Others have those of tools, or an archive."""
+"""The hidden folders in which applications keep their manifests. Others hold tool files or archives."""
 MAX_FILE = 32 << 20
 """Bytes. The largest bundles of CustomResourceDefinitions have about 10 MB."""
 MAX_DEPTH = 100
 SMALL_FILE = 16 << 10
-"""Characters. Several tools look at each file, so these are kept."""
+"""In characters. Several tools read each file, so files up to this size are cached."""
 KIND = r"""kind["']? *[:=] *["']?(\w+)"""
 
 Ignores = tuple[tuple[str, "GitIgnoreSpec"], ...]
@@ -39,7 +39,7 @@ Ignores = tuple[tuple[str, "GitIgnoreSpec"], ...]
 
 
 class FileError(RenderError):
-    """A file is missing, too large, no regular file, or outside the repository."""
+    """A file is missing, too large, not a regular file, or outside the repository."""
 
 
 class Repository:
@@ -65,7 +65,7 @@ class Repository:
 
     @cached_property
     def files(self) -> list[Path]:
-        """Those in the scope, except what is hidden or ignored by Git."""
+        """The files in the scope, except hidden ones and those that Git ignores."""
         return list(dict.fromkeys(f for path in self.scope for f in (self.below(path) if path.is_dir() else [path])))
 
     @cached_property
@@ -75,7 +75,7 @@ class Repository:
 
     @cached_property
     def all_files(self) -> list[Path]:
-        """Those of the whole repository. Without Git its extent is a guess, so these are the files in the scope."""
+        """The files of the whole repository. Without Git its extent is a guess, so these are the files in the scope."""
         return self.below(self.root) if (self.root / ".git").exists() else self.files
 
     def unclaimed(self) -> list[Path]:
@@ -147,7 +147,7 @@ class Repository:
         return any(name_of(manifest.obj) == name for manifest in self._of_kind(kind, everywhere=False))
 
     def mapping(self, file: Path) -> Obj:
-        """Return the first document of a file; {} if it is no mapping. Never change it. Raises FileError."""
+        """Return the first document of a file; {} if it is not a mapping. Never change it. Raises FileError."""
         if file not in self._mappings:
             try:
                 value = load(self.text(file))
@@ -187,7 +187,7 @@ class Repository:
         """
         above = [str(f) for f in reversed(folder.parents) if f.is_relative_to(self.root)]
         ignores = tuple(found for parent in above for found in self._patterns(parent, ignore))
-        if self._is_ignored(str(folder) + "/", ignores):  # it was asked for all the same
+        if self._is_ignored(str(folder) + "/", ignores):  # it was requested explicitly
             ignores = ()
         return [Path(file) for file in self._walk(str(folder), hidden, ignore, ignores)]
 
@@ -249,7 +249,7 @@ def mappings_in(value: object) -> list[Obj]:
 
 
 def mapping_at(value: object, *keys: str) -> Obj:
-    """Return the mapping at a path; {} if something else is there or on the way."""
+    """Return the mapping at a path; {} if there is none."""
     return found if isinstance(found := value_at(value, keys), dict) else {}
 
 

@@ -1,4 +1,4 @@
-"""What a tool such as Flux tells the walk through a repository: where to start, and what an object declares."""
+"""The interface between a tool such as Flux and the repository walk: entry points, and what an object declares."""
 
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, field
@@ -15,7 +15,7 @@ from quorate.sources.repository.tree import KUSTOMIZATIONS, Repository
 WORKLOADS = ("StatefulSet", "Deployment")
 RELEASES = ("HelmRelease", "Application", "ApplicationSet")
 PARENT_KINDS = frozenset(("Kustomization", "Application", "ApplicationSet"))
-"""Objects of these kinds may stand for any folder of the repository."""
+"""Objects of these kinds may refer to any folder of the repository."""
 
 Rendered = Iterable[Manifest | NotJudged]
 
@@ -46,7 +46,7 @@ class Unit:
 
 
 class Context(Protocol):
-    """The surroundings of an object that declares more."""
+    """The context of an object that declares others."""
 
     @property
     def repository(self) -> Repository: ...
@@ -74,8 +74,8 @@ class Tool:
     """A way to deliver manifests.
 
     find       returns entry points. It is called again after each walk, until it returns none that is new
-    declares   by (group, kind): what such an object stands for, whoever has rendered it. It may raise RenderError.
-               If objects wait for others that are missing, the kinds that come first go on first
+    declares   by (group, kind): what such an object declares, whichever tool rendered it. It may raise RenderError.
+               If objects wait for others that are missing, the kinds that come first continue first
     """
 
     find: Callable[[Repository], Declared]

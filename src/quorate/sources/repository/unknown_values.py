@@ -1,4 +1,4 @@
-"""Values that the repository does not tell, such as encrypted ones. A placeholder is rendered in their place.
+"""Values that are unknown in the repository, such as encrypted ones. A placeholder is rendered in their place.
 
 An unknown host name or password changes no verdict. An object with an unknown number of replicas is not judged.
 """
@@ -22,25 +22,25 @@ from quorate.sources.repository.units import Rendered
 
 PREFIX = "unknown--"
 UNKNOWN = lazy_regex(rf"(?:{PREFIX}|\$\{{)([\w-]+)[^/]*$|^ENC\[")
-"""A placeholder, a variable that nothing has substituted, or what SOPS has encrypted. A registry does not say what runs."""
+"""A placeholder, an unsubstituted variable, or a SOPS-encrypted value. A registry name does not determine what runs."""
 DECISIVE = lazy_regex(
     r"(?i)(replicas?|count|instances|members|size|storage|storageClass(Name)?|accessModes?|available|topologyKey"
     r"|policy|seconds|schedule|enabled|mode|architecture|image(Name)?|repository)$"
 )
-"""Keys of objects, and of the values of charts, on which a verdict may rest."""
+"""Keys of objects, and of the values of charts, on which a verdict may depend."""
 HARMLESS = lazy_regex(r"(?i)(annotations|labels|env|ingress|routes?|service|secrets?|auth|oidc|smtp|ldap)$")
-"""Keys below which none does."""
+"""Keys below which no verdict depends on a value."""
 TYPED = (
     (r"([pP]ort|runAsUser|runAsGroup|fsGroup|supplementalGroups)$", 30_001),
     (r"(^ip|IPs?|nameservers)$", "192.0.2.1"),
     (r"(cidr|Ranges|except)$", "192.0.2.0/24"),
 )
-"""Keys for which the API server refuses the placeholder, and what it accepts."""
+"""Keys for which the API server rejects the placeholder, with a value that it accepts."""
 NEXT_STEP = Fix("Write the value into the repository without encryption, or audit the cluster")
 
 
 def placeholder(name: str) -> str:
-    """Return what stands for an unknown value. It is valid in names, labels and host names."""
+    """Return the placeholder for an unknown value. It is valid in names, labels and host names."""
     return PREFIX + (re.sub("[^a-z0-9]+", "-", name.lower())[:30].strip("-") or "value")
 
 
@@ -54,7 +54,7 @@ def leaves(value: Any, path: tuple[str, ...] = ()) -> Iterator[tuple[tuple[str, 
 
 
 def typed(value: Any, key: str = "") -> Any:
-    """Return it with numbers and addresses for the placeholders that stand for such, and without unknown requests and limits."""
+    """Return it with numbers and addresses in place of typed placeholders, and without unknown requests and limits."""
     if isinstance(value, dict):
         known = (own for own in value if own not in ("cpu", "memory") or not UNKNOWN.search(str(value[own])))
         return {own: typed(value[own], own) for own in known}
@@ -72,7 +72,7 @@ def _with_types(manifest: Manifest) -> Manifest:
 
 
 def decisive_unknown(value: Any) -> str:
-    """Return the first unknown field on which a verdict may rest: "replicas is unknown (db-replicas)"; else ""."""
+    """Return the first unknown field on which a verdict may depend: "replicas is unknown (db-replicas)"; else ""."""
     for path, text in leaves(value):
         if isinstance(text, str) and (found := UNKNOWN.search(text)):
             keys = [key for key in path if not key.isdigit()]
@@ -90,7 +90,7 @@ def _claims(obj: Obj) -> list[str]:
 
 
 def without_unknown(rendered: Rendered, place: str, assumed: Sequence[str] = ()) -> Iterator[Manifest | NotJudged]:
-    """Replace the stateful workloads that depend on an unknown value. The first other warns of what is `assumed`."""
+    """Replace the stateful workloads that depend on an unknown value. The first other object carries the `assumed` warnings."""
     items = [_with_types(item) if isinstance(item, Manifest) else item for item in rendered]
     objects = [item.obj for item in items if isinstance(item, Manifest)]
     parts = [obj for obj in objects if obj["kind"] in ("PersistentVolumeClaim", "PodDisruptionBudget")]

@@ -16,7 +16,7 @@ from quorate.sources.repository.units import PARENT_KINDS
 SOPS = lazy_regex(r"ENC\[AES256_GCM,")
 TEMPLATE = lazy_regex(r"\{\{|\{%|<%|^ *\$\{|^%\{", re.MULTILINE)
 HARMLESS_NAME = lazy_regex(r"secret|credential|password|token|crds?\b|dashboard|\.env\b|talos", re.IGNORECASE)
-"""Of a file whose content is unknown."""
+"""Names of harmless files whose content is unknown."""
 DATA = {"Secret", "ConfigMap", "PersistentVolumeClaim", "PersistentVolume", "StorageClass", "CustomResourceDefinition"}
 STORAGE = lazy_regex(r"\b(claimName|instances|storage|volumeClaimTemplates?)\b")
 
@@ -55,7 +55,7 @@ def template(name: str, place: str, text: str, detail: str = "") -> NotJudged:
 
 
 def opaque(name: str, text: str) -> NotJudged | None:
-    """Return a file that is encrypted as a whole, or only stands for its content; else None."""
+    """Return a file that is encrypted as a whole, or only a pointer to its content; else None."""
     if text.startswith("\0GITCRYPT"):
         unlock = Fix("Unlock the repository", (Command(("git-crypt", "unlock")),))
         return absent(name, name, "it is encrypted with git-crypt", unlock)
@@ -71,7 +71,7 @@ def decrypt() -> Fix:
 
 
 def of_another_tool(name: str, text: str) -> NotJudged | None:
-    """Return a file from which a tool that we do not run makes a workload; else None."""
+    """Return a file from which a tool that we do not run creates a workload; else None."""
     for other in OTHER_TOOLS:
         may_be = name.endswith(tuple(other["suffixes"])) and other.get("has", "") in text
         if may_be and re.search(other["pattern"], text, re.MULTILINE):

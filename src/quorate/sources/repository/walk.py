@@ -50,12 +50,12 @@ class Visit:
 
 
 class _NotYetError(Exception):
-    """An object that is looked up may still be rendered."""
+    """An object that is looked up may be rendered later."""
 
 
 @dataclass(eq=False)
 class _Declaration:
-    """An object that declares more, as the `Context` of the function that says what."""
+    """An object that declares others, as the `Context` passed to its tool."""
 
     walk: "Walk"
     visit: Visit
@@ -222,7 +222,7 @@ class Walk:
         order = list(self._declares)
         first = min((group_and_kind(d.manifest.obj) for d in self._waiting), key=order.index)
         awaited = [(d.visit.environment, d.awaited) for d in self._waiting if group_and_kind(d.manifest.obj) == first]
-        # What is written somewhere may come with an object that only waits for something that is not.
+        # An object that exists in some file may come from one that is only waiting for a missing object.
         hopeless = [(e, key) for e, key in awaited if not self.repository.may_define(key[0], key[2])]
         self.absent.update(hopeless or awaited[:1])
 
