@@ -1,7 +1,7 @@
 """OpenAPI documents: /openapi/v3, with one document per group version, and /openapi/v2, with all in one.
 
-`kubectl apply` (query parameters of PATCH, merge keys of lists), `kubectl explain` and `kubectl diff` read them. They are
-built from `objects.schema` on request; those of built-in kinds are cached.
+`kubectl apply` (query parameters of PATCH, merge keys of lists), `kubectl explain` and `kubectl diff` read them. They
+are built from `kube.schema` on request; those of built-in kinds are cached.
 """
 
 from collections.abc import Callable, Iterable

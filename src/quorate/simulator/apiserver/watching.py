@@ -87,7 +87,7 @@ def encode_event(type: str, obj: Obj, raw: bytes) -> bytes:
 
 @dataclass(frozen=True, slots=True)
 class WatchRequest:
-    """A watch that the edge opens with its `send` callback."""
+    """A watch that the HTTP server opens with its `send` callback."""
 
     resource: APIResource
     namespace: str | None

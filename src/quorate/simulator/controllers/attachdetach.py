@@ -113,7 +113,7 @@ def take_snapshot(reader: Reader, key: Key, memory: Memory | None) -> Snapshot |
 
 
 def _pods_of_claim(reader: Reader, volume: Obj) -> Iterable[Obj]:
-    """Return the pods that use the volume's bound claim."""
+    """Return the pods that use the volume's bound PVC."""
     ref = volume["spec"].get("claimRef")
     if not ref:
         return ()
@@ -272,7 +272,7 @@ def _check_attachment(context: _SyncContext, snapshot: Snapshot, node: str, atta
     context.due_times.append(since + ATTACH_TIMEOUT)
 
 
-# Watches that enqueue a volume: its pods, its claim, its attachments and their nodes.
+# Watches that enqueue a volume: its pods, its PVC, its attachments and their nodes.
 
 
 def pod_changed(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
@@ -287,7 +287,7 @@ def pod_changed(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Ke
 
 
 def claim_changed(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
-    """The volumes of a claim whose binding changes."""
+    """The volumes of a PVC whose binding changes."""
     before = old["spec"].get("volumeName") if old is not None else None
     after = new["spec"].get("volumeName") if new is not None else None
     if before != after:

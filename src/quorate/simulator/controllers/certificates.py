@@ -1,4 +1,4 @@
-"""The signers of kube-controller-manager, and the end of old requests (Kubernetes: pkg/controller/certificates)."""
+"""The signers of kube-controller-manager, and the cleanup of old requests (Kubernetes: pkg/controller/certificates)."""
 
 from collections.abc import Callable
 from typing import Any, NamedTuple

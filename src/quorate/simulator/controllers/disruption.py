@@ -43,7 +43,7 @@ from quorate.simulator.runtime.controller import (
     warning,
 )
 
-# The replicas of a pod's owner, to which a budget's percentages refer (Kubernetes: disruption's pod finders).
+# The replicas of a pod's owner, to which a PDB's percentages refer (Kubernetes: disruption's pod finders).
 
 Scale = tuple[str, int]
 """(uid of the workload, its replicas)."""
@@ -88,7 +88,7 @@ def scale_of(reader: Reader, ref: Obj, namespace: str) -> Scale | None:
     return ref["uid"], resource.replicas_of(owner, default)
 
 
-# The new status of a budget.
+# The new status of a PDB.
 
 
 def new_status(
@@ -148,7 +148,7 @@ class BudgetSelectors(Selectors):
 
 
 class Snapshot(NamedTuple):
-    """A budget and its pods. `expected`: the replicas of their owners, if the budget needs them."""
+    """A PDB and its pods. `expected`: the replicas of their owners, if the PDB needs them."""
 
     budget: Obj
     pods: tuple[Obj, ...]
@@ -212,7 +212,7 @@ def _build_disrupted_pods(snapshot: Snapshot, now: Instant) -> tuple[dict[str, s
                 continue
             due = parse_time(since) + DELETION_TIMEOUT
             if due <= now:
-                # Kubernetes prints the namespace twice instead of the budget's name.
+                # Kubernetes prints the namespace twice instead of the PDB's name.
                 message = f"Pod was expected by PDB {namespace}/{namespace} to be deleted but it wasn't"
                 overdue_events.append(warning(pod, "NotDeleted", message, COMPONENT))
             else:
@@ -231,7 +231,7 @@ def _unmanaged_message(budget: Obj) -> str:
 
 
 def pod_changed(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
-    """The budgets that select the pod now. One that no longer selects it after a label change is not enqueued."""
+    """The PDBs that select the pod now. One that no longer selects it after a label change is not enqueued."""
     pod = new or old or {}
     return selecting_keys(BudgetSelectors, reader, pod)
 
@@ -245,7 +245,8 @@ BUDGET_CONTROLLER = Controller(
 )
 
 
-# Single pods of the disruption controller: report several budgets for one pod, and reset stale DisruptionTarget conditions.
+# Single pods of the disruption controller: report several PDBs for one pod, and reset stale DisruptionTarget
+# conditions.
 
 STALE_DISRUPTION_TIMEOUT = 2 * MINUTE
 

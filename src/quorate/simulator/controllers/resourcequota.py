@@ -25,7 +25,7 @@ from quorate.simulator.runtime.controller import Controller, Key, Plan, Watch, e
 
 
 class Snapshot(NamedTuple):
-    """`sums`: usage by pods and claims. `summed_names`: the names in `sums`. `other_usage`: usage by other objects."""
+    """`sums`: usage by pods and PVCs. `summed_names`: the names in `sums`. `other_usage`: usage by other objects."""
 
     quota: Obj
     sums: UsageTotals

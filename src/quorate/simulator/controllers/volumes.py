@@ -1,4 +1,4 @@
-"""PersistentVolumeClaims and PersistentVolumes, apart from their binding: protection, expansion, ephemeral claims."""
+"""PersistentVolumeClaims and PersistentVolumes, apart from their binding: protection, expansion, ephemeral PVCs."""
 
 from collections.abc import Iterable
 from functools import partial
@@ -77,16 +77,16 @@ from quorate.simulator.runtime.controller import (
     warning,
 )
 
-# Bind claims to volumes and reclaim released volumes (Kubernetes: pkg/controller/volume/persistentvolume).
+# Bind PVCs to volumes and reclaim released volumes (Kubernetes: pkg/controller/volume/persistentvolume).
 
-# The snapshots of claims and volumes. Both share one queue: a volume's key has no namespace.
+# The snapshots of PVCs and volumes. Both share one queue: a volume's key has no namespace.
 
 LastEvent = tuple[str, str, int]
-"""The last event about a waiting claim: (uid of the claim, message, time)."""
+"""The last event about a waiting PVC: (uid of the PVC, message, time)."""
 
 
 class ClaimState(NamedTuple):
-    """`volume`: the one in spec.volumeName. `candidates`: volumes that are free or reserved for the claim."""
+    """`volume`: the one in spec.volumeName. `candidates`: volumes that are free or reserved for the PVC."""
 
     claim: Obj
     volume: Obj | None = None
@@ -94,7 +94,7 @@ class ClaimState(NamedTuple):
     storage_class: Obj | None = None
     default_class: Obj | None = None
     pods: tuple[str, ...] = ()
-    """Names of unscheduled pods that use the claim."""
+    """Names of unscheduled pods that use the PVC."""
     last_event: LastEvent | None = None
 
 
@@ -154,7 +154,7 @@ def _claim_state(reader: Reader, claim: Obj, memory: Any) -> ClaimState | None:
         pods_of_claim = reader.indexed("pods", "claim", claim_key)
         unscheduled = [p for p in pods_of_claim if not node_name_of(p) and not is_finished(p)]
         if last_event is None:
-            # The first sync of a claim does not see pods created after it.
+            # The first sync of a PVC does not see pods created after it.
             unscheduled = [p for p in unscheduled if _version(p) < _version(claim)]
         pods = tuple(name_of(p) for p in unscheduled)
     else:
@@ -182,7 +182,7 @@ FREE_IN_CLASS = Index(VOLUMES, "binder-free", _free_in_class)
 
 
 def claim_changed(_: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
-    """The claim; if deleted, its volume, which is then released."""
+    """The PVC; if deleted, its volume, which is then released."""
     if new is not None:
         return (key_of(new),)
     assert old is not None
@@ -191,7 +191,7 @@ def claim_changed(_: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
 
 
 def volume_changed(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
-    """The volume, and the claim that waits for it or has just lost it."""
+    """The volume, and the PVC that waits for it or has just lost it."""
     volume = new or old or {}
     keys: list[Key] = [("", name_of(volume))] if new is not None else []
     old_ref, new_ref = old["spec"].get("claimRef") if old is not None else None, volume["spec"].get("claimRef")
@@ -210,11 +210,11 @@ def volume_changed(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable
 WATCHES = (Watch(CLAIMS, claim_changed), Watch(VOLUMES, volume_changed))
 
 
-# Find the volume for a claim (Kubernetes: the binder's index by access modes, FindMatchingVolume).
+# Find the volume for a PVC (Kubernetes: the binder's index by access modes, FindMatchingVolume).
 
 
 def find_matching_volume(claim: Obj, volumes: Iterable[Obj], delayed: bool) -> Obj | None:
-    """Return the volume reserved for the claim, or else the smallest available one that fits.
+    """Return the volume reserved for the PVC, or else the smallest available one that fits.
 
     Volumes with fewer access modes are preferred over smaller ones with more. With `delayed` (WaitForFirstConsumer) only a
     reserved volume is returned: the scheduler chooses among the others.
@@ -238,7 +238,7 @@ def _access_modes(volume: Obj) -> tuple[int, tuple[str, ...]]:
 
 
 def check_volume_satisfies_claim(claim: Obj, volume: Obj) -> str:
-    """Return why a claim cannot be bound to the volume that it requests by name; "" if it can."""
+    """Return why a PVC cannot be bound to the volume that it requests by name; "" if it can."""
     if is_terminating(volume):
         return f'the volume is marked for deletion "{name_of(volume)}"'
     if compare(capacity(volume), requested_storage(claim)) < 0:
@@ -254,11 +254,11 @@ def check_volume_satisfies_claim(claim: Obj, volume: Obj) -> str:
     return ""
 
 
-# The writes that bind and release claims and volumes. Each changes one thing; unnecessary ones are left out.
+# The writes that bind and release PVCs and volumes. Each changes one thing; unnecessary ones are left out.
 
 
 def bind(volume: Obj, claim: Obj, now: Instant) -> tuple[Action, ...]:
-    """Bind volume and claim, the volume first, so that a claim never refers to a volume without claimRef.
+    """Bind volume and PVC, the volume first, so that a PVC never refers to a volume without claimRef.
 
     After a failed request the next sync does the rest.
     """
@@ -319,9 +319,9 @@ def _status_patch(ref: Ref, status: Obj, event: RecordEvent | None) -> Patch:
 def update_claim_status(
     claim: Obj, new_phase: str, volume: Obj | None, event: RecordEvent | None = None
 ) -> tuple[Patch, ...]:
-    """Set a claim's phase, and accessModes and capacity of its volume; () if nothing changes.
+    """Set a PVC's phase, and accessModes and capacity of its volume; () if nothing changes.
 
-    The capacity is copied only when the claim becomes Bound: later it differs while the file system is expanded.
+    The capacity is copied only when the PVC becomes Bound: later it differs while the file system is expanded.
     """
     status = status_of(claim)
     changes: dict[str, Any] = {}
@@ -347,7 +347,7 @@ def update_claim_status(
 
 
 RESYNC_PERIOD = 15 * SECOND
-"""How often a waiting claim is synced: the controller has no watch for new volumes or classes that would fit."""
+"""How often a waiting PVC is synced: the controller has no watch for new volumes or classes that would fit."""
 
 
 def decide(snapshot: ClaimState | VolumeState, now: Instant) -> Plan:
@@ -360,11 +360,11 @@ def decide(snapshot: ClaimState | VolumeState, now: Instant) -> Plan:
     return _sync_unbound_claim(snapshot, now)
 
 
-# -- claims
+# -- PVCs
 
 
 def _sync_unbound_claim(snapshot: ClaimState, now: Instant) -> Plan:
-    """Bind a claim to a matching volume, or provision one."""
+    """Bind a PVC to a matching volume, or provision one."""
     claim = snapshot.claim
     delayed = waits_for_consumer(snapshot.storage_class)
     volume = find_matching_volume(claim, snapshot.candidates, delayed)
@@ -420,7 +420,7 @@ def _wait(
     *,
     status: bool = True,
 ) -> Plan:
-    """Record why the claim waits, at most once per resync period, and set its phase to Pending.
+    """Record why the PVC waits, at most once per resync period, and set its phase to Pending.
 
     After a request in this sync (`first_actions`) the event is always recorded.
     """
@@ -435,7 +435,7 @@ def _wait(
 
 
 def _sync_claim_with_volume_name(snapshot: ClaimState, now: Instant) -> Plan:
-    """Sync an unbound claim that requests a volume by name."""
+    """Sync an unbound PVC that requests a volume by name."""
     claim, volume = snapshot.claim, snapshot.volume
     if volume is None:
         return Plan(update_claim_status(claim, "Pending", None), requeue_at=now + RESYNC_PERIOD)
@@ -456,7 +456,7 @@ def _sync_claim_with_volume_name(snapshot: ClaimState, now: Instant) -> Plan:
 
 
 def sync_bound_claim(snapshot: ClaimState, now: Instant) -> tuple[Action, ...]:
-    """Sync a bound claim: complete its binding, or set it Lost if its volume is missing or bound to another claim."""
+    """Sync a bound PVC: complete its binding, or set it Lost if its volume is missing or bound to another PVC."""
     claim, volume = snapshot.claim, snapshot.volume
     if volume is not None:
         ref = volume["spec"].get("claimRef")
@@ -490,14 +490,14 @@ def sync_volume(snapshot: VolumeState, now: Instant) -> tuple[Action, ...]:
         return _volume_mode_mismatch(volume, claim)
     if volume_name == name_of(volume):
         return () if phase(volume) == "Bound" else (update_volume_phase(volume, "Bound", now),)
-    # The claim has been bound to another volume meanwhile.
+    # The PVC has been bound to another volume meanwhile.
     if annotation(volume, PROVISIONED_BY) is not None and _reclaim_policy(volume) == "Delete":
         return _reclaim_volume(volume, now)
     return unbind(volume, now)
 
 
 def _volume_mode_mismatch(volume: Obj, claim: Obj) -> tuple[Action, ...]:
-    """Return events if the volume modes differ. Otherwise the sync of the claim binds them."""
+    """Return events if the volume modes differ. Otherwise the sync of the PVC binds them."""
     if volume_mode(volume) == volume_mode(claim):
         return ()
     reason = "due to incompatible volumeMode."
@@ -556,7 +556,7 @@ def _set_volume_failed(volume: Obj, reason: str, message: str, now: Instant) -> 
     return (update_volume_phase(volume, "Failed", now, message, warning(volume, reason, message)),)
 
 
-# The persistentvolume-controller, which binds claims and reclaims volumes.
+# The persistentvolume-controller, which binds PVCs and reclaims volumes.
 
 CONTROLLER = Controller(
     name="persistentvolume-controller",
@@ -569,11 +569,11 @@ CONTROLLER = Controller(
 )
 
 
-# Keep deleted claims and volumes while they are in use (Kubernetes: pkg/controller/volume/{pvc,pv}protection).
+# Keep deleted PVCs and volumes while they are in use (Kubernetes: pkg/controller/volume/{pvc,pv}protection).
 
 
 class Protected(NamedTuple):
-    """The snapshot of a claim, volume or class, with its protection finalizer."""
+    """The snapshot of a PVC, volume or class, with its protection finalizer."""
 
     resource: str
     finalizer: str
@@ -601,11 +601,11 @@ def _needs_update(obj: Obj, finalizer: str) -> bool:
     return (finalizer in finalizers_of(obj)) == is_terminating(obj)
 
 
-# -- claims
+# -- PVCs
 
 
 def pod_changed(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
-    """The claims of a pod that is deleted, finished or without a node: only such a pod may have released a claim."""
+    """The PVCs of a pod that is deleted, finished or without a node: only such a pod may have released a PVC."""
     pod = new or old or {}
     if new is not None and node_name_of(pod) and not is_finished(pod):
         return ()
@@ -621,9 +621,9 @@ def take_claim_snapshot(reader: Reader, key: Key, _: Any) -> Protected | None:
 
 
 def _uses_claim(pod: Obj, claim: Obj) -> bool:
-    """Whether a pod uses a claim. Any scheduled pod does, even a finished one: its volumes may still be mounted.
+    """Whether a pod uses a PVC. Any scheduled pod does, even a finished one: its volumes may still be mounted.
 
-    An ephemeral claim is released as soon as the kubelet has shut its pod down.
+    An ephemeral PVC is released as soon as the kubelet has shut its pod down.
     """
     if not node_name_of(pod):
         return False
@@ -664,14 +664,15 @@ VOLUME_PROTECTION_CONTROLLER = Controller(
 )
 
 
-# Keep a deleted VolumeAttributesClass while claims or volumes refer to it (Kubernetes: pkg/controller/volume/vacprotection).
+# Keep a deleted VolumeAttributesClass while PVCs or volumes refer to it (Kubernetes:
+# pkg/controller/volume/vacprotection).
 
 CLASSES = "volumeattributesclasses.storage.k8s.io"
 CLASS_PROTECTION = "kubernetes.io/vac-protection"
 
 
 def user_changed(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
-    """The terminating classes that a claim or volume no longer refers to."""
+    """The terminating classes that a PVC or volume no longer refers to."""
     for name in referenced_classes(old) - referenced_classes(new):
         attributes_class = reader.get(CLASSES, "", name)
         if attributes_class is not None and is_terminating(attributes_class):
@@ -679,7 +680,7 @@ def user_changed(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[K
 
 
 def referenced_classes(obj: Obj | None) -> set[str]:
-    """Return the requested, current and target class of a claim or volume."""
+    """Return the requested, current and target class of a PVC or volume."""
     if obj is None:
         return set()
     status = status_of(obj)
@@ -715,7 +716,7 @@ CLASS_PROTECTION_CONTROLLER = Controller(
 )
 
 
-# Report that a resized claim waits for the CSI driver's resizer (Kubernetes: pkg/controller/volume/expand).
+# Report that a resized PVC waits for the CSI driver's resizer (Kubernetes: pkg/controller/volume/expand).
 
 
 def claim_grown(_: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
@@ -749,11 +750,11 @@ EXPANSION_CONTROLLER = Controller(
 )
 
 
-# Create the claims of generic ephemeral volumes, owned by their pod (Kubernetes: pkg/controller/volume/ephemeral).
+# Create the PVCs of generic ephemeral volumes, owned by their pod (Kubernetes: pkg/controller/volume/ephemeral).
 
 
 class EphemeralSnapshot(NamedTuple):
-    """`missing`: ephemeral volumes of the pod without a claim."""
+    """`missing`: ephemeral volumes of the pod without a PVC."""
 
     pod: Obj
     missing: tuple[Obj, ...]
@@ -774,7 +775,7 @@ def ephemeral_pod_created(_: Reader, old: Obj | None, new: Obj | None) -> Iterab
 
 
 def claim_deleted(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
-    """The pods with ephemeral volumes that use a deleted claim, to create it again."""
+    """The pods with ephemeral volumes that use a deleted PVC, to create it again."""
     if new is not None or old is None:
         return ()
     namespace, name = key_of(old)

@@ -107,7 +107,7 @@ RENEW_DEADLINE = 10 * SECOND
 
 
 class LostLease(NamedTuple):
-    """What ends the fault: the rule that rejects renewals, and the timer of the process exit."""
+    """The data that undoes the fault: the rule that rejects renewals, and the timer of the process exit."""
 
     component: str
     rule: DenyRule

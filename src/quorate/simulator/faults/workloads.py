@@ -253,7 +253,7 @@ def _undo_volume_lost(world: World, undo_data: Obj) -> None:
     ref = undo_data["spec"].get("claimRef") or {}
     claim = world.reader.get(CLAIMS, ref.get("namespace", ""), ref.get("name", ""))
     if claim is None or uid_of(claim) != ref.get("uid"):
-        return  # the claim was deleted meanwhile
+        return  # the PVC was deleted meanwhile
     try:
         writer(world).create(VOLUMES, undo_data)
     except StatusError as error:

@@ -322,7 +322,7 @@ def preempt(cycle: Cycle, diagnosis: Diagnosis) -> Preemption:
             statuses.append(found)
         else:
             candidates.append(found)
-            # The search continues until one candidate violates no budget.
+            # The search continues until one candidate violates no PDB.
             if len(candidates) >= enough and any(not one.violations for one in candidates):
                 break
     if not candidates:
@@ -384,7 +384,7 @@ def _by_importance(pod: PodInfo) -> tuple[int, int, str]:
 
 
 def _by_harm(found: Candidate) -> tuple[int, int, int, int, int, str]:
-    """Sort key, least harmful first: budget violations, highest priority, sum of priorities, number, latest start."""
+    """Sort key, least harmful first: PDB violations, highest priority, sum of priorities, number, latest start."""
     highest = found.victims[0].priority
     earliest = min(_start_time(v) for v in found.victims if v.priority == highest)
     priorities = sum(v.priority - MIN_PRIORITY for v in found.victims)
@@ -392,7 +392,7 @@ def _by_harm(found: Candidate) -> tuple[int, int, int, int, int, str]:
 
 
 def _split_by_budget(pods: list[PodInfo], budgets: list[Obj]) -> tuple[list[PodInfo], list[PodInfo]]:
-    """Return (pods whose eviction a budget forbids, other pods). Each eviction counts against the budgets."""
+    """Return (pods whose eviction a PDB forbids, other pods). Each eviction counts against the PDBs."""
     allowed = [status_of(b).get("disruptionsAllowed") or 0 for b in budgets]
     violating: list[PodInfo] = []
     harmless: list[PodInfo] = []

@@ -285,7 +285,7 @@ def _limits(csi_node: Obj | None) -> dict[str, int]:
 
 
 def _volumes(claims: Iterable[str], reader: Reader) -> Iterable[tuple[str, str]]:
-    """Return (driver, unique volume id) of each claim; an unbound claim counts for the provisioner of its class."""
+    """Return (driver, unique volume id) of each PVC; an unbound PVC counts for the provisioner of its class."""
     for key in claims:
         namespace, _, name = key.partition("/")
         claim = reader.get(CLAIMS, namespace, name)
@@ -411,7 +411,7 @@ def taint_toleration(pod: PodInfo, node: NodeInfo) -> FilterStatus | None:
     return None
 
 
-# VolumeBinding: the node must reach the bound volumes, and the unbound claims must be satisfiable there.
+# VolumeBinding: the node must reach the bound volumes, and the unbound PVCs must be satisfiable there.
 
 
 def volume_binding(pod: PodInfo, cluster: Cluster) -> Check | PreFilterStatus | None:
@@ -428,7 +428,7 @@ def volume_binding(pod: PodInfo, cluster: Cluster) -> Check | PreFilterStatus | 
 
 
 class Binding(Check):
-    """`volumes` are those of the bound claims (None for a deleted one); `options` those of the unbound claims."""
+    """`volumes` are those of the bound PVCs (None for a deleted one); `options` those of the unbound PVCs."""
 
     def __init__(self, claims: Claims, reader: Reader) -> None:
         self.volumes = [volume for _, volume in claims.bound]
@@ -454,7 +454,7 @@ class Binding(Check):
         return nodes if all(options.topologies is not None for options in self.options) else 0
 
     def pod_volumes(self, node: NodeInfo) -> PodVolumes | None:
-        """Return how the unbound claims get their volumes on this node; None if one cannot."""
+        """Return how the unbound PVCs get their volumes on this node; None if one cannot."""
         return find_pod_volumes(self.options, node) if self.options else NO_VOLUMES
 
 

@@ -107,7 +107,7 @@ ANY = "*"
 """A pod that no plugin rejected (there were no nodes, or an error occurred): any event may help it."""
 
 CLAIMS = "VolumeBinding/claims"
-"""Rejected because of its own claims: only a change of these or of their class can help."""
+"""Rejected because of its own PVCs: only a change of these or of their class can help."""
 
 NO_PLUGINS: frozenset[str] = frozenset()
 

@@ -110,7 +110,7 @@ T = TypeVar("T")
 V = TypeVar("V", bound=Hashable)
 
 NodeSet = int
-"""Bit n stands for the node at position n of the table (`NodeInfo.bit`)."""
+"""Bit n represents the node at position n of the table (`NodeInfo.bit`)."""
 
 MAX_GROUPINGS = 256
 """Of those by Node object, and of those by usage. Beyond this number the oldest is dropped."""

@@ -217,7 +217,7 @@ def _node_keys(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key
 
 
 def _claim_keys(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
-    """Return the pending pods that use the claim."""
+    """Return the pending pods that use the PVC."""
     meta = (new or old or {})["metadata"]
     keys = _pending_users(reader, f"{meta.get('namespace', '')}/{meta['name']}")
     waiting = reader.view(ClusterView).unschedulable_pods.get(ANY)
@@ -229,7 +229,7 @@ def _pending_users(reader: Reader, claim: str) -> list[Key]:
 
 
 def _volume_keys(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
-    """Return the pods rejected for their volumes, and those whose claim this volume is bound or reserved for."""
+    """Return the pods rejected for their volumes, and those whose PVC this volume is bound or reserved for."""
     rejected = reader.view(ClusterView).unschedulable_pods
     keys = [*rejected.get(ANY, ())]
     if new is not None:

@@ -373,8 +373,8 @@ class ClusterView:
     def _is_assumed_on(self, pod: PodInfo, node: str) -> bool:
         """Whether the pod counts as placed because it waits for its volumes (Kubernetes assumes it), and is not just nominated.
 
-        Both cases set nominatedNodeName. A preempting pod has just been found unschedulable. The other may have been earlier,
-        but then one of its claims is being provisioned for this node.
+        Both cases set nominatedNodeName. A preempting pod has just been found unschedulable. The other may have been
+        earlier, but then one of its PVCs is being provisioned for this node.
         """
         return not was_unschedulable(pod.pod) or any(self._selected_nodes.get(c) == node for c in pod.claims)
 
@@ -436,7 +436,7 @@ def same_node(old: Obj, new: Obj) -> bool:
     )
 
 
-# What filters and scores read: the scheduler's running sums, and the cache for claims, volumes and services.
+# What filters and scores read: the scheduler's running sums, and the cache for PVCs, volumes and services.
 
 
 class Cluster:

@@ -1,4 +1,4 @@
-"""Volume binding: which nodes can satisfy a pod's claims, and the wait until they are bound."""
+"""Volume binding: which nodes can satisfy a pod's PVCs, and the wait until they are bound."""
 
 from collections.abc import Iterable
 from typing import Literal, NamedTuple
@@ -41,7 +41,7 @@ from quorate.simulator.scheduler.view import ClusterView
 #
 # (Kubernetes: volumebinding, FindPodVolumes; component-helpers/storage/volume, FindMatchingVolume.)
 
-# A pod's claims, grouped by what the scheduler has to do for them (Kubernetes: volumebinding, GetPodVolumeClaims).
+# A pod's PVCs, grouped by what the scheduler has to do for them (Kubernetes: volumebinding, GetPodVolumeClaims).
 
 
 class Claims(NamedTuple):
@@ -58,7 +58,7 @@ class Claims(NamedTuple):
 
 
 def claims_of(pod: PodInfo, reader: Reader) -> Claims | PreFilterStatus:
-    """Return PreFilterStatus if a claim is missing, lost, terminating, or (for a generic ephemeral volume) not the pod's own."""
+    """Return PreFilterStatus if a PVC is missing, lost, terminating, or (for a generic ephemeral volume) not the pod's own."""
     found: list[Obj] = []
     for volume in pod.pod["spec"].get("volumes") or ():
         if "persistentVolumeClaim" in volume:
@@ -99,7 +99,7 @@ def _sorted(claims: list[Obj], reader: Reader) -> Claims:
 
 
 class PodVolumes(NamedTuple):
-    """`static_bindings`: pairs of claim and existing volume to bind; `dynamic_provisions`: claims to provision volumes for."""
+    """`static_bindings`: pairs of PVC and existing volume to bind; `dynamic_provisions`: PVCs to provision volumes for."""
 
     static_bindings: tuple[tuple[Obj, Obj], ...] = ()
     dynamic_provisions: tuple[Obj, ...] = ()
@@ -133,7 +133,7 @@ def unclaimed_class(volume: Obj) -> Iterable[str]:
 
 
 def volume_claim(volume: Obj) -> Iterable[str]:
-    """Index: the claim that a volume is bound to or reserved for, as "namespace/name"."""
+    """Index: the PVC that a volume is bound to or reserved for, as "namespace/name"."""
     ref = volume["spec"].get("claimRef")
     return (f"{ref.get('namespace', '')}/{ref.get('name', '')}",) if ref else ()
 
@@ -156,7 +156,7 @@ def reaching_nodes(volume: Obj, nodes: NodeSet, table: NodeTable) -> NodeSet:
 
 
 def claim_options(claims: tuple[Obj, ...], reader: Reader) -> list[ClaimOptions]:
-    """Return the options in the order in which claims get volumes: those with a selected node, then the smallest first."""
+    """Return the options in the order in which PVCs get volumes: those with a selected node, then the smallest first."""
     found = [_options(claim, reader) for claim in claims]
 
     unselected = sorted((o for o in found if o.selected is None), key=lambda o: value(requested_storage(o.claim)))
@@ -186,7 +186,7 @@ def _options(claim: Obj, reader: Reader) -> ClaimOptions:
 
 
 def find_pod_volumes(all_options: list[ClaimOptions], node: NodeInfo) -> PodVolumes | None:
-    """Return None if one of the claims cannot get a volume on the node."""
+    """Return None if one of the PVCs cannot get a volume on the node."""
     static_bindings: list[tuple[Obj, Obj]] = []
     provision: list[Obj] = []
     taken: set[str] = set()
@@ -205,7 +205,7 @@ def find_pod_volumes(all_options: list[ClaimOptions], node: NodeInfo) -> PodVolu
 
 
 def _match(options: ClaimOptions, node: NodeInfo, taken: set[str]) -> Obj | None:
-    """Return the volume reserved for the claim, else the smallest available one that the node can reach."""
+    """Return the volume reserved for the PVC, else the smallest available one that the node can reach."""
     for volume in options.reserved:
         if name_of(volume) not in taken:
             return volume if reachable(volume, node) else None
@@ -224,7 +224,7 @@ def _allows(term: Obj, labels: dict[str, str]) -> bool:
     return bool(wanted) and all(labels.get(e["key"]) in (e.get("values") or ()) for e in wanted)
 
 
-# Binds the claims of an assumed pod; the pod itself is bound once they are (VolumeBinding's PreBind).
+# Binds the PVCs of an assumed pod; the pod itself is bound once they are (VolumeBinding's PreBind).
 
 BIND_TIMEOUT: Duration = 600 * SECOND
 """bindTimeoutSeconds of the default profile."""
@@ -236,7 +236,7 @@ def binding_failure(reason: str) -> str:
 
 
 def binding_requests(pod_volumes: PodVolumes, node: str) -> tuple[Action, ...]:
-    """Return the writes that cause the claims to be bound on this node."""
+    """Return the writes that cause the PVCs to be bound on this node."""
     actions: list[Action] = []
     for claim, volume in pod_volumes.static_bindings:
         bound_volume = with_claim_ref(volume, claim)
@@ -257,7 +257,7 @@ class BindingStatus(NamedTuple):
 
 
 def binding_status(pod: PodInfo, node: str, view: ClusterView, reader: Reader) -> BindingStatus:
-    """Return the state of the pod's claims on the chosen node."""
+    """Return the state of the pod's PVCs on the chosen node."""
     node_info = view.node(node)
     if node_info is None:
         return BindingStatus("failed", f'failed to get node "{node}": node "{node}" not found')

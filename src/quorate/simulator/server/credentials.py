@@ -1,4 +1,4 @@
-"""What a served cluster authenticates with: its certificate authority, certificates, tokens and their keys."""
+"""The credentials of a served cluster: its certificate authority, certificates, tokens and their keys."""
 
 import contextlib
 import datetime

@@ -85,7 +85,7 @@ class UpOptions:
 
 @dataclass(frozen=True, slots=True)
 class Announcement:
-    """What a user needs to know of a served cluster. `dns` is the port of the DNS server."""
+    """The connection details of a served cluster. `dns` is the port of the DNS server."""
 
     url: str
     world: RunningWorld

@@ -39,7 +39,7 @@ INVALID = "invalid bearer token"
 
 
 class Keys(Protocol):
-    """Signs tokens and verifies them. Implemented in edge.keys."""
+    """Signs tokens and verifies them. Implemented in server.credentials."""
 
     def sign(self, claims: dict[str, Any]) -> str: ...
 
@@ -49,7 +49,7 @@ class Keys(Protocol):
 
 
 class Authority(Protocol):
-    """The cluster's CA. Implemented in edge.certificates."""
+    """The cluster's CA. Implemented in server.credentials."""
 
     certificate: bytes
 

@@ -102,9 +102,9 @@ def _newest_first(ingress_class: Obj) -> tuple[int, str]:
     return -parse_time(meta["creationTimestamp"]), meta["name"]
 
 
-# Plugins for claims and volumes: default class, protection from deletion, expansion.
+# Plugins for PVCs and volumes: default class, protection from deletion, expansion.
 
-# Sets the default StorageClass on a claim without a class (Kubernetes: DefaultStorageClass).
+# Sets the default StorageClass on a PVC without a class (Kubernetes: DefaultStorageClass).
 
 CLASSES = "storageclasses.storage.k8s.io"
 
@@ -144,7 +144,7 @@ def add_protection(attributes: AdmissionAttributes, reader: Reader) -> Obj | Non
     return {**obj, "metadata": {**meta, "finalizers": [*finalizers, finalizer]}}
 
 
-# Denies the expansion of a claim unless its StorageClass allows it (Kubernetes: PersistentVolumeClaimResize).
+# Denies the expansion of a PVC unless its StorageClass allows it (Kubernetes: PersistentVolumeClaimResize).
 
 _NOT_RESIZABLE = (
     "only dynamically provisioned pvc can be resized and the storageclass that provisions the pvc must support resize"

@@ -81,7 +81,7 @@ def _ratio_errors(kind: str, name: str, max_: str, request: str | None, limit: s
 
 
 def _claim_errors(claim: Obj, items: list[Obj]) -> list[str]:
-    """Check a claim, which has requests but no limits."""
+    """Check a PVC, which has requests but no limits."""
     amounts = {"request": resources_of(claim["spec"], "requests")}
     of_claims = (item for item in items if item.get("type") == "PersistentVolumeClaim")
     return [error for item in of_claims for side in ("min", "max") for error in _bound_errors(item, side, amounts)]

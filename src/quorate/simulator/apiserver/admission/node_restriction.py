@@ -221,7 +221,7 @@ def _is_within(domain: str, parents: tuple[str, ...]) -> bool:
 
 
 def _without_node_fields(claim: Obj) -> Obj:
-    """Return a claim without the fields that a kubelet may change."""
+    """Return a PVC without the fields that a kubelet may change."""
     metadata = {k: v for k, v in claim["metadata"].items() if k not in ("resourceVersion", "managedFields")}
     status = {k: v for k, v in status_of(claim).items() if k not in _NODE_STATUS_FIELDS}
     return {**claim, "metadata": metadata, "status": status}

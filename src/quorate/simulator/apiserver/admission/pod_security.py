@@ -23,7 +23,7 @@ PREFIX = "pod-security.kubernetes.io/"
 MODES = ("enforce", "audit", "warn")
 LEVELS = ("privileged", "baseline", "restricted")
 LATEST = 1_000_000
-"""The minor version that stands for "latest"."""
+"""The minor version that is used for "latest"."""
 _VERSION = lazy_regex(r"v1\.(0|[1-9][0-9]*)", re.ASCII)
 
 

@@ -1,4 +1,4 @@
-"""PersistentVolumes, claims, storage classes and CSI kinds."""
+"""PersistentVolumes, PVCs, storage classes and CSI kinds."""
 
 from quorate.kube import Obj
 from quorate.kube.objects import annotations_of, is_terminating

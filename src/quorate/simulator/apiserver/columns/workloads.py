@@ -1,4 +1,4 @@
-"""StatefulSets, Deployments, ReplicaSets, DaemonSets, Jobs, CronJobs, disruption budgets and autoscalers."""
+"""StatefulSets, Deployments, ReplicaSets, DaemonSets, Jobs, CronJobs, PDBs and autoscalers."""
 
 from collections.abc import Callable
 from typing import Any

@@ -71,7 +71,7 @@ def default_claim(obj: Obj) -> Obj:
 
 
 def default_data_sources(spec: Obj) -> Obj:
-    """Copy `dataSource` of a claim to `dataSourceRef` or back if only one is set (NormalizeDataSources)."""
+    """Copy `dataSource` of a PVC to `dataSourceRef` or back if only one is set (NormalizeDataSources)."""
     source, ref = spec.get("dataSource"), spec.get("dataSourceRef")
     if source is None and ref is None:
         return spec
@@ -82,7 +82,7 @@ def default_data_sources(spec: Obj) -> Obj:
             out["dataSourceRef"] = out["dataSource"]
     if ref is not None:
         out["dataSourceRef"] = {"apiGroup": None, **ref}
-        # dataSource has no namespace: it names an object in the namespace of the claim.
+        # dataSource has no namespace: it names an object in the namespace of the PVC.
         if source is None and not ref.get("namespace"):
             out["dataSource"] = {k: v for k, v in out["dataSourceRef"].items() if k != "namespace"}
     return out

@@ -140,7 +140,7 @@ TOKEN_SECONDS = 3600
 
 
 def default_claim_spec(spec: Obj) -> Obj:
-    """Default the spec of a claim or of a claim template."""
+    """Default the spec of a PVC or of a volumeClaimTemplate."""
     resources = spec.get("resources")
     if resources is not None and spec.get("volumeMode") and round_resources(resources) is resources:
         return spec

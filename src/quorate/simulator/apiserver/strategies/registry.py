@@ -155,7 +155,7 @@ class StatefulSetStrategy(WorkloadStrategy):
         return super().drop_disabled_fields(drop_max_unavailable(new, old), old)
 
     def warnings(self, obj: Obj, old: Obj | None) -> list[str]:
-        """Return the warnings about the claims after those about the pods, unlike for a Job."""
+        """Return the warnings about the PVCs after those about the pods, unlike for a Job."""
         return [*self.pod_template_warnings(obj, old), *Strategy.warnings(self, obj, old)]
 
 

@@ -1,4 +1,4 @@
-"""How a pod comes to a node and leaves it: Binding and Eviction."""
+"""The Binding and Eviction subresources of pods."""
 
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
@@ -121,7 +121,7 @@ def _scheduled(time: str, generation: int | None) -> Obj:
 # The decision is then applied in this order: the budget's status, the pod's status, the pod's deletion.
 
 MAX_DISRUPTED_PODS = 2000
-"""Unconfirmed evictions in a budget's status above which further ones are denied (MaxDisruptedPodSize)."""
+"""Unconfirmed evictions in a PDB's status above which further ones are denied (MaxDisruptedPodSize)."""
 RETRY_AFTER_SECONDS = 10
 
 
@@ -169,12 +169,12 @@ def decide_eviction(
 
 
 def _ignores_budgets(pod: Obj) -> bool:
-    """Whether a pod can go regardless of budgets, because it is pending, finished or terminating."""
+    """Whether a pod can go regardless of PDBs, because it is pending, finished or terminating."""
     return is_terminating(pod) or is_finished(pod) or phase(pod) == "Pending"
 
 
 def _check_budgets(pod: Obj, budgets: Iterable[Obj], now: Instant) -> Obj | None:
-    """Return the budget with this disruption; None if the eviction uses none. Raises StatusError if it is denied."""
+    """Return the PDB with this disruption; None if the eviction uses none. Raises StatusError if it is denied."""
     covering = budgets_selecting(budgets, pod["metadata"].get("labels"))
     if not covering:
         return None
@@ -190,7 +190,7 @@ def _check_budgets(pod: Obj, budgets: Iterable[Obj], now: Instant) -> Obj | None
 
 
 def _charge(budget: Obj, pod: str, now: Instant) -> Obj:
-    """Return the budget with this disruption in its status. Raises StatusError if it allows none."""
+    """Return the PDB with this disruption in its status. Raises StatusError if it allows none."""
     meta, status = budget["metadata"], status_of(budget)
     if not is_observed(budget):
         message = f"The disruption budget {meta['name']} is still being processed by the server."

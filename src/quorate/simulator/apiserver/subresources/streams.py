@@ -87,7 +87,7 @@ def _container(pod: Obj, requested: str) -> str:
 
 @dataclass(frozen=True, slots=True)
 class LogRequest:
-    """A log stream that the edge opens with its `send` callback. Its attributes are those of `WatchRequest`."""
+    """A log stream that the HTTP server opens with its `send` callback. Its attributes are those of `WatchRequest`."""
 
     loop: SimulationLoop
     logs: ReadLog

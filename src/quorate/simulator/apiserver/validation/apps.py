@@ -1,4 +1,4 @@
-"""Validation of workloads and disruption budgets (Kubernetes: pkg/apis/apps/validation, pkg/apis/policy/validation)."""
+"""Validation of workloads and PDBs (Kubernetes: pkg/apis/apps/validation, pkg/apis/policy/validation)."""
 
 import math
 from collections.abc import Callable, Sequence

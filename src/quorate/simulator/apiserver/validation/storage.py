@@ -1,4 +1,4 @@
-"""Validation of volumes, claims and the kinds of storage.k8s.io (Kubernetes: pkg/apis/core/validation, storage/validation)."""
+"""Validation of volumes, PVCs and the kinds of storage.k8s.io (Kubernetes: pkg/apis/core/validation, storage/validation)."""
 
 from quorate.kube import Obj
 from quorate.kube.claims import BETA_CLASS, annotation, requested_storage
@@ -121,7 +121,7 @@ def _without_new_expand_secret(sources: Obj, old_sources: Obj) -> Obj:
     return {**sources, "csi": {k: v for k, v in sources["csi"].items() if k != secret}}
 
 
-# PersistentVolumeClaim. The admission plugin PersistentVolumeClaimResize decides whether a claim may grow.
+# PersistentVolumeClaim. The admission plugin PersistentVolumeClaimResize decides whether a PVC may grow.
 
 
 def _claim_update(new: Fields, old: Obj) -> None:
@@ -152,7 +152,7 @@ def _without_allowed_changes(new: Obj, old: Obj) -> Obj:
         # The volume controller or scheduler sets the volume once.
         copy_field(spec, "volumeName", old_spec)
     if old_spec.get("storageClassName") is None and annotation(old, BETA_CLASS) is None:
-        # A claim without a class may get the default class later.
+        # A PVC without a class may get the default class later.
         copy_field(spec, "storageClassName", old_spec)
     if (new.get("status") or {}).get("phase") == "Bound":
         resources = spec.get("resources") or {}

@@ -1,4 +1,4 @@
-"""Validation of a pod's volumes and of the spec of a claim (core/validation, ValidateVolumes)."""
+"""Validation of a pod's volumes and of the spec of a PVC (core/validation, ValidateVolumes)."""
 
 import math
 import re
@@ -279,7 +279,7 @@ def _csi(source: Fields) -> None:
 
 
 def _ephemeral(source: Fields) -> None:
-    """Validate a generic ephemeral volume. The metadata of its claim template may have only labels and annotations."""
+    """Validate a generic ephemeral volume. The metadata of its volumeClaimTemplate may have only labels and annotations."""
     if not source.require_set("volumeClaimTemplate"):
         return
     template = source.child("volumeClaimTemplate")
@@ -328,11 +328,11 @@ SOURCES: dict[str, Callable[[Fields], object]] = {
 _MESSAGE_NAMES = {"cephfs": "cephFS", "downwardAPI": "downwarAPI"}
 """Sources whose names differ in Kubernetes' error for a second source."""
 
-# The spec of a claim (ValidatePersistentVolumeClaimSpec).
+# The spec of a PVC (ValidatePersistentVolumeClaimSpec).
 
 
 def claim_spec(claim: Fields) -> None:
-    """Validate the spec of a claim or of a claim template."""
+    """Validate the spec of a PVC or of a volumeClaimTemplate."""
     claim.errors += _claim_spec_errors(claim.get("spec"), claim.at("spec"))
 
 

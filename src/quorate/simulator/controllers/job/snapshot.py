@@ -1,4 +1,4 @@
-"""The snapshot of a Job, and what is left to do after its end: orphaned pods, ttlSecondsAfterFinished."""
+"""The snapshot of a Job, and the cleanup after it has finished: orphaned pods, ttlSecondsAfterFinished."""
 
 from collections.abc import Callable, Iterable, Sequence
 from functools import partial

@@ -58,7 +58,7 @@ def partition_of(stateful_set: Obj) -> int | None:
 
 
 def keeps_current(stateful_set: Obj, index: int) -> bool:
-    """Whether the set's missing pod number `index` is created at the current revision, not the update revision.
+    """Whether the StatefulSet's missing pod number `index` is created at the current revision, not the update revision.
 
     Without a partition, the lowest status.currentReplicas pods are.
     """
@@ -98,7 +98,7 @@ def max_unavailable(value: int | str, replicas: int) -> int:
 def _within_max_unavailable(
     replicas: Sequence[Replica], update: str, partition: int, at_most: int, parallel: bool
 ) -> list[Replica]:
-    """Return the pods to delete so that at most `at_most` pods are unavailable, wherever in the set they are.
+    """Return the pods to delete so that at most `at_most` pods are unavailable, wherever in the StatefulSet they are.
 
     With Parallel, outdated pods that are unavailable already are all deleted first. Otherwise a broken revision could use up
     maxUnavailable and block its own fix.
@@ -128,7 +128,7 @@ MAX_BATCH_SIZE = 500
 
 
 class Step(NamedTuple):
-    """The result for one pod. `stop`: an ordered set ends its sync here. `failed`: the sync is retried with back-off."""
+    """The result for one pod. `stop`: an ordered StatefulSet ends its sync here. `failed`: the sync is retried with back-off."""
 
     actions: Sequence[Action] = ()
     stop: bool = False
@@ -223,7 +223,7 @@ def _create_replica(context: SyncContext, replica: Replica) -> Step:
 
 
 def _update_replica(context: SyncContext, replica: Replica, actions: list[Action], owners_match: bool) -> Step:
-    """Update identity, claims and their owners. As in Kubernetes, a change of the owners alone also causes an Update event."""
+    """Update identity, PVCs and their owners. As in Kubernetes, a change of the owners alone also causes an Update event."""
     stateful_set = context.stateful_set
     has_storage = storage_matches(stateful_set, replica)
     if not has_storage:
@@ -243,7 +243,7 @@ def _update_replica(context: SyncContext, replica: Replica, actions: list[Action
 
 
 def update_condemned_claims(context: SyncContext, replica: Replica) -> Step:
-    """Update the owners of a condemned replica's claims by the retention policy."""
+    """Update the owners of a condemned replica's PVCs by the retention policy."""
     owners = context.claim_owners(replica)
     if claims.claim_owners_match(owners, context.claims):
         return DONE

@@ -1,4 +1,4 @@
-"""Pods of a StatefulSet and their claims: creation, state, identity, owners (Kubernetes: stateful_set_utils.go)."""
+"""Pods of a StatefulSet and their PVCs: creation, state, identity, owners (Kubernetes: stateful_set_utils.go)."""
 
 from collections.abc import Mapping
 from typing import Literal, NamedTuple
@@ -79,7 +79,7 @@ def desired_ordinals(stateful_set: Obj) -> range:
 
 
 def new_pod(stateful_set: Obj, template: Obj, ordinal: int, revision: str) -> Obj:
-    """Return a new pod from this template, with the ordinal's name, hostname, subdomain, identity labels and claims."""
+    """Return a new pod from this template, with the ordinal's name, hostname, subdomain, identity labels and PVCs."""
     meta, spec = stateful_set["metadata"], stateful_set["spec"]
     name = pod_name(meta["name"], ordinal)
     labels = {**_identity(name, ordinal), REVISION_LABEL: revision}
@@ -112,7 +112,7 @@ def storage_matches(stateful_set: Obj, replica: Replica) -> bool:
 
 
 def updated_pod(stateful_set: Obj, replica: Replica) -> Obj:
-    """Return the pod with correct identity labels and claims."""
+    """Return the pod with correct identity labels and PVCs."""
     assert replica.pod is not None
     meta, spec = replica.pod["metadata"], replica.pod["spec"]
     name = pod_name(name_of(stateful_set), replica.ordinal)
@@ -127,7 +127,7 @@ def _identity(name: str, ordinal: int) -> dict[str, str]:
 
 
 def _volumes(stateful_set: Obj, spec: Obj, ordinal: int) -> list[Obj]:
-    """Return volumes for the claims of the set's templates, and the pod's other volumes."""
+    """Return volumes for the PVCs of the StatefulSet's templates, and the pod's other volumes."""
     claimed: dict[str, Obj] = {}
     for template in stateful_set["spec"].get("volumeClaimTemplates") or ():
         name = template["metadata"].get("name", "")
@@ -159,7 +159,7 @@ def pod_events(stateful_set: Obj, verb: Verb, pod: str, ignore: frozenset[str] =
 
 
 def claim_events(stateful_set: Obj, claim: str, pod: str, verb: Verb | None) -> ActionEvents:
-    """Return the events for the creation of a claim.
+    """Return the events for the creation of a PVC.
 
     If it fails while the pod is created or updated (`verb`), there is a second event for the pod.
     """
@@ -197,7 +197,7 @@ _RETAIN = Policy(when_scaled=False, when_deleted=False)
 
 
 class ClaimOwners(NamedTuple):
-    """The possible owners of a pod's claims: its set and the pod itself.
+    """The possible owners of a pod's PVCs: its StatefulSet and the pod itself.
 
     `pod_uid`: "" before the pod exists. `desired`: False for a pod that is scaled down.
     """
@@ -215,7 +215,7 @@ def policy_of(stateful_set: Obj) -> Policy:
 
 
 def claim_templates(stateful_set: Obj, ordinal: int) -> dict[str, Obj]:
-    """Return the claim templates by the names of this ordinal's claims. Of two templates with one name the last counts."""
+    """Return the volumeClaimTemplates by the names of this ordinal's PVCs. Of two templates with one name the last counts."""
     templates = stateful_set["spec"].get("volumeClaimTemplates") or ()
     return {claim_name(t["metadata"].get("name", ""), name_of(stateful_set), ordinal): t for t in templates}
 
@@ -227,7 +227,7 @@ def _existing_claims(owners: ClaimOwners, existing: Mapping[str, Obj]) -> list[O
 def create_missing_claims(
     stateful_set: Obj, pod: str, ordinal: int, existing: Mapping[str, Obj], verb: Verb | None
 ) -> tuple[list[Action], str]:
-    """Return actions that create missing claims, and an error if an existing claim is being deleted; "" for none.
+    """Return actions that create missing PVCs, and an error if an existing PVC is being deleted; "" for none.
 
     `verb`: the operation on the pod, for the events; None for none.
     """
@@ -245,7 +245,7 @@ def create_missing_claims(
 
 
 def _new_claim(stateful_set: Obj, template: Obj, name: str) -> Obj:
-    """Return a claim with its template's metadata and the matchLabels of the set."""
+    """Return a PVC with its template's metadata and the matchLabels of the StatefulSet."""
     labels = {**labels_of(template), **field_at(stateful_set, "spec", "selector", "matchLabels")}
     metadata = {
         **template["metadata"],
@@ -257,19 +257,19 @@ def _new_claim(stateful_set: Obj, template: Obj, name: str) -> Obj:
 
 
 def has_stale_claim(owners: ClaimOwners, existing: Mapping[str, Obj]) -> bool:
-    """Whether a claim is owned by an earlier pod of the same name. The new pod waits for its deletion (PodClaimIsStale)."""
+    """Whether a PVC is owned by an earlier pod of the same name. The new pod waits for its deletion (PodClaimIsStale)."""
     return policy_of(owners.stateful_set).when_scaled and any(
         _stale_pod(claim, owners) for claim in _existing_claims(owners, existing)
     )
 
 
 def claim_owners_match(owners: ClaimOwners, existing: Mapping[str, Obj]) -> bool:
-    """Whether the existing claims have the owners that the retention policy requires."""
+    """Whether the existing PVCs have the owners that the retention policy requires."""
     return all(_owners_match(claim, owners) for claim in _existing_claims(owners, existing))
 
 
 def update_claim_owners(owners: ClaimOwners, existing: Mapping[str, Obj]) -> list[Action]:
-    """Return the actions that give the existing claims the owners that the retention policy requires."""
+    """Return the actions that give the existing PVCs the owners that the retention policy requires."""
     actions: list[Action] = []
     for claim in _existing_claims(owners, existing):
         if _foreign_controller(claim, owners):
@@ -302,7 +302,7 @@ def _stale_set(claim: Obj, owners: ClaimOwners) -> bool:
 
 
 def _foreign_controller(claim: Obj, owners: ClaimOwners) -> bool:
-    """Whether the claim has another controller, although the policy requires the set or the pod to own it."""
+    """Whether the PVC has another controller, although the policy requires the StatefulSet or the pod to own it."""
     if policy_of(owners.stateful_set) == _RETAIN:
         return False
     for ref in owners_of(claim):
@@ -318,7 +318,7 @@ def _foreign_controller(claim: Obj, owners: ClaimOwners) -> bool:
 
 
 def _owners_match(claim: Obj, owners: ClaimOwners) -> bool:
-    """Whether a claim needs no update. One owned by an earlier set or pod is left to the garbage collector."""
+    """Whether a PVC needs no update. One owned by an earlier StatefulSet or pod is left to the garbage collector."""
     references = owners_of(claim)
     by_set, by_pod = _desired_owners(policy_of(owners.stateful_set), owners)
     if not references:
@@ -335,7 +335,7 @@ def _owners_match(claim: Obj, owners: ClaimOwners) -> bool:
 
 
 def _desired_owners(policy: Policy, owners: ClaimOwners) -> tuple[bool, bool]:
-    """Return whether the (set, pod) should own the claim. The pod does when it is scaled down, so both are deleted."""
+    """Return whether the (StatefulSet, pod) should own the PVC. The pod does when it is scaled down, so both are deleted."""
     by_pod = policy.when_scaled and not owners.desired
     return policy.when_deleted and not by_pod, by_pod
 

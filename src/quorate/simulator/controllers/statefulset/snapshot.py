@@ -1,4 +1,4 @@
-"""The snapshot of one StatefulSet, its pods, revisions and claims."""
+"""The snapshot of one StatefulSet, its pods, revisions and PVCs."""
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from functools import lru_cache
@@ -111,12 +111,12 @@ def _equal_revisions(stateful_set: Obj, revisions: Sequence[Obj]) -> list[Obj]:
 
 
 def has_template(stateful_set: Obj, revisions: Sequence[Obj]) -> bool:
-    """Whether one of these revisions has the set's template."""
+    """Whether one of these revisions has the StatefulSet's template."""
     return bool(_equal_revisions(stateful_set, revisions))
 
 
 def new_revision_name(stateful_set: Obj, get_revision: Callable[[str], Obj | None]) -> RevisionName:
-    """Return the name for a new revision of the set's template. `get_revision`: finds a revision by name.
+    """Return the name for a new revision of the StatefulSet's template. `get_revision`: finds a revision by name.
 
     If a name is taken by other data, the collision count increases, which changes the hash.
     """
@@ -132,7 +132,7 @@ def new_revision_name(stateful_set: Obj, get_revision: Callable[[str], Obj | Non
 def get_revisions(
     stateful_set: Obj, revisions: Sequence[Obj], new_name: RevisionName | None, known_collisions: int
 ) -> History:
-    """Return the current and the update revision of a set, and the write for them.
+    """Return the current and the update revision of a StatefulSet, and the write for them.
 
     On a rollback, the old revision of the template gets a new number. `known_collisions`: the collision count of the last
     sync, which may not be in the status yet.
@@ -211,7 +211,7 @@ class Snapshot(NamedTuple):
 
 
 def belongs_to(stateful_set: Obj, pod: Obj) -> bool:
-    """Whether the pod has a name of the set, and labels that it selects."""
+    """Whether the pod has a name of the StatefulSet, and labels that it selects."""
     meta = pod["metadata"]
     if parse_pod_name(meta["name"])[0] != name_of(stateful_set):
         return False
@@ -219,14 +219,14 @@ def belongs_to(stateful_set: Obj, pod: Obj) -> bool:
 
 
 def _prefix_of(claim: Obj) -> Iterable[str]:
-    """Index values: the claim's namespace, and its name without the ordinal."""
+    """Index values: the PVC's namespace, and its name without the ordinal."""
     meta = claim["metadata"]
     prefix, ordinal = split_claim_name(meta["name"])
     return (f"{meta['namespace']}/{prefix}",) if ordinal.isdigit() else ()
 
 
 def orphan_parent(pod: Obj) -> Iterable[str]:
-    """Index values: the set to which an orphan belongs by its name."""
+    """Index values: the StatefulSet to which an orphan belongs by its name."""
     if controller_of(pod) is not None:
         return ()
     parent, _ = parse_pod_name(name_of(pod))
@@ -310,5 +310,5 @@ def of_revision(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Ke
 
 
 of_pod = owner_keys(STATEFULSETS, "StatefulSet", _set_by_name)
-"""The set of an orphan's name may adopt it, or finds the name taken."""
+"""The StatefulSet of an orphan's name may adopt it, or finds the name taken."""
 WATCHES = (Watch(STATEFULSETS, own_key), Watch(PODS, of_pod), Watch(REVISIONS, of_revision))

@@ -1,7 +1,7 @@
 """Attaches and detaches volumes for VolumeAttachments (kubernetes-csi/external-attacher), of every driver.
 
-On a volume, or on its claim: `sim.quorate.dev/attach-after` and `sim.quorate.dev/detach-after` (durations, default 0s), and
-`sim.quorate.dev/fault: AttachFailed` or `DetachFailed` (while it is set).
+On a volume, or on its PVC: `sim.quorate.dev/attach-after` and `sim.quorate.dev/detach-after` (durations, default 0s),
+and `sim.quorate.dev/fault: AttachFailed` or `DetachFailed` (while it is set).
 """
 
 from collections.abc import Iterable
@@ -52,7 +52,7 @@ class Operation(NamedTuple):
 
 
 class Snapshot(NamedTuple):
-    """`annotated_objects`: the volume and its claim, if they exist."""
+    """`annotated_objects`: the volume and its PVC, if they exist."""
 
     attachment: Obj
     annotated_objects: tuple[Obj, ...]
@@ -122,7 +122,7 @@ def _patch(attachment: Obj, body: Obj, subresource: Subresource = "") -> Patch:
 
 
 def annotations_changed(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
-    """Return the attachments of the volume if the annotations of it or its claim changed."""
+    """Return the attachments of the volume if the annotations of it or its PVC changed."""
     if old is None or new is None or old["metadata"].get("annotations") == new["metadata"].get("annotations"):
         return ()
     name = name_of(new) if new["kind"] == "PersistentVolume" else new["spec"].get("volumeName")

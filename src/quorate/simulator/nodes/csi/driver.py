@@ -16,9 +16,9 @@ DISK_DRIVER = "disk.csi.sim.quorate.dev"
 DRIVERS = frozenset({DRIVER, DISK_DRIVER})
 
 PROVISION_AFTER = "sim.quorate.dev/provision-after"
-"""On a claim, or for all claims on their StorageClass: how long provisioning takes."""
+"""On a PVC, or for all PVCs on their StorageClass: how long provisioning takes."""
 EXPAND_AFTER = "sim.quorate.dev/expand-after"
-"""On a claim: how long the expansion of its volume takes; a cloud disk needs a while."""
+"""On a PVC: how long the expansion of its volume takes; a cloud disk needs a while."""
 EXPAND_DEFAULT: Duration = 30 * SECOND
 FAULT = "sim.quorate.dev/fault"
 RETRY_BACKOFF = Backoff(SECOND, 5 * MINUTE)

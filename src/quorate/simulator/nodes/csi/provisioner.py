@@ -1,4 +1,4 @@
-"""Provisions volumes for claims, and deletes released ones with reclaim policy Delete (kubernetes-csi/external-provisioner)."""
+"""Provisions volumes for PVCs, and deletes released ones with reclaim policy Delete (kubernetes-csi/external-provisioner)."""
 
 from collections.abc import Iterable
 from typing import Any, Literal, NamedTuple
@@ -80,7 +80,7 @@ from quorate.simulator.runtime.controller import (
     keys_of,
 )
 
-# Checks a claim's data source: a VolumeSnapshot or another claim (external-provisioner: getVolumeContentSource).
+# Checks a PVC's data source: a VolumeSnapshot or another PVC (external-provisioner: getVolumeContentSource).
 
 _TRUE, _FALSE = ("1", "t", "T", "TRUE", "true", "True"), ("0", "f", "F", "FALSE", "false", "False")
 
@@ -187,7 +187,7 @@ def _claim_error(reader: Reader, claim: Obj, storage_class: Obj, name: str) -> s
 
 
 class ProvisionAttempt(NamedTuple):
-    """The progress of a claim (`uid`): number of failures, and the start or the next attempt."""
+    """The progress of a PVC (`uid`): number of failures, and the start or the next attempt."""
 
     uid: str
     failures: int
@@ -219,7 +219,7 @@ def driver_for(claim: Obj) -> str:
 
 
 def take_snapshot(reader: Reader, key: Key, memory: Any) -> ClaimSnapshot | Obj | None:
-    """Return a claim to provision, or (key without namespace) a volume to delete; None if there is nothing to do."""
+    """Return a PVC to provision, or (key without namespace) a volume to delete; None if there is nothing to do."""
     namespace, name = key
     if not namespace:
         volume = reader.get(VOLUMES, "", name)
@@ -301,7 +301,7 @@ def _event(claim: Obj, type: Literal["Normal", "Warning"], reason: str, message:
 
 
 def _clear_selected_node(claim: Obj, node: str) -> tuple[RecordEvent, Patch]:
-    """The selected node was deleted: remove it from the claim, so that the scheduler selects another one."""
+    """The selected node was deleted: remove it from the PVC, so that the scheduler selects another one."""
     meta = claim["metadata"]
     body = {"metadata": {"annotations": {SELECTED_NODE: None}, "resourceVersion": meta["resourceVersion"]}}
     event = _event(claim, "Warning", "ProvisioningFailed", f'node "{node}" not found')
@@ -309,7 +309,7 @@ def _clear_selected_node(claim: Obj, node: str) -> tuple[RecordEvent, Patch]:
 
 
 def new_volume(claim: Obj, storage_class: Obj, node: Obj | None) -> Obj:
-    """Return the volume of a claim; all fields follow from the claim, its uid, its class and the selected node."""
+    """Return the volume of a PVC; all fields follow from the PVC, its uid, its class and the selected node."""
     meta, name, driver = claim["metadata"], storage_class_name(claim), storage_class["provisioner"]
     spec: Obj = {
         "capacity": {"storage": requested_storage(claim)},
@@ -347,7 +347,7 @@ def _zone(claim: Obj, storage_class: Obj, node: Obj | None) -> str | None:
     )
     if not zones:
         return None
-    # The claims of one StatefulSet are spread over the zones by their ordinal.
+    # The PVCs of one StatefulSet are spread over the zones by their ordinal.
     ordinal = name_of(claim).rpartition("-")[2]
     return zones[int(ordinal) % len(zones) if ordinal.isdigit() else 0]
 
@@ -357,7 +357,7 @@ def _needs_volume(claim: Obj) -> bool:
 
 
 def class_changed(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
-    """Return the unbound claims of a class whose annotations changed."""
+    """Return the unbound PVCs of a class whose annotations changed."""
     if old is None or new is None or old["metadata"].get("annotations") == new["metadata"].get("annotations"):
         return ()
     return keys_of(c for c in reader.list(CLAIMS) if storage_class_name(c) == name_of(new) and _needs_volume(c))

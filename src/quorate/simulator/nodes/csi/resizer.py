@@ -1,9 +1,9 @@
 """Expands volumes: first the disk, then, once a running pod has it mounted, the file system (kubernetes-csi/external-resizer).
 
-The claim's status shows both steps as Kubernetes 1.34 and later do: `allocatedResources`, `allocatedResourceStatuses`, the
-conditions Resizing and FileSystemResizePending, and finally `capacity`.
+The PVC's status shows both steps as Kubernetes 1.34 and later do: `allocatedResources`, `allocatedResourceStatuses`,
+the conditions Resizing and FileSystemResizePending, and finally `capacity`.
 
-`sim.quorate.dev/fault: ExpansionFailed` on a claim, or for all claims on their StorageClass: the driver fails.
+`sim.quorate.dev/fault: ExpansionFailed` on a PVC, or for all PVCs on their StorageClass: the driver fails.
 """
 
 from collections.abc import Iterable
@@ -57,7 +57,7 @@ PENDING = "Waiting for user to (re-)start a pod to finish file system resize of 
 
 
 class Snapshot(NamedTuple):
-    """A bound claim that requests more than its capacity, since `since`. `pod` is a running pod that uses it.
+    """A bound PVC that requests more than its capacity, since `since`. `pod` is a running pod that uses it.
 
     `fails`: its driver cannot expand it. `delay`: until the last retry.
     """
@@ -124,7 +124,7 @@ def _progress(claim: Obj, state: str, conditions: list[Obj] | None) -> Patch:
 
 
 def _conditions(claim: Obj, new: Obj | None) -> list[Obj] | None:
-    """Return the claim's conditions with those of resizing replaced by `new`; None if none is left."""
+    """Return the PVC's conditions with those of resizing replaced by `new`; None if none is left."""
     old = conditions_of(claim)
     kept = [c for c in old if c["type"] not in ("Resizing", "FileSystemResizePending", "ControllerResizeError")]
     return ([*kept, new] if new else kept) or None
@@ -141,7 +141,7 @@ def _event(claim: Obj, volume: Obj, reason: str, message: str) -> RecordEvent:
 
 
 def _fail(claim: Obj, volume: Obj, now: Instant) -> tuple[Action, ...]:
-    """The driver returns an error. Only the first one changes the claim's status."""
+    """The driver returns an error. Only the first one changes the PVC's status."""
     name, driver = name_of(volume), volume["spec"]["csi"]["driver"]
     error = "rpc error: code = Internal desc = simulated by sim.quorate.dev/fault"
     message = f'resize volume "{name}" by resizer "{driver}" failed: {error}'
@@ -201,7 +201,7 @@ def _finish(claim: Obj, volume: Obj, pod: Obj | None, now: Instant) -> tuple[Act
 
 
 def pod_changed(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
-    """Return the claims to expand of a pod that has started to run."""
+    """Return the PVCs to expand of a pod that has started to run."""
     if new is None or phase(new) != "Running" or (old is not None and phase(old) == "Running"):
         return ()
     return keys_of(filter(needs_resize, claims_of(reader, new)))

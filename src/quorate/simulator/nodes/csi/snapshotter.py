@@ -197,10 +197,10 @@ def snapshot_gone(_: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
 
 
 WATCHES = (Watch(SNAPSHOTS, own_key), Watch(SNAPSHOTS, snapshot_gone), Watch(CONTENTS, content_changed))
-"""Changes of claims, volumes and classes enqueue nothing: the next retry reads them."""
+"""Changes of PVCs, volumes and classes enqueue nothing: the next retry reads them."""
 
 
-# The source claim and volume of a snapshot, or the error if they are missing.
+# The source PVC and volume of a snapshot, or the error if they are missing.
 
 _FAILED = "snapshot controller failed to update {} on API server: {}"
 
@@ -210,7 +210,7 @@ class SourceError(Exception):
 
 
 def protected_claim(sync: SyncContext) -> Obj:
-    """Return the claim, which must be kept until the snapshot is ready. Raises SourceError."""
+    """Return the PVC, which must be kept until the snapshot is ready. Raises SourceError."""
     claim = sync.claim
     if claim is None:
         raise SourceError(_FAILED.format(name_of(sync.volume_snapshot), "cannot get claim from snapshot"))
@@ -222,7 +222,7 @@ def protected_claim(sync: SyncContext) -> Obj:
 
 
 def volume_of(sync: SyncContext) -> Obj | str:
-    """Return the claim's volume, or an error message."""
+    """Return the PVC's volume, or an error message."""
     claim, name = sync.claim, source_claim(sync.volume_snapshot)
     if claim is None:
         missing = f'persistentvolumeclaim "{name}" not found'
@@ -353,7 +353,7 @@ def _sync(sync: SyncContext, actions: list[Action], now: Instant) -> None:
 
 
 def _default_class(sync: SyncContext) -> str:
-    """Return the default class for the driver of the claim's volume."""
+    """Return the default class for the driver of the PVC's volume."""
     volume_snapshot, cause = sync.volume_snapshot, ""
     volume = volume_of(sync)
     if isinstance(volume, str):
@@ -414,7 +414,7 @@ def _bind_content(content: Obj, volume_snapshot: Obj) -> list[Action]:
 
 
 def _create_content(sync: SyncContext) -> list[Action]:
-    """Create its content, from which the driver's sidecar takes the snapshot; protect the claim until then."""
+    """Create its content, from which the driver's sidecar takes the snapshot; protect the PVC until then."""
     volume_snapshot = sync.volume_snapshot
     if source_content(volume_snapshot):
         raise SyncError("SnapshotContentMissing", "VolumeSnapshotContent is missing")
@@ -458,7 +458,7 @@ def _create_content(sync: SyncContext) -> list[Action]:
 
 
 def _release_claim(sync: SyncContext, deleting: bool) -> list[Action]:
-    """Remove the claim's finalizer if no snapshot of it is in progress. `deleting`: do not count this one."""
+    """Remove the PVC's finalizer if no snapshot of it is in progress. `deleting`: do not count this one."""
     claim = sync.claim
     if claim is None or CLAIM_FINALIZER not in finalizers_of(claim):
         return []

@@ -51,7 +51,7 @@ MOUNT_BACKOFF = Backoff(500 * MILLISECOND, 122 * SECOND)
 ATTACH_WAIT: Duration = 123 * SECOND
 """Timeout of one wait for volumes to be attached (podAttachAndMountTimeout)."""
 CLAIM_RETRY: Duration = 10 * SECOND
-"""An unbound claim is checked again with the next sync of the pod."""
+"""An unbound PVC is checked again with the next sync of the pod."""
 STATUS_SYNC: Duration = 10 * SECOND
 """Interval at which the kubelet checks that all pod statuses have been posted."""
 MIN_RUN_TIME: Duration = 100 * MILLISECOND

@@ -24,7 +24,7 @@ from quorate.kube.ports import Reader
 from quorate.simulator.nodes.simulated.annotations import has_reachability_changed, is_unreachable
 from quorate.simulator.runtime.controller import NOTHING, Controller, Key, Patch, Plan, Ref, Watch
 
-# The objects that a pod needs before it can start: bound claims, ConfigMaps and Secrets.
+# The objects that a pod needs before it can start: bound PVCs, ConfigMaps and Secrets.
 
 _KEYS = (("configMapKeyRef", "configmaps", "ConfigMap"), ("secretKeyRef", "secrets", "Secret"))
 ROOT_CA = "kube-root-ca.crt"

@@ -1,4 +1,4 @@
-"""What webhooks and policies receive (admission.k8s.io/v1), and what becomes of their answers."""
+"""What webhooks and policies receive (admission.k8s.io/v1), and how their responses are applied."""
 
 import base64
 from dataclasses import dataclass
