@@ -54,20 +54,20 @@ class _Stamped(list[Any]):
 
 
 def replay(folder: Path, alerts: Sequence[Firing], silences: Silences) -> list[Message]:
-    """Play them against the configuration of `quorate alerts routes`."""
+    """Replay them against the configuration of `quorate alerts routes`."""
     hook = receiver(posted := _Stamped())
     url = f"http://127.0.0.1:{hook.server_address[1]}/"
     configuration = routes("--page", url, "--ticket", url)
     workloads = sorted({alert.workload for alert in alerts})
     with alertmanager_with(folder, {**configuration, "route": _hurried(configuration["route"])}) as server:
 
-        def play(workload: str) -> list[tuple[float, Duration]]:
+        def replay_workload(workload: str) -> list[tuple[float, Duration]]:
             own = {at: {key: why for key, why in sets.items() if key[1] == workload} for at, sets in silences.items()}
             changes = {at: own[at] for before, at in pairwise((-1, *own)) if own[at] != own.get(before, {})}
-            return list(_play(server, [alert for alert in alerts if alert.workload == workload], changes))
+            return list(_send_alerts(server, [alert for alert in alerts if alert.workload == workload], changes))
 
         with ThreadPoolExecutor(len(workloads)) as pool:
-            clocks = dict(zip(workloads, pool.map(play, workloads), strict=True))
+            clocks = dict(zip(workloads, pool.map(replay_workload, workloads), strict=True))
     hook.shutdown()
     messages, opened = [], set()
     for real, body in posted:
@@ -86,8 +86,10 @@ def _hurried(route: dict[str, Any]) -> dict[str, Any]:
     return {**route, **waits, "routes": [_hurried(child) for child in route.get("routes", ())]}
 
 
-def _play(server: RunningAlertmanager, alerts: list[Firing], silences: Silences) -> Iterator[tuple[float, Duration]]:
-    """Play the alerts of one set. Yields (real time, virtual time) at each change."""
+def _send_alerts(
+    server: RunningAlertmanager, alerts: list[Firing], silences: Silences
+) -> Iterator[tuple[float, Duration]]:
+    """Send the alerts of one StatefulSet. Yields (real time, virtual time) at each change."""
     assert all(alert.end - alert.start < 24 * HOUR for alert in alerts), "a ticket's repetition would be skipped"
     changes = {alert.start for alert in alerts} | {alert.end for alert in alerts}
     last = max(changes) + 1

@@ -49,7 +49,7 @@ class Score:
     instead  what was named first in the other cases
     """
 
-    played: int = 0
+    runs: int = 0
     first: int = 0
     third: int = 0
     instead: list[str] = field(default_factory=list)
@@ -168,7 +168,7 @@ def main() -> None:
     for result in results:
         for cause, rank, instead in result.faults:
             score = scores[cause]
-            score.played += 1
+            score.runs += 1
             score.first += rank == 1
             score.third += 1 <= rank <= 3
             if rank != 1:
@@ -176,10 +176,8 @@ def main() -> None:
     print(f"{'cause':28} {'faults':>6} {'first':>6} {'in 3':>6}")
     for cause, score in sorted(scores.items()):
         missed = f"   ({'; '.join(score.instead[:3])})" if score.instead else ""
-        print(
-            f"{cause:28} {score.played:6} {score.first / score.played:6.0%} {score.third / score.played:6.0%}{missed}"
-        )
-    total = sum(s.played for s in scores.values())
+        print(f"{cause:28} {score.runs:6} {score.first / score.runs:6.0%} {score.third / score.runs:6.0%}{missed}")
+    total = sum(s.runs for s in scores.values())
     healthy = [h for result in results for h in result.healthy]
     wrong = [h for h in healthy if h[1]]
     first = sum(s.first for s in scores.values()) / max(1, total)

@@ -85,7 +85,7 @@ def metrics_of(rules: Sequence[Obj]) -> set[str]:
 # -- the world
 
 
-def play(folder: Path) -> tuple[ThreeDays, Samples, list[Setup]]:
+def simulate(folder: Path) -> tuple[ThreeDays, Samples, list[Setup]]:
     world = create_world(1, WorldConfig(nodes=NODES, heartbeats=False))
     days = ThreeDays(world)
     setups = setups_of(world, folder)
@@ -175,7 +175,7 @@ def measure(folder: Path, samples: Samples, setup: Setup) -> list[Message]:
 
 def main() -> None:
     with TemporaryDirectory(prefix="quorate-") as folder, ThreadPoolExecutor() as pool:
-        days, samples, setups = play(Path(folder))
+        days, samples, setups = simulate(Path(folder))
         sent = list(pool.map(partial(measure, Path(folder), samples), setups))
     for setup, messages in zip(setups, sent, strict=True):
         report(days, setup, messages)

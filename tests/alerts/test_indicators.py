@@ -32,7 +32,7 @@ from quorate.model.measurements import VolumeStats
 from quorate.monitoring.indicators import INDICATORS
 from quorate.monitoring.promql import selectors
 from quorate.monitoring.promtool import Promtool
-from quorate.monitoring.restore_drills import HISTORY, NEWEST
+from quorate.monitoring.restore_tests import HISTORY, NEWEST
 from quorate.monitoring.rule_engine import EngineResult, EngineTask
 from quorate.monitoring.slo.rules import all_groups
 from quorate.sources.cluster.connect import connect

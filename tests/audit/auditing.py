@@ -57,7 +57,7 @@ def cluster(objects: Iterable[Obj], now: Instant = EPOCH, version: str = "") -> 
 
 
 def detected(check: str, given: Evidence | Iterable[Obj]) -> list[Any]:
-    """Return what a check finds or cannot tell, without playing it. Objects are taken for manifests."""
+    """Return what a check finds or leaves unknown, without simulating it. Objects are taken for manifests."""
     scopes = scopes_of(given if isinstance(given, Evidence) else manifests(given))
     return [found for scope in scopes for found in check_named(check).detect(scope)]
 

@@ -25,7 +25,7 @@ from quorate.simulator.world import World, world_from_bytes
 from quorate.sources.cluster.connection import RequestError
 
 Obj = dict[str, Any]
-DRILL = restore.drill_namespace(NAMESPACE, NAME)
+DRILL = restore.restore_namespace(NAMESPACE, NAME)
 CLUSTER_WIDE = ("persistentvolumes", CONTENTS, "namespaces")
 
 

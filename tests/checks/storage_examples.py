@@ -1,4 +1,4 @@
-"""What the tests of the checks of storage share: the examples as objects to change, and detection without playing."""
+"""What the tests of the checks of storage share: the examples as objects to change, and detection without simulation."""
 
 from copy import deepcopy
 

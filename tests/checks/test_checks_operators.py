@@ -8,7 +8,7 @@ import pytest
 from tests.model.operators.resources import cluster, crunchy, kafka, manifests, pool, resource, translation_of, zalando
 
 from quorate.audit.api import run_audit
-from quorate.checks.operators import mistakes_in
+from quorate.checks.operators import misconfigurations_in
 from quorate.drills.drill_file import drill_named
 from quorate.errors import ConfigError
 from quorate.kube import Obj
@@ -123,7 +123,7 @@ def test_kafka_without_volumes_is_an_error_and_loses_writes() -> None:
     ],
 )
 def test_mistakes(harmful: list[Obj], harmless: list[Obj]) -> None:
-    assert [len(list(mistakes_in(translation_of(*objects)))) for objects in (harmful, harmless)] == [1, 0]
+    assert [len(list(misconfigurations_in(translation_of(*objects)))) for objects in (harmful, harmless)] == [1, 0]
 
 
 def test_a_rehearsal_gives_its_fix_as_fields_of_the_resource() -> None:

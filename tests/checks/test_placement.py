@@ -89,7 +89,7 @@ def live(obj: Obj, zones: str, places: str, volumes: str = "", reserved: int = 0
 
 
 def detected(given: Evidence | Obj, check: str) -> list[Finding]:
-    """Return what a check suspects, without playing it."""
+    """Return what a check suspects, without simulating it."""
     scopes = scopes_of(given if isinstance(given, Evidence) else manifests([given]))
     found = [f for scope in scopes for f in check_named(check).detect(scope)]
     assert all(not f.is_undecided for f in found)

@@ -30,7 +30,7 @@ def variant(check: str, container: Obj | None = None, pod: Obj | None = None, no
     return obj
 
 
-def played(check: str, obj: Obj) -> Finding:
+def simulated(check: str, obj: Obj) -> Finding:
     (finding,) = audited(manifests([obj]), check).findings
     return finding
 
@@ -119,7 +119,7 @@ def test_it_keeps_silent(case: str) -> None:
 
 @pytest.mark.parametrize("check", [LIVENESS, GRACE])
 def test_the_fix_of_the_example_is_played(check: str) -> None:
-    assert played(check, variant(check)).has_simulated_fix
+    assert simulated(check, variant(check)).has_simulated_fix
 
 
 @pytest.mark.parametrize("check", [LIVENESS, GRACE])
@@ -130,12 +130,12 @@ def test_without_the_pods_it_cannot_tell(check: str) -> None:
 
 
 def test_a_readiness_probe_that_only_the_user_can_write_is_not_written() -> None:
-    finding = played(READINESS, variant(READINESS, {"image": "example/store:1"}))
+    finding = simulated(READINESS, variant(READINESS, {"image": "example/store:1"}))
     assert finding.proof.drill == "bad-update" and not finding.fix.edits and not finding.fix_helps
 
 
 def test_where_a_bad_update_fails_anyway_the_broken_members_are_counted() -> None:
-    finding = played(
+    finding = simulated(
         READINESS, variant(READINESS, {"image": "qdrant/qdrant:v1.13.0", "ports": [{"containerPort": 6333}]})
     )
     assert (finding.severity, finding.proof.before, finding.proof.after) == ("warning", "3 broken", "1 broken")
@@ -156,7 +156,7 @@ def test_a_liveness_probe_that_may_pass_before_the_readiness_probe_is_a_note() -
 def test_a_short_startup_probe_is_prolonged_and_sidecars_do_not_count() -> None:
     obj = variant(LIVENESS, {"startupProbe": {**TCP, "periodSeconds": 5}})
     obj["spec"]["template"]["spec"]["containers"].append({"name": "metrics", "image": "exporter", "livenessProbe": TCP})
-    finding = played(LIVENESS, obj)
+    finding = simulated(LIVENESS, obj)
     assert finding.field.endswith("[db].startupProbe") and finding.has_simulated_fix
     assert (
         finding.fix.edits[0].new["spec"]["template"]["spec"]["containers"][0]["startupProbe"]["failureThreshold"] == 120
@@ -186,7 +186,7 @@ def etcd(path: str, replicas: int = 3) -> Obj:
 
 
 def test_a_liveness_probe_of_the_quorum_kills_the_member_that_is_left() -> None:
-    finding = played(LIVENESS, etcd("/health"))
+    finding = simulated(LIVENESS, etcd("/health"))
     assert (finding.proof.before, finding.proof.after, finding.has_simulated_fix) == ("killed", "runs on", True)
     for harmless in (etcd("/livez"), etcd("/health?serializable=true"), etcd("/health", replicas=1)):
         assert not detected(LIVENESS, manifests([harmless]))
@@ -194,12 +194,12 @@ def test_a_liveness_probe_of_the_quorum_kills_the_member_that_is_left() -> None:
 
 def test_a_liveness_probe_of_the_leader_kills_a_follower() -> None:
     probe = {"httpGet": {"path": "/primary", "port": 8008}}
-    finding = played(LIVENESS, variant(READINESS, {"image": "example/patroni:4", "livenessProbe": probe}))
+    finding = simulated(LIVENESS, variant(READINESS, {"image": "example/patroni:4", "livenessProbe": probe}))
     assert finding.proof.text.endswith("is killed because it is not the leader")
 
 
 def test_a_sleep_that_takes_the_whole_grace_period() -> None:
-    finding = played(GRACE, variant(GRACE, pre_stop("/bin/sh", "-c", "sleep 30 && pg_ctl stop"), notes={}))
+    finding = simulated(GRACE, variant(GRACE, pre_stop("/bin/sh", "-c", "sleep 30 && pg_ctl stop"), notes={}))
     assert finding.proof.kind == "simulated" and finding.has_simulated_fix and "preStop" in finding.message
 
 
@@ -212,7 +212,7 @@ def test_the_sleep_counts_within_the_grace_period_but_not_that_of_a_sidecar() ->
 
 
 def test_few_seconds_for_a_database_are_a_note() -> None:
-    finding = played(GRACE, variant(GRACE, pod={"terminationGracePeriodSeconds": 0}, notes={}))
+    finding = simulated(GRACE, variant(GRACE, pod={"terminationGracePeriodSeconds": 0}, notes={}))
     assert (finding.severity, finding.message) == ("note", "PostgreSQL has only 0s to shut down cleanly")
 
 
@@ -249,7 +249,7 @@ def with_sidecar(image: str, probe: Obj) -> Obj:
 
 
 def test_the_probe_of_an_exporter_does_not_make_an_update_wait() -> None:
-    finding = played(READINESS, with_sidecar("etcd-exporter:1", {"httpGet": {"port": 9100}}))
+    finding = simulated(READINESS, with_sidecar("etcd-exporter:1", {"httpGet": {"port": 9100}}))
     assert finding.severity == "error" and "only the sidecar beside" in finding.message and finding.has_simulated_fix
     assert not detected(READINESS, manifests([finding.fix.edits[0].new]))
 

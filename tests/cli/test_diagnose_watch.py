@@ -46,10 +46,10 @@ CRASH = {"sim.quorate.dev/fault": "CrashLoopBackOff"}
 BAD = '"sim.quorate.dev/fault": CrashLoopBackOff'
 
 
-def look(play: ScenarioCluster, name: str) -> list[Diagnosis]:
+def look(cluster: ScenarioCluster, name: str) -> list[Diagnosis]:
     target = parse_target([name], NAMESPACE)
     assert target is not None
-    evidence = play.evidence()
+    evidence = cluster.evidence()
     return [diagnose(evidence, obj) for obj in resolve(evidence, target)]
 
 
@@ -59,8 +59,8 @@ def test_a_restarting_server_ends_no_watch_and_deletes_no_workload(capsys: pytes
     well.statefulset("db")
     ill.statefulset("db", annotations={"fault": "CrashLoopBackOff"})
 
-    def answer(play: ScenarioCluster, refused: str = "", *targets: Target) -> DiagnosisReport:
-        evidence = play.evidence()
+    def answer(cluster: ScenarioCluster, refused: str = "", *targets: Target) -> DiagnosisReport:
+        evidence = cluster.evidence()
         kept = [o for kind in evidence.objects.resources() if kind != refused for o in evidence.list(kind)]
         unread = [UnreadResource(refused, NAMESPACE, "503 starting")] if refused else []
         request = DiagnosisRequest(tuple((target, None) for target in targets), NAMESPACE)
@@ -74,12 +74,12 @@ def test_a_restarting_server_ends_no_watch_and_deletes_no_workload(capsys: pytes
 
 
 def test_changes_are_printed() -> None:
-    play = ScenarioCluster(1)
-    db = play.statefulset("db")
-    well = look(play, f"sts/{db}")
-    play.edit("statefulsets.apps", db, lambda o: o["spec"]["template"]["metadata"].update(annotations=CRASH))
-    play.run(5 * MINUTE)
-    ill = look(play, f"sts/{db}")
+    cluster = ScenarioCluster(1)
+    db = cluster.statefulset("db")
+    well = look(cluster, f"sts/{db}")
+    cluster.edit("statefulsets.apps", db, lambda o: o["spec"]["template"]["metadata"].update(annotations=CRASH))
+    cluster.run(5 * MINUTE)
+    ill = look(cluster, f"sts/{db}")
     assert list(changes(well, well)) == list(changes(ill, ill)) == []
     lines = list(changes(well, ill))
     assert lines[0] == "statefulset/db: problem, was healthy"

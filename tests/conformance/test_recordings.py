@@ -1,4 +1,4 @@
-"""Every scenario that real Kubernetes was recorded in, played in a world of its own and compared."""
+"""Every scenario that real Kubernetes was recorded in, run in its own simulated cluster and compared."""
 
 import sys
 from pathlib import Path
@@ -8,7 +8,7 @@ import pytest
 from quorate.kube.clock import SECOND
 
 sys.path.insert(0, str(Path(__file__).parent))
-from player import SCENARIOS, play
+from in_process import SCENARIOS, run_scenario
 
 PENDING = {
     line.split()[0]: line.partition("#")[2].strip()
@@ -27,5 +27,5 @@ def named(name: str) -> object:
 @pytest.mark.parametrize("name", [named(f.stem) for f in sorted(SCENARIOS.glob("*.yaml"))])
 def test_it_did_what_real_kubernetes_did(name: str) -> None:
     # The node scenarios were recorded with --node-monitor-grace-period=8s.
-    found = play(name, 8 * SECOND if name.startswith("node-") else 40 * SECOND)
+    found = run_scenario(name, 8 * SECOND if name.startswith("node-") else 40 * SECOND)
     assert not found, "\n".join(found)

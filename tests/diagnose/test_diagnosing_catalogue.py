@@ -92,10 +92,10 @@ VERBS = (
 )
 
 by_id = pytest.mark.parametrize("case", SCENARIOS, ids=lambda c: c.id)
-played = pytest.mark.parametrize("case", (*SCENARIOS, *VARIANTS), ids=lambda c: c.id)
+each_scenario = pytest.mark.parametrize("case", (*SCENARIOS, *VARIANTS), ids=lambda c: c.id)
 
 
-@played
+@each_scenario
 def test_the_cause_is_found_in_the_world(case: Scenario) -> None:
     cluster = new_cluster(2, case.leases)
     target = case.faulty_variant(cluster)
@@ -115,7 +115,7 @@ def diagnosis_of(variant: Callable[[ScenarioCluster], str], leases: bool) -> Dia
     return answer(cluster.evidence(), target)
 
 
-@played
+@each_scenario
 def test_the_healthy_variant_has_no_finding(case: Scenario) -> None:
     diagnosis = diagnosis_of(case.healthy_variant, case.leases)
     assert diagnosis.exit_code == 0, diagnosis.headline

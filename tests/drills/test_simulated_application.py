@@ -42,7 +42,7 @@ def test_the_loss_of_a_store_stops_those_that_depend_on_it(rehearse, needs_store
 #
 # The times are those that were measured on real servers. A test compares the catalogue with the
 # measured
-# figures; this one plays the whole way from the manifest to the verdict.
+# figures; this one goes the whole way from the manifest to the verdict.
 
 MANIFEST = """
 apiVersion: v1

@@ -17,7 +17,7 @@ from tests.change.cluster import NAMESPACE, statefulset
 from tests.e2e.mortal import SPEED
 
 from quorate.kube.stateful_sets import FROZEN
-from quorate.monitoring.restore_drills import drill_namespace
+from quorate.monitoring.restore_tests import restore_namespace
 from quorate.testing import Cluster
 
 pytestmark = pytest.mark.skipif(not hasattr(os, "fork"), reason="needs fork")
@@ -131,7 +131,7 @@ def test_claims(cluster: Cluster, killed: Killed) -> None:
     assert get(cluster, "pvc/data-db-0")
 
 
-def test_restore_drill(cluster: Cluster, killed: Killed) -> None:
+def test_restore_test(cluster: Cluster, killed: Killed) -> None:
     meta, source = {"name": "nightly", "namespace": NAMESPACE}, {"persistentVolumeClaimName": "data-db-0"}
     cluster.apply(
         {
@@ -151,7 +151,7 @@ def test_restore_drill(cluster: Cluster, killed: Killed) -> None:
     for writes in range(1, 11) if EVERYWHERE else (5, 7):
         assert killed(writes, *drill)
         kills_until_the_end(killed, 1, *drill, "--clean-up")
-        assert cluster.get(f"namespace/{drill_namespace(NAMESPACE, 'db')}") is None
+        assert cluster.get(f"namespace/{restore_namespace(NAMESPACE, 'db')}") is None
         assert everything() == before
     assert killed(6, *drill)
     assert not killed(NEVER, *drill)

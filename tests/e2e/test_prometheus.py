@@ -21,7 +21,7 @@ from quorate.testing.cluster import Cluster
 
 from .alertmanager import alertmanager
 from .prometheus import ALERTMANAGER, PROMETHEUS, Prometheus, discovers, hurried, prometheus, until
-from .troubles import LASTS, LOST, TROUBLES, Trouble, play
+from .troubles import LASTS, LOST, TROUBLES, Trouble, cause_troubles
 
 pytestmark = pytest.mark.skipif(PROMETHEUS is None, reason="no prometheus here: tools/prometheus.sh fetches it")
 DOCS = Path(__file__).parents[2] / "docs"
@@ -77,7 +77,7 @@ def watched(tmp_path_factory: pytest.TempPathFactory) -> Iterator[MonitoredClust
     with ExitStack() as stack:
         start = (datetime.now(UTC) - LASTS).strftime("%Y-%m-%dT%H:%M:%SZ")
         cluster = stack.enter_context(Cluster(nodes=6, zones=3, start=start))
-        play(cluster)
+        cause_troubles(cluster)
         address, posted = stack.enter_context(alertmanager(folder)) if ALERTMANAGER else ("", [])
         text = hurried(go_yaml.dump(rule_groups(rules(), "https://wiki.example.com/alerts")))
         made = MonitoredCluster(cluster, stack.enter_context(prometheus(folder, scrapes(cluster), text, address)))

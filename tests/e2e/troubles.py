@@ -346,7 +346,7 @@ LASTS = timedelta(minutes=41)
 """What passes in the world meanwhile. One that began as long ago is then at the time of the machine, as clusters are."""
 
 
-def play(cluster: Cluster) -> None:
+def cause_troubles(cluster: Cluster) -> None:
     """Create all problems and run the world for half an hour, until all alerts fire."""
     taint = {"key": "own", "effect": "NoSchedule"}
     cluster.world.client().patch("nodes", "", LOST, {"spec": {"taints": [taint]}})

@@ -61,4 +61,4 @@ def test_only_an_eviction_of_an_unready_pod_needs_the_budget() -> None:
     assert refusal(down, [exhausted]) == "" and "allows no disruption" in refusal(down, [exhausted], evict=True)
     exhausted["spec"]["unhealthyPodEvictionPolicy"] = "AlwaysAllow"
     assert refusal(down, [exhausted], evict=True) == ""
-    assert "two budgets" in refusal(down, [exhausted, budget({}, "other")], evict=True)
+    assert "two PDBs" in refusal(down, [exhausted, budget({}, "other")], evict=True)

@@ -11,7 +11,7 @@ from quorate.kube.clock import HOUR, MINUTE, SECOND
 from quorate.kube.stateful_sets import RECORD_LABEL
 from quorate.monitoring import metrics as change_metrics
 from quorate.monitoring.metrics import SETS, ChangeMetrics
-from quorate.monitoring.restore_drills import drill_namespace
+from quorate.monitoring.restore_tests import restore_namespace
 from quorate.simulator.server.api import WorldApi
 from quorate.simulator.world import WorldConfig, create_world
 
@@ -128,10 +128,10 @@ def test_the_last_volume_snapshot_is_the_newest_ready_one() -> None:
 
 
 def test_planned_changes_and_drills_show_while_they_last() -> None:
-    scraped, name, drill = ScrapedWorld(replicas=1), record_ref("prod", "db").name, drill_namespace("prod", "db")
+    scraped, name, drill = ScrapedWorld(replicas=1), record_ref("prod", "db").name, restore_namespace("prod", "db")
     scraped.create("v1", "ConfigMap", name, labels={RECORD_LABEL: "resize"})
     scraped.create("v1", "Namespace", drill, "")
-    scraped.create("v1", "Namespace", drill_namespace("other", "db"), "")
+    scraped.create("v1", "Namespace", restore_namespace("other", "db"), "")
     assert scraped.values("quorate_planned_change", "kind") == {"resize": 1}
     assert scraped.values("quorate_planned_change", "statefulset") == {"db": 1}
     assert scraped.values("quorate_restore_drill_running", "namespace") == {"prod": 1}

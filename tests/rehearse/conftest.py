@@ -74,7 +74,7 @@ Rehearse = Callable[..., Report]
 def rehearse() -> Rehearse:
     """rehearse(etcd or documents, "node-drain", ..., seed=0) returns a report, by default without fixes."""
 
-    def play(what: Any, *names: str, seed: int = 0, prove: bool = False, **more: Any) -> Report:
+    def run(what: Any, *names: str, seed: int = 0, prove: bool = False, **more: Any) -> Report:
         docs = what.docs() if isinstance(what, Etcd) else what
         manifests = [Manifest(f"a.yaml:{i + 1}", d) for i, d in enumerate(docs)]
         wanted = [d for n in names if (d := drill_named(n)) is not None] if names else default_drills()
@@ -83,4 +83,4 @@ def rehearse() -> Rehearse:
             more["judgement"] = Judgement(quorum=more.pop("quorum"))
         return rehearse_manifests(manifests, wanted, seed=seed, prove=prove, jobs=1, **more)
 
-    return play
+    return run

@@ -19,7 +19,7 @@ SETS = [
 ]
 
 
-def played(text: str) -> tuple[dict[str, Any], list[str]]:
+def converted(text: str) -> tuple[dict[str, Any], list[str]]:
     """Return ({drill: (its workloads, its steps)}, warnings)."""
     documents = [Document("a.yaml", "a", value) for value in yaml.safe_load_all(text)]
     assert all(is_experiment(d.value) for d in documents)
@@ -68,7 +68,7 @@ def chaos_mesh(kind: str, spec: str, more: str = "") -> str:
     ],
 )
 def test_chaos_mesh(kind: str, spec: str, steps: list[str]) -> None:
-    assert played(chaos_mesh(kind, spec)) == ({"a": (["prod/db", "queue"], steps)}, [])
+    assert converted(chaos_mesh(kind, spec)) == ({"a": (["prod/db", "queue"], steps)}, [])
 
 
 def test_chaos_mesh_selectors() -> None:
@@ -79,15 +79,15 @@ def test_chaos_mesh_selectors() -> None:
         "{pods: {prod: [db-2]}}",
         "{expressionSelectors: [{key: app, operator: In, values: [db]}]}",
     ):
-        assert played(chaos_mesh("PodChaos", spec.format(selector)))[0]["a"][0] == ["prod/db"]
+        assert converted(chaos_mesh("PodChaos", spec.format(selector)))[0]["a"][0] == ["prod/db"]
     own_namespace = chaos_mesh("PodChaos", spec.format("{}"), ", namespace: prod")
-    assert played(own_namespace)[0]["a"][0] == ["prod/db"]
+    assert converted(own_namespace)[0]["a"][0] == ["prod/db"]
     nobody = chaos_mesh("PodChaos", spec.format("{labelSelectors: {app: web}}"))
-    assert played(nobody) == ({}, ["a: its selector matches no StatefulSet: skipped"])
+    assert converted(nobody) == ({}, ["a: its selector matches no StatefulSet: skipped"])
 
 
 def test_a_workflow_is_played_in_its_order() -> None:
-    steps, missing = played(
+    steps, missing = converted(
         chaos_mesh(
             "Workflow",
             """
@@ -126,7 +126,7 @@ def test_a_workflow_is_played_in_its_order() -> None:
 
 
 def test_litmus() -> None:
-    steps, missing = played("""
+    steps, missing = converted("""
 apiVersion: litmuschaos.io/v1alpha1
 kind: ChaosExperiment
 metadata: {name: pod-delete}
@@ -199,19 +199,19 @@ spec:
     ],
 )
 def test_krkn(text: str, workloads: list[str], steps: list[str]) -> None:
-    assert played(text) == ({"a": (workloads, steps)}, [])
+    assert converted(text) == ({"a": (workloads, steps)}, [])
 
 
 def test_krkn_names_what_it_leaves_out() -> None:
     text = "node_scenarios: [{actions: [stop_kubelet_scenario]}]\ntime_scenarios: [{action: skew_time}]\n"
-    assert played(text)[1] == [
+    assert converted(text)[1] == [
         "a: stop_kubelet_scenario is not supported: skipped",
         "a: time_scenarios is not supported: skipped",
     ]
 
 
 def test_chaos_toolkit() -> None:
-    steps, missing = played("""
+    steps, missing = converted("""
 title: Does the queue survive?
 method:
 - type: action
@@ -249,7 +249,7 @@ rollbacks:
 def test_chaos_toolkit_drains_the_nodes_that_its_library_would_choose(
     arguments: str, steps: list[str], warning: str
 ) -> None:
-    drills, missing = played(chaos_toolkit_drain(arguments))
+    drills, missing = converted(chaos_toolkit_drain(arguments))
     assert next((found for _, found in drills.values()), []) == steps
     assert bool(missing) == bool(warning) and all(warning in line for line in missing)
 
@@ -270,7 +270,7 @@ def chaos_toolkit_drain(arguments: str) -> str:
 
 
 def test_a_malformed_experiment_is_named() -> None:
-    assert played(chaos_mesh("Workflow", "{entry: a, templates: [{templateType: Serial}]}"))[1][0].endswith(
+    assert converted(chaos_mesh("Workflow", "{entry: a, templates: [{templateType: Serial}]}"))[1][0].endswith(
         "it is malformed (KeyError: 'name'): skipped"
     )
 

@@ -8,7 +8,7 @@ import grimp
 
 ROOT = Path(__file__).parents[2]
 PACKAGE = ROOT / "src" / "quorate"
-MOST_MODULES = 33
+MAX_MODULES = 33
 """About 30."""
 UNMIRRORED = {"charts", "conformance", "e2e", "examples", "real", "repo", "simulator/faults", "simulator/worlds"}
 """Tests of the whole program or of the repository; those of faults are named after their fault."""
@@ -26,7 +26,7 @@ def test_no_modules_import_each_other() -> None:
 
 def test_no_folder_has_too_many_modules() -> None:
     sizes = {init.parent: len(list(init.parent.glob("[!_]*.py"))) for init in PACKAGE.rglob("__init__.py")}
-    assert {folder: size for folder, size in sizes.items() if size > MOST_MODULES} == {}
+    assert {folder: size for folder, size in sizes.items() if size > MAX_MODULES} == {}
 
 
 def test_nothing_opts_out_of_the_formatter() -> None:

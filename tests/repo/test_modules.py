@@ -7,13 +7,13 @@ from pathlib import Path
 import pytest
 
 ROOT = Path(__file__).parents[2]
-MOST_LINES = 1000
+MAX_LINES = 1000
 
 
 def faults_of(path: Path) -> Iterator[str]:
     text = path.read_text()
-    if text.count("\n") > MOST_LINES:
-        yield f"has more than {MOST_LINES} lines"
+    if text.count("\n") > MAX_LINES:
+        yield f"has more than {MAX_LINES} lines"
     if text.strip() and not re.match(r'"""\s*\S.*?"""\n', text, re.DOTALL):
         yield "does not begin with what it is for"
     if path.stem in ("utils", "helpers", "common", "misc", "util"):
@@ -29,7 +29,7 @@ def test_modules_are_small_and_say_what_they_are() -> None:
 
 def test_each_fault_of_a_module_is_found(tmp_path: Path) -> None:
     (tmp_path / "good.py").write_text('"""What it is for."""\n')
-    (tmp_path / "utils.py").write_text("import re\n" * (MOST_LINES + 1))
+    (tmp_path / "utils.py").write_text("import re\n" * (MAX_LINES + 1))
     (tmp_path / "empty.py").write_text('""""""\n')
     assert [len(list(faults_of(tmp_path / f"{name}.py"))) for name in ("good", "utils", "empty")] == [0, 3, 1]
 

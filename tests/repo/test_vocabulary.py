@@ -8,11 +8,17 @@ from functools import cache
 from pathlib import Path
 
 import pytest
+import yaml
 
 ROOT = Path(__file__).parents[2]
 WORDS = tomllib.loads((Path(__file__).parent / "vocabulary.toml").read_text())
 PHRASES = re.compile(rf"\b({'|'.join(map(re.escape, WORDS['phrases']))})\b", re.IGNORECASE)
-
+# Not held to [user_text]: Kubernetes' own wording, patterns of other programs' output, and the sentences of diagnosis causes.
+VERBATIM = re.compile(
+    r"simulator/(apiserver|controllers|nodes|scheduler)/|monitoring/kinds.yaml|sources/kubectl_text/"
+    r"|go_templates/|diagnose/causes/|software/logs/"
+)
+CODE = re.compile(r"```.*?```|`[^`\n]*`|\$\{[^\n]*\}", re.DOTALL)
 
 read = cache(Path.read_text)
 
@@ -58,6 +64,78 @@ def test_replaced_phrases_do_not_come_back() -> None:
         for phrase in PHRASES.findall(line)
     ]
     assert not messages, "\n".join(messages)
+
+
+def texts_in_code(source: str) -> Iterator[str]:
+    """Yield the strings that users may see. Docstrings count if a decorator makes them help: of a command or a check."""
+    hidden: set[ast.AST] = set()
+    for node in ast.walk(ast.parse(source)):  # parents come first
+        match node:
+            case ast.FunctionDef(decorator_list=decorators) if any(isinstance(d, ast.Call) for d in decorators):
+                yield ast.get_docstring(node) or ""
+            case ast.Expr(value=ast.Constant() as text) | ast.Call(func=ast.Name(id="lazy_regex"), args=[text, *_]):
+                hidden.add(text)
+            case ast.Constant(value=str(value)) if node not in hidden:
+                yield value
+
+
+def user_texts(source: str, suffix: str) -> list[str]:
+    """Return the prose of a module, a data file or a page. A single word is a key or an id."""
+    if suffix == ".py":
+        texts = list(texts_in_code(source))
+    elif suffix == ".yaml":
+        texts = [event.value for event in yaml.parse(source, yaml.CSafeLoader) if isinstance(event, yaml.ScalarEvent)]
+    else:
+        texts = [source]
+    return [CODE.sub("", text) for text in texts if " " in text.strip()]
+
+
+def matches(table: str, text: str) -> list[str]:
+    """Return one message for each expression of the table that the text has as words, not as a part of a name or path."""
+    return [
+        f'instead of "{found[0]}" write: {better}'
+        for pattern, better in WORDS[table].items()
+        if (found := re.search(rf"(?<![\w/.-])(?:{pattern})(?![\w/-]|\.\w)", text, re.IGNORECASE))
+    ]
+
+
+def published_files() -> list[Path]:
+    package = [p for suffix in ("py", "yaml") for p in ROOT.glob(f"src/**/*.{suffix}")]
+    pages = [p for folder in ("docs", "charts", "examples") for p in ROOT.glob(f"{folder}/**/*.md")]
+    assert package and pages
+    return sorted((*package, *pages, ROOT / "README.md", ROOT / "CONTRIBUTING.md", ROOT / "action.yml"))
+
+
+def test_users_read_no_retired_word() -> None:
+    messages = [
+        f"{path.relative_to(ROOT)}: {message}"
+        for path in published_files()
+        if not VERBATIM.search(path.as_posix())
+        for message in matches("user_text", "\n".join(user_texts(read(path), path.suffix)))
+    ]
+    assert not messages, "\n".join(messages)
+
+
+def test_no_text_names_a_removed_command() -> None:
+    messages = [f"{p.relative_to(ROOT)}: {m}" for p in published_files() for m in matches("commands", read(p))]
+    assert not messages, "\n".join(messages)
+
+
+@pytest.mark.parametrize(
+    ("suffix", "source", "is_found"),
+    [
+        (".py", 'error(f"the budget {name} blocks it")', True),
+        (".py", '@command()\ndef f():\n    """Play a drill."""', True),
+        (".py", 'def f():\n    """Play a drill."""', False),
+        (".py", 'check("budget-missing", "the error budget of quorate claims")', False),
+        (".yaml", "advice: Delete the claim.", True),
+        (".yaml", "budget: ${size(the claim)} # the budget", False),
+        (".md", "After a takeover it works.", True),
+        (".md", "Call `world.run_for()` in the `world` fixture.", False),
+    ],
+)
+def test_the_search_reads_only_what_users_see(suffix: str, source: str, is_found: bool) -> None:
+    assert bool(matches("user_text", "\n".join(user_texts(source, suffix)))) == is_found
 
 
 def test_the_search_finds_each_kind_of_name() -> None:

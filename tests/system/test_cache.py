@@ -87,7 +87,7 @@ def test_the_entries_that_were_not_used_for_the_longest_time_are_removed(monkeyp
         store(key, b"x" * 10_000)
         os.utime(entry(key), (second, second))
     load(used)
-    monkeypatch.setattr(cache, "MOST_BYTES", 29_000)
+    monkeypatch.setattr(cache, "MAX_CACHE_BYTES", 29_000)
     os.utime(entry("pruned"), (0, 0))
     store(new, b"x" * 10_000)
     assert [entry(key).exists() for key in (used, unused, new)] == [True, False, True]

@@ -1,4 +1,4 @@
-"""Ten incidents in three days, on virtual time. `python -m bench three_days` plays them against the running program."""
+"""Ten incidents in three days, on virtual time. `python -m bench three_days` runs them against the running program."""
 
 from types import SimpleNamespace
 

@@ -26,7 +26,7 @@ from quorate.model.wording import some
 from quorate.monitoring.family import seconds, text
 from quorate.monitoring.indicators import INDICATORS, Indicator, Unit
 from quorate.monitoring.promql import selectors
-from quorate.monitoring.restore_drills import DRILL_PREFIX, HISTORY, newest_results
+from quorate.monitoring.restore_tests import HISTORY, RESTORE_PREFIX, newest_results
 from quorate.report.document import Document, Gap, Paragraph, Row, Table
 from quorate.report.formats import Formats
 from quorate.sources.alerts import InputError
@@ -161,7 +161,7 @@ def _deleted_claims(cluster: _Cluster) -> Found:
         if text(volume, "status.phase") == "Released":
             counts[text(volume, "spec.claimRef.namespace")] += 1
     for namespace, count in counts.items():
-        if namespace in (cluster.evidence.namespaces or (namespace,)) and not namespace.startswith(DRILL_PREFIX):
+        if namespace in (cluster.evidence.namespaces or (namespace,)) and not namespace.startswith(RESTORE_PREFIX):
             yield Value(f"namespace/{namespace}", count)
 
 

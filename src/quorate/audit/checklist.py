@@ -22,7 +22,7 @@ from quorate.checks.backups import (
     restore_test_command,
 )
 from quorate.checks.check import Check
-from quorate.checks.mistakes import is_headless, retain_volume
+from quorate.checks.misconfigurations import is_headless, retain_volume
 from quorate.checks.placement.rules import are_apart_by_volumes, member_groups
 from quorate.checks.registry import check_named
 from quorate.checks.resources import BUDGETS, CLAIMS, CLASSES, DUMP_AGAIN, PODS, SERVICES, VOLUMES
@@ -429,7 +429,7 @@ def storage_class(workload: AuditedWorkload, _: Simulator) -> Iterator[ItemEntry
 
 
 def driver_support(workload: AuditedWorkload, _: Simulator) -> Iterator[ItemEntry]:
-    """A class may allow what its driver cannot do. Only a VolumeSnapshot and a claim that has grown show that it can."""
+    """A class may allow what its driver cannot do. Only a VolumeSnapshot and a PVC that has grown show that it can."""
     volumes = member_volumes(workload)
     if not volumes:
         yield NO_VOLUMES

@@ -21,7 +21,7 @@ from quorate.kube.names import dns1123_label_errors
 from quorate.kube.objects import spec_of
 from quorate.kube.patch.json_patch import apply_merge_patch
 from quorate.model.command import Command
-from quorate.model.discovery import MOST_MEMBERS, judged_workload, not_judged_in, not_judged_workload, written_ref
+from quorate.model.discovery import MAX_MEMBERS, judged_workload, not_judged_in, not_judged_workload, written_ref
 from quorate.model.disruption import gate, restarts_pods
 from quorate.model.evidence import UNREFERENCED, Evidence
 from quorate.model.finding import SEVERITIES, Finding, Proof, Severity, Simulated, Unknown, is_at_least, mildest
@@ -167,8 +167,8 @@ def _has_invalid_name(ref: ObjectRef) -> bool:
 def _obstacles(scope: Scope, refused: set[ObjectRef]) -> Iterator[Obstacle]:
     for obj in filter(scope.selects, scope.list(SETS)):
         ref = ObjectRef.of(obj)
-        if (spec_of(obj).get("replicas") or 0) > MOST_MEMBERS:
-            yield ref, f"it has more than {MOST_MEMBERS} replicas", "correct spec.replicas"
+        if (spec_of(obj).get("replicas") or 0) > MAX_MEMBERS:
+            yield ref, f"it has more than {MAX_MEMBERS} replicas", "correct spec.replicas"
         elif scope.workload(ref) is None:
             yield ref, "it lacks a selector, containers or part of a volumeClaimTemplate", CORRECT_IT
     for workload in scope.selected:

@@ -215,7 +215,7 @@ def _reduced(objects: Sequence[Obj], patterns: Sequence[str]) -> list[Obj]:
         return "x" if not any(_mentions(text, host) for host in hosts) and all(agree) else text
 
     selected = " ".join(repr(v) for o in objects for v in _selectors(o))
-    # The size of a claim decides which of the given volumes it gets.
+    # The size of a PVC decides which of the given volumes it gets.
     has_volumes = any(o["kind"] == "PersistentVolume" for o in objects)
     reduced = []
     for obj in objects:
@@ -347,7 +347,7 @@ def _asking_for(cpu: str, obj: Obj) -> Obj:
 
 
 def _names(objects: Sequence[Obj]) -> list[str]:
-    """Return the names to replace. Those of workloads come first, since the names of pods and claims are made of them."""
+    """Return the names to replace. Those of workloads come first, since the names of pods and PVCs are made of them."""
     workloads = [o for o in objects if o["kind"] in RESOURCES]
     if any(len(name) > LONGEST_NAME for w in workloads for name in (name_of(w), w["spec"].get("serviceName") or "")):
         return []

@@ -31,13 +31,13 @@ from quorate.sources.prometheus import Prometheus
 
 @dataclass(frozen=True)
 class RolloutOptions:
-    """The options of the command. `dwell` (--min-ready) and `deadline` (--timeout) are in microseconds."""
+    """The options of the command. `min_ready` (--min-ready) and `deadline` (--timeout) are in microseconds."""
 
     image: Sequence[str] = ()
     template: Path | None = None
     canary: bool = False
     batch: int | None = None
-    dwell: int | None = None
+    min_ready: int | None = None
     deadline: int | None = None
     check_query: Sequence[str] = ()
     prometheus: str | None = None
@@ -52,7 +52,7 @@ class RolloutOptions:
     def plan_fields(self) -> dict[str, Any]:
         """Return the fields of the Plan that were given."""
         of_plan = {
-            "dwell": self.dwell and self.dwell // SECOND,
+            "dwell": self.min_ready and self.min_ready // SECOND,
             "deadline": self.deadline and self.deadline // SECOND,
             "batch": self.batch,
             "leader": self.leader and self.leader.removeprefix("pod/"),

@@ -37,7 +37,7 @@ from quorate.kube.stateful_sets import CLAIMS, PODS, claim_name
 from quorate.kube.times import parse_time
 from quorate.kube.volume_snapshots import CONTENTS, GROUP, KIND, SNAPSHOTS, is_ready, status_of
 from quorate.model.fix import Create, ObjectRef
-from quorate.monitoring.restore_drills import drill_namespace
+from quorate.monitoring.restore_tests import restore_namespace
 from quorate.sources.cluster.writer import ClusterWriter
 
 MAX_RESTARTS = 5
@@ -88,7 +88,7 @@ def plan_drill(
     """Return what the test will do. `test_image` "": do not test the isolation. Raises RefusedError, RequestError."""
     stateful_set = view.obj
     assert stateful_set is not None
-    namespace = drill_namespace(view.namespace, view.name)
+    namespace = restore_namespace(view.namespace, view.name)
     if backup.velero is None:
         restored, terms = _from_volume_snapshots(writer, view, backup, namespace)
     else:

@@ -32,7 +32,7 @@ from quorate.kube.volume_snapshots import CONTENTS
 from quorate.kube.volume_snapshots import content_ref as content_ref_of
 from quorate.model.command import describe, get, quorate
 from quorate.model.fix import Create, ObjectRef
-from quorate.monitoring.restore_drills import HISTORY, NEWEST, drill_namespace, newest_results
+from quorate.monitoring.restore_tests import HISTORY, NEWEST, newest_results, restore_namespace
 from quorate.report.document import Document, Paragraph, table
 from quorate.report.formats import Formats
 from quorate.report.output import progress
@@ -69,7 +69,7 @@ class Leftovers:
 
 def read_leftovers(writer: ClusterWriter, namespace: str, set_name: str) -> Leftovers:
     """Raises RequestError."""
-    name = drill_namespace(namespace, set_name)
+    name = restore_namespace(namespace, set_name)
     found = writer.read(ObjectRef("Namespace", "", name))
     if found is not None and labels_of(found).get(DRILL) != name:
         return Leftovers(None)  # not created by a test
@@ -305,7 +305,7 @@ def _parsed(line: str) -> Obj | None:
 
 
 @dataclass(frozen=True, slots=True)
-class DrillOptions:
+class RestoreTestOptions:
     """The options of the command. `test_image` "": do not test the isolation."""
 
     check_command: str
@@ -315,8 +315,8 @@ class DrillOptions:
     keep: bool
 
 
-class RestoreDrill:
-    def __init__(self, given: Input, options: DrillOptions, output: str) -> None:
+class RestoreTestRun:
+    def __init__(self, given: Input, options: RestoreTestOptions, output: str) -> None:
         """Raises QuorateError."""
         self.given, self.cluster, self.options = given, given.cluster, options
         self.namespace, self.name = given.statefulset()
@@ -328,7 +328,7 @@ class RestoreDrill:
         if not read_leftovers(self.writer, self.namespace, self.name):
             return self._end("unneeded", "no restore test has left anything")
         if dry_run:
-            namespace = drill_namespace(self.namespace, self.name)
+            namespace = restore_namespace(self.namespace, self.name)
             return self.printer.planned(
                 [f"this would delete namespace {namespace} and the volumes that the test created"]
             )

@@ -38,7 +38,7 @@ class Plan:
     """The settings of a rollout.
 
     batch      pods that are updated between two verifications, after the first one
-    dwell      seconds that an updated pod has to stay ready, without a restart
+    dwell      seconds that an updated pod has to stay ready, without a restart (--min-ready; the key of stored records)
     deadline   seconds that it may take to get ready
     stop_at    the number of updated pods at which to wait for the user; -1: never
     committed  whether a GitOps tool writes the template, so that this waits for it
@@ -135,13 +135,13 @@ def until_committed(view: SetView, which: str, template: Obj, how: str) -> Wait:
     return Wait(until, HOUR, awaited=sync)
 
 
-def dwelling(view: SetView, change: Change, ordinal: int, dwell: int) -> Wait | None:
-    """Return the wait until a ready pod has been so for `dwell` seconds; None if it has."""
-    left = view.time_until_ready_for(ordinal, dwell)
+def min_ready_wait(view: SetView, change: Change, ordinal: int, min_ready: int) -> Wait | None:
+    """Return the wait until a ready pod has been so for `min_ready` seconds; None if it has."""
+    left = view.time_until_ready_for(ordinal, min_ready)
     if not left:
         return None
-    until = f"until {pod_name(view.name, ordinal)} has been ready for {human_duration(dwell * SECOND)}"
-    return Wait(until, (change.settings.deadline + dwell) * SECOND, view.diagnose_hint(ordinal), at_least=left)
+    until = f"until {pod_name(view.name, ordinal)} has been ready for {human_duration(min_ready * SECOND)}"
+    return Wait(until, (change.settings.deadline + min_ready) * SECOND, view.diagnose_hint(ordinal), at_least=left)
 
 
 def pod_names(view: SetView, members: Iterable[int]) -> str:
@@ -289,7 +289,7 @@ def _take_back(
         within = change.settings.deadline * SECOND
         return Wait(f"until {', '.join(awaited)} is ready with the old revision", within, view.diagnose_hint())
     available = min_ready_seconds(obj) if is_ready(pod) else 0
-    if waiting := next(filter(None, (dwelling(view, change, i, available) for i in others if available)), None):
+    if waiting := next(filter(None, (min_ready_wait(view, change, i, available) for i in others if available)), None):
         return waiting
     if reason := next(view.dying_claims([ordinal]), ""):
         return Stop(reason)
@@ -471,8 +471,8 @@ def _judge(view: SetView, obj: Obj, change: Change, new: list[int], *, is_last: 
     return Check(names, record.update(view, summary, asdict(replace(change, judged=good))))
 
 
-def _not_yet_good(view: SetView, change: Change, ordinal: int, dwell: int, *, is_fresh: bool) -> Wait | Stop | None:
-    """Return what a released pod still has to pass; None if it has been ready for `dwell` seconds with the new revision."""
+def _not_yet_good(view: SetView, change: Change, ordinal: int, min_ready: int, *, is_fresh: bool) -> Wait | Stop | None:
+    """Return what a released pod still has to pass; None if it has been ready for `min_ready` seconds with the new revision."""
     pod = view.pods.get(ordinal)
     if pod is None or is_terminating(pod) or revision_of(pod) == change.revision or not is_ready(pod):
         until = f"until {pod_name(view.name, ordinal)} is ready with the new revision"
@@ -483,7 +483,7 @@ def _not_yet_good(view: SetView, change: Change, ordinal: int, dwell: int, *, is
     if restarts:
         name = pod_name(view.name, ordinal)
         return Stop(f"{name} has restarted {restarts} times with the new revision ({view.diagnose_hint(ordinal)})")
-    return dwelling(view, change, ordinal, dwell)
+    return min_ready_wait(view, change, ordinal, min_ready)
 
 
 def _before_next(view: SetView, obj: Obj, change: Change, new: set[int], fallen: list[int]) -> Wait | Stop | None:
@@ -504,7 +504,7 @@ def _before_next(view: SetView, obj: Obj, change: Change, new: set[int], fallen:
             f"until {view.ref.argument} is scaled down, without {leaving}", plan.deadline * SECOND, view.diagnose_hint()
         )
     # An old pod that has only just come back may still be catching up.
-    waits = (dwelling(view, change, i, available if i in new else max(plan.dwell, available)) for i in others)
+    waits = (min_ready_wait(view, change, i, available if i in new else max(plan.dwell, available)) for i in others)
     return next(filter(None, waits), None)
 
 

@@ -38,7 +38,7 @@ from quorate.model.events import created_at, instant
 from quorate.model.finding import NO_FIX, Finding, Observed, Simulated, Unknown, refuted, undecided
 from quorate.model.fix import Create, Fix, Manual, ObjectRef, Patch, new_object
 from quorate.model.workload import claims_of
-from quorate.monitoring.restore_drills import HISTORY, newest_results
+from quorate.monitoring.restore_tests import HISTORY, newest_results
 from quorate.simulator.nodes.csi.driver import DRIVER
 from quorate.software.configuration import configuration_of, image_name
 

@@ -34,10 +34,10 @@ def operator_setting(scope: Scope) -> Iterator[Finding]:
     pod, a cron schedule whose first field is seconds, or a PodDisruptionBudget that blocks every drain.
     """
     for translation in (t for t in scope.evidence.translations if t.ref.namespace == scope.namespace):
-        yield from mistakes_in(translation)
+        yield from misconfigurations_in(translation)
 
 
-def mistakes_in(translation: Translation) -> Iterator[Finding]:
+def misconfigurations_in(translation: Translation) -> Iterator[Finding]:
     """Yield the findings about one resource, each with its place. Raises TemplateError."""
     for mistake in translation.operator.mistakes:
         yield from (_finding(translation, mistake, own) for own in mistake.instances(translation.variables))

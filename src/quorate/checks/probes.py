@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from functools import partial
 
 from quorate.checks.check import check
-from quorate.checks.mistakes import PUBLISH, is_headless
+from quorate.checks.misconfigurations import PUBLISH, is_headless
 from quorate.checks.network.names import member_name_in_use
 from quorate.checks.resources import PODS
 from quorate.checks.rollouts import container_field, restart_caveat

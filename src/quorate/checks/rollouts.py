@@ -5,9 +5,16 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from functools import partial
 
-from quorate.checks import mistakes
+from quorate.checks import misconfigurations
 from quorate.checks.check import check
-from quorate.checks.mistakes import NO_PARTITION, member_pods, next_to_replace, outdated_pods, pod_names, position_of
+from quorate.checks.misconfigurations import (
+    NO_PARTITION,
+    member_pods,
+    next_to_replace,
+    outdated_pods,
+    pod_names,
+    position_of,
+)
 from quorate.checks.resources import PODS, SETS
 from quorate.checks.scope import AuditedWorkload, Scope, diagnose_command
 from quorate.checks.trial import Trial, drill_runner, last_member
@@ -127,7 +134,7 @@ def partition_forgotten(scope: Scope) -> Iterator[Finding]:
             yield scope.unread(unread[0])
         elif scope.is_live and _is_young(workload, age):
             continue
-        elif found := mistakes.partition_forgotten(workload.obj, workload.pods, _newest(workload)):
+        elif found := misconfigurations.partition_forgotten(workload.obj, workload.pods, _newest(workload)):
             yield _holds_back(workload, *found, age)
         else:
             yield _will_hold_back(workload)
@@ -214,7 +221,7 @@ def on_delete_drift(scope: Scope) -> Iterator[Finding]:
     for workload in scope.stateful_sets:
         if not workload.on_delete or not workload.replicas or workload.operator or is_being_changed(workload):
             continue
-        found = mistakes.on_delete_drift(workload.obj, workload.pods, _newest(workload), workload.application)
+        found = misconfigurations.on_delete_drift(workload.obj, workload.pods, _newest(workload), workload.application)
         if not scope.was_read(PODS) or (found and not scope.was_read(CONFIG_MAPS)):
             yield scope.unread(CONFIG_MAPS if scope.was_read(PODS) else PODS)
         elif found:
@@ -240,7 +247,7 @@ def _when_others_are_ready(workload: AuditedWorkload, pod: Obj, fix: Fix) -> Fix
 
 POLICY_FIELD = "spec.podManagementPolicy"
 WAITS_FOR_ALL = "with OrderedReady the controller replaces no pod while one is not ready"
-DWELL = 5 * MINUTE
+STUCK_AFTER = 5 * MINUTE
 """A pod that is unready for a shorter time may still be starting."""
 
 
@@ -276,7 +283,7 @@ def _blocking_pod(workload: AuditedWorkload) -> Obj | None:
     current, partition = status_of(workload).get("currentRevision"), partition_of(workload)
     old = outdated_pods(workload.obj, workload.pods, _newest(workload))
     pods = (p for p in old if revision_hash(p) != current and position_of(workload.obj, p) >= partition)
-    return next((p for p in pods if not is_ready(p) and _unready_for(workload, p) >= DWELL), None)
+    return next((p for p in pods if not is_ready(p) and _unready_for(workload, p) >= STUCK_AFTER), None)
 
 
 def _unready_for(workload: AuditedWorkload, pod: Obj) -> Duration:
@@ -335,9 +342,9 @@ def _would_be_down(workload: AuditedWorkload) -> Finding:
 def _simulate_revert(trial: Trial) -> Simulated:
     run = drill_runner(trial, trial.objects)
     steps.update(run, BAD)
-    run.world.run_for(DWELL)
+    run.world.run_for(STUCK_AFTER)
     steps.revert(run)
-    run.world.run_for(DWELL)
+    run.world.run_for(STUCK_AFTER)
     if run.application.model.available or run.blocking_ordinal() is None:
         return refuted("writes resumed after the rollback", "bad-update")
     member = last_member(run)

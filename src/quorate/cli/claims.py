@@ -115,7 +115,7 @@ def restore_test(
     **options: Any,
 ) -> int:
     """Restore the newest backup of a StatefulSet in isolation, verify it, and time it."""
-    from quorate.change.restore_run import DrillOptions, RestoreDrill, history_formats
+    from quorate.change.restore_run import RestoreTestOptions, RestoreTestRun, history_formats
     from quorate.change.restored_pod import TEST_IMAGE
 
     refuse_if(no_network_test and test_image, "--test-image cannot be used with --no-network-test")
@@ -124,7 +124,7 @@ def restore_test(
         return history_formats(given).print(output)
     if not clean_up:
         check_consent(yes=yes, dry_run=dry_run)
-    test = RestoreDrill(
-        given, DrillOptions(test_image="" if no_network_test else test_image or TEST_IMAGE, **options), output
+    test = RestoreTestRun(
+        given, RestoreTestOptions(test_image="" if no_network_test else test_image or TEST_IMAGE, **options), output
     )
     return test.clean_up(dry_run=dry_run) if clean_up else test.start(yes=yes, dry_run=dry_run)

@@ -255,7 +255,7 @@ def _discard(stream: TextIO) -> None:
 
 
 def _replace_closed_streams() -> None:
-    """Use the null device for standard streams that the caller closed (`quorate up >&-`, some cron and CI runners).
+    """Use the null device for standard streams that the caller closed (`quorate sim up >&-`, some cron and CI runners).
 
     Otherwise the next file or socket would get their descriptors, and a child process would write into it.
     """

@@ -25,7 +25,7 @@ simulated.
 {EXIT_CODES}
 """
 pace_options = combined(
-    option("--min-ready", "dwell", type=DURATION, help="How long an updated pod must stay ready; by default 30s."),
+    option("--min-ready", "min_ready", type=DURATION, help="How long an updated pod must stay ready; by default 30s."),
     option("--timeout", "deadline", type=DURATION, help="How long to wait for each pod; by default 10m."),
     option("--leader", metavar="POD", help="Update this pod last; by default it is detected. none: ordinal order."),
     option("--leader-command", default="", help="Shell command that succeeds if $POD is the leader."),

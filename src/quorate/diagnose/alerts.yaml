@@ -78,7 +78,7 @@ aliases:
   hpamaxedout:
   controllermanagerdown:
   schedulerdown: pod-pending
-  # Those of `quorate rules`.
+  # Those of `quorate alerts rules`.
   quoratestatefulsetrolloutblocked: KubeStatefulSetUpdateNotRolledOut
   quoratestatefulsetpartitionforgotten: KubeStatefulSetUpdateNotRolledOut
   quoratestatefulsetondeletedrift: KubeStatefulSetUpdateNotRolledOut

@@ -51,7 +51,7 @@ from quorate.model.fix import Delete, ObjectRef
 from quorate.model.logs.lines import LogLine
 from quorate.model.logs.messages import log_of, messages_of
 from quorate.model.pod_state import PodState, Stage, as_failed, held_up_by_other, state_of
-from quorate.model.unseen import UNNAMED_CONTAINER, is_from_text
+from quorate.model.unknown_fields import UNNAMED_CONTAINER, is_from_text
 from quorate.model.wording import verb
 
 # The diagnosed object alone: its generation, revisions and update strategy.

@@ -13,7 +13,7 @@ from quorate.model.command import Command
 from quorate.model.finding import Finding, Observed, Unknown, by_severity
 from quorate.model.fix import Fix, ObjectRef
 from quorate.model.not_judged import shown_name
-from quorate.model.unseen import readable
+from quorate.model.unknown_fields import readable
 
 Verdict = Literal["healthy", "progressing", "problem", "unknown"]
 """progressing: a change is in progress and nothing is wrong. unknown: there are symptoms, but no cause was found."""

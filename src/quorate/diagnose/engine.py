@@ -18,7 +18,7 @@ from quorate.diagnose.symptoms import (
     next_steps,
     onset_of,
     symptoms_of,
-    unseen_parts,
+    unread_parts,
 )
 from quorate.diagnose.timeline import shorten, timeline_of
 from quorate.kube import Obj
@@ -27,7 +27,7 @@ from quorate.model.events import instant
 from quorate.model.evidence import Evidence
 from quorate.model.not_judged import shown_name
 from quorate.model.pod_state import FEW_RESTARTS, SETTLED
-from quorate.model.unseen import is_from_text, is_unnamed, without_unseen
+from quorate.model.unknown_fields import is_from_text, is_unnamed, without_unknown_names
 
 
 def diagnose(evidence: Evidence, obj: Obj, book: Playbook | None = None, books: Sequence[Playbook] = ()) -> Diagnosis:
@@ -70,14 +70,14 @@ def diagnose_case(case: Case, book: Playbook | None = None, books: Sequence[Play
         unread=(*(u.text() for u in case.evidence.unread), *(_missing_resources(case) if verdict != "healthy" else ())),
         unexamined=tuple(unexamined),
         remarks=case.evidence.remarks,
-        next_steps=tuple(map(without_unseen, next_steps(case))) if _is_open(case, verdict) else (),
+        next_steps=tuple(map(without_unknown_names, next_steps(case))) if _is_open(case, verdict) else (),
     )
 
 
 def _is_open(case: Case, verdict: Verdict) -> bool:
     """Whether more has to be read: the cause is unknown, or a pasted text shows no more than that pods are ready."""
     is_text = verdict == "healthy" and case.desired > 0 and is_from_text(case.obj)
-    return verdict == "unknown" or (is_text and bool(unseen_parts(case)))
+    return verdict == "unknown" or (is_text and bool(unread_parts(case)))
 
 
 OF_READY_PODS = ("logged-error", "requests-fail")
@@ -144,7 +144,7 @@ def _headline(case: Case, verdict: Verdict, symptoms: list[Symptom], findings: l
         return f"{name} failed, but pod/{name_of(case.retry)} has succeeded since"
     if verdict == "healthy":
         seen = f"{case.ready} of {case.desired} ready" if case.desired and case.is_ready_known else ""
-        if unread := unseen_parts(case):
+        if unread := unread_parts(case):
             return f"{name}: {seen or 'no problem'} in what was read; not read: {', '.join(unread)}"
         return f"{name} is healthy{f': {seen}' if seen else ''}{_lately(case)}"
     first = next((f for f in findings if f.severity == ("progress" if verdict == "progressing" else "problem")), None)
@@ -152,9 +152,9 @@ def _headline(case: Case, verdict: Verdict, symptoms: list[Symptom], findings: l
         return first.sentence
     if case.waits_for_earlier_pod:
         symptoms = sorted(symptoms, key=lambda s: s.id == "missing")
-    unseen = next((s for s in symptoms if s.id == "unseen"), None)
-    if unseen is not None:
-        return unseen.message
+    unknown = next((s for s in symptoms if s.id == "unseen"), None)
+    if unknown is not None:
+        return unknown.message
     return f"{symptoms[0].message}, and the evidence does not show why" if symptoms else f"{name}: no cause was found"
 
 

@@ -12,7 +12,7 @@ from quorate.model.events import Event
 from quorate.model.fix import Fix, ObjectRef
 from quorate.model.not_judged import shown_name
 from quorate.model.replication import quorum_word
-from quorate.model.unseen import readable
+from quorate.model.unknown_fields import readable
 
 # Hypotheses: possible causes with the evidence for and against them, and their confidence.
 

@@ -15,7 +15,7 @@ from quorate.model.command import Command
 from quorate.model.evidence import Evidence
 from quorate.model.fix import changes_template
 from quorate.model.kubectl import shell_lines
-from quorate.model.unseen import is_unnamed
+from quorate.model.unknown_fields import is_unnamed
 
 SHARED_KINDS = ("Node", "Lease")
 """Kinds on which workloads of any namespace depend."""

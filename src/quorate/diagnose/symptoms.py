@@ -15,14 +15,14 @@ from quorate.model.logs.lines import parse_lines
 from quorate.model.logs.messages import messages_of
 from quorate.model.logs.quoted_errors import harmless_meaning
 from quorate.model.pod_state import PodState
-from quorate.model.unseen import (
+from quorate.model.unknown_fields import (
     AT_LEAST,
     NO_ENDPOINTS,
     UNNAMED_CONTAINER,
     is_from_text,
     is_unnamed,
     readable,
-    without_unseen,
+    without_unknown_names,
 )
 from quorate.model.wording import verb
 
@@ -96,7 +96,7 @@ def symptoms_of(case: Case) -> list[Symptom]:
         out.append(
             Symptom("unready" if case.is_ready_known else "unseen", message, f"{case.label} status.readyReplicas")
         )
-    out += [*_unseen(case), *_untold(case)]
+    out += [*_unknown_state(case), *_without_details(case)]
     for stage, words in STAGE_WORDS.items():
         pods = [p for p in case.pods if p.stage == stage]
         if stage == "terminating":
@@ -129,7 +129,7 @@ OF_OBJECTS = ("not-applied", "immutable", "budget", "retired-version")
 """Kinds of messages about objects, not about the program that logs them."""
 
 
-def _unseen(case: Case) -> list[Symptom]:
+def _unknown_state(case: Case) -> list[Symptom]:
     """Pods whose status was not read, unless their last event is that a container has started."""
     pods = [p for p in case.in_stage("unseen") if [e.reason for e in case.events_of(p.pod)][-1:] != ["Started"]]
     if not pods or case.ready >= case.desired:
@@ -150,11 +150,11 @@ def _unseen(case: Case) -> list[Symptom]:
         )
     else:
         read = f"the log of {names(pods)} has no known error, and its status was not read"
-    command = without_unseen(get("pod", pods[0].name, n=case.namespace or "default", o="yaml"))
+    command = without_unknown_names(get("pod", pods[0].name, n=case.namespace or "default", o="yaml"))
     return [Symptom("unseen", readable(f"{read}: send the output of {command}"), f"{pods[0].label} status")]
 
 
-def _untold(case: Case) -> list[Symptom]:
+def _without_details(case: Case) -> list[Symptom]:
     """Return what a text leaves open about a Service or Ingress: whether ready pods are behind it."""
     if case.kind not in ("Service", "Ingress") or not is_from_text(case.obj):
         return []
@@ -290,7 +290,7 @@ def _empty_services(case: Case) -> list[str]:
     return [name_of(s) for s in case.services if not s["spec"].get("publishNotReadyAddresses")] if case.desired else []
 
 
-# What a diagnosis that found no cause has not seen, and the commands that would show more.
+# What a diagnosis that found no cause has not read, and the commands that would show more.
 
 MAX_STEPS = 3
 
@@ -317,7 +317,7 @@ def next_steps(case: Case) -> tuple[Command, ...]:
     return tuple(dict.fromkeys(steps))[:MAX_STEPS]
 
 
-def unseen_parts(case: Case) -> list[str]:
+def unread_parts(case: Case) -> list[str]:
     """Return what could show trouble of an object that seems healthy, but was not read."""
     parts = []
     if case.has_pods and case.desired:

@@ -15,7 +15,7 @@ LABEL = "quorate.dev/change"
 
 @dataclass(frozen=True, slots=True)
 class UnfinishedChange:
-    """`kind` is "resize" or "rollout", `label` the set; `go_on` and `go_back` are the commands that end it."""
+    """`kind` is "resize" or "rollout", `label` the StatefulSet; `go_on` and `go_back` are the commands that end it."""
 
     kind: str
     label: str

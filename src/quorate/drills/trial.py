@@ -129,7 +129,7 @@ def run_drill(task: DrillTask) -> DrillResult:
 
 @dataclass(frozen=True, slots=True)
 class Trial:
-    """Deploys manifests in a new world. Fixes are evaluated with it."""
+    """Deploys manifests in a new simulated cluster. Fixes are evaluated with it."""
 
     make_world: CreateWorld
     judgement: Judgement

@@ -146,7 +146,7 @@ def refusal(pods: Sequence[Obj], budgets: Sequence[Obj], *, evict: bool = False)
         selecting = budgets_selecting(budgets, pod["metadata"].get("labels"))
         if evict and len(selecting) > 1:
             both = " and ".join(name_of(budget) for budget in selecting)
-            return f"budgets {both} both cover {name_of(pod)}, and Kubernetes evicts no pod of two budgets"
+            return f"PDBs {both} both cover {name_of(pod)}, and Kubernetes evicts no pod with two PDBs"
         for budget in selecting:
             if not is_ready(pod) and (not evict or lets_unready_go(budget)):
                 continue

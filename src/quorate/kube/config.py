@@ -101,7 +101,7 @@ class Field:
         try:
             return msgspec.convert(self.value, kind)
         except msgspec.ValidationError:
-            raise ConfigError("\n".join(map(str, self._mistakes(kind)))) from None
+            raise ConfigError("\n".join(map(str, self._errors(kind)))) from None
 
     def only(self, *known: str) -> "Field":
         """Return this map, if it has no other keys."""
@@ -136,13 +136,13 @@ class Field:
         keys = self.read(dict | None) or {}
         return [self[key].error(f"unknown field ({suggestion(key, known)})") for key in keys if key not in known]
 
-    def _mistakes(self, kind: Any) -> list[ConfigError]:
+    def _errors(self, kind: Any) -> list[ConfigError]:
         """Find the innermost values that msgspec rejects. It reports only the first, and without its line."""
         try:
             msgspec.convert(self.value, kind)
         except msgspec.ValidationError as error:
-            if mistakes := [mistake for option in _options(kind) for mistake in self._inner_mistakes(option)]:
-                return mistakes
+            if errors := [inner for option in _options(kind) for inner in self._inner_errors(option)]:
+                return errors
             if error.__cause__:
                 return [self.error(str(error.__cause__))]
             found = _KINDS[type(self.value)] if self.value and isinstance(self.value, dict | list) else repr(self.value)
@@ -151,20 +151,20 @@ class Field:
             return [self.error(f"{wanted}, not {found[:60]}" if self.is_set else f"is missing: {wanted}")]
         return []
 
-    def _inner_mistakes(self, kind: Any) -> Iterator[ConfigError]:
+    def _inner_errors(self, kind: Any) -> Iterator[ConfigError]:
         arguments = get_args(kind)
         if isinstance(self.value, dict) and _is_struct(kind):
             fields = msgspec.structs.fields(kind)
             if kind.__struct_config__.forbid_unknown_fields:
                 yield from self._unknown_fields([field.encode_name for field in fields])
             for field in (f for f in fields if f.required or f.encode_name in self.value):
-                yield from self[field.encode_name]._mistakes(field.type)
+                yield from self[field.encode_name]._errors(field.type)
         elif isinstance(self.value, dict) and get_origin(kind) in (dict, Mapping):
             for key in self.value:
-                yield from replace(self[key], value=key)._mistakes(arguments[0]) or self[key]._mistakes(arguments[1])
+                yield from replace(self[key], value=key)._errors(arguments[0]) or self[key]._errors(arguments[1])
         elif isinstance(self.value, list) and get_origin(kind) in (list, tuple):
             for item in self.each():
-                yield from item._mistakes(arguments[0])
+                yield from item._errors(arguments[0])
 
 
 def _is_struct(kind: Any) -> bool:

@@ -223,8 +223,8 @@ class Application:
         member_of |= {name_of(pod): member for member, pod in self.pods.items()}
         if strangers := [name for name in pods if name not in member_of and name not in seen]:
             return Decision(False, f"{join_words(strangers)} is not a known member of {self.title}")
-        unseen = {m.name for m in self.members if not m.workload.pods_read and m.name not in self.pods}
-        lost = {member_of[name] for name in pods if name in member_of} & (self.up | unseen)
+        unread = {m.name for m in self.members if not m.workload.pods_read and m.name not in self.pods}
+        lost = {member_of[name] for name in pods if name in member_of} & (self.up | unread)
         decision = self._can_lose_members(lost, join_words(pods)) if lost else Decision(True)
         if decision and budgets:
             own = [budget.obj for budget in self.budgets]

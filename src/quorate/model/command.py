@@ -4,7 +4,7 @@
     kubectl("get", "pods", A=True, o="wide") | grep("csi")          kubectl get pods -A -o wide | grep csi
     kubectl("describe", "node", placeholder("node"))                kubectl describe node <node>
 
-Arguments may come from logs and annotations, that is from whoever can run a pod. Each stays one argument.
+Arguments may come from logs and annotations, which any pod can write. Each stays one argument.
 """
 
 import re

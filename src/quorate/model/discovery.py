@@ -27,7 +27,7 @@ from quorate.software.operator_entry import described_kinds
 
 W = TypeVar("W", bound=Workload)
 
-MOST_MEMBERS = 1000
+MAX_MEMBERS = 1000
 """A larger number is mostly a typo, and comparing that many members takes minutes."""
 
 
@@ -125,7 +125,7 @@ class Namespace:
         for obj in self._list(RESOURCES["Deployment"]):
             if _is_complete(obj) and name_of(obj) not in names:
                 found += self._if_stateful(create(obj))
-        return [w for w in found if w.replicas <= MOST_MEMBERS]
+        return [w for w in found if w.replicas <= MAX_MEMBERS]
 
     @cached_property
     def applications(self) -> list[Application]:
@@ -145,7 +145,7 @@ class Namespace:
     def _application_of_workload(self, obj: Obj) -> Application | None:
         workload = Workload(with_template(obj, self.evidence.owned("pods", obj)))
         found = [self._observed(workload)] if workload.kind == "StatefulSet" else self._if_stateful(workload)
-        if not found or not 0 < workload.replicas <= MOST_MEMBERS:
+        if not found or not 0 < workload.replicas <= MAX_MEMBERS:
             return None
         # Only known software has members in other workloads, and checking all of them is slow.
         known = self._by_workload.get((workload.kind, workload.name)) if workload.own.software.known else None
@@ -180,7 +180,7 @@ class Namespace:
         by_pods = (b for pod in pods for b in self.budget_index.matching(labels_of(pod)))
         workload.role_budgets = list({id(b): b for b in by_pods if b not in workload.budgets}.values())
         if workload.kind == "StatefulSet":
-            members = {o: workload.pods_by_member.get(workload.pod_name(o)) for o in workload.ordinals[:MOST_MEMBERS]}
+            members = {o: workload.pods_by_member.get(workload.pod_name(o)) for o in workload.ordinals[:MAX_MEMBERS]}
             names = {o: name_of(pod) if pod else workload.pod_name(o) for o, pod in members.items()}
             workload.leaders = leaders_of(names, pods, self._lock_holders)
         if is_equivalent:

@@ -25,7 +25,7 @@ BYPASSED = "AnsweredByPod"
 """Synthetic reason: in pasted text, DNS lookups succeed at a DNS pod's IP but not at its Service's."""
 ONE_NODE = "AnsweredOnOneNode"
 """Synthetic reason: in pasted text, the same DNS server answers only some lookups."""
-UNHEARD = "the DNS pods are running"
+NO_DNS_ANSWER = "the DNS pods are running"
 """The prefix of that reason's message if no lookup was answered."""
 
 

@@ -94,7 +94,7 @@ class Finding:
         evidence: the facts from which it is concluded, a line each
         caused_by: another object whose problem is the cause of this one
         workload: the affected workload; None for objects that belong to none
-        title: the kind of mistake or fault in a few words
+        title: the kind of problem in a few words
         place: where the subject is written, "k8s/db.yaml:12"; "" for objects of a cluster
         environments: those of a repository in which it is found
         since: when it began; None if that is not known

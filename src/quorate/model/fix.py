@@ -208,7 +208,7 @@ Step = Action | Chain | Command
 class Remedy:
     """How `diagnose --fix` applies a fix: the name for --remedy, its target ("Pod/web-0") and its parameters.
 
-    `to_set`: what a person has to give with --param, as it is proposed ("memory=1Gi"); None if it would be refused now.
+    `to_set`: the proposed --param that the user must pass ("memory=1Gi"); None if it would be refused now.
     """
 
     name: str

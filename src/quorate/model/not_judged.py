@@ -6,7 +6,7 @@ from fnmatch import fnmatchcase
 from typing import Any, Literal, TypeVar
 
 from quorate.model.fix import Fix, ObjectRef
-from quorate.model.unseen import UNSEEN_GROUP, is_unnamed, readable
+from quorate.model.unknown_fields import UNKNOWN_GROUP, is_unnamed, readable
 
 CONFIGURATION, ACCEPT = ".quorate.yaml", "accept-not-judged"
 """The file, and its key under which users accept what is not judged."""
@@ -40,7 +40,7 @@ def shown_name(ref: ObjectRef) -> str:
     """Return "statefulset/db", as kubectl takes it. Also for a path, and for an object of pasted text that lacks a name."""
     if not ref.kind or is_unnamed(ref.name):
         return readable(ref.label.removeprefix("/"))
-    return ref.argument.replace(f".{UNSEEN_GROUP}/", "/")
+    return ref.argument.replace(f".{UNKNOWN_GROUP}/", "/")
 
 
 @dataclass(frozen=True, slots=True)

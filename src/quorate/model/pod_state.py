@@ -31,8 +31,15 @@ Stage = Literal[
     "placeholder",
     "standby",
 ]
-"""placeholder: it only keeps room free, and waits for a node as it is meant to. standby: it is not ready by design, as another pod leads. unseen: its status was not read, as in a manifest. lost: its node is unreachable. creating: bound, but its volumes or sandbox do not exist yet.
-image, config, init, crashing: a container waits for its image or configuration, an init container, or after a crash."""
+"""The stages whose names are not obvious.
+
+placeholder   it only reserves capacity, and is pending by design
+standby       it is not ready by design, as another pod leads
+unseen        its status was not read, as in a manifest
+lost          its node is unreachable
+creating      it is bound, but its volumes or sandbox do not exist yet
+image, config, init, crashing   a container waits for its image or configuration, for an init container, or after a crash
+"""
 
 IMAGE_REASONS = frozenset(
     {

@@ -1,4 +1,4 @@
-"""Remove secrets and control characters. Logs, events, annotations and names come from whoever can run a pod.
+"""Remove secrets and control characters. Logs, events, annotations and names are untrusted: any pod can write them.
 
 All output passes `sanitize` in quorate.report. Code that shortens untrusted text or takes it apart calls `redact` before it
 does, because half of a URL or a value without its key is no longer recognised. Both may be applied repeatedly.

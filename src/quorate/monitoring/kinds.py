@@ -9,7 +9,7 @@ import msgspec
 from msgspec import Struct
 
 from quorate.kube import Obj, go_yaml, quantity
-from quorate.monitoring import restore_drills, samples
+from quorate.monitoring import restore_tests, samples
 from quorate.monitoring.family import (
     Family,
     Labels,
@@ -114,7 +114,7 @@ class _Kind(Struct, forbid_unknown_fields=True):
             )
             for name, one in self.families.items()
         ]
-        more = restore_drills.FAMILIES if self.resource == "configmaps" else ()
+        more = restore_tests.FAMILIES if self.resource == "configmaps" else ()
         return ResourceMetrics(self.resource, self.identity, (*families, *more))
 
 

@@ -14,7 +14,7 @@ from quorate.kube.objects import is_terminating, name_of, status_of
 from quorate.kube.ports import Reader
 from quorate.monitoring.family import Labels, ResourceMetrics, Sample, seconds, text
 from quorate.monitoring.kinds import all_metrics
-from quorate.monitoring.restore_drills import DRILL_PREFIX, drill_namespace
+from quorate.monitoring.restore_tests import RESTORE_PREFIX, restore_namespace
 from quorate.simulator.runtime.controller import Key
 
 # Metrics that take several objects to compute.
@@ -36,9 +36,9 @@ def _last_volume_snapshots(reader: Reader) -> Iterator[Sample]:
 
 
 def _running_drills(reader: Reader) -> Iterator[Sample]:
-    names = {name for obj in reader.list("namespaces") if (name := name_of(obj)).startswith(DRILL_PREFIX)}
+    names = {name for obj in reader.list("namespaces") if (name := name_of(obj)).startswith(RESTORE_PREFIX)}
     for namespace, name in map(key_of, reader.list("statefulsets.apps") if names else ()):
-        if drill_namespace(namespace, name) in names:
+        if restore_namespace(namespace, name) in names:
             yield (("namespace", namespace), ("statefulset", name)), 1
 
 

@@ -12,7 +12,7 @@ from quorate.checks.budgets.coverage import budget_selects_nothing, budgets_over
 from quorate.checks.budgets.selection import selects_any
 from quorate.checks.check import MALFORMED_ERRORS
 from quorate.checks.network.services import bootstrap_deadlock, headless_service_missing, service_not_headless
-from quorate.checks.operators import mistakes_in
+from quorate.checks.operators import misconfigurations_in
 from quorate.checks.placement.spread import spread_selects_nothing
 from quorate.checks.resources import BUDGETS, SERVICES, VOLUMES
 from quorate.checks.scope import Scope, scopes_of
@@ -56,7 +56,7 @@ def operator_cautions(translations: Sequence[Translation]) -> list[Finding]:
         with suppress(*MALFORMED_ERRORS):  # an audit names such objects
             found += (
                 replace(f, severity="warning", simulation=None)
-                for f in mistakes_in(translation)
+                for f in misconfigurations_in(translation)
                 if f.severity != "note"
             )
     return found

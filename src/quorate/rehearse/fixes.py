@@ -9,7 +9,7 @@ from collections.abc import Callable, Collection, Iterable, Sequence
 from dataclasses import dataclass, replace
 
 from quorate.checks.budgets.selection import new_budget, one_at_a_time
-from quorate.checks.mistakes import NO_PARTITION, PARALLEL, PUBLISH, RECREATE
+from quorate.checks.misconfigurations import NO_PARTITION, PARALLEL, PUBLISH, RECREATE
 from quorate.checks.placement.rules import allow_all_zones, constraint_patch, rules_of, with_terms
 from quorate.checks.probes import (
     add_readiness_probe,

@@ -13,7 +13,7 @@ from quorate.sources.cluster.writer import Query, Response
 
 def evidence_of_world(world: World) -> Evidence:
     """Return all its objects. They are not copied, so the evidence is valid only until the simulation continues."""
-    return Evidence(world.store.objects, world.now, source="this world", logs=WorldLogs(world))
+    return Evidence(world.store.objects, world.now, source="the simulated cluster", logs=WorldLogs(world))
 
 
 class WorldLogs:

@@ -22,7 +22,7 @@ from typing import Any, TypeVar
 import msgspec
 import orjson
 
-MOST_BYTES = 512 * 2**20
+MAX_CACHE_BYTES = 512 * 2**20
 """Above this size, the least recently used entries are removed."""
 BLOCK = 4096
 """What a small file takes on disk."""
@@ -128,7 +128,11 @@ def load(key: str) -> bytes | None:
     for memory in _disabled[:1]:
         return memory.get(key)
     with suppress(OSError):
-        if (folder := _entries()) is None or (path := folder / key).stat().st_size > MOST_BYTES or not path.is_file():
+        if (
+            (folder := _entries()) is None
+            or (path := folder / key).stat().st_size > MAX_CACHE_BYTES
+            or not path.is_file()
+        ):
             return None
         stored = path.read_bytes()
         if stored[:32] == _checksum(key, content := stored[32:]):
@@ -173,7 +177,7 @@ def _entries(create: bool = False) -> Path | None:
 
 
 def _prune(folder: Path) -> None:
-    """Keep the most recently used entries, up to MOST_BYTES. This scans every file, so it runs only occasionally."""
+    """Keep the most recently used entries, up to MAX_CACHE_BYTES. This scans every file, so it runs only occasionally."""
     stamp = folder / "pruned"
     if stamp.exists() and abs(time.time() - stamp.stat().st_mtime) < PRUNE_SECONDS:
         return
@@ -181,5 +185,5 @@ def _prune(folder: Path) -> None:
     total = 0
     for entry in sorted(os.scandir(folder), key=lambda entry: -entry.stat().st_mtime_ns):
         total += max(entry.stat().st_size, BLOCK)
-        if total > MOST_BYTES and entry.name != stamp.name:
+        if total > MAX_CACHE_BYTES and entry.name != stamp.name:
             os.unlink(entry.path)

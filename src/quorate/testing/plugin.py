@@ -20,7 +20,7 @@ if TYPE_CHECKING:
 
 def pytest_configure(config: pytest.Config) -> None:
     config.addinivalue_line(
-        "markers", "cluster(nodes=3, zones=3, seed=0, ...): arguments of quorate's cluster and world fixtures"
+        "markers", "cluster(nodes=3, zones=3, seed=0, ...): arguments of quorate's `cluster` and `world` fixtures"
     )
 
 

@@ -121,7 +121,7 @@ def narrowed_to(names: Iterable[str]) -> Callable[[str, list[Obj]], list[Obj]]:
 
 
 def stands_alone(diagnosis: Diagnosis) -> bool:
-    """Whether a diagnosis without the neighbours is reliable: it blames none of them, whose pods it has not seen."""
+    """Whether a diagnosis without the neighbours is reliable: it blames none of them, whose pods it has not read."""
     problems = [finding for finding in diagnosis.findings if finding.severity == "problem"]
     if not problems:
         return diagnosis.verdict != "unknown"

@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from quorate.diagnose.advice.following import for_job, for_pod, told_names
+from quorate.diagnose.advice.following import for_job, for_pod, names_in_text
 from quorate.diagnose.case import Case
 from quorate.model.command import Command, kubectl
 from quorate.model.evidence import Evidence, collect
@@ -104,4 +104,4 @@ COMMAND = "helm history <release> -n <namespace>"
     ],
 )
 def test_only_one_name_is_taken(text: str, command: str) -> None:
-    assert str(Command.from_template(COMMAND).filled(told_names(text))) == command
+    assert str(Command.from_template(COMMAND).filled(names_in_text(text))) == command

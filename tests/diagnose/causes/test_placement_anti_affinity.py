@@ -26,8 +26,8 @@ def disk(name: str) -> Obj:
 
 @pytest.mark.parametrize("restored", [False, True])
 def test_only_an_empty_claim_is_deleted(restored: bool) -> None:
-    play = ScenarioCluster(1)
-    play.client.create(
+    cluster = ScenarioCluster(1)
+    cluster.client.create(
         "storageclasses.storage.k8s.io",
         {
             "metadata": {"name": "local"},
@@ -36,24 +36,24 @@ def test_only_an_empty_claim_is_deleted(restored: bool) -> None:
         },
     )
     for name in ("disk-0", "disk-1"):
-        play.client.create("persistentvolumes", {"metadata": {"name": name}, "spec": disk(name)})
+        cluster.client.create("persistentvolumes", {"metadata": {"name": name}, "spec": disk(name)})
     apart = {"topologyKey": "kubernetes.io/hostname", "labelSelector": {"matchLabels": {"app": "db"}}}
     claim = {
         "accessModes": ["ReadWriteOnce"],
         "storageClassName": "local",
         "resources": {"requests": {"storage": "1Gi"}},
     }
-    name = play.statefulset(
+    name = cluster.statefulset(
         replicas=2,
         wait=False,
         volumeClaimTemplates=[{"metadata": {"name": "data"}, "spec": claim}],
         pod={"affinity": {"podAntiAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": [apart]}}},
     )
-    play.run(2 * MINUTE)
+    cluster.run(2 * MINUTE)
     if restored:
         labels = {"velero.io/restore-name": "after-the-flood"}
-        play.client.patch("persistentvolumeclaims", NAMESPACE, f"data-{name}-1", {"metadata": {"labels": labels}})
-    evidence = play.evidence()
+        cluster.client.patch("persistentvolumeclaims", NAMESPACE, f"data-{name}-1", {"metadata": {"labels": labels}})
+    evidence = cluster.evidence()
     target = parse_target([f"statefulset/{name}"], NAMESPACE)
     assert target is not None
     first = diagnose(evidence, resolve(evidence, target)[0]).first

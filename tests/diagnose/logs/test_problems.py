@@ -8,7 +8,7 @@ from quorate.diagnose.diagnosis import Diagnosis
 from quorate.diagnose.engine import diagnose
 from quorate.model.evidence import Evidence, collect
 from quorate.model.kubectl import shell_lines
-from quorate.model.unseen import UNNAMED_CONTAINER
+from quorate.model.unknown_fields import UNNAMED_CONTAINER
 
 
 def diagnose_log(*lines: str, name: str = "db-0") -> Diagnosis:

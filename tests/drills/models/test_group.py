@@ -569,7 +569,7 @@ STEPS = st.lists(
 )
 
 
-def played(
+def simulate(
     rules: GroupRules,
     steps: list,
     size: int,
@@ -604,7 +604,7 @@ def test_what_always_holds(rules: GroupRules, steps: list, size: int, seed: int)
         assert group.leader is None or group.has_joined(group.leader)
         assert group.leader is None or rules.has_leader
 
-    group, now = played(rules, steps, size, seed, lambda i, n: f"v{i}-{n if n < 3 else 0}", check)
+    group, now = simulate(rules, steps, size, seed, lambda i, n: f"v{i}-{n if n < 3 else 0}", check)
     report = group.report(now)
     assert 0 <= report.availability <= 1
     assert report.longest_outage <= now
@@ -625,7 +625,7 @@ def test_nothing_is_lost_while_a_majority_of_disks_survives(
         assert group.commit >= commits[-1]
         commits.append(group.commit)
 
-    group, now = played(
+    group, now = simulate(
         consensus(size), steps, size, seed, lambda i, n: f"v{i}-{n}" if i in unlucky else f"v{i}", check
     )
     report = group.report(now)
@@ -635,7 +635,7 @@ def test_nothing_is_lost_while_a_majority_of_disks_survives(
 @given(st.sampled_from([r for r in ALL_RULES if not r.needs_bootstrap]), STEPS, st.integers(0, 3))
 def test_when_all_are_back_it_serves_again(rules: GroupRules, steps: list, seed: int) -> None:
     size = max(3, rules.quorum)
-    group, now = played(rules, steps, size, seed, lambda i, n: f"v{i}-{n if n < 3 else 0}", lambda group: None)
+    group, now = simulate(rules, steps, size, seed, lambda i, n: f"v{i}-{n if n < 3 else 0}", lambda group: None)
     group.observe(now, {i: member(i, f"v{i}-0") for i in range(size)})
     group.advance(now + 5 * MINUTE)
     assert group.available

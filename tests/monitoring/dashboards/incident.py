@@ -20,7 +20,7 @@ HEALTHY, ROLLING, STUCK, HELD, DRAINED, END = 16, 18, 22, 29, 35, 48
 SCRAPES = 2 * END + 1
 
 
-def play(metrics: frozenset[str]) -> Samples:
+def simulate(metrics: frozenset[str]) -> Samples:
     """The node of etcd-N is called node-N. The namespace "other" has a set of the same name to which nothing happens."""
     world = in_memory_world(nodes=3)
     client = world.client()

@@ -46,7 +46,7 @@ def shown() -> Shown:
         *(interpolated(query, "") for query in QUERIES),
         *(rule["expr"] for group in groups for rule in group["rules"]),
     ]
-    samples = incident.play(known_metrics() & {selector.metric for expr in exprs for selector in selectors(expr)})
+    samples = incident.simulate(known_metrics() & {selector.metric for expr in exprs for selector in selectors(expr)})
     plain = incident.scraped(samples)
     second = incident.scraped(samples, late=1, instance="second")
     series = {"plain": plain, "crowded": incident.in_cluster(plain | second | incident.MADE_UP)}

@@ -56,11 +56,11 @@ class Tracer:
         return b"".join(self.lines)
 
 
-def played(moves: Scenario, managed: bool = False) -> bytes:
-    play = Simulation(moves, managed=managed, watched=False)
-    play.play(moves.moves)
-    repair(play)
-    return trace(play)
+def simulate(moves: Scenario, managed: bool = False) -> bytes:
+    simulation = Simulation(moves, managed=managed, watched=False)
+    simulation.run_moves(moves.moves)
+    repair(simulation)
+    return trace(simulation)
 
 
 def crowd(resource: str, make: Callable[[str], dict]) -> bytes:
@@ -98,15 +98,15 @@ def rehearsed(path: Path, traced: bool) -> bytes:
 
 
 def traces() -> dict[str, Callable[[], bytes]]:
-    """Return the functions that play the traces, by name."""
+    """Return the functions that produce the traces, by name."""
     found: dict[str, Callable[[], bytes]] = {
-        "busy/lagging": partial(played, BUSY, managed=True),
-        "busy/prompt": partial(played, BUSY._replace(lag=0)),
+        "busy/lagging": partial(simulate, BUSY, managed=True),
+        "busy/prompt": partial(simulate, BUSY._replace(lag=0)),
         "crowd/statefulsets": partial(crowd, "statefulsets.apps", stateful_set),
         "crowd/deployments": partial(crowd, "deployments.apps", deployment),
     }
     for number, line in enumerate(MOVES.read_bytes().splitlines()):
-        found[f"random/{number:02}"] = partial(played, Scenario(*orjson.loads(line)))
+        found[f"random/{number:02}"] = partial(simulate, Scenario(*orjson.loads(line)))
     for case in SCENARIOS:
         found[f"fault/{case.id}"] = partial(faulty, case)
     for path in sorted((ROOT / "examples").glob("*.yaml")):
@@ -126,7 +126,7 @@ def main(verb: str, *words: str) -> None:
     if verb == "show":
         sys.stdout.buffer.write(known[words[0]]())
     elif verb == "record":
-        digests = {name: digest(play()) for name, play in known.items()}
+        digests = {name: digest(simulation()) for name, simulation in known.items()}
         DIGESTS.write_bytes(orjson.dumps(digests, option=orjson.OPT_INDENT_2 | orjson.OPT_APPEND_NEWLINE))
     else:
         recorded = orjson.loads(DIGESTS.read_bytes())

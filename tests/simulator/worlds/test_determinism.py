@@ -37,10 +37,10 @@ def test_two_processes_give_the_same_trace_and_can_exchange_a_world(tmp_path: Pa
 
 
 def test_a_fork_behaves_like_its_original_and_does_not_affect_it() -> None:
-    play = begin(HALF)
-    frozen = pickle.dumps(play)
+    simulation = begin(HALF)
+    frozen = pickle.dumps(simulation)
     assert b"itertools" not in frozen, "Python 3.14 cannot pickle its objects"
-    straight = end(play, HALF)
+    straight = end(simulation, HALF)
     same(straight, end(pickle.loads(frozen), HALF))
     same(straight, end(pickle.loads(frozen), HALF))
 
@@ -48,8 +48,8 @@ def test_a_fork_behaves_like_its_original_and_does_not_affect_it() -> None:
 @settings(max_examples=10, deadline=None, derandomize=True, suppress_health_check=list(HealthCheck))
 @given(scenario=scenarios())
 def test_the_same_calls_give_the_same_world(scenario: Scenario) -> None:
-    plays = [Simulation(scenario) for _ in range(2)]
-    for play in plays:
-        play.play(scenario.moves)
-    one, other = (play.invariants.trace for play in plays)
+    simulations = [Simulation(scenario) for _ in range(2)]
+    for simulation in simulations:
+        simulation.run_moves(scenario.moves)
+    one, other = (simulation.invariants.trace for simulation in simulations)
     assert one == other

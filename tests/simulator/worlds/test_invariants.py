@@ -14,11 +14,11 @@ LONG = int(os.environ.get("QUORATE_EXAMPLES", "0"))
 
 
 def run(scenario: Scenario) -> None:
-    play = Simulation(scenario)
-    play.play(scenario.moves)
-    repair(play)
-    check_convergence(play)
-    play.invariants.check_objects_unchanged()
+    simulation = Simulation(scenario)
+    simulation.run_moves(scenario.moves)
+    repair(simulation)
+    check_convergence(simulation)
+    simulation.invariants.check_objects_unchanged()
 
 
 @settings(

@@ -60,30 +60,32 @@ BUSY = Scenario(
 HALF = 9
 
 
-def trace(play: Simulation) -> bytes:
+def trace(simulation: Simulation) -> bytes:
     """Return one line for each commit, with its time."""
-    lines = (b"%d %d %s %s %s\n" % (at, n, t.encode(), r.encode(), raw) for at, n, t, r, raw in play.invariants.trace)
+    lines = (
+        b"%d %d %s %s %s\n" % (at, n, t.encode(), r.encode(), raw) for at, n, t, r, raw in simulation.invariants.trace
+    )
     return b"".join(lines)
 
 
 def begin(moves: int) -> Simulation:
-    play = Simulation(BUSY, managed=True)
-    play.play(BUSY.moves[:moves])
-    return play
+    simulation = Simulation(BUSY, managed=True)
+    simulation.run_moves(BUSY.moves[:moves])
+    return simulation
 
 
-def end(play: Simulation, moves: int) -> bytes:
-    play.play(BUSY.moves[moves:])
-    repair(play)
-    return trace(play)
+def end(simulation: Simulation, moves: int) -> bytes:
+    simulation.run_moves(BUSY.moves[moves:])
+    repair(simulation)
+    return trace(simulation)
 
 
 def main(verb: str, file: str = "") -> None:
     if verb == "save":
         Path(file).write_bytes(pickle.dumps(begin(HALF)))
     else:
-        play = pickle.loads(Path(file).read_bytes()) if verb == "load" else begin(HALF)
-        sys.stdout.buffer.write(end(play, HALF))
+        simulation = pickle.loads(Path(file).read_bytes()) if verb == "load" else begin(HALF)
+        sys.stdout.buffer.write(end(simulation, HALF))
 
 
 if __name__ == "__main__":

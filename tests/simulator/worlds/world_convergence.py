@@ -15,21 +15,21 @@ EXPECTED_CHANGES = ("events", "leases.coordination.k8s.io", "nodes")
 """Resources that change in a settled world: heartbeats and expiring events."""
 
 
-def repair(play: Simulation) -> None:
+def repair(simulation: Simulation) -> None:
     """Repair all faults as an operator would, and finally delete pods that block a rollback with a broken revision."""
-    world, user = play.world, play.user
+    world, user = simulation.world, simulation.user
     for runner in world.manager.runners.values():
         runner.resume()
-    for node in range(play.world.config.nodes):
-        play.do("up", node)
-        play.do("uncordon", node)
+    for node in range(simulation.world.config.nodes):
+        simulation.do("up", node)
+        simulation.do("uncordon", node)
     for found in world.reader.list(SETS, NAMESPACE):
-        play.do("repair", found["metadata"]["name"])
+        simulation.do("repair", found["metadata"]["name"])
         strategy = found["spec"]["updateStrategy"]
         if strategy["type"] == "OnDelete":
-            play.do("strategy", found["metadata"]["name"], "RollingUpdate")
-    play.do("pause", False)
-    play.run_for(2 * MINUTE)
+            simulation.do("strategy", found["metadata"]["name"], "RollingUpdate")
+    simulation.do("pause", False)
+    simulation.run_for(2 * MINUTE)
     for pod in world.reader.list("pods", NAMESPACE):
         name = pod["metadata"]["name"]
         if not pod["metadata"].get("generateName") or not pod["metadata"].get("ownerReferences"):
@@ -38,7 +38,7 @@ def repair(play: Simulation) -> None:
         else:
             _try(user.patch, "pods", NAMESPACE, name, {"metadata": {"annotations": GOOD}})
     for _ in range(3):
-        play.run_for(3 * MINUTE)
+        simulation.run_for(3 * MINUTE)
         for found in world.reader.list(SETS, NAMESPACE):
             # As in Kubernetes, the set is not enqueued when a stale claim is deleted, so update the set.
             _try(
@@ -55,7 +55,7 @@ def repair(play: Simulation) -> None:
                 blocks = not healthy(pod) and not is_terminating(pod) and not newest
                 if blocks or not _has_claims(pod, found):
                     _try(user.delete, "pods", NAMESPACE, pod["metadata"]["name"])
-    play.run_for(15 * MINUTE)
+    simulation.run_for(15 * MINUTE)
 
 
 def _try(call: Any, *args: Any, **more: Any) -> None:
@@ -71,33 +71,33 @@ def _has_claims(pod: Obj, found: Obj) -> bool:
     return volumes >= {t["metadata"]["name"] for t in found["spec"].get("volumeClaimTemplates") or ()}
 
 
-def check_convergence(play: Simulation) -> None:
+def check_convergence(simulation: Simulation) -> None:
     """Assert that nothing changes, workloads are complete, no garbage is left, and pods wait only for a reason."""
-    world = play.world
-    before = _resource_versions(play)
+    world = simulation.world
+    before = _resource_versions(simulation)
     steps = world.store.revision
-    play.run_for(5 * MINUTE)
-    assert _resource_versions(play) == before, "the world does not converge"
+    simulation.run_for(5 * MINUTE)
+    assert _resource_versions(simulation) == before, "the world does not converge"
     assert world.store.revision - steps < 400, "something writes without end"
     assert world.manager.is_idle, [n for n, r in world.manager.runners.items() if not r.is_idle]
     for resource in list(world.reader.resources()):
         for obj in world.reader.list(resource):
-            _no_garbage(play, resource, obj)
+            _no_garbage(simulation, resource, obj)
     if world.get("namespaces", "", NAMESPACE) is None:
         return
-    excused = {p["metadata"]["name"] for p in world.reader.list("pods", NAMESPACE) if _may_stay_unready(play, p)}
+    excused = {p["metadata"]["name"] for p in world.reader.list("pods", NAMESPACE) if _may_stay_unready(simulation, p)}
     for found in world.reader.list(SETS, NAMESPACE):
-        _check_stateful_set(play, found, excused)
+        _check_stateful_set(simulation, found, excused)
     for found in world.reader.list(DEPLOYMENTS, NAMESPACE):
-        _check_deployment(play, found, excused)
+        _check_deployment(simulation, found, excused)
     for budget in world.reader.list(BUDGETS, NAMESPACE):
         assert budget["status"]["observedGeneration"] == budget["metadata"]["generation"]
         assert not budget["status"].get("disruptedPods")
-    _check_endpoints(play)
+    _check_endpoints(simulation)
 
 
-def _resource_versions(play: Simulation) -> dict[str, list[tuple[str, str, str]]]:
-    reader = play.world.reader
+def _resource_versions(simulation: Simulation) -> dict[str, list[tuple[str, str, str]]]:
+    reader = simulation.world.reader
     return {
         r: [
             (o["metadata"].get("namespace", ""), o["metadata"]["name"], o["metadata"]["resourceVersion"])
@@ -108,43 +108,45 @@ def _resource_versions(play: Simulation) -> dict[str, list[tuple[str, str, str]]
     }
 
 
-def _no_garbage(play: Simulation, resource: str, obj: Obj) -> None:
+def _no_garbage(simulation: Simulation, resource: str, obj: Obj) -> None:
     name = f"{resource} {obj['metadata']['name']}"
     refs = obj["metadata"].get("ownerReferences") or ()
     if refs:
-        assert any(play.world.reader.indexed("*", "uid", r["uid"]) for r in refs), f"{name} has no owner left"
+        assert any(simulation.world.reader.indexed("*", "uid", r["uid"]) for r in refs), f"{name} has no owner left"
     if obj["metadata"].get("deletionTimestamp"):
         in_use = resource == "persistentvolumeclaims" or (
             resource == "persistentvolumes" and obj["spec"].get("claimRef")
         )
-        assert in_use or _waits_for_own_claim(play, obj), f"{name} does not finish its end"
+        assert in_use or _waits_for_own_claim(simulation, obj), f"{name} does not finish its end"
 
 
-def _waits_for_own_claim(play: Simulation, obj: Obj) -> bool:
+def _waits_for_own_claim(simulation: Simulation, obj: Obj) -> bool:
     """Whether an object in foreground deletion waits for a claim, which is protected while its pod exists.
 
     Kubernetes has this deadlock, too: a pod that owns its claims (retention policy Delete) is deleted in the foreground.
     """
     if obj["kind"] == "Namespace":
-        return any(_waits_for_own_claim(play, p) for p in play.world.reader.list("pods", obj["metadata"]["name"]))
+        return any(
+            _waits_for_own_claim(simulation, p) for p in simulation.world.reader.list("pods", obj["metadata"]["name"])
+        )
     if "foregroundDeletion" not in (obj["metadata"].get("finalizers") or ()):
         return False
-    for dependent in play.world.reader.indexed("*", "owners", obj["metadata"]["uid"]):
-        if dependent["kind"] == "PersistentVolumeClaim" or _waits_for_own_claim(play, dependent):
+    for dependent in simulation.world.reader.indexed("*", "owners", obj["metadata"]["uid"]):
+        if dependent["kind"] == "PersistentVolumeClaim" or _waits_for_own_claim(simulation, dependent):
             return True
     return False
 
 
-def _may_stay_unready(play: Simulation, pod: Obj) -> bool:
+def _may_stay_unready(simulation: Simulation, pod: Obj) -> bool:
     """Whether a pod has a reason to stay unready. Raises AssertionError if an unready pod has none."""
     if healthy(pod) or is_finished(pod):
         return False
     name = pod["metadata"]["name"]
     if is_terminating(pod):
-        assert _waits_for_own_claim(play, pod), f"{name} never goes"
+        assert _waits_for_own_claim(simulation, pod), f"{name} never goes"
         return True
     claims = [
-        play.world.get("persistentvolumeclaims", NAMESPACE, v["persistentVolumeClaim"]["claimName"])
+        simulation.world.get("persistentvolumeclaims", NAMESPACE, v["persistentVolumeClaim"]["claimName"])
         for v in pod["spec"].get("volumes") or ()
         if "persistentVolumeClaim" in v
     ]
@@ -155,15 +157,15 @@ def _may_stay_unready(play: Simulation, pod: Obj) -> bool:
     assert not pod["spec"].get("nodeName"), f"{name} is on a node and never gets ready: {pod['status']}"
     scheduled = condition(pod, "PodScheduled")
     assert scheduled is not None and scheduled.get("message"), f"{name} waits without a message that says why"
-    fits = [n["metadata"]["name"] for n in play.world.reader.list("nodes") if _fits(play, pod, n, claims)]
+    fits = [n["metadata"]["name"] for n in simulation.world.reader.list("nodes") if _fits(simulation, pod, n, claims)]
     assert not fits, f"{name} waits ({scheduled['message']}) although it fits on {fits}"
     return True
 
 
-def _fits(play: Simulation, pod: Obj, node: Obj, claims: list[Any]) -> bool:
+def _fits(simulation: Simulation, pod: Obj, node: Obj, claims: list[Any]) -> bool:
     if node["spec"].get("unschedulable") or any(not _tolerated(pod, t) for t in node["spec"].get("taints") or ()):
         return False
-    there = [p for p in play.world.reader.indexed("pods", "node", node["metadata"]["name"]) if not is_finished(p)]
+    there = [p for p in simulation.world.reader.indexed("pods", "node", node["metadata"]["name"]) if not is_finished(p)]
     if sum(map(_cpu, there)) + _cpu(pod) > milli(node["status"]["allocatable"]["cpu"]):
         return False
     app = pod["metadata"]["labels"].get("app")
@@ -171,17 +173,19 @@ def _fits(play: Simulation, pod: Obj, node: Obj, claims: list[Any]) -> bool:
         return False
     for claim in claims:
         volume = (
-            play.world.get("persistentvolumes", "", claim["spec"].get("volumeName", "")) if claim is not None else None
+            simulation.world.get("persistentvolumes", "", claim["spec"].get("volumeName", ""))
+            if claim is not None
+            else None
         )
         if volume is not None and not reachable(volume, node):
             return False
     return True
 
 
-def _check_stateful_set(play: Simulation, found: Obj, excused: set[str]) -> None:
+def _check_stateful_set(simulation: Simulation, found: Obj, excused: set[str]) -> None:
     name, spec, status = found["metadata"]["name"], found["spec"], found["status"]
     assert status["observedGeneration"] == found["metadata"]["generation"], f"{name} is not observed"
-    pods = play.world.reader.indexed("pods", "owner", found["metadata"]["uid"])
+    pods = simulation.world.reader.indexed("pods", "owner", found["metadata"]["uid"])
     if excused & {p["metadata"]["name"] for p in pods}:
         return
     start = (spec.get("ordinals") or {}).get("start", 0)
@@ -197,7 +201,7 @@ def _check_stateful_set(play: Simulation, found: Obj, excused: set[str]) -> None
         assert pod["metadata"]["labels"]["statefulset.kubernetes.io/pod-name"] == pod["metadata"]["name"]
 
 
-def _check_deployment(play: Simulation, found: Obj, excused: set[str]) -> None:
+def _check_deployment(simulation: Simulation, found: Obj, excused: set[str]) -> None:
     status = found["status"]
     assert status["observedGeneration"] == found["metadata"]["generation"]
     if any(n.startswith("app-") for n in excused):
@@ -206,13 +210,13 @@ def _check_deployment(play: Simulation, found: Obj, excused: set[str]) -> None:
     assert counts == [found["spec"]["replicas"]] * 4
 
 
-def _check_endpoints(play: Simulation) -> None:
+def _check_endpoints(simulation: Simulation) -> None:
     """Assert that each Service has exactly its ready pods as endpoints."""
-    for service in play.world.reader.list("services", NAMESPACE):
+    for service in simulation.world.reader.list("services", NAMESPACE):
         name = service["metadata"]["name"]
         slices = [
             s
-            for s in play.world.reader.list("endpointslices.discovery.k8s.io", NAMESPACE)
+            for s in simulation.world.reader.list("endpointslices.discovery.k8s.io", NAMESPACE)
             if s["metadata"]["labels"].get("kubernetes.io/service-name") == name
         ]
         endpoints = sorted(
@@ -220,7 +224,9 @@ def _check_endpoints(play: Simulation) -> None:
         )
         app = service["spec"]["selector"]["app"]
         pods = [
-            p for p in play.world.reader.list("pods", NAMESPACE) if p["metadata"].get("labels", {}).get("app") == app
+            p
+            for p in simulation.world.reader.list("pods", NAMESPACE)
+            if p["metadata"].get("labels", {}).get("app") == app
         ]
         assert endpoints == sorted(p["metadata"]["name"] for p in pods if healthy(p)), (
             f"{name} is served by {endpoints}"

@@ -35,7 +35,7 @@ class Simulation:
         self.user.create("namespaces", {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": NAMESPACE}})
         self.world.settle()
 
-    def play(self, moves: tuple[Move, ...]) -> None:
+    def run_moves(self, moves: tuple[Move, ...]) -> None:
         for move in moves:
             end = self.world.now + move[0] * MILLISECOND
             while self.world.now < end and self.world.store.revision < ENOUGH:

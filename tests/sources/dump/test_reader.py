@@ -15,7 +15,7 @@ import pytest
 from scenarios.record import FOLDER
 from tests.sources.dump.layouts import LAYOUTS, get_json, get_yaml, support_bundle, tar, zipped
 
-from quorate.model.unseen import UNNAMED_CONTAINER
+from quorate.model.unknown_fields import UNNAMED_CONTAINER
 from quorate.sources.dump import files
 from quorate.sources.dump import reader as dump_module
 from quorate.sources.dump.files import DumpError

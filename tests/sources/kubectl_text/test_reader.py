@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from quorate.kube.times import parse_time
-from quorate.model.unseen import UNNAMED
+from quorate.model.unknown_fields import UNNAMED
 from quorate.sources.dump.files import DumpError
 from quorate.sources.dump.reader import Dump
 from quorate.sources.kubectl_text.commands import parse_command

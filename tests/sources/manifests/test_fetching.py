@@ -136,7 +136,7 @@ def test_a_pinned_chart_is_pulled_once_and_serves_offline(server: str) -> None:
     next_run()
     REQUESTS.clear()
     assert fetch_chart(reference, ONLINE) == fetch_chart(reference, OFFLINE) == pulled
-    with pytest.raises(RenderError, match=r"db 1.0.0 is not in the cache \(at hand: v1.9.0\)"):
+    with pytest.raises(RenderError, match=r"db 1.0.0 is not in the cache \(available: v1.9.0\)"):
         fetch_chart(ChartReference(f"{server}/public", "db", "1.0.0"), OFFLINE)
     with pytest.raises(RenderError, match=r"is not in the cache\. "):
         fetch_chart(ChartReference(f"{server}/private", "db", "1.9.0"), OFFLINE)
@@ -251,7 +251,7 @@ def test_equal_names_are_told_apart_by_subfolders(tmp_path: Path) -> None:
         assert home in unpacked(fetch_chart(ChartReference(url, "db", "1.0.0"), options).package)["Chart.yaml"]
     with pytest.raises(RenderError, match=r"may be any of .*Move the right one into the subfolder d.test/x"):
         fetch_chart(ChartReference("https://d.test/x", "db", "1.0.0"), options)
-    with pytest.raises(RenderError, match=r"\(at hand: 1.0.0\)"):
+    with pytest.raises(RenderError, match=r"\(available: 1.0.0\)"):
         fetch_chart(ChartReference("https://d.test/x", "db", "2.0.0"), options)
 
 

@@ -152,7 +152,7 @@ def test_the_schema_is_strict_with_our_values_and_lenient_with_placeholders(tmp_
     chart = declared(tmp_path)
     schema = tmp_path / "repo/db/values.schema.json"
     schema.write_text('{"properties": {"port": {"type": "integer"}}}')
-    assert "schema refuses the values" in render(replace(chart, inline=("port: unknown",)))[0].warnings[0]
+    assert "schema rejects the values" in render(replace(chart, inline=("port: unknown",)))[0].warnings[0]
     with pytest.raises(RenderError, match="specifications of the schema"):
         render(chart, {"port": "x"})
     schema.write_text('{"$ref": "https://schemas.test/values.json"}')

@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from functools import partial
 
-from quorate.checks import mistakes
+from quorate.checks import misconfigurations
 from quorate.checks.budgets.limits import Drains, HealthyPods, min_losses_for_outage, simulate_eviction, stateful_sets
 from quorate.checks.budgets.selection import (
     WITH_TEMPLATES,
@@ -222,14 +222,14 @@ def budgets_overlap(scope: Scope) -> Iterator[Finding]:
     reported = set()
     for workload in (w for w in scope.workloads if w.replicas and len(scope.list(BUDGETS)) > 1):
         for labels in (workload.pod_labels, *map(labels_of, workload.pods)):
-            overlap = mistakes.budgets_overlap(scope, labels, {peer.ref for peer in workload.peers})
+            overlap = misconfigurations.budgets_overlap(scope, labels, {peer.ref for peer in workload.peers})
             if overlap is not None and (names := tuple(b.ref.name for b in overlap.budgets)) not in reported:
                 reported.add(names)
                 yield _overlap(workload, PodGroup(workload.ref, labels, workload.replicas), overlap)
                 break
 
 
-def _overlap(workload: AuditedWorkload, own: PodGroup, overlap: mistakes.Overlap) -> Finding:
+def _overlap(workload: AuditedWorkload, own: PodGroup, overlap: misconfigurations.Overlap) -> Finding:
     budgets, kept = overlap.budgets, overlap.kept
     groups = (own, *(group for group in kept.groups if group.ref != own.ref))
     # A PDB that allows no eviction is a separate finding.

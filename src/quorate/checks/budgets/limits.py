@@ -4,10 +4,10 @@ from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from functools import partial
 
-from quorate.checks import mistakes
+from quorate.checks import misconfigurations
 from quorate.checks.budgets.selection import Budget, PodGroup, budgets_of, one_at_a_time
 from quorate.checks.check import check
-from quorate.checks.mistakes import ALWAYS_ALLOW
+from quorate.checks.misconfigurations import ALWAYS_ALLOW
 from quorate.checks.resources import BUDGETS, DEPLOYMENTS, PODS, SETS
 from quorate.checks.scope import AuditedWorkload, Scope
 from quorate.checks.trial import Comparison, Trial, built_in_drill, compared
@@ -219,7 +219,7 @@ def budget_blocks(scope: Scope) -> Iterator[Finding]:
         )
     for budget in budgets_of(scope, at_minimum=True):
         workloads = budget.workloads(scope)
-        fix = mistakes.budget_blocks(budget.obj, budget.pods)
+        fix = misconfigurations.budget_blocks(budget.obj, budget.pods)
         if not workloads or fix is None or budget.is_of_operator or workloads[0] in alone:
             continue
         groups = tuple(group for group in budget.groups if group.replicas)

@@ -82,9 +82,7 @@ def budgets_of(scope: Scope, *, at_minimum: bool = False) -> list[Budget]:
     """Return the valid PDBs. `at_minimum`: with as few pods as autoscalers may leave."""
     if not (scope.workloads and scope.list(BUDGETS)):
         return []
-    return [
-        *scope.cached(f"budgets in {scope.namespace}, {at_minimum=}", lambda: counted(scope, at_minimum=at_minimum))
-    ]
+    return [*scope.cached(f"PDBs in {scope.namespace}, {at_minimum=}", lambda: counted(scope, at_minimum=at_minimum))]
 
 
 def counted(scope: Scope, *, at_minimum: bool = False) -> list[Budget]:

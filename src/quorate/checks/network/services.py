@@ -6,9 +6,9 @@ from dataclasses import replace
 from difflib import SequenceMatcher
 from functools import partial
 
-from quorate.checks import mistakes
+from quorate.checks import misconfigurations
 from quorate.checks.check import check
-from quorate.checks.mistakes import headless_service, is_headless, labels_text
+from quorate.checks.misconfigurations import headless_service, is_headless, labels_text
 from quorate.checks.network.names import (
     NameUse,
     discovery_in_use,
@@ -61,7 +61,7 @@ def headless_service_missing(scope: Scope) -> Iterator[Finding]:
 
 
 def _missing(workload: AuditedWorkload) -> Finding | None:
-    if (fix := mistakes.headless_service_missing(workload.scope, workload.obj)) is None:
+    if (fix := misconfigurations.headless_service_missing(workload.scope, workload.obj)) is None:
         return None
     name = workload.service_name
     use = member_name_in_use(workload, name) or discovery_in_use(workload, name)
@@ -149,7 +149,7 @@ def service_not_headless(scope: Scope) -> Iterator[Finding]:
 def _findings(scope: Scope) -> Iterator[Finding]:
     for workload in running_sets(scope):
         service = workload.governing_service
-        fix = mistakes.service_not_headless(scope, workload.obj)
+        fix = misconfigurations.service_not_headless(scope, workload.obj)
         if service is None or fix is None or not any(s is service for s in workload.services):
             continue  # service-selector-mismatch reports a Service that selects other pods
         if finding := _not_headless(workload, service, fix):
@@ -260,7 +260,9 @@ def service_selector_mismatch(scope: Scope) -> Iterator[Finding]:
             continue
         governed = [w for w in workloads if w.service_name == name]
         meant = governed or ([] if id(service) in selecting else [w for w in workloads if _is_for(service, wanted, w)])
-        found = ((w, mistakes.service_selector_mismatch(scope, service, w.obj, SET_BY_CONTROLLERS)) for w in meant)
+        found = (
+            (w, misconfigurations.service_selector_mismatch(scope, service, w.obj, SET_BY_CONTROLLERS)) for w in meant
+        )
         missed, fix = next(((w, fix) for w, fix in found if fix is not None), (None, None))
         if missed is None or fix is None or (not governed and len(meant) > 1):
             continue
@@ -372,7 +374,7 @@ def bootstrap_deadlock(scope: Scope) -> Iterator[Finding]:
         service = workload.governing_service
         if workload.application is None or not workload.needs_peers or workload.replicas < 2 or service is None:
             continue
-        fix = mistakes.bootstrap_deadlock(scope, workload.obj)
+        fix = misconfigurations.bootstrap_deadlock(scope, workload.obj)
         if fix is None or not any(s is service for s in workload.services):
             continue
         name = name_of(service)

@@ -8,7 +8,7 @@ from functools import partial
 from math import ceil
 
 from quorate.checks.check import check
-from quorate.checks.mistakes import MORE_ATTACHMENTS, attach_limits, expand
+from quorate.checks.misconfigurations import MORE_ATTACHMENTS, attach_limits, expand
 from quorate.checks.placement.rules import REQUIRED
 from quorate.checks.resources import CLAIMS, DUMP_STATS, NODES, NOT_IN_DUMP, PODS, SETS, VOLUMES
 from quorate.checks.scope import AuditedWorkload, Scope

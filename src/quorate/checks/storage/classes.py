@@ -5,9 +5,9 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from functools import partial
 
-from quorate.checks import mistakes
+from quorate.checks import misconfigurations
 from quorate.checks.check import check
-from quorate.checks.mistakes import EXPANDABLE, is_statically_provisioned
+from quorate.checks.misconfigurations import EXPANDABLE, is_statically_provisioned
 from quorate.checks.placement.rules import REQUIRED, domains_of, label_of, usable_nodes, zones_of_class
 from quorate.checks.resources import CLAIMS, CLASSES, NODES, SETS, VOLUMES
 from quorate.checks.scope import AuditedWorkload, Scope, diagnose_command
@@ -89,7 +89,7 @@ def storage_class_missing(scope: Scope) -> Iterator[Finding]:
 
 def _no_class(workload: AuditedWorkload, source: ClaimSource) -> Finding | None:
     scope, name = workload.scope, storage_class_name(source.obj)
-    found = mistakes.storage_class_missing(scope, source.obj, source.claims)
+    found = misconfigurations.storage_class_missing(scope, source.obj, source.claims)
     if found is None or (source.is_bound and not source.is_template):
         return None
     is_statically_bound = any(
@@ -187,7 +187,7 @@ def storage_class_unset(scope: Scope) -> Iterator[Finding]:
     default = default_class(scope.list(CLASSES))
     if default is None:
         for workload, source in unset:
-            fix = mistakes.storage_class_unset(scope, source.obj, source.claims)
+            fix = misconfigurations.storage_class_unset(scope, source.obj, source.claims)
             if fix is not None and not _has_static_volumes(scope, source):
                 yield _no_default(workload, source, fix)
     elif unset and len(scope.list(CLASSES)) > 1:

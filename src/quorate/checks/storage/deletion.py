@@ -5,11 +5,11 @@ from contextlib import suppress
 from dataclasses import dataclass, replace
 from functools import partial
 
-from quorate.checks import mistakes
+from quorate.checks import misconfigurations
 from quorate.checks.backups import newest_backup
 from quorate.checks.check import check
 from quorate.checks.finalizers import BUILT_IN, FinalizerOwner
-from quorate.checks.mistakes import retain_volume
+from quorate.checks.misconfigurations import retain_volume
 from quorate.checks.resources import AUTOSCALERS, CLAIMS, PODS, SETS, VOLUMES
 from quorate.checks.scope import AuditedWorkload, Scope
 from quorate.checks.storage.claims import (
@@ -456,7 +456,7 @@ def finalizer_stuck(scope: Scope) -> Iterator[Finding]:
     """
     kept: dict[FinalizerOwner, list[Obj]] = {}
     for obj in (o for o in _objects(scope) if _age(scope, o) >= STUCK_FOR and not _is_in_use(scope, o)):
-        owner = mistakes.finalizer_stuck(scope.evidence, obj)
+        owner = misconfigurations.finalizer_stuck(scope.evidence, obj)
         # The other built-in finalizers wait for dependents, or for another finalizer.
         if owner is not None and (owner.finalizer not in BUILT_IN or owner.finalizer == CLAIM_PROTECTION):
             kept.setdefault(owner, []).append(obj)

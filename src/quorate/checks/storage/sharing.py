@@ -5,7 +5,7 @@ from dataclasses import replace
 from functools import partial
 
 from quorate.checks.check import check
-from quorate.checks.mistakes import RECREATE
+from quorate.checks.misconfigurations import RECREATE
 from quorate.checks.placement.rules import REQUIRED, has_nodes, surges, usable_nodes
 from quorate.checks.resources import CLAIMS, CLASSES, DEPLOYMENTS
 from quorate.checks.scope import AuditedWorkload, Scope

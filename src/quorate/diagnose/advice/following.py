@@ -36,9 +36,9 @@ from quorate.model.fix import (
     changes_template,
     is_restart,
 )
-from quorate.model.unseen import UNNAMED, is_unnamed, without_unseen
+from quorate.model.unknown_fields import UNNAMED, is_unnamed, without_unknown_names
 
-# Names for the placeholders of commands, from the commands and messages in a text that somebody pasted.
+# Names for the placeholders of commands, from the commands and messages in pasted text.
 
 _HELM = lazy_regex(
     r"\bhelm3?(?P<before>(?: +-\S+(?:[ =][^\s-]\S*)?)*?) +(?:upgrade|install|uninstall|delete|rollback|history|status|get \w+)\b(?P<rest>[^\n|;&`]*)"
@@ -65,7 +65,7 @@ _NAMESPACE = lazy_regex(
 
 
 @lru_cache(maxsize=8)
-def told_names(text: str) -> dict[str, str]:
+def names_in_text(text: str) -> dict[str, str]:
     """Return the "release" and the "namespace" that a text names; "" unless it names exactly one."""
     releases = [name for found in _HELM.finditer(text) if (name := _first_argument(found["rest"].split()))]
     releases = releases or [first or second for first, second in _RELEASE.findall(text)]
@@ -99,17 +99,17 @@ def followable(case: Case, advice: Fix) -> Fix:
 
 
 def _named(step: Step, text: str) -> Step:
-    """Return the step with the names that a pasted text tells, and with placeholders for those that were not seen."""
+    """Return the step with the names that a pasted text tells, and with placeholders for those that are unknown."""
     match step:
         case Command():
-            return without_unseen(step).filled(told_names(text))
+            return without_unknown_names(step).filled(names_in_text(text))
         case Manual(Command() as command):
-            return replace(step, command=without_unseen(command).filled(told_names(text)))
+            return replace(step, command=without_unknown_names(command).filled(names_in_text(text)))
         case Patch() if UNNAMED in repr(step.body):
             body = json.loads(json.dumps(step.body, ensure_ascii=False).replace(UNNAMED, ALL_CONTAINERS))
             return _named(replace(step, body=body), text)
         case Patch(ref) | Delete(ref) if is_unnamed(ref.name):
-            namespace = ref.namespace and (told_names(text)["namespace"] or placeholder("namespace"))
+            namespace = ref.namespace and (names_in_text(text)["namespace"] or placeholder("namespace"))
             return replace(step, ref=replace(ref, name=placeholder(ref.kind.lower()), namespace=namespace))
         case _:
             return step
@@ -251,8 +251,8 @@ def safe(evidence: Evidence, advice: Fix) -> Fix:
     """Return the advice if it passes the gate; else without its actions, and with the reason."""
     decision = gate(evidence, advice.actions)
     if decision:
-        is_told = decision.reason in advice.risk
-        return advice if is_told else replace(advice, risk="; ".join(filter(None, (advice.risk, decision.reason))))
+        is_mentioned = decision.reason in advice.risk
+        return advice if is_mentioned else replace(advice, risk="; ".join(filter(None, (advice.risk, decision.reason))))
     # Half of a fix may do harm, too.
     shown = tuple(step for step in advice.steps if isinstance(step, Command))
     title = f"{advice.title}. Not now, so no command is given: {decision.reason}"

@@ -32,7 +32,7 @@ from quorate.model.fix import (
     replace_field,
     value_at,
 )
-from quorate.model.unseen import readable
+from quorate.model.unknown_fields import readable
 
 # Which field of a custom resource gave a workload the setting that a cause is about: operators pass such fields on.
 

@@ -5,7 +5,7 @@ from collections.abc import Iterable
 from dataclasses import replace
 from typing import Any
 
-from quorate.checks.mistakes import EXPANDABLE, expand
+from quorate.checks.misconfigurations import EXPANDABLE, expand
 from quorate.diagnose.case import Case
 from quorate.kube import Obj
 from quorate.kube.claims import requested_storage

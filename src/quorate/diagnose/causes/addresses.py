@@ -289,15 +289,15 @@ def _assess(case: Case, problem: LoggedProblem) -> Hypothesis | None:
         command = set_env(case.obj, problem.container, {wanted: value, given: None})
         advice = Fix(f"Rename the variable {given} to {wanted}", (command,), "its pods are replaced")
     else:
-        is_unseen = problem.first.stage == "unseen"
+        is_unknown = problem.first.stage == "unseen"
         beside = (
             " If that server should run beside it in the same pod, see the log of its container instead"
-            if is_unseen
+            if is_unknown
             else ""
         )
         advice = Fix(
             f"Give it the address of the server{f', {service}:{port}' if service else ''}{beside and '.'}{beside}",
-            (case.show_logs(problem.first.name, all_containers=True),) if is_unseen else (list_variables(case),),
+            (case.show_logs(problem.first.name, all_containers=True),) if is_unknown else (list_variables(case),),
         )
     return assessment.finding(sentence, advice, objects)
 

@@ -45,7 +45,7 @@ def creation_refused(case: Case) -> Hypothesis | None:
         if refusal.what == "replicaset" or any(w in refusal.message for w in KNOWN_MESSAGES):
             continue
         if not refusal.message.strip():
-            return _untold(case, refusal)
+            return _without_details(case, refusal)
         assessment = Assessment().supports(0.85, refusal.message.strip(), refusal.where, refusal.first)
         if fields := refused_fields(refusal.message):
             account = str(case.pod_spec.get("serviceAccountName") or "")
@@ -60,7 +60,7 @@ def creation_refused(case: Case) -> Hypothesis | None:
     return None
 
 
-def _untold(case: Case, refusal: CreationFailure) -> Hypothesis | None:
+def _without_details(case: Case, refusal: CreationFailure) -> Hypothesis | None:
     """Say where the reason stands, if only the condition was read."""
     assessment = Assessment().supports(0.6, "its pods cannot be created (FailedCreate)", refusal.where, refusal.first)
     assessment.missing("the message of the refusal was not read")

@@ -3,7 +3,7 @@
 import re
 from dataclasses import replace
 
-from quorate.checks.mistakes import RECREATE
+from quorate.checks.misconfigurations import RECREATE
 from quorate.diagnose.advice.steps import show_pods_on
 from quorate.diagnose.case import Case
 from quorate.diagnose.causes import ROLLOUT_STALLS, START_STALLS, cause

@@ -280,7 +280,7 @@ def cloud_access_refused(case: Case) -> Hypothesis | None:
     if is_plain and (finding := problem.explained()) is not None:
         return finding
     name = str(problem.first.spec.get("serviceAccountName") or "default")
-    is_unseen = problem.first.stage == "unseen"  # then nothing tells its name
+    is_unknown = problem.first.stage == "unseen"  # then nothing tells its name
     account = case.find("serviceaccounts", name)
     notes = (account or {}).get("metadata", {}).get("annotations") or {}
     others = [a for o in case.evidence.list("serviceaccounts") for a in IDENTITIES if a in annotations_of(o)]
@@ -322,14 +322,14 @@ def cloud_access_refused(case: Case) -> Hypothesis | None:
         who = (
             f"the identity {notes[identity]} of ServiceAccount {name}"
             if identity
-            else f"what {'its service account' if is_unseen else f'ServiceAccount {name}'} has there"
+            else f"what {'its service account' if is_unknown else f'ServiceAccount {name}'} has there"
         )
         why = f"{who} is not trusted or not allowed to do this"
         summary = "In the cloud, let the identity trust this ServiceAccount (namespace and name), and allow it what the message names"
     return assessment.finding(
         f"{problem.state}: {why}: {problem.text}",
         Fix(summary, tuple(commands), "allow it no more than it needs"),
-        [*problem.pods, case, *([] if is_unseen else [f"ServiceAccount/{name}"])],
+        [*problem.pods, case, *([] if is_unknown else [f"ServiceAccount/{name}"])],
     )
 
 
@@ -521,7 +521,7 @@ def login_refused(case: Case) -> Hypothesis | None:
             f"{problem.first.label} spec.containers",
         )
     elif given is None:
-        return _unseen_password(
+        return _unread_password(
             case, problem, assessment, sentence, [*objects, *([label_of(server)] if server else [])]
         )
     own = _credentials(pod_spec(server).get("containers") or []) if server is not None else {}
@@ -606,7 +606,7 @@ def _restarts(case: Case, secret: str) -> Iterator[Patch]:
             yield restart(ObjectRef.of(workload))
 
 
-def _unseen_password(
+def _unread_password(
     case: Case, problem: LoggedProblem, assessment: Assessment, sentence: str, objects: list[str]
 ) -> Hypothesis | None:
     """Say where passwords differ most often, as nothing that was read tells where this one comes from."""

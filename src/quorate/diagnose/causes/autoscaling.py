@@ -65,7 +65,7 @@ from quorate.model.logs.lines import LogLine
 from quorate.model.logs.messages import may_say, messages_of
 from quorate.model.pod_state import PodState
 from quorate.model.replication import members_needed, quorum_word
-from quorate.model.unseen import AT_LEAST
+from quorate.model.unknown_fields import AT_LEAST
 from quorate.model.wording import plural, verb
 
 EXHAUSTED = ("too-many-connections", "pool-empty", "too-many-requests", "full", "locked", "deadlock")

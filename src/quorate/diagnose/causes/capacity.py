@@ -3,7 +3,7 @@
 import re
 from dataclasses import dataclass
 
-from quorate.checks.mistakes import MORE_ATTACHMENTS, attach_limits
+from quorate.checks.misconfigurations import MORE_ATTACHMENTS, attach_limits
 from quorate.diagnose.advice.steps import as_advice
 from quorate.diagnose.case import Case, clause, names
 from quorate.diagnose.causes import NO_ROOM, ROLLOUT_STALLS, SCHEDULING, START_STALLS, cause
@@ -215,7 +215,7 @@ def nodes_not_added(case: Case) -> Hypothesis | None:
     waiting = case.in_stage("unscheduled")
     for pod in waiting:
         refusals = REFUSALS if scheduling_failure(case, pod) is not None else (*REFUSALS, *UNFIT)
-        for event in reversed(_told(case, pod)):
+        for event in reversed(_reported_events(case, pod)):
             refusal = next((r for r in refusals if r.pattern.search(event.message)), None)
             if refusal is not None:
                 return _refused(case, waiting, event, refusal)
@@ -224,7 +224,7 @@ def nodes_not_added(case: Case) -> Hypothesis | None:
     return (_full_pool(case, waiting) or _no_nodes(case, waiting)) if waiting else None
 
 
-def _told(case: Case, pod: PodState) -> list[Event]:
+def _reported_events(case: Case, pod: PodState) -> list[Event]:
     """Return what autoscalers said about the pod or their groups, oldest first."""
     about = case.events_of(pod.pod, *_REASONS)
     status = case.evidence.events_named("ConfigMap", "kube-system", "cluster-autoscaler-status")

@@ -38,7 +38,7 @@ from quorate.model.components import operator_down
 from quorate.model.events import instant
 from quorate.model.external_owners import owner_of_object
 from quorate.model.fix import Delete, Fix, ObjectRef, Patch, remove_field, set_annotations
-from quorate.model.unseen import is_from_text
+from quorate.model.unknown_fields import is_from_text
 
 
 @cause(
@@ -65,7 +65,7 @@ def claim_lost(case: Case) -> Hypothesis | None:
         if phase == "Lost" or (is_missing and phase == "Bound"):
             lost.append((claim, phase == "Lost", is_missing))
     if not lost:
-        return _told_alone(case)
+        return _from_events_alone(case)
     claim, is_lost, is_missing = lost[0]
     name, assessment = name_of(claim), Assessment()
     if is_lost:
@@ -94,7 +94,7 @@ def claim_lost(case: Case) -> Hypothesis | None:
     return assessment.finding(sentence, advice, [*(f"PersistentVolumeClaim/{name_of(c)}" for c, _, _ in lost), *users])
 
 
-def _told_alone(case: Case) -> Hypothesis | None:
+def _from_events_alone(case: Case) -> Hypothesis | None:
     """Return what the scheduler says of a claim that was not read."""
     pods = [p for p in case.in_stage("unscheduled") if "bound to non-existent " in p.message]
     if not pods or case.was_read("persistentvolumeclaims"):
@@ -257,9 +257,9 @@ def _of_earlier_template(case: Case, claim: PendingClaim) -> Hypothesis | None:
 def _for_lost_node(case: Case, claim: PendingClaim) -> Hypothesis | None:
     node = annotations_of(claim.obj).get(SELECTED_NODE)
     nodes = case.all_nodes if case.evidence.was_read("nodes") else []
-    is_told = any(f'"{node}" not found' in event.message for event in claim.events)
+    is_reported = any(f'"{node}" not found' in event.message for event in claim.events)
     is_gone = bool(nodes) and not is_from_text(claim.obj) and case.node_named(str(node)) is None
-    if not node or not (is_told or is_gone):
+    if not node or not (is_reported or is_gone):
         return None
     assessment = claim.assess(0.4, f"claim {claim.name} is Pending")
     assessment.supports(
@@ -505,13 +505,13 @@ def _free(case: Case) -> Hypothesis | None:
     claims = [
         p
         for p in pending_claims(case)
-        if not p.volume_name and _static(case, p) and not (waits_for_node(p) and not _told(case, p))
+        if not p.volume_name and _static(case, p) and not (waits_for_node(p) and not _is_reported(case, p))
     ]
     if not claims:
         return None
     claim = claims[0]
     if not case.evidence.was_read("persistentvolumes"):
-        return _unseen(case, claims)
+        return _volumes_unread(case, claims)
     assessment = claim.assess(0.4, f"claim {claim.name} is Pending, and no provisioner creates a volume for it")
     volumes = case.all_volumes
     free = [v for v in volumes if not v["spec"].get("claimRef") or is_volume_bound_to(v, claim.obj)]
@@ -544,7 +544,7 @@ def _free(case: Case) -> Hypothesis | None:
     return assessment.finding(sentence, advice, concerned_objects(case, claims))
 
 
-def _unseen(case: Case, claims: list[PendingClaim]) -> Hypothesis | None:
+def _volumes_unread(case: Case, claims: list[PendingClaim]) -> Hypothesis | None:
     claim = claims[0]
     event = claim.newest_event("FailedBinding", "ProvisioningFailed")
     assessment = claim.assess(0.5, f"claim {claim.name} is Pending, and no provisioner creates a volume for it")
@@ -604,7 +604,7 @@ def _static(case: Case, claim: PendingClaim) -> bool:
     return is_free and default_class(case.evidence.list(CLASSES)) is None
 
 
-def _told(case: Case, claim: PendingClaim) -> bool:
+def _is_reported(case: Case, claim: PendingClaim) -> bool:
     return any(NO_VOLUME in p.message for p in case.pods_using(claim.obj))
 
 

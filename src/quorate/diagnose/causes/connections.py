@@ -4,7 +4,7 @@ import re
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass
 
-from quorate.checks.mistakes import RECREATE
+from quorate.checks.misconfigurations import RECREATE
 from quorate.diagnose.advice.settings import correct_setting
 from quorate.diagnose.advice.steps import run_now
 from quorate.diagnose.case import Case

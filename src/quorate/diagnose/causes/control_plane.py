@@ -36,7 +36,7 @@ from quorate.model.fix import Fix, Manual, ObjectRef
 from quorate.model.logs.lines import parse_lines
 from quorate.model.logs.messages import log_of
 from quorate.model.pod_state import PodState
-from quorate.model.unseen import is_from_text
+from quorate.model.unknown_fields import is_from_text
 from quorate.model.wording import plural, verb
 
 
@@ -301,7 +301,7 @@ def etcd_full(case: Case) -> Hypothesis | None:
     is_server = any(s is case.obj for s in servers)
     if not is_server and not case.unhealthy_pods and not case.missing_count and not case.unobserved:
         return None
-    text, where = _said(case)
+    text, where = _error_text(case)
     if not text:
         return None
     assessment = Assessment().supports(0.93, text, where)
@@ -321,7 +321,7 @@ def etcd_full(case: Case) -> Hypothesis | None:
     return assessment.finding(sentence, advice, [label, case.label] if at else [case.label], suspect=by)
 
 
-def _said(case: Case) -> tuple[str, str]:
+def _error_text(case: Case) -> tuple[str, str]:
     """Return what a log of its pods or an event about it says of the alarm, if that still holds, and where."""
     for pod in case.pods if case.template or case.kind == "Pod" else ():
         for container in pod.containers:

@@ -56,7 +56,7 @@ from quorate.model.fix import Fix, ObjectRef, Patch
 from quorate.model.logs.messages import PEER_KINDS, LogMessage
 from quorate.model.logs.quoted_errors import deciding_error
 from quorate.model.redaction import redact
-from quorate.model.unseen import UNNAMED_CONTAINER, is_from_text
+from quorate.model.unknown_fields import UNNAMED_CONTAINER, is_from_text
 from quorate.software.log_phrases import ADVICE
 
 ELSEWHERE = (126, 127, 137)

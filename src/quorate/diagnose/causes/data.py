@@ -33,7 +33,7 @@ from quorate.model.command import describe, placeholder
 from quorate.model.events import created_at
 from quorate.model.fix import Fix, ObjectRef, Patch, Remedy, Step, patch_container, restart, scale
 from quorate.model.pod_state import PodState
-from quorate.model.unseen import is_from_text
+from quorate.model.unknown_fields import is_from_text
 from quorate.software.configuration import has_pattern
 from quorate.software.entry import catalogue
 from quorate.software.log_phrases import GENERAL

@@ -4,10 +4,10 @@ import re
 from collections.abc import Sequence
 from dataclasses import replace
 
-from quorate.checks import mistakes
+from quorate.checks import misconfigurations
 from quorate.checks.budgets.selection import one_at_a_time
 from quorate.checks.finalizers import BUILT_IN, RISK, FinalizerOwner, finalizer_owner, remaining_resources
-from quorate.checks.mistakes import ALWAYS_ALLOW
+from quorate.checks.misconfigurations import ALWAYS_ALLOW
 from quorate.diagnose.advice.steps import as_advice
 from quorate.diagnose.case import Case, clause, first_of, names
 from quorate.diagnose.causes import SCHEDULING, cause
@@ -27,7 +27,7 @@ from quorate.model.command import Command, describe, get, grep
 from quorate.model.events import REFUSED, Event, deleted_at, instant
 from quorate.model.fix import Fix, ObjectRef, Patch, Remedy
 from quorate.model.pod_state import state_of
-from quorate.model.unseen import is_from_text
+from quorate.model.unknown_fields import is_from_text
 from quorate.model.wording import plural, verb
 
 REMOVED = ("karpenter.sh/disrupted", "karpenter.sh/disruption", "ToBeDeletedByClusterAutoscaler")
@@ -44,7 +44,7 @@ def budget_blocks(case: Case) -> Hypothesis | None:
         [p for p in case.pods if p.stage != "terminating" and _is_drained(case, p.node)] if case.budgets else []
     )
     for budget in case.budgets:
-        none_allowed, fix = budget.allowed == 0, mistakes.budget_blocks(budget.obj, budget.pods)
+        none_allowed, fix = budget.allowed == 0, misconfigurations.budget_blocks(budget.obj, budget.pods)
         if fix is None and not (none_allowed and blocked_pods and case.unhealthy_pods):
             continue
         assessment = Assessment()
@@ -208,7 +208,9 @@ def budgets_overlap(case: Case) -> Hypothesis | None:
     """Two PodDisruptionBudgets select the same pods, so every eviction fails with an error."""
     overlapping = case.budgets
     overlap = (
-        mistakes.budgets_overlap(case.scope, case.pod_labels, {case.ref}, is_partial=True) if overlapping else None
+        misconfigurations.budgets_overlap(case.scope, case.pod_labels, {case.ref}, is_partial=True)
+        if overlapping
+        else None
     )
     if overlap is None:
         return None
@@ -252,7 +254,7 @@ def _pods(case: Case) -> Hypothesis | None:
         for p in case.in_stage("terminating")
         if p.pod["metadata"].get("finalizers") and (overdue(case, p) or _ended(p.pod))
     ]
-    if not pods or (keeper := mistakes.finalizer_stuck(case.evidence, pods[0].pod)) is None:
+    if not pods or (keeper := misconfigurations.finalizer_stuck(case.evidence, pods[0].pod)) is None:
         return None
     pod, finalizers = pods[0], finalizers_of(pods[0].pod)
     age = case.lasting(pod.since)
@@ -275,7 +277,7 @@ def _pods(case: Case) -> Hypothesis | None:
 def _object(case: Case) -> Hypothesis | None:
     """Find an object without pods, such as a custom resource or a volume, whose deletion waits."""
     meta, since = case.obj["metadata"], deleted_at(case.obj)
-    finalizers, keeper = meta.get("finalizers") or (), mistakes.finalizer_stuck(case.evidence, case.obj)
+    finalizers, keeper = meta.get("finalizers") or (), misconfigurations.finalizer_stuck(case.evidence, case.obj)
     if since is None or keeper is None or case.kind in ("Pod", "PersistentVolumeClaim", "Namespace"):
         return None
     # Who pastes it has waited.

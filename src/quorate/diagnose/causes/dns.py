@@ -4,7 +4,7 @@ import re
 from dataclasses import dataclass, field, replace
 from itertools import chain
 
-from quorate.checks import mistakes
+from quorate.checks import misconfigurations
 from quorate.diagnose.advice.settings import correct_setting
 from quorate.diagnose.advice.steps import as_advice, expose
 from quorate.diagnose.case import Case, names
@@ -61,7 +61,7 @@ from quorate.model.external_owners import HELM_RELEASE, owner_of_object
 from quorate.model.fix import Fix, ObjectRef, Patch, Step, patch_pod_spec, restart, scale
 from quorate.model.logs.messages import ASIDE, log_of, may_say
 from quorate.model.pod_state import is_placeholder, state_of
-from quorate.model.unseen import is_from_text
+from quorate.model.unknown_fields import is_from_text
 from quorate.model.wording import plural, verb
 from quorate.software.configuration import image_name
 
@@ -518,7 +518,7 @@ def headless_service_missing(case: Case) -> Hypothesis | None:
 
     The API server does not check it (kubernetes/kubernetes#69608): only the peers notice.
     """
-    name, fix = case.spec.get("serviceName"), mistakes.headless_service_missing(case.scope, case.obj)
+    name, fix = case.spec.get("serviceName"), misconfigurations.headless_service_missing(case.scope, case.obj)
     if fix is None:
         return None
     if case.pods and all(is_placeholder(p.pod) for p in case.pods):
@@ -571,7 +571,7 @@ def _needs_no_names(case: Case) -> bool:
 @cause("The governing Service is not headless", needs=("services",), explains=("dns-not-ready",))
 def service_not_headless(case: Case) -> Hypothesis | None:
     """The governing Service of a StatefulSet has a cluster IP, so the pods have no DNS names."""
-    name, fix = case.spec.get("serviceName"), mistakes.service_not_headless(case.scope, case.obj)
+    name, fix = case.spec.get("serviceName"), misconfigurations.service_not_headless(case.scope, case.obj)
     if fix is None or (service := case.service_named(str(name))) is None or not service["spec"].get("clusterIP"):
         return None
     if case.desired == 1 and logged(case, "unresolved") is None:

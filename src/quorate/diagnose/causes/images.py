@@ -30,7 +30,7 @@ from quorate.kube.regexes import lazy_regex
 from quorate.model.command import get, kubectl, placeholder
 from quorate.model.evidence import Evidence
 from quorate.model.fix import Fix, Manual, ObjectRef, Step, patch_container, patch_pod_spec
-from quorate.model.unseen import UNNAMED_CONTAINER
+from quorate.model.unknown_fields import UNNAMED_CONTAINER
 
 
 @cause("Invalid image name", explains=NEVER_READY)

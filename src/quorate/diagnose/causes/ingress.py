@@ -25,7 +25,7 @@ from quorate.model.events import created_at
 from quorate.model.fix import Fix, Manual, ObjectRef, Patch, add_field, replace_field, set_annotations
 from quorate.model.logs.messages import log_of
 from quorate.model.operator_status import complaints
-from quorate.model.unseen import is_from_text
+from quorate.model.unknown_fields import is_from_text
 from quorate.model.wording import plural
 
 

@@ -24,7 +24,7 @@ from quorate.model.events import created_at, instant, transition_at
 from quorate.model.fix import Delete, Fix, Manual, Patch
 from quorate.model.logs.recovery_messages import SERVING
 from quorate.model.pod_state import PodState, containers_done
-from quorate.model.unseen import is_from_text
+from quorate.model.unknown_fields import is_from_text
 from quorate.model.wording import plural, verb
 
 MIN_DEADLINE = 10

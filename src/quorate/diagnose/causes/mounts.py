@@ -4,7 +4,7 @@ import re
 from dataclasses import replace
 from posixpath import dirname
 
-from quorate.checks.mistakes import EXPANDABLE
+from quorate.checks.misconfigurations import EXPANDABLE
 from quorate.diagnose.advice.steps import show_pods_on
 from quorate.diagnose.case import Case, clause, names
 from quorate.diagnose.causes import ROLLOUT_STALLS, START_FAILS, START_STALLS, cause
@@ -35,7 +35,7 @@ from quorate.model.components import find_component, pod_down_on, words_of
 from quorate.model.events import transition_at
 from quorate.model.fix import Fix, Manual, ObjectRef, Patch, Step, patch_pod_spec
 from quorate.model.pod_state import PodState
-from quorate.model.unseen import is_from_text
+from quorate.model.unknown_fields import is_from_text
 from quorate.model.wording import plural
 from quorate.software.entry import Save, catalogue
 from quorate.software.servers import runs_one_of
@@ -330,7 +330,7 @@ def slow_ownership(case: Case) -> Hypothesis | None:
         )
         advice = _advice(case, pod.name)
         return assessment.finding(sentence, advice, [pod])
-    return _untold(case) or _by_init_container(case) or _by_selinux(case)
+    return _without_details(case) or _by_init_container(case) or _by_selinux(case)
 
 
 def _by_selinux(case: Case) -> Hypothesis | None:
@@ -377,7 +377,7 @@ def _by_init_container(case: Case) -> Hypothesis | None:
     return None
 
 
-def _untold(case: Case) -> Hypothesis | None:
+def _without_details(case: Case) -> Hypothesis | None:
     """Before 1.33 no event tells of it: the volume is attached, and the kubelet only says that it has waited in vain."""
     for waiting in pods_waiting_for_volumes(case):
         pod, context = waiting.pod, waiting.pod.spec.get("securityContext") or {}

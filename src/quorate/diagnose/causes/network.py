@@ -32,7 +32,7 @@ from quorate.model.fix import Create, Fix, ObjectRef, Patch, add_field, patch_te
 from quorate.model.logs.lines import LogLine, lasting_lines
 from quorate.model.logs.messages import may_say
 from quorate.model.pod_state import PodState
-from quorate.model.unseen import UNSEEN_EXIT_CODE
+from quorate.model.unknown_fields import UNKNOWN_EXIT_CODE
 from quorate.model.wording import plural
 
 
@@ -413,7 +413,7 @@ def _unused_range(case: Case, node: str, message: str) -> str:
 OFTEN = 3
 """A restart of the node or of its container runtime re-creates each sandbox once."""
 
-STOPPED = (UNSEEN_EXIT_CODE, 0, 137, 143)
+STOPPED = (UNKNOWN_EXIT_CODE, 0, 137, 143)
 """Exit codes of containers that were told to end."""
 
 

@@ -32,7 +32,7 @@ from quorate.model.evidence import Evidence
 from quorate.model.external_owners import SYSTEM_MANAGERS, ManagedFieldsEntry, is_person, owner_of_object
 from quorate.model.fix import Fix, ObjectRef
 from quorate.model.operator_status import Complaint, complaints, is_custom
-from quorate.model.unseen import UNNAMED, UNSEEN_GROUP, is_from_text
+from quorate.model.unknown_fields import UNKNOWN_GROUP, UNNAMED, is_from_text
 
 ENDS = ("completionTime", "completionTimestamp", "finishedAt", "completedAt")
 """Fields with the end of work that is done once."""
@@ -179,7 +179,7 @@ def _text(complaint: Complaint) -> str:
 
 
 def _resource(case: Case, group: str) -> str:
-    return f"{case.kind.lower()}{f'.{group}' if group != UNSEEN_GROUP else ''}/{case.name}"
+    return f"{case.kind.lower()}{f'.{group}' if group != UNKNOWN_GROUP else ''}/{case.name}"
 
 
 def _troubled(case: Case) -> ObjectRef | None:
@@ -475,9 +475,9 @@ def trouble_told(case: Case) -> Hypothesis | None:
     """A pasted text tells of a well-known trouble of networks, and shows the setting that it comes from."""
     if not case.evidence.text:
         return None
-    from quorate.sources.kubectl_text.told_troubles import told_trouble  # only pasted text needs it
+    from quorate.sources.kubectl_text.problem_reports import reported_problem  # only pasted text needs it
 
-    found = told_trouble(case.evidence.text)
+    found = reported_problem(case.evidence.text)
     if found is None or _subject(case.evidence) is not case.obj:
         return None
     trouble, parts = found

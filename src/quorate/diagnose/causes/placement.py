@@ -55,7 +55,7 @@ from quorate.model.fix import (
     set_labels,
 )
 from quorate.model.pod_state import PodState
-from quorate.model.unseen import is_from_text
+from quorate.model.unknown_fields import is_from_text
 from quorate.model.wording import verb
 
 RESTORED = "velero.io/restore-name"

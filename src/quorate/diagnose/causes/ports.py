@@ -63,7 +63,7 @@ from quorate.model.fix import Fix, ObjectRef, Patch, patch_container, patch_temp
 from quorate.model.logs.lines import LogLine, searcher
 from quorate.model.logs.messages import SERVED, log_of, may_say
 from quorate.model.pod_state import PodState
-from quorate.model.unseen import is_from_text
+from quorate.model.unknown_fields import is_from_text
 from quorate.model.wording import plural
 from quorate.software.servers import WEB, at_port, runs_one_of
 

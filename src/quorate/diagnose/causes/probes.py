@@ -46,7 +46,7 @@ from quorate.model.fix import Fix, Step, add_field, patch_pod_spec
 from quorate.model.logs.messages import is_probed, messages_of
 from quorate.model.logs.recovery_messages import NOT, SERVING
 from quorate.model.pod_state import PodState, exit_of
-from quorate.model.unseen import is_from_text
+from quorate.model.unknown_fields import is_from_text
 from quorate.model.wording import plural, verb
 
 # Causes in probes and readiness.

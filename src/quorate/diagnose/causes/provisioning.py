@@ -3,8 +3,8 @@
 import re
 from collections import Counter
 
-from quorate.checks import mistakes
-from quorate.checks.mistakes import is_statically_provisioned
+from quorate.checks import misconfigurations
+from quorate.checks.misconfigurations import is_statically_provisioned
 from quorate.diagnose.advice.steps import as_advice
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.causes import CLAIM_WAITS, ROLLOUT_STALLS, cause
@@ -304,7 +304,7 @@ def storage_class_missing(case: Case) -> Hypothesis | None:
     for claim in pending_claims(case):
         event = claim.newest_event("ProvisioningFailed")
         is_reported = event is not None and "storageclass" in event.message and "not found" in event.message
-        missing = mistakes.storage_class_missing(case.scope, claim.obj, ())
+        missing = misconfigurations.storage_class_missing(case.scope, claim.obj, ())
         if missing is not None and not claim.volume_name and (is_reported or classes_read):
             found.append((claim, event if is_reported else None, missing))
     if not found:
@@ -367,7 +367,9 @@ def storage_class_unset(case: Case) -> Hypothesis | None:
     used = Counter(c["spec"].get("storageClassName") for c in case.evidence.list("persistentvolumeclaims"))
     likely = max(map(name_of, case.evidence.list(CLASSES)), key=lambda name: used[name], default="")
     fixes = [
-        mistakes.storage_class_unset(case.scope, p.obj, case.claims, likely) for p in claims if not has_class(p.obj)
+        misconfigurations.storage_class_unset(case.scope, p.obj, case.claims, likely)
+        for p in claims
+        if not has_class(p.obj)
     ]
     if None in fixes:
         return None

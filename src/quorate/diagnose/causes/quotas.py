@@ -28,7 +28,7 @@ from quorate.kube.quantity import add, compare, parse, subtract
 from quorate.kube.quota import matches_scopes, scopes_of, unspecified_resources, usage
 from quorate.kube.regexes import lazy_regex
 from quorate.model.fix import Fix, Patch, Remedy, set_resources
-from quorate.model.unseen import UNNAMED_CONTAINER
+from quorate.model.unknown_fields import UNNAMED_CONTAINER
 from quorate.model.wording import plural, verb
 
 _MESSAGE = lazy_regex(

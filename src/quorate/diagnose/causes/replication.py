@@ -3,7 +3,7 @@
 import re
 from collections.abc import Iterator
 
-from quorate.checks import mistakes
+from quorate.checks import misconfigurations
 from quorate.diagnose.advice.settings import correct_setting
 from quorate.diagnose.advice.steps import as_advice
 from quorate.diagnose.case import Case, names
@@ -77,7 +77,7 @@ def bootstrap_deadlock(case: Case) -> Hypothesis | None:
         # After a stop of the whole group the first member knows the others from its data.
         or (m.kind == "no-leader" and not m.phrase.routine and runs_one_of(first.container_spec(), m.phrase.servers))
     ]
-    if not (peers or log_lines) or (fix := mistakes.bootstrap_deadlock(case.scope, case.obj)) is None:
+    if not (peers or log_lines) or (fix := misconfigurations.bootstrap_deadlock(case.scope, case.obj)) is None:
         return None
     assessment = Assessment().supports(
         0.5,

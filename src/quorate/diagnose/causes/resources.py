@@ -45,7 +45,7 @@ from quorate.model.events import transition_at
 from quorate.model.fix import Fix, Patch, Remedy, Step, patch_pod_spec, set_env, set_resources
 from quorate.model.measurements import Sign
 from quorate.model.pod_state import PodState
-from quorate.model.unseen import UNSEEN_EXIT_CODE, is_from_text
+from quorate.model.unknown_fields import UNKNOWN_EXIT_CODE, is_from_text
 from quorate.software.log_phrases import GENERAL
 
 LOW = "100m"
@@ -120,7 +120,7 @@ def crash_out_of_memory(case: Case) -> Hypothesis | None:
         with_init=True,
     )
     if crash is None or crash.exit is None:
-        return _told(case)
+        return _from_text(case)
     pod = crash.first
     limit = resources_of(pod.container_spec(), "limits").get("memory")
     killed = crash.exit.reason == "OOMKilled"
@@ -185,10 +185,10 @@ def crash_out_of_memory(case: Case) -> Hypothesis | None:
     return assessment.finding(sentence, advice, objects)
 
 
-def _told(case: Case) -> Hypothesis | None:
+def _from_text(case: Case) -> Hypothesis | None:
     """Find it by what the kernel or a person says, where the end of the container was not seen."""
     problem = logged(case, "memory-limit")
-    if problem is None or (problem.first.exit is not None and problem.first.exit.code != UNSEEN_EXIT_CODE):
+    if problem is None or (problem.first.exit is not None and problem.first.exit.code != UNKNOWN_EXIT_CODE):
         return None
     return problem.explained("the change restarts all pods, one after the other")
 

@@ -1,7 +1,7 @@
 """Causes for which a rollout does not finish."""
 
-from quorate.checks import mistakes
-from quorate.checks.mistakes import next_to_replace
+from quorate.checks import misconfigurations
+from quorate.checks.misconfigurations import next_to_replace
 from quorate.diagnose.advice.source import change_above, field_above
 from quorate.diagnose.advice.steps import as_advice
 from quorate.diagnose.case import Case, clause, names
@@ -21,7 +21,7 @@ from quorate.model.events import created_at, transition_at
 from quorate.model.external_owners import owner_of_object
 from quorate.model.fix import Fix, Patch, Remedy
 from quorate.model.pod_state import PodState
-from quorate.model.unseen import is_from_text
+from quorate.model.unknown_fields import is_from_text
 from quorate.model.wording import plural, verb
 
 
@@ -242,7 +242,9 @@ def on_delete_drift(case: Case) -> Hypothesis | None:
     """The update strategy is OnDelete: pods keep their old revision until they are deleted."""
     if case.strategy != "OnDelete" or unfinished_change(case) is not None:  # A rollout chooses the pods itself.
         return None
-    if (found := mistakes.on_delete_drift(case.obj, _living(case), case.update_hash, case.application)) is None:
+    if (
+        found := misconfigurations.on_delete_drift(case.obj, _living(case), case.update_hash, case.application)
+    ) is None:
         return None
     outdated = [p for p in case.pods if p.pod in found[0]]
     assessment = Assessment().supports(
@@ -297,7 +299,7 @@ CANARY = 30 * MINUTE
 @cause("A partition holds the update back", needs=("pods", "controllerrevisions", "configmaps"))
 def partition_forgotten(case: Case) -> Hypothesis | None:
     """A partition has kept the lower ordinals on an older revision for some time."""
-    found = mistakes.partition_forgotten(case.obj, _living(case), case.update_hash) if case.partition else None
+    found = misconfigurations.partition_forgotten(case.obj, _living(case), case.update_hash) if case.partition else None
     if found is None or unfinished_change(case) is not None:
         return None
     held_back = [p for p in case.pods if p.pod in found[0]]

@@ -2,7 +2,7 @@
 
 from collections.abc import Mapping
 
-from quorate.checks import mistakes
+from quorate.checks import misconfigurations
 from quorate.diagnose.advice.steps import as_advice
 from quorate.diagnose.case import Case
 from quorate.diagnose.causes import cause
@@ -33,7 +33,7 @@ from quorate.kube.selectors import of_labels
 from quorate.kube.suggestions import nearest
 from quorate.model.command import kubectl
 from quorate.model.fix import Fix, ObjectRef, Patch, Step, Wait, add_field, patch_template
-from quorate.model.unseen import NO_ENDPOINTS, is_from_text
+from quorate.model.unknown_fields import NO_ENDPOINTS, is_from_text
 from quorate.software.configuration import image_name
 from quorate.software.servers import has_data
 
@@ -111,7 +111,7 @@ def service_selector_mismatch(case: Case) -> Hypothesis | None:
     if case.kind == "Service" and not case.spec.get("selector") and (found := _without_selector(case)) is not None:
         return found
     service, workload, governing = _pair(case)
-    fix = service and workload and mistakes.service_selector_mismatch(case.scope, service, workload)
+    fix = service and workload and misconfigurations.service_selector_mismatch(case.scope, service, workload)
     if not (service and workload and fix):
         return _nothing_behind(case) if case.kind == "Service" else None
     selected, labels = service["spec"]["selector"], labels_of_pods(workload)
@@ -152,8 +152,8 @@ def _without_selector(case: Case) -> Hypothesis | None:
     written = (evidence.get("endpoints", case.namespace, case.name) or {}).get("subsets") or any(
         s.get("endpoints") for s in slices
     )
-    is_unseen = is_from_text(case.obj) and case.status.get("endpoints") != NO_ENDPOINTS
-    if written or case.spec.get("type") == "ExternalName" or is_unseen:
+    is_unknown = is_from_text(case.obj) and case.status.get("endpoints") != NO_ENDPOINTS
+    if written or case.spec.get("type") == "ExternalName" or is_unknown:
         return None
     complaints = complaining_callers(evidence, case.obj)
     named = (evidence.get(WORKLOADS[kind], case.namespace, case.name) for kind in KINDS)

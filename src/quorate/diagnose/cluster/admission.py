@@ -35,7 +35,7 @@ class StatusError:
     def subject(self) -> str:
         if self.failure.name:
             return f"{self.failure.what} {self.failure.name}"
-        return {"pod": "its pods", "claim": "its claims", "replicaset": "its new ReplicaSet", "job": "its next run"}[
+        return {"pod": "its pods", "claim": "its PVCs", "replicaset": "its new ReplicaSet", "job": "its next run"}[
             self.failure.what
         ]
 
@@ -74,7 +74,7 @@ def retried_soon(case: Case, failure: CreationFailure, gone: str, where: str) ->
     return assessment.finding(sentence, advice, title=title, severity="progress")
 
 
-# Check pods and claims against a LimitRange, as the API server does.
+# Check pods and PVCs against a LimitRange, as the API server does.
 
 
 def limit_violations(limit_range: Obj, pod: Obj) -> list[str]:
@@ -100,12 +100,12 @@ def has_default_limit(pod: Obj, container: str, resource: str) -> bool:
 
 
 def claim_limit_violations(limit_range: Obj, claim: Obj) -> list[str]:
-    """Return every limit that a claim or claim template violates."""
+    """Return every limit that a PVC or volumeClaimTemplate violates."""
     requests = resources_of(claim["spec"], "requests")
     violations: list[str] = []
     for item in limit_range["spec"].get("limits") or ():
         if item.get("type") == "PersistentVolumeClaim":
-            violations += _bounds(f"claim {claim['metadata'].get('name')}", item, requests, {})
+            violations += _bounds(f"PVC {claim['metadata'].get('name')}", item, requests, {})
     return violations
 
 
@@ -197,7 +197,7 @@ def advice_for(fields: list[str], namespace: str, account: str) -> Fix:
         return Fix(
             "They want to use their node itself. If that is their purpose (agents, drivers), let their service account use a constraint that allows it",
             (allow("privileged"),),
-            "with it the pods can do everything on their node: ask whoever answers for the security of the cluster",
+            "with it the pods can do everything on their node: ask the cluster's security team",
         )
     constraint = "anyuid" if any(re.search(r" 0$", f) for f in fields) else "nonroot-v2"
     return Fix(

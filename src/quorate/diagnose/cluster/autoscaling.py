@@ -90,7 +90,7 @@ def vertical_autoscaler(evidence: Evidence, workload: Obj) -> Obj | None:
     return None
 
 
-# When somebody scaled a workload up, as the events of its controller tell.
+# When a workload was scaled up, as the events of its controller tell.
 
 _SCALED = lazy_regex(r"Scaled up replica set \S+ (?:to (\d+) from (\d+)|from (\d+) to (\d+))")
 

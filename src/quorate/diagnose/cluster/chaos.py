@@ -47,7 +47,7 @@ LATELY = 10 * MINUTE
 class Experiment:
     """An experiment that disturbs pods now.
 
-    subject  the object that somebody has to end: the experiment, or the schedule that repeats it
+    subject  the object that must be stopped manually: the experiment, or the schedule that repeats it
     pods     namespace/name of the pods that it has disturbed
     labels   labels of the pods that it selects, and their namespaces; empty if it names them otherwise
     nodes    nodes whose pods it disturbs
@@ -265,7 +265,7 @@ def _pairs(value: Any) -> tuple[tuple[str, str], ...]:
     return tuple((k.strip(), v.strip()) for k, _, v in found)
 
 
-# Feature flags that make a service fail on purpose, and that somebody has turned on: experiments without a chaos tool.
+# Feature flags that make a service fail on purpose, and that are turned on: experiments without a chaos tool.
 #
 # Reads the flags of flagd (https://flagd.dev/reference/flag-definitions) in ConfigMaps.
 

@@ -19,7 +19,7 @@ from quorate.model.evidence import Evidence
 from quorate.model.fix import Fix, Patch, set_labels
 from quorate.model.operator_status import complaints, is_custom
 from quorate.model.target import built_in_resource
-from quorate.model.unseen import is_from_text
+from quorate.model.unknown_fields import is_from_text
 
 # The objects that another one refers to: in its spec, in what its conditions and events say, and those made from it.
 #

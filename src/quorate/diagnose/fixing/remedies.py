@@ -6,7 +6,7 @@ from fractions import Fraction
 from functools import partial
 from typing import Any
 
-from quorate.checks.mistakes import PUBLISH
+from quorate.checks.misconfigurations import PUBLISH
 from quorate.checks.resources import AUTOSCALERS, BUDGETS, CLAIMS, CLASSES, VOLUMES
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.fixing.executor import MissingValueError, Plan, PlanStep, RemedyError

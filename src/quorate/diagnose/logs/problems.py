@@ -29,7 +29,7 @@ from quorate.model.fix import Fix, Step
 from quorate.model.logs.lines import LogLine
 from quorate.model.logs.messages import ASIDE, OVER, PEER_KINDS, SILENCE, LogMessage, has_ended, messages_of
 from quorate.model.pod_state import PodState, failing_containers
-from quorate.model.unseen import UNNAMED_CONTAINER, is_from_text
+from quorate.model.unknown_fields import UNNAMED_CONTAINER, is_from_text
 from quorate.software.configuration import has_pattern, image_name, names_server
 from quorate.software.entry import Waiting, catalogue
 from quorate.software.log_phrases import GENERAL, Phrase, built_in_files
@@ -338,13 +338,13 @@ def logged_problems(case: Case) -> list[LoggedProblem]:
         and not case.was_replaced(p)
         and case.awaited_job(p) is None
     ]
-    unseen = [] if troubled else case.in_stage("unseen")[:MAX_PODS]
+    unknown = [] if troubled else case.in_stage("unseen")[:MAX_PODS]
     # Each member of a group has data and a log of its own.
     # Pods on a node whose network agent is down fail alone.
     ready = sorted(case.in_stage("ready"), key=lambda p: network_down_on(case.evidence, p.node) is None)
     ready = ready[: MAX_PODS if case.kind == "StatefulSet" else MAX_READY_PODS]
     # A ready pod names a container only if that has just recovered: the log that was read is that of its last crash.
-    pods = troubled[:MAX_PODS] or unseen or [p for p in ready if not p.container]
+    pods = troubled[:MAX_PODS] or unknown or [p for p in ready if not p.container]
     groups: dict[tuple[str, str, str], list[tuple[PodState, LogMessage, bool]]] = {}
     for pod in pods:
         containers = [c["name"] for c in pod.containers] or [UNNAMED_CONTAINER]
@@ -366,7 +366,7 @@ def logged_problems(case: Case) -> list[LoggedProblem]:
             case, [*{id(p): p for p, _, _ in group}.values()], at[0], group[0][1], any(d for _, _, d in group)
         )
         for at, group in groups.items()
-        if troubled or unseen or at[1] in ("full", "left-behind", *FOR_GOOD) or _is_repeated([m for _, m, _ in group])
+        if troubled or unknown or at[1] in ("full", "left-behind", *FOR_GOOD) or _is_repeated([m for _, m, _ in group])
     ]
     return sorted(found, key=lambda p: (not p.decides, -len(p.pods)))
 
@@ -545,7 +545,7 @@ def server_of(case: Case, message: LogMessage) -> Obj | None:
             return next(iter(running.values()))
     if (pod := pod_at(case.evidence, host)) is not None:
         return workload_of(case.evidence, pod)
-    # The address may be built in, or stand where nobody reads it, in a Secret: then only the log names the Service.
+    # The address may be built in, or be in a Secret, which is not read: then only the log names the Service.
     service = case.service_of_host(host)
     if service is not None:
         return next(iter(case.servers_of(service)), None)
@@ -672,7 +672,7 @@ LAST = 3
 _LOGIN = (
     "See in its log who is refused: its readiness probe, or another member. Give that one the user and password that the data of the server has: "
     "most servers keep those of their first start",
-    "a new volume would lose the data: do not delete the claim for this",
+    "a new volume would lose the data: do not delete the PVC for this",
 )
 _HANDSHAKE = (
     "See in its log who is refused: its readiness probe, or another member. Both sides have to speak TLS or neither, with certificates that are "

@@ -23,7 +23,7 @@ from quorate.kube import Obj
 from quorate.kube.objects import containers_in, name_of, namespace_of
 from quorate.kube.regexes import lazy_regex
 from quorate.model.command import get, kubectl, placeholder
-from quorate.model.events import ONE_NODE, UNHEARD
+from quorate.model.events import NO_DNS_ANSWER, ONE_NODE
 from quorate.model.evidence import Evidence
 from quorate.model.fix import Fix, ObjectRef, Patch, Step
 from quorate.model.logs.messages import ADDRESS
@@ -318,9 +318,11 @@ def one_node_only(case: Case) -> Hypothesis | None:
     event = case.last_event(ONE_NODE)
     if event is None:
         return None
-    is_unheard = event.message.startswith(UNHEARD)
-    assessment = Assessment().supports(0.6 if is_unheard else 0.8, event.message, "the lookups in the text", event.last)
-    if is_unheard:
+    is_unanswered = event.message.startswith(NO_DNS_ANSWER)
+    assessment = Assessment().supports(
+        0.6 if is_unanswered else 0.8, event.message, "the lookups in the text", event.last
+    )
+    if is_unanswered:
         sentence = f"{event.message}: what pods send to those on other nodes gets lost, or kube-proxy does not run on the node of the client"
         return assessment.finding(sentence, ADVICE, title=UNREACHED)
     sentence = f"{event.message}: it works, but the network between the nodes does not carry what pods send to those on other nodes"

@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from difflib import SequenceMatcher
 
-from quorate.checks.mistakes import PUBLISH
+from quorate.checks.misconfigurations import PUBLISH
 from quorate.diagnose.case import Case
 from quorate.diagnose.cluster.admission import full_count
 from quorate.diagnose.network.calls import Call, service_named, specs_behind
@@ -20,7 +20,7 @@ from quorate.kube.regexes import lazy_regex
 from quorate.model.command import get, kubectl
 from quorate.model.evidence import Evidence
 from quorate.model.fix import ObjectRef, Patch, Step
-from quorate.model.unseen import UNNAMED
+from quorate.model.unknown_fields import UNNAMED
 from quorate.software.configuration import has_pattern
 from quorate.software.entry import catalogue
 from quorate.software.servers import WEB, client_programs, runs_one_of, usual_ports

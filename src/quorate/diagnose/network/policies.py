@@ -522,7 +522,7 @@ def _own_namespace_only(case: Case) -> Hypothesis | None:
 
 
 def _without_dns(case: Case) -> Hypothesis | None:
-    """Find a policy that closes port 53 for its pods, if the text tells of names without an address."""
+    """Find a policy that closes port 53 for its pods, if the text mentions DNS without an address."""
     message = OF_NAMES.search(case.evidence.text)
     chosen = case.spec.get("podSelector") or {}
     alike = [p for p in case.listed(POLICIES) if _concerns(p, chosen)]
@@ -530,7 +530,7 @@ def _without_dns(case: Case) -> Hypothesis | None:
         return None
     what = "lets its pods send to no port 53" if case.spec.get("egress") else "lets its pods send nothing"
     assessment = Assessment().supports(0.8, f"it {what}", f"{case.label} spec.egress")
-    assessment.supports(0.4, f"the text tells of names ({message[0]})", "the text")
+    assessment.supports(0.4, f"the text mentions DNS ({message[0]})", "the text")
     rule = {
         "to": [
             {
@@ -547,7 +547,7 @@ def _without_dns(case: Case) -> Hypothesis | None:
 
 
 def _without_ingress_controller(case: Case) -> Hypothesis | None:
-    """Find a policy that admits nobody from other namespaces, if the text tells of visitors, who come through the ingress controller."""
+    """Find a policy that denies ingress from other namespaces, if the text mentions visitors, who come through the ingress controller."""
     message = OF_VISITORS.search(case.evidence.text)
     types, rules = case.spec.get("policyTypes"), case.spec.get("ingress") or []
     if message is None or not ("Ingress" in types if types else True) or case.spec.get("podSelector"):
@@ -556,9 +556,9 @@ def _without_ingress_controller(case: Case) -> Hypothesis | None:
     others = [p for p in case.listed(POLICIES) if p is not case.obj]
     if others or any("podSelector" not in p or "namespaceSelector" in p for p in peers):
         return None
-    what = f"admits only pods of its own namespace {case.namespace}" if peers else "admits nobody"
+    what = f"admits only pods of its own namespace {case.namespace}" if peers else "denies all ingress"
     assessment = Assessment().supports(0.8, f"it {what}", f"{case.label} spec.ingress")
-    assessment.supports(0.4, f"the text tells of visitors ({message[0]})", "the text")
+    assessment.supports(0.4, f"the text mentions external clients ({message[0]})", "the text")
     rule = {
         "from": [{"namespaceSelector": {"matchLabels": {NAMESPACE_LABEL: placeholder("namespace-of-the-controller")}}}]
     }

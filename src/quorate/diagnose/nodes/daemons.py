@@ -109,7 +109,7 @@ def _reason(daemon_set: Obj, node: Obj) -> MissingDaemon:
         f"does not tolerate the taint {names} of {name}",
         f"{label} spec.template.spec.tolerations",
         Fix(
-            f"Let {label} tolerate {names}: it then starts on {name}, and the waiting pods go on by themselves",
+            f"Let {label} tolerate {names}: it then starts on {name}, and the waiting pods continue by themselves",
             (patch_pod_spec(ObjectRef.of(daemon_set), tolerations=[*(spec.get("tolerations") or ()), *more]),),
             "keep the taint: it reserves the node for the pods that are meant for it",
         ),

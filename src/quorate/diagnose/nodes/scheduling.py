@@ -21,7 +21,7 @@ from quorate.kube.selectors import (
 from quorate.kube.taints import untolerated
 from quorate.model.events import transition_at
 from quorate.model.pod_state import PodState
-from quorate.model.unseen import is_from_text
+from quorate.model.unknown_fields import is_from_text
 from quorate.model.wording import plural
 
 # Messages of the scheduler, also of older versions, with their reasons in the words of the newest.
@@ -138,7 +138,7 @@ def volume_nodes(case: Case, volume: Obj) -> list[Obj]:
 
 
 def volumes_of(case: Case, pod: Obj) -> list[Obj]:
-    """Return the volumes that the pod's claims are bound to."""
+    """Return the volumes that the pod's PVCs are bound to."""
     claims = (case.claim_named(name) or {} for name in claim_names(pod))
     return [v for claim in claims if (v := case.volume_named(spec_of(claim).get("volumeName") or "")) is not None]
 

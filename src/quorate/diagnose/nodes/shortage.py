@@ -313,7 +313,7 @@ def _advice(case: Case, pod: PodState, resource: str, node: FreeCapacity | None,
     return Fix(summary, tuple(commands), risk, remedies)
 
 
-MOST_OF_A_NODE = Fraction(9, 10)
+MAX_SHARE_OF_NODE = Fraction(9, 10)
 """A pod that requests all of a node no longer fits once a DaemonSet has a pod there."""
 FAR_TOO_MUCH = 10
 """Who requests so many times what the largest node has did not mean it. Less may be for a machine that is still to come."""
@@ -339,7 +339,7 @@ def _smaller_request(case: Case, pod: PodState, resource: str, node: FreeCapacit
         pod.spec.get("containers") or ({"name": ""},), key=lambda c: requested({"spec": {"containers": [c]}}, resource)
     )
     present = requested({"spec": {"containers": [largest]}}, resource)
-    left = present - (requested(pod.pod, resource) - min(node.free, MOST_OF_A_NODE * node.allocatable))
+    left = present - (requested(pod.pod, resource) - min(node.free, MAX_SHARE_OF_NODE * node.allocatable))
     if requested(pod.pod, resource) <= node.free or not present / 2 <= left < present or "resources" in pod.spec:
         return None
     unit, size = ("m", Fraction(1, 1000)) if resource == "cpu" else ("Mi", Fraction(1024**2))

@@ -21,7 +21,7 @@ from quorate.model.external_owners import owner_of_object
 from quorate.model.fix import Fix, Manual, ObjectRef, Patch
 from quorate.model.operator_status import complaints
 from quorate.model.pod_state import PodState
-from quorate.model.unseen import is_from_text
+from quorate.model.unknown_fields import is_from_text
 
 # Custom resources from which an operator makes a Secret or ConfigMap: certificates, external and sealed secrets.
 

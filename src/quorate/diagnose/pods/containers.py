@@ -240,7 +240,7 @@ _HELPERS = lazy_regex(
 _WATCHES = lazy_regex(
     r"exporter|metrics|agent|fluent|filebeat|promtail|logging|log-?shipper|collector|statsd|datadog|newrelic"
 )
-"""Words of those that only watch the others: nobody sends them requests."""
+"""Words of those that only watch the others: they get no requests."""
 
 _ENDLESS = lazy_regex(
     r"\btail (?:\S+ ){0,3}-\w*[fF]\b|\bsleep (?:inf\w*|\d+d|\d{5,})|\bwhile (?:true|:) ?;(?!.*\b(?:break|exit)\b)|"

@@ -19,7 +19,7 @@ from quorate.model.events import created_at
 from quorate.model.fix import Fix
 from quorate.model.logs.messages import messages_of
 from quorate.model.pod_state import Exit, PodState
-from quorate.model.unseen import UNSEEN_EXIT_CODE
+from quorate.model.unknown_fields import UNKNOWN_EXIT_CODE
 
 # Crashing containers: their exit codes and the last lines of their logs.
 
@@ -157,8 +157,8 @@ def describe_exit(exit: Exit | None) -> str:
     """Describe an exit code in words."""
     if exit is None:
         return "a termination without a recorded exit code"
-    if exit.code == UNSEEN_EXIT_CODE:
-        return "an exit code that was not seen"
+    if exit.code == UNKNOWN_EXIT_CODE:
+        return "an unknown exit code"
     signal = exit.signal or (exit.code - 128 if 128 < exit.code < 160 else 0)
     if exit.reason == "OOMKilled":
         return f"exit code {exit.code}, out of memory"

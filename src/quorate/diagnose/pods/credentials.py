@@ -18,7 +18,7 @@ from quorate.kube.regexes import lazy_regex
 from quorate.model.command import Command, get, kubectl
 from quorate.model.evidence import Evidence
 from quorate.model.fix import Fix, Manual, ObjectRef, patch_pod_spec, restart
-from quorate.model.unseen import LINE_BREAK
+from quorate.model.unknown_fields import LINE_BREAK
 from quorate.software.configuration import referenced_configs
 
 # The Secrets and ConfigMaps from which a workload takes its passwords or keys.

@@ -19,7 +19,7 @@ from quorate.kube.regexes import lazy_regex
 from quorate.model.events import Event
 from quorate.model.fix import Fix, Patch, Step
 from quorate.model.pod_state import PodState
-from quorate.model.unseen import is_from_text
+from quorate.model.unknown_fields import is_from_text
 from quorate.software.configuration import has_pattern
 from quorate.software.entry import catalogue
 from quorate.software.servers import WEB, at_port

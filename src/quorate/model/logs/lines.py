@@ -203,15 +203,15 @@ def _messages(text: str) -> Iterator[LogLine]:
     if found := KLOG.match(text):
         yield LogLine(_clean(found[2]), SHORT_LEVELS[found[1]])
         return
-    said_at: Instant | None = None
+    logged_at: Instant | None = None
     mark: Level = ""
     line = text
     if found := STAMP.match(text):
-        said_at = instant(re.sub(r"[/ ]", "-", found[1][:10]) + "T" + found[1][11:] + "Z") if found[1] else None
+        logged_at = instant(re.sub(r"[/ ]", "-", found[1][:10]) + "T" + found[1][11:] + "Z") if found[1] else None
         mark = "info" if found[2] and found[2] != "#" else ""
         text = text[found.end() :]
-    said_at = said_at or named_time(line)
-    yield LogLine(_clean(LOGGER.sub("", text)), mark or _level(text[:60]), said_at, bool(FRAME.match(text)))
+    logged_at = logged_at or named_time(line)
+    yield LogLine(_clean(LOGGER.sub("", text)), mark or _level(text[:60]), logged_at, bool(FRAME.match(text)))
 
 
 def _json(text: str) -> Any:

@@ -337,7 +337,7 @@ def priority_of(pod: Obj) -> int:
 
 
 def _deciding(simulated: dict[PodKey, Obj], others: list[Obj]) -> Iterator[Obj]:
-    """Yield the other pods that attract or repel the simulated ones, or have their host ports or claims."""
+    """Yield the other pods that attract or repel the simulated ones, or have their host ports or PVCs."""
     own, foreign = _PodsByLabel(simulated.values()), _PodsByLabel(others)
     seen = set()
     for (namespace, _), pod in simulated.items():

@@ -1,4 +1,4 @@
-description: The plan and result of rollout, resize, or a subcommand of claims.
+description: The plan and result of rollout, resize, or a subcommand of quorate claims.
 properties:
   change: {enum: [rollout, resize, mark, unmark, backup, delete, restore-test], description: The type of change.}
   objects: {items: {ref: object}, description: The StatefulSet or the PVCs.}

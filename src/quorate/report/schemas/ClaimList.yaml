@@ -1,4 +1,4 @@
-description: The PVCs that claims lists.
+description: The PVCs that quorate claims lists.
 properties:
   claims: {items: {ref: claim}, description: "The unused PVCs; with --all or names, those in use too."}
   releasedVolumes: {items: {ref: claim}, description: "Released PersistentVolumes, each named after its former PVC."}
@@ -22,5 +22,5 @@ definitions:
       volume: {type: string, description: Its PersistentVolume.}
       reclaimPolicy: {type: string, description: That of the volume.}
       lastBackup: {ref: time, nullable: true, description: The time of its newest backup.}
-      deleteAfter: {ref: time, nullable: true, description: The time set by claims mark.}
+      deleteAfter: {ref: time, nullable: true, description: The time set by quorate claims mark.}
       costPerMonth: {type: number, nullable: true, description: Computed from --price.}

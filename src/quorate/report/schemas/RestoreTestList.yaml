@@ -1,4 +1,4 @@
-description: The recorded results of claims restore-test.
+description: The recorded results of quorate claims restore-test.
 properties:
   items:
     description: By StatefulSet, the newest first.

@@ -64,7 +64,7 @@ properties:
             allowedSeconds: {type: integer, description: Downtime allowed in a period.}
             spentSeconds: {type: integer, description: Downtime in the last period.}
             remaining: {type: number, description: The fraction that is left. Negative if overspent.}
-            burnRate1h: {type: number, description: Over the last hour. At 1 the budget lasts exactly one period.}
+            burnRate1h: {type: number, description: Over the last hour. At 1 the error budget lasts exactly one period.}
             burnRate6h: {type: number, description: Over the last 6 hours.}
         alerts: {items: {ref: firingAlert}, description: The alerts that are firing.}
         diagnosis: {ref: watchedDiagnosis, nullable: true, description: Null if nothing is wrong or it is not diagnosed yet.}

@@ -164,8 +164,8 @@ class Plan:
                       later batches are skipped.
     on_error          after a failed action: "stop" skips the rest of `actions`, "continue" still tries each of them. Either way
                       `status` is written, and the key is retried with backoff.
-    status_on_error   the status write after a failed action. "same": `status`, as Kubernetes controllers do (TRUTHS:
-                      observedGeneration advances although pods fail); "none": no write; else this Update or Patch, with
+    status_on_error   the status write after a failed action. "same": `status`, as Kubernetes controllers do
+                      (observedGeneration advances although pods fail); "none": no write; else this Update or Patch, with
                       `{error}` in its strings replaced by the first error's message.
     retry             sync the key again with the controller's backoff, as after a failed request
     memory            what `take_snapshot` gets as `memory` at the next sync of this key; None: nothing

@@ -458,7 +458,7 @@ class Binding(Check):
         return find_pod_volumes(self.options, node) if self.options else NO_VOLUMES
 
 
-# VolumeRestrictions: only one pod in the whole cluster may use a ReadWriteOncePod claim.
+# VolumeRestrictions: only one pod in the whole cluster may use a ReadWriteOncePod PVC.
 #
 # (Kubernetes' plugin also protects in-tree disks, which are not simulated.)
 

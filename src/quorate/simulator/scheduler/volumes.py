@@ -37,7 +37,7 @@ from quorate.simulator.scheduler.nodeinfo import NodeInfo, NodeSet, NodeTable
 from quorate.simulator.scheduler.podinfo import PodInfo
 from quorate.simulator.scheduler.view import ClusterView
 
-# Finds volumes for unbound claims on a node: existing ones, or ones to provision.
+# Finds volumes for unbound PVCs on a node: existing ones, or ones to provision.
 #
 # (Kubernetes: volumebinding, FindPodVolumes; component-helpers/storage/volume, FindMatchingVolume.)
 
@@ -45,7 +45,7 @@ from quorate.simulator.scheduler.view import ClusterView
 
 
 class Claims(NamedTuple):
-    """The claims of a pod by state.
+    """The PVCs of a pod by state.
 
     bound       with their volumes; None if the volume is deleted
     delayed     unbound, waiting for their first consumer
@@ -109,7 +109,7 @@ NO_VOLUMES = PodVolumes()
 
 
 class ClaimOptions(NamedTuple):
-    """The ways in which an unbound claim can get a volume, on whatever node.
+    """The ways in which an unbound PVC can get a volume, on whatever node.
 
     selected     the node for which it is being provisioned, if any; existing volumes do not count then
     reserved     the volumes that are reserved for it and satisfy it

@@ -106,7 +106,7 @@ no-disk:
   meaning: the node has no empty disk for it
   advice: >-
     Give the node a disk without partitions and file systems, or correct the filter for devices. Only wipe a disk whose
-    data nobody needs
+    data is not needed
 not-permitted:
   meaning: permission denied on a file
   advice: >-
@@ -184,7 +184,7 @@ no-class:
 budget:
   meaning: a PodDisruptionBudget blocks the eviction of a pod
   advice: >-
-    Run more replicas than the budget demands, or let it allow one unavailable pod (maxUnavailable: 1). Keep it: it
+    Run more replicas than the PDB requires, or let it allow one unavailable pod (maxUnavailable: 1). Keep it: it
     protects the pods
 not-verified:
   meaning: the certificate authority's domain validation failed

@@ -1,7 +1,7 @@
 name: Crunchy Postgres for Kubernetes
 version: 6.0.3
 source: >-
-  read in github.com/CrunchyData/postgres-operator at 0fbac30, in internal/controller/postgrescluster: pods, budgets and the order
+  read in github.com/CrunchyData/postgres-operator at 0fbac30, in internal/controller/postgrescluster: pods, PDBs and the order
   of updates in instance.go; the default of minAvailable in pod_disruption_budget.go; the default spread in topology.go; the owner
   of PVCs in postgres.go. Fields and defaults in pkg/apis/postgres-operator.crunchydata.com/v1beta1
 group: postgres-operator.crunchydata.com

@@ -2,7 +2,7 @@ name: mariadb-operator
 version: 26.6.0
 source: >-
   read in github.com/mariadb-operator/mariadb-operator: defaults in api/v1alpha1 (mariadb_types.go, base_types.go,
-  mariadb_galera_types.go, mariadb_replication_types.go); pkg/builder/statefulset_builder.go and pod_builder.go; budgets in
+  mariadb_galera_types.go, mariadb_replication_types.go); pkg/builder/statefulset_builder.go and pod_builder.go; PDBs in
   internal/controller/mariadb_controller.go; internal/webhook/v1alpha1/mariadb_webhook.go
 group: k8s.mariadb.com
 kind: MariaDB

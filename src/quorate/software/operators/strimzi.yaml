@@ -1,7 +1,7 @@
 name: Strimzi
 version: 1.2.0
 source: >-
-  read in github.com/strimzi/strimzi-kafka-operator at 8541da1, in cluster-operator/.../model: the budget in KafkaCluster.java
+  read in github.com/strimzi/strimzi-kafka-operator at 8541da1, in cluster-operator/.../model: the PDB in KafkaCluster.java
   and PodDisruptionBudgetUtils.java; a pool's template in KafkaPool.java; pods in WorkloadUtils.java; the settings in
   KafkaSpecChecker.java. CHANGELOG.md of 0.49 for rack. Resources without node pools, and ZooKeeper, are as in 0.45.2
 group: kafka.strimzi.io

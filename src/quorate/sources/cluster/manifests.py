@@ -31,7 +31,7 @@ def read_cluster(cluster: ClusterClient, namespace: str | None = None) -> list[M
             f"{cluster.source}: nothing runs in namespace {namespace}: choose another one (kubectl get sts,pod -A)"
         )
     warnings = tuple(
-        f"{cluster.source}: cannot list {u.resource} in namespace {namespace}: {u.message}; the rehearsal goes on without"
+        f"{cluster.source}: cannot list {u.resource} in namespace {namespace}: {u.message}; the rehearsal continues without"
         for u in evidence.unread
     )
     first, *others = (Manifest(f"{namespace}/{name_of(obj)}", obj) for obj in objects)

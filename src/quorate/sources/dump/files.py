@@ -22,7 +22,7 @@ from typing import IO, Any
 from quorate.errors import QuorateError
 from quorate.kube.regexes import lazy_regex
 from quorate.model.evidence import LogKey
-from quorate.model.unseen import UNNAMED_CONTAINER, is_unnamed
+from quorate.model.unknown_fields import UNNAMED_CONTAINER, is_unnamed
 
 MANIFEST_SUFFIXES = (".json", ".yaml", ".yml")
 TEXT_SUFFIXES = (".txt", ".md", ".out")

@@ -19,7 +19,7 @@ from quorate.kube.objects import (
 from quorate.kube.pod import is_finished, is_ready
 from quorate.model.evidence import UnreadResource
 from quorate.model.leaders import LEASES
-from quorate.model.unseen import AT_LEAST
+from quorate.model.unknown_fields import AT_LEAST
 
 # Infer missing workloads from their pods: `kubectl cluster-info dump` has no StatefulSets.
 

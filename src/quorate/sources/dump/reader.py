@@ -37,7 +37,7 @@ NO_OBJECTS = (
     "no file in it holds Kubernetes objects; create one with: "
     "kubectl get all,events,pvc,pv,nodes,pdb,quota -A -o json > dump.json"
 )
-NOT_TOLD = "the text does not show the state of an object; send the output of"
+NO_STATE = "the text does not show the state of an object; send the output of"
 PASTED_LINES = 1000
 """Lines of a pasted log that are read: people choose what they paste, and the error need not be at its end."""
 MIN_WORDS = 4
@@ -106,7 +106,7 @@ class Dump:
         if self._nested:
             self.remarks.append(f"archives within the dump are not opened: {some(self._nested)}")
         if not self.objects and not self.listed:
-            nothing = f"{NOT_TOLD}: {', '.join(dict.fromkeys(self._hints))}" if self._hints else NO_OBJECTS
+            nothing = f"{NO_STATE}: {', '.join(dict.fromkeys(self._hints))}" if self._hints else NO_OBJECTS
             raise DumpError(f"{self.source}: {self.remarks[0] if self.remarks else nothing}")
         if self._long:
             self.remarks.append(f"only the end was read of files larger than {MAX_TEXT >> 20} MB: {some(self._long)}")

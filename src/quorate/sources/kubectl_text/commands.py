@@ -80,7 +80,7 @@ def is_prompt(line: str) -> bool:
     return _PROMPT.match(line) is not None
 
 
-_TOLD = lazy_regex(
+_ONLY_MENTIONED = lazy_regex(
     r"[`'\"]?\s*(?:fails?|failed|says?|gives?|shows?|returns?|prints?|reports?|hangs?|stopped|does|do not|did|is)\b(?!-)"
 )
 """Words after a command that a sentence only mentions."""
@@ -93,7 +93,7 @@ def parse_command(line: str) -> Command | None:
     found = _COMMAND.search(line)
     if found is None:
         return None
-    if _TOLD.match(found["rest"]):
+    if _ONLY_MENTIONED.match(found["rest"]):
         return None
     if found["verb"] == "run" and found["tool"] in ("crictl", "docker", "nerdctl", "podman"):
         return None

@@ -23,7 +23,7 @@ from quorate.kube.pod import container_statuses, is_ready
 from quorate.kube.regexes import lazy_regex
 from quorate.model.events import instant
 from quorate.model.pod_state import SETTLED
-from quorate.model.unseen import UNNAMED, UNNAMED_CONTAINER
+from quorate.model.unknown_fields import UNNAMED, UNNAMED_CONTAINER
 from quorate.sources.kubectl_text.content import Key
 from quorate.sources.kubectl_text.fields import (
     container_status,

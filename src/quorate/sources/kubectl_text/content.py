@@ -12,7 +12,7 @@ from quorate.kube.pod import container_statuses
 from quorate.kube.regexes import lazy_regex
 from quorate.model.command import get
 from quorate.model.evidence import LogKey
-from quorate.model.unseen import UNNAMED, UNNAMED_CONTAINER
+from quorate.model.unknown_fields import UNNAMED, UNNAMED_CONTAINER
 from quorate.sources.kubectl_text.commands import Command
 from quorate.sources.kubectl_text.events import pod_in
 from quorate.sources.kubectl_text.fields import bare_pod, controlled_by, kind_named, new_object, of_kind
@@ -24,7 +24,7 @@ _FOR_PODS = lazy_regex(r"pods \"(?P<name>[a-z0-9][a-z0-9.-]*?)-\" is forbidden")
 _SCHEDULED = lazy_regex(r"-(?:1[4-9]\d{8}|2[4-9]\d{6})$")
 """What a CronJob adds to the names of its Jobs: a time in seconds or minutes since 1970."""
 _NAMESPACE = lazy_regex(r"\bin (?:the )?namespace \"?([a-z0-9][a-z0-9-]*)|\bin ([a-z0-9][a-z0-9-]*) namespace\b")
-UNSEEN_HASH = "unseen"
+UNKNOWN_HASH = "unseen"
 """A placeholder for the hash of a ReplicaSet of which only the Deployment is known."""
 _HASH = lazy_regex(r"(?:-[a-z0-9]{8,10})?-[a-z0-9]{5}$|-\d{1,4}$")
 
@@ -157,8 +157,8 @@ def _owned(api_version: str, kind: str, name: str) -> Obj:
     """Return the metadata by which a pod belongs to a workload."""
     if kind != "Deployment":
         return {"ownerReferences": [controlled_by(api_version, kind, name)]}
-    owner = controlled_by(api_version, "ReplicaSet", f"{name}-{UNSEEN_HASH}")
-    return {"ownerReferences": [owner], "labels": {"pod-template-hash": UNSEEN_HASH}}
+    owner = controlled_by(api_version, "ReplicaSet", f"{name}-{UNKNOWN_HASH}")
+    return {"ownerReferences": [owner], "labels": {"pod-template-hash": UNKNOWN_HASH}}
 
 
 def is_only_workload(objects: Iterable[Obj]) -> bool:
@@ -227,7 +227,7 @@ def _container_ids(pod: Obj) -> list[str]:
 
 # The content of a pasted text.
 
-MAX_TOLD = 100_000
+MAX_PROSE = 100_000
 
 
 @dataclass(slots=True)
@@ -242,7 +242,7 @@ class Pasted:
     now      the time at which the text was printed
     commands, mentioned  the commands in the text, and the (kind, name) in its sentences, for a hint on what else to send
     has_unserved        whether a Service has no endpoints: only then do the partial labels from a selector count
-    text     its first MAX_TOLD characters, as sentences may say what no output shows
+    text     its first MAX_PROSE characters, as sentences may say what no output shows
     """
 
     now: Instant

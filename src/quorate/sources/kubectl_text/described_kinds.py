@@ -8,7 +8,7 @@ from typing import Any
 from quorate.kube import Obj
 from quorate.kube.clock import Instant
 from quorate.kube.regexes import lazy_regex
-from quorate.model.unseen import NO_ENDPOINTS
+from quorate.model.unknown_fields import NO_ENDPOINTS
 from quorate.sources.kubectl_text.descriptions import Section, cells_of, pod, template
 from quorate.sources.kubectl_text.fields import (
     UNKNOWN,

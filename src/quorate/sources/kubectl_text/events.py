@@ -11,7 +11,7 @@ from quorate.kube.regexes import lazy_regex
 from quorate.kube.times import time_text
 from quorate.model.logs.quoted_errors import is_known
 from quorate.model.operator_status import complaints, is_custom
-from quorate.model.unseen import UNNAMED, UNSEEN_EXIT_CODE, UNSEEN_GROUP
+from quorate.model.unknown_fields import UNKNOWN_EXIT_CODE, UNKNOWN_GROUP, UNNAMED
 from quorate.sources.kubectl_text.fields import (
     before,
     container_status,
@@ -50,7 +50,7 @@ _WRITES = lazy_regex(r"(?:[\w-]+-)?(?:controller|operator)$")
 def custom_resource(word: str, name: str, namespace: str = "", status: Obj | None = None) -> Obj:
     """Return a custom resource by the name passed to kubectl; its group is unknown."""
     kind, _, group = word.partition(".")
-    return new_object(kind, name, namespace, apiVersion=f"{group or UNSEEN_GROUP}/v1", status=status or {})
+    return new_object(kind, name, namespace, apiVersion=f"{group or UNKNOWN_GROUP}/v1", status=status or {})
 
 
 def row_of(word: str, cells: Mapping[str, str]) -> Obj:
@@ -97,13 +97,13 @@ def failure_in(line: str) -> Obj | None:
 def without_twins(objects: Sequence[Obj]) -> list[Obj]:
     """Leave out custom resources without a group if another one has the same name: kubectl has several words for a kind."""
     first: dict[str, Obj] = {}
-    for obj in sorted((o for o in objects if o["kind"] != "Event" and is_custom(o)), key=_is_unseen):
+    for obj in sorted((o for o in objects if o["kind"] != "Event" and is_custom(o)), key=_has_unknown_group):
         first.setdefault(name_of(obj), obj)
-    return [o for o in objects if not _is_unseen(o) or first.get(name_of(o)) is o]
+    return [o for o in objects if not _has_unknown_group(o) or first.get(name_of(o)) is o]
 
 
-def _is_unseen(obj: Obj) -> bool:
-    return str(obj.get("apiVersion")).startswith(UNSEEN_GROUP)
+def _has_unknown_group(obj: Obj) -> bool:
+    return str(obj.get("apiVersion")).startswith(UNKNOWN_GROUP)
 
 
 def add_warnings(objects: Sequence[Obj], seen: Sequence[Obj]) -> list[Obj]:
@@ -122,7 +122,9 @@ def add_warnings(objects: Sequence[Obj], seen: Sequence[Obj]) -> list[Obj]:
             about |= {"apiVersion": only[0]["apiVersion"], "kind": only[0]["kind"], "name": meta["name"]}
             if meta.get("namespace"):
                 about["namespace"] = meta["namespace"]
-        if _is_unseen(about) and (twin := next((o for o in known.values() if name_of(o) == about["name"]), None)):
+        if _has_unknown_group(about) and (
+            twin := next((o for o in known.values() if name_of(o) == about["name"]), None)
+        ):
             about |= {"apiVersion": twin["apiVersion"], "kind": twin["kind"]}
         events_by_object.setdefault((about["kind"], about["name"]), []).append(event)
     more = []
@@ -197,7 +199,7 @@ _OF_PODS = frozenset(
 """Controllers that write about pods, and not about custom resources."""
 
 
-_GOES_ON = lazy_regex(r"(?:but|and|so|I|we|my|our|it|this|how|what|why|can|could|please|thanks?|any)\b[ ,']", re.I)
+_PROSE = lazy_regex(r"(?:but|and|so|I|we|my|our|it|this|how|what|why|can|could|please|thanks?|any)\b[ ,']", re.I)
 """The start of a user's sentence below pasted output."""
 
 
@@ -232,7 +234,7 @@ def described_events(lines: list[str], about: Obj | None, now: Instant) -> list[
     rows: list[Row] = []
     for number, line in enumerate(lines):
         text = line.strip()
-        if rows and _GOES_ON.match(text) and not lines[number - 1].strip():
+        if rows and _PROSE.match(text) and not lines[number - 1].strip():
             break  # prose follows the events
         row = parse_event_row(text)
         if row is not None:
@@ -414,7 +416,7 @@ def _container_status(name: str, cells: dict[str, str]) -> Obj:
     elif code is not None:
         state = {"terminated": {"exitCode": int(code[1]), "reason": "Completed" if code[1] == "0" else "Error"}}
     else:
-        ended = {"terminated": {"exitCode": UNSEEN_EXIT_CODE, "reason": "Error"}}
+        ended = {"terminated": {"exitCode": UNKNOWN_EXIT_CODE, "reason": "Error"}}
         state = ended if cells.get("STATE") == "Exited" else {"waiting": {"reason": ""}}
     return container_status(
         name, state, ready=is_running, restarts=_attempt(cells), containerID=cells.get("CONTAINER", "")

@@ -9,7 +9,7 @@ from quorate.kube.api_resources import APIResource
 from quorate.kube.clock import HOUR, MINUTE, SECOND, Duration, Instant
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.times import parse_time, time_text
-from quorate.model.unseen import UNNAMED_CONTAINER
+from quorate.model.unknown_fields import UNNAMED_CONTAINER
 
 # Builders for partial objects.
 

@@ -8,7 +8,7 @@ from quorate.kube.objects import name_of, namespace_of, status_of
 from quorate.kube.regexes import lazy_regex
 from quorate.model.logs.quoted_errors import COMPLAINT, complaining_lines, is_known, message_within
 from quorate.model.operator_status import complaints
-from quorate.model.unseen import CLIENT, OF_NO_POD, UNNAMED
+from quorate.model.unknown_fields import CLIENT, OF_NO_POD, UNNAMED
 from quorate.software.servers import client_programs
 from quorate.sources.kubectl_text.blocks import LOG_LINE, Block
 from quorate.sources.kubectl_text.content import (
@@ -56,7 +56,7 @@ _QUOTATION = lazy_regex(r"`([^`]{12,})`|\"([^\"]{12,})\"|“([^”]{12,})”|(?:
 """A quotation of at least a few words."""
 
 
-def said_by_programs(block: Block) -> Iterator[str]:
+def program_output(block: Block) -> Iterator[str]:
     """Yield the lines of a block that a program may have printed. Prose is skipped, but its quotations are kept."""
     for line in block.lines:
         text = line.strip(_QUOTES)
@@ -68,7 +68,7 @@ def said_by_programs(block: Block) -> Iterator[str]:
             yield text
         elif _HEADING.match(line) or PASSED.search(text):
             continue
-        elif _PERSON.search(text) or _INTRODUCTION.search(text) or _is_told(text):
+        elif _PERSON.search(text) or _INTRODUCTION.search(text) or _is_prose(text):
             yield from (next(filter(None, found)) for found in _QUOTATION.findall(line))
         elif _REMARK.match(text) and not COMPLAINT.search(text) and not is_known(text):
             continue
@@ -76,7 +76,7 @@ def said_by_programs(block: Block) -> Iterator[str]:
             yield line.strip("`* ") if line[:1] in "`* " else line.strip("“”")
 
 
-def _is_told(text: str) -> bool:
+def _is_prose(text: str) -> bool:
     """Whether it is prose: a numbered step or a paragraph."""
     return _STEP.match(text) is not None or (len(text) > 200 and len(_SENTENCES.findall(text)) > 1)
 
@@ -135,7 +135,7 @@ def _what_counts(text: str) -> str:
 
 
 def _joined(blocks: Sequence[Block]) -> str:
-    return "\n".join(line for block in blocks for line in said_by_programs(block))
+    return "\n".join(line for block in blocks for line in program_output(block))
 
 
 # The pod that wrote a log which was pasted without its command: some logs name it, stern and kubectl put it before each line.

@@ -9,7 +9,7 @@ import orjson
 from quorate.kube import Obj, go_yaml
 from quorate.kube.go_yaml import YamlError
 from quorate.kube.regexes import lazy_regex
-from quorate.model.unseen import UNNAMED, UNNAMED_CONTAINER
+from quorate.model.unknown_fields import UNNAMED, UNNAMED_CONTAINER
 from quorate.sources.kubectl_text.descriptions import Section, indented, parse_sections
 from quorate.sources.kubectl_text.fields import container_status, kind_named
 

@@ -13,13 +13,13 @@ from quorate.kube.regexes import lazy_regex
 from quorate.kube.well_formed import well_formed
 from quorate.model.logs.quoted_errors import is_known
 from quorate.model.operator_status import complaints
-from quorate.model.unseen import UNNAMED
+from quorate.model.unknown_fields import UNNAMED
 from quorate.sources.dump.documents import unfold
 from quorate.sources.kubectl_text.blocks import LOG_MARK, Block, blocks, printing_time
 from quorate.sources.kubectl_text.commands import NAME, Command
 from quorate.sources.kubectl_text.completion import add_probes, implied, objects_of_events, without_waiting
 from quorate.sources.kubectl_text.content import (
-    MAX_TOLD,
+    MAX_PROSE,
     Pasted,
     Statement,
     UnnamedLog,
@@ -49,7 +49,14 @@ from quorate.sources.kubectl_text.events import (
 from quorate.sources.kubectl_text.fields import bare_pod, kind_named, new_object, parse_age
 from quorate.sources.kubectl_text.loose_logs import take_loose_log
 from quorate.sources.kubectl_text.manifests import described_part, parse_manifest, whole
-from quorate.sources.kubectl_text.sentences import copied_messages, refusals, tell_done, tell_phases, tell_ready
+from quorate.sources.kubectl_text.problem_reports import reported_problem
+from quorate.sources.kubectl_text.sentences import (
+    apply_stated_completion,
+    apply_stated_phases,
+    apply_stated_readiness,
+    copied_messages,
+    refusals,
+)
 from quorate.sources.kubectl_text.tables import (
     custom_row,
     kind_of_table,
@@ -58,7 +65,6 @@ from quorate.sources.kubectl_text.tables import (
     parse_row,
     row_object,
 )
-from quorate.sources.kubectl_text.told_troubles import told_trouble
 
 # Read one block of a text by its form: the objects, events and logs in it.
 
@@ -306,7 +312,7 @@ def read_text(text: str, *, now: Instant | None, written: Instant, namespace: st
     """
     found = list(blocks(text))
     out = Pasted(now if now is not None else printing_time(text, found, written))
-    out.has_unserved, out.text = _UNSERVED.search(text) is not None, text[:MAX_TOLD]
+    out.has_unserved, out.text = _UNSERVED.search(text) is not None, text[:MAX_PROSE]
     statements: list[Statement] = []
     for block in found:
         read = list(read_block(block, out))
@@ -319,8 +325,8 @@ def read_text(text: str, *, now: Instant | None, written: Instant, namespace: st
     statements += [Statement(1, e) for e in settle_names([s.obj for s in statements], out.named)]
     # A row without a namespace is in the only namespace that the text mentions.
     named = {c.namespace for c in out.commands if c.namespace}
-    is_told = any(s.obj["metadata"].get("namespace") for s in statements)
-    out.objects = merge(statements, namespace or (named.pop() if len(named) == 1 and not is_told else ""))
+    has_namespace = any(s.obj["metadata"].get("namespace") for s in statements)
+    out.objects = merge(statements, namespace or (named.pop() if len(named) == 1 and not has_namespace else ""))
     if any(name_of(o) != UNNAMED for o in out.objects):
         # An object that the user only intends to create is not a subject beside existing ones.
         out.objects = [o for o in out.objects if name_of(o) != UNNAMED or o["kind"] == "Event" or o.get("status")]
@@ -333,11 +339,11 @@ def read_text(text: str, *, now: Instant | None, written: Instant, namespace: st
     out.objects = without_twins(out.objects)
     out.objects += add_warnings(out.objects, out.custom)
     of_events = objects_of_events(out.objects, out.listed, out.now)
-    tell_ready(of_events, out.text)
+    apply_stated_readiness(of_events, out.text)
     out.objects += of_events
     add_probes(out.objects)
-    tell_phases(out.objects, out.text)
-    tell_done(out.objects, out.text)
+    apply_stated_phases(out.objects, out.text)
+    apply_stated_completion(out.objects, out.text)
     kinds = {o["kind"] for o in out.objects}
     for missing in {kind for kind, *_ in implied(out.objects)} - kinds:  # what `get all` printed of them was cut off
         for found_kind in (*kind_named(missing), *kind_named("ReplicaSet")):
@@ -357,7 +363,7 @@ def read_text(text: str, *, now: Instant | None, written: Instant, namespace: st
     known = {(o["metadata"].get("namespace"), name_of(o)) for o in out.objects if o["kind"] == "Pod"}
     out.objects += [bare_pod(*key) for key in dict.fromkeys(key[:2] for key in out.logs) if key not in known]
     has_subject = any(o["kind"] in ("Pod", *LEADING) and name_of(o) != "kubernetes" for o in out.objects)
-    if alone and not has_subject and told_trouble(out.text) is not None:
+    if alone and not has_subject and reported_problem(out.text) is not None:
         out.objects.append(bare_pod(only, UNNAMED))
     adopt(out.objects)
     return out

@@ -10,9 +10,18 @@ from quorate.kube.clock import Instant
 from quorate.kube.objects import name_of, spec_of, status_of
 from quorate.kube.pod import container_statuses
 from quorate.kube.regexes import lazy_regex
-from quorate.model.events import BYPASSED, CHANGED, FORWARD_FAILED, ONE_NODE, PINGED, REFUSED, UNHEARD, WEBHOOK_FAILED
+from quorate.model.events import (
+    BYPASSED,
+    CHANGED,
+    FORWARD_FAILED,
+    NO_DNS_ANSWER,
+    ONE_NODE,
+    PINGED,
+    REFUSED,
+    WEBHOOK_FAILED,
+)
 from quorate.model.redaction import may_be_secret
-from quorate.model.unseen import UNNAMED, UNNAMED_CONTAINER
+from quorate.model.unknown_fields import UNNAMED, UNNAMED_CONTAINER
 from quorate.sources.kubectl_text.blocks import LOG_LINE, Block
 from quorate.sources.kubectl_text.commands import parse_command
 from quorate.sources.kubectl_text.content import base_name
@@ -268,8 +277,8 @@ def _lookups(text: str) -> tuple[str, str] | None:
     """Return the reason and message implied by DNS lookups of which some succeed and some time out."""
     answered = _ANSWERED.search(text) if _SILENT in text or _HANGS.search(text) else None
     if answered is None:
-        is_unheard = _SILENT in text and _DNS_RUNS.search(text) and not _POLICIES.search(text)
-        return (ONE_NODE, f"{UNHEARD}, and a lookup gets no answer") if is_unheard else None
+        is_unanswered = _SILENT in text and _DNS_RUNS.search(text) and not _POLICIES.search(text)
+        return (ONE_NODE, f"{NO_DNS_ANSWER}, and a lookup gets no answer") if is_unanswered else None
     server = re.escape(answered[1])
     if _SILENT not in text and not re.search(rf"\bpod ip\b[^\n]{{0,20}}\b{server}\b", text, re.I):
         return None
@@ -325,7 +334,7 @@ _PROXIES = (
 """Mentions of a sidecar proxy, and the name of its container."""
 
 
-def tell_done(objects: Sequence[Obj], text: str) -> None:
+def apply_stated_completion(objects: Sequence[Obj], text: str) -> None:
     """Name the containers of partly running CronJob pods if the text mentions a proxy: only the job container exits.
 
     A table only counts containers, and Job pods rarely have readiness probes, so one that is not ready has exited.
@@ -346,7 +355,7 @@ def tell_done(objects: Sequence[Obj], text: str) -> None:
         pod["spec"] |= {"restartPolicy": "Never", "containers": [{"name": s["name"]} for s in statuses]}
 
 
-def tell_ready(objects: Sequence[Obj], text: str) -> None:
+def apply_stated_readiness(objects: Sequence[Obj], text: str) -> None:
     """Mark the only pod known from events as ready if a sentence says so, despite its failing probe."""
     pods = of_kind(objects, "Pod")
     if len(pods) != 1 or not _READY.search(text):
@@ -358,7 +367,7 @@ def tell_ready(objects: Sequence[Obj], text: str) -> None:
             status["ready"] = True
 
 
-def tell_phases(objects: Sequence[Obj], text: str) -> None:
+def apply_stated_phases(objects: Sequence[Obj], text: str) -> None:
     """Set the phases of the only PV and the only PVC if a sentence says that they are Released and Pending.
 
     The tables in such a text show the state before the PVC was deleted.

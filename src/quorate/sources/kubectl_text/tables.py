@@ -8,7 +8,7 @@ from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource, by_resource
 from quorate.kube.clock import MINUTE, Instant
 from quorate.kube.regexes import lazy_regex
-from quorate.model.unseen import UNNAMED_CONTAINER, UNSEEN_EXIT_CODE
+from quorate.model.unknown_fields import UNKNOWN_EXIT_CODE, UNNAMED_CONTAINER
 from quorate.sources.kubectl_text.fields import (
     UNKNOWN,
     before,
@@ -190,7 +190,7 @@ WAITING = lazy_regex(
     r"StartError|ContainerCannotRun|Error|ExitCode:\d+|Signal:\d+|OOMKilled|ContainerStatusUnknown|DeadlineExceeded"
 )
 """Reasons of containers. Others in the column STATUS are reasons of the pod, such as Evicted."""
-EXIT_CODES = {"OOMKilled": 137, "Error": UNSEEN_EXIT_CODE, "Completed": 0}
+EXIT_CODES = {"OOMKilled": 137, "Error": UNKNOWN_EXIT_CODE, "Completed": 0}
 """Of containers that have ended, by their reason."""
 
 KINDS = (
@@ -278,7 +278,7 @@ def _pod(out: Obj, cells: Cells, now: Instant) -> None:
     ago = re.search(r"\((\S+) ago\)", cells.get("RESTARTS", ""))
     ended = before(now, ago[1]) if ago is not None else None
     if restarts:
-        containers[0]["lastState"] = {"terminated": {"exitCode": UNSEEN_EXIT_CODE, "finishedAt": ended}}
+        containers[0]["lastState"] = {"terminated": {"exitCode": UNKNOWN_EXIT_CODE, "finishedAt": ended}}
         if "running" in containers[0]["state"]:
             containers[0]["state"] = {"running": {"startedAt": ended}}
     if state.startswith("Init:"):

@@ -68,7 +68,7 @@ def fetch_chart(reference: ChartReference, options: RenderOptions) -> FetchedCha
             return pulled
         if kept := _from_cache(reference, cached):
             return kept
-    others = f" (at hand: {', '.join(sorted({*found, *cached})[-5:])})" if found or cached else ""
+    others = f" (available: {', '.join(sorted({*found, *cached})[-5:])})" if found or cached else ""
     raise RenderError(f"the chart {reference} {pulled}{others}", _next_step(reference, options, str(pulled)))
 
 

@@ -235,7 +235,7 @@ def _cached(loaded: _LoadedChart, texts: list[bytes], values: Obj | None) -> Obj
             if chart.place and is_invalid and not (values and not _cached(loaded, texts, None)["notes"]):
                 validation = ["--skip-schema-validation"]
                 notes.append(
-                    f"rendered although the chart's schema refuses the values:{error.reason.partition('(s):')[2]}"
+                    f"rendered although the chart's schema rejects the values:{error.reason.partition('(s):')[2]}"
                 )
             elif len(notes) < MAX_RETRIES and (needless := _needless(files, error.reason, bool(chart.place))):
                 files[needless[0]] = b""

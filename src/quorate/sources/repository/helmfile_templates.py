@@ -1,4 +1,4 @@
-"""Let helmfile evaluate one Go template, after proving that it only computes (decision 44)."""
+"""Let helmfile evaluate one Go template, after proving that it has no side effects (decision 44)."""
 
 import json
 import os

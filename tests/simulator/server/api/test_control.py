@@ -21,7 +21,7 @@ class Bench:
 
     def call(self, method: str, path: str, body: Any = None) -> tuple[int, dict[str, Any]]:
         async def ask() -> tuple[int, dict[str, Any]]:
-            playing = asyncio.ensure_future(self.driver.run())
+            running = asyncio.ensure_future(self.driver.run())
             try:
                 raw = body if isinstance(body, bytes) else b"" if body is None else orjson.dumps(body)
                 response = await self.own.handle(method, f"/quorate/{path}", raw)
@@ -29,7 +29,7 @@ class Bench:
             except StatusError as error:
                 return error.code, error.status()
             finally:
-                playing.cancel()
+                running.cancel()
 
         return asyncio.run(ask())
 

@@ -122,7 +122,7 @@ def set_default_class(attributes: AdmissionAttributes, reader: Reader) -> Obj | 
     return {**claim, "spec": {**claim["spec"], "storageClassName": name_of(storage_class)}}
 
 
-# Adds the finalizers that protect claims and volumes in use from deletion (Kubernetes: StorageObjectInUseProtection).
+# Adds the finalizers that protect PVCs and volumes in use from deletion (Kubernetes: StorageObjectInUseProtection).
 #
 # The protection controllers remove them once the object is unused.
 

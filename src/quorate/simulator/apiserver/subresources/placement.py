@@ -116,9 +116,9 @@ def _scheduled(time: str, generation: int | None) -> Obj:
 # Decides whether a pod can be evicted, for POST pods/NAME/eviction (Kubernetes: pkg/registry/core/pod/storage).
 #
 #     check_name        raises StatusError (400) if the URL and the body name different pods
-#     decide_eviction   raises StatusError: 429 (the budget), 500 (two budgets), 403 (an invalid budget)
+#     decide_eviction   raises StatusError: 429 (the PDB), 500 (two PDBs), 403 (an invalid PDB)
 #
-# The decision is then applied in this order: the budget's status, the pod's status, the pod's deletion.
+# The decision is then applied in this order: the PDB's status, the pod's status, the pod's deletion.
 
 MAX_DISRUPTED_PODS = 2000
 """Unconfirmed evictions in a PDB's status above which further ones are denied (MaxDisruptedPodSize)."""
@@ -129,7 +129,7 @@ RETRY_AFTER_SECONDS = 10
 class EvictionDecision:
     """The writes of an allowed eviction.
 
-    budget            the budget with one disruption less in its status, to write first; None if no budget applies
+    budget            the PDB with one disruption less in its status, to write first; None if no PDB applies
     pod               the pod with the condition DisruptionTarget, to write next; None if it is already there
     dry_run           write nothing
     """

@@ -181,9 +181,9 @@ def conflicting_controller_event(stateful_set: Obj, claim: str) -> RecordEvent:
     return warning(stateful_set, "ConflictingController", message)
 
 
-# Create a pod's claims, and set their owners by the retention policy (Kubernetes: stateful_pod_control.go).
+# Create a pod's PVCs, and set their owners by the retention policy (Kubernetes: stateful_pod_control.go).
 #
-# The controller never deletes claims: after scaling down or deleting the set, the garbage collector does, by their owners.
+# The controller never deletes PVCs: after a scale-down or a deletion, the garbage collector does, by their owners.
 
 
 class Policy(NamedTuple):

@@ -34,7 +34,7 @@ from quorate.simulator.controllers.history import fnv1, safe_encode, sort_revisi
 from quorate.simulator.controllers.statefulset.pods import Replica, desired_ordinals, replica_from_pod
 from quorate.simulator.runtime.controller import Action, Create, Index, Key, Update, Watch, own_key
 
-# The current and the update revision of a set (Kubernetes: stateful_set_control.go, getStatefulSetRevisions).
+# The current and the update revision of a StatefulSet (Kubernetes: stateful_set_control.go, getStatefulSetRevisions).
 #
 # A revision's name contains a hash of its data, as in Kubernetes.
 
@@ -182,7 +182,7 @@ def truncate_history(
     return [*history.delete_revisions(history.oldest(idle, limit))]
 
 
-# The snapshot of one StatefulSet, its pods, revisions and claims.
+# The snapshot of one StatefulSet, its pods, revisions and PVCs.
 #
 # Orphans are found by index, so that the cost of a sync does not depend on the other pods in the namespace.
 
@@ -193,7 +193,7 @@ ORPHAN_PODS, ORPHAN_REVISIONS = "statefulset-orphan-pods", "statefulset-orphan-r
 class Snapshot(NamedTuple):
     """replicas      owned pods that belong to the set. If the set has minReadySeconds, none of them is available yet.
     unclaimed     owned pods that no longer belong to the set, then orphans that it may adopt
-    claims        name -> existing claim of its templates, for any ordinal
+    claims        name -> existing PVC of its templates, for any ordinal
     foreign_pods  names of desired pods that are taken by pods of other owners
     revisions     owned ones and orphans that match the set's selector, oldest first
     new_name      name for the template's revision; None if one of `revisions` has the template
@@ -287,7 +287,7 @@ def _foreign_pods(reader: Reader, stateful_set: Obj, replicas: Sequence[Replica]
 
 # Watches of the StatefulSet controller: sets and their pods, as in Kubernetes.
 #
-# Claims enqueue nothing: their changes are found by the next sync. Revisions enqueue their set only after this controller's own
+# PVCs enqueue nothing: their changes are found by the next sync. Revisions enqueue their set only after this controller's own
 # writes.
 
 

@@ -195,7 +195,7 @@ class ProvisionAttempt(NamedTuple):
 
 
 class ClaimSnapshot(NamedTuple):
-    """A claim for which this driver must provision a volume.
+    """A PVC for which this driver must provision a volume.
 
     node     the selected node; None if none is selected or it was deleted
     source   whether the data source for the volume is available

@@ -115,7 +115,7 @@ def report_error(
 
 # The snapshot controller (kubernetes-csi/external-snapshotter: pkg/common-controller).
 #
-# Order of a sync: class, release of the claim, deletion, finalizers, create or find the content, status.
+# Order of a sync: class, release of the PVC, deletion, finalizers, create or find the content, status.
 
 # The state for one sync of a VolumeSnapshot or VolumeSnapshotContent, and the watches of the snapshot controller.
 
@@ -128,7 +128,7 @@ class SyncContext(NamedTuple):
     bound            the content that its status names
     snapshot_class   None if it names none, or none of that name exists
     defaults         classes marked as default
-    siblings         all snapshots of the claim
+    siblings         all snapshots of the PVC
     restoring        claims that are being restored from it
     """
 

@@ -1,11 +1,11 @@
 """Match a user's description of a problem, and the settings shown with it, to a cause that no message names.
 
-Reads the files of told/:
+Reads the files of problems/:
 
-troubles  [{name, all: [...], none: [...], title, text, advice, command, risk, example}]
+problems  [{name, all: [...], none: [...], title, text, advice, command, risk, example}]
 
 `all` are regular expressions that must each be found in a pasted text, whatever their case, `none` those that must not be.
-`text` says what is wrong, `example` is a text that tells it.
+`text` says what is wrong, `example` is a text that describes it.
 """
 
 import re
@@ -15,7 +15,7 @@ from pathlib import Path
 from quorate.kube.config import Section, Text, Texts, document, listed
 from quorate.kube.regexes import lazy_regex
 
-FOLDER = Path(__file__).with_name("told")
+FOLDER = Path(__file__).with_name("problems")
 LONGEST = 20_000
 """The number of characters searched: users describe the problem before they paste whole logs."""
 SHORT = 4000
@@ -23,7 +23,7 @@ SHORT = 4000
 _SENTENCE = lazy_regex(r"(?:[#>*-]+ )?[A-Za-z][A-Za-z']*,?(?: [^\s=]+){4}")
 
 
-class ToldTrouble(Section):
+class ReportedProblem(Section):
     name: Text
     all: Texts
     none: Texts = ()
@@ -34,7 +34,7 @@ class ToldTrouble(Section):
     risk: str = ""
     example: str = ""
 
-    def told_in(self, text: str) -> tuple[str, ...]:
+    def matches_in(self, text: str) -> tuple[str, ...]:
         """Return the matching parts of a text, one for each expression; none if it does not match."""
         found = []
         for pattern in listed(self.all):
@@ -45,8 +45,10 @@ class ToldTrouble(Section):
         if any(_search(pattern, text) for pattern in listed(self.none)):
             return ()
         # Pages of output contain every common word somewhere.
-        is_told = len(found) == 1 or len(text) <= SHORT or any(_search(p, _sentences(text)) for p in listed(self.all))
-        return tuple(found) if is_told else ()
+        is_related = (
+            len(found) == 1 or len(text) <= SHORT or any(_search(p, _sentences(text)) for p in listed(self.all))
+        )
+        return tuple(found) if is_related else ()
 
 
 @lru_cache(maxsize=1)
@@ -55,9 +57,9 @@ def _sentences(text: str) -> str:
 
 
 @lru_cache(maxsize=1)
-def troubles() -> tuple[ToldTrouble, ...]:
+def problems() -> tuple[ReportedProblem, ...]:
     files = (document(file.read_bytes(), str(file)) for file in sorted(FOLDER.glob("*.yaml")))
-    return tuple(trouble for file in files for trouble in file["troubles"].read(list[ToldTrouble]))
+    return tuple(problem for file in files for problem in file["problems"].read(list[ReportedProblem]))
 
 
 def _search(pattern: str, text: str) -> re.Match[str] | None:
@@ -65,9 +67,9 @@ def _search(pattern: str, text: str) -> re.Match[str] | None:
 
 
 @lru_cache(maxsize=4)
-def told_trouble(text: str) -> tuple[ToldTrouble, tuple[str, ...]] | None:
+def reported_problem(text: str) -> tuple[ReportedProblem, tuple[str, ...]] | None:
     """Return the first problem that a text describes, with the matching parts; None if there is none."""
     if not text:
         return None
     beginning = text[:LONGEST]
-    return next(((t, parts) for t in troubles() if (parts := t.told_in(beginning))), None)
+    return next(((t, parts) for t in problems() if (parts := t.matches_in(beginning))), None)

@@ -1,4 +1,4 @@
-"""Plays a scenario in process on virtual time: the recordings' own runner, with its clock, sockets and threads replaced."""
+"""Runs a scenario in process on virtual time: the recordings' own runner, with its clock, sockets and threads replaced."""
 
 import importlib.util
 import json
@@ -41,7 +41,7 @@ LATE_2026 = EPOCH + 350 * DAY
 
 
 class WorldTime:
-    """The `time` module of the runner: sleeping plays the world."""
+    """The `time` module of the runner: sleeping advances the simulation."""
 
     def __init__(self, made: World) -> None:
         self.world = made
@@ -94,7 +94,7 @@ class Door:
         return httpx.Response(200, content=b"".join(lines), headers={"content-type": "application/json"})
 
 
-def play(name: str, grace: Duration = 40 * SECOND) -> list[str]:
+def run_scenario(name: str, grace: Duration = 40 * SECOND) -> list[str]:
     """The lines in which a scenario's run departs from what real Kubernetes did; empty when it conforms."""
     scenario = yaml.load((SCENARIOS / f"{name}.yaml").read_text(), yaml.CSafeLoader)
     golden = json.loads((SCENARIOS / f"{name}.golden.json").read_text())

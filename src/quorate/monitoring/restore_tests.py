@@ -13,15 +13,15 @@ HISTORY = "quorate-restore-drills"
 """The ConfigMap with the results of a namespace."""
 NEWEST = "restore-drill.quorate.dev/"
 """Prefix of its annotations, by StatefulSet: the newest result as JSON, with `restoredAt` of the newest that did not fail."""
-DRILL_PREFIX = "restore-drill-"
+RESTORE_PREFIX = "restore-drill-"
 VERDICTS = ("restorable", "starts", "failed")
 Values = Callable[[Obj], Iterable[Sample]]
 
 
-def drill_namespace(namespace: str, set_name: str) -> str:
+def restore_namespace(namespace: str, set_name: str) -> str:
     """Return the namespace for restore tests of a StatefulSet. It is always the same, so that leftovers are found."""
     digest = hashlib.sha256(f"{namespace}/{set_name}".encode()).hexdigest()[:8]
-    return f"{DRILL_PREFIX}{set_name.replace('.', '-')[:40].rstrip('-')}-{digest}"
+    return f"{RESTORE_PREFIX}{set_name.replace('.', '-')[:40].rstrip('-')}-{digest}"
 
 
 def newest_results(config_map: Obj) -> Iterator[tuple[str, Obj]]:

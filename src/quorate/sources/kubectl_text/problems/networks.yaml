@@ -1,5 +1,5 @@
-# What pods send to each other, to the DNS and to the outside. The first trouble that fits counts: the more exact ones come first.
-troubles:
+# What pods send to each other, to the DNS and to the outside. The first problem that matches is used: the more exact ones come first.
+problems:
 - name: own-service
   all:
   - '\b(?:pod|container|it)s?\b[^\n]{0,60}\b(?:cannot|can''t|can not|unable to|fails? to|does not|doesn''t|not able to)\b[^\n]{0,40}\b(?:reach|connect(?: to)?|access|call|talk to|curl|resolve)\b[^\n]{0,30}\b(?:itself|themsel(?:f|ves)|(?:its|their) own (?:service|cluster ?ip|pod)|(?:through|via|over) (?:its|the|their) own)\b'

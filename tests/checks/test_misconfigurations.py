@@ -7,7 +7,7 @@ import pytest
 from tests.audit.auditing import cluster, detected
 from tests.diagnose.small_cluster import LONG_AGO, NOW, Cluster, runs
 
-from quorate.checks import mistakes, registry
+from quorate.checks import misconfigurations, registry
 from quorate.diagnose import causes
 from quorate.diagnose.case import Case
 from quorate.kube import Obj
@@ -154,7 +154,7 @@ def test_both_name_the_same_object_and_propose_the_same_actions(id: str) -> None
 
 @pytest.mark.parametrize("id", BROKEN)
 def test_neither_finds_it_without_the_shared_function(id: str, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(mistakes, id.replace("-", "_"), lambda *_, **__: None)
+    monkeypatch.setattr(misconfigurations, id.replace("-", "_"), lambda *_, **__: None)
     found, hypothesis = answers(id)
     # Of a partition that holds no pod back the audit notes that it will.
     assert hypothesis is None and not [

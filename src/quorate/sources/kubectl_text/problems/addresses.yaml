@@ -1,5 +1,5 @@
-# How visitors come to the nodes. The first trouble that fits counts: the more exact ones come first.
-troubles:
+# How external traffic reaches the nodes. The first problem that matches is used: the more exact ones come first.
+problems:
 - name: traffic-policy-local
   all:
   - 'external ?Traffic ?Policy["'']?[:=]?\s*["'']?Local'

@@ -10,7 +10,7 @@ from quorate.diagnose.diagnosis import Diagnosis
 from quorate.diagnose.engine import diagnose
 from quorate.kube.times import parse_time
 from quorate.model.command import Command, describe, get, grep, logs
-from quorate.model.unseen import UNNAMED, without_unseen
+from quorate.model.unknown_fields import UNNAMED, without_unknown_names
 from quorate.sources.dump.reader import Dump
 
 Obj = dict[str, Any]
@@ -82,4 +82,4 @@ def test_a_pod_without_its_status_blames_nobody(tmp_path: Path) -> None:
     ],
 )
 def test_no_command_has_an_empty_part(command: Command, printed: str) -> None:
-    assert str(without_unseen(command)) == printed
+    assert str(without_unknown_names(command)) == printed

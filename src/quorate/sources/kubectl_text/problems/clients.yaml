@@ -1,5 +1,5 @@
-# What visitors get from the programs behind a Service or Ingress. The first trouble that fits counts: the more exact ones come first.
-troubles:
+# Responses that clients get from the programs behind a Service or Ingress. The first problem that matches is used: the more exact ones come first.
+problems:
 - name: listens-for-itself
   all:
   - '\b(?:running on|listening (?:on|at)|bound to|started (?:on|at)|now listening on)\b[^\n]{0,30}?(?:127\.0\.0\.1|\blocalhost):\d+'

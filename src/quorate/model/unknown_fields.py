@@ -13,13 +13,13 @@ UNNAMED = UNNAMED_CONTAINER
 """The name of an object that a text mentions without naming it, e.g. the pod of a pasted log."""
 NO_ENDPOINTS = "<none>"
 """Stored in the status of a Service whose description shows no ready endpoints."""
-UNSEEN_GROUP = "group.unseen"
+UNKNOWN_GROUP = "group.unseen"
 """The API group of a custom resource of which only the kind is known."""
 AT_LEAST = "replicasAtLeast"
 """Stored in the status of a StatefulSet inferred from its pods, if it may have higher ordinals."""
 LINE_BREAK = "Cg=="
 """Replaces a Secret value that ends with a line break. Nothing else of the value is kept."""
-UNSEEN_EXIT_CODE = -1
+UNKNOWN_EXIT_CODE = -1
 """The exit code of a container of which only the restarts are known."""
 
 
@@ -40,7 +40,7 @@ def is_from_text(obj: dict[str, Any]) -> bool:
     return bool(meta.get("uid") == f"{obj.get('kind')}/{meta.get('namespace', '')}/{meta['name']}")
 
 
-def without_unseen(shown: Command) -> Command:
+def without_unknown_names(shown: Command) -> Command:
     """Return a command that can be run, with placeholders for names that the user must supply.
 
     An unknown container name is left to kubectl's default.
@@ -78,7 +78,8 @@ def readable(text: str) -> str:
         text = _OF_NO_POD.sub(lambda m: "the kubelet" if m[1] == "kubelet" else m[1], text)
     if UNNAMED_CONTAINER not in text:
         return text
-    text = text.replace(f"claim {UNNAMED_CONTAINER}", "the claim").replace(f"Claim/{UNNAMED_CONTAINER}", "Claim")
+    text = re.sub(rf"(claim|PVC) {re.escape(UNNAMED_CONTAINER)}", r"the \1", text)
+    text = text.replace(f"Claim/{UNNAMED_CONTAINER}", "Claim")
     text = text.replace(f"the log of {UNNAMED_CONTAINER}", "this log").replace(
         f"container {UNNAMED_CONTAINER}", "its container"
     )
