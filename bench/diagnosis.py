@@ -23,11 +23,12 @@ from scenarios.cluster import NAMESPACE, ScenarioCluster
 from scenarios.noise import add_noise, expire_events, start_rollout
 from scenarios.scenario import Scenario
 from scenarios.style import PLAIN, random_style
+from scenarios.targets import parse_target
 
 from bench.calibration import Answer, answers, table
 from quorate.diagnose.engine import diagnose
 from quorate.diagnose.hypothesis import Hypothesis
-from quorate.diagnose.target import parse_target, resolve
+from quorate.diagnose.target import resolve
 from quorate.kube.clock import HOUR, MINUTE, Duration
 from quorate.kube.errors import StatusError
 from quorate.model.events import EVENT_TTL

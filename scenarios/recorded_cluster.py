@@ -10,13 +10,13 @@ from typing import Any
 from quorate.diagnose.diagnosing import diagnose_cluster
 from quorate.diagnose.kind_names import custom_resource
 from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult, diagnose_evidence
-from quorate.diagnose.target import parse_target
 from quorate.kube.api_resources import APIResource, by_resource
 from quorate.kube.times import parse_time
 from quorate.model.evidence import NOT_SERVED, Evidence
 from quorate.sources.cluster.client import LOG_LINES, MAX_REQUESTS
 from quorate.sources.cluster.connection import RequestError
 from quorate.sources.dump.reader import Dump
+from scenarios.targets import parse_target
 
 CASES = Path(__file__).parents[1] / "tests" / "diagnose" / "cases"
 DISCOVERY = "which kinds there are"

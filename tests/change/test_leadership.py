@@ -29,9 +29,10 @@ from quorate.change.trial import Members, rehearse_change
 from quorate.diagnose.diagnosing import diagnose_world
 from quorate.diagnose.request import DiagnosisRequest
 from quorate.kube.clock import HOUR, MINUTE, SECOND
+from quorate.kube.names import LEASES
 from quorate.kube.times import time_text
 from quorate.model.fix import Delete
-from quorate.model.leaders import LEASES, Leaders
+from quorate.model.leaders import Leaders
 from quorate.model.target import Target
 from quorate.simulator.world import World, world_from_bytes
 from quorate.sources.cluster.connection import RequestError

@@ -9,13 +9,14 @@ from scenarios.cluster import NAMESPACE, ScenarioCluster
 from tests.audit.auditing import audited, cluster, commands, example, example_file, input_of_file, manifests
 
 from quorate.checks.placement.members import empty_node
-from quorate.checks.placement.rules import CONSTRAINTS, PREFERRED, REQUIRED
+from quorate.checks.placement.rules import CONSTRAINTS
 from quorate.checks.registry import check_named
 from quorate.checks.scope import scopes_of
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE
 from quorate.kube.names import HOSTNAME, ZONE
 from quorate.kube.pod import is_ready
+from quorate.kube.selectors import PREFERRED, REQUIRED
 from quorate.model.evidence import Evidence
 from quorate.model.finding import Finding
 from quorate.model.fix import Evict, Patch, apply_actions

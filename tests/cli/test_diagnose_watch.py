@@ -10,13 +10,14 @@ from typing import IO
 
 import pytest
 from scenarios.cluster import NAMESPACE, ScenarioCluster
+from scenarios.targets import parse_target
 
 from quorate.diagnose.diagnosis import Diagnosis
 from quorate.diagnose.engine import diagnose
 from quorate.diagnose.from_input import DiagnosisReport
 from quorate.diagnose.report.document import diagnosis_formats
 from quorate.diagnose.request import DiagnosisRequest, diagnose_evidence
-from quorate.diagnose.target import parse_target, resolve
+from quorate.diagnose.target import resolve
 from quorate.diagnose.watching import changes, follow, main_cause_changed
 from quorate.kube.clock import MINUTE
 from quorate.model.evidence import Evidence, UnreadResource, collect

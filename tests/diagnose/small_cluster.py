@@ -4,10 +4,11 @@ import json
 from pathlib import Path
 from typing import Any
 
+from scenarios.targets import parse_target
+
 from quorate.diagnose.diagnosing import diagnose_dump
 from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.request import DiagnosisRequest
-from quorate.diagnose.target import parse_target
 from quorate.kube.times import parse_time
 
 Obj = dict[str, Any]

@@ -17,12 +17,13 @@ from scenarios.catalogue import SCENARIOS, VARIANTS
 from scenarios.cluster import NAMESPACE, ScenarioCluster, new_cluster
 from scenarios.record import FOLDER, recorded
 from scenarios.scenario import Scenario
+from scenarios.targets import parse_target
 
 from quorate.diagnose.causes import load
 from quorate.diagnose.diagnosis import Diagnosis
 from quorate.diagnose.engine import diagnose
 from quorate.diagnose.hypothesis import MIN_PROBLEM_CONFIDENCE
-from quorate.diagnose.target import parse_target, resolve
+from quorate.diagnose.target import resolve
 from quorate.model.evidence import Evidence
 from quorate.model.kubectl import shell_lines
 from quorate.sources.dump.reader import Dump

@@ -1,7 +1,6 @@
 """The phrases of logs/*.yaml: each finds its own examples, among all others."""
 
 import json
-from importlib import resources
 from pathlib import Path
 from unittest.mock import Mock
 
@@ -13,7 +12,7 @@ from quorate.kube.compiled import COMPILED
 from quorate.model.logs.lines import parse_lines
 from quorate.model.logs.messages import HARMLESS, message_in
 from quorate.software.log_phrases import (
-    FOLDER,
+    LOGS,
     Phrase,
     PhraseIndex,
     SlowPatternError,
@@ -23,12 +22,12 @@ from quorate.software.log_phrases import (
     phrase_folder,
 )
 
-FILES = sorted(f.name for f in resources.files(FOLDER).iterdir() if f.name.endswith(".yaml"))
+FILES = sorted(f.name for f in LOGS.iterdir() if f.name.endswith(".yaml"))
 
 
 @pytest.mark.parametrize("name", FILES)
 def test_the_patterns_are_valid_and_find_their_examples(name: str) -> None:
-    phrases = parse(resources.files(FOLDER).joinpath(name).read_bytes(), name)
+    phrases = parse(LOGS.joinpath(name).read_bytes(), name)
     assert phrases and all(p.examples for p in phrases)
 
 

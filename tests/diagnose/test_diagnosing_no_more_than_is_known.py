@@ -5,6 +5,7 @@ from pathlib import Path
 import pytest
 from scenarios.catalogue import SCENARIOS
 from scenarios.cluster import NAMESPACE, ScenarioCluster
+from scenarios.targets import parse_target
 from tests.diagnose.small_cluster import NOW, Cluster, runs, waits
 
 from quorate.diagnose.case import Case
@@ -13,7 +14,7 @@ from quorate.diagnose.diagnosis import Diagnosis
 from quorate.diagnose.engine import diagnose_case
 from quorate.diagnose.fixing.session import choose
 from quorate.diagnose.request import DiagnosisRequest
-from quorate.diagnose.target import parse_target, resolve
+from quorate.diagnose.target import resolve
 from quorate.kube.times import parse_time
 from quorate.model.kubectl import shell_lines
 

@@ -16,11 +16,12 @@ from scenarios.catalogue import SCENARIOS
 from scenarios.cluster import NAMESPACE, ScenarioCluster, new_cluster
 from scenarios.record import recorded
 from scenarios.scenario import Scenario
+from scenarios.targets import parse_target
 from scenarios.views import VIEWS
 
 from quorate.diagnose.diagnosis import Diagnosis
 from quorate.diagnose.engine import diagnose
-from quorate.diagnose.target import parse_target, resolve, workloads
+from quorate.diagnose.target import resolve, workloads
 from quorate.kube.clock import Instant
 from quorate.model.evidence import Evidence
 from quorate.model.kubectl import shell_lines

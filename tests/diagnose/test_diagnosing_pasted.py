@@ -8,10 +8,10 @@ import re
 from pathlib import Path
 
 import pytest
+from scenarios.targets import parse_target
 
 from quorate.diagnose.diagnosing import diagnose_dump
 from quorate.diagnose.request import DiagnosisRequest
-from quorate.diagnose.target import parse_target
 from quorate.model.kubectl import shell_lines
 
 TEXTS = sorted((Path(__file__).parent / "pasted").glob("*.md"))

@@ -13,10 +13,10 @@ from scenarios.catalogue import SCENARIOS
 from scenarios.cluster import NAMESPACE, ScenarioCluster, new_cluster
 from scenarios.record import write
 from scenarios.scenario import Scenario
+from scenarios.targets import parse_target
 
 from quorate.diagnose.diagnosing import diagnose_cluster, diagnose_dump, diagnose_world
 from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult, diagnose_evidence
-from quorate.diagnose.target import parse_target
 from quorate.kube.clock import SECOND
 from quorate.simulator.apiserver.http import HttpRequest, HttpResponse
 from quorate.sources.cluster.client import MAX_REQUESTS, ClusterClient

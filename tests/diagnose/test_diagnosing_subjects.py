@@ -3,6 +3,7 @@
 from typing import Any
 
 import pytest
+from scenarios.targets import parse_target
 
 from quorate.diagnose import detection
 from quorate.diagnose.case import Case
@@ -11,7 +12,7 @@ from quorate.diagnose.causes.autoscaling import autoscalers_conflict
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.report.document import diagnosis_formats
 from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult, diagnose_evidence
-from quorate.diagnose.target import AmbiguousTargetError, parse_target, resolve
+from quorate.diagnose.target import AmbiguousTargetError, resolve
 from quorate.diagnose.workload import ALONE, OTHERS
 from quorate.kube import api_resources
 from quorate.kube.objects import WORKLOADS

@@ -9,6 +9,7 @@ from pathlib import Path
 import pytest
 from scenarios.cluster import NAMESPACE, ScenarioCluster
 from scenarios.record import ABOUT, FOLDER
+from scenarios.targets import parse_target
 
 from quorate.cli.main import main
 from quorate.diagnose import playbook_checks, symptoms
@@ -16,7 +17,7 @@ from quorate.diagnose.case import Case
 from quorate.diagnose.diagnosis import Diagnosis
 from quorate.diagnose.engine import diagnose
 from quorate.diagnose.playbook import Playbook, built_in, built_in_names, parse, parse_folder
-from quorate.diagnose.target import parse_target, resolve
+from quorate.diagnose.target import resolve
 from quorate.errors import ConfigError
 from quorate.kube.clock import HOUR, MINUTE
 from quorate.model.evidence import Evidence, collect

@@ -2,10 +2,11 @@
 
 import pytest
 from scenarios.cluster import NAMESPACE, ScenarioCluster
+from scenarios.targets import parse_target
 from scenarios.workloads import claim, mounts
 
 from quorate.diagnose.engine import diagnose
-from quorate.diagnose.target import parse_target, resolve
+from quorate.diagnose.target import resolve
 from quorate.kube.clock import MINUTE
 from quorate.model.evidence import Evidence, UnreadResource
 from quorate.model.fix import Fix

@@ -7,9 +7,10 @@ import re
 from pathlib import Path
 
 import pytest
+from scenarios.targets import parse_target
 
 from quorate.diagnose.engine import diagnose
-from quorate.diagnose.target import parse_target, resolve
+from quorate.diagnose.target import resolve
 from quorate.kube.times import parse_time
 from quorate.sources.dump.reader import Dump
 

@@ -49,25 +49,6 @@ def test_results_have_the_order_of_the_tasks() -> None:
         assert list(mapper(double, range(5))) == [2 * n for n in range(5)]
 
 
-def wait_for_file(path: str) -> str:
-    while path and not os.path.exists(path):
-        time.sleep(0.01)
-    return path
-
-
-def test_results_can_be_taken_as_they_come(tmp_path: Path) -> None:
-    signal_file = tmp_path / "done"
-    with ParallelMap(2) as mapper:
-        results = mapper.as_completed(wait_for_file, [str(signal_file), "", ""])
-        assert {next(results), next(results)} == {(1, ""), (2, "")}
-        signal_file.touch()
-        assert list(results) == [(0, str(signal_file))]
-        with pytest.raises(ValueError, match="1"):
-            list(mapper.as_completed(fail, [0, 1]))
-        assert sorted(mapper.as_completed(double, range(5))) == [(n, 2 * n) for n in range(5)]
-    assert list(ParallelMap(1).as_completed(double, [3, 4])) == [(0, 6), (1, 8)]
-
-
 def test_the_first_error_is_raised_at_its_place() -> None:
     with ParallelMap(2) as mapper:
         results = iter(mapper(fail, range(4)))

@@ -18,7 +18,7 @@ from quorate.drills.trial import Mapper
 from quorate.drills.verdict import without_counts
 from quorate.kube import Obj
 from quorate.kube.names import dns1123_label_errors
-from quorate.kube.objects import spec_of
+from quorate.kube.objects import spec_of, without
 from quorate.kube.patch.json_patch import apply_merge_patch
 from quorate.model.command import Command
 from quorate.model.discovery import MAX_MEMBERS, judged_workload, not_judged_in, not_judged_workload, written_ref
@@ -405,7 +405,7 @@ def _as_written(change: Edit, finding: Finding, place: str, given: Evidence) -> 
 def _without_additions(obj: Obj, without_namespace: bool) -> Obj:
     meta = {k: v for k, v in obj["metadata"].items() if k != "namespace" or not without_namespace}
     if REHEARSED in (meta.get("annotations") or {}):
-        annotations = {k: v for k, v in meta.pop("annotations").items() if k != REHEARSED}
+        annotations = without(meta.pop("annotations"), REHEARSED)
         meta |= {"annotations": annotations} if annotations else {}
     return {**obj, "metadata": meta}
 

@@ -15,7 +15,7 @@ from quorate.checks.resources import DUMP_AGAIN, NOT_IN_DUMP
 from quorate.checks.scope import Scope
 from quorate.inputs.given import Input
 from quorate.kube import Obj
-from quorate.kube.objects import field_at, name_of
+from quorate.kube.objects import name_of, resources_of
 from quorate.kube.regexes import lazy_regex
 from quorate.model.command import Command, KubeconfigOptions, command, quorate
 from quorate.model.disruption import restarts_pods
@@ -437,7 +437,7 @@ def _resize_options(old: Obj, new: Obj) -> Iterator[str]:
 
 def _sizes(spec: Obj) -> dict[str, object]:
     templates = spec.get("volumeClaimTemplates") or ()
-    return {name_of(t): field_at(t["spec"], "resources", "requests").get("storage") for t in templates}
+    return {name_of(t): resources_of(t["spec"], "requests").get("storage") for t in templates}
 
 
 # The findings whose details are shown.

@@ -7,7 +7,7 @@ from quorate.change.machine import Stop, Wait
 from quorate.change.view import SetView
 from quorate.kube import Obj
 from quorate.kube.clock import HOUR, Instant
-from quorate.kube.objects import field_at, name_of, status_of
+from quorate.kube.objects import field_at, label_of, name_of, non_null, status_of
 from quorate.kube.stateful_sets import claim_name, ordinals, parse_pod_name, template_names
 from quorate.kube.volume_snapshots import CONTENTS, SNAPSHOTS, bound_content, is_ready, restores, source_claim
 from quorate.model.backups import BACKUPS, includes_claims, started_at, taken_at
@@ -97,7 +97,7 @@ class Backup:
     def label(self) -> str:
         """Return e.g. "VolumeSnapshot/nightly"."""
         objects = [self.velero] if self.velero is not None else self.volume_snapshots.values()
-        return ", ".join(f"{o['kind']}/{name_of(o)}" for o in objects)
+        return ", ".join(label_of(o) for o in objects)
 
 
 def read_newest_backup(writer: ClusterWriter, view: SetView) -> Backup | None:
@@ -120,7 +120,7 @@ def newest_backup(view: SetView, volume_snapshots: Sequence[Obj]) -> Backup | No
     backups = []
     for ordinal in sorted({parse_pod_name(claim)[1] for claim in newest}):
         claims = {t: newest.get(claim_name(t, view.name, ordinal)) for t in templates}
-        complete = {t: s for t, s in claims.items() if s is not None}
+        complete = non_null(claims)
         if templates and len(complete) == len(templates):
             backups.append(Backup(ordinal, min(map(taken_at, complete.values())), complete))
     return max(backups, key=lambda b: b.taken, default=None)
@@ -137,7 +137,7 @@ def read_contents(writer: ClusterWriter, backup: Backup) -> dict[str, Obj]:
     contents = {template: writer.read(ref) for template, ref in refs.items()}
     if missing := [refs[t].argument for t, c in contents.items() if c is None]:
         raise RequestError(f"{', '.join(missing)} does not exist, so the data of its VolumeSnapshot cannot be found")
-    return {t: c for t, c in contents.items() if c is not None}
+    return non_null(contents)
 
 
 def content_ref(name: str) -> ObjectRef:

@@ -14,13 +14,13 @@ from quorate.change.view import claim_ref
 from quorate.errors import UsageError
 from quorate.inputs.given import Input
 from quorate.kube import Obj
-from quorate.kube.claims import STORAGE_PROVISIONER, annotation
+from quorate.kube.claims import STORAGE_PROVISIONER, annotation, reclaim_policy
 from quorate.kube.clock import HOUR, MINUTE, Duration, Instant
 from quorate.kube.indexer import key_of
 from quorate.kube.objects import labels_of, name_of, namespace_of, uid_of
 from quorate.kube.pod import is_terminating
 from quorate.kube.stateful_sets import CLAIMS, PODS
-from quorate.kube.times import time_text
+from quorate.kube.times import optional_time_text, time_text
 from quorate.kube.volume_snapshots import (
     CLASSES,
     GROUP,
@@ -91,13 +91,13 @@ def read_claims(given: Input) -> tuple[Evidence, list[Claim]]:
 def mark(claim: Claim, until: Instant | None) -> Do:
     """Return the write that annotates until when the PVC is kept; None removes the annotation."""
     meta = claim.obj["metadata"]
-    notes = {DELETE_AFTER: None if until is None else time_text(until)}
+    notes = {DELETE_AFTER: optional_time_text(until)}
     return Do.patch(f"mark PVC {meta['name']}", claim.obj, {"metadata": {"annotations": notes}})
 
 
 def keeps_volume(claim: Claim) -> bool:
     """Whether the data outlives the PVC, as far as that is known."""
-    return claim.volume is not None and claim.volume["spec"].get("persistentVolumeReclaimPolicy") == "Retain"
+    return claim.volume is not None and reclaim_policy(claim.volume) == "Retain"
 
 
 def reasons_to_keep(claim: Claim, seen: Evidence) -> Iterator[str]:

@@ -6,10 +6,10 @@ from typing import Any
 from quorate.change.report import input_warnings
 from quorate.inputs.given import Input
 from quorate.kube import quantity
-from quorate.kube.claims import capacity, storage_class_name
+from quorate.kube.claims import capacity, reclaim_policy, storage_class_name
 from quorate.kube.clock import Instant
 from quorate.kube.objects import name_of
-from quorate.kube.times import human_duration, parse_time, time_text
+from quorate.kube.times import human_duration, optional_time_text, parse_time
 from quorate.kube.volume_snapshots import SNAPSHOTS, status_of
 from quorate.model.claim_usage import Claim, released_volumes
 from quorate.model.evidence import Evidence
@@ -46,7 +46,7 @@ def claim_row(claim: Claim, price: float) -> Row:
         "name": meta["name"],
         "state": "used" if claim.users else "unused",
         "usedBy": list(claim.users),
-        "unusedSince": _time(claim.since),
+        "unusedSince": optional_time_text(claim.since),
         "unusedSinceIs": None if claim.since is None else "exact" if claim.exact else "at least",
         "owner": claim.owner,
         "ownerState": claim.idle,
@@ -54,9 +54,9 @@ def claim_row(claim: Claim, price: float) -> Row:
         "size": claim.size,
         "storageClass": storage_class_name(claim.obj),
         "volume": spec.get("volumeName") or "",
-        "reclaimPolicy": volume["spec"].get("persistentVolumeReclaimPolicy") or "",
-        "lastBackup": _time(claim.backup),
-        "deleteAfter": _time(claim.delete_after),
+        "reclaimPolicy": reclaim_policy(volume) or "",
+        "lastBackup": optional_time_text(claim.backup),
+        "deleteAfter": optional_time_text(claim.delete_after),
         "costPerMonth": _cost(claim.size if spec.get("volumeName") else "0", price),
     }
 
@@ -88,10 +88,6 @@ def _volume_row(volume: dict[str, Any], price: float) -> Row:
 
 def _cost(size: str, price: float) -> float | None:
     return round(float(quantity.parse(size)) / GB * price, 2) if price else None
-
-
-def _time(at: Instant | None) -> str | None:
-    return None if at is None else time_text(at)
 
 
 def _notes(seen: Evidence, rows: list[Row]) -> list[str]:

@@ -19,9 +19,9 @@ from quorate.change.user_checks import UserChecks
 from quorate.change.view import SetView
 from quorate.errors import UsageError
 from quorate.kube.clock import SECOND
-from quorate.kube.objects import all_containers_in, field_at, name_of, namespace_of, with_spec
+from quorate.kube.objects import all_containers_in, field_at, name_of, namespace_of, non_null, with_spec
 from quorate.kube.stateful_sets import partition_of, pod_name
-from quorate.model.fix import ObjectRef, Patch
+from quorate.model.fix import ObjectRef, replace_field
 from quorate.model.leaders import Leaders, leaders_among
 from quorate.sources.cluster.connection import RequestError
 from quorate.sources.cluster.writer import ClusterWriter
@@ -58,7 +58,7 @@ class RolloutOptions:
             "leader": self.leader and self.leader.removeprefix("pod/"),
             "budgets": False if self.ignore_pdbs else None,
         }
-        return {key: value for key, value in of_plan.items() if value is not None}
+        return non_null(of_plan)
 
 
 def run_rollout(change: LiveChange, verb: str, options: RolloutOptions) -> int:
@@ -204,7 +204,7 @@ def _template(writer: ClusterWriter, view: SetView, images: Sequence[str], file:
             if template["spec"].get(part)
         }
         template = with_spec(template, **parts)
-    patch = Patch(view.ref, [{"op": "replace", "path": "/spec/template", "value": template}], "json")
+    patch = replace_field(view.ref, "/spec/template", template)
     try:
         return writer.send(patch, "", "", True)["spec"]["template"]
     except RequestError as error:

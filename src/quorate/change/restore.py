@@ -27,7 +27,7 @@ from quorate.change.restored_pod import (
 )
 from quorate.change.view import CONFIG_MAPS, SetView
 from quorate.kube import Obj
-from quorate.kube.claims import default_class, requested_storage, volume_mode, waits_for_consumer
+from quorate.kube.claims import default_class, requested_storage, volume_mode, volume_name, waits_for_consumer
 from quorate.kube.clock import HOUR, MINUTE, SECOND, Duration, Instant
 from quorate.kube.objects import field_at, labels_of, name_of
 from quorate.kube.pod import condition, config_references, container_statuses, is_terminating
@@ -232,7 +232,7 @@ def _from_volume_snapshots(
         name = name_of(template)
         content, source = contents[name], view.claim(name, backup.ordinal) or template
         storage_class = _class_for(source, classes, content["spec"]["driver"])
-        volume = volumes.get(source["spec"].get("volumeName") or "")
+        volume = volumes.get(volume_name(source))
         if volume is not None and waits_for_consumer(storage_class):
             # Not every driver can restore in another zone, and local ones only on the same node.
             required = field_at(volume, "spec", "nodeAffinity", "required")

@@ -22,12 +22,12 @@ from quorate.change.view import SetView, read_view, statefulset_ref
 from quorate.diagnose.api import DiagnosisRequest, Target, TargetError, diagnose_cluster
 from quorate.inputs.given import Input
 from quorate.kube import Obj, quantity
-from quorate.kube.claims import requested_storage
+from quorate.kube.claims import reclaim_policy, requested_storage
 from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
-from quorate.kube.objects import labels_of, name_of, namespace_of
+from quorate.kube.objects import labels_of, name_of, namespace_of, without
 from quorate.kube.pod import is_terminating
 from quorate.kube.stateful_sets import CLAIMS, template_names
-from quorate.kube.times import human_duration, time_text
+from quorate.kube.times import human_duration, optional_time_text, time_text
 from quorate.kube.volume_snapshots import CONTENTS
 from quorate.kube.volume_snapshots import content_ref as content_ref_of
 from quorate.model.command import describe, get, quorate
@@ -86,10 +86,10 @@ def decide(leftovers: Leftovers) -> Decision:
     """Return the next step. The reclaim and deletion policies are set first, so that only the test's own data is deleted."""
     if leftovers.namespace is not None:
         for volume in leftovers.foreign:
-            if volume["spec"].get("persistentVolumeReclaimPolicy") != "Retain":
+            if reclaim_policy(volume) != "Retain":
                 return _patch(volume, "persistentVolumeReclaimPolicy", "Retain")
     for volume in leftovers.volumes:
-        if volume["spec"].get("persistentVolumeReclaimPolicy") != "Delete":
+        if reclaim_policy(volume) != "Delete":
             return _patch(volume, "persistentVolumeReclaimPolicy", "Delete")
     for content in leftovers.contents:
         if content["spec"]["deletionPolicy"] != "Retain":
@@ -185,7 +185,7 @@ class Result:
             "verdict": self.verdict,
             "member": self.member,
             "backup": self.backup,
-            "dataOf": None if self.taken is None else time_text(self.taken),
+            "dataOf": optional_time_text(self.taken),
             **{k: None if v is None else v // SECOND for k, v in seconds.items()},
             "sizeBytes": self.size,
             "summary": self.summary,
@@ -282,7 +282,7 @@ def _newest(history: Obj | None, set_name: str, result: Result) -> Obj:
     """Return the metadata from which the metrics of this result are made."""
     before = dict(newest_results(history)).get(set_name, {}) if history is not None else {}
     restored = before.get("restoredAt") if result.verdict == "failed" else time_text(result.at)
-    figures = {k: v for k, v in result.data().items() if k not in ("summary", "backup")}
+    figures = without(result.data(), "summary", "backup")
     return {"annotations": {NEWEST + set_name: orjson.dumps({**figures, "restoredAt": restored}).decode()}}
 
 

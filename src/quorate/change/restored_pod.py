@@ -10,8 +10,9 @@ from quorate.kube.claims import with_annotations
 from quorate.kube.clock import MINUTE
 from quorate.kube.network_policies import POLICIES
 from quorate.kube.objects import annotations_of, field_at, labels_of, name_of, status_of, without
-from quorate.kube.pod import condition, container_statuses, is_ready, phase
+from quorate.kube.pod import condition, container_statuses, is_ready, phase, sidecars_of
 from quorate.kube.regexes import lazy_regex
+from quorate.kube.selectors import REQUIRED
 from quorate.kube.stateful_sets import PODS, claim_name, pod_name, template_names
 from quorate.model.fix import ObjectRef
 from quorate.model.pod_owner import POD_NAME
@@ -53,7 +54,6 @@ OWN_VOLUMES = ("configMap", "downwardAPI", "emptyDir", "ephemeral", "image", "pr
 """The kinds of volumes that no other pod can see."""
 DEFAULT_CONTAINER = "kubectl.kubernetes.io/default-container"
 POD_INDEX = "apps.kubernetes.io/pod-index"
-REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"
 _OF_METADATA = lazy_regex(r"metadata\.(labels|annotations)\['(.+)'\]")
 
 
@@ -112,7 +112,7 @@ def split_containers(stateful_set: Obj) -> list[Obj]:
         mounts = (*(container.get("volumeMounts") or ()), *(container.get("volumeDevices") or ()))
         return container["name"] != named if named else not any(m["name"] in templates for m in mounts)
 
-    init_containers = [c for c in template["spec"].get("initContainers") or () if c.get("restartPolicy") == "Always"]
+    init_containers = sidecars_of(template["spec"])
     return [*sorted(template["spec"]["containers"], key=rank), *init_containers]
 
 

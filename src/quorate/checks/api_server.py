@@ -8,6 +8,7 @@ from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource
 from quorate.kube.clock import EPOCH, Clock
 from quorate.kube.errors import StatusError
+from quorate.kube.objects import without
 from quorate.simulator.apiserver.access.user import ADMIN, User
 from quorate.simulator.apiserver.admission import PLUGIN_NAMES
 from quorate.simulator.apiserver.http import JSON, HttpRequest, HttpResponse
@@ -46,7 +47,7 @@ class BareServer:
         if resource is None:
             raise StatusError("NotFound", f'no matches for kind "{obj["kind"]}" in version "{obj["apiVersion"]}"')
         namespace = str(obj["metadata"].get("namespace") or "default") if resource.namespaced else ""
-        meta = {k: v for k, v in obj["metadata"].items() if k != "resourceVersion"}
+        meta = without(obj["metadata"], "resourceVersion")
         options = Options(dry_run=dry_run, field_validation="Strict")
         created = self._server.create(resource, namespace, Body({**obj, "metadata": meta}), options).obj
         if resource.kind == DEFINITION and not dry_run:

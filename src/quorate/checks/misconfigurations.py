@@ -9,7 +9,7 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import partial
 
-from quorate.checks.budgets.selection import Budget, counted, one_at_a_time
+from quorate.checks.budgets.selection import Budget, counted, one_at_a_time, with_selector
 from quorate.checks.finalizers import BUILT_IN, FinalizerOwner, finalizer_owner
 from quorate.checks.network.names import selector_for, set_immutable
 from quorate.checks.resources import CLASSES, SERVICES, SETS, VOLUMES
@@ -17,7 +17,16 @@ from quorate.checks.scope import Scope
 from quorate.kube import Obj
 from quorate.kube.budgets import allowed_evictions
 from quorate.kube.claims import DEFAULT_CLASS, PROVISIONED_BY, annotation, default_class, has_class, storage_class_name
-from quorate.kube.objects import field_at, finalizers_of, hash_label, is_terminating, labels_of, name_of, spec_of
+from quorate.kube.objects import (
+    containers_in,
+    field_at,
+    finalizers_of,
+    hash_label,
+    is_terminating,
+    labels_of,
+    name_of,
+    spec_of,
+)
 from quorate.kube.patch.json_patch import apply_merge_patch
 from quorate.kube.pod import is_ready
 from quorate.kube.regexes import lazy_regex
@@ -189,7 +198,7 @@ def service_selector_mismatch(scope: Scope, service: Obj, workload: Obj, ignored
     if not labels or not wrong or any(_is_role(key, value, key not in labels) for key, value in wrong.items()):
         return None
     right = selector_for(scope, workload) | {key: value for key, value in given.items() if key in ignored}
-    change = Patch.between(service, {**service, "spec": {**service["spec"], "selector": right}})
+    change = Patch.between(service, with_selector(service, right))
     return Fix(f"set the selector to {labels_text(right)}", (change,))
 
 
@@ -227,7 +236,7 @@ def headless_service(namespace: str, name: str, selector: Mapping[str, str], pod
 
 
 def _ports(pod_spec: Obj) -> list[Obj]:
-    return [p for c in pod_spec.get("containers") or () for p in c.get("ports") or () if "containerPort" in p]
+    return [p for c in containers_in(pod_spec) for p in c.get("ports") or () if "containerPort" in p]
 
 
 # -- updates

@@ -18,9 +18,9 @@ from quorate.drills.member_sets import main_container
 from quorate.drills.members import BAD, revision_of
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, SECOND, Duration
-from quorate.kube.objects import annotations_of, field_at, name_of, status_of, uid_of
+from quorate.kube.objects import annotations_of, field_at, name_of, uid_of, without
 from quorate.kube.patch.json_patch import apply_merge_patch
-from quorate.kube.pod import condition, grace_period, is_ready
+from quorate.kube.pod import condition, container_statuses, grace_period, is_ready
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.times import duration_text, parse_duration
 from quorate.model.application import MIN_START, Application, who_must_serve
@@ -223,7 +223,7 @@ def _kills(workload: AuditedWorkload, container: Obj, field: str) -> Iterator[Sl
         return
     least, latest = earliest_kill(probe), earliest_kill(probe) + 2 * period_of(probe)
     for pod in (p for p in workload.pods if _has_same_probe(p, container, field)):
-        statuses = status_of(pod).get("containerStatuses") or ()
+        statuses = container_statuses(pod)
         last = next(
             ((s.get("lastState") or {}).get("terminated") for s in statuses if s["name"] == container["name"]), None
         )
@@ -425,9 +425,7 @@ def _for_slow_start(obj: Obj, workload: str, container: str) -> Obj:
         return obj
     containers = obj["spec"]["template"]["spec"]["containers"]
     if title_of(obj) == workload:
-        containers = [
-            c if c["name"] == container else {k: v for k, v in c.items() if k not in KILLING_PROBES} for c in containers
-        ]
+        containers = [c if c["name"] == container else without(c, *KILLING_PROBES) for c in containers]
     template = {"metadata": {"annotations": {READY_AFTER: "1s"}}, "spec": {"containers": containers}}
     return apply_merge_patch(obj, {"spec": {"template": template}})
 
@@ -646,7 +644,7 @@ def _seen(workload: AuditedWorkload) -> Finding | None:
 def _killed(pod: Obj, container: str) -> str:
     """The deletionTimestamp is the end of the grace period."""
     deadline = deleted_at(pod)
-    for status in status_of(pod).get("containerStatuses") or ():
+    for status in container_statuses(pod):
         state = field_at(status, "state", "terminated")
         ended, at = exit_of(state), instant(state.get("finishedAt"))
         is_killed = status["name"] == container and ended is not None and ended.code == 137 and ended.reason == "Error"

@@ -5,14 +5,13 @@ from contextlib import suppress
 
 from quorate.diagnose.alerts import playbook_for, target_of, targets_of_alerts
 from quorate.diagnose.case import Case
-from quorate.diagnose.diagnosing import diagnose_cluster, diagnose_dump, diagnose_world
+from quorate.diagnose.diagnosing import diagnose_cluster, diagnose_world
 from quorate.diagnose.diagnosis import Diagnosis, as_findings
 from quorate.diagnose.engine import diagnose_case
-from quorate.diagnose.from_input import DiagnosisReport, diagnose_input, request_of
+from quorate.diagnose.from_input import diagnose_input
 from quorate.diagnose.playbook import Playbook
 from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult
 from quorate.diagnose.storage import ATTACHMENTS
-from quorate.diagnose.target import parse_target
 from quorate.diagnose.telemetry import Alert, signs_of_alerts
 from quorate.model.target import Target, TargetError
 
@@ -22,7 +21,6 @@ __all__ = [
     "Alert",
     "Case",
     "Diagnosis",
-    "DiagnosisReport",
     "DiagnosisRequest",
     "DiagnosisResult",
     "Target",
@@ -30,13 +28,10 @@ __all__ = [
     "as_findings",
     "diagnose_case",
     "diagnose_cluster",
-    "diagnose_dump",
     "diagnose_input",
     "diagnose_world",
     "object_of",
-    "parse_target",
     "request_for",
-    "request_of",
 ]
 
 CLUSTER_SCOPED = ("Node", "PersistentVolume")

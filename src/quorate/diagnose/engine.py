@@ -4,7 +4,6 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.cluster.controllers import LEASES
 from quorate.diagnose.detection import findings_of
 from quorate.diagnose.diagnosis import Diagnosis, Verdict
 from quorate.diagnose.hypothesis import MIN_PROBLEM_CONFIDENCE, EvidenceItem, Hypothesis
@@ -22,6 +21,7 @@ from quorate.diagnose.symptoms import (
 )
 from quorate.diagnose.timeline import shorten, timeline_of
 from quorate.kube import Obj
+from quorate.kube.names import LEASES
 from quorate.kube.objects import field_at, name_of
 from quorate.model.events import instant
 from quorate.model.evidence import Evidence
@@ -43,8 +43,6 @@ def diagnose_case(case: Case, book: Playbook | None = None, books: Sequence[Play
     findings = _relevant(verdict, findings)
     if verdict == "problem":
         findings = _with_update(case, findings)
-    blast_radius = blast_radius_of(case)
-    findings = [replace(f, blast_radius=blast_radius) for f in findings]
     onset = onset_of(case, symptoms)
     if onset is None and verdict == "problem":
         onset = min((f.since for f in findings if f.since is not None and f.severity == "problem"), default=None)
@@ -64,7 +62,7 @@ def diagnose_case(case: Case, book: Playbook | None = None, books: Sequence[Play
         onset=onset,
         symptoms=tuple(symptoms),
         findings=tuple(findings),
-        blast_radius=blast_radius,
+        blast_radius=blast_radius_of(case),
         playbook=playbook_run,
         timeline=tuple(timeline),
         unread=(*(u.text() for u in case.evidence.unread), *(_missing_resources(case) if verdict != "healthy" else ())),

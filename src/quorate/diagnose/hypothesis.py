@@ -88,7 +88,6 @@ class Hypothesis:
     since: Instant | None = None
     severity: Severity = "problem"
     advice: Fix = field(default=Fix(""))
-    blast_radius: BlastRadius | None = None
     explained_by: str = ""
     """The id of another finding that explains this one; "" if there is none."""
     caused_by: ObjectRef | None = None

@@ -20,8 +20,6 @@ from quorate.kube.config import Field, Section, Text, Texts, document, listed
 from quorate.software import log_phrases
 from quorate.software.log_phrases import Phrase, has_phrases
 
-FOLDER = "quorate.diagnose.playbooks"
-
 
 @dataclass(frozen=True, slots=True)
 class Step:

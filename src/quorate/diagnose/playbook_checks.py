@@ -12,9 +12,10 @@ from quorate.diagnose.pods.images import failing_pulls
 from quorate.diagnose.pods.probes import probe_of
 from quorate.diagnose.storage import pending_claims, pods_waiting_for_volumes, waits_for_node
 from quorate.diagnose.symptoms import STAGE_WORDS, overdue, quorum_lost_at
+from quorate.kube.claims import reclaim_policy, volume_name
 from quorate.kube.clock import SECOND, Instant
 from quorate.kube.objects import field_at, finalizers_of, labels_of, name_of, status_of
-from quorate.kube.pod import condition, grace_period, is_ready, is_terminating, phase
+from quorate.kube.pod import condition, container_statuses, grace_period, is_ready, is_terminating, phase
 from quorate.kube.quantity import compare
 from quorate.kube.selectors import of_labels
 from quorate.kube.times import time_text
@@ -184,7 +185,7 @@ def _control_plane(case: Case) -> Observation:
     pods = case.evidence.list("pods", "kube-system")  # Managed clusters hide those of the controller manager.
     for pod in (p for p in pods if name_of(p).startswith(f"{MANAGER}-")):
         name, ready = name_of(pod), is_ready(pod)
-        restarts = [c for c in status_of(pod).get("containerStatuses") or () if c.get("restartCount")]
+        restarts = [c for c in container_statuses(pod) if c.get("restartCount")]
         restart_text = f", restarted {restarts[0]['restartCount']} times" if restarts else ""
         lines.append(f"{name}: {'ready' if ready else phase(pod) + ', not ready'}{restart_text}")
         if not ready or restarts:
@@ -585,10 +586,10 @@ def _volumes(case: Case) -> Observation:
     )
     lines, signals = [], []
     for claim in case.claims:
-        volume = case.volume_named(claim["spec"].get("volumeName") or "")
+        volume = case.volume_named(volume_name(claim))
         if volume is not None:
             where = volume_affinity_text(volume)
-            policy = volume["spec"].get("persistentVolumeReclaimPolicy")
+            policy = reclaim_policy(volume)
             modes = "/".join(volume["spec"].get("accessModes") or ())
             lines.append(f"{name_of(claim)}: {modes}, {policy}" + (f", pinned to {where}" if where else ""))
     for waiting_pod in pods_waiting_for_volumes(case):

@@ -6,8 +6,8 @@ from functools import cached_property
 
 from quorate.checks.finalizers import remaining_resources
 from quorate.diagnose.case import Case
-from quorate.diagnose.cluster.api_servers import API_SERVICES, api_service
-from quorate.diagnose.cluster.controllers import LEASES, WATCHED
+from quorate.diagnose.cluster.api_servers import api_service
+from quorate.diagnose.cluster.controllers import WATCHED
 from quorate.diagnose.detection import culprits_of
 from quorate.diagnose.network.calls import callers_of, calls_of, servers_of
 from quorate.diagnose.network.complaints import UNREACHABLE, complaint_about, complaints_of
@@ -19,7 +19,8 @@ from quorate.diagnose.symptoms import symptoms_of
 from quorate.diagnose.target import AmbiguousTargetError
 from quorate.diagnose.workload import CERTIFICATE_REQUESTS, KINDS
 from quorate.kube import Obj, api_resources
-from quorate.kube.api_resources import resource_of
+from quorate.kube.api_resources import API_SERVICES, resource_of
+from quorate.kube.names import LEASES
 from quorate.kube.network_policies import POLICIES
 from quorate.kube.objects import WORKLOADS, controller_of, labels_of, namespace_of, status_of, uid_of
 from quorate.kube.pod import claim_names, is_finished, is_ready, is_terminating

@@ -4,7 +4,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from quorate.diagnose.workload import claim_owner, pods_on, workload_of
 from quorate.kube import Obj
-from quorate.kube.objects import WORKLOADS, labels_of, name_of, namespace_of, spec_of, uid_of
+from quorate.kube.objects import WORKLOADS, created_at, labels_of, name_of, namespace_of, spec_of, uid_of
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.selectors import Selector, SelectorIndex, of_labels, selector
 from quorate.model.evidence import Evidence, remembered
@@ -83,7 +83,7 @@ def _next(evidence: Evidence, obj: Obj) -> Iterable[Obj]:
             return _present(evidence.get(resource, namespace, str(ref.get("name"))) if resource else None)
         case "CronJob":
             jobs = evidence.owned("jobs.batch", obj)
-            return sorted(jobs, key=lambda j: str(j["metadata"].get("creationTimestamp") or ""))[-1:]
+            return sorted(jobs, key=created_at)[-1:]
         case "Node":
             pods = pods_on(evidence, name_of(obj))
             named = [m for e in evidence.events_of(obj, "DisruptionBlocked") for m in _BUDGET.findall(e.message)]

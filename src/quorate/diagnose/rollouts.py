@@ -15,7 +15,7 @@ from quorate.diagnose.unfinished_change import unfinished_change
 from quorate.diagnose.workload import Revision
 from quorate.kube import Obj
 from quorate.kube.clock import HOUR, Instant
-from quorate.kube.objects import all_containers_in, containers_in, spec_of
+from quorate.kube.objects import all_containers_in, containers_in, metadata_of, spec_of, without
 from quorate.kube.patch.json_patch import apply_merge_patch
 from quorate.kube.times import human_duration
 from quorate.model.application import Decision
@@ -78,11 +78,11 @@ def template_of(kind: str, revision: Revision) -> Obj:
     """Return the pod template of a revision, as the workload would have it."""
     if kind == "Deployment":
         template = revision.obj["spec"].get("template") or {}
-        meta = template.get("metadata") or {}
-        labels = {k: v for k, v in (meta.get("labels") or {}).items() if k != "pod-template-hash"}
+        meta = metadata_of(template)
+        labels = without(meta.get("labels") or {}, "pod-template-hash")
         return {**template, "metadata": {**meta, "labels": labels}}
     found = spec_of(revision.obj.get("data") or {}).get("template") or {}
-    return {k: v for k, v in found.items() if k != "$patch"}
+    return without(found, "$patch")
 
 
 def newest(case: Case) -> Revision | None:
@@ -397,11 +397,11 @@ def _fields(spec: Obj) -> Iterator[tuple[str, str]]:
             yield f"the mount at {mount['mountPath']}{of}", f"volume {mount['name']}"
         for source in container.get("envFrom") or ():
             yield f"envFrom {_text(source)}{of}", "all of its keys"
-        rest = {k: v for k, v in container.items() if k not in ("name", "env", "volumeMounts", "envFrom")}
+        rest = without(container, "name", "env", "volumeMounts", "envFrom")
         yield from ((f"{path}{of}", text) for path, text in _leaves("", rest))
     for volume in spec.get("volumes") or ():
-        yield f"volume {volume['name']}", _text({k: v for k, v in volume.items() if k != "name"})
-    yield from _leaves("", {k: v for k, v in spec.items() if k not in ("containers", "initContainers", "volumes")})
+        yield f"volume {volume['name']}", _text(without(volume, "name"))
+    yield from _leaves("", without(spec, "containers", "initContainers", "volumes"))
 
 
 def _leaves(path: str, value: Any) -> Iterator[tuple[str, str]]:

@@ -190,7 +190,6 @@ def _merged(evidence: Evidence, diagnoses: Sequence[Diagnosis]) -> SharedCause:
         objects=(by.label,) if by is not None else tuple(o for o in first.objects if o in common),
         since=min((f.since for f in findings if f.since is not None), default=None),
         advice=safe(evidence, replace(first.advice, steps=tuple(commands), remedies=())),
-        blast_radius=None,
     )
     return SharedCause(shared.objects, shared, tuple(_dependent(evidence, d) for d in diagnoses))
 
@@ -217,7 +216,6 @@ def _shared(evidence: Evidence, objects: set[str], diagnoses: list[Diagnosis]) -
         objects=tuple(sorted(objects)),
         since=min((f.since for f in findings if f.since is not None), default=None),
         advice=replace(findings[0].advice, steps=tuple(commands), remedies=()),
-        blast_radius=None,
     )
     dependents = (_dependent(evidence, d) for d in sorted(diagnoses, key=urgency))
     return SharedCause(common.objects, common, tuple(dependents))

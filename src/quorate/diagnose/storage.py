@@ -3,10 +3,10 @@
 import re
 from dataclasses import dataclass
 
-from quorate.diagnose.case import Case, first_of
+from quorate.diagnose.case import Case
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.kube import Obj
-from quorate.kube.claims import has_class, storage_class_name, waits_for_consumer
+from quorate.kube.claims import has_class, storage_class_name, volume_name, waits_for_consumer
 from quorate.kube.clock import MINUTE, Instant
 from quorate.kube.objects import annotations_of, name_of, status_of
 from quorate.kube.pod import claim_names
@@ -15,6 +15,7 @@ from quorate.model.command import describe, get, grep, placeholder
 from quorate.model.events import Event, created_at, deleted_at
 from quorate.model.fix import Delete, Fix, ObjectRef, Patch, Step
 from quorate.model.pod_state import PodState
+from quorate.model.wording import some
 
 # PVCs that are not bound, with their storage classes and events.
 
@@ -44,7 +45,7 @@ class PendingClaim:
     @property
     def volume_name(self) -> str:
         """The volume that the PVC names, or "". Such a PVC binds to no other volume and is not provisioned."""
-        return str(self.obj["spec"].get("volumeName") or "")
+        return volume_name(self.obj)
 
     def newest_event(self, *reasons: str) -> Event | None:
         """Return the newest event with one of these reasons."""
@@ -91,7 +92,7 @@ def concerned_objects(case: Case, claims: list[PendingClaim]) -> list[str]:
 
 
 def list_names(claims: list[PendingClaim]) -> str:
-    return first_of([claim.name for claim in claims], 3)
+    return some([claim.name for claim in claims], 3)
 
 
 # Advice that gives another storage class to a PVC that was never bound. The field is immutable.

@@ -6,6 +6,7 @@ from quorate.diagnose.case import Case, clause, names
 from quorate.diagnose.hypothesis import BlastRadius
 from quorate.diagnose.target import workloads
 from quorate.diagnose.workload import ALONE
+from quorate.kube.claims import reclaim_policy, volume_name
 from quorate.kube.clock import MINUTE, Instant
 from quorate.kube.objects import WORKLOADS, has_condition, name_of, status_of
 from quorate.kube.pod import condition, grace_period, is_ready, is_terminating
@@ -274,8 +275,8 @@ def _claims_at_risk(case: Case) -> list[str]:
         if status_of(claim).get("phase") == "Lost":
             claims.append(f"{name} (its volume is gone)")
         elif is_terminating(claim):
-            volume = case.volume_named(claim["spec"].get("volumeName") or "")
-            policy = (volume or {"spec": {}})["spec"].get("persistentVolumeReclaimPolicy")
+            volume = case.volume_named(volume_name(claim))
+            policy = reclaim_policy(volume or {"spec": {}})
             is_retained = policy == "Retain"
             claims.append(
                 f"{name} (being "

@@ -13,7 +13,7 @@ from quorate.kube.objects import WORKLOADS, name_of, namespace_of, status_of, ui
 from quorate.kube.pod import is_terminating
 from quorate.kube.suggestions import nearest
 from quorate.model.evidence import Evidence, remembered
-from quorate.model.target import Target, TargetError, built_in_names, parse_kind, unknown_kind
+from quorate.model.target import Target, TargetError, built_in_names, unknown_kind
 
 
 class UnreadTargetError(TargetError):
@@ -27,18 +27,6 @@ class AmbiguousTargetError(TargetError):
         options = ", ".join(f"{c.label}{f' -n {c.namespace}' if c.namespace else ''}" for c in choices)
         super().__init__(f"several objects are named {name}: choose one ({options})")
         self.name, self.choices = name, choices
-
-
-def parse_target(words: Iterable[str], namespace: str | None = None) -> Target | None:
-    """Parse "statefulset/kafka", "statefulset", "kafka" or only "kafka"; None for no words. Raises TargetError."""
-    parts = [p for word in words for p in word.split("/", 1) if p]
-    if not parts:
-        return None
-    if len(parts) == 1:
-        return Target("", parts[0], namespace)
-    if len(parts) != 2:
-        raise TargetError(f"say what to diagnose as KIND/NAME, e.g. statefulset/kafka, not {' '.join(parts)!r}")
-    return Target(parse_kind(parts[0]), parts[1], namespace)
 
 
 def resolve(evidence: Evidence, target: Target) -> list[Obj]:

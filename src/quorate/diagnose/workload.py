@@ -9,8 +9,10 @@ from quorate.kube.objects import (
     annotations_of,
     containers_in,
     controller_of,
+    created_at,
     has_condition,
     labels_of,
+    metadata_of,
     name_of,
     namespace_of,
     spec_of,
@@ -19,6 +21,7 @@ from quorate.kube.objects import (
 )
 from quorate.kube.pod import is_finished, is_terminating
 from quorate.kube.selectors import selector
+from quorate.kube.stateful_sets import claim_templates
 from quorate.model.evidence import Evidence, remembered
 
 ROLLED_OUT = ("Deployment", "StatefulSet", "DaemonSet")
@@ -137,7 +140,7 @@ def _by_name(evidence: Evidence, deployment: Obj) -> list[Obj]:
 
 def made_from(pod: Obj, template: Obj) -> bool:
     """Whether a pod matches this template in the fields that admission does not usually change."""
-    meta, template_meta = pod["metadata"], template.get("metadata") or {}
+    meta, template_meta = pod["metadata"], metadata_of(template)
     for field in ("labels", "annotations"):
         present = meta.get(field) or {}
         if any(present.get(k) != v for k, v in (template_meta.get(field) or {}).items()):
@@ -169,11 +172,11 @@ def desired_pods(obj: Obj) -> int:
 
 def has_succeeded_since(evidence: Evidence, job: Obj) -> bool:
     """Whether the Job is a failed run of a CronJob, and a later run has succeeded: then its failure no longer matters."""
-    ref, created = controller_of(job), str(job["metadata"].get("creationTimestamp") or "")
+    ref, created = controller_of(job), created_at(job)
     if ref is None or ref.get("kind") != "CronJob":
         return False
     runs = evidence.objects.indexed("jobs.batch", "owner", str(ref.get("uid")))
-    later = [r for r in runs if str(r["metadata"].get("creationTimestamp") or "") > created]
+    later = [r for r in runs if created_at(r) > created]
     return any(status_of(r).get("completionTime") for r in later)
 
 
@@ -209,7 +212,7 @@ def claim_owner(evidence: Evidence, claim: Obj) -> Obj:
     for pod in evidence.objects.indexed("pods", "claim", f"{meta.get('namespace', '')}/{meta['name']}"):
         return workload_of(evidence, pod)
     for stateful_set in evidence.list("statefulsets.apps", meta.get("namespace", "")):
-        for template in stateful_set["spec"].get("volumeClaimTemplates") or ():
+        for template in claim_templates(stateful_set):
             prefix = f"{name_of(template)}-{name_of(stateful_set)}-"
             if meta["name"].startswith(prefix) and meta["name"][len(prefix) :].isdecimal():
                 return stateful_set

@@ -7,7 +7,8 @@ from quorate.kube import Obj
 from quorate.kube.api_resources import by_kind
 from quorate.kube.claims import BIND_COMPLETED, BOUND_BY_CONTROLLER, PROVISIONED_BY, SELECTED_NODE
 from quorate.kube.names import SERVER_FIELDS
-from quorate.kube.objects import metadata_of
+from quorate.kube.objects import metadata_of, without
+from quorate.kube.stateful_sets import claim_templates
 from quorate.model.evidence import without_empty_spec
 from quorate.model.manifests import Manifest, name_of
 from quorate.model.workload import namespace_of
@@ -78,7 +79,7 @@ def _claim_prefixes(obj: Obj) -> list[tuple[str, str]]:
     """(namespace, name without the ordinal) of the PVCs that a StatefulSet creates from its templates."""
     if obj.get("kind") != "StatefulSet" or not isinstance(obj.get("spec"), dict):
         return []
-    templates = obj["spec"].get("volumeClaimTemplates") or ()
+    templates = claim_templates(obj)
     names = [metadata_of(t).get("name") for t in templates if isinstance(t, dict)]
     return [(namespace_of(obj), f"{name}-{name_of(obj)}-") for name in names]
 
@@ -93,7 +94,7 @@ def _is_template_claim(obj: Obj, claim_prefixes: set[tuple[str, str]]) -> bool:
 def without_server_fields(obj: Obj) -> Obj:
     """Return a live object as a manifest: without its status, its owners, and what was allocated or bound for it."""
     meta = _without(obj["metadata"], *SERVER_FIELDS, "finalizers", "ownerReferences")
-    out = {k: v for k, v in {**without_empty_spec(obj), "metadata": meta}.items() if k != "status"}
+    out = without({**without_empty_spec(obj), "metadata": meta}, "status")
     spec = obj.get("spec")
     if not isinstance(spec, dict):
         return out

@@ -4,6 +4,7 @@ from collections.abc import Callable, Sequence
 
 from quorate.kube import Obj
 from quorate.kube.caches import by_identity
+from quorate.kube.claims import affinity_expressions
 from quorate.kube.clock import Instant
 from quorate.kube.names import HOSTNAME, ZONE
 from quorate.kube.objects import annotations_of, controller_of, field_at, has_condition, labels_of, name_of, uid_of
@@ -50,8 +51,7 @@ def zone_of(node: Obj | None) -> str:
 
 def hosts_of_volume(volume: Obj) -> list[str]:
     """Return the host names of the nodes to which a PersistentVolume is limited; [] if it is not limited to nodes."""
-    terms = field_at(volume, "spec", "nodeAffinity", "required").get("nodeSelectorTerms") or ()
-    expressions = (e for term in terms for e in term.get("matchExpressions") or ())
+    expressions = affinity_expressions(volume)
     return [host for e in expressions if (e["key"], e["operator"]) == (HOSTNAME, "In") for host in e["values"]]
 
 

@@ -21,7 +21,7 @@ from quorate.drills.live_objects import to_manifests
 from quorate.drills.requirements import OLD_ZONE, ClusterRequirements, cluster_requirements
 from quorate.kube.claims import CSI_DRIVERS, DEFAULT_CLASS
 from quorate.kube.names import HOSTNAME, ZONE
-from quorate.kube.objects import name_of
+from quorate.kube.objects import name_of, non_null
 from quorate.model.manifests import Manifest, as_delivered, latest
 from quorate.model.operators.equivalent_sets import as_operated, with_equivalent_sets
 from quorate.model.operators.translation import Translation, in_place_of_resources, translate
@@ -99,7 +99,7 @@ class WorldFactory:
         for node in list(world.reader.list("nodes")):
             name, number = name_of(node), int(name_of(node).rpartition("-")[2])
             kinds = self.requirements.node_kinds or ({},)
-            labels = {k: v for k, v in kinds[number // self.zones % len(kinds)].items() if v is not None}
+            labels = non_null(kinds[number // self.zones % len(kinds)])
             labels |= {
                 key: node["metadata"]["labels"][ZONE] if key == OLD_ZONE else name
                 for key in self.requirements.topologies

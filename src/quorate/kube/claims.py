@@ -92,8 +92,23 @@ def requested_storage(claim: Obj) -> str:
     return str(field_at(claim["spec"], "resources", "requests").get("storage") or "0")
 
 
+def volume_name(claim: Obj) -> str:
+    """Return the name of its PersistentVolume; "" while it has none."""
+    return claim["spec"].get("volumeName") or ""
+
+
 def capacity(volume: Obj) -> str:
     return str((volume["spec"].get("capacity") or {}).get("storage") or "0")
+
+
+def affinity_expressions(volume: Obj) -> list[Obj]:
+    """Return the matchExpressions of all terms of its node affinity."""
+    terms = field_at(volume, "spec", "nodeAffinity", "required").get("nodeSelectorTerms") or ()
+    return [expression for term in terms for expression in term.get("matchExpressions") or ()]
+
+
+def reclaim_policy(volume: Obj) -> str | None:
+    return volume["spec"].get("persistentVolumeReclaimPolicy")
 
 
 def access_modes_match(claim: Obj, volume: Obj) -> bool:

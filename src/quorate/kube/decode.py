@@ -551,7 +551,7 @@ def decode(resource: APIResource, body: Any, old: Obj | None = None) -> Decoded:
     try:
         obj, unknown = decode_type(type_named(resource.type), body, old)
     except DecodeError as error:
-        raise DecodeError(_prefix(resource) + str(error), error.restoring) from None
+        raise DecodeError(cannot_handle(resource) + str(error), error.restoring) from None
     if obj.get("kind") != resource.kind or obj.get("apiVersion") != resource.api_version:
         obj = {**obj, "apiVersion": resource.api_version, "kind": resource.kind}
     return Decoded(obj, unknown)
@@ -559,11 +559,14 @@ def decode(resource: APIResource, body: Any, old: Obj | None = None) -> Decoded:
 
 def _custom(resource: APIResource, body: Any) -> Decoded:
     if not isinstance(body, dict):
-        raise DecodeError(f"{_prefix(resource)}json: cannot unmarshal into Go value of type map[string]interface {{}}")
+        raise DecodeError(
+            f"{cannot_handle(resource)}json: cannot unmarshal into Go value of type map[string]interface {{}}"
+        )
     return Decoded(body)
 
 
-def _prefix(resource: APIResource) -> str:
+def cannot_handle(resource: APIResource) -> str:
+    """Return the beginning of the error for a body that cannot be decoded."""
     return f'{resource.kind} in version "{resource.version}" cannot be handled as a {resource.kind}: '
 
 

@@ -29,7 +29,7 @@ def namespace_of(obj: Obj) -> str:
 def key_of(obj: Obj) -> tuple[str, str]:
     """(namespace, name); the namespace of a cluster-scoped object is ""."""
     meta = obj["metadata"]
-    return meta.get("namespace", ""), meta["name"]
+    return meta.get("namespace") or "", meta["name"]
 
 
 def key_text(obj: Obj) -> str:
@@ -114,6 +114,10 @@ def field_at(obj: Obj | None, *path: str) -> Obj:
 
 def without(mapping: Mapping[str, Any], *keys: str) -> Obj:
     return {key: value for key, value in mapping.items() if key not in keys}
+
+
+def non_null(mapping: Mapping[str, Any]) -> Obj:
+    return {key: value for key, value in mapping.items() if value is not None}
 
 
 def non_empty(**fields: Any) -> Obj:

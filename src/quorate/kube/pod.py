@@ -29,6 +29,7 @@ def phase(pod: Obj) -> str:
 
 
 def node_of(pod: Obj) -> str:
+    """Return the pod's node; "" while it has none."""
     return pod["spec"].get("nodeName") or ""
 
 
@@ -45,11 +46,6 @@ def is_finished(pod: Obj) -> bool:
 
 def is_active(pod: Obj) -> bool:
     return not is_finished(pod) and not is_terminating(pod)
-
-
-def node_name_of(pod: Obj) -> str:
-    """Return the pod's node; "" while it has none."""
-    return pod["spec"].get("nodeName") or ""
 
 
 def container_statuses(pod: Obj) -> list[Obj]:

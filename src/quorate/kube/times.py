@@ -74,6 +74,10 @@ def optional_time(text: str | None) -> Instant | None:
         return None
 
 
+def optional_time_text(instant: Instant | None) -> str | None:
+    return None if instant is None else time_text(instant)
+
+
 def duration_text(duration: Duration) -> str:
     """Go's notation: "1m30s", "5m0s", "300ms", "0s"."""
     if duration == 0:

@@ -3,15 +3,14 @@
 from quorate.errors import UsageError
 from quorate.inputs.given import Input
 from quorate.kube import Obj
-from quorate.kube.objects import name_of, namespace_of
+from quorate.kube.objects import all_containers_in, name_of, namespace_of, without
 from quorate.kube.times import time_text
 from quorate.model.evidence import Evidence, is_namespaced, without_empty_spec
+from quorate.model.external_owners import LAST_APPLIED
 from quorate.model.target import TargetError, unknown_kind
 from quorate.report.data import yaml_text
 from quorate.sources.cluster.client import LOG_LINES
 from quorate.sources.cluster.connection import RequestError
-
-LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
 
 
 def find(given: Input) -> Obj:
@@ -33,9 +32,9 @@ def find(given: Input) -> Obj:
 
 def manifest(obj: Obj) -> str:
     """Return it as YAML, without the fields that repeat it or hold encoded data, in which no secret would be recognised."""
-    meta = {key: value for key, value in obj["metadata"].items() if key != "managedFields"}
+    meta = without(obj["metadata"], "managedFields")
     if annotations := meta.get("annotations"):
-        meta["annotations"] = {key: value for key, value in annotations.items() if key != LAST_APPLIED}
+        meta["annotations"] = without(annotations, LAST_APPLIED)
     shown = without_empty_spec({**obj, "metadata": meta})
     is_release = obj["kind"] == "ConfigMap" and (meta.get("labels") or {}).get("owner") == "helm"
     for field in shown.keys() & ({"binaryData", "data"} if is_release else {"binaryData"}):
@@ -58,7 +57,7 @@ def logs(given: Input, pod: Obj, previous: bool) -> str:
     if pod["kind"] != "Pod":
         raise UsageError(f"only pods have logs: give one of the pods of {given.targets[0].label}")
     lines = []
-    for container in (*(pod["spec"].get("initContainers") or ()), *(pod["spec"].get("containers") or ())):
+    for container in all_containers_in(pod["spec"]):
         lines.append(f"==> container {container['name']}, up to the last {LOG_LINES} lines <==")
         try:
             log = given.cluster.log(namespace_of(pod), name_of(pod), container["name"], previous)

@@ -19,6 +19,7 @@ from mcp.server.stdio import stdio_server
 from mcp import MCPError, types
 from quorate.errors import QuorateError, UsageError
 from quorate.inputs.given import Input
+from quorate.kube.objects import without
 from quorate.mcp.limits import describe
 from quorate.mcp.tools import TOOLS, Call
 from quorate.mcp.worker import Message
@@ -116,7 +117,7 @@ def _definition(name: str, tool: type[Call]) -> types.Tool:
     return types.Tool(
         name=name,
         description=inspect.getdoc(tool),
-        input_schema={key: value for key, value in schema.items() if key not in ("title", "description")},
+        input_schema=without(schema, "title", "description"),
         annotations=types.ToolAnnotations(read_only_hint=True, destructive_hint=False, idempotent_hint=True),
     )
 

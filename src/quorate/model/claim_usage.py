@@ -6,7 +6,7 @@ from quorate.kube import Obj, quantity
 from quorate.kube.claims import annotation, requested_storage
 from quorate.kube.clock import Instant
 from quorate.kube.indexer import key_of
-from quorate.kube.objects import controller_of, field_at, labels_of, name_of, uid_of
+from quorate.kube.objects import controller_of, field_at, label_of, labels_of, name_of, uid_of
 from quorate.kube.pod import claim_names, condition, is_finished
 from quorate.kube.stateful_sets import CLAIMS, PODS, STATEFULSETS, claim_name, ordinals, parse_pod_name, pod_name
 from quorate.kube.volume_snapshots import SNAPSHOTS, is_ready, source_claim, status_of
@@ -75,7 +75,7 @@ def claims_of(seen: Evidence, only: str | None = None) -> list[Claim]:
     pods: dict[Key, list[str]] = {}
     for pod in seen.list(PODS, only):
         for name in () if is_finished(pod) else claim_names(pod):
-            pods.setdefault((key_of(pod)[0], name), []).append(_label(pod))
+            pods.setdefault((key_of(pod)[0], name), []).append(label_of(pod))
     workloads: dict[Key, list[Obj]] = {}
     for workload in (w for resource in WORKLOADS for w in seen.list(resource, only)):
         for name in claim_names(_pod_of(workload)):
@@ -103,7 +103,7 @@ def claims_of(seen: Evidence, only: str | None = None) -> list[Claim]:
         owner, idle, set_name, since = "", "", "", None
         if needing:
             workload, idle, since = min(needing, key=lambda need: NEEDS.index(need[1]))
-            owner, set_name = _label(workload), name_of(workload) if workload is of_set else ""
+            owner, set_name = label_of(workload), name_of(workload) if workload is of_set else ""
             users = users or ([] if idle else [owner])
         elif controller is not None:
             owner = f"{controller['kind']}/{controller['name']}"
@@ -139,10 +139,6 @@ def released_volumes(seen: Evidence, namespace: str) -> list[Obj]:
         if status_of(v).get("phase") == "Released"
         and namespace in ("", (v["spec"].get("claimRef") or {}).get("namespace"))
     ]
-
-
-def _label(obj: Obj) -> str:
-    return f"{obj['kind']}/{name_of(obj)}"
 
 
 def _pod_of(workload: Obj) -> Obj:

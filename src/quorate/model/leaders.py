@@ -7,13 +7,13 @@ from itertools import chain
 
 from quorate.kube import Obj
 from quorate.kube.clock import SECOND, Instant
+from quorate.kube.names import LEASES
 from quorate.kube.objects import annotations_of, labels_of, name_of, spec_of
 from quorate.model.events import instant
 from quorate.software.entry import Catalogue, catalogue, per_catalogue
 
 LEADING = ("primary", "master", "leader", "standby_leader", "standby-leader")
 """Values of the leader's "role" or "spilo-role" label in Patroni, Spilo, KubeDB and Redis operators."""
-LEASES = "leases.coordination.k8s.io"
 
 
 @dataclass(frozen=True, slots=True)

@@ -49,3 +49,9 @@ def ordinal_of(pod: str) -> int | None:
 def workload_id(kind: str, namespace: str, name: str) -> str:
     """Return "prod/db" for a StatefulSet, else e.g. "prod/Deployment/wiki"."""
     return f"{namespace}/{name}" if kind == "StatefulSet" else f"{namespace}/{kind}/{name}"
+
+
+def parts_of(id: str) -> tuple[str, str, str]:
+    """Return (kind, namespace, name) of a `workload_id`."""
+    namespace, *kind, name = id.split("/")
+    return kind[0] if kind else "StatefulSet", namespace, name

@@ -99,7 +99,6 @@ class Member:
 
     name: str
     workload: Workload
-    ordinal: int
     arbiter: bool = False
     votes: bool = True
 
@@ -123,7 +122,7 @@ def members_of(workloads: Sequence[Workload]) -> tuple[Member, ...]:
         if not w.has_role(w.recognised.software.members.no_vote_if) and (w.watches or not others_decide)
     ]
     roles = [(w, has_data and w.is_arbiter, w in voting or not voting) for w in workloads]
-    return tuple(Member(w.pod_name(o), w, o, arbiter, votes) for w, arbiter, votes in roles for o in w.ordinals)
+    return tuple(Member(w.pod_name(o), w, arbiter, votes) for w, arbiter, votes in roles for o in w.ordinals)
 
 
 def members_needed(workload: Workload, members: int) -> int:

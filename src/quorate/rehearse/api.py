@@ -11,7 +11,7 @@ from quorate.drills.errors import RehearsalError
 from quorate.drills.preparation import PreparedManifests, prepare
 from quorate.drills.trial import NO_RECORDING, Recording
 from quorate.errors import UsageError
-from quorate.inputs.given import Input, only_environment
+from quorate.inputs.given import Input, Progress, only_environment
 from quorate.model.command import Command
 from quorate.model.evidence import Evidence
 from quorate.model.manifests import Manifest, latest
@@ -29,14 +29,13 @@ from quorate.rehearse.what_if.effects import what_if
 from quorate.rehearse.what_if.process import WhatIfProcess
 from quorate.rehearse.what_if.reading import WHAT_IF_RESOURCES, read_state
 from quorate.rehearse.what_if.report import what_if_formats
-from quorate.rehearse.what_if.scenario import ACTIONS, Effect, Event, Scenario, WhatIfError, WhatIfResult, scenario_of
+from quorate.rehearse.what_if.scenario import ACTIONS, Event, Scenario, WhatIfError, WhatIfResult, scenario_of
 from quorate.system.workers import workers
 
 __all__ = [
     "FAIL_ON",
     "WHAT_IF_RESOURCES",
     "Choice",
-    "Effect",
     "Event",
     "Rehearsal",
     "RehearsalOptions",
@@ -59,9 +58,6 @@ __all__ = [
     "what_if_input",
     "with_variant",
 ]
-
-
-Progress = Callable[[str], None]
 
 
 def rehearse_input(

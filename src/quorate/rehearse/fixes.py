@@ -27,7 +27,7 @@ from quorate.kube import Obj
 from quorate.kube.budgets import LIMITS, allowed_evictions
 from quorate.kube.clock import SECOND
 from quorate.kube.names import HOSTNAME, ZONE, full_name
-from quorate.kube.objects import name_of
+from quorate.kube.objects import containers_in, name_of
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.selectors import matches
 from quorate.model.application import Application, applications_of, who_must_serve
@@ -522,7 +522,7 @@ def _data_directory(image: str) -> tuple[str, int]:
 
 def _with_data(pod_spec: Obj, volumes: Sequence[str]) -> list[str]:
     """Return the volumes at paths that look like data; if there are none, those that are not clearly temporary."""
-    mounts = [m for c in pod_spec.get("containers") or () for m in c.get("volumeMounts") or ()]
+    mounts = [m for c in containers_in(pod_spec) for m in c.get("volumeMounts") or ()]
     paths = {v: [m["mountPath"] for m in mounts if m.get("name") == v] for v in volumes}
     lasting = [v for v in volumes if any(not TEMPORARY.search(path) for path in paths[v])]
     return [v for v in lasting if any(DATA.search(path) for path in paths[v])] or lasting

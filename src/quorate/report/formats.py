@@ -116,7 +116,6 @@ def file_formats(files: Mapping[str, str], warnings: Sequence[str] = (), text: s
 
     return Formats(
         kind="GeneratedFiles",
-        exit_code=0,
         data=lambda: {"files": [{"name": name, "content": content} for name, content in files.items()]},
         document=document,
         warnings=warnings,

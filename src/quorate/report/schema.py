@@ -10,6 +10,7 @@ from pathlib import Path
 from typing import Any
 
 from quorate.kube import Obj, go_yaml
+from quorate.kube.objects import without
 
 FOLDER = Path(__file__).with_name("schemas")
 
@@ -48,7 +49,7 @@ def _read(name: str) -> Any:
 
 
 def _expanded(short: Obj, strict: bool) -> Obj:
-    full = {key: value for key, value in short.items() if key not in ("optional", "nullable", "ref")}
+    full = without(short, "optional", "nullable", "ref")
     for key in ("items", "additionalProperties"):
         if isinstance(short.get(key), dict):
             full |= {"type": "array" if key == "items" else "object", key: _expanded(short[key], strict)}

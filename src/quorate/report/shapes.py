@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from quorate.kube.times import time_text
+from quorate.kube.times import optional_time_text
 from quorate.model.finding import Finding, Observed, Proof, Simulated
 from quorate.model.fix import Fix, ObjectRef
 from quorate.model.kubectl import shell_lines
@@ -28,7 +28,7 @@ def finding_data(finding: Finding) -> Data:
         "field": finding.field,
         "place": shown_place(finding.place),
         "environments": list(finding.environments),
-        "since": None if finding.since is None else time_text(finding.since),
+        "since": optional_time_text(finding.since),
         "message": finding.message,
         "evidence": list(finding.evidence),
         "proof": proof_data(finding.proof),

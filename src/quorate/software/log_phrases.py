@@ -27,7 +27,6 @@ from quorate.kube.config import Field, Section, Text, Texts, document, listed, s
 from quorate.kube.regexes import lazy_regex
 from quorate.software.literals import Alternatives, alternatives_of, literals_of, may_match
 
-FOLDER = "quorate.software.logs"
 LOGS = Path(__file__).with_name("logs")
 GENERAL = "any program"
 

@@ -60,9 +60,9 @@ class DaskCluster:
 
     def __call__(self, call: Callable[[T], R], tasks: Sequence[T], /) -> Iterator[R]:
         """Like `map`. Raises WorkerError."""
-        return in_order(self.as_completed(call, tasks))
+        return in_order(self._as_completed(call, tasks))
 
-    def as_completed(self, call: Callable[[T], R], tasks: Sequence[T]) -> Iterator[tuple[int, R]]:
+    def _as_completed(self, call: Callable[[T], R], tasks: Sequence[T]) -> Iterator[tuple[int, R]]:
         """Yield (position of the task, its result) as soon as each is done. Raises WorkerError."""
         from asyncio import CancelledError
 

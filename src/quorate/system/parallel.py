@@ -84,21 +84,7 @@ class ParallelMap:
 
     def __call__(self, call: Callable[[T], R], tasks: Sequence[T], /) -> Iterable[R]:
         """Raises WorkerError, and what `call` raises."""
-        return self._in_order(call, tasks) if self._needs_workers(tasks) else map(call, tasks)
-
-    def as_completed(self, call: Callable[[T], R], tasks: Sequence[T]) -> Iterator[tuple[int, R]]:
-        """Yield (position of the task, its result) as soon as each is done. Raises WorkerError, and what `call` raises."""
-        if not self._needs_workers(tasks):
-            yield from enumerate(map(call, tasks))
-            return
-        with contextlib.closing(self._run(call, tasks)) as completed:
-            for position, result, error in completed:
-                if error is not None:
-                    raise error
-                yield position, result
-
-    def _needs_workers(self, tasks: Sequence[T]) -> bool:
-        return self._jobs > 1 and len(tasks) > 1
+        return self._in_order(call, tasks) if self._jobs > 1 and len(tasks) > 1 else map(call, tasks)
 
     def _in_order(self, call: Callable[[T], R], tasks: Sequence[T]) -> Iterator[R]:
         with contextlib.closing(self._run(call, tasks)) as completed:

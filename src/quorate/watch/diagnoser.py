@@ -11,9 +11,9 @@ from itertools import islice
 from quorate.diagnose.api import Diagnosis, DiagnosisRequest, DiagnosisResult, Target, TargetError, diagnose_cluster
 from quorate.kube import Obj
 from quorate.kube.clock import Instant
+from quorate.kube.names import LEASES
 from quorate.kube.objects import name_of
 from quorate.model.events import about_of
-from quorate.model.leaders import LEASES
 from quorate.model.workload import RESOURCES
 from quorate.sources.cluster.client import MAX_REQUESTS, ClusterClient, Lines
 from quorate.sources.cluster.connection import ClusterError, RequestError

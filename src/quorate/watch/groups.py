@@ -12,19 +12,19 @@ from quorate.kube.indexer import Indexer
 from quorate.kube.names import ZONE
 from quorate.kube.objects import (
     controller_of,
-    field_at,
     finalizers_of,
     has_condition,
     labels_of,
     name_of,
+    resources_of,
     spec_of,
     status_of,
 )
 from quorate.kube.pod import condition, container_statuses, is_finished, is_ready, is_terminating, phase
 from quorate.kube.stateful_sets import ordinals, partition_of
 from quorate.model.application import Application
-from quorate.model.events import instant
-from quorate.model.pod_owner import ordinal_of, owner_of, workload_id
+from quorate.model.events import deleted_at
+from quorate.model.pod_owner import ordinal_of, owner_of, parts_of, workload_id
 from quorate.model.replication import members_needed
 from quorate.model.workload import RESOURCES, claims_of
 from quorate.monitoring.slo.objective import Needs
@@ -89,12 +89,6 @@ def _runs(pod: Obj) -> bool:
     return is_running and not is_terminating(pod)
 
 
-def parts_of(id: str) -> tuple[str, str, str]:
-    """Return (kind, namespace, name)."""
-    namespace, *kind, name = id.split("/")
-    return kind[0] if kind else "StatefulSet", namespace, name
-
-
 def workloads_of_pod(pod: Obj) -> Iterable[str]:
     """Return the id of its workload, if it has one. It is the function of the index `INDEX`."""
     meta, owner = pod["metadata"], owner_of(pod)
@@ -155,7 +149,7 @@ def _may_be_removed(pod: Obj, is_present: bool, now: Instant) -> bool:
     """Whether it was deleted as an operator does that: not evicted, and not stuck."""
     if has_condition(pod, "DisruptionTarget"):
         return False
-    deadline = instant(pod["metadata"].get("deletionTimestamp"))
+    deadline = deleted_at(pod)
     return not is_present or (deadline is not None and now < deadline + MINUTE)
 
 
@@ -243,6 +237,6 @@ def _volume(objects: Indexer, group: Group, name: str) -> Volume:
     if claim is None:
         return Volume(name, "Missing")
     status = status_of(claim)
-    sizes = status.get("capacity") or field_at(claim["spec"], "resources", "requests")
+    sizes = status.get("capacity") or resources_of(claim["spec"], "requests")
     state = "Terminating" if is_terminating(claim) else status.get("phase") or "Pending"
     return Volume(name, state, str(sizes.get("storage", "")))

@@ -13,18 +13,18 @@ from quorate.kube.budgets import BUDGETS, Budget
 from quorate.kube.claims import CLAIMS, VOLUME_ATTACHMENTS, by_volume
 from quorate.kube.clock import Duration, Instant
 from quorate.kube.indexer import Indexer, key_of
-from quorate.kube.objects import labels_of, name_of, namespace_of
+from quorate.kube.objects import labels_of, name_of
 from quorate.kube.pod import condition, is_ready, is_terminating
 from quorate.kube.selectors import SelectorIndex, selector
 from quorate.kube.stateful_sets import RECORD_LABEL, RECORD_PREFIX
 from quorate.kube.times import human_duration
-from quorate.model.events import instant
+from quorate.model.events import created_at, deleted_at
 from quorate.model.parts import Part, parts_in
-from quorate.model.pod_owner import workload_id
+from quorate.model.pod_owner import parts_of, workload_id
 from quorate.model.workload import RESOURCES as OWNERS
 from quorate.monitoring.slo.objective import DEFAULT_PERIOD, LONGEST, Objective
 from quorate.watch import groups
-from quorate.watch.groups import DEPLOYMENTS, SETS, Group, node_of, parts_of, workloads_of_pod
+from quorate.watch.groups import DEPLOYMENTS, SETS, Group, node_of, workloads_of_pod
 from quorate.watch.node_failures import BY_ZONE, zones_of
 from quorate.watch.service import Outage, Outages, Service, ready_changed_at
 from quorate.watch.state import Alert, DisruptionBudget, Entry, Node, Workload
@@ -176,7 +176,7 @@ class Monitor:
         pod = new or old
         assert pod is not None
         was_ready, ready = old is not None and is_ready(old), new is not None and is_ready(new)
-        stamp = ready_changed_at(pod) if new is not None else instant(pod["metadata"].get("deletionTimestamp"))
+        stamp = ready_changed_at(pod) if new is not None else deleted_at(pod)
         at = max(since, min(now, stamp or now))  # The clock of a node may be wrong.
         for id in {*(workloads_of_pod(old) if old else ()), *workloads_of_pod(pod)}:
             self._step.touched.add(id)
@@ -214,7 +214,7 @@ class Monitor:
     def _concerned(self, resource: str, old: Obj | None, new: Obj | None, now: Instant) -> Iterator[str]:
         obj = new or old
         assert obj is not None
-        namespace, name = namespace_of(obj), name_of(obj)
+        namespace, name = key_of(obj)
         if resource in (SETS, DEPLOYMENTS):
             yield workload_id("StatefulSet" if resource == SETS else "Deployment", namespace, name)
         elif resource == "nodes" and (old is None or new is None or node_of(old) != node_of(new)):
@@ -320,9 +320,7 @@ class Monitor:
             if (kind := self._change_of(id)) and (
                 record := self.objects.get("configmaps", group.namespace, RECORD_PREFIX + group.name)
             ):
-                tracker.service.plan(
-                    f"quorate {kind} in progress", instant(record["metadata"].get("creationTimestamp")) or 0
-                )
+                tracker.service.plan(f"quorate {kind} in progress", created_at(record) or 0)
         self._observe(tracker, group, now, since)
         service = tracker.service
         all_serving = service.short_since is None and not any(map(is_terminating, group.pods))

@@ -4,10 +4,11 @@ from collections.abc import Iterator, Sequence
 
 from quorate.kube import Obj
 from quorate.kube.clock import SECOND, Instant
-from quorate.kube.times import human_duration, time_text
+from quorate.kube.times import human_duration, optional_time_text, time_text
 from quorate.model.finding import Finding
 from quorate.model.fix import ObjectRef
 from quorate.model.kubectl import shell_lines
+from quorate.model.pod_owner import parts_of
 from quorate.model.wording import plural
 from quorate.report.document import (
     Block,
@@ -25,7 +26,6 @@ from quorate.report.document import (
 )
 from quorate.report.formats import Formats
 from quorate.report.shapes import finding_data
-from quorate.watch.groups import parts_of
 from quorate.watch.state import Cluster, Entry, NodeFailure, Workload, impact, split_diagnose, worst_first
 
 WRONG = ("down", "problem", "degraded")
@@ -79,7 +79,7 @@ def state_formats(cluster: Cluster, workloads: Sequence[Workload]) -> Formats:
             "cluster": cluster.name,
             "origin": cluster.origin,
             "at": time_text(cluster.now),
-            "staleSince": _time(cluster.stale_since),
+            "staleSince": optional_time_text(cluster.stale_since),
             "summary": summary(cluster, workloads),
             "incidents": [_incident_data(incident) for incident in found],
             "workloads": [_workload_data(workload) for workload in workloads],
@@ -153,10 +153,6 @@ def _row(workload: Workload) -> tuple[Text, ...]:
 # The JSON of schemas/WatchReport.yaml. Notifications share some of it.
 
 
-def _time(at: Instant | None) -> str | None:
-    return None if at is None else time_text(at)
-
-
 def failure_data(failure: NodeFailure | None) -> Obj | None:
     return {"nodes": [*failure.nodes], "zone": failure.zone, "since": time_text(failure.since)} if failure else None
 
@@ -174,7 +170,7 @@ def readiness_data(workload: Workload) -> Obj:
 def _incident_data(incident: Sequence[Workload]) -> Obj:
     return {
         "title": title(incident),
-        "since": _time(_since(incident)),
+        "since": optional_time_text(_since(incident)),
         "nodeFailure": failure_data(NodeFailure.of(incident)),
         "workloads": [workload.ref.data for workload in incident],
     }
@@ -211,7 +207,7 @@ def _workload_data(workload: Workload) -> Obj:
     return {
         **readiness_data(workload),
         "software": workload.software,
-        "since": _time(workload.since),
+        "since": optional_time_text(workload.since),
         "plannedChange": workload.planned,
         "updateRevision": workload.revisions.update,
         "pods": pods,

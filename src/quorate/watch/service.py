@@ -6,7 +6,7 @@ from dataclasses import dataclass, field, replace
 from quorate.kube import Obj
 from quorate.kube.clock import HOUR, MINUTE, SECOND, Duration, Instant
 from quorate.kube.pod import condition, is_ready
-from quorate.model.events import instant
+from quorate.model.events import created_at, instant
 from quorate.model.replication import majority
 from quorate.monitoring.slo.objective import Objective
 from quorate.watch.groups import Group
@@ -113,7 +113,7 @@ LATE = 30 * SECOND
 def ready_changed_at(obj: Obj) -> Instant | None:
     """Return when a pod or a node last became or ceased to be ready."""
     found = condition(obj, "Ready") or {}
-    return instant(found.get("lastTransitionTime")) or instant(obj["metadata"].get("creationTimestamp"))
+    return instant(found.get("lastTransitionTime")) or created_at(obj)
 
 
 def short_since(group: Group, needed: int) -> Instant | None:
@@ -179,7 +179,7 @@ class Service:
         is_first = self._seen_at is None
         if is_first:
             objects = group.pods if group.owner is None else (group.owner,)
-            created = min((instant(obj["metadata"].get("creationTimestamp")) or 0 for obj in objects), default=0)
+            created = min((created_at(obj) or 0 for obj in objects), default=0)
             self.wanted, self.grew_at = group.wanted, created or at - TIME_TO_START
             self._known_until, last = self.outages.last_end, self.outages.last
             if last is not None and last.start > self.grew_at:  # An earlier run has seen it finish starting.

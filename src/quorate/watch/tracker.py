@@ -6,22 +6,23 @@ from functools import partial
 
 from quorate.diagnose.api import Diagnosis, as_findings
 from quorate.kube import Obj
-from quorate.kube.claims import CLAIMS, VOLUME_ATTACHMENTS
+from quorate.kube.claims import CLAIMS, VOLUME_ATTACHMENTS, volume_name
 from quorate.kube.clock import HOUR, MINUTE, SECOND, Duration, Instant
 from quorate.kube.indexer import Indexer
-from quorate.kube.objects import spec_of, status_of
+from quorate.kube.objects import containers_in, spec_of, status_of
 from quorate.kube.pod import is_ready
 from quorate.kube.times import human_duration
 from quorate.model.command import Command, KubeconfigOptions, quorate
-from quorate.model.events import instant
+from quorate.model.events import created_at
 from quorate.model.finding import Finding
 from quorate.model.fix import Fix, ObjectRef
 from quorate.model.kubectl import commands_for
 from quorate.model.parts import Part, part_alone, stand_in
+from quorate.model.pod_owner import parts_of
 from quorate.monitoring.routing import NEVER_SILENCED
 from quorate.monitoring.slo.objective import Availability, Objective, windows
 from quorate.sources.silences import SetKey, tail_after_restarts
-from quorate.watch.groups import Group, members_of, needs_of, parts_of, revisions_of
+from quorate.watch.groups import Group, members_of, needs_of, revisions_of
 from quorate.watch.node_failures import Displaced, displaced, explanation
 from quorate.watch.service import Service, ready_changed_at
 from quorate.watch.state import Alert, AlertSeverity, DisruptionBudget, Entry, EntryKind, Member, State, Workload
@@ -72,9 +73,9 @@ def conditions(objects: Indexer, group: Group, members: Iterable[Member], servic
 
 def _unattached_since(objects: Indexer, group: Group, member: Member, claim_name: str) -> Instant | None:
     claim = objects.get(CLAIMS, group.namespace, claim_name) or {"spec": {}}
-    for attachment in objects.indexed(VOLUME_ATTACHMENTS, "volume", claim["spec"].get("volumeName") or ""):
+    for attachment in objects.indexed(VOLUME_ATTACHMENTS, "volume", volume_name(claim)):
         if attachment["spec"].get("nodeName") == member.node and not status_of(attachment).get("attached"):
-            return instant(attachment["metadata"].get("creationTimestamp"))
+            return created_at(attachment)
     return None
 
 
@@ -356,7 +357,7 @@ class Tracker:
         if self.part is not None:
             return self.part
         obj = group.owner or stand_in(group.kind, group.namespace, group.name, group.wanted)
-        images = [container.get("image") for container in spec_of(group.template).get("containers") or ()]
+        images = [container.get("image") for container in containers_in(spec_of(group.template))]
         key = images, obj["metadata"].get("annotations"), obj["spec"].get("replicas")
         if self._alone is None or (images and self._alone[0] != key):
             self._alone = key, part_alone(obj, pods=group.pods)

@@ -15,9 +15,9 @@ from quorate.inputs.given import Input
 from quorate.kube import Obj
 from quorate.kube.clock import HOUR, MINUTE, SECOND, Duration, Instant
 from quorate.kube.indexer import key_of
+from quorate.kube.names import LEASES
 from quorate.kube.objects import name_of
 from quorate.kube.volume_snapshots import SNAPSHOTS
-from quorate.model.leaders import LEASES
 from quorate.model.parts import config_maps_of
 from quorate.model.pod_owner import workload_id
 from quorate.model.replication import depends_on_config_maps

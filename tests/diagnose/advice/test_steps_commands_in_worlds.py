@@ -10,12 +10,13 @@ import pytest
 from scenarios.catalogue import SCENARIOS, VARIANTS
 from scenarios.cluster import NAMESPACE, ScenarioCluster
 from scenarios.scenario import Scenario
+from scenarios.targets import parse_target
 from scenarios.workloads import claim, mounts
 
 from quorate.diagnose.advice.steps import is_complete
 from quorate.diagnose.diagnosis import Diagnosis
 from quorate.diagnose.engine import diagnose
-from quorate.diagnose.target import parse_target, resolve
+from quorate.diagnose.target import resolve
 from quorate.kube.clock import MINUTE
 from quorate.model.kubectl import shell_lines
 from quorate.simulator.server.api import WorldApi

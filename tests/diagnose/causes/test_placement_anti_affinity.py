@@ -4,9 +4,10 @@ from typing import Any
 
 import pytest
 from scenarios.cluster import NAMESPACE, ScenarioCluster
+from scenarios.targets import parse_target
 
 from quorate.diagnose.engine import diagnose
-from quorate.diagnose.target import parse_target, resolve
+from quorate.diagnose.target import resolve
 from quorate.kube.clock import MINUTE
 from quorate.model.kubectl import shell_lines
 

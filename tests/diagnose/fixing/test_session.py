@@ -2,25 +2,32 @@
 
 from collections.abc import Callable
 from dataclasses import dataclass
+from functools import partial
 from typing import Any
 
 import pytest
 from scenarios.catalogue import SCENARIOS
 from scenarios.cluster import NAMESPACE, ScenarioCluster
+from scenarios.targets import parse_target
 
+from quorate.diagnose.diagnosing import diagnose_world
 from quorate.diagnose.fixing.executor import FixResult, Plan
-from quorate.diagnose.fixing.session import FixRequest, FixTarget, fix, fix_each, world_target
+from quorate.diagnose.fixing.session import FixRequest, FixTarget, fix, fix_each
 from quorate.diagnose.report.fixing import FixPrinter, fix_formats
 from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult
-from quorate.diagnose.target import parse_target
 from quorate.kube.clock import HOUR, MINUTE, SECOND
 from quorate.model.fix import Delete
+from quorate.simulator.world import World
 from quorate.sources.cluster.connection import RequestError
 from quorate.sources.cluster.writer import ClusterWriter
 from quorate.sources.simulated import WorldTransport
 
 Obj = dict[str, Any]
 STS, DEPLOY, CLAIMS = "statefulsets.apps", "deployments.apps", "persistentvolumeclaims"
+
+
+def world_target(world: World) -> FixTarget:
+    return FixTarget(partial(diagnose_world, world), ClusterWriter(WorldTransport(world)))
 
 
 @pytest.fixture

@@ -8,13 +8,14 @@ from scenarios.catalogue import SCENARIOS
 from scenarios.cluster import NAMESPACE
 from scenarios.record import FOLDER, recorded
 from scenarios.scenario import Scenario
+from scenarios.targets import parse_target
 from tests.envelopes import validated
 
 from quorate.diagnose.engine import diagnose
 from quorate.diagnose.playbook import built_in, built_in_names
 from quorate.diagnose.report.document import diagnosis_formats
 from quorate.diagnose.request import DiagnosisResult
-from quorate.diagnose.target import parse_target, resolve
+from quorate.diagnose.target import resolve
 from quorate.sources.dump.reader import Dump
 
 

@@ -9,12 +9,13 @@ from scenarios.catalogue import SCENARIOS
 from scenarios.cluster import NAMESPACE
 from scenarios.record import recorded
 from scenarios.scenario import Scenario
+from scenarios.targets import parse_target
 
 from quorate.diagnose.diagnosis import Diagnosis
 from quorate.diagnose.engine import diagnose
 from quorate.diagnose.report.document import View, incident_report
 from quorate.diagnose.request import DiagnosisResult
-from quorate.diagnose.target import parse_target, resolve
+from quorate.diagnose.target import resolve
 from quorate.model.evidence import Evidence, collect
 from quorate.model.kubectl import shell_lines
 from quorate.report import html, markdown

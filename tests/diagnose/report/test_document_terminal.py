@@ -9,11 +9,12 @@ from scenarios.catalogue import SCENARIOS
 from scenarios.cluster import NAMESPACE
 from scenarios.record import recorded
 from scenarios.scenario import Scenario
+from scenarios.targets import parse_target
 
 from quorate.diagnose.diagnosis import Diagnosis
 from quorate.diagnose.engine import diagnose
 from quorate.diagnose.report.document import View, notes, overview
-from quorate.diagnose.target import parse_target, resolve
+from quorate.diagnose.target import resolve
 from quorate.kube.times import time_text
 from quorate.model.evidence import UnreadResource
 from quorate.model.fix import ObjectRef

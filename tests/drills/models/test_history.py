@@ -24,18 +24,12 @@ def test_within_and_gaps() -> None:
     assert it.gaps(0, 5) == [(0, 5)]
     assert it.total(15, 35) == 10
     assert it.open
-    assert it.ended is None
 
 
 def test_empty_intervals_are_ignored() -> None:
     it = made((10, True), (10, False))
     assert it.within(0, 20) == []
     assert it.gaps(0, 20) == [(0, 20)]
-
-
-def test_when_it_ended() -> None:
-    assert made((10, True), (20, False)).ended == 20
-    assert made().ended is None
 
 
 @given(st.lists(st.tuples(st.integers(0, 100), st.booleans())).map(sorted), st.integers(0, 100), st.integers(0, 100))

@@ -142,10 +142,7 @@ def drill_formats(drills: Sequence[AlertDrill]) -> Formats:
     rows = [(d.name, "normal" if d.is_normal else "synthetic" if d.synthesize else "failure", d.about) for d in drills]
     document = Document("", [table(("Drill", "Kind", "What happens"), rows)])
     return Formats(
-        kind="AlertDrillList",
-        exit_code=0,
-        data=lambda: {"drills": list(map(drill_data, drills))},
-        document=lambda _: document,
+        kind="AlertDrillList", data=lambda: {"drills": list(map(drill_data, drills))}, document=lambda _: document
     )
 
 

@@ -10,6 +10,7 @@ from typing import Any
 
 from quorate.kube import Obj
 from quorate.kube.go_yaml import YamlError, documents
+from quorate.kube.objects import non_null, without
 from quorate.kube.regexes import lazy_regex
 from quorate.model.evidence import Evidence
 from quorate.model.finding import Finding
@@ -299,7 +300,7 @@ def _named_as(obj: Obj, built: Obj, written: Obj) -> Obj:
     meta = {**obj["metadata"], "name": item_name(obj).replace(item_name(built), item_name(written), 1)}
     if meta.get("namespace") and meta["namespace"] == built["metadata"].get("namespace"):
         meta["namespace"] = written["metadata"].get("namespace")
-    return {**obj, "metadata": {key: value for key, value in meta.items() if value is not None}}
+    return {**obj, "metadata": non_null(meta)}
 
 
 def _onto(written: Any, old: Any, new: Any, is_patch: bool = False) -> Any:
@@ -331,7 +332,7 @@ def _as_written(written: Any, value: Any) -> Any:
 
 def _without(values: Obj, keys: Sequence[str]) -> Obj:
     inner = _without(values[keys[0]], keys[1:]) if keys[1:] else {}
-    return {key: value for key, value in values.items() if key != keys[0]} | ({keys[0]: inner} if inner else {})
+    return without(values, keys[0]) | ({keys[0]: inner} if inner else {})
 
 
 def _with_values(written: Any, values: Any) -> Any:

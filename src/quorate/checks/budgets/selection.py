@@ -155,7 +155,7 @@ def selects_any(scope: Scope, budget: Obj) -> bool:
     """Whether it selects a pod or a pod template of the namespace, stateful or not."""
     templates = (template_labels(o) for resource in WITH_TEMPLATES for o in scope.list(resource))
     pods = (pod["metadata"].get("labels") for pod in scope.list(PODS))
-    wanted = (budget.get("spec") or {}).get("selector")
+    wanted = spec_of(budget).get("selector")
     return any(matches(wanted, labels) for labels in chain(templates, pods))
 
 

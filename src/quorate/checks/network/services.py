@@ -27,7 +27,7 @@ from quorate.checks.resources import SERVICES, SETS
 from quorate.checks.scope import AuditedWorkload, Scope
 from quorate.checks.trial import START_TIMEOUT, NewCluster, Simulation, Trial, built_in_drill, compared
 from quorate.kube import Obj
-from quorate.kube.objects import labels_of, name_of, spec_of
+from quorate.kube.objects import labels_of, name_of, spec_of, without
 from quorate.kube.pod import condition, is_ready
 from quorate.kube.selectors import of_labels
 from quorate.kube.times import parse_time
@@ -255,7 +255,7 @@ def service_selector_mismatch(scope: Scope) -> Iterator[Finding]:
     selecting = {id(s) for w in workloads for s in w.services}
     for service in scope.list(SERVICES) if workloads else ():
         spec, name = spec_of(service), name_of(service)
-        wanted = {k: v for k, v in (spec.get("selector") or {}).items() if k not in SET_BY_CONTROLLERS}
+        wanted = without(spec.get("selector") or {}, *SET_BY_CONTROLLERS)
         if not wanted or spec.get("type") == "ExternalName" or service["metadata"].get("ownerReferences"):
             continue
         governed = [w for w in workloads if w.service_name == name]

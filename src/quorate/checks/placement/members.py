@@ -42,7 +42,7 @@ from quorate.drills.verdict import LONG_OUTAGE, MAX_UNPLANNED_OUTAGE, Outcome, s
 from quorate.kube import Obj, quantity
 from quorate.kube.clock import EPOCH, MINUTE, SECOND
 from quorate.kube.names import HOSTNAME, ZONE
-from quorate.kube.objects import annotations_of, labels_of, name_of, spec_of
+from quorate.kube.objects import annotations_of, labels_of, name_of, spec_of, without
 from quorate.kube.pod import condition, is_ready, is_terminating, totals
 from quorate.kube.times import time_text
 from quorate.model.application import Application, who_must_serve
@@ -181,7 +181,7 @@ def _containers_with(workload: Obj, resources: Obj | None) -> Obj:
     """Return the merge patch of a pod's spec that gives all containers these resources; None: no such field."""
     spec, added = workload["spec"]["template"]["spec"], {} if resources is None else {"resources": resources}
     lists = {field: spec[field] for field in ("containers", "initContainers") if spec.get(field)}
-    return {f: [{k: v for k, v in c.items() if k != "resources"} | added for c in own] for f, own in lists.items()}
+    return {f: [without(c, "resources") | added for c in own] for f, own in lists.items()}
 
 
 def _too_large(workloads: list[Obj]) -> set[str]:

@@ -14,7 +14,8 @@ from quorate.kube import Obj
 from quorate.kube.names import HOSTNAME, ZONE
 from quorate.kube.objects import field_at, labels_of, name_of, spec_of
 from quorate.kube.pod import claim_names, is_finished
-from quorate.kube.selectors import matches, matches_affinity, matches_selector, node_selector_matches
+from quorate.kube.selectors import PREFERRED, REQUIRED, fits_node, matches, node_selector_matches
+from quorate.kube.stateful_sets import claim_templates
 from quorate.kube.taints import NODE_STATE_TAINTS, untolerated
 from quorate.model.application import Application
 from quorate.model.fix import Edit, Fix, ObjectRef, apply_actions, edit, edit_pod_spec
@@ -24,8 +25,6 @@ from quorate.simulator.scheduler.nodeinfo import node_set
 from quorate.simulator.scheduler.podinfo import PodInfo
 from quorate.simulator.scheduler.view import Cluster, ClusterView
 
-REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"
-PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution"
 CONSTRAINTS = "topologySpreadConstraints"
 ANTI_AFFINITY = "affinity.podAntiAffinity"
 
@@ -285,7 +284,7 @@ def allow_all_zones(workload: Workload, classes: Iterable[Obj]) -> tuple[Edit, .
     affinity = workload.pod_spec.get("affinity") or {}
     if (nodes := _without_zone(affinity.get("nodeAffinity") or {})) is not None:
         fields["affinity"] = {"nodeAffinity": nodes or None} if nodes or len(affinity) > 1 else None
-    used = {t["spec"].get("storageClassName") for t in workload.obj["spec"].get("volumeClaimTemplates") or ()}
+    used = {t["spec"].get("storageClassName") for t in claim_templates(workload.obj)}
     tied = (c for c in classes if name_of(c) in used and len(zones_of_class(c)) == 1)
     untied = (edit(c, {"allowedTopologies": None, "volumeBindingMode": "WaitForFirstConsumer"}) for c in tied)
     return (*([edit_pod_spec(workload.obj, fields)] if fields else []), *untied)
@@ -341,7 +340,7 @@ def domains_of(nodes: Sequence[Obj], key: str) -> set[str]:
 def selected_nodes(scope: Scope, pod_spec: Obj) -> list[Obj]:
     """Return the nodes that satisfy the nodeSelector and the required node affinity."""
     pod = {"spec": pod_spec}
-    return [n for n in scope.list(NODES) if matches_selector(pod, n) and matches_affinity(pod, n)]
+    return [n for n in scope.list(NODES) if fits_node(pod, n)]
 
 
 def usable_nodes(scope: Scope, pod_spec: Obj) -> list[Obj]:

@@ -21,7 +21,6 @@ from quorate.checks.placement.rules import (
     ANTI_AFFINITY,
     CONSTRAINTS,
     OLD_ZONE,
-    REQUIRED,
     MemberGroup,
     SpreadRule,
     allow_all_zones,
@@ -52,7 +51,8 @@ from quorate.drills.cluster import host_ports
 from quorate.kube import Obj
 from quorate.kube.claims import storage_class_name
 from quorate.kube.names import HOSTNAME, ZONE
-from quorate.kube.objects import field_at, name_of
+from quorate.kube.objects import field_at, name_of, without
+from quorate.kube.selectors import REQUIRED
 from quorate.model.application import who_must_serve
 from quorate.model.command import get
 from quorate.model.finding import Finding, Severity, Simulated, refuted
@@ -461,7 +461,7 @@ def _selector_text(selector: Obj | None) -> str:
 
 def _as_required(rule: SpreadRule, term: Obj) -> Obj:
     """Return a pod spec with only this rule. The scheduler may ignore a preferred one, so that would show nothing."""
-    term = {k: v for k, v in term.items() if k not in ("namespaces", "nodeTaintsPolicy")}
+    term = without(term, "namespaces", "nodeTaintsPolicy")
     if rule.is_constraint:
         return {CONSTRAINTS: [{**term, "whenUnsatisfiable": "DoNotSchedule"}]}
     return {"affinity": {"podAntiAffinity": {REQUIRED: [term]}}}
@@ -647,10 +647,10 @@ def _pods(members: Sequence[AuditedWorkload], specs: Sequence[Obj], key: str) ->
     pods: list[Obj] = []
     for workload, spec in zip(members, specs, strict=True):
         if workload.scope.is_live:
-            own = {**spec, "affinity": {k: v for k, v in (spec.get("affinity") or {}).items() if k != "podAffinity"}}
+            own = {**spec, "affinity": without(spec.get("affinity") or {}, "podAffinity")}
         else:
             rules = [r for r in rules_of(spec) if r.is_required and r.key == key]
-            terms = [{k: v for k, v in r.term.items() if k != "namespaces"} for r in rules if not r.is_constraint]
+            terms = [without(r.term, "namespaces") for r in rules if not r.is_constraint]
             own = {
                 CONSTRAINTS: [r.term for r in rules if r.is_constraint],
                 "affinity": {"podAntiAffinity": {REQUIRED: terms}},

@@ -12,7 +12,7 @@ from quorate.checks.trial import Trial
 from quorate.drills.live_objects import without_server_fields
 from quorate.kube import Obj
 from quorate.kube.names import strings_in
-from quorate.kube.objects import labels_of, name_of, namespace_of
+from quorate.kube.objects import labels_of, name_of, namespace_of, spec_of
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.stateful_sets import claim_name, ordinals
 from quorate.model.command import kubectl
@@ -120,7 +120,7 @@ def claims_unprotected(scope: Scope) -> Iterator[Finding]:
     claims = [claim for w in scope.selected if (claim := _claim_of(w)) is not None] if jobs else []
     reported: set[User] = set()
     for job in jobs if claims else ():
-        pod = pod_template(job).get("spec") or {}
+        pod = spec_of(pod_template(job))
         ref = ObjectRef.of(job)
         user = user_named(username_of(job))
         deletes = _DELETES_CLAIMS.search(" ".join(strings_in(pod.get("containers")))) is not None
@@ -251,5 +251,5 @@ def _manifest(claim: Claim) -> Obj:
 
 def username_of(cron_job: Obj) -> str:
     """Return the username with which its pods authenticate to the API server."""
-    account = (pod_template(cron_job).get("spec") or {}).get("serviceAccountName") or "default"
+    account = spec_of(pod_template(cron_job)).get("serviceAccountName") or "default"
     return service_account_username(namespace_of(cron_job), account)

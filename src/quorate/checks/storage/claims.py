@@ -9,11 +9,18 @@ from quorate.checks.resources import CLAIMS, CLASSES, DEPLOYMENTS, SETS
 from quorate.checks.scope import AuditedWorkload, Scope
 from quorate.kube import Obj
 from quorate.kube import volume_snapshots as snapshots
-from quorate.kube.claims import NO_PROVISIONER, default_class, has_class, is_on_nodes, storage_class_name
+from quorate.kube.claims import (
+    NO_PROVISIONER,
+    default_class,
+    has_class,
+    is_on_nodes,
+    reclaim_policy,
+    storage_class_name,
+)
 from quorate.kube.objects import field_at, metadata_of, name_of, spec_of, status_of
 from quorate.kube.pod import claim_names
 from quorate.kube.regexes import lazy_regex
-from quorate.kube.stateful_sets import claim_name, ordinals
+from quorate.kube.stateful_sets import claim_name, claim_templates, ordinals
 from quorate.model.command import quorate
 from quorate.model.fix import Manual, ObjectRef
 from quorate.model.workload import Workload, claims_of, named_claims, title_of
@@ -63,7 +70,7 @@ def claim_sources(workload: AuditedWorkload) -> list[ClaimSource]:
 
 def _sources(scope: Scope, obj: Obj) -> Iterator[ClaimSource]:
     namespace, name = obj["metadata"]["namespace"], name_of(obj)
-    for template in obj["spec"].get("volumeClaimTemplates") or ():
+    for template in claim_templates(obj):
         names = [claim_name(name_of(template), name, i) for i in ordinals(obj)]
         claims = (c for n in names if (c := scope.evidence.get(CLAIMS, namespace, n)) is not None)
         yield ClaimSource(template, obj, tuple(claims), len(names))
@@ -166,7 +173,7 @@ class MemberVolume:
     def reclaim_policy(self) -> str:
         """The policy of its volume, or of the class if it has no volume yet; "" if it is not known."""
         if self.volume is not None:
-            return str(self.volume["spec"].get("persistentVolumeReclaimPolicy") or "Retain")
+            return str(reclaim_policy(self.volume) or "Retain")
         if self.is_bound or self.storage_class is None:
             return ""
         return str(self.storage_class.get("reclaimPolicy") or "Delete")
@@ -276,5 +283,5 @@ def retains_volumes(workload: AuditedWorkload) -> bool:
     for source in (s for s in claim_sources(workload) if s.is_template):
         volumes = volumes_of_claims(workload.scope, source.claims)
         of_class = (class_of(workload.scope, source.obj) or {}).get("reclaimPolicy")
-        policies += [v["spec"].get("persistentVolumeReclaimPolicy") for v in volumes] or [of_class]
+        policies += [reclaim_policy(v) for v in volumes] or [of_class]
     return set(policies) == {"Retain"}

@@ -14,7 +14,8 @@ from quorate.diagnose.network.settings import pod_spec
 from quorate.diagnose.workload import container_named
 from quorate.kube import Obj
 from quorate.kube.api_resources import by_resource
-from quorate.kube.objects import containers_in, controller_of, label_of, name_of, resources_of
+from quorate.kube.objects import containers_in, controller_of, label_of, name_of, non_null, resources_of
+from quorate.kube.pod import node_of
 from quorate.kube.quantity import compare
 from quorate.kube.regexes import lazy_regex
 from quorate.model.command import VALUE, command, get, has_placeholder
@@ -107,7 +108,7 @@ def _merged(old: Obj, new: Obj) -> Obj:
     both = {
         k: _merged(old[k], v) if isinstance(old.get(k), dict) and isinstance(v, dict) else v for k, v in new.items()
     }
-    return {k: v for k, v in {**old, **both}.items() if v is not None}
+    return non_null({**old, **both})
 
 
 def value_in(step: Step | None, cause: str) -> Any:
@@ -158,7 +159,7 @@ def advise_at_source(case: Case, finding: Hypothesis) -> Hypothesis:
     """Return the finding with advice that lasts: commands that change an object which others write are replaced."""
     owner = owner_of_object(case.obj, case.evidence)
     if owner is not None and "static pod" in owner.name:
-        node = str(case.obj["spec"].get("nodeName") or "")
+        node = node_of(case.obj)
         file = f"/etc/kubernetes/manifests/{case.name.removesuffix(f'-{node}')}.yaml"
         kept = [s for s in finding.advice.steps if not isinstance(s, Patch | Delete | Manual) or s.ref != case.ref]
         if len(kept) == len(finding.advice.steps) and not _BY_HAND.match(finding.advice.title):

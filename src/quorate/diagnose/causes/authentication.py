@@ -1,7 +1,7 @@
 """Causes in credentials, certificates and permissions."""
 
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 
 from quorate.diagnose.advice.settings import correct_setting
@@ -56,11 +56,13 @@ from quorate.kube.objects import (
     annotations_of,
     containers_in,
     field_at,
+    key_of,
     label_of,
     name_of,
     namespace_of,
     status_of,
 )
+from quorate.kube.pod import container_statuses
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.times import time_text
 from quorate.model.command import VALUE, Command, get, grep, kubectl, placeholder
@@ -431,7 +433,7 @@ def _started(case: Case) -> Instant | None:
 
 
 def _starts(pod: Obj) -> Iterable[Instant]:
-    for status in status_of(pod).get("containerStatuses") or ():
+    for status in container_statuses(pod):
         at = instant(field_at(status, "state", "running").get("startedAt"))
         if at is not None:
             yield at
@@ -524,7 +526,7 @@ def login_refused(case: Case) -> Hypothesis | None:
         return _unread_password(
             case, problem, assessment, sentence, [*objects, *([label_of(server)] if server else [])]
         )
-    own = _credentials(pod_spec(server).get("containers") or []) if server is not None else {}
+    own = _credentials(containers_in(pod_spec(server))) if server is not None else {}
     if (
         key
         and server is not None
@@ -602,7 +604,7 @@ def _restarts(case: Case, secret: str) -> Iterator[Patch]:
     """Yield the commands that restart the workloads that take variables from a Secret, as these stay as they are until then."""
     for workload in workloads(case.evidence, case.namespace):
         restarts = workload["kind"] in ROLLED_OUT
-        if restarts and any(name == secret for name, _ in _credentials(pod_spec(workload).get("containers") or [])):
+        if restarts and any(name == secret for name, _ in _credentials(containers_in(pod_spec(workload)))):
             yield restart(ObjectRef.of(workload))
 
 
@@ -647,7 +649,7 @@ def _served_with(case: Case, key: tuple[str, str], server: Obj | None) -> list[s
     """Return the other workloads that serve with the same password, and whose logs, which were read, tell of no refused login."""
     out = []
     for workload in workloads(case.evidence, case.namespace):
-        taken = _credentials(pod_spec(workload).get("containers") or [])
+        taken = _credentials(containers_in(pod_spec(workload)))
         if workload is case.obj or workload is server or not any(n == key[0] and k in ("", key[1]) for n, k in taken):
             continue
         user = case.other(workload)
@@ -701,7 +703,7 @@ def _credential(problem: LoggedProblem, prefix: tuple[str, ...]) -> tuple[str, s
     return next((ref for ref, name in found.items() if words_of(name)[:1] == prefix), next(iter(found), None))
 
 
-def _credentials(containers: list[Obj]) -> dict[tuple[str, str], str]:
+def _credentials(containers: Sequence[Obj]) -> dict[tuple[str, str], str]:
     """Return (Secret, key) -> variable for passwords; key "" where a container takes all variables of a Secret."""
     out: dict[tuple[str, str], str] = {}
     for container in containers:
@@ -753,7 +755,7 @@ def _assess(client: Case, problem: LoggedProblem, server: Obj | None, suspect: O
     command = client.show_logs(problem.first.name, problem.container)
     pods = pods_of(client.evidence, server) if server is not None else []
     if pods and show and (user or "{user}" not in show):
-        namespace, pod = namespace_of(pods[0]), name_of(pods[0])
+        namespace, pod = key_of(pods[0])
         # The name comes from a log, and a shell in the pod reads it.
         script = show.replace("{user}", user if re.fullmatch(r"\w[\w.@-]*", user) else placeholder("user"))
         command = kubectl("exec", pod, n=namespace).running("sh", "-c", script)

@@ -33,6 +33,7 @@ from quorate.kube.objects import (
     WORKLOADS,
     annotations_of,
     containers_in,
+    created_at,
     field_at,
     has_condition,
     label_of,
@@ -48,7 +49,7 @@ from quorate.kube.suggestions import nearest
 from quorate.model.command import describe, get, grep, kubectl, placeholder
 from quorate.model.components import component_down
 from quorate.model.events import transition_at
-from quorate.model.external_owners import owner_of_object, spec_writes
+from quorate.model.external_owners import LAST_APPLIED, owner_of_object, spec_writes
 from quorate.model.fix import (
     ALL_CONTAINERS,
     Delete,
@@ -322,7 +323,7 @@ def autoscalers_conflict(case: Case) -> Hypothesis | None:
         )
         sentence = f"autoscalers {' and '.join(pair)} find the same pods, so neither scales"
         return assessment.finding(sentence, advice, [f"HorizontalPodAutoscaler/{n}" for n in pair])
-    newest = max((case.obj, *same), key=lambda a: (str(a["metadata"].get("creationTimestamp") or ""), name_of(a)))
+    newest = max((case.obj, *same), key=lambda a: (created_at(a), name_of(a)))
     extra = name_of(newest)
     advice = Fix(
         f"Keep the one that is meant, with the metrics and limits of both if they are needed, and delete the other. {extra} is the newer one",
@@ -365,7 +366,6 @@ def _vertical(case: Case, kind: str, name: str) -> Hypothesis | None:
     return None
 
 
-APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
 _SCALED = lazy_regex(r"Scaled (up|down) replica set (\S+) (?:from \d+ )?to (\d+)")
 _SIZE = lazy_regex(r"New size: (\d+)")
 OFTEN = 2
@@ -426,7 +426,7 @@ def replicas_overwritten(case: Case) -> Hypothesis | None:
 
 
 def _applied_replicas(target: Obj) -> int | None:
-    text = annotations_of(target).get(APPLIED)
+    text = annotations_of(target).get(LAST_APPLIED)
     try:
         replicas = spec_of(json.loads(text)).get("replicas") if isinstance(text, str) else None
     except ValueError:

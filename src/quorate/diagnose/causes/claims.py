@@ -17,14 +17,17 @@ from quorate.diagnose.storage import (
 from quorate.diagnose.symptoms import overdue
 from quorate.kube import Obj
 from quorate.kube.claims import (
+    SELECTED_NODE,
     access_modes_match,
     capacity,
     default_class,
     has_class,
     is_volume_bound_to,
+    reclaim_policy,
     requested_storage,
     storage_class_name,
     volume_mode,
+    volume_name,
 )
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.kube.objects import annotations_of, finalizers_of, labels_of, name_of, status_of
@@ -193,7 +196,6 @@ def _has_no_volume(case: Case, claim: str) -> bool:
     return case.evidence.was_read("persistentvolumes") and not is_left
 
 
-SELECTED_NODE = "volume.kubernetes.io/selected-node"
 PATIENCE = 5 * MINUTE
 """Whoever moves data to another class creates claims that differ from the template, and they are bound by then."""
 
@@ -371,8 +373,8 @@ def claim_terminating(case: Case) -> Hypothesis | None:
     waiting = [p for p in users if not p.is_healthy and p.stage != "terminating"]
     if waiting:
         assessment.supports(0.4, f"{waiting[0].name} cannot start with it", waiting[0].label)
-    volume = case.volume_named(claim["spec"].get("volumeName") or "")
-    policy = (volume or {"spec": {}})["spec"].get("persistentVolumeReclaimPolicy")
+    volume = case.volume_named(volume_name(claim))
+    policy = reclaim_policy(volume or {"spec": {}})
     fate = (
         "is kept"
         if policy == "Retain"
@@ -473,7 +475,7 @@ def _released(case: Case) -> Hypothesis | None:
             name, ref = name_of(volume), volume["spec"].get("claimRef") or {}
             is_former = (ref.get("namespace"), ref.get("name")) == (case.namespace, claim.name)
             # Provisioners call their volumes pvc-UID, and make a new one for a new claim.
-            is_kept = volume["spec"].get("persistentVolumeReclaimPolicy") in (None, "", "Retain")
+            is_kept = reclaim_policy(volume) in (None, "", "Retain")
             if not (is_former and is_kept) or name.startswith("pvc-") or status_of(volume).get("phase") != "Released":
                 continue
             message = (

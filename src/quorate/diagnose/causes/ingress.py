@@ -17,6 +17,7 @@ from quorate.diagnose.pods.configuration import maker_of, maker_of_another
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, Instant
 from quorate.kube.objects import annotations_of, containers_in, field_at, label_of, name_of, namespace_of
+from quorate.kube.pod import node_of
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.suggestions import nearest
 from quorate.model.command import VALUE, Command, describe, get, grep, kubectl, placeholder
@@ -560,7 +561,7 @@ def traffic_policy_local(case: Case) -> Hypothesis | None:
     """A Service leads only to pods on the node of its caller (internalTrafficPolicy: Local), and callers run where it has none."""
     if case.kind != "Service" or case.spec.get("internalTrafficPolicy") != "Local" or is_headless(case.obj):
         return None
-    nodes = {str(p["spec"].get("nodeName") or "") for p in case.ready_behind(case.obj)}
+    nodes = {node_of(p) for p in case.ready_behind(case.obj)}
     if not nodes or "" in nodes:
         return None
     for workload, complaint in complaining_callers(case.evidence, case.obj):

@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from quorate.diagnose.case import Case, clause
 from quorate.diagnose.causes import NO_ROOM, SCHEDULING, START_STALLS, cause
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
+from quorate.diagnose.nodes.fit import CONTROL_PLANE
 from quorate.diagnose.nodes.scheduling import (
     AFTER_VOLUMES,
     SchedulingFailure,
@@ -31,11 +32,12 @@ from quorate.diagnose.nodes.shortage import NO_SURGE
 from quorate.diagnose.rollouts import advice_with_rollback
 from quorate.diagnose.workload import REVISION_RESOURCES, ROLLED_OUT
 from quorate.kube import Obj
+from quorate.kube.claims import reclaim_policy
 from quorate.kube.clock import SECOND, Instant
 from quorate.kube.objects import annotations_of, controller_of, field_at, labels_of, name_of, spec_of
 from quorate.kube.pod import condition
 from quorate.kube.regexes import lazy_regex
-from quorate.kube.selectors import matches_affinity, matches_selector, required_affinity, selector, text
+from quorate.kube.selectors import fits_node, matches_affinity, matches_selector, required_affinity, selector, text
 from quorate.kube.suggestions import nearest
 from quorate.kube.taints import NODE_STATE_TAINTS
 from quorate.model.command import describe, get, kubectl, placeholder
@@ -175,7 +177,7 @@ def _may_hold_data(claim: Obj, volume: Obj, created: Instant) -> bool:
         spec.get("dataSource")
         or spec.get("dataSourceRef")
         or RESTORED in labels
-        or (is_older and volume["spec"].get("persistentVolumeReclaimPolicy") != "Retain")
+        or (is_older and reclaim_policy(volume) != "Retain")
     )
 
 
@@ -437,7 +439,6 @@ def scheduling_gated(case: Case) -> Hypothesis | None:
 TAINT_REASONS = ("had untolerated taint", "had taint")
 NAMED = lazy_regex(r"taints? \{([^:}\s]+)")
 """How the scheduler names a taint since 1.16: {key: value}."""
-USUAL = ("node-role.kubernetes.io/control-plane", "node-role.kubernetes.io/master")
 """Permanent taints: that they keep pods away is normal."""
 UNTIL_SET_UP = lazy_regex(r"/(?:uninitialized|agent-not-ready|unregistered)$")
 """Taints with which a node begins, and which a cloud controller, network plugin or driver takes away."""
@@ -466,15 +467,17 @@ def taints_untolerated(case: Case) -> Hypothesis | None:
     nodes = blocked_pods.nodes or case.all_nodes
     tainted = [(n, t) for n in nodes for t in untolerated_taints(pod.pod, n)]
     deliberate = [
-        (n, t) for n, t in tainted if not str(t.get("key")).startswith(NODE_STATE_TAINTS) and t.get("key") not in USUAL
+        (n, t)
+        for n, t in tainted
+        if not str(t.get("key")).startswith(NODE_STATE_TAINTS) and t.get("key") not in CONTROL_PLANE
     ]
     detail = ""
     unread = all(is_from_text(n) and not n["spec"].get("taints") for n in nodes)
     keys = set(NAMED.findall(blocked_pods.failure.text)) or {str(t.get("key")) for _, t in tainted}
     own = {str(t.get("key")) for _, t in tainted} - {CORDON}
-    if own and own <= {*USUAL} and len(nodes) == len(allowed_nodes(case, pod.pod)) < len(case.all_nodes):
+    if own and own <= {*CONTROL_PLANE} and len(nodes) == len(allowed_nodes(case, pod.pod)) < len(case.all_nodes):
         return _sent_to_control_planes(case, blocked_pods, assessment, min(own), nodes)
-    if blocked_pods.share >= 1 and keys and keys <= {*USUAL}:
+    if blocked_pods.share >= 1 and keys and keys <= {*CONTROL_PLANE}:
         return _only_control_planes(blocked_pods, assessment, sorted(keys), nodes)
     if unread and blocked_pods.share >= 1 and (states := [STATES[k] for k in sorted(keys) if k in STATES]):
         return _in_a_state(blocked_pods, assessment, " or ".join(states))
@@ -691,7 +694,7 @@ def volume_zone(case: Case) -> Hypothesis | None:
         assessment.missing("the nodes were not read, so it is not known what keeps the pod from that place")
     else:
         where = f"only {node_names(nodes)} {verb(nodes, 'is')} there"
-        if nodes and not any(matches_selector(pod.pod, n) and matches_affinity(pod.pod, n) for n in nodes):
+        if nodes and not any(fits_node(pod.pod, n) for n in nodes):
             where += ", which the pod's own node selector or affinity excludes"
             advice = Fix(
                 f"Let its nodeSelector and affinity allow {node_names(nodes)} again: its data is there",

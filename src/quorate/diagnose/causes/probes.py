@@ -38,6 +38,7 @@ from quorate.diagnose.workload import ROLLED_OUT, pods_on
 from quorate.kube import Obj
 from quorate.kube.clock import HOUR, MINUTE, SECOND, Duration
 from quorate.kube.objects import WORKLOADS, has_condition, name_of, resources_of, status_of
+from quorate.kube.pod import container_statuses
 from quorate.kube.quantity import parse
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.times import human_duration
@@ -119,7 +120,7 @@ def _kills_between(case: Case) -> Crash | None:
     killed = []
     for pod in case.in_stage("ready", "unready", "succeeded"):
         sidecars = status_of(pod.pod).get("initContainerStatuses") or []
-        for status in (*(status_of(pod.pod).get("containerStatuses") or ()), *sidecars):
+        for status in (*container_statuses(pod.pod), *sidecars):
             name = status["name"]
             events = [
                 t

@@ -27,6 +27,7 @@ from quorate.kube.pod import claim_names, totals
 from quorate.kube.quantity import add, compare, parse, subtract
 from quorate.kube.quota import matches_scopes, scopes_of, unspecified_resources, usage
 from quorate.kube.regexes import lazy_regex
+from quorate.kube.stateful_sets import claim_templates
 from quorate.model.fix import Fix, Patch, Remedy, set_resources
 from quorate.model.unknown_fields import UNNAMED_CONTAINER
 from quorate.model.wording import plural, verb
@@ -343,7 +344,7 @@ def _unused_claims(case: Case) -> list[str]:
     wanted = [
         f"{name_of(t)}-{name_of(s)}-"
         for s in case.listed("statefulsets.apps")
-        for t in s["spec"].get("volumeClaimTemplates") or ()
+        for t in claim_templates(s)
         if s["spec"].get("replicas", 1)
     ]
     out = []

@@ -353,7 +353,7 @@ def service_selector_too_wide(case: Case) -> Hypothesis | None:
     if not strangers:
         return None
     other = name_of(strangers[0])
-    selected = ", ".join(f"{k}={v}" for k, v in sorted(case.spec["selector"].items()))
+    selected = _text(case.spec["selector"])
     assessment = Assessment().supports(
         0.85, f"{selected} also selects the pods of {other}, which {why}", f"{case.label} spec.selector"
     )

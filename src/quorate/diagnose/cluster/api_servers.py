@@ -3,6 +3,7 @@
 from dataclasses import dataclass
 
 from quorate.kube import Obj
+from quorate.kube.api_resources import API_SERVICES
 from quorate.kube.clock import Instant
 from quorate.kube.objects import annotations_of, controller_of, name_of
 from quorate.kube.pod import condition
@@ -25,8 +26,6 @@ def control_plane_pods(evidence: Evidence, component: str) -> list[Obj]:
 
 
 # APIServices: API groups that are served by servers in the cluster, such as metrics-server.
-
-API_SERVICES = "apiservices.apiregistration.k8s.io"
 
 
 @dataclass(frozen=True, slots=True)

@@ -15,7 +15,17 @@ from quorate.diagnose.target import workloads
 from quorate.diagnose.workload import pods_of, workload_of
 from quorate.kube import Obj
 from quorate.kube.clock import HOUR, MINUTE, Instant
-from quorate.kube.objects import containers_in, controller_of, has_condition, name_of, namespace_of, spec_of, status_of
+from quorate.kube.objects import (
+    containers_in,
+    controller_of,
+    has_condition,
+    key_of,
+    key_text,
+    name_of,
+    namespace_of,
+    spec_of,
+    status_of,
+)
 from quorate.kube.pod import is_terminating
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.selectors import of_labels
@@ -146,7 +156,7 @@ def _of_chaos_mesh(evidence: Evidence, obj: Obj, spec: Obj, status: Obj) -> Expe
 
 def _left_in_pod(evidence: Evidence, obj: Obj, spec: Obj) -> Experiment | None:
     """Return the rules that Chaos Mesh still has in a pod for experiments which do not exist any more: it could not take them out."""
-    namespace, name = namespace_of(obj), name_of(obj)
+    namespace, name = key_of(obj)
     sources = {str(v) for k, v in _fields(spec) if k == "source" and "/" in str(v)}
     resource = f"{IN_PODS[obj['kind']]}.chaos-mesh.org"
     gone = sorted(s for s in sources if evidence.get(resource, *s.split("/", 1)) is None)
@@ -218,7 +228,7 @@ def _of_istio(evidence: Evidence, obj: Obj, spec: Obj) -> Experiment | None:
             place = service_named(evidence, str(host), namespace)
             service = evidence.get("services", *place) if place is not None else None
             for pod in pods_behind(evidence, service) if service is not None else ():
-                pods.add(f"{namespace_of(pod)}/{name_of(pod)}")
+                pods.add(key_text(pod))
     if not effects:
         return None
     command = Patch(ObjectRef.of(obj), removals, "json")
@@ -327,7 +337,7 @@ def _faults(evidence: Evidence, config_map: Obj, text: str) -> Iterator[Experime
         victim = _victim(evidence, namespace_of(config_map), words)
         pods = pods_of(evidence, victim) if victim is not None else []
         effect = f"feature flag {name} is set to {variant}{f': {summary}' if summary else ''}"
-        ids = frozenset(f"{namespace_of(p)}/{name_of(p)}" for p in pods)
+        ids = frozenset(key_text(p) for p in pods)
         if ids:
             off = next(
                 (v for v, setting in (flag.get("variants") or {}).items() if v.lower() in OFF or not setting), "off"
@@ -339,7 +349,7 @@ def _faults(evidence: Evidence, config_map: Obj, text: str) -> Iterator[Experime
 
 def _turn_off(config_map: Obj, text: str, name: str, off: str) -> Step:
     """Return the command that gives a flag another variant: it changes the first defaultVariant below the name."""
-    namespace, holder = namespace_of(config_map), name_of(config_map)
+    namespace, holder = key_of(config_map)
     if not re.search(rf'"{re.escape(name)}".*"defaultVariant"', text):  # on lines of their own
         ref = ObjectRef.of(config_map)
         if not re.fullmatch(r"[\w.-]+", name + off):  # sed would read more than a name
@@ -431,9 +441,7 @@ def _pods_in(evidence: Evidence, text: str) -> list[str]:
         return []
     makers = {n.rpartition("-")[0] for n in names if re.search(r"-[a-z0-9]{8,10}-[a-z0-9]{5}$", n)}
     return [
-        f"{namespace_of(p)}/{name_of(p)}"
-        for p in evidence.list("pods")
-        if name_of(p) in names or name_of(p).rpartition("-")[0] in makers
+        key_text(p) for p in evidence.list("pods") if name_of(p) in names or name_of(p).rpartition("-")[0] in makers
     ]
 
 

@@ -5,12 +5,12 @@ from dataclasses import dataclass
 from quorate.diagnose.case import Case, DiagnosedObject
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
-from quorate.kube.objects import name_of, namespace_of, uid_of
+from quorate.kube.names import LEASES
+from quorate.kube.objects import key_text, name_of, uid_of
 from quorate.model.events import Event, instant, parse_event
 from quorate.model.evidence import Evidence, remembered
 from quorate.model.external_owners import managed_fields_of, spec_writes
 
-LEASES = "leases.coordination.k8s.io"
 MANAGER, SCHEDULER = "kube-controller-manager", "kube-scheduler"
 OBSERVE_LIMIT: Duration = 10 * SECOND
 """A healthy controller observes a new spec within this time."""
@@ -78,7 +78,7 @@ def peers(case: Case) -> Peers:
     since = case.spec_changed_at or case.now
     for obj, at in _observed_specs(case.evidence, WATCHED[case.kind]) if case.kind in WATCHED else ():
         if uid_of(obj) != uid_of(case.obj) and (at is None or at > since):
-            (unobserved if at is None else processed).append(f"{namespace_of(obj)}/{name_of(obj)}")
+            (unobserved if at is None else processed).append(key_text(obj))
     return Peers(unobserved, processed)
 
 

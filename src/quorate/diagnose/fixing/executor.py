@@ -9,7 +9,7 @@ from quorate.checks.resources import CLAIMS, VOLUMES
 from quorate.kube import Obj, go_yaml
 from quorate.kube.budgets import BUDGETS
 from quorate.kube.clock import SECOND, Duration, Instant
-from quorate.kube.objects import metadata_of, spec_of, status_of
+from quorate.kube.objects import generation_of, metadata_of, spec_of, status_of, without
 from quorate.kube.pod import is_ready, is_terminating
 from quorate.kube.times import human_duration
 from quorate.model.disruption import WITH_PODS, gate
@@ -123,13 +123,13 @@ def diff(old: Obj | None, new: Obj | None) -> str:
 def _lines(obj: Obj | None) -> list[str]:
     if obj is None:
         return []
-    meta = {k: v for k, v in obj["metadata"].items() if k not in SERVER_FIELDS}
+    meta = without(obj["metadata"], *SERVER_FIELDS)
     annotations = {k: v for k, v in (meta.get("annotations") or {}).items() if "last-applied-configuration" not in k}
     if annotations:
         meta["annotations"] = annotations
     else:
         meta.pop("annotations", None)
-    shown = {**{k: v for k, v in obj.items() if k not in ("metadata", "status")}, "metadata": meta}
+    shown = {**without(obj, "metadata", "status"), "metadata": meta}
     return go_yaml.dump(shown, sort_keys=True, width=1000).splitlines()
 
 
@@ -171,7 +171,7 @@ def is_met(wait: Wait, obj: Obj | None) -> bool:
             if obj is None:
                 return False
             observed = status_of(obj).get("observedGeneration") or 0
-            return int(observed) >= int(obj["metadata"].get("generation") or 0)
+            return int(observed) >= int(generation_of(obj))
         case "replaced":
             if obj is None or obj["metadata"].get("uid") == wait.uid:
                 return False

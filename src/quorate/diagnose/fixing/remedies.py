@@ -20,12 +20,13 @@ from quorate.diagnose.rollouts import (
     revert,
     suggest_rollback,
 )
-from quorate.diagnose.workload import REVISION_RESOURCES, desired_pods
+from quorate.diagnose.workload import REVISION_RESOURCES, desired_pods, pods_on
 from quorate.kube import Obj, go_yaml
-from quorate.kube.claims import requested_storage, storage_class_name
+from quorate.kube.claims import reclaim_policy, requested_storage, storage_class_name, volume_name
 from quorate.kube.indexer import key_of
 from quorate.kube.objects import (
     annotations_of,
+    containers_in,
     controller_of,
     field_at,
     metadata_of,
@@ -33,12 +34,13 @@ from quorate.kube.objects import (
     owners_of,
     spec_of,
     status_of,
+    without,
 )
-from quorate.kube.pod import claim_names, condition, is_finished, is_terminating
+from quorate.kube.pod import claim_names, condition, is_active, is_terminating
 from quorate.kube.quantity import add, compare, parse
 from quorate.kube.quota import usage
 from quorate.kube.selectors import selector
-from quorate.kube.stateful_sets import ordinals
+from quorate.kube.stateful_sets import claim_templates, ordinals
 from quorate.model.evidence import ListRequest
 from quorate.model.external_owners import managed_fields_of
 from quorate.model.fix import Create, Delete, Evict, ObjectRef, Patch, Remedy, Wait, cordon, scale
@@ -361,7 +363,7 @@ def _plan_resources(context: RemedyContext) -> Plan:
 
 
 def _container(context: RemedyContext) -> tuple[int, Obj]:
-    containers: list[Obj] = list(spec_of(context.case.template).get("containers") or ())
+    containers: list[Obj] = list(containers_in(spec_of(context.case.template)))
     name = context.text("container")
     for index, container in enumerate(containers):
         if container.get("name") == name or (not name and len(containers) == 1):
@@ -413,12 +415,7 @@ def _plan_recreate(context: RemedyContext) -> Plan:
         spec = _set(spec, path.split(".")[1:], _value(value), path)
     if spec == obj["spec"]:
         raise RemedyError(f"{case.resource} already has these values")
-    new = {
-        "apiVersion": obj["apiVersion"],
-        "kind": obj["kind"],
-        "metadata": {k: v for k, v in meta.items() if k not in GONE},
-        "spec": spec,
-    }
+    new = {"apiVersion": obj["apiVersion"], "kind": obj["kind"], "metadata": without(meta, *GONE), "spec": spec}
     ref = ObjectRef.of(obj)
     changes = ", ".join(f"{p} = {v}" for p, v in context.parameters.items())
     return Plan(
@@ -611,7 +608,7 @@ def _plan_drain(context: RemedyContext) -> Plan:
             raise RemedyError(
                 f"{resource} of all namespaces could not be read, so it is not known which pods may leave {name}"
             )
-    evicted = [p for p in case.evidence.objects.indexed("pods", "node", name) if _goes(p)]
+    evicted = [p for p in pods_on(case.evidence, name) if _goes(p)]
     for pod in evicted:
         _refuse(case, pod, str(context.parameters.get("emptydir") or "no"))
     steps: list[PlanStep] = []
@@ -639,7 +636,7 @@ def _goes(pod: Obj) -> bool:
         return False
     if MIRROR in annotations_of(pod):
         return False
-    return not is_finished(pod) and not is_terminating(pod)
+    return is_active(pod)
 
 
 def _refuse(case: Case, pod: Obj, emptydir: str) -> None:
@@ -822,8 +819,8 @@ def _plan_remove_claim(context: RemedyContext) -> Plan:
     user = _user(case, name)
     if user:
         raise RemedyError(f"PVC {name} is in use: {user}")
-    volume = case.evidence.get(VOLUMES, "", claim["spec"].get("volumeName") or "")
-    policy = (volume or {"spec": {}})["spec"].get("persistentVolumeReclaimPolicy")
+    volume = case.evidence.get(VOLUMES, "", volume_name(claim))
+    policy = reclaim_policy(volume or {"spec": {}})
     is_deleted = policy != "Retain"
     summary = f"delete PVC {name}"
     risk = (
@@ -897,7 +894,7 @@ def _user(case: Case, name: str) -> str | None:
                 return f"{workload['kind']} {name_of(workload)} mounts it"
     for stateful_set in case.evidence.list("statefulsets.apps", case.namespace):
         start = ordinals(stateful_set).start
-        for template in stateful_set["spec"].get("volumeClaimTemplates") or ():
+        for template in claim_templates(stateful_set):
             prefix = f"{name_of(template)}-{name_of(stateful_set)}-"
             ordinal = name.removeprefix(prefix)
             if ordinal != name and ordinal.isdecimal() and start <= int(ordinal) < start + desired_pods(stateful_set):

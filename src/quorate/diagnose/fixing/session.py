@@ -2,11 +2,10 @@
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
-from functools import partial
 from typing import Any
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.diagnosing import diagnose_cluster, diagnose_world
+from quorate.diagnose.diagnosing import diagnose_cluster
 from quorate.diagnose.diagnosis import Diagnosis
 from quorate.diagnose.fixing.executor import (
     CLAIMS,
@@ -35,11 +34,9 @@ from quorate.model.external_owners import Owner, helm_release, owner_of_object
 from quorate.model.fix import Evict, Remedy, Wait
 from quorate.model.kubectl import shell_lines
 from quorate.model.target import Target, TargetError
-from quorate.simulator.world import World
 from quorate.sources.cluster.client import ClusterClient
 from quorate.sources.cluster.connection import ClusterError, RequestError
 from quorate.sources.cluster.writer import ClusterWriter, live_writer
-from quorate.sources.simulated import WorldTransport
 
 # Choose a remedy: one that the cause names, one that suggests itself for the finding, or one that the user names.
 
@@ -406,7 +403,3 @@ def live_target(cluster: ClusterClient) -> FixTarget:
             raise RequestError(str(error)) from None
 
     return FixTarget(diagnose, live_writer(cluster))
-
-
-def world_target(world: World) -> FixTarget:
-    return FixTarget(partial(diagnose_world, world), ClusterWriter(WorldTransport(world)))

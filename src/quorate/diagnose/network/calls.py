@@ -18,7 +18,7 @@ from quorate.diagnose.related import labels_of_pods, selected_workloads, service
 from quorate.diagnose.workload import pods_of, workload_of
 from quorate.kube import Obj
 from quorate.kube.objects import WORKLOADS, containers_in, name_of, namespace_of, owners_of, status_of, uid_of
-from quorate.kube.pod import is_ready
+from quorate.kube.pod import is_ready, sidecars_of
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.selectors import of_labels
 from quorate.model.evidence import Evidence, remembered
@@ -327,7 +327,7 @@ def servers_of(evidence: Evidence, service: Obj) -> list[Obj]:
 
 def declared_ports(spec: Obj) -> list[ContainerPort]:
     """Return the ports of all containers of a pod that run on, which includes sidecars among its init containers."""
-    sidecars = [c for c in spec.get("initContainers") or () if c.get("restartPolicy") == "Always"]
+    sidecars = sidecars_of(spec)
     return [
         ContainerPort(
             int(p["containerPort"]), str(p.get("name") or ""), str(p.get("protocol") or "TCP"), str(c.get("name"))
@@ -361,7 +361,7 @@ def signs_of(evidence: Evidence, service: Obj, port: int) -> Iterator[str]:
 
 # Servers that pods reach through the network of a node, such as etcd and the API server of a control plane.
 
-API_SERVER, API_PORT = "kube-apiserver", 6443
+API_PORT = 6443
 ITS_CLIENTS = ("kube-controller-manager", "kube-scheduler", "cloud-controller-manager")
 """They take its address from a kubeconfig on the node, which is in no object."""
 

@@ -44,7 +44,6 @@ class Complaint:
     """A message in the log of a caller's pod."""
 
     pod: str
-    container: str
     message: LogMessage
 
     @property
@@ -66,7 +65,7 @@ class Complaint:
 def complaints_of(evidence: Evidence, workload: Obj) -> list[Complaint]:
     """Return what the logs of a workload's pods say is wrong."""
     return [
-        Complaint(name_of(pod), container["name"], message)
+        Complaint(name_of(pod), message)
         for pod in pods_of(evidence, workload)[:MAX_COMPLAINING]
         for container in containers_at_work(pod)
         for message in messages_of(evidence, pod, container["name"])
@@ -210,18 +209,18 @@ def hint_about(evidence: Evidence, workload: Obj, call: Call) -> Complaint | Non
 
 def repeated_error(evidence: Evidence, workload: Obj, is_meant: Callable[[str], object]) -> Complaint | None:
     """Return such an error that no phrase explains, and that a workload's log repeats to its end."""
-    for pod, container, length, errors in _errors(evidence, workload):
+    for pod, length, errors in _errors(evidence, workload):
         found = [(i, w) for i, w in errors if is_meant(w.text)]
         if found and length - found[-1][0] <= STILL and (len(found) > 1 or not is_ready(pod)):
             last = found[-1][1]
             message = LogMessage("refused", last.text, HINT, count=len(found), at=last.at)
-            return Complaint(name_of(pod), container, message)
+            return Complaint(name_of(pod), message)
     return None
 
 
 @remembered
-def _errors(evidence: Evidence, workload: Obj) -> list[tuple[Obj, str, int, list[tuple[int, LogLine]]]]:
-    """Return the logs of a workload with errors that no phrase explains: pod, container, number of lines, and each error with its place."""
+def _errors(evidence: Evidence, workload: Obj) -> list[tuple[Obj, int, list[tuple[int, LogLine]]]]:
+    """Return the logs of a workload with errors that no phrase explains: pod, number of lines, and each error with its place."""
     logs = []
     for pod in pods_of(evidence, workload)[:MAX_PODS]:
         for container in containers_at_work(pod):
@@ -233,7 +232,7 @@ def _errors(evidence: Evidence, workload: Obj) -> list[tuple[Obj, str, int, list
                 if (w.level in ("error", "fatal") or (not w.level and ERROR.search(w.text))) and w.text not in known
             ]
             if errors:
-                logs.append((pod, container["name"], len(lines), errors))
+                logs.append((pod, len(lines), errors))
     return logs
 
 

@@ -1,28 +1,33 @@
 """Why the scheduler found no node for a pod, from its messages and the nodes."""
 
-import re
 from collections.abc import Iterable
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
+from dataclasses import replace
 from functools import lru_cache
-
-from quorate.diagnose.case import Case, first_of, names
+from quorate.diagnose.case import Case
+from quorate.diagnose.case import names
 from quorate.diagnose.hypothesis import Assessment
 from quorate.kube import Obj
-from quorate.kube.objects import field_at, labels_of, name_of, spec_of, status_of
-from quorate.kube.pod import claim_names, condition
+from quorate.kube.claims import affinity_expressions
+from quorate.kube.objects import field_at
+from quorate.kube.objects import labels_of
+from quorate.kube.objects import name_of
+from quorate.kube.objects import spec_of
+from quorate.kube.objects import status_of
+from quorate.kube.pod import claim_names
+from quorate.kube.pod import condition
 from quorate.kube.regexes import lazy_regex
-from quorate.kube.selectors import (
-    matches_affinity,
-    matches_selector,
-    node_selector_matches,
-    required_affinity,
-    selector,
-)
+from quorate.kube.selectors import fits_node
+from quorate.kube.selectors import node_selector_matches
+from quorate.kube.selectors import required_affinity
+from quorate.kube.selectors import selector
 from quorate.kube.taints import untolerated
 from quorate.model.events import transition_at
 from quorate.model.pod_state import PodState
 from quorate.model.unknown_fields import is_from_text
 from quorate.model.wording import plural
+from quorate.model.wording import some
+import re
 
 # Messages of the scheduler, also of older versions, with their reasons in the words of the newest.
 
@@ -155,8 +160,7 @@ def lost_node(case: Case, volume: Obj) -> str:
 
 def volume_affinity_text(volume: Obj) -> str:
     """Return the node affinity of a volume as text: "topology.kubernetes.io/zone in zone-a"; "" if it has none."""
-    terms = field_at(volume["spec"], "nodeAffinity", "required").get("nodeSelectorTerms") or ()
-    parts = [e for t in terms for e in t.get("matchExpressions") or ()]
+    parts = affinity_expressions(volume)
     return " and ".join(
         f"{e.get('key')} {str(e.get('operator')).lower()} {', '.join(e.get('values') or ())}" for e in parts
     )
@@ -280,7 +284,7 @@ def _blocked(case: Case, pod: PodState, failure: SchedulingFailure, words: tuple
 
 def allowed_nodes(case: Case, pod: Obj) -> list[Obj]:
     """Return the nodes that its nodeSelector and its required node affinity allow."""
-    return [n for n in case.all_nodes if matches_selector(pod, n) and matches_affinity(pod, n)]
+    return [n for n in case.all_nodes if fits_node(pod, n)]
 
 
 def untolerated_taints(pod: Obj, node: Obj) -> list[Obj]:
@@ -294,4 +298,4 @@ def taint_text(taint: Obj) -> str:
 
 
 def node_names(nodes: Iterable[Obj]) -> str:
-    return first_of([name_of(n) for n in nodes], 4)
+    return some([name_of(n) for n in nodes], 4)

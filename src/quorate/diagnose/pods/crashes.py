@@ -232,12 +232,11 @@ _DAEMON = lazy_regex(r"Found (?:failed|succeeded) daemon pod (?:\S+/)?(\S+) on n
 
 @dataclass(frozen=True, slots=True)
 class Churn:
-    """The controller deleted and re-created `pod` `times` times from `since` to `until`."""
+    """The controller deleted and re-created `pod` `times` times after `since`."""
 
     pod: str
     times: int
     since: Instant
-    until: Instant
     where: str
 
 
@@ -249,7 +248,6 @@ def find_churn(case: Case) -> Churn | None:
     """
     times: dict[str, int] = {}
     started: dict[str, Instant] = {}
-    last: dict[str, Instant] = {}
     for event in case.events:
         if case.now - event.last > LATELY:
             continue
@@ -262,7 +260,6 @@ def find_churn(case: Case) -> Churn | None:
         pod = match[1] if case.kind == "StatefulSet" else f"the pod of {match[2]}"
         times[pod] = times.get(pod, 0) + event.count
         started[pod] = min(started.get(pod, event.first), event.first)
-        last[pod] = max(last.get(pod, event.last), event.last)
     times = {pod: count - _stopped(case, pod, started[pod]) for pod, count in times.items()}
     repeated = [w for w, n in times.items() if n >= OFTEN]
     if not repeated:
@@ -270,7 +267,7 @@ def find_churn(case: Case) -> Churn | None:
     pod = max(repeated, key=lambda w: (times[w], w))
     if _rolled(case, times[pod], started[pod]):
         return None
-    return Churn(pod, times[pod], started[pod], last[pod], f"events on {case.label}")
+    return Churn(pod, times[pod], started[pod], f"events on {case.label}")
 
 
 def _stopped(case: Case, pod: str, since: Instant) -> int:

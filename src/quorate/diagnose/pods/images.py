@@ -12,6 +12,7 @@ from quorate.diagnose.network.names import is_slip
 from quorate.diagnose.workload import container_named
 from quorate.kube.names import full_name, repository
 from quorate.kube.objects import containers_in, field_at, name_of, status_of
+from quorate.kube.pod import container_statuses
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.suggestions import nearest
 from quorate.model.command import Command, command, kubectl, placeholder
@@ -239,7 +240,7 @@ def pods_running_image(case: Case, pull: FailingPull) -> list[str]:
     """Return the pods that run the same image. They show that it exists."""
     out = []
     for pod in case.listed("pods"):
-        for status in status_of(pod).get("containerStatuses") or ():
+        for status in container_statuses(pod):
             spec = container_named(containers_in(pod["spec"]), status.get("name"))
             if spec.get("image") == pull.image and status.get("imageID") and field_at(status, "state", "running"):
                 out.append(name_of(pod))

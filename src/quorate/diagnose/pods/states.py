@@ -8,6 +8,7 @@ from quorate.diagnose.network.calls import pods_behind, service_of_host
 from quorate.diagnose.workload import container_named, pods_of, workload_of
 from quorate.kube import Obj
 from quorate.kube.clock import HOUR, MINUTE, SECOND, Duration, Instant
+from quorate.kube.names import LEASES
 from quorate.kube.objects import (
     annotations_of,
     containers_in,
@@ -306,7 +307,6 @@ def _same(values: Mapping[str, Any]) -> dict[str, Any]:
 
 # Pods that are not ready as they are meant to be: the standby of a pair answers no requests until it leads.
 
-LEASES = "leases.coordination.k8s.io"
 RECENT = 20
 """So many lines tell how it fares now."""
 _STANDBY = lazy_regex(

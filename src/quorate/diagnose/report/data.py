@@ -5,8 +5,7 @@ from quorate.diagnose.hypothesis import BlastRadius, EvidenceItem, Hypothesis
 from quorate.diagnose.playbook_run import PlaybookRun
 from quorate.diagnose.request import DiagnosisResult
 from quorate.diagnose.shared_causes import SharedCause
-from quorate.kube.clock import Instant
-from quorate.kube.times import duration_text, time_text
+from quorate.kube.times import duration_text, optional_time_text, time_text
 from quorate.model.kubectl import shell_lines
 from quorate.report.coverage import not_judged_data
 from quorate.report.shapes import Data, finding_data, object_data
@@ -27,7 +26,7 @@ def _shared(shared: SharedCause) -> Data:
         "check": shared.finding.cause,
         "title": shared.finding.title,
         "objects": list(shared.objects),
-        "since": _time(shared.finding.since),
+        "since": optional_time_text(shared.finding.since),
         "dependents": [
             {"object": d.diagnosis.ref.data, "pods": list(d.pods), "claims": list(d.claims)} for d in shared.dependents
         ],
@@ -41,9 +40,10 @@ def diagnosis(found: Diagnosis) -> Data:
         "causedBy": object_data(found.caused_by),
         "headline": found.headline,
         "at": time_text(found.at),
-        "since": _time(found.onset),
+        "since": optional_time_text(found.onset),
         "symptoms": [
-            {"id": s.id, "message": s.message, "where": s.where, "since": _time(s.since)} for s in found.symptoms
+            {"id": s.id, "message": s.message, "where": s.where, "since": optional_time_text(s.since)}
+            for s in found.symptoms
         ],
         "findings": [_finding(found, f) for f in found.findings],
         "impact": _blast(found.blast_radius),
@@ -51,7 +51,7 @@ def diagnosis(found: Diagnosis) -> Data:
         "timeline": [
             {
                 "at": time_text(m.at),
-                "until": _time(m.until),
+                "until": optional_time_text(m.until),
                 "about": m.regarding,
                 "message": m.message,
                 "source": m.source,
@@ -65,10 +65,6 @@ def diagnosis(found: Diagnosis) -> Data:
         "remarks": list(found.remarks),
         "next": list(shell_lines(found.next_steps)),
     }
-
-
-def _time(at: Instant | None) -> str | None:
-    return None if at is None else time_text(at)
 
 
 def _finding(found: Diagnosis, finding: Hypothesis) -> Data:
@@ -87,7 +83,7 @@ def _finding(found: Diagnosis, finding: Hypothesis) -> Data:
 
 
 def _evidence_item(item: EvidenceItem) -> Data:
-    return {"message": item.message, "where": item.where, "weight": item.weight, "at": _time(item.at)}
+    return {"message": item.message, "where": item.where, "weight": item.weight, "at": optional_time_text(item.at)}
 
 
 def _blast(blast: BlastRadius) -> Data:
@@ -97,7 +93,7 @@ def _blast(blast: BlastRadius) -> Data:
         "software": blast.software,
         "quorum": blast.quorum,
         "hasQuorum": blast.has_quorum,
-        "quorumLostSince": _time(blast.quorum_lost_at),
+        "quorumLostSince": optional_time_text(blast.quorum_lost_at),
         "pods": list(blast.pods),
         "claimsAtRisk": list(blast.claims_at_risk),
         "servicesWithoutEndpoints": list(blast.services_without_endpoints),

@@ -39,7 +39,6 @@ def list_formats(folder: Path | None, verbose: bool) -> Formats:
     ]
     return Formats(
         kind="PlaybookList",
-        exit_code=0,
         data=lambda: {
             "playbooks": [
                 {key: getattr(book, key) for key in ("name", "title", "source", "kinds", "alerts", "symptoms")}
@@ -64,7 +63,6 @@ def explain_formats(name: str) -> Formats:
     blocks = [Gap(), Paragraph(description), Gap(), *labelled("Reads", ", ".join(cause.resources))]
     return Formats(
         kind="CauseDescription",
-        exit_code=0,
         data=lambda: {
             "name": name,
             "title": cause.title,

@@ -27,6 +27,7 @@ from quorate.drills.drill import Step
 from quorate.drills.sampling import JOB, KUBELET_JOB, KUBELET_METRICS, UP, Samples, Scrape, known_metrics
 from quorate.kube import Obj
 from quorate.kube.clock import HOUR, SECOND, Duration
+from quorate.kube.objects import without
 from quorate.monitoring.promql import Selector, selectors
 from quorate.monitoring.rule_engine import Engine, EngineResult, EngineTask
 
@@ -308,7 +309,7 @@ def _fire(cases: Sequence[Case], engine: Engine, out: Evaluation) -> None:
 
 def _numbered(rule: AlertRule) -> list[Definition]:
     """Return its rules, the alert under a name that no other one has, and without its annotations."""
-    body = {k: v for k, v in rule.definition.body.items() if k != "annotations"} | {"alert": f"a{rule.position}"}
+    body = without(rule.definition.body, "annotations") | {"alert": f"a{rule.position}"}
     return [replace(rule.definition, body=body), *rule.recordings]
 
 

@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from quorate.drills.alerts.series import SCRAPE, accepts
 from quorate.kube import Obj
 from quorate.kube.clock import SECOND
+from quorate.kube.objects import without
 from quorate.kube.regexes import lazy_regex
 from quorate.monitoring.promql import Selector, duration, lookback, selectors, windows
 
@@ -122,7 +123,7 @@ def definitions_of(documents: Sequence[tuple[str, Sequence[Obj]]]) -> tuple[Defi
             while name in names:  # two files may use one name, but one file may not
                 name += "+"
             names.add(name)
-            own = {k: v for k, v in group.items() if k != "rules"} | {"name": name}
+            own = without(group, "rules") | {"name": name}
             out += [Definition(n, source, own, body) for n, body in enumerate(group.get("rules") or (), len(out))]
     return tuple(out)
 

@@ -24,11 +24,6 @@ class Intervals:
         """Whether the condition holds now."""
         return self._start is not None
 
-    @property
-    def ended(self) -> Instant | None:
-        """When the condition last stopped to hold; None while it holds or if it never held."""
-        return self._closed[-1][1] if self._start is None and self._closed else None
-
     def set(self, at: Instant, holds: bool) -> None:
         if holds and self._start is None:
             self._start = at

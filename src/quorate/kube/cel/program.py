@@ -11,13 +11,13 @@ from dataclasses import dataclass
 from functools import cache
 from typing import Any
 
-from quorate.kube.cel.compiler import Compiler, Lazy
+from quorate.kube.cel.compiler import Compiler
 from quorate.kube.cel.estimate import CheckedAst, estimate
 from quorate.kube.cel.parser import CompileError, parse
 from quorate.kube.cel.types import Library, Type, merged
 from quorate.kube.cel.values import CelError
 
-__all__ = ["CelError", "CompileError", "Lazy", "Program", "compile_text", "library"]
+__all__ = ["CelError", "CompileError", "Program", "compile_text", "library"]
 
 
 @dataclass(frozen=True, slots=True)

@@ -6,9 +6,9 @@ from typing import Any
 
 from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource
-from quorate.kube.patch.json_patch import ApplyConflictError, PatchError, apply_merge_patch
+from quorate.kube.patch.json_patch import PatchError, apply_merge_patch
 
-__all__ = ["ApplyConflictError", "PatchError", "apply_patch", "apply_plain_patch"]
+__all__ = ["PatchError", "apply_patch", "apply_plain_patch"]
 
 
 def apply_patch(resource: APIResource, obj: Obj, body: Any, type: str) -> Obj:

@@ -289,7 +289,7 @@ def _drill_formats(drills: Sequence[Drill], document: Callable[[str], Document])
         }
         for d in drills
     ]
-    return Formats(kind="DrillList", exit_code=0, data=lambda: {"drills": items}, document=document)
+    return Formats(kind="DrillList", data=lambda: {"drills": items}, document=document)
 
 
 def _fixes(outcome: Outcome, report: Report) -> list[str]:

@@ -14,7 +14,7 @@ from quorate.kube.pod import condition, container_statuses, is_finished, is_read
 from quorate.kube.stateful_sets import ordinals, partition_of, pod_name
 from quorate.kube.suggestions import nearest
 from quorate.model.command import KubeconfigOptions
-from quorate.model.events import instant
+from quorate.model.events import instant, transition_at
 from quorate.model.evidence import Evidence
 from quorate.model.fix import ObjectRef
 from quorate.model.manifests import name_of
@@ -182,7 +182,7 @@ def _is_dead(node: Obj) -> bool:
 
 
 def _start_time(pod: Obj) -> Iterator[Duration]:
-    start, end = (instant((condition(pod, t) or {}).get("lastTransitionTime")) for t in ("PodScheduled", "Ready"))
+    start, end = (transition_at(condition(pod, t)) for t in ("PodScheduled", "Ready"))
     restarted = any(status.get("restartCount") for status in container_statuses(pod))
     if start is not None and end is not None and 0 <= end - start <= MAX_START and not restarted:
         yield end - start

@@ -12,7 +12,9 @@ from quorate.kube.claims import BIND_COMPLETED, CLAIMS, CSI_DRIVERS, VOLUMES, dr
 from quorate.kube.clock import SECOND, Duration, Instant
 from quorate.kube.names import ZONE
 from quorate.kube.objects import (
+    containers_in,
     controller_reference,
+    created_at,
     field_at,
     has_condition,
     labels_of,
@@ -21,7 +23,7 @@ from quorate.kube.objects import (
     status_of,
 )
 from quorate.kube.pod import amounts, host_ports, is_ready, is_terminating, node_of, phase, pod_requests
-from quorate.kube.selectors import node_selector_matches, selector
+from quorate.kube.selectors import REQUIRED, node_selector_matches, selector
 from quorate.kube.stateful_sets import template_names
 from quorate.kube.times import duration_text, time_text
 from quorate.model.evidence import Evidence
@@ -124,7 +126,7 @@ def _running(ready: bool, since: str) -> Obj:
 
 def _stopping(pod: Obj) -> dict[str, str]:
     """Return the annotation for the time that the pod is known to need to stop."""
-    sleeps = [lifecycle.hook_duration(container, "preStop") for container in pod["spec"].get("containers") or ()]
+    sleeps = [lifecycle.hook_duration(container, "preStop") for container in containers_in(pod["spec"])]
     time = max(sleeps, default=0) + behaviour({"metadata": metadata_of(pod)}).stop_after
     return {PREFIX + "stop-after": duration_text(time)} if time else {}
 
@@ -239,7 +241,6 @@ class Volumes:
 
 MAX_RELEASED = 60
 """For how many workloads the out-of-service taint is tried."""
-REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"
 
 
 @dataclass(frozen=True, slots=True)
@@ -475,7 +476,7 @@ def _owner_with_pods(cluster: LiveCluster, owner: Owner) -> Iterator[Entry]:
 
 def _model(owner: Owner) -> Obj:
     """Return a pod like those that the owner makes now. A real pod has what admission adds to a template, such as sidecars."""
-    newest = max(owner.pods, key=lambda pod: pod["metadata"].get("creationTimestamp") or "")
+    newest = max(owner.pods, key=created_at)
     if owner.obj is None or not owner.is_set:
         return newest
     revision = status_of(owner.obj).get("updateRevision")

@@ -7,7 +7,7 @@ from quorate.kube.clock import SECOND, Duration
 from quorate.model.fix import ObjectRef
 from quorate.model.wording import short_duration
 from quorate.rehearse.what_if.scenario import Effect, Scenario, WhatIfResult
-from quorate.report.coverage import coverage_data, not_judged_sections
+from quorate.report.coverage import not_judged_data, not_judged_sections
 from quorate.report.document import Block, Code, Document, Gap, Item, Paragraph, Span, status, table
 from quorate.report.formats import Formats
 
@@ -69,7 +69,7 @@ def _data(result: WhatIfResult) -> Obj:
         "effects": [_effect_data(effect) for effect in result.effects],
         "unaffected": result.unaffected,
         "assumptions": list(result.assumptions),
-        "notJudged": coverage_data((), result.not_judged)["notJudged"],
+        "notJudged": not_judged_data(result.not_judged),
     }
 
 

@@ -8,6 +8,7 @@ from quorate.errors import QuorateError
 from quorate.kube.clock import Duration
 from quorate.model.fix import ObjectRef
 from quorate.model.not_judged import NotJudged, exit_code
+from quorate.model.pod_owner import parts_of
 from quorate.model.target import Target
 
 Event = Literal["node-fail", "node-drain", "zone-fail", "pod-delete"]
@@ -51,8 +52,7 @@ class Effect:
 
     @property
     def ref(self) -> ObjectRef:
-        namespace, *kind, name = self.workload.split("/")
-        return ObjectRef(kind[0] if kind else "StatefulSet", namespace, name)
+        return ObjectRef(*parts_of(self.workload))
 
 
 @dataclass(frozen=True, slots=True)

@@ -8,11 +8,10 @@ from typing import Any, TypeVar
 from quorate.kube import Obj
 from quorate.kube.api_resources import by_resource
 from quorate.kube.errors import StatusError
-from quorate.kube.objects import spec_of, uid_of
+from quorate.kube.objects import spec_of, uid_of, without
 from quorate.kube.ports import Reader
 from quorate.simulator.apiserver.conversion import get_view
 from quorate.simulator.apiserver.defaults.core import INSIDE, externally_accessible
-from quorate.simulator.apiserver.disabled_fields import without_fields
 from quorate.simulator.apiserver.validation.errors import FieldError, invalid, status_error
 from quorate.simulator.apiserver.validation.fields import errors_of
 from quorate.simulator.apiserver.validation.services import address_fields, family_of, is_headless, needs_health_check
@@ -214,7 +213,7 @@ def drop_type_dependent_fields(spec: Obj, old: Obj) -> None:
     if needs_node_ports(old) and not needs_node_ports(spec):
         old_ports = {p.get("nodePort") for p in old.get("ports") or ()}
         spec["ports"] = [
-            without_fields(p, "nodePort") if p.get("nodePort") in old_ports else p for p in spec.get("ports") or ()
+            without(p, "nodePort") if p.get("nodePort") in old_ports else p for p in spec.get("ports") or ()
         ]
     lost = [field for has, fields in _TYPE_DEPENDENT if has(old) and not has(spec) for field in fields]
     for field in lost:

@@ -9,12 +9,12 @@ import orjson
 
 from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource, RESTMapper
-from quorate.kube.decode import DecodeError, decode_type
+from quorate.kube.decode import DecodeError, cannot_handle, decode_type
 from quorate.kube.errors import StatusError, bad_request
 from quorate.kube.patch.json_patch import go_value, json_kind
 from quorate.kube.schema import type_named
 from quorate.simulator.apiserver.conversion import is_converted, stored_kind, to_stored
-from quorate.simulator.apiserver.custom.strategy import cannot_handle, check_kind
+from quorate.simulator.apiserver.custom.strategy import check_kind
 from quorate.simulator.apiserver.negotiate import Body, unrecognized
 from quorate.simulator.apiserver.request import FieldValidation
 from quorate.simulator.apiserver.strategies.registry import strategy_of

@@ -7,7 +7,7 @@ from collections.abc import Callable
 from typing import Any
 
 from quorate.kube import Obj
-from quorate.kube.objects import field_at
+from quorate.kube.objects import field_at, without
 
 _PROJECTIONS = ("clusterTrustBundle", "podCertificate")
 _SPEC_FIELDS = ("workloadRef", "schedulingGroup")
@@ -37,7 +37,7 @@ def _changed(obj: Obj, path: tuple[str, ...], function: Callable[[Obj, Any], Obj
 def _rolling(strategy: Obj, old: Obj | None) -> Obj:
     if "maxUnavailable" not in strategy or (old or {}).get("maxUnavailable") is not None:
         return strategy
-    return without_fields(strategy, "maxUnavailable")
+    return without(strategy, "maxUnavailable")
 
 
 def _pod_spec(spec: Obj, old: Obj | None) -> Obj:
@@ -46,7 +46,7 @@ def _pod_spec(spec: Obj, old: Obj | None) -> Obj:
         return spec
     for gone in _SPEC_FIELDS:
         if gone in spec and old.get(gone) is None:
-            spec = without_fields(spec, gone)
+            spec = without(spec, gone)
     for volume in spec.get("volumes") or ():
         if "projected" in volume:
             spec = _without_projections(spec, old)
@@ -76,7 +76,7 @@ def _without_projections(spec: Obj, old: Obj) -> Obj:
     for volume in spec["volumes"]:
         projected = volume.get("projected")
         if projected and projected.get("sources"):
-            sources = [without_fields(source, *gone) for source in projected["sources"]]
+            sources = [without(source, *gone) for source in projected["sources"]]
             volume = {**volume, "projected": {**projected, "sources": sources}}
         volumes.append(volume)
     return {**spec, "volumes": volumes}
@@ -95,8 +95,8 @@ def _without_stop_signal(container: Obj) -> Obj:
     lifecycle = container.get("lifecycle") or {}
     if "stopSignal" not in lifecycle:
         return container
-    rest = without_fields(lifecycle, "stopSignal")
-    container = without_fields(container, "lifecycle")
+    rest = without(lifecycle, "stopSignal")
+    container = without(container, "lifecycle")
     return {**container, "lifecycle": rest} if rest else container
 
 
@@ -108,7 +108,3 @@ def copy_field(into: Obj, field: str, source: Obj) -> None:
     into.pop(field, None)
     if field in source:
         into[field] = source[field]
-
-
-def without_fields(obj: Obj, *fields: str) -> Obj:
-    return {field: value for field, value in obj.items() if field not in fields}

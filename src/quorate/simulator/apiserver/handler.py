@@ -38,7 +38,7 @@ from quorate.simulator.apiserver.subresources.placement import EVICTION
 from quorate.simulator.apiserver.subresources.reviews import reviewed
 from quorate.simulator.apiserver.subresources.streams import LogRequest, ReadLog, ReadPage, read_log
 from quorate.simulator.apiserver.warnings import DEPRECATION_WARNINGS
-from quorate.simulator.apiserver.watching import Watcher, WatchRequest
+from quorate.simulator.apiserver.watching import WatchRequest
 from quorate.version import __version__
 
 # Non-resource paths: health, version, discovery, OpenAPI.
@@ -326,4 +326,4 @@ def _with_warning(response: Response, text: str) -> Response:
     return replace(response, headers=(*warning_headers((text,)), *response.headers))
 
 
-__all__ = ["LogRequest", "RequestHandler", "Response", "WatchRequest", "Watcher"]
+__all__ = ["LogRequest", "RequestHandler", "Response", "WatchRequest"]

@@ -6,6 +6,7 @@ from functools import partial
 from ipaddress import IPv6Address, ip_address, ip_interface
 
 from quorate.kube import Obj, quantity
+from quorate.kube.claims import BETA_CLASS
 from quorate.kube.names import dns1123_label_errors, label_value_errors
 from quorate.kube.objects import annotations_of, field_at, metadata_of, resources_of, spec_of
 from quorate.kube.regexes import lazy_regex
@@ -341,7 +342,6 @@ def _affinities(at: str, affinity: Obj) -> list[str]:
 #
 # Each function takes the new and the old object (None for a create) and returns the texts of the Warning headers.
 
-_BETA_CLASS = "volume.beta.kubernetes.io/storage-class"
 _HINTS = "service.kubernetes.io/topology-aware-hints"
 _INGRESS_CLASS = "kubernetes.io/ingress.class"
 _MOUNTABLE = "kubernetes.io/enforce-mountable-secrets"
@@ -394,9 +394,9 @@ def network_policy(obj: Obj, _: Obj | None) -> list[str]:
 
 
 def _beta_class(obj: Obj) -> list[str]:
-    if _BETA_CLASS not in annotations_of(obj):
+    if BETA_CLASS not in annotations_of(obj):
         return []
-    return [f'metadata.annotations[{_BETA_CLASS}]: deprecated since v1.8; use "storageClassName" attribute instead']
+    return [f'metadata.annotations[{BETA_CLASS}]: deprecated since v1.8; use "storageClassName" attribute instead']
 
 
 def claim(obj: Obj, _: Obj | None) -> list[str]:

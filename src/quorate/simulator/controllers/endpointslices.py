@@ -24,7 +24,7 @@ from quorate.kube.objects import (
     uid_of,
     without,
 )
-from quorate.kube.pod import is_finished, is_ready, node_name_of, sidecars_of
+from quorate.kube.pod import is_finished, is_ready, node_of, sidecars_of
 from quorate.kube.ports import Reader
 from quorate.kube.selectors import Selector, of_labels
 from quorate.simulator.controllers.adoption import PodsByLabel, Selectors, selected_pods, selecting_keys
@@ -72,7 +72,7 @@ def should_be_endpoint(pod: Obj) -> bool:
 
 def pod_to_endpoint(pod: Obj, service: Obj, family: str, zones: Zones) -> Obj:
     """Return the endpoint of a pod. With publishNotReadyAddresses `ready` is always true; `serving` is the pod's readiness."""
-    node = node_name_of(pod)
+    node = node_of(pod)
     serving, terminating = is_ready(pod), is_terminating(pod)
     ready = bool(service["spec"].get("publishNotReadyAddresses")) or (serving and not terminating)
     endpoint: Obj = {
@@ -561,11 +561,7 @@ def endpoint_subsets(service: Obj, pods: Iterable[Obj]) -> tuple[list[Obj], bool
 
 
 def _address(pod: Obj, service: Obj, ip: str) -> Obj:
-    return {
-        "ip": ip,
-        **non_empty(hostname=_hostname(pod, service), nodeName=node_name_of(pod)),
-        "targetRef": _target(pod),
-    }
+    return {"ip": ip, **non_empty(hostname=_hostname(pod, service), nodeName=node_of(pod)), "targetRef": _target(pod)}
 
 
 ENDPOINTS_WATCHES = (Watch("services", own_key), Watch("pods", pod_changed), Watch("endpoints", own_key))

@@ -19,7 +19,7 @@ from quorate.kube.objects import (
     uid_of,
     updated_pod_condition,
 )
-from quorate.kube.pod import is_ready, node_name_of
+from quorate.kube.pod import is_ready, node_of
 from quorate.kube.ports import Reader
 from quorate.kube.taints import tolerates
 from quorate.kube.times import optional_time, time_text
@@ -210,7 +210,7 @@ class EvictionSnapshot(NamedTuple):
 
 def take_eviction_snapshot(reader: Reader, key: Key, memory: Any) -> EvictionSnapshot | None:
     pod = reader.get("pods", *key)
-    if pod is None or not node_name_of(pod):
+    if pod is None or not node_of(pod):
         return EvictionSnapshot(key, None, None, memory) if memory is not None else None
     node = reader.get("nodes", "", pod["spec"]["nodeName"])
     taints = None if node is None else no_execute(node)

@@ -29,7 +29,7 @@ from quorate.kube.pod import (
     is_finished,
     is_ready,
     next_available,
-    node_name_of,
+    node_of,
     phase,
     sidecar_statuses,
 )
@@ -112,7 +112,7 @@ def compare(now: Instant, left: RankedPod, right: RankedPod) -> int:
 
 
 def _rank(pods_by_node: Counter[str], pod: Obj) -> tuple[bool, int, bool, int, int]:
-    node = node_name_of(pod)
+    node = node_of(pod)
     return (bool(node), _PHASES.get(phase(pod), 0), is_ready(pod), _deletion_cost(pod), -pods_by_node[node])
 
 

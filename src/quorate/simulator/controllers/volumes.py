@@ -51,7 +51,7 @@ from quorate.kube.objects import (
     uid_of,
     without,
 )
-from quorate.kube.pod import is_finished, node_name_of, phase
+from quorate.kube.pod import is_finished, node_of, phase
 from quorate.kube.ports import Reader
 from quorate.kube.quantity import compare, value
 from quorate.kube.times import time_text
@@ -152,7 +152,7 @@ def _claim_state(reader: Reader, claim: Obj, memory: Any) -> ClaimState | None:
     free: Iterable[Obj] = ()
     if waits_for_consumer(storage_class):
         pods_of_claim = reader.indexed("pods", "claim", claim_key)
-        unscheduled = [p for p in pods_of_claim if not node_name_of(p) and not is_finished(p)]
+        unscheduled = [p for p in pods_of_claim if not node_of(p) and not is_finished(p)]
         if last_event is None:
             # The first sync of a PVC does not see pods created after it.
             unscheduled = [p for p in unscheduled if _version(p) < _version(claim)]
@@ -607,7 +607,7 @@ def _needs_update(obj: Obj, finalizer: str) -> bool:
 def pod_changed(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
     """The PVCs of a pod that is deleted, finished or without a node: only such a pod may have released a PVC."""
     pod = new or old or {}
-    if new is not None and node_name_of(pod) and not is_finished(pod):
+    if new is not None and node_of(pod) and not is_finished(pod):
         return ()
     return keys_of(claim for claim in claims_of(reader, pod) if _needs_update(claim, CLAIM_PROTECTION))
 
@@ -625,7 +625,7 @@ def _uses_claim(pod: Obj, claim: Obj) -> bool:
 
     An ephemeral PVC is released as soon as the kubelet has shut its pod down.
     """
-    if not node_name_of(pod):
+    if not node_of(pod):
         return False
     meta, name = pod["metadata"], name_of(claim)
     shut_down = bool(meta.get("deletionTimestamp")) and meta.get("deletionGracePeriodSeconds") == 0

@@ -9,7 +9,7 @@ from quorate.kube import Obj
 from quorate.kube.clock import Instant
 from quorate.kube.indexer import View
 from quorate.kube.objects import key_of, uid_of
-from quorate.kube.pod import node_name_of
+from quorate.kube.pod import node_of
 from quorate.kube.ports import Reader, Subresource
 from quorate.simulator.loop import Backoff
 
@@ -297,4 +297,4 @@ def keys_of(objects: Iterable[Obj]) -> list[Key]:
 def bound_pod(_: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
     """Return the key of a pod that is bound to a node."""
     pod = new or old or {}
-    return (key_of(pod),) if node_name_of(pod) else ()
+    return (key_of(pod),) if node_of(pod) else ()

@@ -10,7 +10,7 @@ from quorate.kube import Obj
 from quorate.kube.caches import trimmed
 from quorate.kube.names import HOSTNAME, ZONE
 from quorate.kube.objects import condition_of, controller_of, field_at, is_terminating, namespace_of, status_of
-from quorate.kube.pod import claim_names, host_ports, is_active, node_name_of, pod_requests, scoring_requests
+from quorate.kube.pod import claim_names, host_ports, is_active, node_of, pod_requests, scoring_requests
 from quorate.kube.ports import Reader
 from quorate.kube.selectors import EVERYTHING, PREFERRED, REQUIRED, Requirement, Selector, selector
 from quorate.kube.taints import untolerated
@@ -268,7 +268,7 @@ def is_ours(pod: Obj) -> bool:
 
 def is_pending(pod: Obj) -> bool:
     """Whether a pod waits for this scheduler, if only behind a gate."""
-    return not node_name_of(pod) and is_ours(pod) and is_active(pod)
+    return not node_of(pod) and is_ours(pod) and is_active(pod)
 
 
 def is_gated(pod: Obj) -> bool:

@@ -10,7 +10,7 @@ from typing import Any
 from quorate.kube import Obj
 from quorate.kube.claims import STORAGE_CLASSES
 from quorate.kube.objects import key_of, name_of, status_of
-from quorate.kube.pod import amounts, is_finished, node_name_of
+from quorate.kube.pod import amounts, is_finished, node_of
 from quorate.kube.ports import Reader
 from quorate.simulator.runtime.controller import Index, Key, Watch
 from quorate.simulator.scheduler import filters
@@ -169,10 +169,10 @@ def _pods_to_requeue(view: ClusterView, hints: dict[str, Callable[..., bool]], *
 
 def _pod_keys(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
     keys: list[Key] = []
-    if new is not None and not node_name_of(new):
+    if new is not None and not node_of(new):
         if is_pending(new) and _needs_sync(old, new):
             keys = [key_of(new)]
-        if old is None or not node_name_of(old):
+        if old is None or not node_of(old):
             return keys
     view = reader.view(ClusterView)
     if not view.pending or not any(view.unschedulable_pods.values()):

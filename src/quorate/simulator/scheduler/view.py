@@ -5,7 +5,7 @@ from collections.abc import Iterable
 from quorate.kube import Obj
 from quorate.kube.claims import CLAIMS, SELECTED_NODE, STORAGE_CLASSES, VOLUMES, annotation, is_fully_bound
 from quorate.kube.objects import key_of, labels_of, name_of, spec_of, status_of
-from quorate.kube.pod import is_finished, node_name_of
+from quorate.kube.pod import is_finished, node_of
 from quorate.kube.ports import Reader
 from quorate.kube.selectors import fits_node
 from quorate.simulator.runtime.controller import Key
@@ -324,7 +324,7 @@ class ClusterView:
         if known is not None and known.uid == meta.get("uid", ""):
             if same_for_scheduling(known.pod, new):
                 known.pod = new
-                if not known.node_name or not node_name_of(new):
+                if not known.node_name or not node_of(new):
                     self._update_assignment(known)
                 return
             if not known.node_name:
@@ -347,7 +347,7 @@ class ClusterView:
 
     def _update_assignment(self, pod: PodInfo) -> None:
         """Count the pod as its object says: on its node, as nominated, or as pending."""
-        node = node_name_of(pod.pod)
+        node = node_of(pod.pod)
         if node:
             self._move(pod, node, "")
             self._unqueue(pod.key)

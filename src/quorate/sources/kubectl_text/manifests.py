@@ -1,7 +1,7 @@
 """Manifests and descriptions as people paste them: with parts left out, cut off, or without their header."""
 
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Mapping
 from typing import Any
 
 import orjson
@@ -111,15 +111,6 @@ def _without(lines: list[str], number: int) -> list[str]:
             lines = lines[:-1]
         return lines[:-1]
     return lines[:at] + lines[at + 1 :]
-
-
-def objects_in(document: Any) -> Iterator[dict[str, Any]]:
-    """Yield the mappings of a document: itself, or the items of a list without a header."""
-    if isinstance(document, dict):
-        yield document
-    elif isinstance(document, list):
-        for item in document:
-            yield from objects_in(item)
 
 
 # Parts of objects and descriptions that were pasted without their header: the fields identify the kind.

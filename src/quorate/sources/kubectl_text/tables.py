@@ -108,7 +108,7 @@ def _by_spaces(header: Header, line: str) -> list[str] | None:
 
 _NAME = r"(?:[a-z]+(?:\.[a-z0-9.]+)?/)?[a-z0-9][a-z0-9.-]*"
 _AGE = r"(?:\d+[ydhms])+"
-_NUMBER, _NONE, _TAIL = r"\d+", r"<none>", r"(?:\s.*)?"
+_NONE, _TAIL = r"<none>", r"(?:\s.*)?"
 _EVENT = (
     rf"(?:(?P<LAST_SEEN>{_AGE}|<\w+>)\s+)?(?P<TYPE>Normal|Warning)\s+(?P<REASON>[A-Z]\w+)\s+"
     rf"(?P<OBJECT>[a-z]+(?:\.[a-z0-9.]+)?/[a-z0-9][a-z0-9.-]*)\s+(?P<MESSAGE>\S.*)"

@@ -6,7 +6,7 @@ import pytest
 
 from quorate.kube.claims import VOLUME_ATTACHMENTS, attachment_name
 from quorate.kube.clock import MINUTE, SECOND, Duration
-from quorate.simulator.nodes.csi import DISK_DRIVER
+from quorate.simulator.nodes.csi.driver import DISK_DRIVER
 from quorate.simulator.world import World, WorldConfig, create_world
 
 Obj = dict[str, Any]

@@ -7,8 +7,7 @@ import pytest
 
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.kube.indexer import Indexer
-from quorate.simulator.nodes.csi import csi_driver, storage_classes
-from quorate.simulator.nodes.csi.driver import DRIVER, stable_uid
+from quorate.simulator.nodes.csi.driver import DRIVER, csi_driver, stable_uid, storage_classes
 from quorate.simulator.nodes.csi.provisioner import CONTROLLER as PROVISIONER
 from quorate.simulator.nodes.csi.resizer import CONTROLLER as RESIZER
 from quorate.simulator.runtime.controller import Create, Delete, Patch, Plan, RecordEvent

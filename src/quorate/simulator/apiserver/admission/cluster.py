@@ -5,6 +5,7 @@ from quorate.kube.caches import by_identity
 from quorate.kube.certificate_request import RESOURCE, request_of
 from quorate.kube.claims import (
     CLAIM_PROTECTION,
+    STORAGE_CLASSES,
     VOLUME_PROTECTION,
     default_class,
     has_class,
@@ -106,7 +107,6 @@ def _newest_first(ingress_class: Obj) -> tuple[int, str]:
 
 # Sets the default StorageClass on a PVC without a class (Kubernetes: DefaultStorageClass).
 
-CLASSES = "storageclasses.storage.k8s.io"
 
 # The store returns the same list until a class changes.
 _default_class = by_identity(default_class, size=16)
@@ -116,7 +116,7 @@ def set_default_class(attributes: AdmissionAttributes, reader: Reader) -> Obj | 
     claim = attributes.obj
     if claim is None or attributes.subresource or not claim.get("spec") or has_class(claim):
         return claim
-    storage_class = _default_class(reader.list(CLASSES))
+    storage_class = _default_class(reader.list(STORAGE_CLASSES))
     if storage_class is None:
         return claim
     return {**claim, "spec": {**claim["spec"], "storageClassName": name_of(storage_class)}}
@@ -161,7 +161,7 @@ def check_resize(attributes: AdmissionAttributes, reader: Reader) -> None:
     if status_of(old).get("phase") != "Bound":
         raise new_forbidden(attributes, "Only bound persistent volume claims can be expanded")
     name = storage_class_name(new)
-    storage_class = reader.get(CLASSES, "", name) if name and name == storage_class_name(old) else None
+    storage_class = reader.get(STORAGE_CLASSES, "", name) if name and name == storage_class_name(old) else None
     if storage_class is None or not storage_class.get("allowVolumeExpansion"):
         raise new_forbidden(attributes, _NOT_RESIZABLE)
 

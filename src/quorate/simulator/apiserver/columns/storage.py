@@ -1,6 +1,7 @@
 """PersistentVolumes, PVCs, storage classes and CSI kinds."""
 
 from quorate.kube import Obj
+from quorate.kube.claims import BETA_CLASS
 from quorate.kube.objects import annotations_of, is_terminating
 from quorate.simulator.apiserver.columns.printer import (
     AGE,
@@ -17,7 +18,6 @@ from quorate.simulator.apiserver.columns.printer import (
 )
 
 _MODES = {"ReadWriteOnce": "RWO", "ReadOnlyMany": "ROX", "ReadWriteMany": "RWX", "ReadWriteOncePod": "RWOP"}
-_CLASS = "volume.beta.kubernetes.io/storage-class"
 _DEFAULT_CLASS = ("storageclass.kubernetes.io/is-default-class", "storageclass.beta.kubernetes.io/is-default-class")
 _DEFAULT_ATTRIBUTES = ("volumeattributesclass.alpha.kubernetes.io/is-default-class",)
 
@@ -36,7 +36,7 @@ def _if_bound(cell: Cell) -> Cell:
 
 def _class(row: Row) -> str:
     """Return the storage class. The old annotation takes precedence over the field."""
-    return annotations_of(row.obj).get(_CLASS, row.spec.get("storageClassName") or "")
+    return annotations_of(row.obj).get(BETA_CLASS, row.spec.get("storageClassName") or "")
 
 
 def _classes(of: str) -> tuple[Column, Column]:

@@ -7,7 +7,7 @@ import orjson
 from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource
 from quorate.kube.clock import Instant
-from quorate.kube.decode import Decoded, DecodeError
+from quorate.kube.decode import Decoded, DecodeError, cannot_handle
 from quorate.kube.errors import bad_request, forbidden
 from quorate.kube.indexer import key_of
 from quorate.kube.objects import set_condition, spec_of, status_of
@@ -30,11 +30,6 @@ from quorate.simulator.apiserver.validation.errors import FieldError
 # Strategy for CustomResourceDefinitions: initial status, stored versions, first step of a deletion.
 #
 # (Kubernetes: apiextensions-apiserver's registry/customresourcedefinition.)
-
-
-def cannot_handle(resource: APIResource) -> str:
-    """Return the beginning of the error for a body that cannot be decoded."""
-    return f'{resource.kind} in version "{resource.version}" cannot be handled as a {resource.kind}: '
 
 
 class CustomResourceDefinitionStrategy(Strategy):

@@ -4,6 +4,7 @@
 """
 
 from quorate.kube.names import dns1123_label_errors, dns1123_subdomain_errors, label_value_errors, qualified_name_errors
+from quorate.kube.selectors import PREFERRED, REQUIRED
 from quorate.simulator.apiserver.validation import meta
 from quorate.simulator.apiserver.validation.errors import invalid
 from quorate.simulator.apiserver.validation.fields import Fields
@@ -11,8 +12,6 @@ from quorate.simulator.apiserver.validation.formats import joined
 from quorate.simulator.apiserver.validation.internal_form import internal_struct
 
 TAINT_EFFECTS = ["NoSchedule", "PreferNoSchedule", "NoExecute"]
-REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"
-PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution"
 _IN_BOTH = "exists in both matchLabelKeys and "
 _WEIGHT = "must be in the range 1-100"
 

@@ -6,6 +6,7 @@ from quorate.kube import Obj
 from quorate.kube.caches import skipping_valid
 from quorate.kube.names import dns1123_label_errors, dns1123_subdomain_errors, qualified_name_errors
 from quorate.kube.pod import qos_class
+from quorate.kube.selectors import REQUIRED
 from quorate.simulator.apiserver.disabled_fields import copy_field
 from quorate.simulator.apiserver.validation import containers, meta, placement, security
 from quorate.simulator.apiserver.validation.containers import image_whitespace_errors
@@ -20,7 +21,7 @@ from quorate.simulator.apiserver.validation.formats import (
     search_domain_errors,
 )
 from quorate.simulator.apiserver.validation.internal_form import go_name, internal_struct
-from quorate.simulator.apiserver.validation.placement import REQUIRED, tolerations
+from quorate.simulator.apiserver.validation.placement import tolerations
 from quorate.simulator.apiserver.validation.resources import pod_resources, requirements
 from quorate.simulator.apiserver.validation.volumes import pod_volumes
 

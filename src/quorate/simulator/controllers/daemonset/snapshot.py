@@ -20,7 +20,7 @@ from quorate.kube.objects import (
     with_metadata,
     without,
 )
-from quorate.kube.pod import is_active, is_finished, is_ready, node_name_of
+from quorate.kube.pod import is_active, is_finished, is_ready, node_of
 from quorate.kube.ports import Reader
 from quorate.kube.selectors import REQUIRED, fits_node, required_affinity
 from quorate.kube.stateful_sets import REVISIONS
@@ -138,7 +138,7 @@ _FIELD = "metadata.name"
 
 def target_node(pod: Obj) -> str:
     """Return the pod's node, or else the node of its affinity; "" if that names none or several."""
-    if name := node_name_of(pod):
+    if name := node_of(pod):
         return name
     for term in (required_affinity(pod) or {}).get("nodeSelectorTerms") or ():
         for field in term.get("matchFields") or ():

@@ -4,7 +4,6 @@ Volumes of `disk.csi.sim.quorate.dev` must be attached. To use it, create a Stor
 """
 
 from quorate.simulator.nodes.csi import attacher, provisioner, resizer, snapshotter
-from quorate.simulator.nodes.csi.driver import DISK_DRIVER, DRIVER, csi_driver, storage_classes
 from quorate.simulator.runtime.controller import Controller
 
 CONTROLLERS: tuple[Controller, ...] = (
@@ -13,5 +12,3 @@ CONTROLLERS: tuple[Controller, ...] = (
     attacher.CONTROLLER,
     *snapshotter.CONTROLLERS,
 )
-
-__all__ = ["CONTROLLERS", "DISK_DRIVER", "DRIVER", "csi_driver", "storage_classes"]

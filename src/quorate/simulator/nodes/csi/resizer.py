@@ -24,7 +24,7 @@ from quorate.kube.claims import (
 )
 from quorate.kube.clock import Duration, Instant
 from quorate.kube.objects import conditions_of, field_at, has_condition, is_terminating, name_of, uid_of
-from quorate.kube.pod import node_name_of, phase
+from quorate.kube.pod import node_of, phase
 from quorate.kube.ports import Reader
 from quorate.kube.quantity import compare
 from quorate.kube.times import time_text
@@ -83,7 +83,7 @@ def take_snapshot(reader: Reader, key: Key, memory: Any) -> Snapshot | None:
     if volume is None or driver_of(volume) not in DRIVERS:
         return None
     using = reader.indexed("pods", "claim", f"{key[0]}/{key[1]}")
-    pod = next((p for p in using if phase(p) == "Running" and node_name_of(p)), None)
+    pod = next((p for p in using if phase(p) == "Running" and node_of(p)), None)
     _, since, delay = memory if memory and memory[0] == uid_of(claim) else ("", None, 0)
     storage_class = reader.get(STORAGE_CLASSES, "", storage_class_name(claim))
     fails = any(o is not None and annotation(o, FAULT) == "ExpansionFailed" for o in (claim, storage_class))

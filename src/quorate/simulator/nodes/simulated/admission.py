@@ -18,7 +18,7 @@ from quorate.kube.objects import (
     status_of,
     uid_of,
 )
-from quorate.kube.pod import container_statuses, host_ports, is_finished, node_name_of, pod_requests
+from quorate.kube.pod import container_statuses, host_ports, is_finished, node_of, pod_requests
 from quorate.kube.ports import Reader
 from quorate.kube.quantity import milli, value
 from quorate.kube.selectors import fits_node
@@ -64,7 +64,7 @@ class NodeAllocations:
         elif new is None:
             if old is not None:
                 self._remove_pod(uid_of(old))
-        elif node_name_of(new):
+        elif node_of(new):
             self._update_pod(old, new)
 
     def address(self, node: str, uid: str) -> str:

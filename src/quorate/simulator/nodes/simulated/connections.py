@@ -11,7 +11,7 @@ from quorate.kube.clock import MINUTE, SECOND, Duration
 from quorate.kube.names import SERVICE_NAME, SLICES
 from quorate.kube.network_policies import POLICIES, NetworkPolicies
 from quorate.kube.objects import controller_of, is_terminating, labels_of, name_of, namespace_of, status_of, uid_of
-from quorate.kube.pod import container_statuses, is_finished, is_ready, node_name_of
+from quorate.kube.pod import container_statuses, is_finished, is_ready, node_of
 from quorate.kube.ports import Reader
 from quorate.kube.selectors import of_labels
 from quorate.simulator.nodes.simulated.annotations import is_unreachable
@@ -168,7 +168,7 @@ def _connect_to_address(reader: Reader, pod: Obj, call: Call, address: str) -> F
 
 def _connect_to_pod(reader: Reader, pod: Obj, call: Call, target: Obj, port: int) -> Failure | None:
     address = str(target["status"]["podIP"])
-    node = reader.get("nodes", "", node_name_of(target))
+    node = reader.get("nodes", "", node_of(target))
     if node is None or is_unreachable(node) or _denying(reader, pod, target, port, call.protocol):
         return "timeout", address
     return None if _listens(target, port, call.protocol) else ("refused", address)

@@ -8,7 +8,7 @@ from quorate.kube.claims import annotation
 from quorate.kube.clock import SECOND, Duration, Instant
 from quorate.kube.errors import StatusError, bad_request
 from quorate.kube.objects import annotations_of, name_of, status_of
-from quorate.kube.pod import node_name_of, phase
+from quorate.kube.pod import node_of, phase
 from quorate.kube.ports import Reader
 from quorate.kube.times import micro_time_text, parse_time
 from quorate.simulator.nodes.simulated.annotations import PREFIX, is_unreachable
@@ -116,7 +116,7 @@ def _text(run: Run, index: int, count: int) -> str:
 
 def _run(pod: Obj, container: str, previous: bool) -> Run:
     name, status = name_of(pod), status_of(pod)
-    if not node_name_of(pod):
+    if not node_of(pod):
         raise bad_request(f"pod {name} does not have a host assigned")
     found = next(
         (

@@ -19,7 +19,7 @@ from quorate.kube.claims import (
 )
 from quorate.kube.clock import Instant
 from quorate.kube.objects import is_terminating, name_of, namespace_of, status_of
-from quorate.kube.pod import is_finished, node_name_of, phase
+from quorate.kube.pod import is_finished, node_of, phase
 from quorate.kube.ports import Reader
 from quorate.simulator.nodes.simulated.annotations import has_reachability_changed, is_unreachable
 from quorate.simulator.runtime.controller import NOTHING, Controller, Key, Patch, Plan, Ref, Watch
@@ -221,7 +221,7 @@ def pod_keys(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
     node = pod["spec"].get("nodeName")
     if not node or not pod["spec"].get("volumes"):
         return ()
-    if old and new and node_name_of(old) == node and is_finished(old) == is_finished(new):
+    if old and new and node_of(old) == node and is_finished(old) == is_finished(new):
         return ()
     return (("", node),) if attachable(reader, pod) else ()
 

@@ -10,7 +10,7 @@ from quorate.kube.api_resources import APIResource, RESTMapper
 from quorate.kube.cel import compiler
 from quorate.kube.cel.program import CelError
 from quorate.kube.cel.types import BOOL, DYN, STRING, Type
-from quorate.kube.decode import DecodeError
+from quorate.kube.decode import DecodeError, cannot_handle
 from quorate.kube.errors import StatusError
 from quorate.kube.objects import field_at, name_of
 from quorate.kube.patch import typed
@@ -40,7 +40,6 @@ from quorate.simulator.apiserver.admission.dynamic.matching import (
 from quorate.simulator.apiserver.admission.dynamic.review import with_mutated_object
 from quorate.simulator.apiserver.admission.errors import new_forbidden_early
 from quorate.simulator.apiserver.admission.simulated_webhooks import FAULT_USER
-from quorate.simulator.apiserver.custom.strategy import cannot_handle
 from quorate.simulator.apiserver.http import internal_error
 from quorate.simulator.apiserver.strategies.registry import strategy_of
 
