@@ -22,6 +22,7 @@ from quorate.kube.clock import HOUR, MINUTE
 from quorate.kube.times import time_text
 from quorate.kube.volume_snapshots import CONTENTS, SNAPSHOTS
 from quorate.model.claim_usage import CLAIMS, Claim, claims_of
+from quorate.model.command import KubeconfigOptions
 from quorate.model.evidence import Evidence
 from quorate.simulator.world import World, create_world, world_from_bytes
 from quorate.simulator.world_config import WorldConfig
@@ -192,6 +193,12 @@ def test_what_may_be_needed_is_not_deleted(settled: bytes, name: str, reason: st
     assert isinstance(result, Stop)
     assert reason in result.reason
     assert identities(world, CLAIMS) == claims
+
+
+def test_the_advice_to_delete_an_owner_names_the_context(settled: bytes) -> None:
+    world = world_from_bytes(settled)
+    result = delete(MortalWriter(world), look(world)[1]["yearly"], lambda _: None, KubeconfigOptions("eu"))
+    assert isinstance(result, Stop) and "(kubectl --context eu delete cronjob" in result.reason
 
 
 def test_a_claim_in_git_is_not_deleted(settled: bytes) -> None:

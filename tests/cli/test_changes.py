@@ -15,6 +15,7 @@ from quorate.change.report import ChangePrinter
 from quorate.change.restore_run import causes_of
 from quorate.change.user_checks import UserChecks
 from quorate.cli.main import main
+from quorate.model.claim_usage import DELETE_AFTER
 from quorate.model.fix import ObjectRef
 from quorate.sources.cluster.connect import connect
 from quorate.testing import Cluster
@@ -252,6 +253,15 @@ def test_a_dry_run_deletes_no_claim(cluster: Cluster, run: Run) -> None:
         err
     )
     assert run("claims", "left")[0] == 0
+
+
+def test_a_refusal_to_delete_has_commands_for_the_same_cluster(cluster: Cluster, run: Run) -> None:
+    spec = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
+    meta = {"name": "kept", "namespace": NAMESPACE, "annotations": {DELETE_AFTER: "2999-01-01T00:00:00Z"}}
+    cluster.apply({"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": meta, "spec": spec})
+    code, out, _ = run("claims", "delete", "kept", "--dry-run", "-o", "json")
+    assert code == 1
+    assert f"claims unmark kept -n {NAMESPACE} --kubeconfig {cluster.kubeconfig}" in json.loads(out)["result"]
 
 
 def test_a_restored_member_that_crashes_is_diagnosed(cluster: Cluster) -> None:

@@ -17,7 +17,7 @@ from quorate.inputs.given import Input
 from quorate.kube import Obj
 from quorate.kube.objects import name_of, resources_of
 from quorate.kube.regexes import lazy_regex
-from quorate.model.command import Command, KubeconfigOptions, command, quorate
+from quorate.model.command import NO_CLUSTER, Command, KubeconfigOptions, command, quorate
 from quorate.model.disruption import restarts_pods
 from quorate.model.evidence import UNREFERENCED, Evidence
 from quorate.model.external_owners import helm_release, owner_of_object
@@ -137,7 +137,7 @@ class Report:
     fail_on: Severity | None = "error"
     subject: str = ""
     writers: Mapping[ObjectRef, Writer] = field(default_factory=dict)
-    kubeconfig: KubeconfigOptions = field(default_factory=KubeconfigOptions)
+    kubeconfig: KubeconfigOptions = NO_CLUSTER
     verbose: bool = False
     can_fix: bool = False
     fixes: "Combination | None" = None
@@ -226,9 +226,9 @@ def _advice(group: Sequence[Finding]) -> Fix:
     return next(iter(own), NO_FIX)
 
 
-def advice_text(fix: Fix, kubeconfig: KubeconfigOptions | None = None) -> str:
+def advice_text(fix: Fix, kubeconfig: KubeconfigOptions = NO_CLUSTER) -> str:
     """Return how to get the result of a check: a sentence or a command; "" if nothing is known."""
-    commands = (command.for_cluster(kubeconfig or KubeconfigOptions()) for command in commands_for(fix.steps))
+    commands = (command.for_cluster(kubeconfig) for command in commands_for(fix.steps))
     return fix.title or "\n".join(map(str, commands))
 
 
@@ -670,7 +670,7 @@ def report_data(report: Report) -> Data:
             "goneFromBaseline": len(result.gone),
         },
         "findings": [_finding(f, report) for f in result.findings],
-        "unknown": [_undecided(u) for u in result.undecided],
+        "unknown": [_undecided(u, report) for u in result.undecided],
         "ignored": [_ignored(i, report) for i in result.ignored],
         "inBaseline": [_finding(f, report) for f in result.baselined],
         "goneFromBaseline": list(result.gone),
@@ -681,7 +681,7 @@ def report_data(report: Report) -> Data:
 
 def _ignored(ignored: Ignored, report: Report) -> Data:
     what = ignored.what
-    found = {"finding": _finding(what, report)} if not what.is_undecided else {"unknown": _undecided(what)}
+    found = {"finding": _finding(what, report)} if not what.is_undecided else {"unknown": _undecided(what, report)}
     return {"reason": ignored.reason, "by": str(ignored.by), **found}
 
 
@@ -700,14 +700,14 @@ def _values(offer: ChartValues) -> Data:
     return {"chart": offer.chart, "release": offer.release, "file": file, "path": path, "yaml": offer.values}
 
 
-def _undecided(undecided: Finding) -> Data:
+def _undecided(undecided: Finding, report: Report) -> Data:
     return {
         "check": undecided.check,
         "namespace": undecided.subject.namespace,
         "object": object_data(undecided.subject),
         "environments": list(undecided.environments),
         "reason": undecided.proof.text,
-        "advice": advice_text(undecided.fix),
+        "advice": advice_text(undecided.fix, report.kubeconfig),
     }
 
 
@@ -760,7 +760,8 @@ def _cases(check: str, report: Report) -> Iterator[Case]:
         yield Case(check, _name(ignored.what), "skipped", f"ignored: {why_ignored(ignored)}")
     for undecided in (u for u in result.undecided if u.check == check):
         could_fail, message = result.could_fail(check, report.fail_on), f"unknown: {undecided.proof.text}"
-        yield Case(check, _name(undecided), "error" if could_fail else "skipped", message, [advice_text(undecided.fix)])
+        advice = advice_text(undecided.fix, report.kubeconfig)
+        yield Case(check, _name(undecided), "error" if could_fail else "skipped", message, [advice])
     if status == "skipped":
         yield Case(check, ALL, "skipped", result.skipped[check])
     elif status == "passed":

@@ -32,13 +32,13 @@ from quorate.kube.volume_snapshots import (
     status_of,
 )
 from quorate.model.claim_usage import DELETE_AFTER, DELETED, EVENTS, VELERO, VOLUMES, WORKLOADS, Claim, claims_of
-from quorate.model.command import describe, kubectl, quorate
+from quorate.model.command import NO_CLUSTER, KubeconfigOptions, describe, kubectl, quorate
 from quorate.model.events import instant
 from quorate.model.evidence import FORBIDDEN, Evidence, UnreadResource
 from quorate.model.evidence_time import latest_time
 from quorate.model.external_owners import helm_release, owner_of_object
 from quorate.model.fix import Create, Delete, ObjectRef
-from quorate.model.kubectl import command_for, commands_for
+from quorate.model.kubectl import commands_for
 from quorate.report.output import progress
 from quorate.sources.cluster.writer import ClusterWriter, live_writer
 
@@ -100,17 +100,18 @@ def keeps_volume(claim: Claim) -> bool:
     return claim.volume is not None and reclaim_policy(claim.volume) == "Retain"
 
 
-def reasons_to_keep(claim: Claim, seen: Evidence) -> Iterator[str]:
+def reasons_to_keep(claim: Claim, seen: Evidence, kubeconfig: KubeconfigOptions = NO_CLUSTER) -> Iterator[str]:
     """Yield why the PVC must not be deleted, each with what to do."""
     namespace, name = key_of(claim.obj)
     kind, _, owner_name = claim.owner.partition("/")
-    unmark = quorate("claims", "unmark", name, n=namespace)
+    unmark = quorate("claims", "unmark", name, n=namespace).for_cluster(kubeconfig)
     if claim.users:
         yield f"{', '.join(claim.users)} uses PVC {name}"
     elif claim.idle == "stopped":
+        (deletion,) = commands_for([Delete(ObjectRef(kind, namespace, owner_name))])
         yield (
             f"{claim.owner} is stopped, and needs PVC {name} when it runs again: if it never will, delete it "
-            f"first ({command_for(Delete(ObjectRef(kind, namespace, owner_name)))})"
+            f"first ({deletion.for_cluster(kubeconfig)})"
         )
     if not claim.member and (owner := owner_of_object(claim.obj)) is not None:
         what = "would recreate it empty" if owner.gitops else "manages it"
@@ -120,7 +121,7 @@ def reasons_to_keep(claim: Claim, seen: Evidence) -> Iterator[str]:
     if until is None and (text := annotation(claim.obj, DELETE_AFTER)):
         yield f"PVC {name} is marked to be kept until {text!r}, which is not a date: {unmark}"
     for resource in filter(seen.why_unread, WORKLOADS):
-        check = kubectl("auth", "can-i", "list", resource, n=namespace)
+        check = kubectl("auth", "can-i", "list", resource, n=namespace).for_cluster(kubeconfig)
         yield f"{resource} could not be listed, and one may use PVC {name} ({check})"
 
 
@@ -170,11 +171,11 @@ def back_up(writer: ClusterWriter, claim: Claim, name: str, class_name: str, sho
     return run(decide, writer, claim.obj["metadata"]["namespace"], name, show, read=_read_backup)
 
 
-def delete(writer: ClusterWriter, claim: Claim, show: Show) -> Done | Stop:
+def delete(writer: ClusterWriter, claim: Claim, show: Show, kubeconfig: KubeconfigOptions = NO_CLUSTER) -> Done | Stop:
     """Delete the PVC, if it is unchanged and still unused. Raises RequestError."""
     namespace, name = key_of(claim.obj)
     return run(
-        partial(_decide_deletion, claim),
+        partial(_decide_deletion, claim, kubeconfig),
         writer,
         namespace,
         name,
@@ -183,7 +184,7 @@ def delete(writer: ClusterWriter, claim: Claim, show: Show) -> Done | Stop:
     )
 
 
-def _decide_deletion(agreed: Claim, seen: Evidence) -> Decision:
+def _decide_deletion(agreed: Claim, kubeconfig: KubeconfigOptions, seen: Evidence) -> Decision:
     name, uid = name_of(agreed.obj), uid_of(agreed.obj)
     claim = next((c for c in claims_of(seen) if uid_of(c.obj) == uid), None)
     if claim is None:
@@ -191,7 +192,7 @@ def _decide_deletion(agreed: Claim, seen: Evidence) -> Decision:
     if is_terminating(claim.obj):
         hint = f"a finished pod may still name it ({describe('pvc', name, n=key_of(claim.obj)[0])})"
         return Wait(f"until PVC {name} is gone", 2 * MINUTE, hint)
-    if reasons := list(reasons_to_keep(claim, seen)):
+    if reasons := list(reasons_to_keep(claim, seen, kubeconfig)):
         return Stop("\n".join(reasons))
     if claim.since and agreed.since and claim.since > agreed.since:
         return Stop(
@@ -298,7 +299,8 @@ class ClaimChange:
 
     def delete(self, *, yes: bool, with_backup: bool) -> int:
         """Show what is lost, ask unless `yes`, and delete the PVCs."""
-        if reasons := [reason for claim in self.claims for reason in reasons_to_keep(claim, self.seen)]:
+        kubeconfig = self.printer.given.kubeconfig_options
+        if reasons := [reason for claim in self.claims for reason in reasons_to_keep(claim, self.seen, kubeconfig)]:
             return self.end("refused", *reasons)
         steps: list[Step] = []
         restored: list[Create] = []
@@ -319,7 +321,7 @@ class ClaimChange:
             else:
                 fate = "its volume and data are permanently deleted"
                 fate += "" if claim.volume else ", if its reclaim policy is Delete"
-            steps.append(partial(delete, self.writer, claim))
+            steps.append(partial(delete, self.writer, claim, kubeconfig=kubeconfig))
             notes.append(f"{name}: {fate}")
             self.printer.noted.add(notes[-1])
             self.printer.say(f"Delete PVC {name} in {namespace_of(claim.obj)} ({claim.size}): {fate}", "strong")
@@ -329,7 +331,8 @@ class ClaimChange:
             return self.printer.planned(notes)
         if not (yes or self.printer.ask()):
             return self.end("declined", "Nothing was changed.")
-        again = "\n".join(("to restore the data:", *map(str, commands_for(restored, as_yaml=True))))
+        commands = (str(command.for_cluster(kubeconfig)) for command in commands_for(restored, as_yaml=True))
+        again = "\n".join(("to restore the data:", *commands))
         return self._run(steps, [again] if restored else [])
 
     def _run(self, steps: Sequence[Step], notes: Sequence[str] = ()) -> int:

@@ -1,96 +1,61 @@
 """The object of a diagnosis and the facts that follow from the evidence. Causes decide what they mean."""
 
-from collections.abc import Callable
-from collections.abc import Sequence
-from dataclasses import dataclass
-from dataclasses import replace
-from functools import cached_property
-from functools import wraps
+import re
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass, replace
+from functools import cached_property, wraps
+from typing import Literal, TypeVar, cast
+
 from quorate.checks.scope import Scope
-from quorate.diagnose.logs.messages import Meaning
-from quorate.diagnose.logs.messages import meaning_of
-from quorate.diagnose.network.calls import Call
-from quorate.diagnose.network.calls import callers_of
-from quorate.diagnose.network.calls import calls_of
-from quorate.diagnose.network.calls import ready_behind
-from quorate.diagnose.network.calls import servers_of
-from quorate.diagnose.network.calls import service_of_host
-from quorate.diagnose.network.settings import Setting
-from quorate.diagnose.network.settings import settings_of
+from quorate.diagnose.logs.messages import Meaning, meaning_of
+from quorate.diagnose.network.calls import Call, callers_of, calls_of, ready_behind, servers_of, service_of_host
+from quorate.diagnose.network.settings import Setting, settings_of
 from quorate.diagnose.nodes.states import node_states
-from quorate.diagnose.pods.states import awaited_job
-from quorate.diagnose.pods.states import crash_loop_start
-from quorate.diagnose.pods.states import estimated_start
-from quorate.diagnose.pods.states import fixed_since
-from quorate.diagnose.pods.states import has_recovered
-from quorate.diagnose.pods.states import is_at_work
-from quorate.diagnose.pods.states import is_standby
-from quorate.diagnose.pods.states import successful_retry
+from quorate.diagnose.pods.states import (
+    awaited_job,
+    crash_loop_start,
+    estimated_start,
+    fixed_since,
+    has_recovered,
+    is_at_work,
+    is_standby,
+    successful_retry,
+)
 from quorate.diagnose.related import services_selecting
-from quorate.diagnose.workload import Revision
-from quorate.diagnose.workload import desired_pods
-from quorate.diagnose.workload import made_from
-from quorate.diagnose.workload import pods_of
-from quorate.diagnose.workload import revisions_of
+from quorate.diagnose.workload import Revision, desired_pods, made_from, pods_of, revisions_of
 from quorate.kube import Obj
-from quorate.kube.budgets import BUDGETS
-from quorate.kube.budgets import Budget
-from quorate.kube.budgets import budgets_selecting
-from quorate.kube.claims import storage_class_name
-from quorate.kube.claims import waits_for_consumer
-from quorate.kube.clock import Duration
-from quorate.kube.clock import Instant
-from quorate.kube.clock import MINUTE
-from quorate.kube.clock import SECOND
-from quorate.kube.objects import WORKLOADS
-from quorate.kube.objects import field_at
-from quorate.kube.objects import generation_of
-from quorate.kube.objects import hash_label
-from quorate.kube.objects import labels_of
-from quorate.kube.objects import metadata_of
-from quorate.kube.objects import name_of
-from quorate.kube.objects import namespace_of
-from quorate.kube.objects import spec_of
-from quorate.kube.objects import status_of
-from quorate.kube.objects import uid_of
-from quorate.kube.objects import without
-from quorate.kube.pod import claim_names
-from quorate.kube.pod import condition
-from quorate.kube.pod import is_finished
+from quorate.kube.budgets import BUDGETS, Budget, budgets_selecting
+from quorate.kube.claims import storage_class_name, waits_for_consumer
+from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
+from quorate.kube.objects import (
+    WORKLOADS,
+    field_at,
+    generation_of,
+    hash_label,
+    labels_of,
+    metadata_of,
+    name_of,
+    namespace_of,
+    spec_of,
+    status_of,
+    uid_of,
+    without,
+)
+from quorate.kube.pod import claim_names, condition, is_finished
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.times import human_duration
 from quorate.model.application import Application
-from quorate.model.command import Command
-from quorate.model.command import Option
-from quorate.model.command import describe
-from quorate.model.command import get
-from quorate.model.command import logs
+from quorate.model.command import Command, Option, describe, get, logs
 from quorate.model.discovery import application_of
-from quorate.model.events import Event
-from quorate.model.events import created_at
-from quorate.model.events import transition_at
+from quorate.model.events import Event, created_at, transition_at
 from quorate.model.evidence import Evidence
-from quorate.model.external_owners import ManagedFieldsEntry
-from quorate.model.external_owners import managed_fields_of
-from quorate.model.external_owners import spec_writes
-from quorate.model.fix import Delete
-from quorate.model.fix import ObjectRef
+from quorate.model.external_owners import ManagedFieldsEntry, managed_fields_of, spec_writes
+from quorate.model.fix import Delete, ObjectRef
 from quorate.model.logs.lines import LogLine
-from quorate.model.logs.messages import log_of
-from quorate.model.logs.messages import messages_of
-from quorate.model.pod_state import PodState
-from quorate.model.pod_state import Stage
-from quorate.model.pod_state import as_failed
-from quorate.model.pod_state import held_up_by_other
-from quorate.model.pod_state import state_of
-from quorate.model.unknown_fields import UNNAMED_CONTAINER
-from quorate.model.unknown_fields import is_from_text
-from quorate.model.wording import some
-from quorate.model.wording import verb
-from typing import Literal
-from typing import TypeVar
-from typing import cast
-import re
+from quorate.model.logs.messages import log_of, messages_of
+from quorate.model.pod_state import PodState, Stage, as_failed, held_up_by_other, state_of
+from quorate.model.unknown_fields import UNNAMED_CONTAINER, is_from_text
+from quorate.model.wording import some, verb
 
 # The diagnosed object alone: its generation, revisions and update strategy.
 

@@ -85,6 +85,9 @@ class KubeconfigOptions:
         return tuple(word for option in options if option[1] for word in option)
 
 
+NO_CLUSTER = KubeconfigOptions()
+
+
 @dataclass(frozen=True, slots=True)
 class Command:
     """A program with its arguments, or several that `Syntax` joins: `a | b` is a pipe, `a & b` runs b if a succeeds."""

@@ -12,7 +12,7 @@ from tests.audit.results import CHECK, OTHER, finding, result
 from quorate.audit.engine import Ignored
 from quorate.audit.report import Report, audit_formats, report_data
 from quorate.checks.registry import load
-from quorate.model.command import kubectl
+from quorate.model.command import KubeconfigOptions, kubectl
 from quorate.model.finding import Finding, Severity, undecided
 from quorate.model.fix import Fix, ObjectRef
 from quorate.model.not_judged import NotJudged
@@ -214,3 +214,9 @@ def test_what_is_missing_in_several_namespaces_is_said_once_and_for_all() -> Non
     text = terminal_text(Report(result(undecided=tuple(missing))), None)
     assert "9 checks, for namespace a and namespace b\n    kubectl auth can-i list pods -A" in text
     assert text.count("may take backups") == 1
+
+
+@pytest.mark.parametrize("format", ["text", "json", "junit", "sarif"])
+def test_advice_for_an_unknown_result_names_the_context(format: str) -> None:
+    text = audit_formats(Report(MIXED, kubeconfig=KubeconfigOptions("eu"))).render(format)
+    assert "kubectl --context eu auth can-i" in text and "kubectl auth" not in text

@@ -1,85 +1,60 @@
 """Checks of the size of volumes, and of how many a node can attach."""
 
 from collections import Counter
-from collections.abc import Iterator
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from contextlib import suppress
-from dataclasses import dataclass
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from functools import partial
 from math import ceil
+
 from quorate.checks.check import check
-from quorate.checks.misconfigurations import MORE_ATTACHMENTS
-from quorate.checks.misconfigurations import attach_limits
-from quorate.checks.misconfigurations import expand
-from quorate.checks.resources import CLAIMS
-from quorate.checks.resources import DUMP_STATS
-from quorate.checks.resources import NODES
-from quorate.checks.resources import NOT_IN_DUMP
-from quorate.checks.resources import PODS
-from quorate.checks.resources import SETS
-from quorate.checks.resources import VOLUMES
-from quorate.checks.scope import AuditedWorkload
-from quorate.checks.scope import Scope
-from quorate.checks.storage.claims import ClaimSource
-from quorate.checks.storage.claims import claim_sources
-from quorate.checks.storage.claims import claims_of_members
-from quorate.checks.storage.claims import class_of
-from quorate.checks.storage.claims import names_in
-from quorate.checks.storage.claims import resize
-from quorate.checks.storage.claims import size_text
-from quorate.checks.storage.simulations import CONTAINERS
-from quorate.checks.storage.simulations import NAMESPACE
-from quorate.checks.storage.simulations import new_class
-from quorate.checks.storage.simulations import plain_claim
-from quorate.checks.storage.simulations import plain_set
-from quorate.checks.storage.simulations import scheduler_message
-from quorate.checks.storage.simulations import started
-from quorate.checks.storage.simulations import waiting_pod
-from quorate.checks.storage.simulations import with_classes
-from quorate.checks.storage.simulations import with_nodes
+from quorate.checks.misconfigurations import MORE_ATTACHMENTS, attach_limits, expand
+from quorate.checks.resources import CLAIMS, DUMP_STATS, NODES, NOT_IN_DUMP, PODS, SETS, VOLUMES
+from quorate.checks.scope import AuditedWorkload, Scope
+from quorate.checks.storage.claims import (
+    ClaimSource,
+    claim_sources,
+    claims_of_members,
+    class_of,
+    names_in,
+    resize,
+    size_text,
+)
+from quorate.checks.storage.simulations import (
+    CONTAINERS,
+    NAMESPACE,
+    new_class,
+    plain_claim,
+    plain_set,
+    scheduler_message,
+    started,
+    waiting_pod,
+    with_classes,
+    with_nodes,
+)
 from quorate.checks.trial import Trial
 from quorate.drills.errors import RehearsalError
-from quorate.kube import Obj
-from quorate.kube import quantity
-from quorate.kube.claims import driver_of
-from quorate.kube.claims import requested_storage
-from quorate.kube.claims import storage_class_name
-from quorate.kube.claims import unique_volume_name
-from quorate.kube.claims import volume_mode
-from quorate.kube.clock import DAY
-from quorate.kube.clock import SECOND
+from quorate.kube import Obj, quantity
+from quorate.kube.claims import driver_of, requested_storage, storage_class_name, unique_volume_name, volume_mode
+from quorate.kube.clock import DAY, SECOND
 from quorate.kube.errors import StatusError
-from quorate.kube.objects import name_of
-from quorate.kube.objects import spec_of
-from quorate.kube.objects import status_of
-from quorate.kube.pod import claim_names
-from quorate.kube.pod import is_finished
-from quorate.kube.pod import is_ready
-from quorate.kube.pod import node_of
-from quorate.kube.pod import phase
-from quorate.kube.selectors import REQUIRED
-from quorate.kube.selectors import matches_affinity
-from quorate.kube.selectors import matches_selector
-from quorate.kube.selectors import node_selector_matches
-from quorate.kube.selectors import required_affinity
-from quorate.kube.stateful_sets import RECORD_PREFIX
-from quorate.kube.stateful_sets import claim_name
+from quorate.kube.objects import name_of, spec_of, status_of
+from quorate.kube.pod import claim_names, is_finished, is_ready, node_of, phase
+from quorate.kube.selectors import (
+    REQUIRED,
+    matches_affinity,
+    matches_selector,
+    node_selector_matches,
+    required_affinity,
+)
+from quorate.kube.stateful_sets import RECORD_PREFIX, claim_name
 from quorate.kube.taints import untolerated
 from quorate.kube.times import human_duration
-from quorate.model.command import describe
-from quorate.model.command import get
-from quorate.model.finding import Finding
-from quorate.model.finding import NOT_SIMULATED
-from quorate.model.finding import Observed
-from quorate.model.finding import Simulated
-from quorate.model.finding import refuted
-from quorate.model.finding import undecided
-from quorate.model.fix import Fix
-from quorate.model.fix import new_object
+from quorate.model.command import describe, get
+from quorate.model.finding import NOT_SIMULATED, Finding, Observed, Simulated, refuted, undecided
+from quorate.model.fix import Fix, new_object
 from quorate.model.measurements import VolumeStats
-from quorate.model.wording import join_words
-from quorate.model.wording import plural
+from quorate.model.wording import join_words, plural
 from quorate.simulator.nodes.csi.driver import DRIVER
 from quorate.simulator.scheduler.framework import TOO_MANY_VOLUMES
 from quorate.simulator.world import World

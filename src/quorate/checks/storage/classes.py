@@ -1,79 +1,66 @@
 """Checks of StorageClasses."""
 
 from collections import Counter
-from collections.abc import Iterator
-from collections.abc import Sequence
-from dataclasses import dataclass
-from dataclasses import replace
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, replace
 from functools import partial
+
 from quorate.checks import misconfigurations
 from quorate.checks.check import check
-from quorate.checks.misconfigurations import EXPANDABLE
-from quorate.checks.misconfigurations import is_statically_provisioned
-from quorate.checks.placement.rules import domains_of
-from quorate.checks.placement.rules import label_of
-from quorate.checks.placement.rules import usable_nodes
-from quorate.checks.placement.rules import zones_of_class
-from quorate.checks.resources import CLAIMS
-from quorate.checks.resources import CLASSES
-from quorate.checks.resources import NODES
-from quorate.checks.resources import SETS
-from quorate.checks.resources import VOLUMES
-from quorate.checks.scope import AuditedWorkload
-from quorate.checks.scope import Scope
-from quorate.checks.scope import diagnose_command
+from quorate.checks.misconfigurations import EXPANDABLE, is_statically_provisioned
+from quorate.checks.placement.rules import domains_of, label_of, usable_nodes, zones_of_class
+from quorate.checks.resources import CLAIMS, CLASSES, NODES, SETS, VOLUMES
+from quorate.checks.scope import AuditedWorkload, Scope, diagnose_command
 from quorate.checks.storage.capacity import CSI_NODES
-from quorate.checks.storage.claims import ClaimSource
-from quorate.checks.storage.claims import EXPANDING
-from quorate.checks.storage.claims import audited_sources
-from quorate.checks.storage.claims import claim_sources
-from quorate.checks.storage.claims import class_of
-from quorate.checks.storage.claims import has_own_size
-from quorate.checks.storage.claims import is_zonal
-from quorate.checks.storage.claims import names_in
-from quorate.checks.storage.claims import volumes_of_claims
-from quorate.checks.storage.simulations import FIRST_START
-from quorate.checks.storage.simulations import NAMESPACE
-from quorate.checks.storage.simulations import bound_claim
-from quorate.checks.storage.simulations import first_start
-from quorate.checks.storage.simulations import new_class
-from quorate.checks.storage.simulations import plain_set
-from quorate.checks.storage.simulations import scheduler_message
-from quorate.checks.storage.simulations import simulate_never_bound
-from quorate.checks.storage.simulations import simulated_class
-from quorate.checks.storage.simulations import with_classes
-from quorate.checks.storage.simulations import with_nodes
+from quorate.checks.storage.claims import (
+    EXPANDING,
+    ClaimSource,
+    audited_sources,
+    claim_sources,
+    class_of,
+    has_own_size,
+    is_zonal,
+    names_in,
+    volumes_of_claims,
+)
+from quorate.checks.storage.simulations import (
+    FIRST_START,
+    NAMESPACE,
+    bound_claim,
+    first_start,
+    new_class,
+    plain_set,
+    scheduler_message,
+    simulate_never_bound,
+    simulated_class,
+    with_classes,
+    with_nodes,
+)
 from quorate.checks.trial import Trial
 from quorate.drills.errors import RehearsalError
 from quorate.kube import Obj
-from quorate.kube.claims import BETA_DEFAULT_CLASS
-from quorate.kube.claims import CSI_DRIVERS
-from quorate.kube.claims import DEFAULT_CLASS
-from quorate.kube.claims import STORAGE_PROVISIONER
-from quorate.kube.claims import affinity_expressions
-from quorate.kube.claims import annotation
-from quorate.kube.claims import default_class
-from quorate.kube.claims import has_class
-from quorate.kube.claims import is_default
-from quorate.kube.claims import storage_class_name
-from quorate.kube.claims import waits_for_consumer
+from quorate.kube.claims import (
+    BETA_DEFAULT_CLASS,
+    CSI_DRIVERS,
+    DEFAULT_CLASS,
+    STORAGE_PROVISIONER,
+    affinity_expressions,
+    annotation,
+    default_class,
+    has_class,
+    is_default,
+    storage_class_name,
+    waits_for_consumer,
+)
 from quorate.kube.clock import MINUTE
 from quorate.kube.errors import StatusError
 from quorate.kube.names import ZONE
-from quorate.kube.objects import name_of
-from quorate.kube.objects import spec_of
+from quorate.kube.objects import name_of, spec_of
 from quorate.kube.selectors import REQUIRED
-from quorate.model.command import Command
-from quorate.model.command import get
+from quorate.model.command import Command, get
 from quorate.model.events import created_at
-from quorate.model.finding import Finding
-from quorate.model.finding import Observed
-from quorate.model.finding import Simulated
-from quorate.model.finding import refuted
-from quorate.model.fix import Fix
-from quorate.model.fix import ObjectRef
-from quorate.model.fix import edit
-from quorate.model.fix import set_annotations
+from quorate.model.finding import Finding, Observed, Simulated, refuted
+from quorate.model.fix import Fix, ObjectRef, edit, set_annotations
 from quorate.model.wording import join_words
 
 # storage-class-missing

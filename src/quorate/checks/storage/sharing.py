@@ -1,58 +1,29 @@
 """Checks of PVCs that several pods share, but that only one node can attach."""
 
-from collections.abc import Callable
-from collections.abc import Iterator
-from collections.abc import Mapping
-from collections.abc import Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import partial
+
 from quorate.checks.check import check
 from quorate.checks.misconfigurations import RECREATE
-from quorate.checks.placement.rules import has_nodes
-from quorate.checks.placement.rules import surges
-from quorate.checks.placement.rules import usable_nodes
-from quorate.checks.resources import CLAIMS
-from quorate.checks.resources import CLASSES
-from quorate.checks.resources import DEPLOYMENTS
-from quorate.checks.scope import AuditedWorkload
-from quorate.checks.scope import Scope
-from quorate.checks.storage.claims import class_of
-from quorate.checks.storage.claims import needs_no_attachment
+from quorate.checks.placement.rules import has_nodes, surges, usable_nodes
+from quorate.checks.resources import CLAIMS, CLASSES, DEPLOYMENTS
+from quorate.checks.scope import AuditedWorkload, Scope
+from quorate.checks.storage.claims import class_of, needs_no_attachment
 from quorate.checks.storage.simulations import claim_spec
-from quorate.checks.trial import Assuming
-from quorate.checks.trial import NewCluster
-from quorate.checks.trial import Trial
-from quorate.checks.trial import built_in_drill
-from quorate.checks.trial import compared
-from quorate.checks.trial import consequence
-from quorate.checks.trial import trial_objects
+from quorate.checks.trial import Assuming, NewCluster, Trial, built_in_drill, compared, consequence, trial_objects
 from quorate.drills.drill_file import drill_named
 from quorate.drills.members import hosts_of_volume
 from quorate.drills.verdict import Outcome
 from quorate.kube import Obj
-from quorate.kube.claims import CSI_DRIVERS
-from quorate.kube.claims import driver_of
-from quorate.kube.claims import has_class
-from quorate.kube.claims import storage_class_name
+from quorate.kube.claims import CSI_DRIVERS, driver_of, has_class, storage_class_name
 from quorate.kube.names import HOSTNAME
-from quorate.kube.objects import annotations_of
-from quorate.kube.objects import field_at
-from quorate.kube.objects import name_of
-from quorate.kube.objects import spec_of
+from quorate.kube.objects import annotations_of, field_at, name_of, spec_of
 from quorate.kube.pod import is_ready
 from quorate.kube.regexes import lazy_regex
-from quorate.kube.selectors import REQUIRED
-from quorate.kube.selectors import matches
-from quorate.model.finding import Finding
-from quorate.model.finding import Simulated
-from quorate.model.finding import refuted
-from quorate.model.fix import Edit
-from quorate.model.fix import Fix
-from quorate.model.fix import ObjectRef
-from quorate.model.fix import Patch
-from quorate.model.fix import apply_actions
-from quorate.model.fix import edit
-from quorate.model.fix import edit_pod_spec
+from quorate.kube.selectors import REQUIRED, matches
+from quorate.model.finding import Finding, Simulated, refuted
+from quorate.model.fix import Edit, Fix, ObjectRef, Patch, apply_actions, edit, edit_pod_spec
 from quorate.model.workload import named_claims
 
 # PVCs that a pod template names, so that all its pods share them, but that only one node can attach.

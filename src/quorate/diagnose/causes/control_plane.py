@@ -1,62 +1,44 @@
 """Causes in the control plane."""
 
+import re
 from collections.abc import Sequence
-from quorate.diagnose.case import Case
-from quorate.diagnose.case import clause
-from quorate.diagnose.causes import APPLICATION_FAILS
-from quorate.diagnose.causes import CLAIM_WAITS
-from quorate.diagnose.causes import PROBES_FAIL
-from quorate.diagnose.causes import START_STALLS
-from quorate.diagnose.causes import cause
-from quorate.diagnose.cluster.api_servers import api_service
-from quorate.diagnose.cluster.api_servers import control_plane_pods
+
+from quorate.diagnose.case import Case, clause
+from quorate.diagnose.causes import APPLICATION_FAILS, CLAIM_WAITS, PROBES_FAIL, START_STALLS, cause
+from quorate.diagnose.cluster.api_servers import api_service, control_plane_pods
 from quorate.diagnose.cluster.autoscaling import AUTOSCALERS
-from quorate.diagnose.cluster.controllers import MANAGER
-from quorate.diagnose.cluster.controllers import OBSERVE_LIMIT
-from quorate.diagnose.cluster.controllers import SCHEDULER
-from quorate.diagnose.cluster.controllers import last_controller_event
-from quorate.diagnose.cluster.controllers import leader_of
-from quorate.diagnose.cluster.controllers import manager_writes_after
-from quorate.diagnose.cluster.controllers import missing_since
-from quorate.diagnose.cluster.controllers import peers
-from quorate.diagnose.cluster.controllers import unobserved_for
-from quorate.diagnose.hypothesis import Assessment
-from quorate.diagnose.hypothesis import Hypothesis
+from quorate.diagnose.cluster.controllers import (
+    MANAGER,
+    OBSERVE_LIMIT,
+    SCHEDULER,
+    last_controller_event,
+    leader_of,
+    manager_writes_after,
+    missing_since,
+    peers,
+    unobserved_for,
+)
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.network.calls import pods_behind
 from quorate.diagnose.nodes.scheduling import scheduling_failure
-from quorate.diagnose.workload import CERTIFICATE_REQUESTS
-from quorate.diagnose.workload import workload_of
+from quorate.diagnose.workload import CERTIFICATE_REQUESTS, workload_of
 from quorate.kube import Obj
 from quorate.kube.claims import SELECTED_NODE
-from quorate.kube.clock import MINUTE
-from quorate.kube.clock import SECOND
-from quorate.kube.objects import annotations_of
-from quorate.kube.objects import name_of
-from quorate.kube.objects import status_of
-from quorate.kube.pod import condition
-from quorate.kube.pod import is_terminating
+from quorate.kube.clock import MINUTE, SECOND
+from quorate.kube.objects import annotations_of, name_of, status_of
+from quorate.kube.pod import condition, is_terminating
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.times import human_duration
-from quorate.model.command import describe
-from quorate.model.command import get
-from quorate.model.command import grep
-from quorate.model.command import kubectl
-from quorate.model.command import logs
-from quorate.model.components import component_down
-from quorate.model.components import matches
+from quorate.model.command import describe, get, grep, kubectl, logs
+from quorate.model.components import component_down, matches
 from quorate.model.events import created_at
 from quorate.model.evidence import Evidence
-from quorate.model.fix import Fix
-from quorate.model.fix import Manual
-from quorate.model.fix import ObjectRef
+from quorate.model.fix import Fix, Manual, ObjectRef
 from quorate.model.logs.lines import parse_lines
 from quorate.model.logs.messages import log_of
 from quorate.model.pod_state import PodState
 from quorate.model.unknown_fields import is_from_text
-from quorate.model.wording import plural
-from quorate.model.wording import some
-from quorate.model.wording import verb
-import re
+from quorate.model.wording import plural, some, verb
 
 
 @cause("An aggregated APIService is unavailable", needs=("apiservices", "services", "pods", "endpointslices"))

@@ -1,64 +1,35 @@
 """Causes for which an eviction or a deletion does not finish."""
 
+import re
 from collections.abc import Sequence
 from dataclasses import replace
+
 from quorate.checks import misconfigurations
 from quorate.checks.budgets.selection import one_at_a_time
-from quorate.checks.finalizers import BUILT_IN
-from quorate.checks.finalizers import FinalizerOwner
-from quorate.checks.finalizers import RISK
-from quorate.checks.finalizers import finalizer_owner
-from quorate.checks.finalizers import remaining_resources
+from quorate.checks.finalizers import BUILT_IN, RISK, FinalizerOwner, finalizer_owner, remaining_resources
 from quorate.checks.misconfigurations import ALWAYS_ALLOW
 from quorate.diagnose.advice.steps import as_advice
-from quorate.diagnose.case import Case
-from quorate.diagnose.case import clause
-from quorate.diagnose.case import names
-from quorate.diagnose.causes import SCHEDULING
-from quorate.diagnose.causes import cause
+from quorate.diagnose.case import Case, clause, names
+from quorate.diagnose.causes import SCHEDULING, cause
 from quorate.diagnose.cluster.api_servers import api_service
-from quorate.diagnose.hypothesis import Assessment
-from quorate.diagnose.hypothesis import Hypothesis
-from quorate.diagnose.hypothesis import Severity
+from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity
 from quorate.diagnose.nodes.states import node_states
 from quorate.diagnose.related import concerned_objects
 from quorate.diagnose.symptoms import overdue
 from quorate.kube import Obj
 from quorate.kube.api_resources import API_SERVICES
 from quorate.kube.budgets import Budget
-from quorate.kube.clock import MINUTE
-from quorate.kube.clock import SECOND
-from quorate.kube.objects import field_at
-from quorate.kube.objects import finalizers_of
-from quorate.kube.objects import has_condition
-from quorate.kube.objects import label_of
-from quorate.kube.objects import name_of
-from quorate.kube.objects import status_of
-from quorate.kube.pod import condition
-from quorate.kube.pod import container_statuses
-from quorate.kube.pod import grace_period
-from quorate.kube.pod import is_finished
-from quorate.kube.pod import is_terminating
+from quorate.kube.clock import MINUTE, SECOND
+from quorate.kube.objects import field_at, finalizers_of, has_condition, label_of, name_of, status_of
+from quorate.kube.pod import condition, container_statuses, grace_period, is_finished, is_terminating
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.times import human_duration
-from quorate.model.command import Command
-from quorate.model.command import describe
-from quorate.model.command import get
-from quorate.model.command import grep
-from quorate.model.events import Event
-from quorate.model.events import REFUSED
-from quorate.model.events import deleted_at
-from quorate.model.events import instant
-from quorate.model.fix import Fix
-from quorate.model.fix import ObjectRef
-from quorate.model.fix import Patch
-from quorate.model.fix import Remedy
+from quorate.model.command import Command, describe, get, grep
+from quorate.model.events import REFUSED, Event, deleted_at, instant
+from quorate.model.fix import Fix, ObjectRef, Patch, Remedy
 from quorate.model.pod_state import state_of
 from quorate.model.unknown_fields import is_from_text
-from quorate.model.wording import plural
-from quorate.model.wording import some
-from quorate.model.wording import verb
-import re
+from quorate.model.wording import plural, some, verb
 
 REMOVED = ("karpenter.sh/disrupted", "karpenter.sh/disruption", "ToBeDeletedByClusterAutoscaler")
 

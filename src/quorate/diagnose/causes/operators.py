@@ -2,25 +2,17 @@
 
 from collections.abc import Iterator
 from contextlib import suppress
+from typing import Any
+
 from quorate.checks.finalizers import finalizer_owner
 from quorate.diagnose.case import Case
-from quorate.diagnose.causes import CALLS_FAIL
-from quorate.diagnose.causes import cause
-from quorate.diagnose.cluster.chaos import Experiment
-from quorate.diagnose.cluster.chaos import IN_PODS
-from quorate.diagnose.cluster.chaos import ONCE
-from quorate.diagnose.cluster.chaos import experiments_of
-from quorate.diagnose.cluster.custom_resources import references
-from quorate.diagnose.cluster.custom_resources import without_targets
-from quorate.diagnose.cluster.custom_resources import wrong_reference
-from quorate.diagnose.cluster.rbac import grant_advice
-from quorate.diagnose.cluster.rbac import refused_access
-from quorate.diagnose.hypothesis import Assessment
-from quorate.diagnose.hypothesis import Hypothesis
-from quorate.diagnose.hypothesis import Severity
+from quorate.diagnose.causes import CALLS_FAIL, cause
+from quorate.diagnose.cluster.chaos import IN_PODS, ONCE, Experiment, experiments_of
+from quorate.diagnose.cluster.custom_resources import references, without_targets, wrong_reference
+from quorate.diagnose.cluster.rbac import grant_advice, refused_access
+from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity
 from quorate.diagnose.kind_names import custom_resource
-from quorate.diagnose.logs.messages import OperatorError
-from quorate.diagnose.logs.messages import operator_error
+from quorate.diagnose.logs.messages import OperatorError, operator_error
 from quorate.diagnose.logs.problems import logged_problems
 from quorate.diagnose.network.calls import pods_behind
 from quorate.diagnose.related import concerned_objects
@@ -29,34 +21,19 @@ from quorate.diagnose.workload import workload_of
 from quorate.kube import Obj
 from quorate.kube.api_resources import resource_of
 from quorate.kube.clock import MINUTE
-from quorate.kube.objects import WORKLOADS
-from quorate.kube.objects import key_text
-from quorate.kube.objects import name_of
-from quorate.kube.objects import uid_of
+from quorate.kube.objects import WORKLOADS, key_text, name_of, uid_of
 from quorate.kube.pod import is_terminating
 from quorate.kube.quantity import compare
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.times import human_duration
-from quorate.model.command import Command
-from quorate.model.command import command
-from quorate.model.command import get
-from quorate.model.command import logs
+from quorate.model.command import Command, command, get, logs
 from quorate.model.events import created_at
 from quorate.model.evidence import Evidence
-from quorate.model.external_owners import ManagedFieldsEntry
-from quorate.model.external_owners import SYSTEM_MANAGERS
-from quorate.model.external_owners import is_person
-from quorate.model.external_owners import owner_of_object
-from quorate.model.fix import Fix
-from quorate.model.fix import ObjectRef
-from quorate.model.operator_status import Complaint
-from quorate.model.operator_status import complaints
-from quorate.model.operator_status import is_custom
-from quorate.model.unknown_fields import UNKNOWN_GROUP
-from quorate.model.unknown_fields import UNNAMED
-from quorate.model.unknown_fields import is_from_text
+from quorate.model.external_owners import SYSTEM_MANAGERS, ManagedFieldsEntry, is_person, owner_of_object
+from quorate.model.fix import Fix, ObjectRef
+from quorate.model.operator_status import Complaint, complaints, is_custom
+from quorate.model.unknown_fields import UNKNOWN_GROUP, UNNAMED, is_from_text
 from quorate.model.wording import some
-from typing import Any
 
 ENDS = ("completionTime", "completionTimestamp", "finishedAt", "completedAt")
 """Fields with the end of work that is done once."""

@@ -1,33 +1,23 @@
 """Why the scheduler found no node for a pod, from its messages and the nodes."""
 
+import re
 from collections.abc import Iterable
-from dataclasses import dataclass
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from functools import lru_cache
-from quorate.diagnose.case import Case
-from quorate.diagnose.case import names
+
+from quorate.diagnose.case import Case, names
 from quorate.diagnose.hypothesis import Assessment
 from quorate.kube import Obj
 from quorate.kube.claims import affinity_expressions
-from quorate.kube.objects import field_at
-from quorate.kube.objects import labels_of
-from quorate.kube.objects import name_of
-from quorate.kube.objects import spec_of
-from quorate.kube.objects import status_of
-from quorate.kube.pod import claim_names
-from quorate.kube.pod import condition
+from quorate.kube.objects import field_at, labels_of, name_of, spec_of, status_of
+from quorate.kube.pod import claim_names, condition
 from quorate.kube.regexes import lazy_regex
-from quorate.kube.selectors import fits_node
-from quorate.kube.selectors import node_selector_matches
-from quorate.kube.selectors import required_affinity
-from quorate.kube.selectors import selector
+from quorate.kube.selectors import fits_node, node_selector_matches, required_affinity, selector
 from quorate.kube.taints import untolerated
 from quorate.model.events import transition_at
 from quorate.model.pod_state import PodState
 from quorate.model.unknown_fields import is_from_text
-from quorate.model.wording import plural
-from quorate.model.wording import some
-import re
+from quorate.model.wording import plural, some
 
 # Messages of the scheduler, also of older versions, with their reasons in the words of the newest.
 

@@ -149,7 +149,7 @@ def rehearsal_document(report: Report, format: str = "text") -> Document:
     applications = [_application(application, report, format) for application in report.workloads]
     if format not in ("markdown", "html"):
         return Document("", [*applications, *fixes, Gap(), *map(Paragraph, (to_do, *more))])
-    blocks = [
+    blocks: list[Block] = [
         Paragraph(to_do, "strong"),
         *map(Paragraph, more),
         Paragraph(f"Drills: {verdict_counts(report.outcomes)}."),

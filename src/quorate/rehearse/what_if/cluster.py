@@ -13,7 +13,7 @@ from quorate.kube.objects import labels_of, spec_of, status_of
 from quorate.kube.pod import condition, container_statuses, is_finished, is_ready, is_terminating, node_of
 from quorate.kube.stateful_sets import ordinals, partition_of, pod_name
 from quorate.kube.suggestions import nearest
-from quorate.model.command import KubeconfigOptions
+from quorate.model.command import NO_CLUSTER, KubeconfigOptions
 from quorate.model.events import instant, transition_at
 from quorate.model.evidence import Evidence
 from quorate.model.fix import ObjectRef
@@ -189,8 +189,6 @@ def _start_time(pod: Obj) -> Iterator[Duration]:
 
 
 # The nodes or the pod that a scenario names.
-
-NO_CLUSTER = KubeconfigOptions()
 
 
 @dataclass(frozen=True, slots=True)

@@ -10,13 +10,13 @@ from quorate.kube.budgets import BUDGETS
 from quorate.kube.clock import SECOND, Duration
 from quorate.kube.pod import is_terminating, node_of
 from quorate.kube.taints import OUT_OF_SERVICE, tolerated
-from quorate.model.command import KubeconfigOptions, kubectl
+from quorate.model.command import NO_CLUSTER, KubeconfigOptions, kubectl
 from quorate.model.evidence import Evidence
 from quorate.model.manifests import name_of
 from quorate.model.pod_owner import REPLICATED
 from quorate.model.replication import replicas_needed
 from quorate.model.wording import join_words, short_duration, verb
-from quorate.rehearse.what_if.cluster import NO_CLUSTER, LiveCluster, Target, key_of, target_of
+from quorate.rehearse.what_if.cluster import LiveCluster, Target, key_of, target_of
 from quorate.rehearse.what_if.reduction import (
     ASSUMED_START,
     WORLD_CONFIG,

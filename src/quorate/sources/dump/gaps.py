@@ -1,23 +1,23 @@
 """Gaps in a dump: workloads known only from their pods, and incomplete pod lists."""
 
-from collections.abc import Container
-from collections.abc import Iterable
-from collections.abc import Iterator
+from collections.abc import Container, Iterable, Iterator
+
 from quorate.kube import Obj
 from quorate.kube.indexer import Indexer
 from quorate.kube.names import LEASES
-from quorate.kube.objects import WORKLOADS
-from quorate.kube.objects import controller_of
-from quorate.kube.objects import hash_label
-from quorate.kube.objects import label_of
-from quorate.kube.objects import labels_of
-from quorate.kube.objects import name_of
-from quorate.kube.objects import namespace_of
-from quorate.kube.objects import status_of
-from quorate.kube.objects import uid_of
-from quorate.kube.objects import without
-from quorate.kube.pod import is_finished
-from quorate.kube.pod import is_ready
+from quorate.kube.objects import (
+    WORKLOADS,
+    controller_of,
+    hash_label,
+    label_of,
+    labels_of,
+    name_of,
+    namespace_of,
+    status_of,
+    uid_of,
+    without,
+)
+from quorate.kube.pod import is_finished, is_ready
 from quorate.model.evidence import UnreadResource
 from quorate.model.unknown_fields import AT_LEAST
 
