@@ -115,7 +115,7 @@ class AuditResult:
         return code or (2 if any(self.could_fail(u.check, fail_on) for u in self.undecided) else 0)
 
 
-def combined(results: Sequence[AuditResult], source: str = "") -> AuditResult:
+def combined(results: Sequence[AuditResult]) -> AuditResult:
     """Return one result for the audits of several environments, to which no baseline has been applied yet."""
     checks = tuple(dict.fromkeys(c for r in results for c in r.checks))
     ignored: dict[tuple[str, ObjectRef | str], list[Finding]] = {}
@@ -123,7 +123,7 @@ def combined(results: Sequence[AuditResult], source: str = "") -> AuditResult:
         ignored.setdefault((one.reason, one.by), []).append(one.what)
     return AuditResult(
         results[0].kind if results else "manifests",
-        source or ", ".join(dict.fromkeys(r.source for r in results)),
+        ", ".join(dict.fromkeys(r.source for r in results)),
         tuple(sorted(merge_environments((f for r in results for f in r.findings), _same_change), key=_worst_first)),
         merge_environments(u for r in results for u in r.undecided),
         checks,

@@ -105,10 +105,8 @@ class Workload:
     has_replicas       whether the members of another workload replicate from it
     """
 
-    def __init__(
-        self, obj: Obj, context: Sequence[Obj] = (), judgement: Judgement = NO_JUDGEMENT, *, is_equivalent: bool = False
-    ) -> None:
-        self.obj, self.context, self.judgement, self.is_equivalent = obj, context, judgement, is_equivalent
+    def __init__(self, obj: Obj, context: Sequence[Obj] = (), judgement: Judgement = NO_JUDGEMENT) -> None:
+        self.obj, self.context, self.judgement, self.is_equivalent = obj, context, judgement, False
         self.kind: str = obj["kind"]
         self.name: str = name_of(obj)
         self.namespace, self.title = namespace_of(obj), title_of(obj)

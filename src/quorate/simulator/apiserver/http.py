@@ -41,8 +41,8 @@ class HttpResponse:
     headers: tuple[tuple[str, str], ...] = ()
 
 
-def json_response(code: int, obj: Any, warnings: tuple[str, ...] = ()) -> HttpResponse:
-    return HttpResponse(code, orjson.dumps(obj), headers=warning_headers(warnings))
+def json_response(code: int, obj: Any) -> HttpResponse:
+    return HttpResponse(code, orjson.dumps(obj))
 
 
 def warning_headers(warnings: tuple[str, ...]) -> tuple[tuple[str, str], ...]:

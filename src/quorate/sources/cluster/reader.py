@@ -42,18 +42,13 @@ class UnreadError(ClusterError):
         super().__init__(f"{source}: cannot list {resource}{where}: {unread.message} ({check})")
 
 
-def read(
-    cluster: ClusterClient,
-    needs: Iterable[Request],
-    namespace: str = "",
-    on_progress: Callable[[str], None] | None = None,
-) -> Evidence:
+def read(cluster: ClusterClient, needs: Iterable[Request], namespace: str = "") -> Evidence:
     """Read these lists and logs of a namespace ("": of all), as far as the client's limit of requests allows.
 
     Raises UnreadError, and ClusterError if the cluster does not respond.
     """
     cluster.begin()
-    return ClusterReader(cluster, namespace, on_progress).read(needs)
+    return ClusterReader(cluster, namespace).read(needs)
 
 
 class ClusterReader:

@@ -84,8 +84,8 @@ def immutable(field: str, value: Any) -> FieldError:
     return invalid(field, value, "field is immutable")
 
 
-def too_long(field: str, limit: int, unit: str = "bytes") -> FieldError:
-    return FieldError("FieldValueTooLong", field, f"Too long: may not be more than {limit} {unit}")
+def too_long(field: str, limit: int) -> FieldError:
+    return FieldError("FieldValueTooLong", field, f"Too long: may not be more than {limit} bytes")
 
 
 def too_many(field: str, actual: int, limit: int) -> FieldError:

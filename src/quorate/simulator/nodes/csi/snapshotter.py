@@ -57,14 +57,12 @@ from quorate.simulator.runtime.controller import (
     IGNORE_NOT_FOUND,
     NOTHING,
     Action,
-    ActionEvents,
     Controller,
     Create,
     Index,
     Key,
     Patch,
     Plan,
-    RecordEvent,
     Ref,
     Watch,
     delete_object,
@@ -96,9 +94,8 @@ def patch_spec(resource: str, obj: Obj, spec: dict[str, Any]) -> Patch:
     return Patch(Ref.of(resource, obj), {"spec": spec}, events=IGNORE_NOT_FOUND)
 
 
-def patch_status(resource: str, obj: Obj, fields: dict[str, Any], event: RecordEvent | None = None) -> Patch:
-    events = ActionEvents(event, ignore=IGNORE_NOT_FOUND.ignore)
-    return Patch(Ref.of(resource, obj), {"status": fields}, subresource="status", events=events)
+def patch_status(resource: str, obj: Obj, fields: dict[str, Any]) -> Patch:
+    return Patch(Ref.of(resource, obj), {"status": fields}, subresource="status", events=IGNORE_NOT_FOUND)
 
 
 def report_error(
