@@ -12,6 +12,7 @@ WRITERS = {
 LIBRARIES = {"rich", "jinja2", "markupsafe", "junitparser"}
 HARMLESS = {"isatty", "flush", "fileno"}
 EXCEPTIONS = {
+    "cli/alerts.py": "the user's own command, which `silence` runs, writes to stderr if stdout is for a program",
     "cli/main.py": "it discards the streams when their reader has ended",
     "simulator/server/api.py": "the traceback of a bug in the simulator, which lies below quorate.report",
     "rehearse/what_if/child.py": "stdout is a pipe to the parent process",

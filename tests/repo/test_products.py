@@ -29,7 +29,7 @@ PRODUCTS = {
 EXEMPT = ("cli/", "simulator/apiserver/", "model/redaction.py")
 """The examples in the help; Kubernetes' own etcd; and redaction, which must not depend on entries that users can replace."""
 ALLOWED = {
-    "Kubernetes' own etcd": r"^etcd(ctl|-full)?$|etcdctl compact|(of|and|pki/) ?etcd\b|etcd\|kube-",
+    "Kubernetes' own etcd": r"^etcd(ctl|-full)?$|etcdctl compact|^etcd database space|(of|and|pki/) ?etcd\b|etcd\|kube-",
     "two indicators and a drill of alerts are defined by etcd's metrics": r"\betcd(_|; for|'s fsync| elects)",
     "an example in advice for all software": r"(such as |for |\()(Kafka|PostgreSQL)|e\.g\. \w+/kafka|pg_wal|-story\.md",
     "forms of log lines, whoever writes them": r"zaxxer\|mysql|Could not connect to \(\?:Redis",

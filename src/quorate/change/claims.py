@@ -261,7 +261,7 @@ class ClaimChange:
     def __init__(self, verb: str, given: Input, output: str, *, dry_run: bool) -> None:
         """Raises QuorateError, also if a name matches PVCs in several namespaces."""
         if not given.targets:
-            raise UsageError(f"name the PVCs: quorate claims {verb} pvc/NAME...")
+            raise UsageError(f"name the PVCs: {quorate('claims', verb, 'pvc/NAME...')}")
         self.seen, self.claims = read_claims(given)
         self.writer, self.dry_run = live_writer(given.cluster, MANAGER), dry_run
         refs = [claim_ref(claim.obj) for claim in self.claims]

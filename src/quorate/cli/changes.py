@@ -11,8 +11,14 @@ from quorate.cli.inputs import input_options
 from quorate.cli.options import check_consent, output_option
 from quorate.cli.parsing import Decorator, Group, combined, flag, refuse_if
 from quorate.inputs.given import Input
+from quorate.model.command import quorate
 
 EXIT_CODES = "Exit codes: 0 done, planned or paused; 1 refused or stopped; 2 error; 130 interrupted."
+
+
+def example(name: str, verb: str, target: str = "statefulset/db") -> str:
+    """Return the epilog of a command's verb."""
+    return f"Example: {quorate(name, verb, target, n='prod')}\n\n{EXIT_CODES}"
 
 
 class WithVerbs(Group):

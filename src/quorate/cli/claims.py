@@ -4,7 +4,7 @@ from typing import Any
 
 import click
 
-from quorate.cli.changes import EXIT_CODES, WithVerbs, change_options
+from quorate.cli.changes import EXIT_CODES, WithVerbs, change_options, example
 from quorate.cli.inputs import input_options
 from quorate.cli.options import check_consent, output_option
 from quorate.cli.parsing import DURATION, flag, option, refuse_if, repeatable
@@ -22,6 +22,7 @@ A PVC is deleted only by name, and only if nothing uses it. PersistentVolumes ar
 
 {EXIT_CODES}
 """
+PVC = "pvc/data-db-2"
 RESTORE_TEST = """\
 Examples:
   quorate claims restore-test sts/db --secret db-password
@@ -51,11 +52,7 @@ def claims(given: Input, everything: bool, price: float, output: str) -> int:
     return claims_formats(seen, found, given, price, everything=everything or bool(given.targets)).print(output)
 
 
-def _examples(verb: str) -> str:
-    return f"Example: quorate claims {verb} pvc/data-db-2 -n prod\n\n{EXIT_CODES}"
-
-
-@claims.command(epilog=_examples("mark"))
+@claims.command(epilog=example("claims", "mark", PVC))
 @option("--keep-for", type=DURATION, default="30d", help="How long quorate refuses to delete the PVC.")
 @change_options(asks=False)
 def mark(given: Input, keep_for: int, yes: bool, dry_run: bool, output: str) -> int:
@@ -65,7 +62,7 @@ def mark(given: Input, keep_for: int, yes: bool, dry_run: bool, output: str) -> 
     return ClaimChange("mark", given, output, dry_run=dry_run).mark(keep_for)
 
 
-@claims.command(epilog=_examples("unmark"))
+@claims.command(epilog=example("claims", "unmark", PVC))
 @change_options(asks=False)
 def unmark(given: Input, yes: bool, dry_run: bool, output: str) -> int:
     """Remove the annotation of mark."""
@@ -74,7 +71,7 @@ def unmark(given: Input, yes: bool, dry_run: bool, output: str) -> int:
     return ClaimChange("unmark", given, output, dry_run=dry_run).mark(None)
 
 
-@claims.command(epilog=_examples("backup"))
+@claims.command(epilog=example("claims", "backup", PVC))
 @change_options(asks=False)
 def backup(given: Input, yes: bool, dry_run: bool, output: str) -> int:
     """Take a VolumeSnapshot of each PVC that survives its deletion."""
@@ -83,7 +80,7 @@ def backup(given: Input, yes: bool, dry_run: bool, output: str) -> int:
     return ClaimChange("backup", given, output, dry_run=dry_run).back_up()
 
 
-@claims.command(epilog=_examples("delete"))
+@claims.command(epilog=example("claims", "delete", PVC))
 @flag("--no-backup", help="Take no VolumeSnapshot first.")
 @change_options()
 def delete(given: Input, no_backup: bool, yes: bool, dry_run: bool, output: str) -> int:

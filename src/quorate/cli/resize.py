@@ -6,7 +6,7 @@ from typing import Any
 
 import click
 
-from quorate.cli.changes import EXIT_CODES, WithVerbs, change_options
+from quorate.cli.changes import EXIT_CODES, WithVerbs, change_options, example
 from quorate.cli.inputs import input_options
 from quorate.cli.options import output_option, silence_options, silencer_for
 from quorate.cli.parsing import Parsed, flag, is_positive_quantity, pair, refuse_if, repeatable
@@ -80,11 +80,7 @@ def resize(field: Sequence[tuple[str, str]], **options: Any) -> int:
     return _run("", fields={name.removeprefix("spec."): value for name, value in field}, **options)
 
 
-def _examples(verb: str) -> str:
-    return f"Example: quorate resize {verb} statefulset/db -n prod\n\n{EXIT_CODES}"
-
-
-@resize.command(epilog=_examples("status"))
+@resize.command(epilog=example("resize", "status"))
 @output_option
 @input_options
 def status(**options: Any) -> int:
@@ -92,7 +88,7 @@ def status(**options: Any) -> int:
     return _run("status", **options)
 
 
-@resize.command(epilog=_examples("resume"))
+@resize.command(epilog=example("resize", "resume"))
 @ignore_cordons
 @silence_options
 @change_options()
@@ -101,7 +97,7 @@ def resume(**options: Any) -> int:
     return _run("resume", **options)
 
 
-@resize.command(epilog=_examples("abort"))
+@resize.command(epilog=example("resize", "abort"))
 @silence_options
 @change_options()
 def abort(**options: Any) -> int:

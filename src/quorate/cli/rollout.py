@@ -4,7 +4,7 @@ from typing import Any
 
 import click
 
-from quorate.cli.changes import EXIT_CODES, WithVerbs, change_options
+from quorate.cli.changes import EXIT_CODES, WithVerbs, change_options, example
 from quorate.cli.inputs import input_options
 from quorate.cli.options import output_option, prometheus_option, silence_options, silencer_for
 from quorate.cli.parsing import DURATION, PATH, POSITIVE, combined, flag, option, refuse_if, repeatable
@@ -64,11 +64,7 @@ def rollout(given: Input, **options: Any) -> int:
     return _run("", given, **options)
 
 
-def _examples(verb: str) -> str:
-    return f"Example: quorate rollout {verb} statefulset/db -n prod\n\n{EXIT_CODES}"
-
-
-@rollout.command(epilog=_examples("status"))
+@rollout.command(epilog=example("rollout", "status"))
 @output_option
 @input_options
 def status(**options: Any) -> int:
@@ -76,14 +72,14 @@ def status(**options: Any) -> int:
     return _run("status", **options)
 
 
-@rollout.command(epilog=_examples("pause"))
+@rollout.command(epilog=example("rollout", "pause"))
 @change_options(asks=False)
 def pause(**options: Any) -> int:
     """Update no more pods until the rollout is resumed."""
     return _run("pause", **options)
 
 
-@rollout.command(epilog=_examples("resume"))
+@rollout.command(epilog=example("rollout", "resume"))
 @update_options
 @silence_options
 @change_options()
@@ -92,7 +88,7 @@ def resume(**options: Any) -> int:
     return _run("resume", **options)
 
 
-@rollout.command(epilog=_examples("promote"))
+@rollout.command(epilog=example("rollout", "promote"))
 @update_options
 @silence_options
 @change_options()
@@ -101,7 +97,7 @@ def promote(**options: Any) -> int:
     return _run("resume", **options)
 
 
-@rollout.command(epilog=_examples("abort"))
+@rollout.command(epilog=example("rollout", "abort"))
 @pace_options
 @silence_options
 @change_options()

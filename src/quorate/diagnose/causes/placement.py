@@ -7,7 +7,6 @@ from dataclasses import dataclass
 from quorate.diagnose.case import Case, clause
 from quorate.diagnose.causes import NO_ROOM, SCHEDULING, START_STALLS, cause
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
-from quorate.diagnose.nodes.fit import CONTROL_PLANE
 from quorate.diagnose.nodes.scheduling import (
     AFTER_VOLUMES,
     SchedulingFailure,
@@ -60,6 +59,7 @@ from quorate.model.pod_state import PodState
 from quorate.model.unknown_fields import is_from_text
 from quorate.model.wording import verb
 
+CONTROL_PLANE = ("node-role.kubernetes.io/control-plane", "node-role.kubernetes.io/master")
 RESTORED = "velero.io/restore-name"
 """A label that Velero gives to what it restores."""
 REASONS = ("didn't match pod anti-affinity rules", "didn't satisfy existing pods anti-affinity rules")
