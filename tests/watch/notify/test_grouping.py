@@ -166,6 +166,33 @@ def test_a_node_that_flaps_pages_a_few_times() -> None:
         fault_named("node-down").undo(n.cluster.world, fault)
         n.run(3 * MINUTE, MINUTE)
     assert n.subjects() == ["node/node-1"] * 2 and len(n.sent) <= 8
+    n.cluster.inject("node-down", node="node-1")
+    n.run(20 * MINUTE, MINUTE)
+    assert [at // 60 for at, _ in n.pages()[2:]] == [64], "it stays down"
+
+
+def test_a_second_node_that_recovers_and_fails_again_pages_again() -> None:
+    n = shop()
+    n.cluster.inject("node-down", node="node-1")
+    fault = n.cluster.inject("node-down", node="node-2")
+    n.run(3 * MINUTE, MINUTE)
+    fault_named("node-down").undo(n.cluster.world, fault)
+    n.run(10 * MINUTE, MINUTE)
+    n.cluster.inject("node-down", node="node-2")
+    n.run(15 * MINUTE, MINUTE)
+    assert [(at // 60, page["subject"]) for at, page in n.pages()[1:]] == [(17, "2 nodes (node-1, node-2)")]
+
+
+def test_short_outages_that_continue_after_a_node_failure_have_their_own_page() -> None:
+    n = shop()
+    fault = n.cluster.inject("node-down", node="node-1")
+    n.run(4 * MINUTE, MINUTE)
+    fault_named("node-down").undo(n.cluster.world, fault)
+    n.run(5 * MINUTE, MINUTE)
+    for is_ready, seconds in [(False, 40), (True, 20)] * 4:
+        set_ready(n.m, is_ready, "pg-0")
+        n.run(seconds * SECOND)
+    assert n.subjects() == ["node/node-1", f"statefulset/pg in {NAMESPACE}"]
 
 
 def test_an_alert_that_no_node_causes_stays_its_own_incident() -> None:

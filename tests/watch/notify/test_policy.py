@@ -95,6 +95,11 @@ STORIES: dict[str, tuple[Story, str]] = {
         "0 page, 3 page update, 13 page resolved, 13 page, 16 page update, 25 page resolved, 25 page, 30 page update, "
         "36 page update, 46 page update",
     ),
+    "an outage that lasts pages, however many came before it": (
+        {m: (1 if m % 12 == 0 else 3, "burn") for m in range(37) if m % 12 in (0, 2)},
+        "0 page, 3 page update, 13 page resolved, 13 page, 16 page update, 25 page resolved, 25 page, 30 page update, "
+        "36 page update, 39 page resolved, 39 page",
+    ),
     "down after its alerts have ended": ({0: (1, "quorum"), 5: (1, "")}, "0 page"),
     "a ticket": ({0: (2, "missing"), 30: WELL}, "2 ticket, 45 ticket resolved"),
     "a warning that passes": ({0: (2, "missing"), 1: WELL}, ""),

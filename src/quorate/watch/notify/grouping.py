@@ -3,7 +3,7 @@
 Nodes that are down at the same time are one incident: a zone, a rack, or a single node.
 """
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Sequence
 
 from quorate.kube.clock import Instant
 from quorate.kube.regexes import lazy_regex
@@ -21,7 +21,7 @@ def key_of(alert: FiringAlert) -> str:
 
 def grouped_alerts(
     workload: Workload | None,
-    alerts: Iterable[FiringAlert],
+    alerts: Sequence[FiringAlert],
     own: Incident,
     is_failed: bool,
     before: Sequence[str],
@@ -37,7 +37,8 @@ def grouped_alerts(
         kept = {key_of(a) for thread in (own.page, own.ticket) if thread and is_open(thread) for a in thread.alerts}
         symptoms = (alert for alert in alerts if alert.is_burn or SYMPTOM.search(alert.name))
         return tuple(key for key in map(key_of, symptoms) if key in before or key not in kept)
-    if workload is not None and workload.state == "down" and has_lasted(workload.since, SETTLE, now):
+    keeps_failing = any((a.is_burn or "CrashLoop" in a.name) and key_of(a) not in before for a in alerts)
+    if workload is not None and workload.state == "down" and (keeps_failing or has_lasted(workload.since, SETTLE, now)):
         return ()  # An outage with another cause must page, and it may have no other alerts than these.
     # Burn alerts outlast the failure by hours, and those of Alertmanager by minutes.
     trailing = (alert for alert in alerts if alert.is_burn or "quorate" not in alert.sources)

@@ -149,6 +149,7 @@ class Thread:
     was_paged      of a ticket: a page has inherited its id
     failed         the name of its node failure, which is kept after the nodes have recovered
     covers         the workloads and nodes that were down in its first minute; any other one needs a new page
+    recovered      those of `covers` that were up in a later message
     """
 
     id: str
@@ -167,6 +168,7 @@ class Thread:
     was_paged: bool = False
     failed: str = ""
     covers: tuple[str, ...] = ()
+    recovered: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)
@@ -271,6 +273,8 @@ TICKET_WAIT = 2 * MINUTE
 """In an outage the slow burn may fire before the fast one. The ticket waits, so that a page can replace it."""
 SETTLE = MINUTE
 """How long a recovery, or an outage after a recovery, must last to count."""
+LASTING = 3 * MINUTE
+"""After a recovery was reported, an outage of this length pages again, however often the subject has flapped."""
 RECOVERY = {"page": 5 * MINUTE, "ticket": 15 * MINUTE}
 """How long no alert may fire for a thread to be resolved."""
 UPDATE_INTERVAL = {"page": 5 * MINUTE, "ticket": 30 * MINUTE}
@@ -301,7 +305,8 @@ def _page(page: Thread | None, ticket: Thread | None, situation: Situation, now:
     repeats = page.repeats + 1 if page and not has_lasted(page.ended_at, FLAPPING, now) else 0
     if page is not None and is_open(page):
         is_relapse = page.report is not None and _is_relapse(page, situation, audible, now)
-        if is_relapse and audible and _is_confirmed(page, situation, audible, now):
+        is_confirmed = is_relapse and _is_confirmed(page, situation, audible, now)
+        if audible and (is_confirmed or _has_failed_again(page, situation, now)):
             ended, reason = replace(page, quiet_since=page.serving_since or page.calm_since), RELAPSED
         elif audible and _has_escalated(page, situation, now):
             ended, reason, repeats = page, ESCALATED, page.repeats
@@ -331,8 +336,21 @@ def _is_relapse(page: Thread, situation: Situation, audible: Sequence[FiringAler
         page.serving_since is None and page.down_since is not None
     ):  # It may have recovered while the watcher did not run.
         return (situation.down_since or 0) > page.down_since + SETTLE
-    # A second outage pages after 1 minute of service, a third after 4, a fourth after 16; flapping only updates the page.
+    # A second outage pages after 1 minute of service, a third after 4, a fourth after 16; see also LASTING.
     return has_lasted(page.serving_since, min(_doubled(SETTLE, 2 * page.repeats, 6), recovery), until)
+
+
+def _has_failed_again(page: Thread, situation: Situation, now: Instant) -> bool:
+    """Whether a workload or a node whose recovery was reported has been down again for LASTING."""
+    for workload in situation.workloads:
+        failure = workload.node_failure if situation.affected else None
+        names, since = (failure.nodes, failure.since) if failure else ((), None)
+        if workload.state == "down":
+            names, since = (workload.id,), workload.since
+        is_audible = any(alert.severity == "critical" and not alert.silenced for alert in workload.alerts)
+        if is_audible and set(names) & set(page.recovered) and has_lasted(since, LASTING, now):
+            return True
+    return False
 
 
 def _has_escalated(page: Thread, situation: Situation, now: Instant) -> bool:
@@ -459,10 +477,11 @@ def _send(
     elif thread.report is not None:
         ending = (situation.ending,) if kind == "resolved" and situation.ending else ()
         changes = (*changes_since(thread.report, thread, situation), *ending)
+    failed = (*situation.down, *(failure.nodes if (failure := situation.failure) else ()))
     if thread.report is None or not has_lasted(thread.opened_at, SETTLE, now):
-        nodes = failure.nodes if (failure := situation.failure) else ()
-        thread = replace(thread, covers=tuple(dict.fromkeys((*thread.covers, *situation.down, *nodes))))
-    thread = replace(thread, report=report)
+        thread = replace(thread, covers=tuple(dict.fromkeys((*thread.covers, *failed))))
+    recovered = tuple(name for name in thread.covers if name in thread.recovered or name not in failed)
+    thread = replace(thread, report=report, recovered=recovered)
     return thread, [Message(kind, thread, changes)]
 
 
