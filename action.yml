@@ -34,7 +34,7 @@ outputs:
 runs:
   using: composite
   steps:
-  - uses: actions/setup-python@v6
+  - uses: actions/setup-python@ece7cb06caefa5fff74198d8649806c4678c61a1 # v6.3.0
     with:
       python-version: "3.12"
   - name: Install
@@ -46,7 +46,8 @@ runs:
     run: |
       source="$FOLDER"
       if [ -n "$VERSION" ]; then source="git+$REPOSITORY@$VERSION"; fi
-      python -m venv "$RUNNER_TEMP/quorate"
+      # -I: the working directory has a pull request's files, which Python must not import.
+      python -I -m venv "$RUNNER_TEMP/quorate"
       "$RUNNER_TEMP/quorate/bin/pip" install --quiet --disable-pip-version-check "$source"
       # GitHub's Ubuntu runners have helm, kustomize and conda. A program that is still missing is named in the report.
       programs=()
@@ -75,6 +76,7 @@ runs:
       if [ -n "$FAIL_ON" ]; then arguments+=(--fail-on "$FAIL_ON"); fi
       if [ -n "$SARIF_FILE" ]; then arguments+=(--report "$SARIF_FILE"); fi
       if [ -n "$BASELINE" ]; then arguments+=(--baseline "$BASELINE"); fi
+      set -f
       for drill in $DRILLS; do arguments+=(--drill "$drill"); done
       while IFS= read -r word; do [ -z "$word" ] || arguments+=("$word"); done <<< "$OPTIONS"
       paths=()
@@ -82,13 +84,17 @@ runs:
       # Without paths it would read the cluster of the runner's kubeconfig.
       if [ "${#paths[@]}" = 0 ]; then echo "paths is empty" >&2; exit 2; fi
       code=0
-      "$RUNNER_TEMP/quorate/bin/quorate" "$COMMAND" "${arguments[@]}" "${paths[@]}" || code=$?
+      # The report quotes the manifests, so the runner must not take its lines for workflow commands.
+      resume=$(od -An -N16 -tx1 /dev/urandom | tr -d ' \n')
+      echo "::stop-commands::$resume"
+      "$RUNNER_TEMP/quorate/bin/quorate" "$COMMAND" "${arguments[@]}" "${paths[@]}" 2>&1 || code=$?
+      echo "::$resume::"
       if [ -f "$summary" ]; then
         cat "$summary" >> "$GITHUB_STEP_SUMMARY"
       fi
       if [ -f "$summary" ] && [ -n "$SARIF_FILE" ]; then
         # GitHub does not read suppressions, and would open an alert for each finding that is ignored or in the baseline.
-        "$RUNNER_TEMP/quorate/bin/python" - <<'END'
+        "$RUNNER_TEMP/quorate/bin/python" -I - <<'END'
       import json, os, pathlib
       file = pathlib.Path(os.environ["SARIF_FILE"])
       log = json.loads(file.read_bytes())

@@ -39,7 +39,7 @@ def test_the_report_is_in_the_summary(tmp_path: Path, inputs: dict[str, str], co
     assert done.returncode == code, done.stderr
     summary = tmp_path / "summary.md"
     if code == 2:
-        assert "no such drill: no-such" in done.stderr and not summary.exists()
+        assert "no such drill: no-such" in done.stdout and not summary.exists()
     else:
         assert (
             summary.read_text().startswith("## ❌ Rehearsal of etcd\n")
@@ -72,7 +72,18 @@ def test_what_was_not_judged_fails_the_step(tmp_path: Path, command: str, option
 @pytest.mark.parametrize("inputs", [{"paths": "\n"}, {"command": "resize", "paths": "k8s"}])
 def test_wrong_inputs_run_nothing(tmp_path: Path, inputs: dict[str, str]) -> None:
     done = run(inputs, tmp_path)
-    assert done.returncode == 2 and not done.stderr.startswith("quorate")
+    assert done.returncode == 2 and not done.stdout
+
+
+def test_the_files_of_a_pull_request_are_neither_imported_nor_workflow_commands(tmp_path: Path) -> None:
+    for module in ("json", "venv"):
+        (tmp_path / f"{module}.py").write_text("open('imported', 'w')")
+    done = run({"paths": str(ROOT / "examples/etcd.yaml"), "drills": "pod-delete", "fail-on": "never"}, tmp_path)
+    first, *_, last = done.stdout.splitlines()
+    assert done.returncode == 0 and last == f"::{first.removeprefix('::stop-commands::')}::"
+    create = next(line for line in INSTALL["run"].splitlines() if " venv " in line).split()
+    subprocess.run([sys.executable, *create[1:-1], "--help"], cwd=tmp_path, capture_output=True)
+    assert not (tmp_path / "imported").exists()
 
 
 def run(inputs: dict[str, str], temporary: Path) -> subprocess.CompletedProcess[str]:
