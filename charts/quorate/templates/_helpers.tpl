@@ -26,11 +26,12 @@ labels: {{- include "quorate.labels" . | nindent 2 }}
 {{- end }}
 
 {{- define "quorate.serviceAccountName" -}}
-{{ .Values.serviceAccount.name | default (include "quorate.fullname" .) }}
+{{ if not (or .Values.serviceAccount.create .Values.serviceAccount.name) }}{{ fail "serviceAccount.create=false needs serviceAccount.name" }}{{ end -}}
+{{ .Values.serviceAccount.name | default (include "quorate.fullname" .) | quote }}
 {{- end }}
 
 {{- define "quorate.tokenSecretName" -}}
-{{ .Values.token.existingSecret | default (include "quorate.fullname" .) }}
+{{ .Values.token.existingSecret | default (include "quorate.fullname" .) | quote }}
 {{- end }}
 
 {{/* Not empty if the pod has the oauth2-proxy sidecar. */}}

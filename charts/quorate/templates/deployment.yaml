@@ -54,6 +54,7 @@ spec:
             - {{ printf "--alertmanager=%s" . | quote }}
             {{- end }}
             {{- with .Values.alertmanager.clusterLabel }}
+            {{- if not (or $.Values.alertmanager.url $.Values.notify) }}{{ fail "alertmanager.clusterLabel needs alertmanager.url or notify" }}{{ end }}
             - {{ printf "--cluster-label=%s" . | quote }}
             {{- end }}
             {{- range .Values.extraArgs }}
@@ -142,7 +143,7 @@ spec:
         - name: data
           {{- if .Values.persistence.enabled }}
           persistentVolumeClaim:
-            claimName: {{ .Values.persistence.existingClaim | default (include "quorate.fullname" .) }}
+            claimName: {{ .Values.persistence.existingClaim | default (include "quorate.fullname" .) | quote }}
           {{- else }}
           emptyDir: {}
           {{- end }}
