@@ -16,7 +16,7 @@ from hypothesis import HealthCheck, settings
 from tests.envelopes import validated
 
 from quorate.report.formats import Formats
-from quorate.system.memory import collect_seldom, loading_modules
+from quorate.system.memory import collect_seldom, long_lived
 
 # Run in the background of a script, they would inherit that Ctrl-C is ignored, and so would all that they start.
 signal.signal(signal.SIGINT, signal.default_int_handler)
@@ -61,7 +61,7 @@ def _expire(signum: int, frame: FrameType | None) -> None:
 
 @pytest.hookimpl(wrapper=True)
 def pytest_collection() -> Generator[None, object, object]:
-    with loading_modules():
+    with long_lived():
         collected = yield
     gc.freeze()
     return collected

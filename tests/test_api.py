@@ -1,12 +1,16 @@
 """`quorate.audit`, `quorate.rehearse` and `quorate.diagnose`, as a user's program sees them."""
 
 import doctest
+import gc
 import inspect
 import json
 import pickle
 import pydoc
+import shutil
 import subprocess
 import sys
+import threading
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import Any
 
@@ -15,6 +19,7 @@ import pytest
 import quorate
 from quorate import api
 from quorate.cli.main import main
+from quorate.software import entry
 from quorate.testing import Cluster
 
 ROOT = Path(__file__).parents[1]
@@ -139,3 +144,29 @@ def test_help_and_the_stub_have_every_name(monkeypatch: pytest.MonkeyPatch) -> N
     assert quorate.__all__ == api.__all__ and all(f" as {name}\n" in stub for name in api.__all__)
     monkeypatch.setattr("quorate.audit", print)
     assert quorate.audit is print
+
+
+def test_reading_a_dump_leaves_the_callers_garbage_collectable() -> None:
+    frozen = gc.get_freeze_count()
+    quorate.diagnose("sts/db", namespace="prod", dump=DUMP)
+    assert gc.get_freeze_count() <= frozen
+
+
+def test_a_thread_does_not_see_the_software_of_another(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    shutil.copy(Path(entry.__file__).parent / "catalogue/zookeeper.yaml", tmp_path / "mine.yaml")
+    began, overlapped, seen = threading.Event(), threading.Event(), []
+
+    def read(*_: Any) -> None:
+        seen.append("mine" in entry.catalogue())
+        if began.is_set():
+            overlapped.set()
+        began.set()
+        overlapped.wait(0.2)
+        raise quorate.QuorateError("read")
+
+    monkeypatch.setattr("quorate.diagnose.api.diagnose_input", read)
+    with ThreadPoolExecutor(2) as pool:
+        pool.submit(quorate.diagnose, dump=DUMP, software_dir=tmp_path).add_done_callback(lambda _: began.set())
+        began.wait()
+        pool.submit(quorate.diagnose, dump=DUMP)
+    assert seen == [True, False]

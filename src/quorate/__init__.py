@@ -1,6 +1,7 @@
 """Audit, rehearse, diagnose and safely change stateful workloads on Kubernetes.
 
 `audit`, `rehearse` and `diagnose` read manifests, a dump or a cluster as the commands do. They print and change nothing.
+Calls from several threads run one after another.
 """
 
 import sys

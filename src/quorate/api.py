@@ -1,5 +1,6 @@
 """The Python API, which users reach as `quorate.audit`, `quorate.rehearse` and `quorate.diagnose`."""
 
+import threading
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, field
@@ -35,6 +36,8 @@ __all__ = [
 Format = Literal["text", "json", "yaml", "markdown", "html", "sarif", "junit"]
 Names = str | Sequence[str]
 Paths = str | Path | Sequence[str | Path]
+_turn = threading.RLock()
+"""Calls from several threads take turns: the software catalogue belongs to the process, and `jobs` forks it."""
 
 
 class InputOptions(TypedDict, total=False):
@@ -229,7 +232,7 @@ def _reading(
         charts_dir=_many(options.get("charts_dir", ())),
         allow_exec=options.get("allow_exec", False),
     )
-    with using([*map(Path, _many(options.get("software_dir", ())))]):
+    with _turn, using([*map(Path, _many(options.get("software_dir", ())))]):
         yield given
 
 

@@ -21,7 +21,7 @@ from quorate.errors import UsageError
 from quorate.model.command import Command
 from quorate.model.finding import SEVERITIES, Severity
 from quorate.report.output import echo, print_diff, progress, show
-from quorate.system.memory import loading_modules
+from quorate.system.memory import long_lived
 
 if TYPE_CHECKING:
     from quorate.audit.fixing.combination import Combination
@@ -118,7 +118,7 @@ def audit(
     enforce: bool,
 ) -> int:
     """Find misconfigurations that cause outages or data loss, and how to fix them."""
-    with loading_modules():
+    with long_lived():
         from quorate.audit import api
     from quorate.audit.report import explanation_formats, list_formats
     from quorate.checks.registry import chosen_checks, known_check

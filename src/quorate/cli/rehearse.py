@@ -28,7 +28,7 @@ from quorate.cli.parsing import (
 from quorate.errors import UsageError
 from quorate.model.command import kubectl
 from quorate.report.output import echo, progress
-from quorate.system.memory import loading_modules
+from quorate.system.memory import long_lived
 
 if TYPE_CHECKING:
     from quorate.inputs.given import Input
@@ -167,7 +167,7 @@ DRILLS_ONLY = (
 @worker_options
 def rehearse(given: Input, output: str, reports: Sequence[Path], verbose: bool, **chosen: Any) -> int:
     """Simulate drains, crashes and updates, and report outages and data loss."""
-    with loading_modules():
+    with long_lived():
         from quorate.rehearse import api
     from quorate.drills.trial import Recording
     from quorate.model.workload import Judgement

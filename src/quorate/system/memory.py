@@ -11,8 +11,8 @@ def collect_seldom() -> None:
 
 
 @contextmanager
-def loading_modules() -> Iterator[None]:
-    """Exempt the modules imported here from collection: they hold no garbage, so they count as old at once."""
+def long_lived() -> Iterator[None]:
+    """Count what is created here as old at once: modules and the objects of a dump hold no garbage."""
     was_enabled = gc.isenabled()
     gc.disable()
     try:

@@ -4,10 +4,8 @@ kubectl get -o json|yaml; kubectl cluster-info dump (folder or its output); must
 text. The content decides what a file is. Its path gives the kind only where the objects do not.
 """
 
-import gc
 import time
 from collections.abc import Iterable, Iterator, Sequence
-from contextlib import contextmanager
 from dataclasses import replace
 from itertools import chain, islice
 from pathlib import Path
@@ -32,6 +30,7 @@ from quorate.sources.dump.files import (
     is_log,
 )
 from quorate.sources.dump.gaps import add_inferred_workloads, partial_pod_lists
+from quorate.system.memory import long_lived
 
 NO_OBJECTS = (
     "no file in it holds Kubernetes objects; create one with: "
@@ -100,7 +99,7 @@ class Dump:
         self._hints: list[str] = []
         self._long: list[str] = []
         self._nested: list[str] = []
-        with _without_collection():
+        with long_lived():
             for path in self.paths:
                 self._read(files_in(path))
         if self._nested:
@@ -120,7 +119,7 @@ class Dump:
 
     def evidence(self) -> Evidence:
         """Index the objects. Without `repair`, a malformed one may raise any error, here or where it is used."""
-        with _without_collection():
+        with long_lived():
             objects, read = collect(self.objects), frozenset(self.complete)
         inferred = add_inferred_workloads(objects, read, self.within.get("pods", ()))
         now, assumed = (self.now, "") if self.now is not None else self._time()
@@ -248,16 +247,3 @@ class Dump:
             self.listed.add(resource)
             self.within.setdefault(resource, set()).update(namespaces)
         return True
-
-
-@contextmanager
-def _without_collection() -> Iterator[None]:
-    """The garbage collector would scan millions of small dicts that are all in use, repeatedly."""
-    was_enabled = gc.isenabled()
-    gc.disable()
-    try:
-        yield
-    finally:
-        gc.freeze()
-        if was_enabled:
-            gc.enable()
