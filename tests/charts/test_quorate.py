@@ -80,6 +80,9 @@ def test_its_version_is_the_packages() -> None:
         ({"image": {"repository": ""}}, "build the image"),
         ({"replicas": 2}, "replicas"),
         ({"watchNamespace": "a,b"}, "watchNamespace"),
+        ({"image": {"repository": "registry:5000/quorate:0.2.0"}}, "repository"),
+        ({"alertmanager": {"clusterLabel": "east"}}, "needs alertmanager.url or notify"),
+        ({"serviceAccount": {"create": False}}, "serviceAccount.name"),
         ({"retention": "5m"}, "retention"),
         ({"notify": ["https://example.com/secret"]}, "notify"),
         ({"notify": [{"secretName": "a", "key": "b", "route": "urgent"}]}, "route"),
@@ -95,6 +98,16 @@ def test_its_version_is_the_packages() -> None:
 def test_wrong_and_unsafe_values_are_refused(values: Obj, message: str) -> None:
     done = helm("template", CHART, values=values)
     assert done.returncode and message in done.stderr
+
+
+def test_names_that_look_like_numbers_stay_text() -> None:
+    objects = render(
+        {"serviceAccount": {"name": "1"}, "persistence": {"existingClaim": "1"}, "token": {"existingSecret": "1"}}
+    )
+    pod = objects["Deployment"]["spec"]["template"]["spec"]
+    data, _, config, _ = pod["volumes"]
+    assert pod["serviceAccountName"] == objects["ClusterRoleBinding"]["subjects"][0]["name"] == "1"
+    assert data["persistentVolumeClaim"]["claimName"] == config["projected"]["sources"][0]["secret"]["name"] == "1"
 
 
 def test_the_proxy_is_the_only_way_in_and_gets_no_access_to_the_cluster() -> None:
@@ -180,9 +193,11 @@ def test_watch_runs_as_the_service_account(variant: str, namespace: str, tmp_pat
 
         account.connection.request = request
         with closing(Watcher(account, WatchOptions(namespace, data_dir=tmp_path), pytest.fail)) as watcher:
-            causes = {w.name: w.problem and w.problem.check for w in watcher.first_step(300).changed}
+            problems = {w.name: w.problem for w in watcher.first_step(300).changed if w.problem}
             assert watcher.status().warnings == () and b"quorate_unread{" not in watcher.metrics()
         assert cluster.world.get("deployments.apps", "quorate", "quorate")["status"]["readyReplicas"] == 1
-    assert causes["etcd"] == "crash-out-of-memory" and causes["needs-secret"] and causes["too-large"]
+    assert problems["etcd"].check == "crash-out-of-memory"
+    assert problems["needs-secret"].check and problems["too-large"].check
+    assert problems["too-large"].evidence[-1].startswith("not read (forbidden): ") == bool(namespace)
     # A diagnosis also asks about other namespaces, which a Role cannot grant.
     assert [path for path in forbidden if not namespace or "/namespaces/default/" in path] == []

@@ -67,6 +67,13 @@ def test_fields_that_do_not_fit(fields: dict[str, Any], message: str) -> None:
         Input.of(**fields)
 
 
+def test_with_a_context_an_object_is_no_path() -> None:
+    given = Input.of(["deploy/web", "pods/a.log"], context="prod")
+    assert [target.label for target in given.targets] == ["deployment/web", "pod/a.log"]
+    with pytest.raises(UsageError, match="select a cluster"):
+        Input.of(["k8s/db"], context="prod")
+
+
 def test_custom_resources_are_selected_by_any_of_their_names() -> None:
     obj = {"apiVersion": "postgresql.cnpg.io/v1", "kind": "Cluster", "metadata": {"name": "db", "namespace": "a"}}
     for word in ("cluster/db", "Cluster/db", "clusters/db", "clusters.postgresql.cnpg.io/db"):

@@ -1,3 +1,5 @@
+import base64
+import gzip
 import json
 from pathlib import Path
 
@@ -41,6 +43,14 @@ def dump(tmp_path: Path) -> Input:
 def test_an_object_is_shown_without_secrets(dump: Input, target: str) -> None:
     text = evidence.manifest(evidence.find(narrowed(dump, target=target)))
     assert "***" in text and "hunter2" not in text and "managedFields" not in text
+
+
+def test_copies_in_annotations_and_suspect_variables_are_masked() -> None:
+    env = [{"value": "hunter2", "name": "DB_PASSWORD_B64"}, {"name": "MODE", "value": "replica"}]
+    packed = base64.b64encode(gzip.compress(json.dumps(env).encode())).decode()
+    copies = {"annotations": {"example.com/original": json.dumps(env), "example.com/applied": packed}}
+    text = evidence.manifest(thing("Pod", "db-0", meta=copies, spec={"containers": [{"env": env}]}))
+    assert "hunter2" not in text and packed[:20] not in text and text.count("replica") == 2
 
 
 @pytest.mark.parametrize(

@@ -34,7 +34,7 @@ def test_a_path_takes_the_place_of_the_served_one() -> None:
 
 def test_a_target_is_never_a_path() -> None:
     assert narrowed(Input(), target="k8s/db").is_live
-    for target in ("../k8s", "/etc/passwd", "pod/a/../../secrets/b", "pod/a?watch=1"):
+    for target in ("bank", "../k8s", "/etc/passwd", "pod/a/../../secrets/b", "pod/a?watch=1"):
         with pytest.raises(UsageError, match="write KIND/NAME"):
             narrowed(Input(), target=target)
 

@@ -16,6 +16,7 @@ from typing import Any
 import pytest
 from anyio.from_thread import start_blocking_portal
 from tests.forks import forked_quorate
+from tests.rehearse.live_cluster import stateful_set
 
 from mcp import Client, MCPError, StdioServerParameters
 from quorate.cli.main import main
@@ -163,9 +164,13 @@ def test_a_cluster_and_the_pages_of_an_answer(tmp_path: Path) -> None:
     with Cluster(nodes=3) as cluster:
         cluster.apply(SPOILED.read_text())
         cluster.apply([{"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "db"}, "data": settings}])
+        ledger = stateful_set("ledger", 1)
+        ledger["metadata"]["namespace"] = "bank"
+        cluster.apply([{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "bank"}}, ledger])
         cluster.advance("5m")
         with connected("--kubeconfig", cluster.kubeconfig, "-n", "default", cwd=tmp_path) as assistant:
             assert "statefulset/etcd" in assistant.call("what_if", target="pod/etcd-0", action="delete")
+            assert "bank" not in assistant.call("diagnose", fails=True, target="sts/ledger")
             assert "page 1 first" in assistant.call("evidence", fails=True, target="cm/db", page=2)
             first = assistant.call("evidence", target="cm/db")
             assert "only the namespace default" in assistant.call("diagnose", fails=True, namespace="*")

@@ -23,6 +23,7 @@ jdbc:postgresql://db/shop?user=shop&password=MARK&ssl=true
 Server=db;User Id=sa;Pwd=MARK;Database=shop
 host=db password='two MARK words' dbname=shop
 password=a;MARK
+PlainLoginModule required user_admin="MARK" user_app="MARK";
 password=it'sMARK
 password: MARK for user shop
 Password = MARK
@@ -185,6 +186,7 @@ def test_harmless_text_stays(text: str) -> None:
 
 
 def test_only_the_secret_is_masked() -> None:
+    assert redact('"app" "hunter2"\n"admin" "hunter3"') == '"app" "***"\n"admin" "***"'
     assert (
         redact("postgres://a:b@db/shop?password=c&ssl=1 (token=d).")
         == "postgres://a:***@db/shop?password=***&ssl=1 (token=***)."

@@ -5,6 +5,7 @@ Readers are imported when they are used, since most calls need one of them.
 
 from __future__ import annotations
 
+import os
 import re
 import sys
 from collections.abc import Callable, Iterable, Sequence
@@ -47,6 +48,7 @@ class Input:
     patterns     of the applications and environments of a repository that are read
     everywhere   all namespaces of a cluster
     root         a folder, with links resolved, that no reference in the manifests may leave; "": their repository
+    is_confined  whether `namespace` is a limit: no other one of a live cluster is read, even to find a cause
     """
 
     paths: tuple[str, ...] = ()
@@ -70,6 +72,7 @@ class Input:
     prometheus: str | None = None
     alertmanager: str | None = None
     root: str = ""
+    is_confined: bool = False
 
     @classmethod
     def of(cls, words: Sequence[str | Path] = (), *, prefer_paths: bool = True, **fields: Any) -> Input:
@@ -77,7 +80,8 @@ class Input:
 
         `prefer_paths` decides about a word that can be both, such as "deploy/web" or "kafka". A Path is always a path.
         """
-        paths, targets = _split(words, prefer_paths, fields.get("namespace"))
+        is_cluster = bool(fields.get("context") or fields.get("kubeconfig"))
+        paths, targets = _split(words, prefer_paths, is_cluster, fields.get("namespace"))
         paths = [*paths, *fields.pop("paths", ())]
         dump = (*fields.pop("dump", ()), *(Path(path) for path in paths if path.endswith(ARCHIVES)))
         given = cls(tuple(path for path in paths if not path.endswith(ARCHIVES)), tuple(targets), dump=dump, **fields)
@@ -237,7 +241,9 @@ class Input:
         if self.is_live:
             from quorate.sources.cluster.connect import connect
 
-            return connect(self.kubeconfig, self.context)
+            client = connect(self.kubeconfig, self.context)
+            client.only_namespace = (self.namespace or "") if self.is_confined else ""
+            return client
         from quorate.sources.cluster.snapshot import snapshot_client
 
         return snapshot_client(self.snapshot, self.namespace or "default")
@@ -360,23 +366,35 @@ def only_environment(environments: list[Evidence]) -> Evidence:
     return environments[0]
 
 
-def _split(words: Sequence[str | Path], prefer_paths: bool, namespace: str | None) -> tuple[list[str], list[Target]]:
-    """Return the paths and the objects. As in kubectl, "statefulset a b" names two objects of one kind."""
+def _is_built_in(kind: str) -> bool:
+    from quorate.model.target import built_in_names
+
+    return kind.lower() in built_in_names()
+
+
+def _split(
+    words: Sequence[str | Path], prefer_paths: bool, is_cluster: bool, namespace: str | None
+) -> tuple[list[str], list[Target]]:
+    """Return the paths and the objects. As in kubectl, "statefulset a b" names two objects of one kind.
+
+    `is_cluster`: a cluster was selected, so "deploy/web" or "pod/a.log" is an object, whatever files there are.
+    """
     paths: list[str] = []
     targets: list[Target] = []
     kind = ""
     for number, word in enumerate(words):
-        found = NAME.fullmatch(word) if isinstance(word, str) and not word.endswith(FILES) else None
-        if found is None or (prefer_paths and not kind and Path(word).exists()):
+        found = NAME.fullmatch(word) if isinstance(word, str) else None
+        is_file = str(word).endswith(FILES) or (prefer_paths and not kind and os.path.exists(word))
+        if found is None or (is_file and not (is_cluster and _is_built_in(found[1] or ""))):
             paths.append(str(word))
             continue
-        from quorate.model.target import Target, built_in_names, parse_kind
+        from quorate.model.target import Target, parse_kind
 
         prefix, name = found[1] or "", found[2]
         following = words[number + 1] if number + 1 < len(words) else None
-        if not (prefix or kind) and name.lower() in built_in_names() and re.fullmatch(r"\w[^/]*", str(following or "")):
+        if not (prefix or kind) and _is_built_in(name) and re.fullmatch(r"\w[^/]*", str(following or "")):
             kind = name
-        elif Path(prefix).is_dir() and prefix.lower() not in built_in_names() if prefix else prefer_paths and not kind:
+        elif Path(prefix).is_dir() and not _is_built_in(prefix) if prefix else prefer_paths and not kind:
             paths.append(str(word))
         else:
             targets.append(Target(parse_kind(prefix or kind), name, namespace))

@@ -1,23 +1,31 @@
 """One object, its events or its logs, as text without secrets."""
 
+from contextlib import suppress
+from typing import Any
+
+import orjson
+
 from quorate.errors import UsageError
 from quorate.inputs.given import Input
 from quorate.kube import Obj
 from quorate.kube.objects import all_containers_in, name_of, namespace_of, without
+from quorate.kube.regexes import lazy_regex
 from quorate.kube.times import time_text
 from quorate.model.evidence import Evidence, is_namespaced, without_empty_spec
 from quorate.model.external_owners import LAST_APPLIED
+from quorate.model.redaction import MASK, may_be_secret, sanitize_data
 from quorate.model.target import TargetError, unknown_kind
 from quorate.report.data import yaml_text
 from quorate.sources.cluster.client import LOG_LINES
 from quorate.sources.cluster.connection import RequestError
 
+ENCODED = lazy_regex(r"(?<![A-Za-z\d+/])(?:H4sI|UEsDB|LS0tLS1CRUdJT|eyJ)[A-Za-z\d+/]{20,}=*")
+"""Base64 of gzip, ZIP, PEM and JSON. Several tools keep a copy of the object in such an annotation."""
+
 
 def find(given: Input) -> Obj:
     """Return the one object that the input names. Raises QuorateError."""
     (target,) = given.targets
-    if not target.kind:
-        raise UsageError(f"target {target.name}: write KIND/NAME, such as pod/{target.name}")
     custom = None if target.resource else given.cluster.custom_resource(target.kind)
     if not (resource := custom.group_resource if custom else target.resource):
         raise TargetError(unknown_kind(target.kind))
@@ -38,8 +46,23 @@ def manifest(obj: Obj) -> str:
     shown = without_empty_spec({**obj, "metadata": meta})
     is_release = obj["kind"] == "ConfigMap" and (meta.get("labels") or {}).get("owner") == "helm"
     for field in shown.keys() & ({"binaryData", "data"} if is_release else {"binaryData"}):
-        shown[field] = dict.fromkeys(shown[field] or (), "***")
-    return yaml_text(shown)
+        shown[field] = dict.fromkeys(shown[field] or (), MASK)
+    return yaml_text(_masked(shown))
+
+
+def _masked(value: Any) -> Any:
+    """Mask more than a report does, which quotes only what it needs: encoded text, and each variable with a suspect name."""
+    if isinstance(value, list):
+        return [_masked(item) for item in value]
+    if isinstance(value, dict):
+        is_suspect = "value" in value and may_be_secret(str(value.get("name") or ""))
+        return {key: MASK if is_suspect and key == "value" else _masked(item) for key, item in value.items()}
+    if not isinstance(value, str):
+        return value
+    with suppress(orjson.JSONDecodeError):
+        if isinstance(data := orjson.loads(value), dict | list) and (masked := sanitize_data(_masked(data))) != data:
+            return orjson.dumps(masked).decode()
+    return ENCODED.sub(MASK, value)
 
 
 def events(given: Input, obj: Obj) -> str:

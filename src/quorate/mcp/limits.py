@@ -21,7 +21,7 @@ def confined(given: Input) -> Input:
     paths = [_existing(path) for path in _paths(given) if path != given.chart or os.path.exists(path)]  # or a URL
     if given.is_live:
         # The server keeps its cluster if the user switches the current context.
-        return replace(given, context=given.cluster.context or None)
+        return replace(given, context=given.cluster.context or None, is_confined=bool(given.namespace))
     return replace(given, root=os.path.commonpath([p if p.is_dir() else p.parent for p in paths] or [Path.cwd()]))
 
 
@@ -38,9 +38,9 @@ def narrowed(served: Input, path: str = "", only: str = "", namespace: str = "",
         given = replace(given, namespace=None if namespace == "*" else namespace, everywhere=namespace == "*")
     if target:
         # Not through Input.of, which would take some words for paths.
-        if (found := NAME.fullmatch(target)) is None:
+        if (found := NAME.fullmatch(target)) is None or not found[1]:  # a name alone may be a namespace
             raise UsageError(f"target {target}: write KIND/NAME, such as statefulset/db")
-        given = replace(given, targets=(Target(parse_kind(found[1] or ""), found[2], given.namespace),))
+        given = replace(given, targets=(Target(parse_kind(found[1]), found[2], given.namespace),))
         if served.namespace and given.targets[0].kind == "Namespace" and found[2] != served.namespace:
             raise UsageError(f"this server reads only the namespace {served.namespace}")
     given.check()
@@ -51,7 +51,7 @@ def describe(served: Input) -> str:
     """Return what the server reads, for the assistant."""
     source = "a live cluster" if served.is_live else "the dump" if served.dump else "the manifests in"
     where = f"(context {served.context})" if served.context else ", ".join(_paths(served))
-    namespace = f", only the namespace {served.namespace}" if served.namespace and not served.has_manifests else ""
+    namespace = f", only the namespace {served.namespace}" if served.is_confined else ""
     return f"{source} {where}".strip() + namespace
 
 

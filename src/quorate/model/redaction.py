@@ -137,6 +137,11 @@ _FORMS = (
     ("password", rf"(?i)password (?:is generated )?for [^\n:]{{1,60}}?(?: is:?|:) {_NO_WORD}"),
     ("password", r"(?i)password: [|>]-?\n +(?P<bare>\S+)"),
     (":5432:", r"(?m):5432:[\w*-]+:[\w*-]+:(?P<bare>\S+)$"),
+    ('" "', r"""(?m)^ *"[\w.@-]{1,64}" "(?P<quoted>[^\n"]+)"$"""),  # a line of a connection pooler's auth file
+    (
+        "user_",
+        r"""(?<![\w.-])user_[\w-]{1,64}="(?P<quoted>[^\n"]+)"(?=(?:\s+\w{1,64}="[^\n"]{0,128}"){0,20};)""",
+    ),  # JAAS
     (" >", r"""(?i)\b(?:setuser|user \S+ on)\b[^\n>]{0,200} >(?P<bare>[^\s"']+)"""),
     ("</", r"(?i)<[\w.:-]{0,40}(?:password|secret|token|api_?key)>(?P<quoted>[^<\n]+)</"),
     # Variables of a container, as JSON, YAML and Go write them

@@ -14,11 +14,13 @@ from quorate.kube.pod import is_ready
 from quorate.kube.times import human_duration
 from quorate.model.command import Command, KubeconfigOptions, quorate
 from quorate.model.events import created_at
+from quorate.model.evidence import FORBIDDEN
 from quorate.model.finding import Finding
 from quorate.model.fix import Fix, ObjectRef
 from quorate.model.kubectl import commands_for
 from quorate.model.parts import Part, part_alone, stand_in
 from quorate.model.pod_owner import parts_of
+from quorate.model.wording import some
 from quorate.monitoring.routing import NEVER_SILENCED
 from quorate.monitoring.slo.objective import Availability, Objective, windows
 from quorate.sources.silences import SetKey, tail_after_restarts
@@ -180,10 +182,12 @@ def problem_of(diagnosis: Diagnosis, context: str, since: Instant | None = None)
     (found, *_), options = as_findings(diagnosis), KubeconfigOptions(context)
     again = quorate("diagnose", found.subject.label.lower(), n=diagnosis.namespace)
     commands = tuple(command.for_cluster(options) for command in commands_for((*found.fix.steps, again)))
+    refused = [text.removesuffix(f": {FORBIDDEN}") for text in diagnosis.unread if text.endswith(f": {FORBIDDEN}")]
+    unread = [f"not read ({FORBIDDEN}): {some(refused)}"] if refused else []
     return replace(
         found,
         since=diagnosis.onset or since or diagnosis.at,
-        evidence=found.evidence[:MAX_EVIDENCE],
+        evidence=(*found.evidence[: MAX_EVIDENCE - len(unread)], *unread),
         related=found.related[:MAX_OTHERS],
         fix=Fix(found.fix.title, commands, found.fix.risk),
     )

@@ -8,11 +8,12 @@ from typing import Any
 import pytest
 
 from quorate.kube import Obj
-from quorate.model.evidence import FORBIDDEN, NOT_SERVED, ListRequest
+from quorate.model.evidence import FORBIDDEN, NOT_SERVED, Evidence, ListRequest
 from quorate.sources.cluster.client import LOG_BYTES, ClusterClient
 from quorate.sources.cluster.connection import ApiConnection, RequestError
 from quorate.sources.cluster.credentials import Credential, Credentials
 from quorate.sources.cluster.reader import UnreadError, read
+from quorate.sources.cluster.snapshot import SnapshotConnection
 
 
 def cluster(requested: list[tuple[str, str]], **refusals: str) -> Any:
@@ -40,6 +41,13 @@ def test_only_an_optional_resource_that_is_not_served_counts_as_empty() -> None:
     evidence = read(client, [ListRequest("a", optional=True), ListRequest("b"), ListRequest("c", optional=True)])
     assert [evidence.was_read(resource) for resource in "abc"] == [True, False, False]
     assert [unread.text() for unread in evidence.unread] == ["b: not served", "c: forbidden"]
+
+
+def test_another_namespace_is_not_read_if_the_list_of_all_is_forbidden() -> None:
+    client = ClusterClient(SnapshotConnection(Evidence.of_lists({"services": []}, 0)), "prod", "shop")
+    client.only_namespace = "shop"
+    evidence = read(client, [ListRequest("services"), ListRequest("services", "everywhere")], "shop")
+    assert [evidence.was_read("services", namespace) for namespace in ("shop", "bank", None)] == [True, False, False]
 
 
 def test_a_required_list_ends_the_reading() -> None:

@@ -60,6 +60,8 @@ class ClusterClient:
         self.kubeconfigs: tuple[Path, ...] = ()
         """The files that its context is from."""
         self.context_fields: Obj = {}
+        self.only_namespace = ""
+        """If set, no other namespace is requested, whatever RBAC allows."""
         self.requests, self.max_requests = 0, MAX_REQUESTS
         self._failed = 0
         self._custom: list[APIResource] | RequestError | None = None
@@ -85,6 +87,8 @@ class ClusterClient:
         kind = api_resources.by_resource(resource) or self.custom_resource(resource)
         if kind is None:
             raise RequestError(NOT_SERVED)
+        if kind.namespaced:
+            self._check_namespace(namespace)
         items = self._items(self._request(path_of(kind, namespace)))
         for item in items:
             # Items of a list have neither kind nor apiVersion.
@@ -143,9 +147,14 @@ class ClusterClient:
 
     def log(self, namespace: str, pod: str, container: str, previous: bool) -> Lines:
         """Return the last LOG_LINES of a container's log, cut after LOG_BYTES whatever the kubelet sends. Raises RequestError."""
+        self._check_namespace(namespace)
         query = f"container={container}&timestamps=true&tailLines={LOG_LINES}&limitBytes={LOG_BYTES}"
         path = f"/api/v1/namespaces/{namespace}/pods/{pod}/log?{query}{'&previous=true' if previous else ''}"
         return self._request(path, max_bytes=LOG_BYTES).decode("utf-8", "replace").splitlines()
+
+    def _check_namespace(self, namespace: str) -> None:
+        if self.only_namespace not in ("", namespace):
+            raise RequestError(f"only the namespace {self.only_namespace} may be read")
 
     def _request(self, path: str, headers: dict[str, str] | None = None, max_bytes: int | None = None) -> bytes:
         if self.requests_left <= 0:

@@ -138,6 +138,7 @@ class ClusterReader:
             self._unread.append(UnreadResource(f"log of {pod}", namespace, message))
 
     def _evidence(self) -> Evidence:
+        failed = {(unread.resource, unread.namespace) for unread in self._unread}
         return Evidence(
             self._objects,
             time_of_cluster(self.cluster.now, self._latest),
@@ -145,7 +146,7 @@ class ClusterReader:
             namespaces=(self.namespace,) if self.namespace else None,
             logs=self._logs,
             read=frozenset(self._listed),
-            within={resource: frozenset(self._asked[resource]) for resource in self._listed},
+            within={r: frozenset(n for n in self._asked[r] if (r, n) not in failed) for r in self._listed},
             partly=frozenset(self._partly),
             unread=tuple(self._unread),
             remarks=tuple(self._remarks),
