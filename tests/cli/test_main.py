@@ -1,6 +1,7 @@
 """The program: each command has a complete --help, and imports only what it uses."""
 
 import re
+import shlex
 import subprocess
 import sys
 from pathlib import Path
@@ -212,3 +213,38 @@ def test_options_are_spelt_as_for_kubectl(words: str, capsys: pytest.CaptureFixt
 
 def test_a_namespace_may_have_the_name_of_a_command(capsys: pytest.CaptureFixture[str]) -> None:
     assert run(capsys, "-n", "audit", "diagnose", "--help") == run(capsys, "help", "diagnose")
+
+
+@pytest.mark.parametrize(
+    "words", ["-n stage diagnose sts/db -n prod", "-l watch diagnose -l app", "-n stage alerts -n test slos -n prod"]
+)
+def test_the_last_option_wins_wherever_the_first_stands(words: str, capsys: pytest.CaptureFixture[str]) -> None:
+    """An alias may set a default context or namespace."""
+    code, out = run(capsys, *words.split(), "--dump", str(ROOT / "examples" / "broken-rollback.tar.xz"))
+    assert "prod" in out and code < 2, out
+
+
+@pytest.mark.parametrize(
+    ("line", "message"),
+    [
+        ("rollout abort sts/db --context '' --yes", "--context is empty"),
+        ("--context= claims delete pvc/a --yes", "--context is empty"),
+        ("diagnose --fix --yes -l ''", "-l is empty"),
+        ("resize sts/db --storage 2Gi --chart '' --yes", "--chart is empty"),
+        ("rollout sts/db --image db:2 --check-command '' --yes", "--check-command is empty"),
+        (
+            "rollout sts/db --image db:2 --check-command --dry-run",
+            "--check-command needs a value, but --dry-run follows",
+        ),
+        ("sim down --context ''", "--context is empty"),
+        ("audit ''", "an argument is empty"),
+        ("claims delete pvc/a -y --yes=false", "--yes is turned both on and off"),
+        ("claims delete pvc/a --yes=server", "does not take a value"),
+    ],
+)
+def test_an_unset_variable_or_a_contradiction_is_an_error(
+    line: str, message: str, capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch, tmp_path: Path
+) -> None:
+    monkeypatch.setenv("KUBECONFIG", str(tmp_path / "none"))
+    code, out = run(capsys, *shlex.split(line))
+    assert code == 2 and message in out

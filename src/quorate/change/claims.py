@@ -40,6 +40,7 @@ from quorate.model.external_owners import helm_release, owner_of_object
 from quorate.model.fix import Create, Delete, ObjectRef
 from quorate.model.kubectl import commands_for
 from quorate.report.output import progress
+from quorate.sources.cluster.reader import check_namespace
 from quorate.sources.cluster.writer import ClusterWriter, live_writer
 
 SAVED_CLAIM = "quorate.dev/claim"
@@ -83,6 +84,8 @@ def read_claims(given: Input) -> tuple[Evidence, list[Claim]]:
     with progress() as report:
         report(f"reading {given.cluster.source}")
         seen = read_inventory(live_writer(given.cluster, MANAGER), given.scope or "")
+        if given.is_live and given.scope:
+            check_namespace(given.cluster, seen, given.scope)
     claims = claims_of(seen)
     chosen = set(map(key_of, given.select((claim.obj for claim in claims), "PVC")))
     return seen, [claim for claim in claims if key_of(claim.obj) in chosen]
@@ -280,7 +283,11 @@ class ClaimChange:
             return self.printer.planned([f"would be {what}"])
         for claim in self.claims:
             send(mark(claim, until), self.writer)
-        return self.end("done", what, notes=["marked PVCs are never deleted automatically"] * (until is not None))
+        return self.end(
+            "done",
+            what,
+            notes=["a mark does not schedule the deletion, and only quorate respects it"] * (until is not None),
+        )
 
     def back_up(self) -> int:
         try:

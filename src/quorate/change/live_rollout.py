@@ -198,6 +198,8 @@ def _template(writer: ClusterWriter, view: SetView, images: Sequence[str], file:
         names = [c["name"] for c in all_containers_in(template["spec"])]
         if name not in names or not new:
             raise UsageError(f"--image {text}: expected CONTAINER=IMAGE; the containers are {', '.join(names)}")
+        if new.endswith((":", "@")):
+            raise UsageError(f"--image {text}: the tag or digest is empty")
         parts = {
             part: [{**c, "image": new} if c["name"] == name else c for c in template["spec"][part]]
             for part in ("initContainers", "containers")

@@ -1,7 +1,9 @@
 """What the commands that change a cluster share: their verbs, and the user's consent."""
 
-from collections.abc import Callable
+import os
+from collections.abc import Callable, Mapping
 from functools import wraps
+from itertools import pairwise
 from typing import Any
 
 import click
@@ -9,7 +11,8 @@ from click.shell_completion import CompletionItem
 
 from quorate.cli.inputs import input_options
 from quorate.cli.options import check_consent, output_option
-from quorate.cli.parsing import Decorator, Group, combined, flag, refuse_if
+from quorate.cli.parsing import Decorator, Group, combined, flag, refuse_if, valued_options
+from quorate.errors import UsageError
 from quorate.inputs.given import Input
 from quorate.model.command import quorate
 
@@ -26,8 +29,10 @@ class WithVerbs(Group):
 
     allow_extra_args, allow_interspersed_args = False, True
 
-    def __init__(self, **settings: Any) -> None:
+    def __init__(self, hints: Mapping[str, str] = {}, **settings: Any) -> None:
+        """`hints`: what to use instead of verbs that only kubectl has."""
         super().__init__(invoke_without_command=True, subcommand_metavar="", **settings)
+        self.hints = hints
         words = next(param for param in self.params if isinstance(param, click.Argument))
         objects = words.shell_complete
 
@@ -39,13 +44,22 @@ class WithVerbs(Group):
 
     def make_context(self, info_name: str | None, args: list[str], *rest: Any, **extra: Any) -> click.Context:
         """Options may precede the verb, as in kubectl."""
-        params = (param for command in (self, *self.commands.values()) for param in command.params)
-        valued = {name for p in params if isinstance(p, click.Option) and not p.is_flag for name in p.opts}
-        first = next((n for n, word in enumerate(args) if word[:1] != "-" and not valued & {*args[:n][-1:]}), None)
-        if first is None or args[first] not in self.commands:
-            return super().make_context(info_name, args, *rest, **extra)
-        verb, others = args[first], [*args[:first], *args[first + 1 :]]
-        return self.commands[verb].make_context(f"{info_name} {verb}", others, *rest, **extra)
+        valued = valued_options(self, click.Context(self))
+        words = [word for before, word in pairwise(["", *args]) if word[:1] != "-" and before not in valued]
+        if words and words[0] in self.commands:
+            first = next(n for n, word in enumerate(args) if word == words[0] and not valued & {*args[:n][-1:]})
+            others = [*args[:first], *args[first + 1 :]]
+            return self.commands[words[0]].make_context(f"{info_name} {words[0]}", others, *rest, **extra)
+        if len(words) > 1 and not getattr(extra.get("parent"), "resilient_parsing", False):
+            self._refuse_other_verb(*words[:2])
+        return super().make_context(info_name, args, *rest, **extra)
+
+    def _refuse_other_verb(self, first: str, second: str) -> None:
+        """Raise UsageError for `rollout restart sts/db` and `rollout sts/db abort`."""
+        refuse_if("/" in first and second in self.commands, f"write {second} before {first}")
+        if first.isalpha() and "/" in second and not os.path.exists(first):
+            hint = self.hints.get(first) or ", ".join(self.commands)
+            raise UsageError(f"no such command: {self.name} {first} ({hint})")
 
     def invoke(self, ctx: click.Context) -> None:
         if exit_code := click.Command.invoke(self, ctx):

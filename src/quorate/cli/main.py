@@ -80,20 +80,13 @@ class Program(Group):
         return getattr(import_module(f"quorate.cli.{cmd_name}"), cmd_name) if cmd_name in SUMMARIES else None
 
     def parse_args(self, ctx: click.Context, args: list[str]) -> list[str]:
-        """As kubectl does, accept `help COMMAND`, and the options of a command before its name."""
+        """As kubectl does, accept `help COMMAND`."""
         if args[:1] == ["help"] or not (args or ctx.resilient_parsing):
             args = [*args[1:], "--help"]
-        start = next((number for number, word in enumerate(args) if self._is_command(args, number)), 0)
-        if start and args[0].startswith("-"):
-            end = args.index("--", start) if "--" in args[start:] else len(args)
-            args = [*args[start:end], *args[:start], *args[end:]]
         return super().parse_args(ctx, args)
 
-    @staticmethod
-    def _is_command(args: list[str], number: int) -> bool:
-        """A namespace or a context may have the name of a command."""
-        is_value = number and args[number - 1] in ("-n", "--namespace", "--context", "--kubeconfig", "--dump")
-        return not is_value and (args[number] in SUMMARIES or args[number] in SHORTCUTS)
+    def names(self, ctx: click.Context) -> list[str]:
+        return [*SUMMARIES, *SHORTCUTS]
 
     def resolve_command(self, ctx: click.Context, args: list[str]) -> Any:
         if self.get_command(ctx, args[0]) is None and not args[0].startswith("-") and not ctx.resilient_parsing:

@@ -5,6 +5,7 @@ import textwrap
 from collections.abc import Callable, Iterable
 from dataclasses import fields
 from functools import partial, wraps
+from itertools import pairwise, takewhile
 from pathlib import Path
 from typing import Any
 
@@ -19,7 +20,10 @@ Candidates = Callable[[dict[str, Any]], Iterable[str]]
 """Returns the words that may complete a parameter, given the values of those that were typed before it."""
 ARGUMENTS = "quorate.arguments"
 """The key of `Context.meta` for the words after the command's name."""
-_FLAG_VALUES = {"true": True, "false": False, "client": True, "server": True, "none": False}
+_FLAG_VALUES = {"true": True, "false": False}
+_DRY_RUN_VALUES = {"client": True, "server": True, "none": False}
+_MAY_BE_EMPTY = ("--job", "--alertmanager", "--cluster-label")
+"""Options for which "" means "any", or overrides an environment variable."""
 _METAVARS = {"integer": "N", "integer range": "N", "directory": "DIR"}
 
 
@@ -27,26 +31,44 @@ class Command(click.Command):
     """A command whose function returns the exit code, and whose epilog keeps the layout of its examples."""
 
     def parse_args(self, ctx: click.Context, args: list[str]) -> list[str]:
-        args = self._with_kubectl_spellings(ctx, args)
+        args, turned_off = self._with_kubectl_spellings(args)
         ctx.meta[ARGUMENTS] = tuple(args)
-        return super().parse_args(ctx, args)
+        if not ctx.resilient_parsing and getattr(self, "invoke_without_command", True):  # else its subcommand does
+            self._check_values(args)
+        rest = super().parse_args(ctx, args)
+        for param in self.params:
+            is_both = turned_off.intersection(param.opts) and ctx.params.get(param.name or "")
+            refuse_if(is_both and not ctx.resilient_parsing, f"{param.opts[-1]} is turned both on and off")
+        return rest
 
-    def _with_kubectl_spellings(self, ctx: click.Context, args: list[str]) -> list[str]:
-        """Accept -n=shop, --all-namespaces=true and --dry-run=client, as kubectl does."""
-        flags = {name for param in self.params if getattr(param, "is_flag", False) for name in param.opts}
-        valued = {name for param in self.params if isinstance(param, click.Option) for name in param.opts} - flags
+    def _with_kubectl_spellings(self, args: list[str]) -> tuple[list[str], set[str]]:
+        """Accept -n=shop, --all-namespaces=true and --dry-run=client, as kubectl does. Also return the flags set to false."""
+        flags, valued = option_names(self, flags=True), option_names(self)
         words: list[str] = []
+        turned_off = set()
         for number, word in enumerate(args):
             name, sign, value = word.partition("=")
+            is_on = (_FLAG_VALUES | _DRY_RUN_VALUES if name == "--dry-run" else _FLAG_VALUES).get(value)
             if word == "--":
-                return words + args[number:]
+                return words + args[number:], turned_off
             if not sign or (number and args[number - 1] in valued):
                 words.append(word)
-            elif name in flags and value in _FLAG_VALUES:
-                words += [name] * _FLAG_VALUES[value]
+            elif name in flags and is_on is not None:
+                words += [name] * is_on
+                turned_off |= set() if is_on else {name}
             else:
-                words += [name, value] if name in valued and len(name) == 2 else [word]
-        return words
+                words += [name, value] if name in valued and (len(name) == 2 or not value) else [word]
+        return words, turned_off
+
+    def _check_values(self, args: list[str]) -> None:
+        """An unset shell variable must not select the current cluster or all workloads, skip a check, or swallow --dry-run."""
+        flags, valued = option_names(self, flags=True), option_names(self)
+        for name, value in pairwise(["", *takewhile(lambda word: word != "--", args)]):
+            if name in valued:
+                refuse_if(value in flags | valued, f"{name} needs a value, but {value} follows")
+                refuse_if(not value and name not in _MAY_BE_EMPTY, f"{name} is empty: is a shell variable unset?")
+            else:
+                refuse_if(not value, "an argument is empty: is a shell variable unset?")
 
     def format_options(self, ctx: click.Context, formatter: click.HelpFormatter) -> None:
         """List the command's own options first, then those that it shares with others."""
@@ -73,6 +95,19 @@ class Command(click.Command):
 class Group(Command, click.Group):
     command_class = Command
 
+    def parse_args(self, ctx: click.Context, args: list[str]) -> list[str]:
+        """As kubectl does, accept the options of a command before its name. Their order is kept: the last one wins."""
+        if args and args[0].startswith("-") and not self.invoke_without_command:
+            for number, word in enumerate(takewhile(lambda word: word != "--", args)):
+                found = self.get_command(ctx, word) if word in self.names(ctx) else None
+                if found and args[number - 1] not in valued_options(found, ctx):  # a namespace may be named "audit"
+                    return super().parse_args(ctx, [word, *args[:number], *args[number + 1 :]])
+        return super().parse_args(ctx, args)
+
+    def names(self, ctx: click.Context) -> list[str]:
+        """Return the names of all commands, also of those that the help does not list."""
+        return self.list_commands(ctx)
+
     def list_commands(self, ctx: click.Context) -> list[str]:
         return list(self.commands)
 
@@ -81,6 +116,17 @@ class Group(Command, click.Group):
         commands = {name: self.get_command(ctx, name) for name in self.list_commands(ctx)}
         with formatter.section("Commands"):
             formatter.write_dl([(name, c.get_short_help_str(1000)) for name, c in commands.items() if c is not None])
+
+
+def option_names(command: click.Command, *, flags: bool = False) -> set[str]:
+    """Return the spellings of the options that take a value, or else of the flags."""
+    return {name for p in command.params if isinstance(p, click.Option) and p.is_flag == flags for name in p.opts}
+
+
+def valued_options(command: click.Command, ctx: click.Context) -> set[str]:
+    """Return the options that take a value, of a command and of all below it."""
+    below = [command.get_command(ctx, n) for n in command.list_commands(ctx)] if isinstance(command, Group) else []
+    return option_names(command).union(*(valued_options(one, ctx) for one in below if one))
 
 
 def _wrap(line: str, width: int) -> list[str]:

@@ -24,6 +24,7 @@ simulated.
 
 {EXIT_CODES}
 """
+UNDO = "use quorate rollout abort to roll back a rollout in progress; after it has finished, roll out the old image or template"
 pace_options = combined(
     option("--min-ready", "min_ready", type=DURATION, help="How long an updated pod must stay ready; by default 30s."),
     option("--timeout", "deadline", type=DURATION, help="How long to wait for each pod; by default 10m."),
@@ -40,7 +41,7 @@ update_options = combined(
 )
 
 
-@click.group(cls=WithVerbs, epilog=EPILOG)
+@click.group(cls=WithVerbs, epilog=EPILOG, hints={"undo": UNDO, "rollback": UNDO})
 @repeatable("--image", metavar="[CONTAINER=]IMAGE", help="New image of a container (repeatable).")
 @option("--template", type=PATH, metavar="FILE", help="Take the new pod template from this StatefulSet manifest.")
 @flag("--canary", help="Pause after the first pod, until you promote.")
@@ -50,10 +51,6 @@ update_options = combined(
 @change_options()
 def rollout(given: Input, **options: Any) -> int:
     """Update a StatefulSet one pod at a time, and verify each pod before the next."""
-    refuse_if(
-        given.targets and given.targets[0].label in ("undo", "rollback"),
-        "use quorate rollout abort to roll back a rollout in progress; after it has finished, roll out the old image or template",
-    )
     if not (options["image"] or options["template"]):
         refuse_if(
             given.paths,

@@ -165,7 +165,7 @@ def select(result: DiagnosisResult, request: DiagnosisRequest, remedy: str) -> t
     if len(diagnoses) > 1 and len(unhealthy) == 1 and not remedy:
         return unhealthy[0], unhealthy[0].label
     if len(diagnoses) > 1:
-        labels = ", ".join(d.title for d in (unhealthy or diagnoses)[:5])
+        labels = ", ".join(d.ref.full_name for d in (unhealthy or diagnoses)[:5])
         raise RemedyError(f"--fix handles one workload at a time: choose one ({labels})")
     if not diagnoses:
         raise RemedyError("there is no workload to fix")

@@ -14,7 +14,7 @@ from quorate.kube.objects import metadata_of
 from quorate.kube.times import without_null_times
 from quorate.model.fix import Create, Delete, Evict, ObjectRef, Patch
 from quorate.sources.cluster.client import ClusterClient, path_of
-from quorate.sources.cluster.connection import ClusterError, RequestError, status_message
+from quorate.sources.cluster.connection import NOT_IN_DUMP, ClusterError, RequestError, status_message
 
 Query = dict[str, str]
 Response = tuple[int, bytes]
@@ -76,7 +76,7 @@ class ClusterWriter:
     def read(self, ref: ObjectRef) -> Obj | None:
         """Return the object; None if it does not exist."""
         code, body = self.transport.request("GET", _path(ref), {}, "", b"")
-        return None if code == 404 else without_null_times(_decode(code, body))
+        return None if code == 404 else without_null_times(_decode(code, body, ref.resource))
 
     def list_if_allowed(self, resource: str, namespace: str, passed: Container[int] = (403, 404)) -> list[Obj]:
         """Return none if the user may not list them (403), or the cluster does not serve them (404)."""
@@ -94,7 +94,7 @@ class ClusterWriter:
 
     def list(self, resource: str, namespace: str) -> list[Obj]:
         kind = _kind(resource)
-        found = _decode(*self.transport.request("GET", path_of(kind, namespace), {}, "", b""))
+        found = _decode(*self.transport.request("GET", path_of(kind, namespace), {}, "", b""), resource)
         # Items of a list have neither kind nor apiVersion.
         return [{"kind": kind.kind, "apiVersion": kind.api_version, **item} for item in found.get("items") or ()]
 
@@ -155,7 +155,9 @@ def _path(ref: ObjectRef) -> str:
     return f"{path_of(_kind(ref.resource), ref.namespace)}/{quote(ref.name)}"
 
 
-def _decode(code: int, body: bytes) -> Obj:
+def _decode(code: int, body: bytes, resource: str = "") -> Obj:
+    if code == 403 and status_message(body) == NOT_IN_DUMP:
+        raise RequestError(f"cannot read {resource}: {NOT_IN_DUMP}", code)
     if not 200 <= code < 300:
         raise RequestError(
             f"the server refuses ({code}): {status_message(body) or body[:200].decode('utf-8', 'replace')}", code
