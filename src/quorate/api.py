@@ -3,7 +3,7 @@
 import threading
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Literal, TypedDict, Unpack, get_args
 
@@ -11,6 +11,7 @@ import orjson
 
 from quorate.errors import QuorateError, UsageError
 from quorate.inputs.given import Input
+from quorate.model.command import naming_cluster
 from quorate.model.finding import Finding, Observed, Simulated, Unknown
 from quorate.model.not_judged import NotJudged
 from quorate.report.formats import Formats
@@ -186,8 +187,10 @@ def diagnose(
     from quorate.diagnose.api import diagnose_input
 
     with _reading(inputs, False, dump, namespace, all_namespaces, context, kubeconfig, options) as given:
-        report = diagnose_input(given)
-        return _result(report.formats, report.result.findings, report.result.evidence.not_judged)
+        naming = naming_cluster(given.named_cluster)  # as a decorator, it can be used again
+        report = naming(diagnose_input)(given)
+        result = _result(report.formats, report.result.findings, report.result.evidence.not_judged)
+        return replace(result, _render=naming(report.formats.render))
 
 
 def with_configuration(result: "Rehearsal", given: Input, config: Path | None = None) -> "Rehearsal":

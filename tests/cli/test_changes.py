@@ -411,3 +411,27 @@ def test_a_kept_restore_test_is_cleaned_up_but_not_by_a_dry_run(run: Run) -> Non
     steps = ("--keep --yes --no-network-test", "--clean-up --dry-run", "--clean-up", "--clean-up")
     states = [json.loads(run(*words, *step.split())[1])["state"] for step in steps]
     assert states == ["starts", "planned", "done", "unneeded"]
+
+
+def test_a_stuck_rollout_that_kubectl_began_is_not_reported_as_none(cluster: Cluster, run: Run) -> None:
+    stuck = statefulset()
+    stuck["metadata"]["name"] = "stuck"
+    stuck["spec"] |= {"selector": {"matchLabels": {"app": "stuck"}}, "volumeClaimTemplates": [], "replicas": 2}
+    stuck["spec"]["template"] = {
+        "metadata": {"labels": {"app": "stuck"}},
+        "spec": {"containers": [{"name": "db", "image": "db:1"}]},
+    }
+    cluster.apply(stuck)
+    cluster.advance("2m")
+    cluster.kubectl("set", "image", "sts/stuck", "db=Invalid", "-n", NAMESPACE)
+    cluster.advance("2m")
+    results = [run("rollout", *verb.split(), "sts/stuck") for verb in ("status", "pause", "abort --yes")]
+    cluster.kubectl("delete", "sts/stuck", "-n", NAMESPACE)
+    cluster.advance("2m")
+    for code, out, _ in results:
+        assert code == 1 and "is not fully updated" in out and "quorate diagnose statefulset/stuck" in out
+
+
+def test_a_misspelt_namespace_is_not_free_of_unused_claims(cluster: Cluster, offline: Run) -> None:
+    code, out, _ = offline("claims", "-n", "shpo", "--kubeconfig", str(cluster.kubeconfig), "-o", "junit")
+    assert code == 2 and "<error" in out and "there is no namespace shpo" in out

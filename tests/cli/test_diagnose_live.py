@@ -2,6 +2,7 @@
 
 import copy
 import json
+import re
 import socket
 from collections.abc import Callable, Iterator
 from pathlib import Path
@@ -10,6 +11,7 @@ from typing import Any
 import pytest
 import yaml
 
+import quorate
 from quorate.cli.main import main
 from quorate.simulator.server.api import WorldApi
 from quorate.testing import Cluster
@@ -455,3 +457,16 @@ def test_an_invalid_kubeconfig(run: Run, tmp_path: Path, text: str, message: str
         "",
         f"quorate: no kubeconfig at {tmp_path}/absent: set KUBECONFIG, or give --kubeconfig FILE\n",
     )
+
+
+def test_every_command_of_a_report_reaches_the_cluster_that_was_named(ill: Cluster, run: Run) -> None:
+    """Without the options, a pasted `kubectl delete pod` would act on the current context."""
+    named = f"--kubeconfig {ill.kubeconfig} --context quorate-certificate"
+    _, out, _ = run(ill.kubeconfig, "-A", "-v", "--context", "quorate-certificate")
+    from_python = quorate.diagnose(all_namespaces=True, kubeconfig=ill.kubeconfig, context="quorate-certificate")
+    for text in (out, from_python.render("markdown")):
+        commands = re.findall(r"^\s*((?:kubectl|quorate) .*)", text, re.M)
+        assert (
+            commands
+            and [line for line in commands if line.count(named) != len(re.findall("kubectl |^quorate ", line))] == []
+        )

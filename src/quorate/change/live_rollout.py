@@ -16,11 +16,12 @@ from quorate.change.rollout import Plan, change_of
 from quorate.change.run import Judge
 from quorate.change.trial import hold, send_first
 from quorate.change.user_checks import UserChecks
-from quorate.change.view import SetView
+from quorate.change.view import SetView, open_rollout
 from quorate.errors import UsageError
 from quorate.kube.clock import SECOND
 from quorate.kube.objects import all_containers_in, field_at, name_of, namespace_of, non_null, with_spec
 from quorate.kube.stateful_sets import partition_of, pod_name
+from quorate.model.command import quorate
 from quorate.model.fix import ObjectRef, replace_field
 from quorate.model.leaders import Leaders, leaders_among
 from quorate.sources.cluster.connection import RequestError
@@ -128,6 +129,10 @@ def _leadership(
 def _act(change: LiveChange, verb: str, judge: Judge, options: RolloutOptions) -> int:
     """Carry out `status`, `pause`, ... on the rollout that is in progress."""
     view, fields = change.view, options.plan_fields()
+    if view.record is None and (other := open_rollout(view)):
+        text = f"{view.ref.argument} is not fully updated ({other}), but no rollout by quorate is in progress"
+        diagnose = {"see what it waits for": quorate("diagnose", view.ref.argument, n=view.namespace)}
+        return change.end("refused", text, (), diagnose)
     if (exit_code := change.unless_in_progress()) is not None:
         return exit_code
     if verb == "status":

@@ -1,6 +1,7 @@
 """The options that say what a command reads: manifests, a cluster or a dump."""
 
 from collections.abc import Callable
+from contextlib import nullcontext
 from dataclasses import fields
 from functools import partial, wraps
 from typing import Any
@@ -11,6 +12,7 @@ from quorate.cli.options import complete_target, contexts, listed, object_names,
 from quorate.cli.parsing import PATH, argument, combined, flag, option, repeatable, section
 from quorate.errors import UsageError
 from quorate.inputs.given import Input
+from quorate.model.command import naming_cluster
 
 
 def input_options(function: Callable[..., Any] | None = None, /, *, prefer_paths: bool = False) -> Any:
@@ -28,7 +30,10 @@ def input_options(function: Callable[..., Any] | None = None, /, *, prefer_paths
         if chosen["chart"] and chosen["paths"]:
             raise UsageError(f"-f is a manifest, as in kubectl. For Helm values use: --values {chosen['paths'][0]}")
         chosen["selector"] = chosen["selector"] or ""
-        return function(given=Input.of(words, prefer_paths=prefer_paths, **chosen), **given)
+        read = Input.of(words, prefer_paths=prefer_paths, **chosen)
+        # Audits and rehearsals cache texts, and add the context themselves.
+        with nullcontext() if prefer_paths else naming_cluster(read.named_cluster):
+            return function(given=read, **given)
 
     return _INPUT(software_option(call))
 

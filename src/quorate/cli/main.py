@@ -226,10 +226,10 @@ def _run(words: list[str]) -> int:
 
 
 def _print_envelope(message: str, words: list[str]) -> None:
-    """Print an error on stdout too, if a program reads JSON or YAML there. The words may have failed to parse."""
+    """Print an error on stdout too, if a program reads JSON, YAML or JUnit XML there. The words may have failed to parse."""
     own = " ".join(words[: words.index("--")] if "--" in words else words)
     formats = re.findall(r"(?<!\S)(?:-o[ =]?|--output[ =])(\w+)", own)
-    if formats and formats[-1] in ("json", "yaml"):
+    if formats and formats[-1] in ("json", "yaml", "junit"):
         from quorate.report.formats import error_formats
 
         error_formats(message).print(formats[-1])

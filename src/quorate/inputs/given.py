@@ -141,6 +141,11 @@ class Input:
             return KubeconfigOptions()
         return KubeconfigOptions(self.cluster.context, str(self.kubeconfig or ""))
 
+    @property
+    def named_cluster(self) -> KubeconfigOptions:
+        """The cluster as the user has named it. Commands without these options would reach the current one instead."""
+        return KubeconfigOptions(self.context or "", str(self.kubeconfig or ""))
+
     def arguments(self, *, targets: bool = True) -> list[str]:
         """Return the words of a command line that give this input; without `targets`, for all its objects."""
         words = [f"./{path}" if NAME.fullmatch(path) and not path.endswith(FILES) else path for path in self.paths]

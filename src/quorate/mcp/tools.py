@@ -8,6 +8,7 @@ from msgspec import Meta, Struct
 from quorate.api import with_configuration
 from quorate.inputs.given import Input, Progress
 from quorate.mcp.limits import narrowed
+from quorate.model.command import naming_cluster
 from quorate.model.not_judged import NotJudged, blocking
 from quorate.report.formats import Formats
 
@@ -41,8 +42,9 @@ class Diagnose(Call, frozen=True):
     def run(self, given: Input, on_progress: Progress) -> Answer:
         from quorate.diagnose.api import diagnose_input
 
-        report = diagnose_input(given, verbose=self.verbose, on_progress=on_progress)
-        return _answer(report.formats, report.result.evidence.not_judged)
+        with naming_cluster(given.named_cluster):
+            report = diagnose_input(given, verbose=self.verbose, on_progress=on_progress)
+            return _answer(report.formats, report.result.evidence.not_judged)
 
 
 class Audit(Call, frozen=True):

@@ -10,6 +10,8 @@ Arguments may come from logs and annotations, which any pod can write. Each stay
 import re
 import shlex
 from collections.abc import Callable, Iterator, Mapping
+from contextlib import contextmanager
+from contextvars import ContextVar
 from dataclasses import dataclass
 
 _OPEN, _CLOSE = "\ud800", "\ud801"
@@ -88,6 +90,19 @@ class KubeconfigOptions:
 NO_CLUSTER = KubeconfigOptions()
 
 
+_named: ContextVar[KubeconfigOptions | None] = ContextVar("named cluster", default=None)
+
+
+@contextmanager
+def naming_cluster(options: KubeconfigOptions) -> Iterator[None]:
+    """While it lasts, the text of every command has these options, also within a sentence. Do not cache such texts."""
+    token = _named.set(options)
+    try:
+        yield
+    finally:
+        _named.reset(token)
+
+
 @dataclass(frozen=True, slots=True)
 class Command:
     """A program with its arguments, or several that `Syntax` joins: `a | b` is a pipe, `a & b` runs b if a succeeds."""
@@ -96,7 +111,8 @@ class Command:
 
     def __str__(self) -> str:
         """Return the text for a POSIX shell. It has no comment: some interactive shells do not support them."""
-        return " ".join(map(_quoted, self.words))
+        shown = self.for_cluster(options) if (options := _named.get()) else self
+        return " ".join(map(_quoted, shown.words))
 
     def __or__(self, other: "Command") -> "Command":
         return self.followed_by(PIPE, *other.words)
@@ -215,6 +231,8 @@ def grep(*patterns: str, **options: Option) -> Command:
 
 def _with_context(words: tuple[str, ...], options: KubeconfigOptions) -> tuple[str, ...]:
     match words:
+        case _ if {"--kubeconfig", "--dump", *_CONTEXT_OPTIONS.values()}.intersection(words):
+            return words
         case (program, *rest) if program in _CONTEXT_OPTIONS:
             return (program, *options.words(_CONTEXT_OPTIONS[program]), *rest)
         case ("quorate", name, *_) if name in _READ_A_CLUSTER and words[1:3] not in _READ_NOTHING:
