@@ -112,7 +112,7 @@ def test_hours_past_midnight_begin_on_the_named_days() -> None:
         ("--mute 'sat 02:00-04:00 Europe/Bonn'", "unknown time zone Europe/Bonn"),
         ("--mute 'sat 02:00-04:00 CET'", "write it as [DAYS]"),
         ("--mute 'sat 02:00-24:30'", "write it as [DAYS]"),
-        ("--mute ''", "write it as [DAYS]"),
+        ("--mute ' '", "write it as [DAYS]"),
         ("--mute weekend", "'weekend' is not a day"),
         ("--mute-tickets 07:00-07:00", "start and end are equal"),
         ("-n monitoring", "need --format operator"),

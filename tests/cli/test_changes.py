@@ -77,7 +77,7 @@ def test_what_fails_in_the_copy_is_refused(cluster: Cluster, run: Run) -> None:
     [
         (["resize", "sts/db", "--storage", "500Mi"], "volumes cannot shrink"),
         (["resize", "sts/db", "--storage", "log=5Gi"], "has no volumeClaimTemplate log; it has data"),
-        (["resize", "sts/db", "--set", "replicas=5"], "use kubectl patch statefulset db -n shop"),
+        (["resize", "sts/db", "--set", "replicas=5"], "patch statefulset db -n shop"),
         (
             ["resize", "sts/other", "--storage", "5Gi"],
             "no StatefulSet statefulset/other in namespace shop (found: statefulset/db)",

@@ -273,7 +273,7 @@ def test_a_claim_created_again_gets_its_volume_back(cluster_factory: Callable[..
     cluster.advance("2m")
     code, out, _ = run(cluster.kubeconfig, "pvc/data")
     assert code == 1 and "(no-matching-volume, " in out and "storage-class-missing" not in out, out
-    assert "kubectl patch pv by-hand" in out and "replace --force" not in out, out
+    assert f"kubectl --kubeconfig {cluster.kubeconfig} patch pv by-hand" in out and "replace --force" not in out, out
 
 
 # -- users who may read little
