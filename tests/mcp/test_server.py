@@ -122,9 +122,18 @@ def test_a_reference_does_not_leave_the_folder(manifests: Assistant) -> None:
     )
 
 
+def status_of(pid: str) -> list[str]:
+    """Return the state of a process, "Z" if it has ended, and its parent."""
+    try:
+        return Path("/proc", pid, "stat").read_text().rpartition(")")[2].split()
+    except OSError:
+        return ["Z"]
+
+
 @pytest.mark.skipif(not Path("/proc/self").exists(), reason="needs /proc")
-def test_a_call_that_hangs_blocks_no_ping_and_ends_with_its_programs_when_cancelled(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+@pytest.mark.parametrize("ending", ["cancelled", "server killed"])
+def test_a_call_that_hangs_blocks_no_ping_and_ends_with_its_programs(
+    ending: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     (tmp_path / "helm").write_text(f"#!/bin/sh\necho noise\necho $$ $PPID > {tmp_path}/pids\nexec sleep 300\n")
     (tmp_path / "helm").chmod(0o755)
@@ -140,10 +149,15 @@ def test_a_call_that_hangs_blocks_no_ping_and_ends_with_its_programs_when_cancel
                 assert not call.done(), call.result()
                 await asyncio.sleep(0.05)
             await client.session.send_ping()
-            call.cancel()
-            while any(Path("/proc", pid).exists() for pid in pids):
+            if ending == "cancelled":
+                call.cancel()
+            else:
+                os.kill(int(status_of(pids[1])[1]), signal.SIGKILL)
+            await asyncio.gather(call, return_exceptions=True)
+            while any(status_of(pid)[0] != "Z" for pid in pids):
                 await asyncio.sleep(0.05)
-            await client.session.send_ping()
+            if ending == "cancelled":
+                await client.session.send_ping()
 
     with connected(
         "--chart=chart", cwd=tmp_path, program=(sys.executable, "-m", "quorate"), mode="legacy"

@@ -78,7 +78,6 @@ class Tools:
             lines = BufferedByteReceiveStream(worker.stdout)
             try:
                 await worker.stdin.send(task)
-                await worker.stdin.aclose()
                 while True:
                     message = msgspec.json.decode(await lines.receive_until(b"\n", sys.maxsize), type=Message)
                     if message.kind != "progress":

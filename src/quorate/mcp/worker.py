@@ -5,7 +5,9 @@ A process can be stopped in the middle of a simulation, and sees files and the c
 
 import os
 import pickle
+import signal
 import sys
+import threading
 from typing import Literal
 
 import msgspec
@@ -40,12 +42,19 @@ def main() -> None:
 
     collect_seldom()
     call, given, software_dirs = pickle.load(sys.stdin.buffer)
+    threading.Thread(target=_end_with_server, daemon=True).start()
     try:
         with exit_on_signals(), using(software_dirs):
             summary, text = call.run(given, lambda text: send(Message("progress", text)))
         send(Message("answer", text, summary))
     except Exception as error:
         send(Message("error", str(error) if isinstance(error, QuorateError) else unexpected(error), "The call failed."))
+
+
+def _end_with_server() -> None:
+    """The server keeps stdin open, so it closes however the server ends."""
+    os.read(0, 1)
+    os.kill(os.getpid(), signal.SIGTERM)
 
 
 if __name__ == "__main__":
