@@ -248,3 +248,12 @@ def test_an_unset_variable_or_a_contradiction_is_an_error(
     monkeypatch.setenv("KUBECONFIG", str(tmp_path / "none"))
     code, out = run(capsys, *shlex.split(line))
     assert code == 2 and message in out
+
+
+def test_a_folder_that_was_taken_for_a_name_gets_a_hint(
+    capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.chdir(ROOT)
+    monkeypatch.setenv("KUBECONFIG", "none")
+    code, out = run(capsys, "diagnose", "examples")
+    assert code == 2 and out.endswith("To read the path examples, write ./examples\n")

@@ -120,3 +120,8 @@ def test_a_dump_is_read_only_and_what_it_lacks_is_not_empty() -> None:
     with pytest.raises(RequestError, match="cannot be changed"):
         live_writer(cluster).send(Delete(ObjectRef("Pod", "prod", "db-2", "pods")), "", "", False)
     assert len(cluster.list("pods", "prod")) == 3
+
+
+def test_a_namespace_that_a_dump_lacks_is_not_empty() -> None:
+    with pytest.raises(UsageError, match=r"has nothing of namespace prdo \(found: .*prod"):
+        Input.of([DUMP], namespace="prdo").read()

@@ -282,6 +282,7 @@ def summary_line(report: Report) -> str:
         parts = ["Nothing was judged"]
     elif report.verdict == "nothing to audit":
         parts = [f"No stateful workload ({STATEFUL}): nothing to audit"]
+        parts += ["use -A for all namespaces"] * (result.kind == "cluster" and report.subject.startswith("namespace "))
     elif not result.findings:
         parts = ["No new findings" if result.baselined else "No findings"]
     if result.workloads:

@@ -1,5 +1,6 @@
 """The options that say what a command reads: manifests, a cluster or a dump."""
 
+import os
 from collections.abc import Callable
 from contextlib import nullcontext
 from dataclasses import fields
@@ -10,7 +11,7 @@ import click
 
 from quorate.cli.options import complete_target, contexts, listed, object_names, software_option
 from quorate.cli.parsing import PATH, argument, combined, flag, option, repeatable, section
-from quorate.errors import UsageError
+from quorate.errors import QuorateError, UsageError
 from quorate.inputs.given import Input
 from quorate.model.command import naming_cluster
 
@@ -33,7 +34,12 @@ def input_options(function: Callable[..., Any] | None = None, /, *, prefer_paths
         read = Input.of(words, prefer_paths=prefer_paths, **chosen)
         # Audits and rehearsals cache texts, and add the context themselves.
         with nullcontext() if prefer_paths else naming_cluster(read.named_cluster):
-            return function(given=read, **given)
+            try:
+                return function(given=read, **given)
+            except QuorateError as error:
+                if paths := [target.name for target in read.targets if not target.kind and os.path.exists(target.name)]:
+                    raise UsageError(f"{error}. To read the path {paths[0]}, write ./{paths[0]}") from None
+                raise
 
     return _INPUT(software_option(call))
 

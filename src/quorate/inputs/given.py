@@ -323,9 +323,17 @@ class Input:
         return self.kubernetes_version.removeprefix("v")
 
     def _read_dump(self, paths: Sequence[Path]) -> Evidence:
+        from quorate.kube.objects import name_of, namespace_of
         from quorate.sources.dump.reader import read
 
-        return replace(read(paths, self.namespace or "", as_lists=True), version=self._version)
+        dump = read(paths, self.namespace or "", as_lists=True)
+        objects = (obj for resource in dump.objects.resources() for obj in dump.list(resource))
+        known = {name_of(obj) if obj["kind"] == "Namespace" else namespace_of(obj) for obj in objects} - {""}
+        if self.namespace and known and self.namespace not in known:
+            raise UsageError(
+                f"{dump.source} has nothing of namespace {self.namespace} (found: {some(sorted(known), 5)})"
+            )
+        return replace(dump, version=self._version)
 
     # -- the repository around the paths
 

@@ -59,6 +59,9 @@ def confirm(question: str, *, err: bool = False) -> bool:
     except EOFError:
         echo(err=err)
         return False
+    except KeyboardInterrupt:
+        echo(err=err)
+        raise
 
 
 def print_document(document: Document, err: bool = False) -> None:
