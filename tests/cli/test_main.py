@@ -1,5 +1,6 @@
 """The program: each command has a complete --help, and imports only what it uses."""
 
+import json
 import re
 import shlex
 import subprocess
@@ -257,3 +258,38 @@ def test_a_folder_that_was_taken_for_a_name_gets_a_hint(
     monkeypatch.setenv("KUBECONFIG", "none")
     code, out = run(capsys, "diagnose", "examples")
     assert code == 2 and out.endswith("To read the path examples, write ./examples\n")
+
+
+@pytest.mark.parametrize("words", ["watch --once", "claims", "alerts indicators"])
+def test_a_chart_that_was_not_rendered_is_not_a_pass(
+    words: str, capsys: pytest.CaptureFixture[str], tmp_path: Path
+) -> None:
+    (tmp_path / "web.yaml").write_text(
+        """
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: web}
+spec:
+  selector: {matchLabels: {app: web}}
+  template: {metadata: {labels: {app: web}}, spec: {containers: [{name: web, image: nginx}]}}
+---
+apiVersion: argoproj.io/v1alpha1
+kind: Application
+metadata: {name: db}
+spec: {source: {repoURL: "https://charts.example.com", chart: db, targetRevision: 1.0.0}}
+"""
+    )
+    code, out = run(capsys, *words.split(), str(tmp_path), "--offline")
+    assert code == 2 and "warning: not read: " in out, out
+
+
+def test_a_claim_is_not_known_to_be_unused_without_the_workloads(
+    capsys: pytest.CaptureFixture[str], tmp_path: Path
+) -> None:
+    claim = {"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "data", "namespace": "shop"}}
+    claim["spec"] = {"resources": {"requests": {"storage": "1Gi"}}}
+    lists = {"PersistentVolumeClaimList": [claim], "PodList": []}
+    for kind, items in lists.items():
+        (tmp_path / f"{kind}.json").write_text(json.dumps({"apiVersion": "v1", "kind": kind, "items": items}))
+    code, out = run(capsys, "claims", "--dump", str(tmp_path))
+    assert code == 2 and "may be listed as unused" in out, out

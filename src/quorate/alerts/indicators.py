@@ -371,7 +371,7 @@ def measure_input(given: Input, own: Mapping[str, str]) -> Formats:
         warnings=() if given.is_live else given.snapshot.remarks,
         data=lambda: measurements_data(found, source),
         document=lambda _: measurements_document(found, source),
-    )
+    ).lacking(given.not_judged)
 
 
 def _measure_cluster(given: Input) -> Sequence[Measurement]:

@@ -11,7 +11,7 @@ from quorate.kube.clock import Instant
 from quorate.kube.objects import name_of
 from quorate.kube.times import human_duration, optional_time_text, parse_time
 from quorate.kube.volume_snapshots import SNAPSHOTS, status_of
-from quorate.model.claim_usage import Claim, released_volumes
+from quorate.model.claim_usage import WORKLOADS, Claim, released_volumes
 from quorate.model.evidence import Evidence
 from quorate.report.document import Block, Document, Gap, Paragraph, table
 from quorate.report.formats import Formats
@@ -31,10 +31,11 @@ def claims_formats(seen: Evidence, claims: Sequence[Claim], given: Input, price:
     blocks = list(_blocks(data, len(claims), seen.now, namespace))
     return Formats(
         kind="ClaimList",
+        exit_code=2 if any(not c.users for c in claims) and any(map(seen.why_unread, WORKLOADS)) else 0,
         data=lambda: data,
         document=lambda format: Document("" if format == "text" else "PersistentVolumeClaims", blocks),
         warnings=input_warnings(given),
-    )
+    ).lacking(given.not_judged)
 
 
 def claim_row(claim: Claim, price: float) -> Row:

@@ -143,7 +143,7 @@ def _print_once(given: Input, options: WatchOptions, output: str) -> int:
         if problem := watcher.problem() or watcher.absence():
             raise UsageError(problem)
         given.select(watcher.monitor.owners())
-        return state_formats(watcher.status(), workloads).print(output)
+        return state_formats(watcher.status(), workloads).lacking(given.not_judged).print(output)
 
 
 def _serve(given: Input, options: WatchOptions, serving: ServingOptions, *, shows_token: bool) -> None:

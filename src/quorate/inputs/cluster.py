@@ -37,7 +37,7 @@ from quorate.simulator.apiserver.access.rbac import (
 )
 from quorate.simulator.apiserver.access.user import user_named
 from quorate.sources.cluster.client import ClusterClient
-from quorate.sources.cluster.connection import ClusterError, RequestError
+from quorate.sources.cluster.connection import NOT_IN_DUMP, ClusterError, RequestError
 from quorate.sources.cluster.reader import ClusterReader, check_namespace, with_volume_stats
 
 ROLES_OF_EVERYONE = frozenset(
@@ -65,7 +65,7 @@ def read_cluster(
     """
     cluster.begin()
     reader = ClusterReader(cluster, namespace or "", on_progress)
-    if (refusal := reader.read(NEEDS[:1]).why_unread(SETS)) and namespace is None:
+    if (refusal := reader.read(NEEDS[:1]).why_unread(SETS)) not in ("", NOT_IN_DUMP) and namespace is None:
         raise ClusterError(
             f"{cluster.source}: cannot list {SETS} in all namespaces: {refusal}; choose one with -n NAMESPACE"
         )

@@ -24,6 +24,7 @@ if TYPE_CHECKING:
     from quorate.kube.selectors import Selector
     from quorate.model.evidence import Evidence
     from quorate.model.manifests import RenderOptions
+    from quorate.model.not_judged import NotJudged
     from quorate.model.target import Target
     from quorate.sources.cluster.client import ClusterClient
 
@@ -274,6 +275,11 @@ class Input:
 
         check_auditable(manifests := only_environment(self._manifests))
         return deployed(manifests, self.namespace or "")
+
+    @property
+    def not_judged(self) -> tuple[NotJudged, ...]:
+        """What `snapshot` lacks, such as a chart that was not rendered. It does not matter to objects that are named."""
+        return () if self.is_live or self.targets else self.snapshot.not_judged
 
     def read(self, on_progress: Progress = _silent) -> Evidence:
         """Read one environment. Raises QuorateError, also if there are several."""

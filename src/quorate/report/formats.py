@@ -13,6 +13,7 @@ from quorate.version import __version__
 
 if TYPE_CHECKING:
     from quorate.model.finding import Finding
+    from quorate.model.not_judged import NotJudged
     from quorate.report.junit import Suites
     from quorate.report.sarif import Run
 
@@ -43,6 +44,11 @@ class Formats:
     suites: "Callable[[], Suites] | None" = None
     run: "Callable[[], Run] | None" = None
     text: str | None = None
+
+    def lacking(self, not_judged: "Sequence[NotJudged]") -> "Formats":
+        """Return the result of an input that was read only in part. It cannot pass."""
+        gaps = [f"not read: {entry.name}: {entry.reason}" for entry in not_judged if entry.is_blocking]
+        return replace(self, exit_code=self.exit_code or 2, warnings=[*gaps, *self.warnings]) if gaps else self
 
     def envelope(self) -> dict[str, Any]:
         """Return the result as `-o json` prints it. It is sanitized, except for the content of generated files."""
@@ -86,10 +92,11 @@ class Formats:
                 )
         raise ValueError(f"no such format: {format}")
 
-    def print(self, format: str, *, reports: Sequence[Path] = (), verbose: bool = False) -> int:
+    def print(self, format: str, *, reports: Sequence[Path] = (), verbose: bool | None = None) -> int:
         """Print the warnings on stderr and the result on stdout, and return the exit code.
 
-        `reports`: files to write too, in the format of their suffix. Unless `verbose`, a long list of warnings is shortened.
+        `reports`: files to write too, in the format of their suffix. Unless `verbose`, a long list of warnings is shortened;
+        it is None for a command without -v.
         Raises UsageError if a file cannot be written.
         """
         for path in reports:

@@ -39,12 +39,13 @@ def warn(*warnings: str) -> None:
     show(*(Paragraph((Span("warning:", "warning"), f" {text}"), hang=2) for text in warnings), err=True)
 
 
-def warn_of_some(warnings: Sequence[str], verbose: bool) -> None:
+def warn_of_some(warnings: Sequence[str], verbose: bool | None) -> None:
     """A repository may have hundreds, which would bury the report. Then only one of those with the same ending is printed."""
     shown = warnings
     if len(warnings) > MAX_WARNINGS and not verbose:
         shown = [*{tuple(text.split()[-5:]): text for text in warnings}.values()][:MAX_WARNINGS]
-    warn(*shown, *[f"and {len(warnings) - len(shown)} more: add -v"] * (len(shown) < len(warnings)))
+    option = "-o json" if verbose is None else "-v"
+    warn(*shown, *[f"and {len(warnings) - len(shown)} more: add {option}"] * (len(shown) < len(warnings)))
 
 
 def show(*blocks: Block, err: bool = False) -> None:

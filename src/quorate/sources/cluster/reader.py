@@ -25,7 +25,7 @@ from quorate.model.evidence_time import latest_time, time_of_cluster
 from quorate.model.logs.lines import parse_lines
 from quorate.model.measurements import stats_of_summary
 from quorate.sources.cluster.client import LOG_BYTES, ClusterClient
-from quorate.sources.cluster.connection import ClusterError, RequestError
+from quorate.sources.cluster.connection import NOT_IN_DUMP, ClusterError, RequestError
 
 Request = ListRequest | LogKey
 
@@ -39,7 +39,8 @@ class UnreadError(ClusterError):
             f" in namespace {namespace}" if namespace else "",
             kubectl("auth", "can-i", "list", resource, n=namespace),
         )
-        super().__init__(f"{source}: cannot list {resource}{where}: {unread.message} ({check})")
+        hint = "" if unread.message == NOT_IN_DUMP else f" ({check})"
+        super().__init__(f"{source}: cannot list {resource}{where}: {unread.message}{hint}")
 
 
 def read(cluster: ClusterClient, needs: Iterable[Request], namespace: str = "") -> Evidence:
