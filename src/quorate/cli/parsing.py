@@ -45,7 +45,7 @@ class Command(click.Command):
         """Accept -n=shop, --all-namespaces=true and --dry-run=client, as kubectl does. Also return the flags set to false."""
         flags, valued = option_names(self, flags=True), option_names(self)
         words: list[str] = []
-        turned_off = set()
+        turned_off: set[str] = set()
         for number, word in enumerate(args):
             name, sign, value = word.partition("=")
             is_on = (_FLAG_VALUES | _DRY_RUN_VALUES if name == "--dry-run" else _FLAG_VALUES).get(value)
