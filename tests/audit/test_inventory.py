@@ -70,7 +70,7 @@ def test_the_formats() -> None:
     as_pasted = re.sub(r"\\\n +", "", inventory_formats(made).render("text", 40))
     assert "\n     quorate claims restore-test statefulset/db -n shop --context eu\n" in as_pasted
     assert "| statefulset/db | PostgreSQL |" in inventory_formats(made).render("markdown")
-    assert "<td>statefulset/db</td>" in inventory_formats(made).render("html") and "<test>" not in inventory_formats(
+    assert ">statefulset/db</td>" in inventory_formats(made).render("html") and "<test>" not in inventory_formats(
         made
     ).render("html")
     assert (

@@ -26,7 +26,7 @@ quorate sim clock advance 5m
 quorate sim snapshot save "$FOLDER/saved.snap"
 quorate diagnose sts/etcd
 quorate audit -n default --check budget-missing
-quorate watch --once
+quorate watch -o json
 quorate claims --all
 quorate watch --once --data-dir "$FOLDER"
 quorate rollout sts/etcd --image etcd=etcd:new --dry-run
@@ -58,7 +58,7 @@ def run(program: Sequence[str], line: str, code: int, **env: str) -> str:
     ("line", "code", "printed"),
     [
         ("--help", 0, "rehearse"),
-        ("completion zsh", 0, "compdef"),
+        ("--completion zsh", 0, "compdef"),
         (f"audit {SPOILED} -o junit", 1, "<failure"),
         (f"audit {SPOILED} -o html --check budget-missing", 1, "</html>"),
         (f"audit {SPOILED} --fix --dry-run --check budget-missing", 1, "+kind: PodDisruptionBudget"),
@@ -94,7 +94,7 @@ def test_commands_in_a_simulated_cluster_and_the_exit_code_of_their_script(tmp_p
     script = f'quorate() {{ {shlex.join(forked_quorate())} "$@"; }}{IN_A_CLUSTER}'
     line = f"up --dns 0 --data-dir {tmp_path}/data -- sh -c {shlex.quote(script)}"
     printed = run(PROGRAM, line, 7, PYTHON=sys.executable, DEPLOY=DEPLOY, FOLDER=str(tmp_path))
-    assert "kube_statefulset_replicas" in printed and printed.count("--dry-run: nothing was changed") == 2
+    assert "WatchReport" in printed and printed.count("--dry-run: nothing was changed") == 2
 
 
 def test_patterns_of_go() -> None:

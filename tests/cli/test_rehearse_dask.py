@@ -1,5 +1,6 @@
 """quorate rehearse --scheduler on a Dask cluster with two workers on this machine."""
 
+import json
 import os
 import signal
 import subprocess
@@ -85,7 +86,7 @@ def test_workers_without_quorate_are_named(dask: DaskProcesses, tmp_path: Path) 
     (other / "__init__.py").write_text('__version__ = "0.0.1"\n')
     dask.start_worker(PYTHONPATH=str(tmp_path))
     done = subprocess.run([*SWEEP, "--scheduler", dask.address], cwd=ROOT, capture_output=True, text=True, check=False)
-    assert done.returncode == 2 and done.stdout == ""
+    assert done.returncode == 2 and json.loads(done.stdout)["kind"] == "Error"
     assert "has quorate 0.0.1: install quorate " in done.stderr and done.stderr.count("\n") == 1
 
 

@@ -48,7 +48,6 @@ def served(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Path]:
 def quorate(served: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]) -> Run:
     """Run a command in this process."""
     monkeypatch.setenv("PATH", "")
-    monkeypatch.setenv("COLUMNS", "120")
 
     def run(*words: str, kubeconfig: Path = served) -> Done:
         monkeypatch.setenv("KUBECONFIG", str(kubeconfig))

@@ -127,7 +127,7 @@ def test_volumes_of_the_manifests_are_used(etcd, rehearse) -> None:
     assert rehearse([LOCAL, *local, *copy.deepcopy(etcd).docs()], "pod-delete").warnings == ()
     report = rehearse([*(volume(i, hostPath={"path": "/d"}) for i in range(3)), *etcd.docs()], "pod-delete")
     (warning,) = report.warnings
-    assert "PersistentVolume disk-0: it is a hostPath on any node" in warning
+    assert "persistentvolume/disk-0: it is a hostPath on any node" in warning
     assert "likewise 2 more" in warning
 
 

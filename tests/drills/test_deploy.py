@@ -40,7 +40,7 @@ def test_a_budget_without_a_spec_selects_nothing(etcd, rehearse) -> None:
     etcd.more.append({"apiVersion": "policy/v1", "kind": "PodDisruptionBudget", "metadata": {"name": "x"}})
     report = rehearse(etcd, "node-drain", prove=True)
     (warning,) = report.warnings
-    assert warning.startswith("a.yaml:1: PodDisruptionBudget x: it selects none of the pods in these manifests")
+    assert warning.startswith("a.yaml:1: poddisruptionbudget/x: it selects none of the pods in these manifests")
 
 
 def test_a_set_that_is_not_supported(etcd, rehearse) -> None:

@@ -155,7 +155,7 @@ def members(states: str) -> list[Obj]:
         ("etcd", "+--", [1, 2], True, ""),
         ("etcd", "++++-", [0], True, ""),
         ("etcd", "++", [1], False, "its majority is 2"),
-        ("etcd", "+", [0], True, "nothing serves while it restarts"),
+        ("etcd", "+", [0], True, "unavailable while it restarts"),
         ("acme/db", "+++++", [0], True, ""),
         ("acme/db", "++++-", [0], False, "it needs 4 (its software is not known)"),
         ("memcached", "++", [0], True, ""),

@@ -121,7 +121,7 @@ def test_other_responses_do_not_end_the_diagnosis(monkeypatch: pytest.MonkeyPatc
     monkeypatch.setattr(Prometheus, "_get", lambda *_: {"status": "success", "data": data})
     (signs, (remark,)) = read_signs(Prometheus("http://x", {}), None, 0)
     assert signs == ()
-    assert "not like those of Prometheus" in remark
+    assert "not in Prometheus' format" in remark
 
 
 def test_errors_say_what_to_do(tmp_path: Path) -> None:
@@ -139,7 +139,7 @@ def test_errors_say_what_to_do(tmp_path: Path) -> None:
         server.server_close()
     (signs, (remark,)) = read_signs(Prometheus(url, {}), None, 0)
     assert signs == ()
-    assert "refused; the diagnosis goes on" in remark
+    assert "refused; the diagnosis continues" in remark
     with pytest.raises(InputError, match="write the address with http://"):
         Prometheus("prometheus:9090", {})
 

@@ -243,7 +243,7 @@ def test_a_template_that_may_do_more_than_compute_is_not_evaluated(template: str
     state = f"releases:\n- name: db\n  chart: ./db\n  values: [{{a: x{template}}}]\n"
     (entry,) = only({"helmfile.yaml.gotmpl": state, "text": "{{ EXEC }}"}).not_judged
     assert reason in entry.reason and entry.reason.endswith("(releases: db)")
-    assert ("--allow-exec" in entry.next_step.title) == ("leads out" not in reason)
+    assert ("--allow-exec" in entry.next_step.title) == ("points outside" not in reason)
     assert not Path(RAN).exists()
 
 

@@ -152,8 +152,8 @@ def test_a_link_in_a_chart_of_the_repository_stays_in_it_wherever_the_chart_is_n
     write(chart("vendor/db") | {"../outside": "", "app.yaml": application(**REMOTE)})
     Path("vendor/db/link").symlink_to("../../../outside")
     options = RenderOptions(offline=True, chart_folders=(os.path.abspath("vendor"),))
-    assert "leads out" in read_environments(["."], options=options)[0].not_judged[0].reason
-    with pytest.raises(RenderError, match="leads out"):
+    assert "points outside" in read_environments(["."], options=options)[0].not_judged[0].reason
+    with pytest.raises(RenderError, match="points outside"):
         render(Chart("vendor/db"))
 
 
