@@ -16,10 +16,13 @@ theme:
       toggle: {icon: lucide/moon, name: Switch to light mode}
 extra_css: [assets/site.css]
 extra:
-  polyfills: [assets/iframe-worker.js] # else the plugin "offline" loads it from another host
+  polyfills: # loaded in this order, before the theme's script
+    - assets/iframe-worker.js # else the plugin "offline" loads it from another host
+    - assets/questions.js
 
 plugins:
   - search
+  - meta # reads docs/decisions/.meta.yml
   - awesome-nav # reads docs/.nav.yml
   - offline # the site, with its search, also works from a disk
   - mkdocstrings:

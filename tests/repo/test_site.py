@@ -23,6 +23,11 @@ QUESTIONS = {
     "exit codes": "concepts/results",
     "install in the cluster": "guides/watch",
     "assistants": "guides/python-and-assistants",
+    "how do I get rid of a false positive": "guides/ignore-a-finding",
+    "fail the pipeline only on new findings": "guides/ci",
+    "which operators are supported": "reference/software",
+    "my disk is full": "guides/resize",
+    "is it safe to run against production": "concepts/permissions",
 }
 SEARCH = "[...document.querySelectorAll('*')].find(e => e.shadowRoot)?.shadowRoot"
 

@@ -279,7 +279,7 @@ def summary_line(report: Report) -> str:
     severities = Counter(row.finding.severity for row in rows_of(report))
     parts = [", ".join(plural(severities[s], s) for s in SEVERITIES if severities[s])]
     if result.not_judged and not (result.judged or result.findings):
-        parts = ["Nothing was judged"]
+        parts = ["No result"]
     elif report.verdict == "nothing to audit":
         parts = [f"No stateful workload ({STATEFUL}): nothing to audit"]
         parts += ["use -A for all namespaces"] * (result.kind == "cluster" and report.subject.startswith("namespace "))

@@ -86,7 +86,7 @@ def shell_lines(steps: Iterable[Step]) -> tuple[str, ...]:
 def compact_yaml(value: Any) -> str:
     """Return YAML in which short mappings and lists take one line, unless that would not fit a terminal."""
     short = go_yaml.dump(value, short=True, width=YAML_WIDTH)
-    fits = max(map(len, short.splitlines())) <= YAML_WIDTH + 2
+    fits = max(map(len, short.splitlines())) <= YAML_WIDTH + 1  # reports indent it by up to 7
     return (short if fits else go_yaml.dump(value, width=YAML_WIDTH - 12)).rstrip("\n")
 
 

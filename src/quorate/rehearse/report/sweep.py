@@ -100,12 +100,13 @@ def _document(sweep: Sweep, repeat: Repeat, format: str, verbose: bool) -> Docum
     variants = [*sweep.rehearsals, *sweep.undeployable]
     groups, seeds = _groups(sweep, variants), sweep.seeds
     span = f"seed {seeds[0]}" if len(seeds) == 1 else f"seeds {seeds[0]} to {seeds[-1]}"
-    blocks: list[Block] = [_plot(groups)]
+    blocks: list[Block] = []
     for title, rows in groups.items():
         headings = ("Variant" if variants[1:] else "Drill", *FIGURES)
         figures = table(headings, ((name, *_figures(row)) for name, row in rows), right=range(1, len(headings)), keys=1)
         worst = [item for name, row in rows for item in _worst(name, row, repeat, verbose)]
-        blocks.append(Section(f"{title}, {span}", [figures, *([Gap(), *worst] if worst else ())]))
+        body = [figures, *([Gap(), *worst] if worst else ())] if format == "text" else [*worst, figures]
+        blocks.append(Section(f"{title}, {span}", body))
     blocks += (block for error in sweep.errors for block in _error(error, variants, repeat))
     blocks += not_judged_sections(sweep.not_judged, verbose)
     summary = [
@@ -113,7 +114,7 @@ def _document(sweep: Sweep, repeat: Repeat, format: str, verbose: bool) -> Docum
         Paragraph(f"Save the standard input as {STDIN_FILE} first." if "-" in repeat.arguments else ""),
         Paragraph("Median, P95 and worst are of the longest write outage of each seed.", "dim"),
     ]
-    blocks = [*blocks, Gap(), *summary] if format == "text" else [*summary, *blocks]
+    blocks = [*blocks, Gap(), *summary] if format == "text" else [*summary, *blocks, _plot(groups)]
     return Document("" if format == "text" else f"Rehearsal with {plural(len(seeds), 'seed')}", blocks, _verdict(sweep))
 
 
@@ -182,17 +183,13 @@ def _place(duration: Duration, end: Duration) -> float:
 
 
 def _lane(name: str, row: Row, end: Duration) -> dict[str, Any]:
-    """Return the bars, and a title with the percentiles."""
     outages = row.longest_outages
-    named = (("median", outages.median), ("p95", outages.p95), ("worst", outages.worst))
-    figures = ", ".join(f"{label} {short_duration(d) if d else 'none'}" for label, d in named)
     bars = []
     for number, count in sorted(Counter(_bin(outcome.longest_outage) for outcome in row.simulated).items()):
         start, stop = (round(SHORTEST * 10 ** (n / BINS)) for n in (number, number + 1))
         between = f"{short_duration(start)} to {short_duration(stop)}" if number >= 0 else ""
         bars.append({"count": count, "start": _place(start, end), "stop": _place(stop, end), "between": between})
-    title = ": ".join(filter(None, (name, figures)))
-    return {"title": title, "bars": bars, "worst": _place(outages.worst, end) if outages.worst else None}
+    return {"title": name, "bars": bars, "worst": _place(outages.worst, end) if outages.worst else None}
 
 
 def _bin(duration: Duration) -> int:

@@ -1,0 +1,2 @@
+# Users search for guides. The navigation lists the decisions.
+search: {exclude: true}
