@@ -30,6 +30,7 @@ CACHES = os.environ["QUORATE_CACHE_DIR"] = os.path.join(os.environ["XDG_STATE_HO
 
 # Output is not wrapped, whatever terminal the tests run in.
 os.environ.pop("COLUMNS", None)
+os.unsetenv("COLUMNS")  # readline, which pytest imports, sets it for child processes without changing os.environ
 
 # Kubectl and promtool then take a quarter less time.
 os.environ.setdefault("GOGC", "400")
