@@ -9,6 +9,7 @@ import pytest
 from tests.rehearse.live_cluster import cluster, objects_of, stateful_set
 
 from quorate.cli.main import main
+from quorate.inputs.given import Input
 from quorate.kube import Obj
 from quorate.rehearse.what_if.reading import read_cluster
 from quorate.sources.cluster.connection import ClusterError, RequestError
@@ -68,3 +69,30 @@ def test_a_user_of_one_namespace_reads_that_one() -> None:
     allowed.clear()
     with pytest.raises(ClusterError, match=r"prod: cannot list nodes: forbidden \(kubectl auth can-i list nodes\)"):
         read_cluster(client)
+
+
+@pytest.mark.parametrize(
+    ("refused", "words", "not_judged"),
+    [
+        ((), "", []),
+        ((("pods", ""),), "", ["other namespaces"]),
+        ((("pods", ""),), "-n default", []),
+        ((("poddisruptionbudgets.policy", ""),), "", ["PodDisruptionBudgets"]),
+    ],
+)
+def test_a_drain_does_not_pass_if_what_may_block_it_is_forbidden(
+    refused: Any, words: str, not_judged: list[str], capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    objects = objects_of(cluster(stateful_set(replicas=3)))
+
+    def list_allowed(resource: str, namespace: str = "") -> list[Obj]:
+        if (resource, namespace) in refused:
+            raise RequestError("forbidden")
+        return objects.get(resource, [])
+
+    client = SimpleNamespace(
+        list=list_allowed, begin=lambda: None, namespace="default", now=1, source="prod", context=""
+    )
+    monkeypatch.setattr(Input, "cluster", client)
+    code, out, _ = run(capsys, "node/node-0", "--what-if", "drain", "-o", "json", *words.split())
+    assert (code, [entry["name"] for entry in orjson.loads(out)["notJudged"]]) == (2 * bool(not_judged), not_judged)

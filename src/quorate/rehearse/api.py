@@ -27,7 +27,7 @@ from quorate.rehearse.report.overview import rehearsal_formats
 from quorate.rehearse.sweep import Choice, Sweep, Variant, with_variant
 from quorate.rehearse.what_if.effects import what_if
 from quorate.rehearse.what_if.process import WhatIfProcess
-from quorate.rehearse.what_if.reading import WHAT_IF_RESOURCES, read_state
+from quorate.rehearse.what_if.reading import WHAT_IF_RESOURCES, read_state, refused_reads
 from quorate.rehearse.what_if.report import what_if_formats
 from quorate.rehearse.what_if.scenario import ACTIONS, Event, Scenario, WhatIfError, WhatIfResult, scenario_of
 from quorate.system.workers import workers
@@ -104,7 +104,8 @@ def what_if_input(given: Input, action: str, on_progress: Progress = lambda _: N
     on_progress("simulating")
     namespace = given.scope if scenario.event == "pod-delete" else given.namespace
     result = what_if(scenario, evidence, namespace or "", given.kubeconfig_options)
-    return replace(result, warnings=evidence.remarks, not_judged=evidence.not_judged)
+    refused = refused_reads(evidence, scenario, given.namespace) if given.is_live else ()
+    return replace(result, warnings=evidence.remarks, not_judged=(*evidence.not_judged, *refused))
 
 
 def _read(given: Input, on_progress: Progress) -> list[Evidence]:

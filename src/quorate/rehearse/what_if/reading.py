@@ -1,11 +1,16 @@
 """Reads the objects that a scenario needs from a cluster or a dump."""
 
+from collections.abc import Iterator
 from dataclasses import replace
 
 from quorate.inputs.given import Input
+from quorate.kube.budgets import BUDGETS
+from quorate.model.command import kubectl
 from quorate.model.evidence import Evidence, ListRequest
+from quorate.model.fix import Fix
+from quorate.model.not_judged import NotJudged
 from quorate.model.replication import depends_on_config_maps
-from quorate.rehearse.what_if.scenario import WhatIfError
+from quorate.rehearse.what_if.scenario import Scenario, WhatIfError
 from quorate.sources.cluster.client import ClusterClient
 from quorate.sources.cluster.reader import ClusterReader
 
@@ -45,3 +50,16 @@ def read_state(given: Input) -> Evidence:
                 f"the dump has no {resource}: make one with kubectl get nodes,pv,pvc,pods,sts,deploy,pdb -A -o json"
             )
     return evidence
+
+
+def refused_reads(evidence: Evidence, scenario: Scenario, namespace: str | None) -> Iterator[NotJudged]:
+    """Yield what a live cluster did not let the user read, if it can change the answer. `namespace`: that of -n."""
+
+    def entry(name: str, reason: str, resource: str) -> NotJudged:
+        check = kubectl("auth", "can-i", "list", resource, n=namespace, A=not namespace)
+        return NotJudged(name, "", reason, Fix("ask for permission to list them", (check,)))
+
+    if evidence.namespaces and not namespace and scenario.event != "pod-delete":
+        yield entry("other namespaces", f"only the pods of {evidence.namespaces[0]} could be listed", "pods")
+    if scenario.event == "node-drain" and (reason := evidence.why_unread(BUDGETS)):
+        yield entry("PodDisruptionBudgets", f"they may block the drain, and were not read: {reason}", BUDGETS)
