@@ -323,6 +323,14 @@ def test_a_name_of_a_kind_that_may_not_be_listed(robot: Path, run: Run) -> None:
     assert ": listing deployments.apps, " in err and "there: forbidden (ask for the role" in err
 
 
+def test_healthy_nodes_do_not_stand_in_for_forbidden_workloads(ill: Cluster, run: Run) -> None:
+    ill.kubectl("create", "serviceaccount", "node-viewer")
+    ill.kubectl("create", "clusterrole", "nodes", "--verb=list", "--resource=nodes")
+    ill.kubectl("create", "clusterrolebinding", "nodes", "--clusterrole=nodes", "--serviceaccount=default:node-viewer")
+    code, _, err = run(ill.kubeconfig_of("node-viewer"), "-A", "-v")
+    assert code == 2 and "you may not list workloads in all namespaces" in err
+
+
 def test_no_permission_at_all(ill: Cluster, robot: Path, run: Run) -> None:
     view = '(ask for the role "view", or use another --context or -n)\n'
     missed = "quorate: statefulset crashes was not found in namespace kube-system: listing statefulsets.apps there: forbidden "

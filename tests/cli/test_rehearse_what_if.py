@@ -96,3 +96,4 @@ def test_a_drain_does_not_pass_if_what_may_block_it_is_forbidden(
     monkeypatch.setattr(Input, "cluster", client)
     code, out, _ = run(capsys, "node/node-0", "--what-if", "drain", "-o", "json", *words.split())
     assert (code, [entry["name"] for entry in orjson.loads(out)["notJudged"]]) == (2 * bool(not_judged), not_judged)
+    assert "accept-not-judged" not in run(capsys, "node/node-0", "--what-if", "drain")[1], "it reads no configuration"

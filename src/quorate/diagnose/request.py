@@ -141,6 +141,9 @@ def diagnose_evidence(
     if not request.healthy:
         named = {(t.kind, t.name) for t in targets}
         diagnoses = [d for d in diagnoses if not _is_needless(d) or (d.kind, d.name) in named]
+    # Healthy nodes say nothing about workloads.
+    if not targets and evidence.why_unread("pods") and all(map(_is_needless, diagnoses)):
+        raise _nothing(evidence, request.namespace)
     diagnoses = by_importance(diagnoses)
     is_node = len(targets) == 1 and targets[0].kind == "Node"
     node = summarize_node(evidence, targets[0].name, len(diagnoses)) if is_node else None

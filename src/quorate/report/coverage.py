@@ -188,8 +188,13 @@ def not_judged_counts(not_judged: Sequence[NotJudged]) -> list[str]:
     return [f"{NOT_JUDGED}: {kinds}"] * bool(kinds) + [f"{accepted} accepted as {NOT_JUDGED}"] * bool(accepted)
 
 
-def not_judged_sections(not_judged: Sequence[NotJudged], verbose: bool = False) -> list[Block]:
-    """Return all names, by reason, known stateful ones first; what to paste to accept them; those that are accepted."""
+def not_judged_sections(
+    not_judged: Sequence[NotJudged], verbose: bool = False, *, can_accept: bool = True
+) -> list[Block]:
+    """Return all names, by reason, known stateful ones first; what to paste to accept them; those that are accepted.
+
+    `can_accept`: whether the command reads the configuration.
+    """
     groups: dict[object, list[NotJudged]] = {}
     accepted: dict[str, list[str]] = {}
     not_judged = sorted(not_judged, key=lambda entry: list(WHAT).index(entry.stateful))
@@ -204,7 +209,7 @@ def not_judged_sections(not_judged: Sequence[NotJudged], verbose: bool = False) 
     reasons = (_item(group, verbose) for group in groups.values())
     briefly = (Item(f"{', '.join(dict.fromkeys(names))}: {why}") for why, names in accepted.items())
     return [
-        *optional("Not judged", [*reasons, *_how_to_accept(blocking(not_judged), verbose)]),
+        *optional("Not judged", [*reasons, *_how_to_accept(blocking(not_judged) if can_accept else (), verbose)]),
         *optional("Accepted as not judged", briefly),
     ]
 

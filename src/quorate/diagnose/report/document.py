@@ -83,7 +83,7 @@ def incident_report(result: DiagnosisResult, view: View) -> Document:
         Paragraph(result.node.message if result.node else ""),
         *notes(evidence.remarks, ()),
         *optional("What to do", _what_to_do(result)),
-        *not_judged_sections(evidence.not_judged, verbose=True),
+        *not_judged_sections(evidence.not_judged, verbose=True, can_accept=False),
         *optional("Details", sections),
         Paragraph(f"As of {time_text(evidence.now)}.", "dim"),
     ]
@@ -372,7 +372,7 @@ def diagnosis_formats(result: DiagnosisResult, view: View | None = None, warning
                 *(Paragraph(remark, "warning") for remark in evidence.remarks[:assumed]),
                 *blocks,
                 *notes(evidence.remarks[assumed:], evidence.unread),
-                *not_judged_sections(evidence.not_judged, shown.verbose),
+                *not_judged_sections(evidence.not_judged, shown.verbose, can_accept=False),
             ],
         )
 

@@ -33,7 +33,7 @@ def _document(result: WhatIfResult, format: str, verbose: bool) -> Document:
         verdict = status(effect.verdict)
         head = (verdict, " ", Span(effect.ref.full_name, "strong"))
         blocks += (Gap(), Item(head, list(_details(effect, verbose))))
-    blocks += [*not_judged_sections(result.not_judged, verbose), Gap()]
+    blocks += [*not_judged_sections(result.not_judged, verbose, can_accept=False), Gap()]
     if hidden := len(result.effects) - len(shown):
         blocks.append(Paragraph(f"{hidden} more are degraded; -v lists all."))
     assuming = f"Unaffected workloads: {result.unaffected}. Simulated for {short_duration(result.simulated)}, assuming:"
