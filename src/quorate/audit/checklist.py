@@ -46,7 +46,7 @@ from quorate.model.evidence import Evidence
 from quorate.model.finding import NO_FIX, Finding
 from quorate.model.fix import ObjectRef
 from quorate.model.kubectl import commands_for
-from quorate.model.not_judged import NotJudged, blocking
+from quorate.model.not_judged import NotJudged, blocking, with_shown_names
 from quorate.model.pod_state import Stage
 from quorate.model.wording import plural, verb
 from quorate.report.coverage import not_judged_data, not_judged_sections
@@ -288,7 +288,7 @@ def events(diagnosed: DiagnosedWorkload) -> Iterator[ItemEntry]:
         yield unread(workload, "events", PODS) or done(text)
     for event in sorted(newest.values(), key=lambda event: -event.last)[:MAX_EVENTS]:
         age = human_duration(max(0, workload.scope.now - event.last))
-        yield done(f"{event.regarding}, {age} ago: {event.reason}: {event.message}")
+        yield done(f"{with_shown_names(event.regarding)}, {age} ago: {event.reason}: {event.message}")
 
 
 def attachments(diagnosed: DiagnosedWorkload) -> Iterator[ItemEntry]:

@@ -7,7 +7,7 @@ from quorate.change.machine import Stop, Wait
 from quorate.change.view import SetView
 from quorate.kube import Obj
 from quorate.kube.clock import HOUR, Instant
-from quorate.kube.objects import field_at, label_of, name_of, non_null, status_of
+from quorate.kube.objects import field_at, name_of, non_null, status_of
 from quorate.kube.stateful_sets import claim_name, ordinals, parse_pod_name, template_names
 from quorate.kube.volume_snapshots import CONTENTS, SNAPSHOTS, bound_content, is_ready, restores, source_claim
 from quorate.model.backups import BACKUPS, includes_claims, started_at, taken_at
@@ -95,9 +95,9 @@ class Backup:
 
     @property
     def label(self) -> str:
-        """Return e.g. "VolumeSnapshot/nightly"."""
+        """Return e.g. "volumesnapshot/nightly"."""
         objects = [self.velero] if self.velero is not None else self.volume_snapshots.values()
-        return ", ".join(label_of(o) for o in objects)
+        return ", ".join(ObjectRef.of(o).argument for o in objects)
 
 
 def read_newest_backup(writer: ClusterWriter, view: SetView) -> Backup | None:

@@ -39,6 +39,7 @@ from quorate.model.evidence_time import latest_time
 from quorate.model.external_owners import helm_release, owner_of_object
 from quorate.model.fix import Create, Delete, ObjectRef
 from quorate.model.kubectl import commands_for
+from quorate.model.not_judged import with_shown_names
 from quorate.report.output import progress
 from quorate.sources.cluster.reader import check_namespace
 from quorate.sources.cluster.writer import ClusterWriter, live_writer
@@ -103,17 +104,21 @@ def keeps_volume(claim: Claim) -> bool:
     return claim.volume is not None and reclaim_policy(claim.volume) == "Retain"
 
 
+def _users(claim: Claim) -> str:
+    return with_shown_names(", ".join(claim.users))
+
+
 def reasons_to_keep(claim: Claim, seen: Evidence, kubeconfig: KubeconfigOptions = NO_CLUSTER) -> Iterator[str]:
     """Yield why the PVC must not be deleted, each with what to do."""
     namespace, name = key_of(claim.obj)
     kind, _, owner_name = claim.owner.partition("/")
     unmark = quorate("claims", "unmark", name, n=namespace).for_cluster(kubeconfig)
     if claim.users:
-        yield f"{', '.join(claim.users)} uses PVC {name}"
+        yield f"{_users(claim)} uses PVC {name}"
     elif claim.idle == "stopped":
         (deletion,) = commands_for([Delete(ObjectRef(kind, namespace, owner_name))])
         yield (
-            f"{claim.owner} is stopped, and needs PVC {name} when it runs again: if it never will, delete it "
+            f"{with_shown_names(claim.owner)} is stopped, and needs PVC {name} when it runs again: if it never will, delete it "
             f"first ({deletion.for_cluster(kubeconfig)})"
         )
     if not claim.member and (owner := owner_of_object(claim.obj)) is not None:
@@ -277,7 +282,7 @@ class ClaimChange:
         names = ", ".join(name_of(c.obj) for c in self.claims)
         until = None if keep_for is None else self.seen.now + keep_for
         if until is not None and (used := [c for c in self.claims if c.users]):
-            return self.end("refused", *(f"{', '.join(c.users)} uses PVC {name_of(c.obj)}" for c in used))
+            return self.end("refused", *(f"{_users(c)} uses PVC {name_of(c.obj)}" for c in used))
         what = f"unmarked: {names}" if until is None else f"marked to be kept until {time_text(until)[:10]}: {names}"
         if self.dry_run:
             return self.printer.planned([f"would be {what}"])
@@ -358,6 +363,6 @@ class ClaimChange:
 
 def _notes_on_deletion(claim: Claim) -> Iterator[str]:
     if claim.member:
-        yield f"if {claim.owner} recreates {claim.member}, the pod starts with an empty volume"
+        yield f"if {with_shown_names(claim.owner)} recreates {claim.member}, the pod starts with an empty volume"
     if release := helm_release(claim.obj):
         yield f"if Helm release {release[0]} still has {name_of(claim.obj)}, its next upgrade recreates it empty"

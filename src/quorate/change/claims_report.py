@@ -13,6 +13,7 @@ from quorate.kube.times import human_duration, optional_time_text, parse_time
 from quorate.kube.volume_snapshots import SNAPSHOTS, status_of
 from quorate.model.claim_usage import WORKLOADS, Claim, released_volumes
 from quorate.model.evidence import Evidence
+from quorate.model.not_judged import with_shown_names
 from quorate.report.document import Block, Document, Gap, Paragraph, table
 from quorate.report.formats import Formats
 
@@ -136,7 +137,7 @@ def _sum(rows: list[Row]) -> str:
 
 
 def _claim_cells(row: Row, now: Instant) -> Row:
-    belonged, state = row["pod"] or row["owner"], row["ownerState"]
+    belonged, state = row["pod"] or with_shown_names(row["owner"]), row["ownerState"]
     reason = f" ({state})" if state else ""
     until = row["deleteAfter"] or ""
     return {

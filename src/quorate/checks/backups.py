@@ -162,7 +162,7 @@ class Backup:
 
     @property
     def label(self) -> str:
-        return _label(self.kind, self.obj)
+        return ObjectRef.of(self.obj).argument
 
 
 @dataclass(frozen=True, slots=True)
@@ -174,7 +174,7 @@ class BackupSchedule:
 
     @property
     def label(self) -> str:
-        return _label(self.kind, self.obj)
+        return ObjectRef.of(self.obj).argument
 
     @property
     def cron(self) -> str:
@@ -191,10 +191,6 @@ class BackupSchedule:
     @property
     def created(self) -> Instant | None:
         return created_at(self.obj)
-
-
-def _label(kind: BackupKind, obj: Obj) -> str:
-    return f"{'Velero ' if kind == 'Velero' else ''}{obj['kind']}/{name_of(obj)}"
 
 
 def schedules_of(workload: AuditedWorkload) -> Iterator[BackupSchedule]:

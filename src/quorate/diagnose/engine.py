@@ -1,7 +1,8 @@
 """Run a diagnosis: symptoms, causes, ranking, blast radius, verdict, playbook."""
 
 from collections.abc import Sequence
-from dataclasses import replace
+from dataclasses import fields, is_dataclass, replace
+from typing import Any, TypeVar, cast
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.detection import findings_of
@@ -25,9 +26,12 @@ from quorate.kube.names import LEASES
 from quorate.kube.objects import field_at, name_of
 from quorate.model.events import instant
 from quorate.model.evidence import Evidence
-from quorate.model.not_judged import shown_name
+from quorate.model.fix import Fix
+from quorate.model.not_judged import shown_name, with_shown_names
 from quorate.model.pod_state import FEW_RESTARTS, SETTLED
 from quorate.model.unknown_fields import is_from_text, is_unnamed, without_unknown_names
+
+T = TypeVar("T")
 
 
 def diagnose(evidence: Evidence, obj: Obj, book: Playbook | None = None, books: Sequence[Playbook] = ()) -> Diagnosis:
@@ -51,7 +55,7 @@ def diagnose_case(case: Case, book: Playbook | None = None, books: Sequence[Play
         book = book or choose_playbook(_playbook_symptoms(case, symptoms, findings), case.kind, books)
         playbook_run = run_playbook(book, case, onset, findings) if book is not None else None
         timeline = shorten(timeline_of(case), onset)
-    return Diagnosis(
+    diagnosis = Diagnosis(
         kind=case.kind,
         namespace=case.namespace if not is_unnamed(case.name) else "",
         name=case.name,
@@ -70,6 +74,30 @@ def diagnose_case(case: Case, book: Playbook | None = None, books: Sequence[Play
         remarks=case.evidence.remarks,
         next_steps=tuple(map(without_unknown_names, next_steps(case))) if _is_open(case, verdict) else (),
     )
+    return _with_shown_names(diagnosis, case.evidence)
+
+
+_KEYS = ("name", "objects", "waits_for", "caused_by", "suspect", "blast_radius", "next_steps")
+"""Fields that are not text for people."""
+
+
+def _with_shown_names(value: T, evidence: Evidence) -> T:
+    """Name objects as kubectl does in all text of a diagnosis. Causes use labels ("Pod/web-0"), which are also their keys."""
+    shown: Any = value
+    if isinstance(value, str):
+        shown = with_shown_names(value, evidence)
+    elif isinstance(value, tuple):
+        shown = tuple(_with_shown_names(item, evidence) for item in value)
+    elif isinstance(value, Fix):
+        shown = replace(
+            value, title=with_shown_names(value.title, evidence), risk=with_shown_names(value.risk, evidence)
+        )
+    elif is_dataclass(shown) and not isinstance(shown, type):
+        texts = {
+            f.name: _with_shown_names(getattr(shown, f.name), evidence) for f in fields(shown) if f.name not in _KEYS
+        }
+        shown = replace(shown, **texts)
+    return cast(T, shown)
 
 
 def _is_open(case: Case, verdict: Verdict) -> bool:

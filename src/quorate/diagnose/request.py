@@ -133,7 +133,7 @@ def diagnose_evidence(
     if request.selects is not None and not cases:
         raise TargetError(f"{evidence.source}: no object matches the selector")
     for number, (case, book) in enumerate(cases, 1):
-        on_progress(f"diagnosing {number} of {len(cases)}: {case.label}")
+        on_progress(f"diagnosing {number} of {len(cases)}: {case.ref.argument}")
         diagnoses.append(diagnose_case(case, book, request.books))
     if request.targets and all(d.verdict == "healthy" for d in diagnoses):
         diagnoses += _beside([case for case, _ in cases], request)

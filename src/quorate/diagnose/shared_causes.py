@@ -15,6 +15,7 @@ from quorate.model.command import Command
 from quorate.model.evidence import Evidence
 from quorate.model.fix import changes_template
 from quorate.model.kubectl import shell_lines
+from quorate.model.not_judged import with_shown_names
 from quorate.model.unknown_fields import is_unnamed
 
 SHARED_KINDS = ("Node", "Lease")
@@ -205,7 +206,12 @@ def _objects_at_fault(diagnosis: Diagnosis) -> set[str]:
 
 def _shared(evidence: Evidence, objects: set[str], diagnoses: list[Diagnosis]) -> SharedCause:
     findings = [d.first for d in diagnoses if d.first is not None]
-    items = {i.message: i for f in findings for i in f.evidence_for if any(i.where.startswith(o) for o in objects)}
+    items = {
+        i.message: i
+        for f in findings
+        for i in f.evidence_for
+        if any(i.where.startswith(with_shown_names(o, evidence)) for o in objects)
+    }
     commands = dict.fromkeys(c for f in findings for c in f.advice.steps)
     common = replace(
         findings[0],

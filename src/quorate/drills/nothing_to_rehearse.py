@@ -7,7 +7,7 @@ from typing import Any
 from quorate.drills.errors import RehearsalError
 from quorate.kube import Obj
 from quorate.kube.objects import field_at, spec_of
-from quorate.model.command import Command, Syntax, command, kubectl, quorate
+from quorate.model.command import NO_CLUSTER, Command, Syntax, command, kubectl, naming_cluster, quorate
 from quorate.model.manifests import Manifest, file_of, name_of
 from quorate.model.workload import JUDGED_AS, title_of
 
@@ -45,7 +45,8 @@ def _simulate_manually(manifest: Manifest) -> str:
         text += f": its pods share PVC {claims[0]}, and none has a name or a volume of its own"
     start = quorate("sim", "up", d=True) & Command((Syntax("export KUBECONFIG=$PWD/quorate.kubeconfig"),))
     commands = start & _apply(manifest) & quorate("sim", "fault", "inject", "node-down", "node-0")
-    return f"{text}. To simulate a node failure: {commands}"
+    with naming_cluster(NO_CLUSTER):  # they are for the simulated cluster, never for the one that was read
+        return f"{text}. To simulate a node failure: {commands}"
 
 
 def _replicas(obj: Obj) -> Any:

@@ -238,7 +238,7 @@ def updated_pod_condition(pod: Obj, type: str, status: str, reason: str, message
 
 
 def label_of(obj: Obj) -> str:
-    """Return its name for messages: "StatefulSet/db"."""
+    """Return its key: "StatefulSet/db"."""
     return f"{obj['kind']}/{name_of(obj)}"
 
 

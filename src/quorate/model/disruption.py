@@ -72,14 +72,14 @@ def _decisions(evidence: Evidence, disruption: Disruption, groups: Iterable[Sequ
         if is_scaled and policy == "Delete" and obj["spec"].get("volumeClaimTemplates"):
             yield Decision(
                 False,
-                f"{ref.label} deletes the PVCs of pods removed by a scale-down "
+                f"{ref.argument} deletes the PVCs of pods removed by a scale-down "
                 "(persistentVolumeClaimRetentionPolicy.whenScaled is Delete): their data would be lost",
             )
         if _replicas(obj) > 1 and not evidence.was_read("pods", ref.namespace):
             # Under Parallel a rolling update does not wait for members that are down.
             ready = value_at(obj, ("status", "readyReplicas")) or 0
             waits = obj["spec"].get("podManagementPolicy") != "Parallel" or ready >= _replicas(obj)
-            reason = f"the pods of {ref.label} were not read: its quorum is not known"
+            reason = f"the pods of {ref.argument} were not read: its quorum is not known"
             yield Decision(disruption.is_rolling and waits, reason)
             return
     # Controllers ignore PDBs.

@@ -6,11 +6,12 @@ import orjson
 
 from quorate.kube import Obj
 from quorate.kube.clock import Instant
-from quorate.kube.objects import WORKLOADS, annotations_of, controller_of, name_of
+from quorate.kube.objects import WORKLOADS, annotations_of, controller_of
 from quorate.model.command import Command, kubectl
 from quorate.model.events import instant
 from quorate.model.evidence import Evidence
 from quorate.model.fix import ObjectRef
+from quorate.model.not_judged import shown_name
 
 # Read managedFields: which client wrote which fields, and when.
 
@@ -157,7 +158,7 @@ def owner_of_object(obj: Obj, evidence: Evidence | None = None) -> Owner | None:
     With `evidence` it is the first of a chain of custom resources.
     """
     ref, writes = controller_of(obj), spec_writes(obj)
-    label = f"{obj['kind']}/{name_of(obj)}"
+    label = shown_name(ObjectRef.of(obj))
     if ref is not None and ref.get("kind") == "Node":
         return Owner(f"the kubelet of {ref.get('name')} (a static pod)", "", f"{label} metadata.ownerReferences", False)
     if ref is not None and ref.get("kind") not in (*WORKLOADS, "CronJob"):
@@ -165,7 +166,7 @@ def owner_of_object(obj: Obj, evidence: Evidence | None = None) -> Owner | None:
         ref = _first(ref, obj, evidence)
         meta = {"name": ref.get("name"), "namespace": obj["metadata"].get("namespace")}
         source = ObjectRef.of({**ref, "metadata": meta})
-        return Owner(f"{source.label} (an operator)", manager, f"{label} metadata.ownerReferences", False, source)
+        return Owner(f"{shown_name(source)} (an operator)", manager, f"{label} metadata.ownerReferences", False, source)
     for write in writes:
         if write.manager in GITOPS:
             return Owner(GITOPS[write.manager], write.manager, f"{label} metadata.managedFields", True)

@@ -56,7 +56,7 @@ class ObjectRef:
 
     @property
     def label(self) -> str:
-        """For sentences: "StatefulSet/db"."""
+        """A key: "StatefulSet/db". Users read `argument`."""
         return f"{self.kind}/{self.name}"
 
     @property

@@ -1,12 +1,18 @@
 """What a command has judged, and what it has not. Every report names the latter, which never counts as a pass."""
 
+import re
 from collections.abc import Callable, Hashable, Iterable, Sequence
 from dataclasses import dataclass, replace
 from fnmatch import fnmatchcase
-from typing import Any, Literal, TypeVar
+from typing import TYPE_CHECKING, Any, Literal, TypeVar
 
+from quorate.kube.api_resources import by_resource
+from quorate.kube.regexes import lazy_regex
 from quorate.model.fix import Fix, ObjectRef
 from quorate.model.unknown_fields import UNKNOWN_GROUP, is_unnamed, readable
+
+if TYPE_CHECKING:
+    from quorate.model.evidence import Evidence
 
 CONFIGURATION, ACCEPT = ".quorate.yaml", "accept-not-judged"
 """The file, and its key under which users accept what is not judged."""
@@ -43,6 +49,24 @@ def shown_name(ref: ObjectRef) -> str:
     return ref.argument.replace(f".{UNKNOWN_GROUP}/", "/")
 
 
+_LABEL = lazy_regex(r"(?<![\w./=\"'-])([A-Z][A-Za-z0-9]+)/([a-z0-9](?:[\w.:-]*\w)?)(?![\w/-])")
+"""Not within a path or a URL, nor at the start of a quotation."""
+
+
+def with_shown_names(text: str, evidence: "Evidence | None" = None) -> str:
+    """Return a text with "pod/web-0" for each label "Pod/web-0". Custom resources are looked up in the evidence."""
+
+    def shown(found: re.Match[str]) -> str:
+        ref = ObjectRef(found[1], "", found[2])
+        if ref.resource or evidence is None:
+            return shown_name(ref) if ref.resource else found[0]
+        custom = (resource for resource in evidence.objects.resources() if by_resource(resource) is None)
+        known = (ObjectRef.of(obj) for resource in custom for obj in evidence.objects.list(resource))
+        return next((shown_name(other) for other in known if other.label == ref.label), found[0])
+
+    return _LABEL.sub(shown, text) if "/" in text else text
+
+
 @dataclass(frozen=True, slots=True)
 class NotJudged:
     """A workload, an application or a file.
@@ -76,6 +100,16 @@ class NotJudged:
         kind, *rest = self.name.split("/")
         is_object = kind[:1].isupper() and len(rest) in (1, 2) and not self.place.startswith(self.name)
         return ObjectRef(kind, "".join(rest[:-1]), rest[-1]) if is_object else ObjectRef("", "", self.name)
+
+    @property
+    def title(self) -> str:
+        """Its name in a report: "statefulset/db in prod", or a path."""
+        return self.ref.full_name if self.ref.kind else self.name
+
+    @property
+    def spelling(self) -> str:
+        """Its name as users write it in the configuration: "statefulset/prod/db", or a path."""
+        return self.ref.kind.lower() + self.name.removeprefix(self.ref.kind)
 
 
 def unexpected(error: Exception) -> str:
@@ -112,9 +146,8 @@ def with_acceptances(not_judged: Iterable[NotJudged], acceptances: Sequence[Acce
 
     def reason(entry: NotJudged) -> str:
         here = (a for a in acceptances if matches_any("".join(entry.environments), a.environments))
-        return next(
-            (a.reason for a in here if any(matches_any(name, a.names) for name in (entry.name, entry.ref.name))), ""
-        )
+        names = entry.name, entry.spelling, entry.ref.name
+        return next((a.reason for a in here if any(matches_any(name, a.names) for name in names)), "")
 
     return merge_environments(replace(entry, accepted=reason(entry)) for entry in split_environments(not_judged))
 

@@ -12,7 +12,7 @@ from quorate.drills.preparation import PreparedManifests, prepare
 from quorate.drills.trial import NO_RECORDING, Recording
 from quorate.errors import UsageError
 from quorate.inputs.given import Input, Progress, only_environment
-from quorate.model.command import Command
+from quorate.model.command import naming_cluster
 from quorate.model.evidence import Evidence
 from quorate.model.manifests import Manifest, latest
 from quorate.model.retired_versions import read_as_successors
@@ -130,12 +130,11 @@ def _rehearse(
         prove=options.fixes,
         recording=options.recording,
     )
-    result = Rehearser(run, options.judgement, options.cluster, on_progress)(environments, given)
+    with naming_cluster(given.named_cluster):
+        result = Rehearser(run, options.judgement, options.cluster, on_progress)(environments, given)
     documents = known.manifests if given.has_manifests else ()
-    warnings = [*known.warnings, *result.warnings]
-    if (given.context or given.kubeconfig) and result.findings:
-        warnings.append(f"the kubectl commands in this report need {Command(given.kubeconfig_options.words())}")
-    return replace(result, warnings=tuple(warnings), drills=drills, documents=documents)
+    warnings = (*known.warnings, *result.warnings)
+    return replace(result, warnings=warnings, drills=drills, documents=documents, kubeconfig=given.named_cluster)
 
 
 def _step(on_progress: Progress, step: str, text: str) -> None:

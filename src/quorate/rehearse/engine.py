@@ -13,6 +13,7 @@ from quorate.drills.timeline import Timeline
 from quorate.drills.trial import NO_RECORDING, DrillResult, Mapper, Recording, Trial, drill_tasks
 from quorate.drills.verdict import Outcome, severity
 from quorate.model.application import Application
+from quorate.model.command import NO_CLUSTER, KubeconfigOptions
 from quorate.model.finding import NO_FIX, Finding, Simulated, by_severity
 from quorate.model.fix import ObjectRef
 from quorate.model.manifests import Manifest
@@ -123,6 +124,7 @@ class Rehearsal:
 
     drills      those that were selected
     documents   the manifests as they were given; none for a cluster or a dump
+    kubeconfig  what the commands in its report need to reach the cluster
     """
 
     source: str
@@ -131,6 +133,7 @@ class Rehearsal:
     warnings: tuple[str, ...] = ()
     drills: tuple[Drill, ...] = ()
     documents: tuple[Manifest, ...] = ()
+    kubeconfig: KubeconfigOptions = NO_CLUSTER
 
     def accepting(self, acceptances: Sequence[Acceptance]) -> "Rehearsal":
         """Return it with these entries of the configuration applied to what was not judged."""

@@ -15,6 +15,7 @@ from quorate.drills.nothing_to_rehearse import NothingToRehearseError, nothing_t
 from quorate.inputs.given import Input
 from quorate.kube import Obj
 from quorate.model.application import FAILOVER, START
+from quorate.model.command import kubectl
 from quorate.model.discovery import judged_workload, not_judged_in, not_judged_workload
 from quorate.model.evidence import Evidence
 from quorate.model.finding import Finding
@@ -149,10 +150,8 @@ def _unread(given: Evidence) -> Iterator[str]:
     """Yield warnings about what the drills need of a cluster or a dump. Raises RehearsalError if StatefulSets are unreadable."""
     for unread in given.unread:
         if unread.resource == SETS and given.kind == "cluster":
-            where = f"-n {unread.namespace}" if unread.namespace else "-A"
-            raise RehearsalError(
-                f"{given.source}: cannot list {unread.text()} (kubectl auth can-i list {SETS} {where})"
-            )
+            check = kubectl("auth", "can-i", "list", SETS, n=unread.namespace, A=not unread.namespace)
+            raise RehearsalError(f"{given.source}: cannot list {unread.text()} ({check})")
         if unread.resource in (SETS, PODS, DEPLOYMENTS, CLAIMS, BUDGETS, SERVICES, "configmaps"):
             yield f"cannot list {unread.text()}; the drills assume that there are none"
     if given.kind == "dump" and not (given.was_read(BUDGETS) or given.list(BUDGETS) or given.why_unread(BUDGETS)):

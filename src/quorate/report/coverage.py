@@ -200,7 +200,7 @@ def not_judged_sections(
     not_judged = sorted(not_judged, key=lambda entry: list(WHAT).index(entry.stateful))
     for entry in not_judged:
         if entry.accepted:
-            accepted.setdefault(entry.accepted, []).append(entry.name)
+            accepted.setdefault(entry.accepted, []).append(entry.title)
         else:
             words = entry.reason.split()
             groups.setdefault((entry.stateful == "no", entry.next_step.title, *words[:1], *words[-2:]), []).append(
@@ -221,11 +221,11 @@ def _item(group: Sequence[NotJudged], verbose: bool) -> Item:
         heading = _counts(group) if difference else _heading(reason, group)
         for entry in group:
             own = f": {entry.reason}" if difference else ""
-            blocks.append(Paragraph((entry.name, Span(_where(entry), "dim"), own), hang=2))
+            blocks.append(Paragraph((entry.title, Span(_where(entry), "dim"), own), hang=2))
     else:
         heading, is_mixed = _heading(reason, group), group[0].stateful != group[-1].stateful
         for stateful, label in (("yes", "Stateful: "), ("maybe", "May be stateful: "), ("no", "")):
-            found = list(dict.fromkeys(entry.name for entry in group if entry.stateful == stateful))
+            found = list(dict.fromkeys(entry.title for entry in group if entry.stateful == stateful))
             is_long = stateful == "no" and len(found) > MAX_LISTED
             names = f"{some(found)} (-v lists all)" if is_long else ", ".join(found)
             blocks += [Paragraph((Span(label * is_mixed, "strong"), names), hang=2, limit=LOG_WIDTH)] if names else []
@@ -273,7 +273,7 @@ def _commands(entry: NotJudged) -> list[str]:
 
 
 def _how_to_accept(entries: Sequence[NotJudged], verbose: bool) -> Iterator[Block]:
-    names = list(dict.fromkeys(glob.escape(entry.name) for entry in entries))
+    names = list(dict.fromkeys(glob.escape(entry.spelling) for entry in entries))
     shown = names if verbose else names[:MAX_LISTED]
     if names:
         more = f" (-v prints all {len(names)} names; patterns such as * work, too)" if shown != names else ""
@@ -285,7 +285,7 @@ def _how_to_accept(entries: Sequence[NotJudged], verbose: bool) -> Iterator[Bloc
 def sentence(entry: NotJudged) -> str:
     """Return all that is known about it, on one line."""
     step = ": ".join(filter(None, (entry.next_step.title, "; ".join(_commands(entry)))))
-    return f"{entry.name}{_where(entry)} is {NOT_JUDGED}: {entry.reason}." + (f" Next: {step}" if step else "")
+    return f"{entry.title}{_where(entry)} is {NOT_JUDGED}: {entry.reason}." + (f" Next: {step}" if step else "")
 
 
 def coverage_data(judged: Sequence[Judged], not_judged: Sequence[NotJudged]) -> dict[str, Any]:
@@ -325,7 +325,7 @@ def not_judged_suites(not_judged: Sequence[NotJudged], may_fail: bool) -> list[j
     cases = [
         junit.Case(
             NOT_JUDGED,
-            entry.name + in_environments(entry.environments),
+            entry.title + in_environments(entry.environments),
             "error" if may_fail and entry.is_blocking else "skipped",
             f"accepted: {entry.accepted}" if entry.accepted else f"{NOT_JUDGED}: {entry.reason}",
             [sentence(entry)],

@@ -47,7 +47,7 @@ class Formats:
 
     def lacking(self, not_judged: "Sequence[NotJudged]") -> "Formats":
         """Return the result of an input that was read only in part. It cannot pass."""
-        gaps = [f"not read: {entry.name}: {entry.reason}" for entry in not_judged if entry.is_blocking]
+        gaps = [f"not read: {entry.title}: {entry.reason}" for entry in not_judged if entry.is_blocking]
         return replace(self, exit_code=self.exit_code or 2, warnings=[*gaps, *self.warnings]) if gaps else self
 
     def envelope(self) -> dict[str, Any]:

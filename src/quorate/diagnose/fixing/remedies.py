@@ -815,7 +815,7 @@ def _plan_remove_claim(context: RemedyContext) -> Plan:
             raise RemedyError(f"{resource} could not be read, so PVC {name} may be in use")
     owners = owners_of(claim)
     if owners:
-        raise RemedyError(f"PVC {name} is in use: {owners[0]['kind']}/{owners[0].get('name')} owns it")
+        raise RemedyError(f"PVC {name} is in use: {owners[0]['kind'].lower()}/{owners[0].get('name')} owns it")
     user = _user(case, name)
     if user:
         raise RemedyError(f"PVC {name} is in use: {user}")

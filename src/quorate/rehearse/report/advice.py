@@ -6,6 +6,7 @@ from quorate.drills.unavailability import AWAITS_NODE
 from quorate.drills.verdict import MAX_UNPLANNED_OUTAGE, Outcome
 from quorate.kube import Obj
 from quorate.model.application import Application
+from quorate.model.command import kubectl
 from quorate.model.wording import join_words
 from quorate.rehearse.engine import Report
 from quorate.rehearse.fix_evaluation import EvaluatedFix, VerdictChange
@@ -15,7 +16,7 @@ from quorate.software.recognition import number_of
 
 MAX_NAMED = 4
 """So many drills are named one by one."""
-TAINT = "kubectl taint nodes NODE node.kubernetes.io/out-of-service=nodeshutdown:NoExecute"
+TAINT = kubectl("taint", "nodes", "NODE", "node.kubernetes.io/out-of-service=nodeshutdown:NoExecute")
 
 
 def what_to_do(report: Report) -> str:

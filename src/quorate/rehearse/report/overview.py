@@ -7,6 +7,7 @@ from pathlib import Path
 from typing import Any
 
 from quorate.drills.verdict import WORST_FIRST
+from quorate.model.command import naming_cluster
 from quorate.model.not_judged import blocking
 from quorate.model.wording import plural, some
 from quorate.rehearse.engine import Part, Rehearsal
@@ -47,13 +48,14 @@ MAX_DETAILS = 3
 
 def rehearsal_formats(rehearsal: Rehearsal, failing: Collection[str] = ("fail",), verbose: bool = False) -> Formats:
     """`failing`: the verdicts for which the exit code is 1."""
+    naming = naming_cluster(rehearsal.kubeconfig)
     return Formats(
         kind="RehearsalReport",
         exit_code=rehearsal.exit_code(failing),
-        data=partial(_data, rehearsal),
-        document=partial(_document, rehearsal, verbose),
-        suites=partial(_suites, rehearsal, failing),
-        run=partial(_run, rehearsal, failing),
+        data=naming(partial(_data, rehearsal)),
+        document=naming(partial(_document, rehearsal, verbose)),
+        suites=naming(partial(_suites, rehearsal, failing)),
+        run=naming(partial(_run, rehearsal, failing)),
         warnings=rehearsal.warnings,
     )
 

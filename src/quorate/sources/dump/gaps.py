@@ -19,6 +19,7 @@ from quorate.kube.objects import (
 )
 from quorate.kube.pod import is_finished, is_ready
 from quorate.model.evidence import UnreadResource
+from quorate.model.not_judged import with_shown_names
 from quorate.model.unknown_fields import AT_LEAST
 
 # Infer missing workloads from their pods: `kubectl cluster-info dump` has no StatefulSets.
@@ -69,7 +70,7 @@ def add_inferred_workloads(objects: Indexer, read: Iterable[str], listed: Contai
     inferred = infer_workloads(objects, read, listed)
     for workload in inferred:
         objects.apply(WORKLOADS[workload["kind"]], None, workload, 0)
-    labels = (label_of(workload) for workload in inferred)
+    labels = (with_shown_names(label_of(workload)) for workload in inferred)
     return [f"{label} itself is not in the dump: its spec is inferred from its pods" for label in labels]
 
 
@@ -152,6 +153,6 @@ def partial_pod_lists(objects: Indexer) -> Iterator[UnreadResource]:
             total = status.get("replicas") or status.get("currentNumberScheduled") or 0
             found = len(objects.indexed("pods", "owner", uid_of(obj)))
             if isinstance(total, int) and found < total:
-                name = f"{kind}/{name_of(obj)}"
+                name = with_shown_names(f"{kind}/{name_of(obj)}")
                 message = f"{found} of the {total} pods of {name} are in the dump"
                 yield UnreadResource("pods", namespace_of(obj), message)

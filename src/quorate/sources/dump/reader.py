@@ -145,7 +145,7 @@ class Dump:
         for obj in self.objects:
             paths: list[str] = []
             repaired.append(well_formed(obj, paths.append))
-            wrong += [f"{obj['kind']}/{obj['metadata'].get('name')} {path}" for path in paths]
+            wrong += [f"{obj['kind'].lower()}/{obj['metadata'].get('name')} {path}" for path in paths]
         self.objects = [obj for obj in repaired if obj.get("metadata")]
         if wrong:
             self.remarks.append(f"left out, because no API server returns such values: {some(wrong)}")

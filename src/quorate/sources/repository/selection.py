@@ -52,7 +52,10 @@ class Selection:
         return path.relative_to(root).as_posix() if path.is_relative_to(root) else path.as_posix()
 
     def matches(self, *names: str) -> bool:
-        """Whether a pattern matches one of the names."""
+        """Whether a pattern matches one of the names. A kind may be in lower case, as in reports."""
+        names += tuple(
+            kind.lower() + slash + rest for kind, slash, rest in (name.partition("/") for name in names) if rest
+        )
         found = [p for p, glob in self._globs.items() if any(fnmatchcase(f"/{name}/", glob) for name in names)]
         for pattern in found:
             self.unmatched.pop(pattern, None)
