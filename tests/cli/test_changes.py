@@ -110,6 +110,21 @@ def test_what_cannot_be_done_is_said(run: Run, words: list[str], answer: str) ->
     assert answer in " ".join((out + err).split())
 
 
+def test_the_hint_for_a_pod_that_does_not_exist_can_be_run(cluster: Cluster, run: Run) -> None:
+    cluster.kubectl("create", "quota", "none", "-n", NAMESPACE, "--hard=pods=0")
+    cluster.kubectl("delete", "pod/db-2", "-n", NAMESPACE, "--wait=false")
+    cluster.advance("2m")
+    code, out, _ = run("rollout", "sts/db", "--image", "db:2", "--dry-run")
+    cluster.kubectl("delete", "quota", "none", "-n", NAMESPACE)
+    cluster.wait_for("statefulset/db", "rollout", within="30m", namespace=NAMESPACE)
+    assert code == 1 and "db-2 does not exist: quorate diagnose statefulset/db -n shop" in out
+
+
+def test_the_commands_within_the_notes_of_an_audit_name_the_cluster(cluster: Cluster, run: Run) -> None:
+    _, out, _ = run("audit", "--check", "readiness-probe-missing")
+    assert f"--template=FILE --kubeconfig {cluster.kubeconfig}`" in out
+
+
 def test_the_status_names_the_bad_member_and_the_ways_on_and_back(cluster: Cluster, run: Run) -> None:
     cluster.kubectl("delete", "resourcequota", "disks", "-n", NAMESPACE, "--ignore-not-found")
     code, out, _ = run("rollout", "sts/db", "--image", "db:2", "--canary", "--yes")

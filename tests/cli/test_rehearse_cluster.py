@@ -1,6 +1,7 @@
 """quorate rehearse against a live cluster and a dump."""
 
 import copy
+import re
 from collections.abc import Callable, Iterator
 from pathlib import Path
 
@@ -71,7 +72,7 @@ def test_what_an_account_may_not_read(run: Run, live: Cluster) -> None:
     code, _, err = rehearse("most")
     assert code == 0 and "cannot list poddisruptionbudgets.policy in db: forbidden; the drills assume" in err
     code, _, err = rehearse("least")
-    assert code == 2 and "kubectl auth can-i list statefulsets.apps -n db" in err
+    assert code == 2 and re.search("kubectl --kubeconfig .* auth can-i list statefulsets.apps -n db", err)
 
 
 @pytest.mark.parametrize("words", ["-A", "sts/etcd -n db", "-A -l app.kubernetes.io/name=etcd"])
@@ -84,6 +85,20 @@ def test_commands_name_the_cluster_that_was_read(run: Run, live: Cluster) -> Non
     kubeconfig = live.env["KUBECONFIG"]
     code, out, _ = run("node/node-0", "--what-if", "drain", "--kubeconfig", kubeconfig)
     assert code == 0 and "uncordon node-0" in out and f"--kubeconfig {kubeconfig}" in out
+
+
+@pytest.mark.parametrize("output", ["text", "json"])
+def test_the_commands_of_fixes_name_the_cluster_that_was_read(run: Run, output: str) -> None:
+    documents = list(yaml.safe_load_all(ETCD.read_text()))
+    del documents[2]["spec"]["volumeClaimTemplates"]
+    pod = documents[2]["spec"]["template"]["spec"]
+    pod["volumes"] = [{"name": "data", "emptyDir": {}}]
+    with Cluster(nodes=3) as cluster:
+        cluster.apply(yaml.safe_dump_all(documents))
+        kubeconfig = cluster.env["KUBECONFIG"]
+        _, out, err = run("-A", "--drill", "restart-all", "--kubeconfig", kubeconfig, "-o", output)
+    assert "kubectl" not in err
+    assert out.count("kubectl ") == out.count(f"kubectl --kubeconfig {kubeconfig} ") > 0
 
 
 def test_a_dump(run: Run) -> None:

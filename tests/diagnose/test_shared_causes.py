@@ -1,6 +1,7 @@
 """A lost node is one finding, which lists all affected workloads, the worst first."""
 
 import json
+import re
 from pathlib import Path
 from typing import Any
 
@@ -161,3 +162,9 @@ def test_alike_troubles_of_their_own_are_not_shared() -> None:
     result = diagnose(world)
     assert [d.first.cause for d in result.diagnoses if d.first] == ["crash-out-of-memory"] * 2
     assert result.shared == ()
+
+
+def test_all_text_names_objects_as_kubectl_does(world: World) -> None:
+    text = diagnosis_formats(diagnose(world)).render("markdown")
+    assert "node/node-0" in text and "pod/votes-0" in text
+    assert not re.findall(r"\b(?:Node|Pod|StatefulSet|ControllerRevision)/\S+", text)

@@ -17,6 +17,7 @@ from quorate.checks.manifests import ACCEPTED
 from quorate.checks.registry import chosen_checks, load
 from quorate.errors import QuorateError, UsageError
 from quorate.inputs.given import Input
+from quorate.model.command import naming_cluster
 from quorate.model.evidence import Evidence
 from quorate.model.finding import Finding, Severity
 from quorate.model.fix import Fix
@@ -54,7 +55,8 @@ def audit_input(
 
     def audit_all(environments: Sequence[Evidence]) -> list[AuditResult]:
         own = limited(given, environments)
-        results = zip(own, audit_each(own, chosen, configuration, None, on_progress, known), strict=True)
+        with naming_cluster(given.named_cluster):  # for commands within the sentences of a fix, which are not cached
+            results = zip(own, audit_each(own, chosen, configuration, None, on_progress, known), strict=True)
         return [replace(r, not_judged=relevant(given, evidence, r.not_judged)) for evidence, r in results]
 
     with OutputFile(write_baseline, "baseline") as baseline_file:

@@ -736,10 +736,9 @@ def _read_incident(given: Input, on_progress: Callable[[str], None]) -> Evidence
         return given.snapshot
     request = DiagnosisRequest(namespace=given.scope, everywhere=given.everywhere)
     evidence = diagnose_cluster(given.cluster, request, on_progress).evidence
-    again = quorate("diagnose", n=given.scope, A=given.everywhere, requests=True)
-    return replace(
-        evidence, remarks=tuple(remark.replace("add --requests", f"run {again}") for remark in evidence.remarks)
-    )
+    again = quorate("diagnose", n=given.scope, A=given.everywhere).for_cluster(given.named_cluster)
+    remarks = (remark.replace("add --requests", f"run {again} --requests") for remark in evidence.remarks)
+    return replace(evidence, remarks=tuple(remarks))
 
 
 # A checklist as a document and as data.

@@ -63,7 +63,8 @@ def _members(view: SetView, obj: Obj) -> Iterator[str]:
         name = pod_name(view.name, ordinal)
         if pod is None or is_terminating(pod) or not is_ready(pod):
             state = "does not exist" if pod is None else "is being deleted" if is_terminating(pod) else "is not ready"
-            yield f"{name} {state}: {quorate('diagnose', 'pod/' + name, n=view.namespace)}"
+            target = view.ref.argument if pod is None else f"pod/{name}"
+            yield f"{name} {state}: {quorate('diagnose', target, n=view.namespace)}"
 
 
 def choose_sizes(view: SetView, obj: Obj, wanted: list[str]) -> dict[str, str]:

@@ -86,8 +86,10 @@ class SetView:
         return budgets_selecting(self.budgets, pod["metadata"].get("labels"))
 
     def diagnose_hint(self, ordinal: int | None = None) -> str:
-        """Return the hint to diagnose the StatefulSet, or one of its pods."""
-        target = self.ref.argument if ordinal is None else f"pod/{pod_name(self.name, ordinal)}"
+        """Return the hint to diagnose the StatefulSet, or one of its pods if that exists."""
+        target = (
+            f"pod/{pod_name(self.name, ordinal)}" if ordinal is not None and ordinal in self.pods else self.ref.argument
+        )
         return f"run: {quorate('diagnose', target, n=self.namespace)}"
 
     def rollout_command(self, action: str) -> Command:

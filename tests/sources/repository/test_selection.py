@@ -27,6 +27,7 @@ def files(repository: Path) -> None:
         ("prod", {"prod": {"db": 3, "mq": 1}}),
         ("db", BOTH),
         ("StatefulSet/d?", BOTH),
+        ("statefulset/db", BOTH),
         ("./prod/queues/", {"prod": {"mq": 1}}),
         ("prod/*.yaml", {"prod": {"db": 3, "mq": 1}}),
         ("dev/db.yaml", {"dev": {"db": 1}}),
