@@ -178,9 +178,9 @@ def test_the_set_of_a_claim_that_no_template_names(name: str, labels: dict[str, 
 @pytest.mark.parametrize(
     ("name", "reason"),
     [
-        ("data-db-1", "Pod/db-1 uses PVC data-db-1"),
-        ("nightly", "CronJob/nightly uses PVC nightly"),
-        ("yearly", "CronJob/yearly is stopped, and needs PVC yearly when it runs again"),
+        ("data-db-1", "pod/db-1 uses PVC data-db-1"),
+        ("nightly", "cronjob/nightly uses PVC nightly"),
+        ("yearly", "cronjob/yearly is stopped, and needs PVC yearly when it runs again"),
         ("data-db-2", "PVC data-db-2 is marked to be kept until"),
     ],
 )

@@ -409,7 +409,7 @@ def test_a_newer_backup_of_velero_is_restored_and_survives(backed_up: bytes, fil
     old = everything(world)
     backup = read_newest_backup(velero, view(world))
     assert backup is not None
-    assert backup.label == "Backup/daily"
+    assert backup.label == "backup.velero.io/daily"
     result = perform(restore.plan_drill(velero, view(world), backup), backup, velero, lambda _: None)
     assert isinstance(result, Result)
     assert result.verdict == ("failed" if files else "starts"), result.summary

@@ -193,7 +193,7 @@ def test_what_a_folder_holds_beside_manifests_is_named(audit: Audit) -> None:
     write("k8s/budget.YAML", budget())
     write("k8s/t.yaml", "apiVersion: template.openshift.io/v1\nkind: Template\nmetadata: {name: t}\nobjects: []")
     code, out, _ = audit("k8s")
-    assert code == 1 and "k8s/budget.YAML" in out and "Template/t at k8s/t.yaml:1" in out
+    assert code == 1 and "k8s/budget.YAML" in out and "template/t at k8s/t.yaml:1" in out
 
 
 def test_ignore_rules_and_baselines_tell_environments_apart(audit: Audit) -> None:
@@ -218,4 +218,4 @@ def test_other_reports_name_what_was_not_judged(command: list[str], capsys: pyte
     write("m.yaml", {"apiVersion": "x.io/v1", "kind": "MongoDB", "metadata": {"name": "m"}, "spec": {"replicas": 3}})
     with pytest.raises(SystemExit) as end:
         main(["audit", *command, "m.yaml"])
-    assert end.value.code == 2 and "MongoDB/m at m.yaml:1" in capsys.readouterr().out
+    assert end.value.code == 2 and "mongodb/m at m.yaml:1" in capsys.readouterr().out

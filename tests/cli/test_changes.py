@@ -245,10 +245,10 @@ def test_claims_are_listed_for_people_and_programs(cluster: Cluster, run: Run) -
 @pytest.mark.parametrize(
     ("words", "code", "answer"),
     [
-        (["delete", "data-db-0", "--yes"], 1, "Pod/db-0 uses PVC data-db-0"),
+        (["delete", "data-db-0", "--yes"], 1, "pod/db-0 uses PVC data-db-0"),
         (["delete", "data-db-0"], 2, "there is no terminal: use --yes"),
-        (["mark", "data-db-0"], 1, "Pod/db-0 uses PVC data-db-0"),
-        (["delete", "data-db-0", "--dry-run"], 1, "Pod/db-0 uses PVC data-db-0"),
+        (["mark", "data-db-0"], 1, "pod/db-0 uses PVC data-db-0"),
+        (["delete", "data-db-0", "--dry-run"], 1, "pod/db-0 uses PVC data-db-0"),
         (["backup", "pvc/data-db-0", "--dry-run"], 0, "would create volumesnapshot/data-db-0-"),
         (["mark"], 2, "name the PVCs"),
         (["data-db-7"], 2, "no PVC data-db-7 in namespace shop"),

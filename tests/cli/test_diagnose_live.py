@@ -242,7 +242,7 @@ def test_the_binding_that_was_meant_to_allow_it_is_read(cluster_factory: Callabl
     code, out, _ = run(cluster.kubeconfig, "pod/keeper")
     assert (
         code == 1
-        and "RoleBinding/keeper gives Role/keeper, which allows it, to service account keeper of namespace defualt"
+        and "rolebinding/keeper gives role/keeper, which allows it, to service account keeper of namespace defualt"
         in out
     ), out
 

@@ -66,7 +66,7 @@ def test_values_of_wrong_types_are_left_out(tmp_path: Path, wrong: Any) -> None:
     node = {"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n"}, "status": wrong}
     found = diagnosed(tmp_path / "dump.json", [*objects("x"), node])
     assert [d.verdict for d in found.diagnoses if d.label == "Pod/web"] == ["problem"]
-    assert any(r.startswith("left out, because") and "Node/n status" in r for r in found.evidence.remarks)
+    assert any(r.startswith("left out, because") and "node/n status" in r for r in found.evidence.remarks)
 
 
 def test_selectors_find_the_same_by_index() -> None:

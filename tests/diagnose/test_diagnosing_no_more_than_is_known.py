@@ -82,7 +82,7 @@ def test_a_pod_names_the_certificate_instead_of_its_secret(tmp_path: Path) -> No
     (pod,) = cluster.members("db", runs(envFrom=[{"secretRef": {"name": "front"}}]))
     cluster.fail(pod, waits("CreateContainerConfigError", 'secret "front" not found'))
     found = cluster.first(tmp_path, "sts/db")
-    assert found is not None and found.sentence.endswith("Certificate/front writes Secret issued")
+    assert found is not None and found.sentence.endswith("certificate.cert-manager.io/front writes Secret issued")
 
 
 def _staged(name: str) -> tuple[ScenarioCluster, str]:

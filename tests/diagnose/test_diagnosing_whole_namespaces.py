@@ -174,7 +174,7 @@ CONFIG = {"configMap": {"name": "site"}}
     ("volume", "mount", "line", "message"),
     [
         (CONFIG, {"subPath": "site.yml"}, "read /etc/site: is a directory", "has subPath site.yml"),
-        (CONFIG, {}, "/etc/site/site.yaml: yaml: line 3: did not find expected key", "comes from ConfigMap/site"),
+        (CONFIG, {}, "/etc/site/site.yaml: yaml: line 3: did not find expected key", "comes from configmap/site"),
         ({"emptyDir": {}}, {"readOnly": True}, "mkdir /etc/site/x: read-only file system", "with readOnly: true"),
         (CONFIG, {}, "lookup ${CART_HOST}: no such host", "which only a shell would replace"),
     ],
@@ -195,7 +195,7 @@ def test_a_service_finds_the_workload_of_another_name() -> None:
     cart["spec"]["template"]["spec"]["containers"][0]["ports"] = [{"containerPort": 80}]
     logs = {"web": often("dial tcp 10.96.0.7:80: connect: connection refused")}
     found = first(logs, pod("web"), service("cart", 80), cart)
-    assert found is not None and "none of the pods of Deployment/basket" in found.sentence
+    assert found is not None and "none of the pods of deployment/basket" in found.sentence
 
 
 @pytest.mark.parametrize(("ports", "is_stranger"), [([], True), ([{"containerPort": 80}], False)])

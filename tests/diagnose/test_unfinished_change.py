@@ -33,7 +33,7 @@ def test_a_resize_of_a_healthy_set_is_told() -> None:
     found = begun("resize")
     assert found.exit_code == 0
     [finding] = found.findings
-    assert "a resize of StatefulSet/db is under way or was interrupted" in finding.sentence
+    assert "a resize of statefulset/db is under way or was interrupted" in finding.sentence
     assert shell_lines(finding.advice.steps) == ("quorate resize resume statefulset/db -n prod",)
 
 

@@ -108,8 +108,9 @@ def test_equal_reasons_are_one_paragraph_with_all_names() -> None:
     entries = [SECRET, *(release(f"app-{number}") for number in range(80)), release("redis", "yes")]
     text = text_of(*not_judged_sections(entries))
     assert text.count("is not in the cache") == text.count("Next: pull the chart") == 1
-    assert all(entry.name in text for entry in entries) and max(map(len, text.splitlines())) <= 132
-    assert text.index("shop/redis") < text.index("shop/app-0") < text.index(SECRET.name)
+    words = " ".join(text.split())
+    assert all(entry.title in words for entry in entries) and max(map(len, text.splitlines())) <= 132
+    assert words.index("/redis in shop") < words.index("/app-0 in shop") < words.index(SECRET.title)
     assert text_of(*not_judged_sections(entries, verbose=True)).count("helm pull") == 81
 
 
@@ -118,7 +119,7 @@ def test_what_is_printed_to_paste_accepts_these_names_and_no_others() -> None:
     pasted = text_of(*not_judged_sections(entries)).partition(".quorate.yaml:\n")[2]
     *accepted, other = with_acceptances([*entries, release("c")], parse_configuration(pasted, "c.yaml").acceptances)
     assert not blocking(accepted) and other.is_blocking
-    assert "Accepted as not judged\n- HelmRelease/shop/a[1], " in text_of(*not_judged_sections(accepted))
+    assert "Accepted as not judged\n- helmrelease/a[1] in shop, " in text_of(*not_judged_sections(accepted))
 
 
 @pytest.mark.parametrize(("may_fail", "first"), [(True, "error"), (False, "skipped")])

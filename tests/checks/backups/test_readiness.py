@@ -39,7 +39,7 @@ def test_without_a_backup_the_fix_takes_one_now() -> None:
 def test_a_suspended_schedule_is_named() -> None:
     objects = [database(), cron_job(succeeded=20 * DAY, suspend=True)]
     (finding,) = detected("backup-missing", cluster(objects, NOW))
-    assert (finding.message, finding.proof.text) == ("its newest backup is 20d old", "CronJob/nightly is suspended")
+    assert (finding.message, finding.proof.text) == ("its newest backup is 20d old", "cronjob/nightly is suspended")
     (finding,) = detected("backup-missing", manifests(objects))
     assert finding.severity == "note"
 

@@ -48,7 +48,7 @@ def test_the_state_of_backups(objects: list[Obj], state: str) -> None:
 
 def test_the_newest_of_all_kinds_is_named_with_its_age() -> None:
     objects = [database(), volume_snapshot(5 * HOUR), velero_backup(4 * HOUR), cron_job(succeeded=DAY)]
-    assert status(cluster(objects, NOW)).text == "Velero Backup/daily-1, 4h old"
+    assert status(cluster(objects, NOW)).text == "backup.velero.io/daily-1, 4h old"
 
 
 def test_sharded_data_needs_volume_snapshots_of_all_members() -> None:
@@ -73,4 +73,4 @@ def test_what_is_not_read_is_not_known() -> None:
     evidence = Evidence(collect([database()]), NOW, unread=[UnreadResource("backups.velero.io", "", "forbidden")])
     assert status(evidence).text == "unknown: backups.velero.io: forbidden"
     assert status(manifests([database()])).state == "unknown"
-    assert status(manifests([database(), cron_job()])).text == "scheduled by CronJob/nightly"
+    assert status(manifests([database(), cron_job()])).text == "scheduled by cronjob/nightly"

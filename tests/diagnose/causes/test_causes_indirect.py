@@ -66,7 +66,7 @@ def init_container_waits_for_a_server(c: Cluster) -> None:
     c.fail(c.members("desk", after("sh", "-c", "until nc -z -w 2 db 5432; do sleep 1; done"))[0], init=True)
 
 
-@situation("sts/desk", "service-selector-mismatch", "no member of StatefulSet/db has that role")
+@situation("sts/desk", "service-selector-mismatch", "no member of statefulset/db has that role")
 def no_member_leads(c: Cluster) -> None:
     c.members("db", runs())
     c.add("Service", "db-rw", {"selector": {"app": "db", "role": "primary"}, "ports": [{"port": 5432}]})
@@ -128,7 +128,7 @@ def old_pod_leads(c: Cluster) -> None:
     c.fail(c.rollout(runs())[1], log="starting\nattempting to acquire leader lease shop/web...")
 
 
-@situation("sts/copy", "volume-multi-attach", "db-0 of StatefulSet/db uses its volume", "podAffinity")
+@situation("sts/copy", "volume-multi-attach", "db-0 of statefulset/db uses its volume", "podAffinity")
 def another_workload_has_the_volume(c: Cluster) -> None:
     c.claim("files")
     c.members("db", runs(claim="files"))[0]["spec"]["nodeName"] = "n2"

@@ -77,7 +77,7 @@ def test_another_workload_has_filled_the_nodes(tmp_path: Path, kind: str, is_so:
         pod["metadata"]["creationTimestamp"] = EARLIER if is_so and i > 1 else LONG_AGO
     cluster.unscheduled(cluster.members("db", runs(resources={"requests": {"cpu": "500m"}}))[0], "3 Insufficient cpu")
     finding = found(cluster, tmp_path)
-    assert (f"{kind}/sweep" in finding.sentence) is is_so
+    assert (f"{kind.lower()}/sweep" in finding.sentence) is is_so
     assert any("--requests" in c for c in shell_lines(finding.advice.steps)) is not is_so
 
 

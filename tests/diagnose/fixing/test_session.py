@@ -374,7 +374,7 @@ def test_a_claim_with_an_owner_is_kept(cluster: ScenarioCluster) -> None:
     claim = f"data-{name}-2"
     owner = {"apiVersion": "v1", "kind": "Pod", "name": "scratch", "uid": cluster.pods(name)[0]["metadata"]["uid"]}
     cluster.edit(CLAIMS, claim, lambda o: o["metadata"].update(ownerReferences=[owner]))
-    assert "Pod/scratch owns it" in repair(cluster, f"sts/{name}", "remove-claim", claim=claim).message
+    assert "pod/scratch owns it" in repair(cluster, f"sts/{name}", "remove-claim", claim=claim).message
 
 
 def test_other_remedies_delete_no_claims(cluster: ScenarioCluster) -> None:
@@ -456,7 +456,7 @@ def test_an_operator(cluster: ScenarioCluster) -> None:
     kafka = {"apiVersion": "kafka.strimzi.io/v1", "kind": "Kafka", "name": "prod", "uid": "k", "controller": True}
     cluster.edit(STS, name, lambda o: o["metadata"].update(ownerReferences=[kafka]))
     cluster.run(SECOND)
-    stopped(repair(cluster, f"sts/{name}"), "Kafka/prod (an operator) owns")
+    stopped(repair(cluster, f"sts/{name}"), "kafka.kafka.strimzi.io/prod (an operator) owns")
     stopped(repair(cluster, f"sts/{name}", "delete-pod", pod=f"{name}-2"), "an operator")
 
 

@@ -66,7 +66,7 @@ def test_a_variable_in_the_message_leads_to_its_secret() -> None:
     source = {"secretKeyRef": {"name": "planner-keys", "key": "k"}}
     log = "Error: the encryption key in /data/settings does not match PLANNER_KEY"
     first = answer(log, env=[{"name": "PLANNER_KEY", "valueFrom": source}]).findings[0]
-    assert "Secret/planner-keys" in first.objects and "PLANNER_KEY comes from Secret/planner-keys" in first.sentence
+    assert "Secret/planner-keys" in first.objects and "PLANNER_KEY comes from secret/planner-keys" in first.sentence
 
 
 def test_of_what_may_exist_once_both_places_are_named() -> None:
