@@ -37,7 +37,7 @@ def test_an_object_is_named_as_in_kubectl_and_a_path_as_it_is() -> None:
 def test_labels_in_a_text_are_named_as_in_kubectl() -> None:
     custom = {"apiVersion": "postgresql.cnpg.io/v1", "kind": "Cluster", "metadata": {"name": "db", "namespace": "a"}}
     evidence = Evidence.of_lists({"clusters.postgresql.cnpg.io": [custom]}, 0)
-    shown = with_shown_names("Cluster/db owns Pod/db-1 (Node/a.b).", evidence)
+    shown = with_shown_names("Cluster/db owns Pod/db-1 (Node/a.b).", evidence.objects)
     assert shown == "cluster.postgresql.cnpg.io/db owns pod/db-1 (node/a.b)."
     kept = 'TCP/udp, /var/Secret/key, Deployment/shop/web, Microsoft.Service/read, "Job/quoted"'
-    assert with_shown_names(kept, evidence) == kept
+    assert with_shown_names(kept, evidence.objects) == kept

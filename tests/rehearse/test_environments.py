@@ -144,7 +144,7 @@ def test_an_unknown_database_fails_both_commands_until_it_is_accepted(
     )
     for format in ("text", "json", "yaml", "markdown", "junit", "sarif"):
         code, out = run("-o", format)
-        assert code == 2 and "MongoDB/" in out
+        assert code == 2 and ("MongoDB/" if format in ("json", "yaml") else "mongodb/m") in out
     assert run("--fail-on", "never")[0] == 0
     Path(".quorate.yaml").write_text("accept-not-judged: [{name: MongoDB/*, reason: a demo}]")
     code, out = run()

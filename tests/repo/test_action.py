@@ -66,7 +66,7 @@ def test_an_audit_that_fails_has_its_summary_and_its_file_for_code_scanning(tmp_
 def test_what_was_not_judged_fails_the_step(tmp_path: Path, command: str, options: str, code: int) -> None:
     (tmp_path / "m.yaml").write_text("{apiVersion: x.io/v1, kind: MongoDB, metadata: {name: m}, spec: {replicas: 3}}")
     done = run({"command": command, "paths": str(tmp_path / "m.yaml"), "sarif-file": "", "options": options}, tmp_path)
-    assert done.returncode == code and "MongoDB/m" in (tmp_path / "summary.md").read_text()
+    assert done.returncode == code and "mongodb/m" in (tmp_path / "summary.md").read_text()
 
 
 @pytest.mark.parametrize("inputs", [{"paths": "\n"}, {"command": "resize", "paths": "k8s"}])

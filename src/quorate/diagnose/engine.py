@@ -85,12 +85,14 @@ def _with_shown_names(value: T, evidence: Evidence) -> T:
     """Name objects as kubectl does in all text of a diagnosis. Causes use labels ("Pod/web-0"), which are also their keys."""
     shown: Any = value
     if isinstance(value, str):
-        shown = with_shown_names(value, evidence)
+        shown = with_shown_names(value, evidence.objects)
     elif isinstance(value, tuple):
         shown = tuple(_with_shown_names(item, evidence) for item in value)
     elif isinstance(value, Fix):
         shown = replace(
-            value, title=with_shown_names(value.title, evidence), risk=with_shown_names(value.risk, evidence)
+            value,
+            title=with_shown_names(value.title, evidence.objects),
+            risk=with_shown_names(value.risk, evidence.objects),
         )
     elif is_dataclass(shown) and not isinstance(shown, type):
         texts = {

@@ -210,7 +210,7 @@ def _shared(evidence: Evidence, objects: set[str], diagnoses: list[Diagnosis]) -
         i.message: i
         for f in findings
         for i in f.evidence_for
-        if any(i.where.startswith(with_shown_names(o, evidence)) for o in objects)
+        if any(i.where.startswith(with_shown_names(o, evidence.objects)) for o in objects)
     }
     commands = dict.fromkeys(c for f in findings for c in f.advice.steps)
     common = replace(

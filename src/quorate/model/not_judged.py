@@ -4,15 +4,13 @@ import re
 from collections.abc import Callable, Hashable, Iterable, Sequence
 from dataclasses import dataclass, replace
 from fnmatch import fnmatchcase
-from typing import TYPE_CHECKING, Any, Literal, TypeVar
+from typing import Any, Literal, TypeVar
 
 from quorate.kube.api_resources import by_resource
+from quorate.kube.indexer import Indexer
 from quorate.kube.regexes import lazy_regex
 from quorate.model.fix import Fix, ObjectRef
 from quorate.model.unknown_fields import UNKNOWN_GROUP, is_unnamed, readable
-
-if TYPE_CHECKING:
-    from quorate.model.evidence import Evidence
 
 CONFIGURATION, ACCEPT = ".quorate.yaml", "accept-not-judged"
 """The file, and its key under which users accept what is not judged."""
@@ -53,15 +51,15 @@ _LABEL = lazy_regex(r"(?<![\w./=\"'-])([A-Z][A-Za-z0-9]+)/([a-z0-9](?:[\w.:-]*\w
 """Not within a path or a URL, nor at the start of a quotation."""
 
 
-def with_shown_names(text: str, evidence: "Evidence | None" = None) -> str:
-    """Return a text with "pod/web-0" for each label "Pod/web-0". Custom resources are looked up in the evidence."""
+def with_shown_names(text: str, objects: Indexer | None = None) -> str:
+    """Return a text with "pod/web-0" for each label "Pod/web-0". Custom resources are looked up in `objects`."""
 
     def shown(found: re.Match[str]) -> str:
         ref = ObjectRef(found[1], "", found[2])
-        if ref.resource or evidence is None:
+        if ref.resource or objects is None:
             return shown_name(ref) if ref.resource else found[0]
-        custom = (resource for resource in evidence.objects.resources() if by_resource(resource) is None)
-        known = (ObjectRef.of(obj) for resource in custom for obj in evidence.objects.list(resource))
+        custom = (resource for resource in objects.resources() if by_resource(resource) is None)
+        known = (ObjectRef.of(obj) for resource in custom for obj in objects.list(resource))
         return next((shown_name(other) for other in known if other.label == ref.label), found[0])
 
     return _LABEL.sub(shown, text) if "/" in text else text
