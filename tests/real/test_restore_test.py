@@ -28,8 +28,8 @@ def test_a_backup_is_restored_and_nothing_is_left(tmp_path: Path, capsys: pytest
         before = names(server)
         with pytest.raises(SystemExit) as ended:
             words = [
-                "drill",
-                "restore",
+                "claims",
+                "restore-test",
                 "sts/db",
                 "-n",
                 "shop",
