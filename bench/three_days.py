@@ -50,7 +50,7 @@ def main() -> None:
         cluster = stack.enter_context(Cluster(nodes=NODES, speed=SPEED))
         hook, folder = receiver(messages), cluster.folder / "watch"
         stack.callback(hook.shutdown)
-        options = ("--data-dir", str(folder))
+        options = ("-A", "--data-dir", str(folder))
         watcher = subprocess.Popen(
             [*QUORATE, "watch", *options, "--port", "0", "--notify", f"http://127.0.0.1:{hook.server_address[1]}/"],
             env=cluster.env,

@@ -42,7 +42,7 @@ def test_a_backup_is_restored_and_nothing_is_left(tmp_path: Path, capsys: pytest
             main([*words, "--kubeconfig", str(tmp_path / "kubeconfig")])
         out, err = capsys.readouterr()
         assert ended.value.code == 0, err
-        assert json.loads(out)["verdict"] == "restorable"
+        assert json.loads(out)["restoreTest"]["verdict"] == "restorable"
         assert names(server) == before
 
 
