@@ -86,22 +86,23 @@ def report(days: ThreeDays, messages: list[Any], workloads: list[Any]) -> None:
         begin = days.start + incident.at
         own = [
             m
-            for m in left
-            if m["workload"] == f"{NAMESPACE}/{incident.workload}"
+            for m in messages  # one about a node concerns several workloads
+            if any(workload["name"] == incident.workload for workload in m["workloads"])
             and 0 <= parse_time(m["at"]) - begin < incident.lasts + 8 * HOUR
         ]
         left = [m for m in left if m not in own]
-        firing = [m for m in own if m["kind"] == "firing"]
+        firing = [m for m in own if m["status"] == "firing"]
         after = parse_time(firing[0]["at"]) - begin if firing else LENGTH
         is_right = [m["route"] for m in firing] == [incident.route] and after <= incident.within + slack
-        cause = next((m["finding"]["cause"] for m in own if m.get("finding") and m["finding"].get("cause")), "none")
+        findings = ((m["diagnosis"] or {}).get("finding") for m in own)
+        cause = next((finding["check"] for finding in findings if finding), "none")
         print(
             f"{'ok   ' if is_right else 'WRONG'} {incident.workload}: {incident.what}: {'+'.join(m['route'] for m in firing) or 'nothing'} "
-            f"after {after / MINUTE:.1f} min; then {', '.join(m['kind'] for m in own[1:])}; cause {cause}"
+            f"after {after / MINUTE:.1f} min; then {', '.join(m['status'] for m in own[1:])}; cause {cause}"
         )
     print(f"{len(days.planned) + len(COMMANDS)} planned changes and harmless accidents: {len(left)} messages")
     for message in left:
-        print(f"  WRONG {message['at']} {message['workload']} {message['route']} {message['kind']}")
+        print(f"  WRONG {message['at']} {message['subject']} {message['route']} {message['status']}")
     for workload in workloads:
-        counted, known = workload["error_budget"]["outage_seconds"], days.outage[workload["name"]] / SECOND
-        print(f"{workload['name']}: {counted} s of its error budget are spent; the world knows {known:.0f} s")
+        counted, known = workload["errorBudget"]["spentSeconds"], days.outage[workload["name"]] / SECOND
+        print(f"{workload['name']}: {counted} s of its error budget are spent; the simulation has {known:.0f} s")
