@@ -4,6 +4,7 @@ import os
 import shutil
 import stat
 import subprocess
+import sys
 from pathlib import Path
 from typing import Any
 
@@ -143,13 +144,37 @@ def test_a_read_only_file_stays_as_it_is(file: Path) -> None:
     assert file.read_text() == MINE and stat.S_IMODE(file.stat().st_mode) == 0o400
 
 
-def test_the_lock_of_another_program_is_respected(file: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+@pytest.mark.parametrize("mode", [0, 0o644], ids=["as-kubectl", "as-touch"])
+def test_the_lock_of_another_program_is_respected(file: Path, monkeypatch: pytest.MonkeyPatch, mode: int) -> None:
     monkeypatch.setattr(kubeconfig_module, "LOCK_TIMEOUT", 0.1)
     lock = file.with_name("config.lock")
-    lock.touch()
+    lock.touch(mode)
     with pytest.raises(KubeconfigError, match=r"delete .*config\.lock"):
         MergedKubeconfig(file, world())
     assert file.read_text() == MINE and lock.exists()
+
+
+HOLD_THE_LOCK = """
+import pathlib, sys
+from quorate.simulator.server.kubeconfig import _locked
+with _locked(pathlib.Path(sys.argv[1])):
+    print("locked", flush=True)
+    sys.stdin.read()
+"""
+
+
+def test_the_lock_of_another_quorate_holds_until_it_is_killed(file: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(kubeconfig_module, "LOCK_TIMEOUT", 0.1)
+    lock = file.with_name("config.lock")
+    command = [sys.executable, "-c", HOLD_THE_LOCK, str(file)]
+    with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as holder:
+        assert holder.stdout is not None and holder.stdout.readline() == "locked\n"
+        with pytest.raises(KubeconfigError, match="another program has locked it"):
+            MergedKubeconfig(file, world())
+        holder.kill()
+    assert file.read_text() == MINE and lock.exists()
+    MergedKubeconfig(file, world())
+    assert content(file)["current-context"] == "quorate" and not lock.exists()
 
 
 def test_a_symbolic_link_stays_one(file: Path) -> None:

@@ -2,9 +2,10 @@
 
 import base64
 import os
+import stat
 import time
 from collections.abc import Iterator, Mapping
-from contextlib import contextmanager
+from contextlib import ExitStack, contextmanager, suppress
 from pathlib import Path
 from typing import Any
 from urllib.parse import quote
@@ -14,7 +15,7 @@ from yaml.nodes import MappingNode, Node, ScalarNode, SequenceNode
 
 from quorate.errors import QuorateError
 from quorate.kube import go_yaml
-from quorate.system.files import replace_file
+from quorate.system.files import replace_file, try_lock
 
 EXTENSION = "quorate"
 """Name of the extension that marks the contexts that `quorate sim up` has written."""
@@ -114,6 +115,8 @@ def _named(entries: list[Mapping[str, Any]], name: str) -> Mapping[str, Any]:
 SECTIONS = ("clusters", "users", "contexts")
 LOCK_TIMEOUT = 5.0
 """Seconds to wait for another program that writes the file."""
+OWN_LOCK_MODE = 0o400
+"""Marks a lock file as ours in the same step that creates it. kubectl 1.32 creates its own with mode 0."""
 PREVIOUS = "previous-context"
 """Field of our extension: the context that was current before, and will be again."""
 
@@ -196,26 +199,41 @@ def _locked(path: Path) -> Iterator[Path]:
     file = path.resolve()
     lock = file.with_name(f"{file.name}.lock")
     end = time.monotonic() + LOCK_TIMEOUT
-    while True:
-        try:
-            os.close(os.open(lock, os.O_CREAT | os.O_EXCL, 0))
-            break
-        except FileExistsError:
-            if time.monotonic() > end:
-                raise KubeconfigError(
-                    f"cannot write the kubeconfig {path}: another program has locked it; if none is running, delete {lock}"
-                ) from None
-            time.sleep(0.05)
-        except OSError as error:
-            raise KubeconfigError(f"cannot write the kubeconfig {path}: {error.strerror or error}") from None
-    try:
+    with ExitStack() as held:
+        folder = None
+        with suppress(OSError):  # Windows cannot open a folder
+            folder = os.open(file.parent, os.O_RDONLY)
+            held.callback(os.close, folder)
+        while True:
+            try:
+                _create_lock(lock, holds_folder=folder is not None and try_lock(folder))
+                break
+            except FileExistsError:
+                if time.monotonic() > end:
+                    raise KubeconfigError(
+                        f"cannot write the kubeconfig {path}: another program has locked it; if none is running, delete {lock}"
+                    ) from None
+                time.sleep(0.05)
+            except OSError as error:
+                raise KubeconfigError(f"cannot write the kubeconfig {path}: {error.strerror or error}") from None
+        held.callback(lock.unlink, missing_ok=True)
         if file.exists() and not (file.stat().st_mode & 0o222 and os.access(file, os.W_OK)):
             raise KubeconfigError(
                 f"cannot write the kubeconfig {path}: it is read-only; choose another with --kubeconfig"
             )
         yield file
-    finally:
-        lock.unlink(missing_ok=True)
+
+
+def _create_lock(lock: Path, holds_folder: bool) -> None:
+    """Create the lock file, in place of one that a killed Quorate has left. Raises OSError, FileExistsError if it is held.
+
+    A lock file outlives SIGKILL, but the kernel's lock on its folder does not. Only the holder of the folder's lock
+    creates a file with OWN_LOCK_MODE, so the next holder knows that such a file is stale.
+    """
+    with suppress(FileNotFoundError):
+        if holds_folder and stat.S_IMODE(lock.lstat().st_mode) == OWN_LOCK_MODE:
+            lock.unlink()
+    os.close(os.open(lock, os.O_CREAT | os.O_EXCL, OWN_LOCK_MODE if holds_folder else 0))
 
 
 def _read(path: Path) -> bytes | None:
