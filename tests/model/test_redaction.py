@@ -172,12 +172,38 @@ def test_secrets_are_masked(form: str) -> None:
         "Unseal Key 1: MARK",
         "HELLO 3 AUTH default MARK",
         "password: |\n  MARK",
+        "password:\n  MARK",
+        'auth:\n  rootPassword:\n    "MARK"\n  user: root',
+        "- token: >-\n    MARK\n\n    MARK\n  user: root",
+        "- name: DB_PASSWORD\n  value:\n    MARK\n- name: DB_USER\n  value:\n    root",
+        "- name: DB_PASSWORD\n  value: >-\n    MARK",
+        "cannot decode !!str `MARK` as a !!int",
         "Command:\n  redis-server\n  --requirepass\n  MARK",
         "- redis-cli\n- -a\n- MARK",
     ],
 )
 def test_secrets_in_sentences_and_on_the_next_line(form: str) -> None:
     assert redact(form.replace("MARK", "madeup19")) == form.replace("MARK", "***")
+
+
+@pytest.mark.parametrize("properties", ["!!str", "&shared", "!!str &shared", "!vault |\n "])
+def test_a_secret_after_a_yaml_tag_or_anchor(properties: str) -> None:
+    masked = redact(f"password: {properties} madeup19\nuser: root")
+    assert masked.endswith("***\nuser: root") and redact(masked) == masked
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "password:\n  secretKeyRef:\n    name: db",
+        "password:\nroot",
+        "credentials:\n  - name: db",
+        "token:\n  {{ .Values.token }}",
+        "token:\n  has expired",
+    ],
+)
+def test_other_lines_below_the_name_of_a_secret_stay(text: str) -> None:
+    assert redact(text) == text
 
 
 @pytest.mark.parametrize("text", HARMLESS)
@@ -265,6 +291,9 @@ def test_a_quoted_argument_stays_one_argument(text: str) -> None:
         "bearer ",
         "token,",
         "Aa/",
+        "\n",
+        "\n token: |",
+        "\ntoken:\n a",
     ],
 )
 def test_long_input_takes_linear_time(piece: str) -> None:

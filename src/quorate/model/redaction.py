@@ -77,6 +77,15 @@ _PROSE = lazy_regex(
 _NO_VALUE = lazy_regex(r"""\{\\*["'}]|(?<=:)\d{2,5}(?![\w@!#%+=-])|\d+/\d+ """)
 """What follows a host, a workload or a field that is called "auth" or "secret": a map of JSON, a port, "0/3 ready"."""
 _SENTENCE = lazy_regex(r"[A-Za-z][a-z]{0,14}[,:;]? (?![\w.-]+[=:])|\S{1,80} (?:is|was|has|does|not|cannot|failed)\b")
+_YAML_KEY = lazy_regex(
+    r"""(?m)^(?:[ -]*+name:\ ["']?(?P<variable>[\w.-]++)["']?\n(?=\ ++value:))?
+    (?P<indent>[ -]*+)["']?(?P<name>[\w.-]++)["']?:(?P<properties>(?:\ ++[!&]\S++)*+)\ *+(?P<block>[|>][-+\d]{0,2}\ *+$)?""",
+    re.X,
+)
+"""A key with its tag, anchor and block indicator. The `value` of an environment variable comes with the variable's name."""
+_YAML_LINE = lazy_regex(r"\n++(?P<indent> *+)(?P<quoted>.*)")
+_YAML_SCALAR = lazy_regex(r"""(?m)(?:["'].*["']|[^\s#{\[]\S*+(?<!:))$""")
+"""A quoted string or one word: not a map, a list or a sentence."""
 
 # -- secrets in a fixed place, and of a known shape
 
@@ -136,6 +145,7 @@ _FORMS = (
     ),
     ("password", rf"(?i)password (?:is generated )?for [^\n:]{{1,60}}?(?: is:?|:) {_NO_WORD}"),
     ("password", r"(?i)password: [|>]-?\n +(?P<bare>\S+)"),
+    ("cannot decode", r"cannot decode !!\w+ `(?P<quoted>[^\n`]+)` as a"),  # a YAML error quotes a value without its key
     (":5432:", r"(?m):5432:[\w*-]+:[\w*-]+:(?P<bare>\S+)$"),
     ('" "', r"""(?m)^ *"[\w.@-]{1,64}" "(?P<quoted>[^\n"]+)"$"""),  # a line of a connection pooler's auth file
     (
@@ -279,12 +289,31 @@ def _secrets(text: str) -> Iterator[tuple[int, int]]:
     for pattern in [pattern for hint, pattern in _PATTERNS if hint in lower]:
         for match in pattern.finditer(text):
             yield from _value_span(match)
+    if not _NAME_HINT.search(lower):
+        return
+    yield from _yaml_secrets(text)
     position = 0
-    for name in _NAME.finditer(text) if _NAME_HINT.search(lower) else ():
+    for name in _NAME.finditer(text):
         is_new = name.end() >= position
         if is_new and _is_secret_name(name["name"]) and _has_value(name) and (value := _VALUE.match(text, name.end())):
             position = value.end()
             yield from _value_span(value)
+
+
+def _yaml_secrets(text: str) -> Iterator[tuple[int, int]]:
+    """Yield the values that do not directly follow their key: after a tag or an anchor, on the next line, or in a block."""
+    position = 0
+    while key := _YAML_KEY.search(text, position):
+        position = key.end()
+        if not _is_secret_name(key["variable"] or key["name"]):
+            continue
+        if key["properties"] and (value := _VALUE.match(text, position)):
+            yield from _value_span(value)
+        while (line := _YAML_LINE.match(text, position)) and len(line["indent"]) > len(key["indent"]):
+            if not (key["block"] or _YAML_SCALAR.match(line["quoted"])):
+                break
+            position = line.end()
+            yield from _value_span(line)
 
 
 def _is_flag(word: str) -> bool:
