@@ -173,6 +173,7 @@ def test_secrets_are_masked(form: str) -> None:
         "HELLO 3 AUTH default MARK",
         "password: |\n  MARK",
         "password:\n  MARK",
+        "password: |  # of root\n  MARK",
         'auth:\n  rootPassword:\n    "MARK"\n  user: root',
         "- token: >-\n    MARK\n\n    MARK\n  user: root",
         "- name: DB_PASSWORD\n  value:\n    MARK\n- name: DB_USER\n  value:\n    root",

@@ -79,10 +79,11 @@ _NO_VALUE = lazy_regex(r"""\{\\*["'}]|(?<=:)\d{2,5}(?![\w@!#%+=-])|\d+/\d+ """)
 _SENTENCE = lazy_regex(r"[A-Za-z][a-z]{0,14}[,:;]? (?![\w.-]+[=:])|\S{1,80} (?:is|was|has|does|not|cannot|failed)\b")
 _YAML_KEY = lazy_regex(
     r"""(?m)^(?:[ -]*+name:\ ["']?(?P<variable>[\w.-]++)["']?\n(?=\ ++value:))?
-    (?P<indent>[ -]*+)["']?(?P<name>[\w.-]++)["']?:(?P<properties>(?:\ ++[!&]\S++)*+)\ *+(?P<block>[|>][-+\d]{0,2}\ *+$)?""",
+    (?P<indent>[ -]*+)["']?(?P<name>[\w.-]++)["']?:(?P<properties>(?:\ ++[!&]\S++)*+)\ *+
+    (?P<block>[|>][-+\d]{0,2}\ *+(?=\#|$))?(?:\#.*+)?""",
     re.X,
 )
-"""A key with its tag, anchor and block indicator. The `value` of an environment variable comes with the variable's name."""
+"""A key with its tag, anchor, block indicator and comment. The `value` of a container's variable comes with its name."""
 _YAML_LINE = lazy_regex(r"\n++(?P<indent> *+)(?P<quoted>.*)")
 _YAML_SCALAR = lazy_regex(r"""(?m)(?:["'].*["']|[^\s#{\[]\S*+(?<!:))$""")
 """A quoted string or one word: not a map, a list or a sentence."""
