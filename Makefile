@@ -1,5 +1,6 @@
 # make demo   install quorate into .venv and audit the example repository
 # make test   install the development tools, too, and run the tests
+# make test-cluster  run tests/cluster on real kubelets: in a new lab, in LAB=NAME, or on the disposable CONTEXT=NAME
 # make lint   floors, style, types
 # make versions  run every main command on Python 3.11 and 3.14, with the oldest and the newest dependencies
 # make dist   build the wheel and the sdist into dist/, check them and run them
@@ -9,7 +10,7 @@
 PYTHON ?= python3
 BIN := .venv/bin
 
-.PHONY: dist demo test docs docs-serve lint versions bench install lock
+.PHONY: dist demo test test-cluster docs docs-serve lint versions bench install lock
 
 # Exit code 1 is the finding that the example has.
 demo: .venv/quorate
@@ -20,6 +21,14 @@ demo: .venv/quorate
 test: export PYTHONDONTWRITEBYTECODE :=
 test: .venv/collected
 	$(BIN)/pytest -n 3 --dist worksteal # one more than there are cores in CI: many tests wait
+
+# Set here, so that only the command line can name a cluster, never a variable that happens to be in the environment.
+LAB :=
+CONTEXT :=
+TESTS := tests/cluster
+ARGS :=
+test-cluster: install
+	LAB='$(LAB)' CONTEXT='$(CONTEXT)' tools/lab/test.sh -rsfE $(TESTS) $(ARGS)
 
 docs: .venv/docs
 	$(BIN)/python tools/make_reference.py

@@ -18,6 +18,8 @@ from tests.envelopes import validated
 from quorate.report.formats import Formats
 from quorate.system.memory import collect_seldom, long_lived
 
+collect_ignore = ["cluster"]  # make test-cluster
+
 # Run in the background of a script, they would inherit that Ctrl-C is ignored, and so would all that they start.
 signal.signal(signal.SIGINT, signal.default_int_handler)
 

@@ -10,7 +10,17 @@ ROOT = Path(__file__).parents[2]
 PACKAGE = ROOT / "src" / "quorate"
 MAX_MODULES = 33
 """About 30."""
-UNMIRRORED = {"charts", "conformance", "e2e", "examples", "real", "repo", "simulator/faults", "simulator/worlds"}
+UNMIRRORED = {
+    "charts",
+    "cluster",
+    "conformance",
+    "e2e",
+    "examples",
+    "real",
+    "repo",
+    "simulator/faults",
+    "simulator/worlds",
+}
 """Tests of the whole program or of the repository; those of faults are named after their fault."""
 
 
