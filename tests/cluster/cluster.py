@@ -96,6 +96,10 @@ class Cluster:
         self.need_images(manifest)
         self.kubectl("-n", namespace, "apply", "-f", "-", stdin=_text(manifest))
 
+    def wait_for_rollout(self, namespace: str, workload: str = "statefulset") -> None:
+        """Wait until all pods of a workload, or of all StatefulSets, are updated and ready. Raises CommandError."""
+        self.kubectl("-n", namespace, "rollout", "status", workload, "--timeout=10m")
+
     def node(self, name: str, *action: str) -> str:
         """Do to a node of the lab what `lab.sh node` can, such as ("node2", "poweroff"). Raises CommandError."""
         return _output(LAB_SH, "node", self.lab, name.removeprefix("node"), *action)

@@ -1,9 +1,12 @@
 """Fixtures of the tests on a real cluster. `make test-cluster` runs them; tools/lab/README.md says how."""
 
 import os
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
+from contextlib import AbstractContextManager
+from functools import partial
 
 import pytest
+from tests.cluster import writes
 from tests.cluster.cluster import Cluster
 
 
@@ -22,6 +25,12 @@ def namespace(cluster: Cluster) -> Iterator[str]:
     """A new namespace, which is deleted after the test."""
     with cluster.namespace() as name:
         yield name
+
+
+@pytest.fixture
+def writing(cluster: Cluster, namespace: str) -> Callable[[str], AbstractContextManager[writes.Writes]]:
+    """`with writing("etcd") as writes:` has a client write to that workload in `namespace` during the block."""
+    return partial(writes.writing, cluster, namespace)
 
 
 def pytest_runtest_setup(item: pytest.Item) -> None:

@@ -1,0 +1,161 @@
+"""writer.py SOFTWARE: write as a careful application would. writes.py runs it in a pod beside one of the workloads.
+
+It writes every 50 ms on one connection. After an error, or a second without an answer, it connects again.
+It prints "ready" after its first writes, and goes on until its stdin ends. Then it reads back what the database has,
+and prints its result as JSON. It uses only the standard library, so that Python's public image can run it.
+"""
+
+import base64
+import http.client
+import json
+import socket
+import struct
+import sys
+import threading
+import time
+from contextlib import closing, suppress
+
+PERIOD, TIMEOUT = 0.05, 1
+FAILURES = (OSError, http.client.HTTPException, ValueError)
+
+
+class Etcd:
+    def __init__(self, timeout: float) -> None:
+        self.connection = http.client.HTTPConnection("etcd-client", 2379, timeout=timeout)
+        self.close = self.connection.close
+
+    def call(self, verb: str, **fields: str) -> dict:
+        encoded = {name: base64.b64encode(value.encode()).decode() for name, value in fields.items()}
+        self.connection.request("POST", f"/v3/kv/{verb}", json.dumps(encoded).encode())
+        response = self.connection.getresponse()
+        body = json.load(response)
+        if response.status != 200:
+            raise OSError(body)
+        return body
+
+    def write(self, run: str, number: int) -> None:
+        self.call("put", key=f"{run}/{number}", value=str(number))
+
+    def read(self, run: str) -> list[bytes]:
+        return [
+            base64.b64decode(kv["value"])
+            for kv in self.call("range", key=f"{run}/", range_end=f"{run}0").get("kvs", [])
+        ]
+
+
+class Connection:
+    def __init__(self, host: str, port: int, timeout: float) -> None:
+        self.socket = socket.create_connection((host, port), timeout)
+        self.answers = self.socket.makefile("rb")
+
+    def take(self, size: int) -> bytes:
+        if len(data := self.answers.read(size)) < size:
+            raise ConnectionError("closed by the server")
+        return data
+
+    def close(self) -> None:
+        self.answers.close()
+        self.socket.close()
+
+
+class Redis(Connection):
+    """Asks a Sentinel for the primary whenever it connects, as most libraries do."""
+
+    def __init__(self, timeout: float) -> None:
+        super().__init__("redis", 26379, timeout)
+        with closing(self):
+            host, port = self.call("SENTINEL get-master-addr-by-name mymaster")
+        super().__init__(host.decode(), int(port), timeout)
+
+    def call(self, command: str) -> list[bytes]:
+        self.socket.sendall(f"{command}\r\n".encode())
+        return self.reply()
+
+    def reply(self) -> list[bytes]:
+        kind, rest = self.take(1), self.answers.readline().strip()
+        if kind == b"-":
+            raise OSError(rest.decode())
+        if kind == b"*":
+            return [value for _ in range(int(rest)) for value in self.reply()]
+        return [self.take(int(rest) + 2)[:-2] if kind == b"$" else rest]
+
+    def write(self, run: str, number: int) -> None:
+        self.call(f"SADD {run} {number}")
+
+    def read(self, run: str) -> list[bytes]:
+        self.write(run, -1)  # which only a primary takes
+        return self.call(f"SMEMBERS {run}")
+
+
+class Postgres(Connection):
+    """The simple query protocol, with a server that trusts its clients."""
+
+    def __init__(self, timeout: float) -> None:
+        super().__init__("pg", 5432, timeout)
+        self.call(b"", struct.pack("!HH", 3, 0) + b"user\0postgres\0\0")
+        self.execute("create table if not exists writes (run text, number int)")
+
+    def call(self, kind: bytes, body: bytes) -> list[bytes]:
+        """Return the first column of each row. A commit is acknowledged when the server is ready again."""
+        self.socket.sendall(kind + struct.pack("!I", len(body) + 4) + body)
+        rows = []
+        while kind != b"Z":
+            kind, size = struct.unpack("!cI", self.take(5))
+            body = self.take(size - 4)
+            if kind == b"E":
+                raise OSError(body.replace(b"\0", b" ").decode())
+            if kind == b"D":
+                rows.append(body[6:])
+        return rows
+
+    def execute(self, statement: str) -> list[bytes]:
+        return self.call(b"Q", f"{statement}\0".encode())
+
+    def write(self, run: str, number: int) -> None:
+        self.execute(f"insert into writes values ('{run}', {number})")
+
+    def read(self, run: str) -> list[bytes]:
+        return self.execute(f"select number from writes where run = '{run}'")
+
+
+CLIENTS = {"etcd": Etcd, "redis": Redis, "patroni": Postgres}
+
+
+def keep_writing(connect: type, run: str, stop: threading.Event) -> list[tuple[float, str]]:
+    """Return for each attempt when it ended, and its error; "" if it was acknowledged. Its number is its index."""
+    attempts, acknowledged, client = [], 0, None
+    while not stop.is_set():
+        begun, error = time.monotonic(), ""
+        try:
+            client = client or connect(TIMEOUT)
+            client.write(run, len(attempts))
+            if (acknowledged := acknowledged + 1) == 10:
+                print("ready", flush=True)
+        except FAILURES as failure:
+            if client:
+                client.close()
+            client, error = None, repr(failure)
+        attempts.append((time.monotonic(), error))
+        if acknowledged < 10 and attempts[-1][0] - attempts[0][0] > 120:
+            sys.exit(f"no writes within two minutes: {error}")
+        stop.wait(begun + PERIOD - time.monotonic())
+    return attempts
+
+
+def read_back(connect: type, run: str) -> list[int]:
+    for _ in range(60):
+        with suppress(*FAILURES), closing(connect(10)) as client:
+            return [int(number) for number in client.read(run)]
+        time.sleep(1)
+    sys.exit("the writes cannot be read back")
+
+
+def main(software: str) -> None:
+    run, stop = f"run{time.time_ns()}", threading.Event()
+    threading.Thread(target=lambda: (sys.stdin.buffer.raw.read(), stop.set()), daemon=True).start()
+    attempts = keep_writing(CLIENTS[software], run, stop)
+    print(json.dumps({"attempts": attempts, "stored": read_back(CLIENTS[software], run)}), flush=True)
+
+
+if __name__ == "__main__":
+    main(sys.argv[1])
