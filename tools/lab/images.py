@@ -26,6 +26,7 @@ from urllib.parse import quote
 HERE = Path(__file__).resolve().parent
 FORMAT = 1
 """Raise it when the same definition gives another layer."""
+KEYRING = "/usr/share/keyrings/debian-archive-keyring.gpg"
 CONDA = "opt/conda"
 PATH = f"/usr/local/sbin:/usr/local/bin:/{CONDA}/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 USERS = {"root": 0, "postgres": 999, "app": 1000}
@@ -53,6 +54,7 @@ class Image:
 
     name: str
     debian: list[str] = field(default_factory=list)
+    suite: str = ""
     conda: list[str] = field(default_factory=list)
     files: dict[str, str] = field(default_factory=dict)
     build: str = ""
@@ -127,15 +129,42 @@ def run(*command: str | Path, **options) -> None:
         raise ImageError(f"{command[0]} failed:\n{done.stdout[-4000:]}")
 
 
-def add_debian(root: Path, packages: list[str]) -> None:
+def apt(settings: list[str], *arguments: str) -> None:
+    settings = [
+        "Dir::Cache::pkgcache=",
+        "Dir::Cache::srcpkgcache=",
+        "Debug::NoLocking=1",
+        "APT::Sandbox::User=root",
+        *settings,
+    ]
+    run("apt-get", "-qq", *(word for setting in settings for word in ("-o", setting)), *arguments)
+
+
+def use_suite(suite: str, folder: Path) -> list[str]:
+    """Fetch the index of another Debian release from the machine's mirror. Returns the settings by which apt uses it."""
+    query = ["apt-get", "indextargets", "--format", "$(REPO_URI)", "Label: Debian", "Identifier: Packages"]
+    mirrors = subprocess.check_output(query, text=True).split()
+    if not mirrors:
+        raise ImageError("apt knows no mirror of Debian; first: apt-get update")
+    (folder / "lists/partial").mkdir(parents=True)
+    (folder / "sources.list").write_text(f"deb [signed-by={KEYRING}] {mirrors[0]} {suite} main\n")
+    settings = [
+        f"Dir::Etc::sourcelist={folder}/sources.list",
+        "Dir::Etc::sourceparts=-",
+        f"Dir::State::lists={folder}/lists",
+    ]
+    apt([*settings, "Acquire::Languages=none"], "update", "--error-on=any")
+    return settings
+
+
+def add_debian(root: Path, packages: list[str], suite: str) -> None:
     """Unpack packages and their dependencies. Their scripts are not run, so nothing is configured or started."""
     debs = root.parent / "debs"
     (debs / "partial").mkdir(parents=True)
     # With an empty list of installed packages, apt fetches all dependencies.
-    settings = ["Dir::State::status=/dev/null", f"Dir::Cache::archives={debs}", "Dir::Cache::pkgcache="]
-    settings += ["Debug::NoLocking=1", "APT::Sandbox::User=root"]
-    options = [word for setting in settings for word in ("-o", setting)]
-    run("apt-get", "-qq", "install", "--download-only", "--no-install-recommends", *options, *packages)
+    settings = ["Dir::State::status=/dev/null", f"Dir::Cache::archives={debs}"]
+    settings += use_suite(suite, root.parent) if suite else []
+    apt(settings, "install", "--download-only", "--no-install-recommends", *packages)
     unpack = 'for deb in *.deb; do dpkg-deb --fsys-tarfile "$deb" | tar -x -C "$0" --keep-directory-symlink; done'
     run("bash", "-eo", "pipefail", "-c", unpack, root, cwd=debs)
 
@@ -214,7 +243,7 @@ def fill(root: Path, image: Image) -> None:
     (root / "tmp").chmod(0o1777)
     for folder in ("bin", "sbin", "lib", "lib64"):
         (root / folder).symlink_to(f"usr/{folder}")
-    add_debian(root, ["libc6", *["busybox-static"] * image.shell, *image.debian])
+    add_debian(root, ["libc6", *["busybox-static"] * image.shell, *image.debian], image.suite)
     if image.conda:
         add_conda(root, image.conda)
     if image.shell:
@@ -234,7 +263,16 @@ def fill(root: Path, image: Image) -> None:
 
 def build(image: Image, state: Path) -> Path:
     """Return the image's layer, a tar file that is named after its digest. Builds it if nobody has."""
-    inputs = [FORMAT, image.debian, image.conda, image.files, image.build, image.remove, image.shell]
+    inputs = [
+        FORMAT,
+        image.debian,
+        image.conda,
+        image.files,
+        image.build,
+        image.remove,
+        image.shell,
+        *image.suite.split(),
+    ]
     folder = state / "layers" / hashlib.sha256(json.dumps(inputs).encode()).hexdigest()[:16]
     with locked(folder):
         if not folder.exists():
