@@ -13,7 +13,7 @@ from typing import Any, get_args
 
 import msgspec
 
-from quorate.software import entry
+from quorate.software import entry, queries
 
 SCHEMA = Path(entry.__file__).with_name("entry.schema.json")
 VALUES = {entry.Pattern: "pattern", entry.Capture: "pattern", entry.Time: "time", entry.Time | None: "time"}
@@ -33,14 +33,15 @@ def descriptions(section: Any) -> dict[str, str]:
 
 def section_in(kind: Any) -> Any:
     """Return the section that a field has, by itself or in a list or map; None for other fields, and for times."""
-    found = (one for one in (kind, *get_args(kind)) if inspect.isclass(one) and issubclass(one, msgspec.Struct))
-    return next((one for one in found if one is not entry.Wait), None)
+    if inspect.isclass(kind) and issubclass(kind, msgspec.Struct):
+        return None if kind is entry.Wait else kind
+    return next(filter(None, map(section_in, get_args(kind))), None)
 
 
 def schema() -> str:
     definitions = msgspec.json.schema(entry.Entry)["$defs"]
     for name, definition in definitions.items():
-        for field, text in descriptions(getattr(entry, name)).items():
+        for field, text in descriptions(getattr(entry, name, None) or getattr(queries, name)).items():
             described = definition["properties"][field]
             described["description"] = text
             if "$ref" in described:  # its default would repeat those of all its fields

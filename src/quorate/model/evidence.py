@@ -22,6 +22,7 @@ from quorate.model.measurements import ClaimKey, Monitoring, Sign, VolumeStats
 from quorate.model.not_judged import NotJudged
 from quorate.model.operators.translation import Translation
 from quorate.model.redaction import redact
+from quorate.model.status.answers import Answers
 from quorate.software.log_phrases import Phrase
 
 Arguments = ParamSpec("Arguments")
@@ -143,6 +144,8 @@ class Evidence:
     unread_stats: Mapping[str, str] = field(default_factory=dict)
     """Node -> why its kubelet has not reported how full its volumes are."""
     monitoring: Monitoring = field(default_factory=Monitoring)
+    answers: Answers = field(default_factory=dict)
+    """What the members have said about themselves; `GroupStatus` reads them."""
     signs: tuple[Sign, ...] = ()
     phrases: tuple[Phrase, ...] = ()
     """The user's own phrases of logs, which come before the built-in ones."""

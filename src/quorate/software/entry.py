@@ -14,6 +14,7 @@ from msgspec import Meta, Struct, field, structs
 
 from quorate.kube.compiled import CompiledFolder
 from quorate.kube.config import Section, Text, Texts, document, listed
+from quorate.software.queries import Status
 
 T = TypeVar("T")
 R = TypeVar("R")
@@ -408,6 +409,7 @@ class Entry(Section):
     storage: Storage = Storage()
     clients: Clients = Clients()
     health: Health = Health()
+    status: Status = field(default_factory=Status)
     assumes: str = ""
     """What reports say is assumed, with the way to correct it, unless the replication factor was read or given."""
     known_if: Pattern = ""

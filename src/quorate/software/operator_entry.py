@@ -179,11 +179,11 @@ def whole_documents(content: str | bytes, file: str) -> list[Field]:
     return whole
 
 
-def check_expressions(top: Field) -> None:
+def check_expressions(top: Field, given: Iterable[str] = GIVEN) -> None:
     """Raise ConfigError for the first expression of a document that is not CEL, or uses a variable that it never declares."""
     fields = list(_fields(top))
     declared = {str(f.path[-1]) for f in fields if f.path[-2:-1] in ((FOR_EACH,), (VARIABLES,), ("related",))}
-    names = frozenset({*GIVEN, "item", *declared, *(f"{name}_index" for name in declared)})
+    names = frozenset({*given, "item", *declared, *(f"{name}_index" for name in declared)})
     for one in fields:
         for text in (t for t in (*one.path[-1:], one.value) if isinstance(t, str)):
             if "${" in EXPRESSION.sub("", text):

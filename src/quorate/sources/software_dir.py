@@ -4,6 +4,7 @@ import os
 import re
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from contextlib import contextmanager
+from dataclasses import replace
 from functools import partial
 from pathlib import Path
 from typing import Any, get_args, get_origin
@@ -15,6 +16,7 @@ from quorate.kube.config import Field, document
 from quorate.software import entry, operator_entry
 from quorate.software.entry import Entry, Software
 from quorate.software.operator_entry import Operator, check_expressions, whole_documents
+from quorate.software.queries import VARIABLES, Call, Regex
 from quorate.software.recognition import SettingError, number_of
 from quorate.system.parallel import around_tasks
 
@@ -75,6 +77,7 @@ def _software(file: Path, ids: Collection[str]) -> Software:
     found = top.read(Entry)
     for field, kind in _fields(top, Entry):
         _check(field, kind, found.settings, ids)
+    check_expressions(_templates(top["status"]), (*VARIABLES, *found.status.queries))
     script = ""
     if name := found.failover.switchover_hook.script:
         paths = [path for folder in (file.with_name("hooks"), entry.HOOKS) if os.path.isfile(path := folder / name)]
@@ -84,6 +87,17 @@ def _software(file: Path, ids: Collection[str]) -> Software:
             )
         script = _content(paths[0]).decode("utf-8", "replace")
     return entry.software_of(file.stem, found, script)
+
+
+def _templates(section: Field) -> Field:
+    """Return the section without its scripts and patterns, in which ${...} is not CEL."""
+
+    def without(value: Any) -> Any:
+        if isinstance(value, dict):
+            return {key: without(item) for key, item in value.items() if key not in ("script", "prelude", "errors")}
+        return [*map(without, value)] if isinstance(value, list) else value
+
+    return replace(section, value=without(section.value))
 
 
 def _fields(field: Field, kind: Any) -> Iterator[tuple[Field, Any]]:
@@ -111,7 +125,7 @@ def _check(field: Field, kind: Any, settings: Collection[str], ids: Collection[s
         isinstance(n.value, int | float) and not least <= n.value <= MAX_NUMBER for n in field.each()
     ):
         raise field.error(f"write a number from {least} to {MAX_NUMBER}")
-    if kind in (entry.Pattern, entry.Capture):
+    if kind in (entry.Pattern, entry.Capture, Regex):
         try:
             groups = re.compile(field.value).groups
         except (re.error, ValueError, OverflowError, RecursionError) as error:
@@ -120,7 +134,7 @@ def _check(field: Field, kind: Any, settings: Collection[str], ids: Collection[s
             raise field.error(r"needs a group around the value, as in timeout=(\d+)")
     elif kind == entry.SettingName or field.path[-1:] == ("of",):
         field.names("setting", settings)
-    elif kind == entry.EntryId:
+    elif kind == entry.EntryId or field.path == ("status", "like"):
         field.names("entry", ids)
     elif kind is entry.Sign and not any(field.value.values()):
         raise field.error("matches all software: write images, text or ports")
@@ -131,6 +145,9 @@ def _check(field: Field, kind: Any, settings: Collection[str], ids: Collection[s
             raise field["default"].error(str(error)) from None
         if number > MAX_NUMBER:
             raise field["default"].error(f"write at most {MAX_NUMBER}")
+    elif kind is Call:
+        if field.one_of("run", "script", "path", "send") in ("path", "send") and not field["port"].value:
+            raise field.error("write the port")
     elif kind is entry.Save and not (field.value["run"] and field.value["check"]):
         raise field.error("write a program in run and in check")
     elif tuple[float, float] in get_args(kind) and isinstance(field.value, list) and field.value[0] > field.value[1]:

@@ -13,6 +13,8 @@ import orjson
 from quorate.version import __version__
 
 if TYPE_CHECKING:
+    import socket
+
     import urllib3
 
 KEPT_CONNECTIONS = 32
@@ -40,6 +42,27 @@ def pool_manager(server: str, proxy: str = "", **options: Any) -> "urllib3.PoolM
     user = urllib3.util.parse_url(proxy).auth
     headers = urllib3.make_headers(proxy_basic_auth=unquote(user)) if user else None
     return urllib3.ProxyManager(proxy, proxy_headers=headers, **options)
+
+
+def open_socket(server: str, proxy: str, timeout: float) -> "socket.socket":
+    """Open a TCP connection to the host of a URL. `proxy` "" takes that of the environment. Raises OSError."""
+    import socket
+
+    import socks
+
+    url = urlsplit(server)
+    address = url.hostname, url.port or (443 if url.scheme == "https" else 80)
+    if not (proxy := proxy or proxy_from_environment(server)):
+        return socket.create_connection(address, timeout)
+    via = urlsplit(proxy)
+    if via.scheme == "https":
+        raise OSError("streams cannot pass an https:// proxy: use http:// or socks5://")
+    kind = socks.SOCKS5 if via.scheme.startswith("socks5") else socks.HTTP
+    login = (unquote(part) if part else None for part in (via.username, via.password))
+    opened: socket.socket = socks.create_connection(
+        address, timeout, None, kind, via.hostname, via.port or (80 if kind == socks.HTTP else 1080), True, *login
+    )
+    return opened
 
 
 def request(pool: "urllib3.PoolManager", method: str, url: str, **options: Any) -> "urllib3.BaseHTTPResponse":

@@ -63,3 +63,32 @@ measured:
   stopped: [0.05, 0.27]
   killed: [1.0, 1.9]
   hung: [1.0, 1.9]
+status:
+  queries:
+    own:
+    - run: [etcdctl, endpoint, status, -w, json, "--command-timeout=${limit}s", "--dial-timeout=${limit}s"]
+    list:
+    - run: [etcdctl, member, list, -w, json, "--command-timeout=${limit}s", "--dial-timeout=${limit}s"]
+  state:
+    variables:
+      s: ${own.json[0][0].Status}
+      leads: ${s.?leader.orValue(0) == s.header.member_id}
+    role: "${leads ? 'leader' : 'follower'}"
+    leads: ${leads}
+    joined: ${has(s.leader)}
+    writable: ${has(s.leader) && !has(s.errors)}
+    id: ${'%x'.format([s.header.member_id])}
+    cluster: ${'%x'.format([s.header.cluster_id])}
+    follows: ["${s.?leader.optMap(id, '%x'.format([id]))}"]
+    term: ${s.raftTerm}
+    position: ${s.raftAppliedIndex}
+    version: ${s.version}
+    members:
+    - for-each: {m: "${list.json[?0].members}"}
+      names: ["${m.?name}", "${'%x'.format([m.ID])}", "${m.peerURLs}"]
+    symptoms:
+      no-quorum: "${has(s.leader) ? '' : 'it has no leader'}"
+  errors:
+    down: connection refused
+    timeout: context deadline exceeded
+  unit: entries

@@ -3,10 +3,11 @@
 urllib3 and ssl are imported when they are used: most commands that may read a cluster read files.
 """
 
+import threading
 from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
-from urllib.parse import urlencode
+from urllib.parse import urlencode, urlsplit
 
 import orjson
 
@@ -14,10 +15,11 @@ from quorate.errors import QuorateError
 from quorate.kube.clock import SECOND, Instant
 from quorate.model.evidence import FORBIDDEN, NOT_SERVED
 from quorate.sources.cluster.credentials import Credentials
-from quorate.system.http_client import USER_AGENT, pool_manager
+from quorate.system.http_client import USER_AGENT, open_socket, pool_manager
 from quorate.system.wall_clock import wall_microseconds
 
 if TYPE_CHECKING:
+    import socket
     import ssl
 
     import urllib3
@@ -94,6 +96,8 @@ class ApiConnection:
         self._tls = tls
         self._certificate: tuple[bytes, bytes] | None = None
         self._pool: urllib3.PoolManager | None = None
+        self._context: tuple[tuple[bytes, bytes] | None, ssl.SSLContext] | None = None
+        self._lock = threading.Lock()
 
     def request(
         self,
@@ -143,6 +147,27 @@ class ApiConnection:
             self._credentials.reject(credential)
         self._note_time(response.headers.get("Date"))
         return response
+
+    def open_socket(self, timeout: float) -> "tuple[socket.socket, list[str]]":
+        """Return a new connection for a request that is upgraded, and that request's header lines. It is safe to call from threads.
+
+        Raises ClusterError, TimeoutError.
+        """
+        url = urlsplit(self.server)
+        with self._lock:
+            credential = self._credentials.get()
+            if url.scheme == "https" and (self._context is None or self._context[0] != credential.certificate):
+                self._context = credential.certificate, tls_context(**self._tls, certificate=credential.certificate)
+        headers = [("User-Agent", USER_AGENT), *self._headers, ("Authorization", credential.authorization)]
+        try:
+            opened = open_socket(self.server, self._proxy, timeout)
+            if self._context:
+                opened = self._context[1].wrap_socket(opened, server_hostname=self._server_hostname or url.hostname)
+        except TimeoutError:
+            raise
+        except (OSError, ValueError) as error:
+            raise ClusterError(f"{self.server}: {describe_failure(error)}") from None
+        return opened, [f"{name}: {value}" for name, value in headers if value]
 
     def _new_pool(self, certificate: tuple[bytes, bytes] | None) -> "urllib3.PoolManager":
         context = tls_context(**self._tls, certificate=certificate) if self.server.startswith("https") else None

@@ -1,0 +1,150 @@
+"""Read what a member has replied: its state, or why there is none."""
+
+import json
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Any, Literal
+
+import msgspec
+
+from quorate.kube import Obj
+from quorate.model.redaction import sanitize, sanitize_data
+from quorate.model.status.calls import TIMED_OUT, pod_variable
+from quorate.software.queries import MemberState, Status
+from quorate.software.templates import TemplateError, render
+
+Outcome = Literal[
+    "answered",
+    "not-running",
+    "down",
+    "timeout",
+    "denied",
+    "forbidden",
+    "missing-tool",
+    "cut",
+    "unreachable",
+    "unreadable",
+    "not-asked",
+]
+OUTCOMES: Mapping[Outcome, str] = {
+    "answered": "answered",
+    "not-running": "is not running",
+    "down": "refuses connections",
+    "timeout": "did not answer in time",
+    "denied": "refused the login",
+    "forbidden": "may not be queried",
+    "missing-tool": "has no client to query it with",
+    "cut": "lost the connection while answering",
+    "unreachable": "cannot be reached through the API server",
+    "unreadable": "gave an answer that was not understood",
+    "not-asked": "was not queried",
+}
+"""Each completes a sentence that begins with the name of the member."""
+DOWN: frozenset[Outcome] = frozenset({"not-running", "down"})
+"""The member certainly does not serve. After the other failures that is unknown."""
+Source = Literal["members", "operator", "labels", "prometheus", "simulation"]
+
+MISSING_TOOL = r"executable file not found|exec: .*no such file or directory|: (?:command )?not found$"
+"""What runc, crun and shells say."""
+FIELD = r"(?m)^[ \t]*([\w.][\w. /-]*?)[ \t]*[:=\t][ \t]*([^\r\n]*)"
+MAX_DETAIL = 200
+
+
+class Reply(msgspec.Struct, frozen=True, omit_defaults=True):
+    """The raw result of one request. `outcome` is "answered" if it ran to its end, whatever its exit code; `status` is HTTP's."""
+
+    outcome: Outcome = "answered"
+    text: str = ""
+    stderr: str = ""
+    status: int = 0
+
+    @property
+    def lacks_tool(self) -> bool:
+        return not self.text.strip() and re.search(MISSING_TOOL, self.stderr, re.MULTILINE) is not None
+
+
+class Answer(msgspec.Struct, frozen=True, omit_defaults=True):
+    """What is known of a member at one time. Its texts are masked, and safe to print.
+
+    state    None unless the member has answered, or another `source` knows its role
+    detail   the reason, if it has not answered
+    gaps     the queries that failed although others gave a state, each with the reason
+    """
+
+    outcome: Outcome = "answered"
+    state: MemberState | None = None
+    detail: str = ""
+    source: Source = "members"
+    gaps: tuple[str, ...] = ()
+
+    @property
+    def failure(self) -> str:
+        """E.g. "refused the login: WRONGPASS"."""
+        return OUTCOMES[self.outcome] + (f": {self.detail}" if self.detail else "")
+
+
+Answers = Mapping[tuple[str, str], Sequence[Answer]]
+"""(namespace, pod) -> its answers, oldest first. A member is asked again if one answer cannot show whether it keeps up."""
+
+
+def answer_from(status: Status, pod: Obj, replies: Mapping[str, Reply]) -> Answer:
+    """Return the answer of a member from the replies to its queries, by name. One that did not fit the pod is missing."""
+    variables = {name: _decoded(replies.get(name, Reply())) for name in status.queries}
+    failures = {name: failure for name, reply in replies.items() if (failure := _failure(status, reply))}
+    try:
+        fields = render(status.state, {**variables, "pod": pod_variable(pod)}) or {}
+        state = msgspec.convert(sanitize_data(_without_empty(fields)), MemberState, strict=False)
+    except (TemplateError, msgspec.ValidationError, RecursionError) as error:
+        said = _line(next((r.stderr or r.text for r in replies.values() if r.stderr or r.text), "")) or "nothing"
+        return next(iter(failures.values()), Answer("unreadable", detail=f"{said} ({_line(str(error))})"))
+    return Answer(state=state, gaps=tuple(f"{name}: {failure.failure}" for name, failure in failures.items()))
+
+
+def _without_empty(value: Any) -> Any:
+    if isinstance(value, dict):
+        return {key: _without_empty(item) for key, item in value.items() if item != ""}
+    return [_without_empty(item) for item in value if item != ""] if isinstance(value, list) else value
+
+
+def _failure(status: Status, reply: Reply) -> Answer | None:
+    if reply.lacks_tool:
+        return Answer("missing-tool", detail=_line(reply.stderr, MISSING_TOOL))
+    said = f"{reply.stderr}\n{reply.text}"
+    for outcome, pattern in status.errors.items():
+        if re.search(pattern, said, re.MULTILINE):
+            return Answer(outcome, detail=_line(said, pattern))
+    if TIMED_OUT in reply.stderr:
+        return Answer("timeout")
+    return None if reply.outcome == "answered" else Answer(reply.outcome, detail=_line(reply.stderr))
+
+
+def _line(text: str, pattern: str = r"\S") -> str:
+    """Return the last line that matches, as clients print their warnings first."""
+    line = next((line for line in reversed(text.splitlines()) if re.search(pattern, line)), "")
+    line = sanitize(line.strip())
+    return line if len(line) <= MAX_DETAIL else f"{line[: MAX_DETAIL // 2]} ... {line[-MAX_DETAIL // 2 :]}"
+
+
+def _decoded(reply: Reply) -> dict[str, Any]:
+    # A part of an answer could pass for a whole one: a list of members that ends early, say.
+    text = reply.text if reply.outcome == "answered" and TIMED_OUT not in reply.stderr else ""
+    pairs = [(key, value.strip()) for key, value in re.findall(FIELD, text)]
+    records: list[dict[str, str]] = []
+    for key, value in pairs:
+        if not records or key in records[-1]:
+            records.append({})
+        records[-1][key] = value
+    decoded = {"json": list(_documents(text)), "fields": dict(pairs), "records": records}
+    return {"text": text, "stderr": reply.stderr, "status": reply.status, **decoded}
+
+
+def _documents(text: str) -> Iterator[Any]:
+    """Yield the JSON objects and lists that begin a line."""
+    decoder, end = json.JSONDecoder(), 0
+    for start in re.finditer(r"(?m)^[{\[]", text):
+        if start.start() >= end:
+            try:
+                document, end = decoder.raw_decode(text, start.start())
+            except (ValueError, RecursionError):
+                continue
+            yield document

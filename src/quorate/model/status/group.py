@@ -1,0 +1,375 @@
+"""The status of a group, from the answers of its members: leaders, lag, failure tolerance, and what is wrong.
+
+Each member is taken at its word about itself only. Lag is the leader's position minus the replica's: the figures that replicas
+report themselves are often 0 while they are behind.
+"""
+
+import re
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from functools import cached_property
+from typing import Literal
+
+from quorate.kube import Obj
+from quorate.kube.objects import name_of, status_of
+from quorate.model.application import Application
+from quorate.model.replication import Member, majority
+from quorate.model.status.answers import DOWN, Answer, Answers, Source
+from quorate.model.status.calls import status_section
+from quorate.model.wording import join_words
+from quorate.software.queries import MemberState, Peer, Symptom
+
+ProblemId = Literal[
+    Symptom,
+    "split-brain",
+    "cluster-ids-differ",
+    "no-leader",
+    "wrong-leader",
+    "member-down",
+    "member-unresponsive",
+    "member-missing",
+    "replica-stalled",
+]
+TITLES: Mapping[ProblemId, str] = {
+    "split-brain": "split brain",
+    "cluster-ids-differ": "members of different clusters",
+    "no-quorum": "no quorum",
+    "no-leader": "no leader",
+    "sealed": "sealed",
+    "not-initialized": "not initialized",
+    "quota-full": "quota full",
+    "waiting-for-standby": "commits wait for a synchronous standby",
+    "writes-refused": "writes refused",
+    "partitioned": "network partition",
+    "wrong-leader": "follows the wrong leader",
+    "member-down": "member down",
+    "member-unresponsive": "member unresponsive",
+    "member-missing": "listed member without a pod",
+    "not-a-member": "not a member of the group",
+    "replication-stopped": "replication stopped",
+    "replica-stalled": "replica stalled",
+    "under-replicated": "under-replicated",
+    "no-failover": "no automatic failover",
+    "syncing": "syncing",
+}
+"""The most serious first."""
+ROUNDS = 3
+"""A replica is stalled if it is behind, and has the same position in so many answers."""
+
+
+@dataclass(frozen=True, slots=True)
+class Problem:
+    """Something that is wrong with a group. `detail` is the evidence, and `pods` are those that it is about."""
+
+    id: ProblemId
+    pods: tuple[str, ...]
+    detail: str = ""
+
+    @property
+    def text(self) -> str:
+        """E.g. "replica stalled (db-2): 4096 bytes behind, and not advancing"."""
+        about = f" ({', '.join(self.pods)})" if self.pods else ""
+        return f"{TITLES[self.id]}{about}{': ' if self.detail else ''}{self.detail}"
+
+
+class MemberStatus:
+    """A member with its answers. `name` is that of its pod, if it has one."""
+
+    def __init__(self, group: "GroupStatus", member: Member, pod: Obj | None, answers: Answers) -> None:
+        self.group, self.member, self.pod = group, member, pod
+        self.name = name_of(pod) if pod else member.name
+        is_gone = pod is None and member.workload.pods_read
+        default = Answer("not-running", detail="it has no pod") if is_gone else Answer("not-asked")
+        self.answers = answers.get((group.application.namespace, self.name)) or (default,)
+        self.answer = self.answers[-1]
+        self.state = self.answer.state
+
+    @property
+    def is_down(self) -> bool:
+        return self.answer.outcome in DOWN
+
+    @property
+    def is_unknown(self) -> bool:
+        return self.state is None and not self.is_down
+
+    @property
+    def writable(self) -> bool | None:
+        return self.state.writable if self.state else False if self.is_down else None
+
+    @cached_property
+    def names(self) -> frozenset[str]:
+        """What its group may call it."""
+        ips = [ip.get("ip") for ip in status_of(self.pod or {}).get("podIPs") or ()]
+        own = (self.state.id, *self.state.names) if self.state else ()
+        return frozenset(filter(None, (self.name, status_of(self.pod or {}).get("podIP"), *ips, *own)))
+
+    def is_called(self, names: Iterable[str]) -> bool:
+        """Whether one of these IDs, addresses or URLs is its own."""
+        return any(not self.names.isdisjoint(_spellings(name)) for name in names)
+
+    def among(self, peers: Sequence[Peer] | None) -> Peer | None:
+        """Return its entry in a list of members. Its ID decides, as a replaced member has the name of the one before."""
+        peers, own = peers or (), self.state.id if self.state else ""
+        return next((p for p in peers if own in p.names), None) or next(
+            (p for p in peers if self.is_called(p.names)), None
+        )
+
+    @cached_property
+    def leader(self) -> "MemberStatus | None":
+        """The only other member that leads its shard."""
+        shard = self.state.shard if self.state else None
+        found = [m for m in self.group.leaders if m.state and shard in (m.state.shard, None)]
+        found = [m for m in found if self.listed_by(m)] if len(found) > 1 and not self.state else found
+        return found[0] if len(found) == 1 and found[0] is not self and self.group.is_replicated else None
+
+    def listed_by(self, other: "MemberStatus") -> Peer | None:
+        return (self.among(other.state.replicas) or self.among(other.state.members)) if other.state else None
+
+    @cached_property
+    def position(self) -> int | None:
+        """Its own, else as the leader knows it."""
+        if self.state and self.state.position is not None:
+            return self.state.position
+        listed = self.leader and self.listed_by(self.leader)
+        return listed.position if listed else None
+
+    @property
+    def lag(self) -> int | None:
+        """In the group's `unit`; None for a leader, and if it is unknown."""
+        if self.leader and self.leader.position is not None and self.position is not None and self._is_comparable:
+            return max(0, self.leader.position - self.position)
+        return self.state.lag if self.state else None
+
+    @property
+    def _is_comparable(self) -> bool:
+        """Positions in different histories say nothing about each other."""
+        own, other = (m.state.cluster if m and m.state else "" for m in (self, self.leader))
+        return not (own and other) or own == other
+
+    @cached_property
+    def is_behind(self) -> bool:
+        """Whether it lacks writes that the leader had when it was first asked. Under load the lag itself is never 0."""
+        if self.leader and self.position is not None and (first := self.leader.answers[0].state):
+            return first.position is not None and self.position < first.position and bool(self.lag)
+        return all(answer.state and answer.state.lag for answer in self.answers)
+
+    @property
+    def is_stalled(self) -> bool:
+        if not (self.state and self.state.joined and self.is_behind and len(self.answers) >= ROUNDS):
+            return False
+        if self.state.position is not None:
+            return len({answer.state and answer.state.position for answer in self.answers}) == 1
+        if self.position is not None and self.leader:
+            listed = (a.state and self.among(a.state.replicas or a.state.members) for a in self.leader.answers)
+            return len({peer and peer.position for peer in listed}) == 1
+        return False
+
+    @property
+    def in_sync(self) -> bool | None:
+        """Whether it has joined, has caught up, and is as the group expects it."""
+        if self.state is None:
+            return False if self.is_down else None
+        if self.is_behind or any(self.name in p.pods and p.id in _OUT_OF_SYNC for p in self.group.problems):
+            return False
+        return self.state.joined
+
+
+_OUT_OF_SYNC = ("wrong-leader", "not-a-member", "replication-stopped", "syncing", "split-brain", "cluster-ids-differ")
+
+
+def _spellings(name: str) -> set[str]:
+    """Return an ID as it is, and of "rabbit@db-1.db:25672" or "https://db-1.db:2380" also the host and its first label."""
+    host = re.sub(r"^(?:\w+://|[^@:]*@)", "", name)
+    host = found[1] or found[2] if (found := re.match(r"\[(.*)\]|([^:/]*)(?::\d|/|$)", host)) else host
+    return {name, host, host if re.fullmatch(r"[\d.]+", host) else host.partition(".")[0]}
+
+
+class GroupStatus:
+    """An application with the answers of its members. Every property that may be None is unknown then."""
+
+    def __init__(self, application: Application, answers: Answers) -> None:
+        self.application = application
+        self.members = tuple(MemberStatus(self, m, application.pods.get(m.name), answers) for m in application.members)
+        self._states = {m: m.state for m in self.members if m.state}
+
+    @property
+    def unit(self) -> str:
+        """Of positions and lag, such as "bytes"."""
+        return status_section(self.application.software).unit
+
+    @property
+    def sources(self) -> tuple[Source, ...]:
+        """Where the states are from."""
+        return tuple(dict.fromkeys(m.answer.source for m in self._states))
+
+    @cached_property
+    def leaders(self) -> tuple[MemberStatus, ...]:
+        """The members that say that they lead."""
+        return tuple(m for m, state in self._states.items() if state.leads)
+
+    @cached_property
+    def is_replicated(self) -> bool:
+        """False for servers that do not know each other. Their answers count, as manifests need not show replication."""
+        return self.application.software.leadership != "separate" or any(s.follows for s in self._states.values())
+
+    @cached_property
+    def writable(self) -> bool | None:
+        """Whether the group accepts writes, in each of its shards."""
+        unknown = any(m.is_unknown for m in self.members)
+        shards = [{m.writable for m in shard} for shard in self._shards.values()] or [{False}]
+        if all(True in shard for shard in shards):
+            return True
+        return None if unknown or all(shard != {False} for shard in shards) else False
+
+    @cached_property
+    def _shards(self) -> dict[str, list[MemberStatus]]:
+        shards = defaultdict(list)
+        for member, state in self._states.items():
+            if state.holds_data:
+                shards[state.shard].append(member)
+        return shards
+
+    @property
+    def needs_another_round(self) -> bool:
+        """Whether the members should be asked again. They answer at slightly different times, which can look like a fault."""
+        if max(len(m.answers) for m in self.members) >= ROUNDS:
+            return False
+        in_doubt = any(p.id in ("split-brain", "wrong-leader") for p in self.problems)
+        return in_doubt or any(state.joined and m.is_behind for m, state in self._states.items())
+
+    # -- failure tolerance
+
+    @cached_property
+    def can_lose(self) -> int | None:
+        """How many more members, whichever they are, it can lose and still accept writes without manual intervention."""
+        if self.writable is False or not self.application.has_failover:
+            return 0 if self._states or self.writable is False else None
+        # A member that does not answer in time is of no use in a failover. Other failures are ours, not the member's.
+        if self.writable is None or any(m.in_sync is None and m.answer.outcome != "timeout" for m in self.members):
+            return None
+        good = {m: state for m, state in self._states.items() if m.in_sync}
+        rules = self.application.rules
+        limits = [state.can_lose for state in self._states.values() if state.can_lose is not None]
+        if len(self._shards) > 1:
+            limits += [sum(m in good for m in shard) - 1 for shard in self._shards.values()]
+            limits.append(len(self._shards) - majority(len(self._shards)))
+        else:
+            limits.append(sum(state.holds_data for state in good.values()) - self._data_needed)
+            if rules.votes:
+                limits.append(sum(state.votes and m.member.votes for m, state in good.items()) - self._votes_needed)
+        return max(0, min(limits))
+
+    @property
+    def _listed_voters(self) -> int:
+        return sum(peer.votes for peer in self._roster[1]) if self._roster else 0
+
+    @property
+    def _votes_needed(self) -> int:
+        """A majority is one of the members that the group lists, whatever the StatefulSet says."""
+        by_majority = self.application.software.failover.votes == "majority" and self._listed_voters
+        return majority(self._listed_voters) if by_majority else self.application.rules.votes
+
+    @property
+    def _data_needed(self) -> int:
+        rules = self.application.rules
+        return self._votes_needed if rules.quorum == rules.votes and not rules.arbiters else rules.quorum
+
+    @cached_property
+    def _roster(self) -> tuple[MemberStatus, Sequence[Peer]] | None:
+        """The list of members that counts, and whose it is: the leader's, else the longest."""
+        listing = [(m, state.members) for m, state in self._states.items() if state.members is not None]
+        return max(listing, key=lambda one: (one[0] in self.leaders, len(one[1])), default=None)
+
+    # -- what is wrong
+
+    @cached_property
+    def problems(self) -> tuple[Problem, ...]:
+        """The most serious first. One that several members have in the same words is listed once."""
+        found = [*self._of_members()]
+        if self.is_replicated:
+            found += [*self._of_identity(), *self._of_leadership(), *self._of_membership()]
+        found += self._of_replication({pod for problem in found for pod in problem.pods})
+        pods: dict[tuple[ProblemId, str], list[str]] = defaultdict(list)
+        for problem in found:
+            pods[problem.id, problem.detail] += problem.pods
+        merged = (Problem(id, tuple(dict.fromkeys(names)), detail) for (id, detail), names in pods.items())
+        return tuple(sorted(merged, key=lambda problem: list(TITLES).index(problem.id)))
+
+    @property
+    def unknowns(self) -> tuple[str, ...]:
+        """What could not be found out, a sentence for each reason. A group with any is not known to be healthy."""
+        pods = defaultdict(list)
+        for member in self.members:
+            for gap in member.answer.gaps:
+                pods[f"query {gap}"].append(member.name)
+            if member.answer.outcome not in ("answered", "timeout", *DOWN):
+                pods[member.answer.failure].append(member.name)
+        return tuple(f"{', '.join(names)}: {reason}" for reason, names in pods.items())
+
+    def _of_members(self) -> Iterator[Problem]:
+        for member in self.members:
+            if member.is_down or member.answer.outcome == "timeout":
+                yield Problem(
+                    "member-down" if member.is_down else "member-unresponsive", (member.name,), member.answer.failure
+                )
+        for member, state in self._states.items():
+            yield from (Problem(symptom, (member.name,), words) for symptom, words in state.symptoms.items())
+
+    def _of_identity(self) -> Iterator[Problem]:
+        clusters = defaultdict(list)
+        for member, state in self._states.items():
+            if state.cluster:
+                clusters[state.cluster].append(member.name)
+        if len(clusters) > 1:
+            detail = "; ".join(f"{', '.join(pods)}: cluster ID {id}" for id, pods in clusters.items())
+            yield Problem("cluster-ids-differ", tuple(pod for pods in clusters.values() for pod in pods), detail)
+
+    def _of_leadership(self) -> Iterator[Problem]:
+        for shard in self._shards.values():
+            if len(leaders := [m for m in shard if m in self.leaders]) > 1:
+                claims = (_claim(m.name, self._states[m]) for m in leaders)
+                yield Problem("split-brain", tuple(m.name for m in leaders), f"{join_words(claims)} each claim to lead")
+        # A replica with a working link has a leader, even if that is in another cluster.
+        is_led = self.leaders or any(s.joined is not False for s in self._states.values() if s.holds_data)
+        if self.application.rules.has_leader and self._shards and not is_led:
+            unknown = [m.name for m in self.members if m.is_unknown]
+            yield Problem("no-leader", (), f"unless it is {join_words(unknown)}" if unknown else "")
+        for member, state in self._states.items():
+            leader = member if state.leads else member.leader
+            followed = (m for m in self.members if any(m.is_called([name]) for name in state.follows))
+            # A replica may also replicate from another replica, which then lists it.
+            wrong = [m.name for m in followed if m is not leader and not (m.state and member.among(m.state.replicas))]
+            if leader and wrong:
+                yield Problem(
+                    "wrong-leader", (member.name,), f"it takes {wrong[0]} for the leader, which is {leader.name}"
+                )
+
+    def _of_membership(self) -> Iterator[Problem]:
+        if self._roster is None:
+            return
+        lister, peers = self._roster
+        entries = {member: member.among(peers) for member in self.members}
+        for member, state in self._states.items():
+            if entries[member] is None and member is not lister and state.holds_data and not state.symptoms:
+                yield Problem("not-a-member", (member.name,), f"{lister.name} does not list it")
+        strangers = [peer for peer in peers if peer not in entries.values() and not peer.healthy]
+        # A member that has not said its ID may be any of them.
+        if len(strangers) > sum(entries[m] is None and m.state is None for m in self.members):
+            names = join_words([peer.names[0] for peer in strangers if peer.names])
+            yield Problem("member-missing", (), f"{lister.name} lists {names}, which matches no pod of this workload")
+
+    def _of_replication(self, explained: set[str]) -> Iterator[Problem]:
+        for member, state in self._states.items():
+            if member.is_stalled:
+                yield Problem("replica-stalled", (member.name,), f"{member.lag} {self.unit} behind, and not advancing")
+            elif member.name not in explained and member.leader:
+                listed = member.listed_by(member.leader)
+                if state.joined is False or (listed and listed.healthy is False):
+                    yield Problem(
+                        "replication-stopped", (member.name,), f"it has no working link to {member.leader.name}"
+                    )
+
+
+def _claim(name: str, state: MemberState) -> str:
+    return name if state.term is None else f"{name} (term {state.term})"

@@ -1,0 +1,169 @@
+"""The section `status` of a catalogue entry: how to ask a running member, how to read its answer, and how to switch over.
+
+Texts with `${...}` are templates in CEL (templates.py). quorate.model.status evaluates them.
+"""
+
+from typing import Annotated, Any, Literal
+
+from msgspec import Meta, field
+
+from quorate.kube.config import Section
+
+Regex = Annotated[str, Meta(description="a regular expression for the output")]
+Template = Annotated[str, Meta(description="a text, with CEL in ${...}")]
+Symptom = Literal[
+    "no-quorum",
+    "replication-stopped",
+    "waiting-for-standby",
+    "quota-full",
+    "sealed",
+    "not-initialized",
+    "not-a-member",
+    "syncing",
+    "writes-refused",
+    "partitioned",
+    "under-replicated",
+    "no-failover",
+]
+"""What a member can report about itself or its group."""
+VARIABLES = ("pod", "env", "flags", "ports", "limit", "leader", "target")
+"""Those of all templates in the section, besides the names of its queries."""
+
+
+class Call(Section):
+    """One way to ask. Write one of `run`, `script`, `path` and `send`.
+
+    Its templates have the variables `pod` (`name`, `namespace`, `ip`), `env` and `flags` (those of the container by name, flags
+    without their dashes; the value is empty if it is secret or not in the pod's spec), `ports` (by name) and `limit` (seconds).
+    """
+
+    container: Regex = ""
+    """In `NAME IMAGE PORT...` of the container to use. Without a match this way is skipped. Default: the server's container."""
+    when: Template = ""
+    """This way is skipped unless the condition holds."""
+    run: tuple[Template, ...] = ()
+    """A program and its arguments, for images without a shell. It must end by itself within `limit` seconds."""
+    script: str = ""
+    """A script for sh, which follows the `prelude`. It is not a template: `args` become its `$1`, `$2`. It must start each client
+    as `limited PROGRAM ...`, which ends the program after `$LIMIT` seconds, and must leave no process behind."""
+    args: tuple[Template, ...] = ()
+    """The arguments of the script."""
+    port: int | Template = 0
+    """The port in the pod for `path` and `send`, which use a port-forward."""
+    tls: bool = False
+    """The port speaks TLS. Its certificate is not checked: the API server has identified the pod, and no secret is sent."""
+    path: Template = ""
+    """The path of an HTTP GET request."""
+    send: str = ""
+    """A text to send."""
+    until: Regex = ""
+    """In the answer to `send` when it is complete. Default: it ends with the connection."""
+
+
+Query = tuple[Call, ...]
+"""Ways to ask one question. The next is tried if the image lacks a program, or the port is closed or forbidden."""
+
+
+class Peer(Section):
+    """Another member, as a member lists it."""
+
+    names: tuple[str, ...]
+    """Its ID, name, addresses or URLs. The first is shown."""
+    position: int | None = None
+    """How far it has applied the leader's log."""
+    healthy: bool | None = None
+    """Only if the software really checks that: many list dead members as started."""
+    votes: bool = True
+
+
+class MemberState(Section):
+    """What a member says about itself. A field without a value is unknown, and an empty text counts as none."""
+
+    role: Annotated[str, Meta(min_length=1)]
+    """In the software's own term, such as `leader`, `primary`, `replica` or `learner`."""
+    leads: bool = False
+    """It considers itself the leader of the group, or of its shard."""
+    writable: bool | None = None
+    """A write that is sent to it would be accepted, also if it forwards the write to the leader."""
+    joined: bool | None = None
+    """It takes part in the group: it leads, or has its data and a working link to the leader."""
+    id: str = ""
+    """Its ID in the group."""
+    names: tuple[str, ...] = ()
+    """What else the group calls it, besides the name and the IP address of its pod."""
+    cluster: str = ""
+    """An ID that all members of a group share."""
+    shard: str = ""
+    """The part of the data that it has, if each part has a leader of its own."""
+    follows: tuple[str, ...] = ()
+    """The ID, name or address of each member that it takes for its leader: a server and the Sentinel beside it may disagree."""
+    term: int | None = None
+    """The leader's term, epoch or timeline."""
+    position: int | None = None
+    """How far it has written or applied the log, in the `unit`. The lag is the leader's position minus this."""
+    lag: int | None = None
+    """Its lag in the `unit`, for software without positions that can be compared."""
+    version: str = ""
+    holds_data: bool = True
+    votes: bool = True
+    """It can vote on a failover now."""
+    can_lose: int | None = None
+    """The failure tolerance, if the software knows of a limit that counting the members does not show."""
+    members: tuple[Peer, ...] | None = None
+    """All members of the group, itself included."""
+    replicas: tuple[Peer, ...] | None = None
+    """Those that replicate from it now. They may include backups and servers elsewhere."""
+    symptoms: dict[Symptom, str] = field(default_factory=dict)
+    """What is wrong, each with the software's own words for it."""
+
+
+class Action(Section):
+    """A step of a switchover.
+
+    Its templates also have `leader` and `target`: their states, with `pod`, `ip`, and `listed`, the names by which the leader
+    lists them.
+    """
+
+    calls: Query
+    at: Literal["leader", "target"] = "leader"
+    """The member in whose pod it runs."""
+    accepted: Regex = ""
+    """In the output if the member has accepted it. Whether it has worked is read from the states afterwards."""
+
+
+class Switchover(Section):
+    """How to move the leadership to a member that is caught up."""
+
+    act: Action
+    pause: Action | None = None
+    """Stops writes, where the software would go on acknowledging them. The pause must also end by itself."""
+    resume: Action | None = None
+    """Runs last, whatever has happened."""
+    picks_target: bool = False
+    """The software chooses the new leader, so every candidate must be caught up."""
+    limit: int = 30
+    """Seconds until the new leader must have taken over."""
+
+
+class Status(Section):
+    """How `quorate status` asks the members. Queries must only read."""
+
+    like: Annotated[str, Meta(description="the id of an entry")] = ""
+    """An entry whose section provides the fields that are not written here."""
+    queries: dict[Annotated[str, Meta(pattern="^[a-z][a-z0-9_]*$")], Query] = field(default_factory=dict)
+    """They run at the same time. In `state` each is a variable with `text` (its output), `stderr`, `status` (of HTTP), `json` (the
+    JSON documents in the output), `fields` (lines such as `key: value`, `key=value` or with a tab) and `records` (these lines in
+    groups: a new one begins when a key repeats). All are empty if the query has failed. There is no exit code."""
+    prelude: str = ""
+    """The beginning of all scripts, e.g. to find the password. Pass it in the environment or on stdin, never as an argument."""
+    state: dict[str, Any] = field(default_factory=dict)
+    """A template of a MemberState. It also has the variable `pod`. If it has no `role`, `errors` says why."""
+    errors: dict[Literal["denied", "down", "timeout"], Regex] = field(default_factory=dict)
+    """In the output, if the login is `denied`, the server is `down`, or the client ran into a `timeout`."""
+    unit: str = ""
+    """Of positions and lag, in the plural: `bytes`, `entries`, `transactions`, `seconds`."""
+    limit: int = 5
+    """Seconds that a query may take."""
+    switchover: Switchover | None = None
+    tried: tuple[str, ...] = ()
+    """The programs and versions with which it was tested."""

@@ -1,0 +1,104 @@
+"""Ask running members how they are, through pods/exec and port-forwards."""
+
+import time
+from collections import defaultdict
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from dataclasses import dataclass
+from functools import partial
+from typing import Any
+
+from quorate.kube import Obj
+from quorate.kube.objects import name_of, namespace_of
+from quorate.kube.pod import container_statuses, phase, sidecar_statuses
+from quorate.model.application import Application
+from quorate.model.status.answers import Answer, Answers, Reply, answer_from
+from quorate.model.status.calls import Request, requests_for, status_section
+from quorate.model.status.group import GroupStatus
+from quorate.software.entry import Software
+from quorate.software.queries import Query
+from quorate.software.templates import TemplateError
+from quorate.sources.cluster.client import ClusterClient
+
+Send = Callable[[str, str, Request, float], Reply]
+"""(namespace, pod, request, seconds) -> its reply. It is called from several threads."""
+PAUSES = (0.3, 2.0)
+"""Seconds before the further rounds. The first is enough for a replica that keeps up; the second outlasts a periodic flush."""
+MAX_PARALLEL = 64
+
+
+@dataclass(frozen=True)
+class Members:
+    """Asks the members of applications with the queries of their catalogue entries.
+
+    limit   seconds for each query; None: as its entry says
+    """
+
+    send: Send
+    limit: float | None = None
+    sleep: Callable[[float], None] = time.sleep
+
+    @classmethod
+    def of(cls, cluster: ClusterClient, limit: float | None = None) -> "Members":
+        from quorate.sources.cluster import streams  # imports ssl and websocket
+
+        return cls(partial(streams.send, cluster.connection), limit)
+
+    def ask(self, applications: Sequence[Application]) -> Answers:
+        """Return the answers of all pods of these applications, which are asked at the same time. Nothing is raised or changed.
+
+        Where one round leaves doubt, those that have answered are asked again, so a frozen member costs its time limit once.
+        """
+        answers: dict[tuple[str, str], list[Answer]] = defaultdict(list)
+        members = ((member, one.pods.get(member.name)) for one in applications for member in one.members)
+        pods = [(member.workload.recognised.software, pod) for member, pod in members if pod]
+        for pause in (*PAUSES, None):
+            for (_, pod), answer in zip(pods, self._round(pods), strict=True):
+                answers[_key(pod)].append(answer)
+            groups = (GroupStatus(one, answers) for one in applications)
+            again = {_key(m.pod) for g in groups if g.needs_another_round for m in g.members if m.pod and m.state}
+            if pause is None or not (pods := [one for one in pods if _key(one[1]) in again]):
+                break
+            self.sleep(pause)
+        return dict(answers)
+
+    def run(
+        self, software: Software, query: Query, pod: Obj, variables: Mapping[str, Any] | None = None
+    ) -> Reply | None:
+        """Try the ways of a query until one reaches the server. Return its reply, else the first; None if none fits the pod."""
+        limit, failed = self.limit or status_section(software).limit, None
+        deadline = time.monotonic() + limit
+        try:
+            for request in requests_for(software, query, pod, limit, variables):
+                if reason := _why_not_running(pod, request.container):
+                    return Reply("not-running", stderr=reason)
+                reply = self.send(namespace_of(pod), name_of(pod), request, deadline - time.monotonic())
+                if not reply.lacks_tool and reply.outcome not in ("down", "forbidden"):
+                    return reply
+                failed = failed or reply
+        except TemplateError as error:
+            return Reply("unreadable", stderr=f"the query for {software.name} is invalid: {error}")
+        return failed
+
+    def _round(self, pods: Sequence[tuple[Software, Obj]]) -> Iterable[Answer]:
+        # Its threads are daemons, unlike those of concurrent.futures: Ctrl-C does not wait for a frozen member.
+        from multiprocessing.pool import ThreadPool
+
+        sections = [status_section(software) for software, _ in pods]
+        calls = [(one[0], query, one[1]) for one, s in zip(pods, sections, strict=True) for query in s.queries.values()]
+        with ThreadPool(max(1, min(len(calls), MAX_PARALLEL))) as pool:
+            replies = iter(pool.starmap(self.run, calls, chunksize=1))
+        for (software, pod), section in zip(pods, sections, strict=True):
+            own = {name: reply for name in section.queries if (reply := next(replies))}
+            yield answer_from(section, pod, own) if own else Answer("not-asked", detail=f"no query for {software.name}")
+
+
+def _key(pod: Obj) -> tuple[str, str]:
+    return namespace_of(pod), name_of(pod)
+
+
+def _why_not_running(pod: Obj, container: str) -> str:
+    statuses = (*container_statuses(pod), *sidecar_statuses(pod))
+    state = next((status.get("state") or {} for status in statuses if status["name"] == container), {})
+    if "running" in state:
+        return ""
+    return str((state.get("waiting") or state.get("terminated") or {}).get("reason") or phase(pod) or "Pending")

@@ -1,0 +1,146 @@
+"""A database in a real cluster, and the status that Quorate must find in each state that a test brings about."""
+
+import os
+import sys
+import time
+from collections.abc import Iterator
+from contextlib import contextmanager
+from dataclasses import dataclass, field
+from typing import Any
+
+import msgspec
+import yaml
+from tests.cluster.cluster import WORKLOADS, Cluster
+from tests.recorded_members import RECORDINGS, Replies, query_name, summary
+
+from quorate.kube.objects import name_of, status_of
+from quorate.kube.pod import is_ready
+from quorate.model.discovery import namespace_in
+from quorate.model.evidence import ListRequest
+from quorate.model.status.answers import Reply
+from quorate.model.status.group import GroupStatus
+from quorate.sources.cluster.reader import read
+from quorate.sources.members import Members
+
+RESOURCES = ("statefulsets.apps", "pods", "services", "configmaps")
+
+
+@dataclass(frozen=True)
+class _Recording(Members):
+    replies: Replies = field(default_factory=dict)
+
+    def run(self, software: Any, query: Any, pod: Any, variables: Any = None) -> Reply | None:
+        reply = super().run(software, query, pod, variables)
+        if reply is not None:
+            own = self.replies.setdefault(name_of(pod), {})
+            own.setdefault(query_name(software, query), []).append(msgspec.to_builtins(reply))
+        return reply
+
+
+class _Dumper(yaml.SafeDumper):
+    def represent_scalar(self, tag: str, value: str, style: str | None = None) -> yaml.ScalarNode:
+        return super().represent_scalar(tag, value, "|" if "\n" in value else style)
+
+
+@dataclass
+class System:
+    """The application of a manifest in tests/cluster/workloads. `name` is that of its first StatefulSet, if there are several."""
+
+    cluster: Cluster
+    namespace: str
+    manifest: str
+    name: str = ""
+    replies: Replies = field(default_factory=dict)
+    """Those of the last `status`."""
+
+    def kubectl(self, *args: str, stdin: str | None = None) -> str:
+        return self.cluster.kubectl("-n", self.namespace, *args, stdin=stdin)
+
+    def exec(self, pod: str, *command: str, container: str = "") -> str:
+        """Run a program in a pod and return its output. Raises CommandError."""
+        return self.kubectl("exec", pod, *(("-c", container) if container else ()), "--", *command)
+
+    def status(self) -> GroupStatus:
+        evidence = read(self.cluster.client, map(ListRequest, RESOURCES), self.namespace)
+        found = next(a for a in namespace_in(evidence, self.namespace).applications if self.name in ("", a.name))
+        self.replies = {}
+        return GroupStatus(found, _Recording(Members.of(self.cluster.client).send, replies=self.replies).ask([found]))
+
+    def wait(self, seconds: float = 240, **wanted: Any) -> GroupStatus:
+        """Return the first status whose `summary` has these values. A function in place of a value has to accept it."""
+        end, unreadable = time.monotonic() + seconds, 0
+        while True:
+            found = summary(group := self.status())
+            if all(value(found[key]) if callable(value) else value == found[key] for key, value in wanted.items()):
+                return group
+            unreadable = unreadable + 1 if "unreadable" in found["outcomes"].values() else 0
+            if time.monotonic() > end or unreadable > 10:  # waiting does not fix a parser
+                print(
+                    yaml.dump(self.replies, Dumper=_Dumper),
+                    *(m.answer for m in group.members),
+                    sep="\n",
+                    file=sys.stderr,
+                )
+                raise AssertionError(f"wanted {wanted}, found {found}")
+            time.sleep(2)
+
+    def expect(self, state: str, seconds: float = 240, **wanted: Any) -> GroupStatus:
+        """Like `wait`. With QUORATE_RECORD=1 the replies are saved as MANIFEST/STATE.yaml, which `make test` replays."""
+        assert {"writable", "problems"} <= set(wanted)
+        group = self.wait(seconds, **wanted)
+        if os.environ.get("QUORATE_RECORD"):
+            self._record(state, group, {key: value for key, value in summary(group).items() if key in wanted})
+        return group
+
+    def _record(self, state: str, group: GroupStatus, wanted: dict[str, Any]) -> None:
+        application, pods = group.application, [member.pod for member in group.members if member.pod]
+        sets = self._list("statefulsets.apps")
+        recording = {
+            "manifest": f"{self.manifest}.yaml",
+            "images": sorted({c["image"] for pod in pods for c in pod["spec"]["containers"]}),
+            "namespace": self.namespace,
+            "application": application.name,
+            "replicas": {name_of(one): one["spec"]["replicas"] for one in sets},
+            "pods": {name_of(p): {"ip": status_of(p).get("podIP", ""), "ready": is_ready(p)} for p in pods},
+            "status": wanted,
+            "replies": {pod: dict(sorted(own.items())) for pod, own in sorted(self.replies.items())},
+        }
+        file = RECORDINGS / self.manifest / f"{state}.yaml"
+        file.parent.mkdir(parents=True, exist_ok=True)
+        file.write_text(yaml.dump(recording, Dumper=_Dumper, sort_keys=False, width=1000))
+
+    @contextmanager
+    def frozen(self, *pods: str, container: str = "") -> Iterator[None]:
+        """Stop the processes of a container meanwhile, as a hang would; programs can still be started in it. It needs the lab."""
+        stopped = [self._processes(pod, container) for pod in pods]
+        for node, pids in stopped:
+            self.cluster.node(node, "run", "sh", "-c", 'kill -STOP "$@" || true', "-", *pids)
+        try:
+            yield
+        finally:
+            for node, pids in stopped:
+                self.cluster.node(node, "run", "sh", "-c", 'kill -CONT "$@" || true', "-", *pids)
+
+    def kill(self, pod: str, container: str = "") -> None:
+        """End the processes of a container with SIGKILL. The kubelet starts it again. It needs the lab."""
+        node, pids = self._processes(pod, container)
+        self.cluster.node(node, "run", "sh", "-c", 'kill -KILL "$@" || true', "-", *pids)
+
+    def _list(self, resource: str) -> list[Any]:
+        self.cluster.client.begin()
+        return self.cluster.client.list(resource, self.namespace)
+
+    def _processes(self, pod: str, container: str) -> tuple[str, list[str]]:
+        obj = next(one for one in self._list("pods") if name_of(one) == pod)
+        name, node = container or obj["spec"]["containers"][0]["name"], obj["spec"]["nodeName"]
+        id = next(c["containerID"] for c in obj["status"]["containerStatuses"] if c["name"] == name).partition("://")[2]
+        rows = self.cluster.node(node, "run", "ctr", "-n", "k8s.io", "tasks", "ps", id).splitlines()[1:]
+        return node, [row.split()[0] for row in rows]
+
+
+@contextmanager
+def running(cluster: Cluster, manifest: str, name: str = "") -> Iterator[System]:
+    """Apply tests/cluster/workloads/MANIFEST.yaml in a new namespace, which is deleted afterwards. It does not wait."""
+    with cluster.namespace(manifest.replace(".", "-")) as namespace:
+        cluster.apply(namespace, WORKLOADS / f"{manifest}.yaml")
+        yield System(cluster, namespace, manifest, name)
