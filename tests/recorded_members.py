@@ -40,7 +40,7 @@ def summary(group: GroupStatus) -> dict[str, Any]:
         "can_lose": group.can_lose,
         "problems": problems,
         "outcomes": {m.name: m.answer.outcome for m in group.members if m.answer.outcome != "answered"},
-        "gaps": sorted(m.name for m in group.members if m.answer.gaps),
+        "gaps": sorted(m.name for m in group.members if m.answer.gaps or (m.state and m.state.unknown)),
         "roles": {m.name: m.state.role for m in group.members if m.state},
         "in_sync": sorted(m.name for m in group.members if m.in_sync),
         "lagging": sorted(m.name for m in group.members if m.lag and not m.in_sync),

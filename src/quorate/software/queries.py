@@ -61,7 +61,8 @@ class Call(Section):
 
 
 Query = tuple[Call, ...]
-"""Ways to ask one question. The next is tried if the image lacks a program, or the port is closed or forbidden."""
+"""Ways to ask one question. The next is tried if the image lacks a program, or the port is closed, is forbidden, or
+hangs up, as it does on plain text if it speaks TLS."""
 
 
 class Peer(Section):
@@ -74,6 +75,8 @@ class Peer(Section):
     healthy: bool | None = None
     """Only if the software really checks that: many list dead members as started."""
     votes: bool = True
+    synchronous: bool = False
+    """Commits wait for it. Some software switches over to no other replica."""
 
 
 class MemberState(Section):
@@ -107,6 +110,8 @@ class MemberState(Section):
     holds_data: bool = True
     votes: bool = True
     """It can vote on a failover now."""
+    promotable: bool = True
+    """It may become the leader. A delayed replica may not, nor one that the configuration excludes."""
     can_lose: int | None = None
     """The failure tolerance, if the software knows of a limit that counting the members does not show."""
     members: tuple[Peer, ...] | None = None
@@ -115,6 +120,8 @@ class MemberState(Section):
     """Those that replicate from it now. They may include backups and servers elsewhere."""
     symptoms: dict[Symptom, str] = field(default_factory=dict)
     """What is wrong, each with the software's own words for it."""
+    unknown: str = ""
+    """What it has not told, and why: a user without privileges gets a part of the answer. The group is then not known to be healthy."""
 
 
 class Action(Section):
@@ -149,11 +156,12 @@ class Status(Section):
     """How `quorate status` asks the members. Queries must only read."""
 
     like: Annotated[str, Meta(description="the id of an entry")] = ""
-    """An entry whose section provides the fields that are not written here."""
+    """An entry whose section provides what is not written here. Maps, such as `queries` and `state`, are merged key by key."""
     queries: dict[Annotated[str, Meta(pattern="^[a-z][a-z0-9_]*$")], Query] = field(default_factory=dict)
     """They run at the same time. In `state` each is a variable with `text` (its output), `stderr`, `status` (of HTTP), `json` (the
     JSON documents in the output), `fields` (lines such as `key: value`, `key=value` or with a tab) and `records` (these lines in
-    groups: a new one begins when a key repeats). All are empty if the query has failed. There is no exit code."""
+    groups: a new one begins when a key repeats). All are empty if the query has failed, and `outcome` says how, e.g. `timeout`,
+    `down` or `denied`; else it is `answered`. There is no exit code."""
     prelude: str = ""
     """The beginning of all scripts, e.g. to find the password. Pass it in the environment or on stdin, never as an argument."""
     state: dict[str, Any] = field(default_factory=dict)

@@ -12,7 +12,7 @@ from quorate.kube.objects import name_of, namespace_of
 from quorate.kube.pod import container_statuses, phase, sidecar_statuses
 from quorate.model.application import Application
 from quorate.model.status.answers import Answer, Answers, Reply, answer_from
-from quorate.model.status.calls import Request, requests_for, status_section
+from quorate.model.status.calls import Connect, Request, requests_for, status_section
 from quorate.model.status.group import GroupStatus
 from quorate.software.entry import Software
 from quorate.software.queries import Query
@@ -72,7 +72,8 @@ class Members:
                 if reason := _why_not_running(pod, request.container):
                     return Reply("not-running", stderr=reason)
                 reply = self.send(namespace_of(pod), name_of(pod), request, deadline - time.monotonic())
-                if not reply.lacks_tool and reply.outcome not in ("down", "forbidden"):
+                hung_up = reply.outcome == "cut" and isinstance(request, Connect)
+                if not (reply.lacks_tool or hung_up or reply.outcome in ("down", "forbidden")):
                     return reply
                 failed = failed or reply
         except TemplateError as error:

@@ -89,8 +89,12 @@ Answers = Mapping[tuple[str, str], Sequence[Answer]]
 
 def answer_from(status: Status, pod: Obj, replies: Mapping[str, Reply]) -> Answer:
     """Return the answer of a member from the replies to its queries, by name. One that did not fit the pod is missing."""
-    variables = {name: _decoded(replies.get(name, Reply())) for name in status.queries}
     failures = {name: failure for name, reply in replies.items() if (failure := _failure(status, reply))}
+    outcomes = dict.fromkeys(replies, "answered") | {name: failure.outcome for name, failure in failures.items()}
+    variables = {
+        name: {**_decoded(replies.get(name, Reply())), "outcome": outcomes.get(name, "not-asked")}
+        for name in status.queries
+    }
     try:
         fields = render(status.state, {**variables, "pod": pod_variable(pod)}) or {}
         state = msgspec.convert(sanitize_data(_without_empty(fields)), MemberState, strict=False)

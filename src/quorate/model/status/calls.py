@@ -55,11 +55,19 @@ Request = Exec | Connect
 
 def status_section(software: Software) -> Status:
     """Return the section `status` of an entry, completed by that which it is `like`. Without `queries` it cannot be asked."""
-    own, default = software.status, Status()
-    if own.like not in catalogue():
-        return own
-    written = {name: value for name, value in structs.asdict(own).items() if value != getattr(default, name)}
-    return structs.replace(catalogue()[own.like].status, **written)
+    section, default, seen = software.status, Status(), {software.id}
+    while section.like in catalogue() and section.like not in seen:
+        seen.add(section.like)
+        base = catalogue()[section.like].status
+        written = {name: value for name, value in structs.asdict(section).items() if value != getattr(default, name)}
+        section = Status(**_merged(structs.asdict(base), written | {"like": base.like}))
+    return section
+
+
+def _merged(base: Any, own: Any) -> Any:
+    if isinstance(base, dict) and isinstance(own, dict):
+        return base | {key: _merged(base.get(key), value) for key, value in own.items()}
+    return own
 
 
 def pod_variable(pod: Obj) -> dict[str, str]:

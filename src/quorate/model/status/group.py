@@ -251,6 +251,8 @@ class GroupStatus:
         good = {m: state for m, state in self._states.items() if m.in_sync}
         rules = self.application.rules
         limits = [state.can_lose for state in self._states.values() if state.can_lose is not None]
+        if rules.has_leader:
+            limits.append(sum(state.holds_data and (state.promotable or state.leads) for state in good.values()) - 1)
         if len(self._shards) > 1:
             limits += [sum(m in good for m in shard) - 1 for shard in self._shards.values()]
             limits.append(len(self._shards) - majority(len(self._shards)))
@@ -303,6 +305,8 @@ class GroupStatus:
         for member in self.members:
             for gap in member.answer.gaps:
                 pods[f"query {gap}"].append(member.name)
+            if member.state and member.state.unknown:
+                pods[member.state.unknown].append(member.name)
             if member.answer.outcome not in ("answered", "timeout", *DOWN):
                 pods[member.answer.failure].append(member.name)
         return tuple(f"{', '.join(names)}: {reason}" for reason, names in pods.items())

@@ -17,3 +17,5 @@ failover:
 members:
   grows: true
 source: general knowledge; the operator sees a lost machine when Kubernetes does
+status:
+  like: postgresql

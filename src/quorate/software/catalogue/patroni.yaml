@@ -49,3 +49,67 @@ measured:
   stopped: [2.6, 2.9]
   killed: [21, 31]
   hung: [24, 32]
+status:
+  like: postgresql
+  queries:
+    # Not /cluster or patronictl list: they ask the DCS, and show what the members wrote there up to a loop_wait ago.
+    api:
+    - {port: &port "${env.?APIPORT.orValue(env.?PATRONI_RESTAPI_LISTEN.orValue('').findAll('[0-9]+$')[?0].orValue('8008'))}", path: /patroni}
+    - {port: *port, path: /patroni, tls: true}
+    # Without the right to port-forward, or if it listens on the pod's address only.
+    - args: ["${pod.ip}", *port]
+      script: |
+        limited python3 -IS - "$@" <<'PYTHON'
+        import http.client as http, ssl, sys
+        def get(connection):
+            connection.request("GET", "/patroni")
+            print(connection.getresponse().read().decode())
+        try:
+            get(http.HTTPConnection(sys.argv[1], int(sys.argv[2])))
+        except (ConnectionResetError, http.BadStatusLine):
+            get(http.HTTPSConnection(sys.argv[1], int(sys.argv[2]), context=ssl._create_unverified_context()))
+        PYTHON
+  state:
+    variables:
+      # If psql cannot log in, the REST API tells a part of the same. It also answers while PostgreSQL is down, then without `xlog`.
+      s: >-
+        ${sql.json != [] ? sql.json[0] : cel.bind(a, api.json[0], {
+          'standby': dyn(!has(a.xlog.location)),
+          'privileged': dyn(false),
+          'system': a.database_system_identifier,
+          'version': dyn('%d.%d'.format([a.server_version / 10000, a.server_version % 10000])),
+          ?'timeline': a.?timeline,
+          ?'position': a.xlog.?location.or(a.xlog.?replayed_location),
+          ?'paused': a.xlog.?paused,
+          'receiver': dyn({?'status': a.?replication_state})
+        })}
+      a: ${api.json[?0].orValue({})}
+      # The leader of a standby cluster replicates from another cluster.
+      relays: ${a.?role.orValue('') == 'standby_leader'}
+      excluded: ${string(a.?tags.nofailover.orValue(false)).lowerAscii() in ['true', 'on', 'yes', '1'] || string(a.?tags.failover_priority.orValue(1)) == '0'}
+      trouble: >-
+        ${api.outcome in ['timeout', 'down'] ? 'PostgreSQL runs, but Patroni does not answer'
+          : a.?pause.orValue(false) ? 'Patroni is paused'
+          : a.?failsafe_mode_is_active.orValue(false) ? 'Patroni cannot reach its DCS, and is in failsafe mode'
+          : a.?cluster_unlocked.orValue(false) ? 'Patroni sees no leader lock, or cannot reach its DCS' : ''}
+    role: "${relays ? 'standby leader' : !s.standby ? 'primary' : has(s.delay) ? 'delayed replica' : 'replica'}"
+    leads: ${!s.standby || relays}
+    names: ["${a.?patroni.name}"]
+    promotable: ${!has(s.delay) && !excluded}
+    can_lose: "${trouble != '' && api.outcome == 'answered' ? dyn(0) : dyn('')}"
+    symptoms:
+      no-failover: ${trouble}
+  switchover:
+    # Patroni shuts the primary down cleanly before it releases the lock, so no write is acknowledged that the target lacks.
+    act:
+      calls:
+      - args: ["${target.listed[?0].orValue(target.pod)}"]
+        script: |
+          # patronictl finds the DCS and the credentials of the REST API in the configuration with which Patroni runs.
+          for file in /proc/[0-9]*/cmdline; do
+            [ -n "$PATRONICTL_CONFIG_FILE" ] && break
+            PATRONICTL_CONFIG_FILE=$(tr '\0' '\n' <"$file" | sed -n '1,3{/^\([^ ]*\/\)\{0,1\}patroni$/{n;p;};}')
+          done 2>/dev/null
+          limited patronictl ${PATRONICTL_CONFIG_FILE:+-c "$PATRONICTL_CONFIG_FILE"} switchover --candidate "$1" --force </dev/null
+      accepted: Successfully switched over|[Ss]witched over to
+  tried: [Patroni 3.0.2]

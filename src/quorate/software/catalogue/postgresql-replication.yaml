@@ -19,3 +19,5 @@ health:
   - read: pg_isready|psql
     checks: member
 source: measured with PostgreSQL 15.18 (no automatic failover)
+status:
+  like: postgresql

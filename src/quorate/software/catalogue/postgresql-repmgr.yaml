@@ -30,3 +30,5 @@ health:
   - read: pg_isready|psql
     checks: member
 source: documented (repmgrd configuration); the promotion itself is from general knowledge
+status:
+  like: postgresql

@@ -44,3 +44,112 @@ health:
   - image: postgres
     probe: {exec: {command: [pg_isready, -U, postgres]}}
 source: general knowledge
+status:
+  queries:
+    sql:
+    - script: |
+        sql <<'SQL'
+        SET statement_timeout = :'limit';
+        -- Under load some commit always waits for a synchronous standby. Only one that goes on waiting counts.
+        SELECT coalesce(array_agg(pid || ' ' || query_start), '{}') AS waiting, pg_sleep(least(count(*), 1) * 0.5) AS slept
+          FROM pg_stat_activity WHERE wait_event = 'SyncRep' AND query_start < now() - interval '1 s' \gset
+        SELECT json_strip_nulls(json_build_object(
+          'version', split_part(current_setting('server_version'), ' ', 1),
+          'system', (SELECT system_identifier::text FROM pg_control_system()),
+          'user', current_user,
+          'privileged', pg_has_role('pg_read_all_stats', 'usage'),
+          'standby', standby,
+          'read_only', current_setting('default_transaction_read_only')::bool,
+          'timeline', CASE WHEN NOT standby THEN ('x' || left(pg_walfile_name(pg_current_wal_lsn()), 8))::bit(32)::int END,
+          'position', CASE WHEN standby THEN pg_last_wal_replay_lsn() ELSE pg_current_wal_flush_lsn() END - '0/0',
+          'received', greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn()) - '0/0',
+          'paused', CASE WHEN standby THEN pg_is_wal_replay_paused() END,
+          'delay', nullif(current_setting('recovery_min_apply_delay', true), '0'),
+          'receiver', (SELECT json_build_object('status', status, 'host', to_json(r) -> 'sender_host', 'timeline', received_tli)
+            FROM pg_stat_wal_receiver r),
+          'senders', (SELECT json_agg(json_build_object('name', application_name, 'address', client_addr, 'state', state,
+            'sync', sync_state, 'position', replay_lsn - '0/0')) FROM pg_stat_replication),
+          'synchronous', CASE WHEN current_setting('synchronous_commit') NOT IN ('off', 'local')
+            THEN nullif(current_setting('synchronous_standby_names'), '') END,
+          'waiting', (SELECT count(*) FROM pg_stat_activity
+            WHERE wait_event = 'SyncRep' AND pid || ' ' || query_start = ANY (:'waiting'::text[]))
+        )) FROM pg_is_in_recovery() standby;
+        SQL
+  # The variables are those of the official image, Bitnami, Red Hat, Patroni, Spilo and Stolon. A superuser is preferred.
+  prelude: |
+    first() {
+      for name; do
+        eval "value=\$$name file=\${${name}_FILE:-\$${name}FILE}"
+        [ -z "$value" ] && [ -r "$file" ] && IFS= read -r value <"$file"
+        [ -z "$value" ] || return 0
+      done
+      return 1
+    }
+    if first POSTGRES_POSTGRES_PASSWORD POSTGRESQL_POSTGRES_PASSWORD POSTGRESQL_ADMIN_PASSWORD; then
+      PGUSER=postgres PGPASSWORD=$value
+    else
+      first PATRONI_SUPERUSER_USERNAME PGUSER_SUPERUSER STKEEPER_PG_SU_USERNAME POSTGRES_USER POSTGRESQL_USERNAME PGUSER
+      PGUSER=${value:-postgres}
+      first PATRONI_SUPERUSER_PASSWORD PGPASSWORD_SUPERUSER STKEEPER_PG_SU_PASSWORD POSTGRES_PASSWORD POSTGRESQL_PASSWORD PGPASSWORD
+      PGPASSWORD=$value
+    fi
+    # The container's PGHOST may name another server. The kernel knows the socket of this one.
+    PGHOST=127.0.0.1 PGPORT=${POSTGRESQL_PORT_NUMBER:-${PGPORT:-5432}}
+    for socket in $(sed -n 's|.* 00010000 .* \(/.*/\.s\.PGSQL\.[0-9]*\)$|\1|p' /proc/net/unix); do
+      [ -S "$socket" ] && PGHOST=${socket%/*} PGPORT=${socket##*.}
+    done
+    unset PGHOSTADDR PGSERVICE PGTARGETSESSIONATTRS PGOPTIONS
+    export PGUSER PGPASSWORD PGHOST PGPORT PGCONNECT_TIMEOUT=$LIMIT PGAPPNAME=quorate LC_ALL=C
+    client() { limited psql -XAtqw -v ON_ERROR_STOP=1 -v limit="${LIMIT}s" -d postgres "$@"; }
+    sql() {
+      statements=$(cat)
+      { error=$(echo "$statements" | client 2>&1 >&4); } 4>&1
+      case $error in
+        *"Peer authentication failed"* | *"no pg_hba.conf entry"*) echo "$statements" | client -h 127.0.0.1 ;;
+        *) echo "$error" >&2 ;;
+      esac
+    }
+  state:
+    variables:
+      s: ${sql.json[0]}
+      senders: ${s.?senders.orValue([])}
+      link: ${s.?receiver.status.orValue('')}
+      synchronous: "${s.standby ? '' : s.?synchronous.orValue('')}"
+      # `ANY 2 (a, b)`, `FIRST 2 (a, b)` or `2 (a, b)`; a bare list needs one.
+      needed: "${synchronous == '' ? 0 : synchronous.contains('(') ? int(synchronous.find('[0-9]+')) : 1}"
+      present: ${senders.filter(r, !s.privileged || r.?state.orValue('') == 'streaming' && r.sync in ['sync', 'quorum']).size()}
+      waiting: ${s.?waiting.orValue(0)}
+      blocked: ${present < needed || waiting > 0}
+      read_only: ${!s.standby && s.?read_only.orValue(false)}
+    role: "${!s.standby ? 'primary' : has(s.delay) ? 'delayed replica' : 'replica'}"
+    leads: ${!s.standby}
+    writable: "${s.standby || read_only || blocked ? dyn(false) : s.privileged || needed == 0 && has(s.read_only) ? dyn(true) : dyn('')}"
+    joined: "${!s.standby ? dyn(true) : has(s.receiver) && link == '' ? dyn('') : dyn(link == 'streaming')}"
+    promotable: ${!has(s.delay)}
+    cluster: ${s.system}
+    follows: ["${s.?receiver.host}"]
+    term: ${s.?timeline.or(s.?receiver.timeline)}
+    # A delayed replica has all that it should have once it has received it.
+    position: "${has(s.delay) ? s.?received : s.?position}"
+    version: ${s.version}
+    replicas:
+    - for-each: {r: "${senders}"}
+      names: ["${r.?name.orValue('')}", "${r.?address}"]
+      position: ${r.?position}
+      synchronous: ${r.?sync.orValue('') in ['sync', 'quorum']}
+    symptoms:
+      replication-stopped: "${s.?paused.orValue(false) ? 'WAL replay is paused' : ''}"
+      writes-refused: "${read_only ? 'default_transaction_read_only is on' : ''}"
+      waiting-for-standby: >-
+        ${!blocked ? '' : present < needed
+          ? 'synchronous_standby_names is "%s", and %d of %d are streaming'.format([synchronous, present, needed])
+          : '%d commits have waited for over a second'.format([waiting])}
+    unknown: >-
+      ${has(s.user) && !s.privileged && (has(s.receiver) || needed > 0 || senders != [])
+        ? 'user %s cannot see the state of replication: grant it pg_monitor'.format([s.user]) : ''}
+  errors:
+    denied: 'authentication failed|no password supplied|no pg_hba\.conf entry|pg_hba\.conf rejects|FATAL: +(?:role .*|permission denied.*)'
+    down: Connection refused|failed. No such file or directory|the database system is (?:starting up|shutting down|in recovery mode|not (?:yet )?accepting)
+    timeout: timeout expired|due to statement timeout
+  unit: bytes
+  tried: [PostgreSQL 15.18]

@@ -26,3 +26,5 @@ members:
   any-name: true
   grows: true
 source: general knowledge (failInterval and sleepInterval of the cluster specification)
+status:
+  like: postgresql
