@@ -121,7 +121,7 @@ class MemberState(Section):
     symptoms: dict[Symptom, str] = field(default_factory=dict)
     """What is wrong, each with the software's own words for it."""
     unknown: str = ""
-    """What it has not told, and why: a user without privileges gets a part of the answer. The group is then not known to be healthy."""
+    """What it has not told, and why: a user without privileges gets a part of the answer. Its health is then unknown."""
 
 
 class Action(Section):
