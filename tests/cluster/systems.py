@@ -121,6 +121,22 @@ class System:
             for node, pids in stopped:
                 self.cluster.node(node, "run", "sh", "-c", 'kill -CONT "$@" || true', "-", *pids)
 
+    @contextmanager
+    def isolated(self, *pods: str) -> Iterator[None]:
+        """Drop the packets that reach these pods meanwhile. They can still be queried through the kubelet. It needs the lab."""
+        networks = [(node, pids[0]) for node, pids in (self._processes(pod, "") for pod in pods)]
+        drop = ("INPUT", "-i", "eth0", "-j", "DROP")
+
+        def rule(action: str) -> None:
+            for node, pid in networks:
+                self.cluster.node(node, "run", "nsenter", "-n", "-t", pid, "iptables", action, *drop)
+
+        rule("-A")
+        try:
+            yield
+        finally:
+            rule("-D")
+
     def kill(self, pod: str, container: str = "") -> None:
         """End the processes of a container with SIGKILL. The kubelet starts it again. It needs the lab."""
         node, pids = self._processes(pod, container)
