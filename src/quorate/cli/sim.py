@@ -6,7 +6,7 @@ import signal
 from collections.abc import Sequence
 from contextlib import closing
 from datetime import UTC, datetime
-from functools import partial
+from functools import cache, partial
 from ipaddress import IPv4Network
 from pathlib import Path
 from typing import Any
@@ -202,7 +202,7 @@ def up(
 
     settings["authorization"] = AUTHORIZATION_MODES[authorization_mode]
     refuse_if(words and output != "text", "-o cannot be used with COMMAND, which prints its own output")
-    settings["prepare"] = partial(_apply, manifests) if manifests else None
+    settings["prepare"] = partial(_prepare, manifests)
     options = UpOptions(command=words, tls=not http, service_urls=dict(webhook), **settings)
     if words and shutil.which(words[0]) is None:
         echo(f"quorate: command not found: {words[0]}", err=True)
@@ -245,6 +245,18 @@ def up(
     if not words:
         echo("Stopped.", err=True)
     return exit_code
+
+
+def _prepare(manifests: Sequence[str], world: Any) -> None:
+    @cache
+    def members() -> Any:
+        from quorate.drills.answers import SimulatedMembers  # most clusters are never asked
+
+        return SimulatedMembers(world)
+
+    world.handler.members = lambda pod, question: members()(pod, question)
+    if manifests:
+        _apply(manifests, world)
 
 
 def _apply(manifests: Sequence[str], world: Any) -> None:

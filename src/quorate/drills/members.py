@@ -87,6 +87,7 @@ class Members:
     def __init__(self, world: World, spec: Application) -> None:
         self.world, self.spec, self.workload = world, spec, spec.workloads[0]
         self.members = {m.name: m for m in spec.members}
+        self.start_takes = spec.start
         self._losses: dict[str, Loss] = {}
         self._last_pods: dict[str, str] = {}
         """Member -> uid of the pod with which it last took part."""
@@ -184,7 +185,7 @@ class Members:
         started = _last_container_start(pod)
         if started is None or not self._has_power(pod) or (self._deployments and self.locked_out_by(pod)):
             return None
-        return started + self.spec.start
+        return started + self.start_takes
 
     def _containers_started_at(self, pod: Obj) -> Instant | None:
         started = _last_container_start(pod)

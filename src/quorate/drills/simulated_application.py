@@ -5,7 +5,7 @@ probe can detect. The application updates when one of its pods, nodes or volumes
 model has an event due.
 """
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
 from typing import Any
 
 from quorate.drills import unavailability
@@ -53,11 +53,12 @@ class SimulatedApplication(Members):
     dependents          the applications that depend on it
     """
 
-    def __init__(self, world: World, spec: Application) -> None:
+    def __init__(self, world: World, spec: Application, since: Instant | None = None) -> None:
+        """`since`: when its model begins; by default now."""
         super().__init__(world, spec)
         self._numbers = {m.name: i for i, m in enumerate(spec.members)}
         rng = world.rng.stream(f"group/{self.workload.namespace}/{self.workload.name}")
-        self.model = create_group(len(spec.members), rng, spec.rules, start=world.now)
+        self.model = create_group(len(spec.members), rng, spec.rules, start=world.now if since is None else since)
         self.serving_intervals = Intervals()
         self.unavailabilities: list[Unavailability] = []
         self.shared_data = Intervals()
@@ -95,8 +96,14 @@ class SimulatedApplication(Members):
         """Whether the member takes part: it is in touch with the others and has the data."""
         return name in self._numbers and self.model.has_joined(self._numbers[name])
 
-    def _leads(self, name: str) -> bool:
+    def leads(self, name: str) -> bool:
         return name in self._numbers and self.model.leads(self._numbers[name])
+
+    def hand_over(self, name: str) -> bool:
+        """Switch over to this member. Return whether it leads now."""
+        self._schedule_update()
+        self.model.advance(self.world.now)
+        return self.model.hand_over(self._numbers[name])
 
     def all_serving(self) -> bool:
         """Whether the application accepts writes and every member exists, is ready and takes part."""
@@ -187,8 +194,7 @@ class SimulatedApplication(Members):
         now = self.world.now
         self._assign_pods()
         pods = self.member_pods()
-        resolvable = self._are_resolvable(pods)
-        states = {n: self._member_state(name, pods.get(name), resolvable) for name, n in self._numbers.items()}
+        states = self._member_states(pods)
         was_available = self.model.available
         self.model.observe(now, states, store_available=all(s.model.available for s in self.stores))
         self.model.advance(now)
@@ -247,7 +253,7 @@ class SimulatedApplication(Members):
             return member.workload.probe_scope == "process"
         match member.workload.probe_scope:
             case "leader":
-                return self._leads(member.name)
+                return self.leads(member.name)
             case "joined":
                 has_joined = self._reported_ready.get(uid_of(pod), False) or not self.model.formed
                 return has_joined or member.workload.ordered or not self.members_isolated
@@ -288,7 +294,7 @@ class SimulatedApplication(Members):
         serves, runs = self.serves(name), self.is_running(pod)
         return MemberSituation(
             "serving" if serves else "running" if runs else "down",
-            self._leads(name),
+            self.leads(name),
             is_ready(pod),
             node_of(pod),
             revision_hash(pod),
@@ -296,6 +302,10 @@ class SimulatedApplication(Members):
         )
 
     # -- states of a member
+
+    def _member_states(self, pods: Mapping[str, Obj]) -> dict[int, MemberState]:
+        resolvable = self._are_resolvable(pods)
+        return {n: self._member_state(name, pods.get(name), resolvable) for name, n in self._numbers.items()}
 
     def _member_state(self, name: str, pod: Obj | None, resolvable: bool) -> MemberState:
         if pod is not None and self._takes_part(pod) and (resolvable or not self.model.formed):
@@ -330,7 +340,7 @@ class SimulatedApplication(Members):
         """Whether its process can work with the others."""
         return self._answers(pod) and not is_disk_full(pod) and not self._needs_intervention(pod)
 
-    def _are_resolvable(self, pods: dict[str, Obj]) -> bool:
+    def _are_resolvable(self, pods: Mapping[str, Obj]) -> bool:
         """Whether running members can find each other through DNS.
 
         A headless Service publishes only ready members unless it has publishNotReadyAddresses. One published member is

@@ -4,7 +4,10 @@ from dataclasses import replace
 
 from quorate.drills.deploy import create_manifest, in_creation_order
 from quorate.drills.preparation import prepare
+from quorate.inputs.simulation import simulated_members
 from quorate.kube.clock import MINUTE
+from quorate.kube.objects import namespace_of
+from quorate.model.discovery import namespace_in
 from quorate.model.evidence import Evidence
 from quorate.model.manifests import Manifest
 from quorate.sources.simulated import evidence_of_world
@@ -14,17 +17,21 @@ SETTLING = 30 * MINUTE
 ASSUMED = "simulated: the manifests were applied to a simulated cluster, whose containers are assumed to work"
 
 
-def deployed(given: Evidence, namespace: str = "") -> Evidence:
+def deployed(given: Evidence, namespace: str = "", *, ask: bool = False) -> Evidence:
     """Return the state of a cluster some time after the manifests were applied. Raises RehearsalError if one is invalid.
 
-    `namespace` is that of the objects that name none.
+    `namespace` is that of the objects that name none. With `ask` it has the answers of the simulated members.
     """
     prepared = prepare([in_namespace(manifest, namespace) for manifest in given.documents])
     world = replace(prepared.factory, observed=True)(prepared.manifests)
     skipped = [create_manifest(world, manifest) for manifest in in_creation_order(prepared.manifests)]
     world.run_for(SETTLING)
+    evidence = evidence_of_world(world)
+    names = sorted({namespace_of(pod) for pod in evidence.list("pods")}) if ask else ()
+    answers = simulated_members(world).ask([a for name in names for a in namespace_in(evidence, name).applications])
     return replace(
         evidence_of_world(world),
+        answers=answers,
         source=f"a simulation of {given.source}",
         remarks=(ASSUMED, *prepared.warnings, *filter(None, skipped)),
         not_judged=given.not_judged,

@@ -1,26 +1,33 @@
 """Ask running members how they are, through pods/exec and port-forwards."""
 
+import re
 import time
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from functools import partial
-from typing import Any
+from typing import Any, Literal
+
+import msgspec
 
 from quorate.kube import Obj
 from quorate.kube.objects import name_of, namespace_of
 from quorate.kube.pod import container_statuses, phase, sidecar_statuses
 from quorate.model.application import Application
-from quorate.model.status.answers import Answer, Answers, Reply, answer_from
+from quorate.model.redaction import sanitize, sanitize_data
+from quorate.model.status.answers import Answer, Answers, Outcome, Reply, answer_from
 from quorate.model.status.calls import Connect, Request, requests_for, status_section
 from quorate.model.status.group import GroupStatus
 from quorate.software.entry import Software
-from quorate.software.queries import Query
+from quorate.software.queries import Action, Query
 from quorate.software.templates import TemplateError
 from quorate.sources.cluster.client import ClusterClient
+from quorate.sources.cluster.connection import ClusterError, status_message
 
 Send = Callable[[str, str, Request, float], Reply]
 """(namespace, pod, request, seconds) -> its reply. It is called from several threads."""
+Simulator = Callable[[Obj, str], Answer]
+"""(pod, question) -> what the model of a simulated cluster answers for it."""
 PAUSES = (0.3, 2.0)
 """Seconds before the further rounds. The first is enough for a replica that keeps up; the second outlasts a periodic flush."""
 MAX_PARALLEL = 64
@@ -31,17 +38,28 @@ class Members:
     """Asks the members of applications with the queries of their catalogue entries.
 
     limit   seconds for each query; None: as its entry says
+    simulator   returns what answers instead if the cluster is simulated, which only its first response shows
     """
 
     send: Send
     limit: float | None = None
     sleep: Callable[[float], None] = time.sleep
+    simulator: Callable[[], Simulator | None] = lambda: None
 
     @classmethod
     def of(cls, cluster: ClusterClient, limit: float | None = None) -> "Members":
         from quorate.sources.cluster import streams  # imports ssl and websocket
 
-        return cls(partial(streams.send, cluster.connection), limit)
+        connection = cluster.connection
+
+        def get(path: str, query: dict[str, str]) -> tuple[int, bytes]:
+            response = connection.request("GET", path, query)
+            return response.status, response.data
+
+        def simulator() -> Simulator | None:
+            return partial(ask_simulator, get) if connection.is_simulated else None
+
+        return cls(partial(streams.send, connection), limit, simulator=simulator)
 
     def ask(self, applications: Sequence[Application]) -> Answers:
         """Return the answers of all pods of these applications, which are asked at the same time. Nothing is raised or changed.
@@ -80,7 +98,30 @@ class Members:
             return Reply("unreadable", stderr=f"the query for {software.name} is invalid: {error}")
         return failed
 
+    def act(
+        self, software: Software, step: Literal["pause", "act", "resume"], pod: Obj, variables: Mapping[str, Any]
+    ) -> str:
+        """Run a step of the software's switchover in this pod. Return why it was not accepted; "" if it was, or is not needed.
+
+        `variables` has `leader` and `target`, see `Action`. Only the answers afterwards show whether it has worked.
+        """
+        action: Action | None = getattr(status_section(software).switchover, step, None)
+        if action is None:
+            return f"no switchover is known for {software.name}" if step == "act" else ""
+        if simulator := self.simulator():
+            answer = simulator(pod, f"switchover {variables['target']['pod']}" if step == "act" else "status")
+            return "" if answer.state else answer.detail or answer.failure
+        reply = self.run(software, action.calls, pod, variables) or Reply("not-asked")
+        said = sanitize(" ".join(f"{reply.text} {reply.stderr}".split()))
+        if reply.outcome != "answered":
+            return Answer(reply.outcome, detail=said).failure
+        return "" if re.search(action.accepted, f"{reply.text}\n{reply.stderr}") else said or "it printed nothing"
+
     def _round(self, pods: Sequence[tuple[Software, Obj]]) -> Iterable[Answer]:
+        if simulator := self.simulator():
+            for software, pod in pods:
+                yield simulator(pod, "status") if status_section(software).queries else _not_asked(software)
+            return
         # Its threads are daemons, unlike those of concurrent.futures: Ctrl-C does not wait for a frozen member.
         from multiprocessing.pool import ThreadPool
 
@@ -90,7 +131,24 @@ class Members:
             replies = iter(pool.starmap(self.run, calls, chunksize=1))
         for (software, pod), section in zip(pods, sections, strict=True):
             own = {name: reply for name in section.queries if (reply := next(replies))}
-            yield answer_from(section, pod, own) if own else Answer("not-asked", detail=f"no query for {software.name}")
+            yield answer_from(section, pod, own) if own else _not_asked(software)
+
+
+def ask_simulator(get: Callable[[str, dict[str, str]], tuple[int, bytes]], pod: Obj, question: str) -> Answer:
+    """Return what the simulator answers for a member. `get(path, query)` returns the code and the body of a response."""
+    try:
+        code, body = get(f"/api/v1/namespaces/{namespace_of(pod)}/pods/{name_of(pod)}/exec", {"simulated": question})
+        if code == 200:
+            answer = msgspec.convert(sanitize_data(msgspec.json.decode(body)), Answer)
+            return msgspec.structs.replace(answer, source="simulation")
+    except (ClusterError, msgspec.MsgspecError) as error:
+        return Answer("unreachable", detail=sanitize(str(error)))
+    outcomes: dict[int, Outcome] = {403: "forbidden", 404: "not-running"}
+    return Answer(outcomes.get(code, "unreachable"), detail=sanitize(status_message(body).split("is forbidden: ")[-1]))
+
+
+def _not_asked(software: Software) -> Answer:
+    return Answer("not-asked", detail=f"no query for {software.name}")
 
 
 def _key(pod: Obj) -> tuple[str, str]:

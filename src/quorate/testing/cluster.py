@@ -13,6 +13,7 @@ from typing import Any, cast
 
 import orjson
 
+from quorate.drills.answers import SimulatedMembers
 from quorate.inputs.apply import Manifests, apply
 from quorate.kube import Obj
 from quorate.kube.clock import EPOCH, SECOND, Instant
@@ -95,6 +96,7 @@ class Cluster:
         config = _config(nodes, zones, at, node_grace, authorization)
         self._world = create_world(seed, config) if snapshot is None else restore_world(read_snapshot(snapshot), config)
         self._world.client_type = CopyingClient
+        self._world.handler.members = SimulatedMembers(self._world)
         self.token = new_token()
         """The bearer token of the kubeconfig."""
         with ExitStack() as cleanup:

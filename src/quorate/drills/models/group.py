@@ -122,6 +122,40 @@ class Group(Replicas):
         peer = self._peers[ordinal]
         return peer.connected and peer.data == "empty" and not self.admits_empty
 
+    def is_catching_up(self, ordinal: int) -> bool:
+        return any(peer is self._peers[ordinal] for peer in self._catching_up())
+
+    def lag_of(self, ordinal: int) -> int:
+        """How many acknowledged writes the member lacks, apart from those that are on their way to it."""
+        return 0 if self.has_joined(ordinal) else max(0, self.commit - self._peers[ordinal].index)
+
+    def still_leads(self, ordinal: int) -> bool:
+        """Whether the member was the leader, is cut off from the others, and accepts writes that will be lost."""
+        since, stop = self._peers[ordinal].isolated_since, self.rules.stops_without_votes
+        if ordinal != self._former or since is None or self.rules.fences:
+            return False
+        return stop is None or self._at < since + stop
+
+    @property
+    def has_quorum(self) -> bool:
+        """Whether enough members are in touch to decide who leads."""
+        return bool(self._view) and not self._refuses if self.rules.shrinks else self._can_decide()
+
+    def place_of(self, ordinal: int) -> tuple[int, "Group", int]:
+        """Return (the member's shard, the model of that shard, its ordinal there). A group without shards is its only one."""
+        return 0, self, ordinal
+
+    def accepts_writes(self, shard: int) -> bool:
+        return self.available
+
+    def hand_over(self, ordinal: int) -> bool:
+        """Switch over to a member that has caught up, without losing a write. Return whether it leads now."""
+        peer = self._peers[ordinal]
+        if self.leader is not None and self.rules.leadership == "elected" and any(p is peer for p in self._synced()):
+            peer.index = self.commit
+            self._fail_over(ordinal)
+        return self.leads(ordinal)
+
     def next_change(self) -> Instant | None:
         """When the state changes next without a new observation; None if it does not."""
         return self._next_event()

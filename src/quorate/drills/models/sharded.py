@@ -110,6 +110,16 @@ class ShardedGroup:
     def needs_intervention(self, ordinal: int) -> bool:
         return self._ask(Group.needs_intervention, ordinal)
 
+    def place_of(self, ordinal: int) -> tuple[int, Group, int]:
+        group, place = self._places[ordinal]
+        return self._shards.index(group), group, place
+
+    def accepts_writes(self, shard: int) -> bool:
+        return self._writable[shard].open
+
+    def hand_over(self, ordinal: int) -> bool:
+        return self._ask(Group.hand_over, ordinal)
+
     def measure_from(self, start: Instant) -> None:
         """Let reports cover only the time from `start` on."""
         self._report_start = start

@@ -275,11 +275,13 @@ class RequestHandler:
     logs    reads container logs; None if nodes keep none
     pages   reads the simulated pages of pods and nodes; None if there are none
     ready   whether the controllers run, for /readyz
+    members   answers for the databases in pods; None if they are not simulated
     """
 
     def __init__(self, server: ApiServer, logs: ReadLog | None = None, pages: ReadPage | None = None) -> None:
         self.server, self.logs, self.pages = server, logs, pages
         self.ready = True
+        self.members: streams.AskMember | None = None
 
     def handle(self, request: HttpRequest) -> Response:
         """Handle a request. Errors become responses."""
@@ -308,6 +310,8 @@ class RequestHandler:
         if route.subresource:
             if route.subresource not in resource.subresources:
                 raise not_found(resource.plural, resource.group, route.name)
+            if route.subresource == "exec" and "simulated" in request.query and self.members is not None:
+                return streams.ask_member(self.server, self.members, request, route)
             return serve_subresource(self.server, self.logs, self.pages, request, route)
         if route.watch and request.method == "GET":
             return verbs.read_many(self.server, request, route)

@@ -6,7 +6,7 @@ from quorate.kube.clock import SECOND, Duration
 from quorate.kube.errors import StatusError
 from quorate.kube.names import SERVER_FIELDS, ZONE
 from quorate.kube.objects import annotations_of, labels_of, name_of, uid_of, without
-from quorate.kube.times import duration_text
+from quorate.kube.times import duration_text, micro_time_text
 from quorate.simulator.faults.fault import FaultError, Parameter, duration, fault, subject, unknown
 from quorate.simulator.faults.targets import (
     AnnotatedPods,
@@ -24,7 +24,7 @@ from quorate.simulator.faults.targets import (
 )
 from quorate.simulator.loop import TimerHandle
 from quorate.simulator.nodes.csi.driver import FAULT, PROVISION_AFTER
-from quorate.simulator.nodes.simulated.annotations import DOWN, REGISTRY_DOWN
+from quorate.simulator.nodes.simulated.annotations import DOWN, HUNG, KILLED_AT, NETWORK, REGISTRY_DOWN
 
 
 @fault(
@@ -52,6 +52,31 @@ def pod_crashing(world: World, *, pod: str, namespace: str, exit_code: int, afte
     else:
         annotations["sim.quorate.dev/fault"] = "CrashLoopBackOff"
     return annotate_pods(world, namespace, pod, annotations)
+
+
+@fault(
+    subject("pod", "pod/NAME, or a pattern: 'pod/db-*'", of=("Pod",)),
+    subject("namespace", "namespace of the pod", "default"),
+    examples=("quorate sim fault inject pod-hanging pod/db-0 --for 2m",),
+    undo=restore_pods,
+)
+def pod_hanging(world: World, *, pod: str, namespace: str) -> AnnotatedPods:
+    """The processes of a pod hang: they answer neither probes, nor queries, nor the other members.
+
+    The fault applies to the name: a new pod with the same name hangs too.
+    """
+    return annotate_pods(world, namespace, pod, {HUNG: "true"})
+
+
+@fault(
+    subject("pod", "pod/NAME, or a pattern: 'pod/db-*'", of=("Pod",)),
+    subject("namespace", "namespace of the pod", "default"),
+    examples=("quorate sim fault inject pod-killed pod/db-0 --for 1m",),
+    undo=restore_pods,
+)
+def pod_killed(world: World, *, pod: str, namespace: str) -> AnnotatedPods:
+    """The containers of a pod are killed once, as by the OOM killer. The kubelet restarts them in place."""
+    return annotate_pods(world, namespace, pod, {KILLED_AT: micro_time_text(world.now)})
 
 
 ANNOTATIONS = {"readiness": "sim.quorate.dev/ready", "liveness": "sim.quorate.dev/live"}
@@ -182,6 +207,20 @@ def node_down(world: World, *, node: str, zone: str) -> tuple[str, ...]:
     for n in running:
         annotate(world, "nodes", n, {DOWN: "true"})
     return tuple(name_of(n) for n in running)
+
+
+@fault(
+    subject("node", "node/NAME", of=("Node",)),
+    examples=("quorate sim fault inject node-partitioned node/node-0 --for 10m",),
+    undo=restore_all,
+)
+def node_partitioned(world: World, *, node: str) -> OldValues:
+    """A node is cut off from the network: its containers keep running, but reach no other node.
+
+    Its kubelet reaches no API server, so the node becomes NotReady. Unlike in a real cluster, quorate status still gets the
+    answers of the members on it, such as that of a primary that has not noticed the failover.
+    """
+    return annotate_all(world, "nodes", objects_named("node", node, world.reader.list("nodes")), NETWORK, node)
 
 
 @fault(

@@ -396,6 +396,7 @@ class App:
             ("Cache-Control", "no-cache, private"),
             ("Content-Type", response.content_type),
             ("Date", date),
+            ("X-Quorate-Simulated", "true"),
             *response.headers,
         )
 

@@ -91,6 +91,8 @@ class ApiConnection:
         self.server = server.rstrip("/")
         self.server_time: Instant = 0
         self.clock_offset = 0
+        self.is_simulated = False
+        """Whether the last response came from Quorate's simulator."""
         self._credentials, self._headers, self._proxy = credentials, headers, proxy
         self._server_hostname = tls.pop("server_hostname", None)
         self._tls = tls
@@ -146,6 +148,7 @@ class ApiConnection:
         if response.status == 401:
             self._credentials.reject(credential)
         self._note_time(response.headers.get("Date"))
+        self.is_simulated = "X-Quorate-Simulated" in response.headers
         return response
 
     def open_socket(self, timeout: float) -> "tuple[socket.socket, list[str]]":

@@ -1,6 +1,6 @@
 """The subresources that reach into a node: log, exec, attach, port-forward and proxy."""
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass
 
 from quorate.kube import Obj
@@ -240,6 +240,18 @@ def serve_proxy(server: ApiServer, pages: ReadPage | None, request: HttpRequest,
         if text is not None:
             return HttpResponse(200, text.encode(), TEXT)
     raise unsupported_error(server, route)
+
+
+AskMember = Callable[[Obj, Sequence[str]], bytes]
+"""(pod, the words of a question) -> the answer of the database in that pod, as JSON."""
+
+
+def ask_member(server: ApiServer, members: AskMember, request: HttpRequest, route: Route) -> HttpResponse:
+    """GET NAME/exec?simulated=QUESTION, which needs the same permission as a real query. Raises StatusError (404)."""
+    pod = server.store.get("pods", route.namespace or "", route.name)
+    if pod is None:
+        raise not_found("pods", "", route.name)
+    return HttpResponse(200, members(pod, request.query["simulated"].split()))
 
 
 def unsupported_error(server: ApiServer, route: Route) -> StatusError:

@@ -1,0 +1,98 @@
+"""The simulated members answer from their models, in this process and over HTTP."""
+
+from pathlib import Path
+
+import pytest
+from tests.recorded_members import WORKLOADS, summary
+
+from quorate.inputs.apply import apply
+from quorate.inputs.simulation import simulated_members
+from quorate.kube.clock import MINUTE, SECOND
+from quorate.model.discovery import namespace_in
+from quorate.model.status.group import GroupStatus
+from quorate.simulator.world import WorldConfig, create_world
+from quorate.sources.cluster.connect import connect
+from quorate.sources.members import Members
+from quorate.sources.simulated import evidence_of_world
+from quorate.testing import Cluster
+
+
+def deployed(manifest: Path = WORKLOADS / "etcd.yaml"):
+    world = create_world(1, WorldConfig(heartbeats=False))
+    apply(world, [manifest])
+    world.run_for(MINUTE)
+    return world
+
+
+def status(world, members=None):
+    application = namespace_in(evidence_of_world(world), "default").applications[0]
+    return GroupStatus(application, (members or simulated_members(world)).ask([application]))
+
+
+def seen(world, *keys):
+    found = summary(status(world))
+    return tuple(found[key] for key in keys)
+
+
+def test_it_begins_with_the_given_leader_and_changes_no_object():
+    for leader in ("etcd-0", "etcd-1", "etcd-2"):
+        world = deployed()
+        revision = world.revision
+        group = status(world, simulated_members(world, [("default", leader)]))
+        world.run_for(SECOND)
+        assert ([m.name for m in group.leaders], group.can_lose, group.problems) == ([leader], 1, ())
+        assert (group.sources, world.revision) == (("simulation",), revision)
+
+
+@pytest.mark.parametrize("was_asked", [True, False])
+def test_a_fault_shows_whether_or_not_it_was_asked_before(was_asked):
+    world = deployed()
+    members = simulated_members(world, [("default", "etcd-1")])
+    if was_asked:
+        status(world, members)
+    fault = world.inject("pod-crashing", pod="etcd-1")
+    world.run_for(MINUTE)
+    leaders, *rest = seen(world, "leaders", "writable", "can_lose", "problems")
+    assert leaders in (["etcd-0"], ["etcd-2"])
+    assert rest == [True, 0, {"member-down": ["etcd-1"]}]
+    world.undo(fault)
+    world.run_for(10 * MINUTE)
+    assert seen(world, "leaders", "can_lose", "problems") == (leaders, 1, {})
+
+
+def test_a_member_on_a_lost_node_cannot_be_asked():
+    world = deployed()
+    world.inject("node-down", node=world.get("pods", "default", "etcd-2")["spec"]["nodeName"])
+    assert seen(world, "writable", "outcomes") == (True, {"etcd-2": "unreachable"})
+
+
+def test_a_new_member_gets_a_model_and_the_leader_stays():
+    world = deployed()
+    status(world, simulated_members(world, [("default", "etcd-2")]))
+    world.client().patch("statefulsets.apps", "default", "etcd", {"spec": {"replicas": 5}})
+    world.run_for(MINUTE)
+    assert seen(world, "leaders", "can_lose") == (["etcd-2"], 2)
+
+
+def test_a_fork_goes_on_in_the_same_way():
+    world = deployed()
+    leader = status(world).leaders[0].name
+    results = []
+    for one in (world.fork(), world):
+        one.inject("pod-hanging", pod=leader)
+        one.run_for(10 * SECOND)
+        results.append(summary(status(one)))
+    assert results[0] == results[1]
+    assert results[0]["problems"] == {"member-unresponsive": [leader]}
+
+
+def test_a_served_cluster_answers_through_the_same_interface():
+    with Cluster() as cluster:
+        cluster.apply(WORKLOADS / "etcd.yaml")
+        cluster.advance("1m")
+        client = connect(kubeconfig=cluster.kubeconfig)
+        members = Members.of(client)
+        client.list("pods", "default")
+        application = namespace_in(evidence_of_world(cluster._world), "default").applications[0]
+        group = GroupStatus(application, members.ask([application]))
+    assert (group.sources, group.can_lose, group.problems) == (("simulation",), 1, ())
