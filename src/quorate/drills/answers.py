@@ -170,7 +170,9 @@ class _Member:
         leads, joined = is_stale or group.leads(self.place), group.has_joined(self.place)
         mates = [m for m in (_Member(application, name) for name in application.member_pods()) if m.group is group]
         leader = [name_of(m.pod) for m in mates if group.leads(m.place)]
-        others = (Peer((name_of(m.pod),), healthy=group.has_joined(m.place)) for m in mates if m.name != self.name)
+        others = (
+            Peer(names=(name_of(m.pod),), healthy=group.has_joined(m.place)) for m in mates if m.name != self.name
+        )
         symptoms = dict(self._symptoms()) if not is_stale else {}
         return MemberState(
             role=self._role(leads),
