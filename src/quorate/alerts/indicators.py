@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from functools import partial
 from typing import Any, Literal, get_args
 
-from quorate.checks.backups import newest_backup
+from quorate.checks.backup_status import newest_backup
 from quorate.checks.resources import CLAIMS, PODS, SETS, VOLUMES
 from quorate.checks.scope import AuditedWorkload, scopes_of
 from quorate.checks.storage.claims import own_volumes

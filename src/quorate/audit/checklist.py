@@ -14,13 +14,8 @@ from quorate.audit.report import subject_of
 from quorate.audit.selection import check_selection, limited, relevant
 from quorate.audit.simulations import CachingSimulator
 from quorate.checks.alerts import SITUATION, covering_alerts, fires, firing_alerts, loaded_rules, replay_command
-from quorate.checks.backups import (
-    can_test_restore,
-    newest_backup,
-    newest_restore_test,
-    restore_history_command,
-    restore_test_command,
-)
+from quorate.checks.backup_status import newest_backup
+from quorate.checks.backups import can_test_restore, newest_restore_test, restore_history_command, restore_test_command
 from quorate.checks.check import Check
 from quorate.checks.misconfigurations import is_headless, retain_volume
 from quorate.checks.placement.rules import are_apart_by_volumes, member_groups

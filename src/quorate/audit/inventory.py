@@ -9,7 +9,8 @@ from typing import Any
 from quorate.audit.configuration import read_configuration
 from quorate.audit.report import subject_of
 from quorate.audit.selection import check_selection, limited, relevant
-from quorate.checks.backups import BackupStatus, newest_backup, restore_test_command
+from quorate.checks.backup_status import BackupStatus, newest_backup
+from quorate.checks.backups import restore_test_command
 from quorate.checks.placement.rules import domain_word, rules_of
 from quorate.checks.resources import BUDGETS, DEPLOYMENTS, PODS, SETS
 from quorate.checks.scope import AuditedWorkload, scopes_of

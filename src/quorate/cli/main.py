@@ -29,6 +29,7 @@ GROUPS = {
         "rehearse": "Simulate drains, crashes and bad updates of your workloads.",
     },
     "During an incident": {
+        "status": "Ask databases for their leader, lag and quorum.",
         "diagnose": "Find the cause of a problem, and a safe fix.",
         "watch": "Monitor a cluster: a live page, incidents and notifications.",
     },
@@ -52,6 +53,7 @@ Examples:
   quorate audit .                          a repository
   quorate audit -n prod                    a namespace; it is only read
   quorate rehearse k8s/db.yaml             what do failures do to it?
+  quorate status -n prod                   who leads, and who lags?
   quorate diagnose statefulset/db -n prod  what is wrong, and what helps?
   quorate audit --help                     options and examples of a command
 

@@ -268,13 +268,17 @@ class Input:
 
         Its `remarks` say what was assumed. Raises QuorateError.
         """
+        return self.read_snapshot()
+
+    def read_snapshot(self, *, ask: bool = False) -> Evidence:
+        """Return a new `snapshot`. `ask`: with the answers of the simulated members."""
         if self.dump_paths:
             return self._read_dump(self.dump_paths)
         from quorate.inputs.deployed import deployed
         from quorate.sources.manifests.reader import check_auditable
 
         check_auditable(manifests := only_environment(self._manifests))
-        return deployed(manifests, self.namespace or "")
+        return deployed(manifests, self.namespace or "", ask=ask)
 
     @property
     def not_judged(self) -> tuple[NotJudged, ...]:

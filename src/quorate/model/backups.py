@@ -8,7 +8,7 @@ from quorate.kube.clock import Instant
 from quorate.kube.objects import status_of
 from quorate.model.events import created_at, instant
 
-BACKUPS = "backups.velero.io"
+BACKUPS, SCHEDULES = "backups.velero.io", "schedules.velero.io"
 CLAIM_NAMES = ("persistentvolumeclaims", "persistentvolumeclaim", "pvc")
 
 

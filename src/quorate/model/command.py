@@ -24,7 +24,7 @@ _ESCAPES = {"\n": r"\n", "\t": r"\t", "\\": r"\\", "'": r"\047"}
 """Not \\': in a shell that does not know $'...', such as an older dash, that would end the quotes."""
 
 _CONTEXT_OPTIONS = {"kubectl": "--context", "helm": "--kube-context", "velero": "--kubecontext"}
-_READ_A_CLUSTER = ("alerts", "audit", "claims", "diagnose", "rehearse", "resize", "rollout", "watch")
+_READ_A_CLUSTER = ("alerts", "audit", "claims", "diagnose", "rehearse", "resize", "rollout", "status", "watch")
 _READ_NOTHING = (("alerts", "dashboards"), ("alerts", "notify"), ("alerts", "routes"), ("alerts", "rules"))
 
 Option = str | int | bool | None

@@ -15,9 +15,9 @@ Style = Literal["", "strong", "dim", "code", "good", "warning", "bad", "info"]
 Fold = Literal["", "open", "closed"]
 
 STATUS_STYLES: Mapping[str, Style] = {
-    **dict.fromkeys(("pass", "passed", "healthy", "done", "correlated"), "good"),
+    **dict.fromkeys(("pass", "passed", "healthy", "ready", "done", "correlated"), "good"),
     **dict.fromkeys(("degraded", "warning", "unknown", "check manually", "not judged", "no evidence"), "warning"),
-    **dict.fromkeys(("fail", "failed", "error", "found", "problem", "down", "not done"), "bad"),
+    **dict.fromkeys(("fail", "failed", "error", "found", "problem", "down", "split brain", "not done"), "bad"),
     **dict.fromkeys(("note", "progressing", "changing"), "info"),
 }
 """The verdicts, severities and states of all commands. Others are dim."""

@@ -151,6 +151,18 @@ def progress() -> Iterator[Callable[[str], None]]:
         yield update
 
 
+@contextmanager
+def refreshed() -> Iterator[Callable[[Document], None]]:
+    """Yield a function that shows a document on the terminal in place of the one before. The last one stays.
+
+    Lines below the bottom of the terminal are cut until the end.
+    """
+    from rich.live import Live
+
+    with Live(console=_console(), auto_refresh=False, redirect_stdout=False) as live:
+        yield lambda document: live.update(_rich_text(terminal.lines(document, _width(err=False))), refresh=True)
+
+
 class LossyOutput:
     """Lines for a terminal or a log, from a process whose work matters more than its output.
 

@@ -139,7 +139,10 @@ class Behaviour(Section):
 
 
 class Operator(Section, kw_only=True):
-    """One kind of custom resource. All its pods have `labels`, and the resource's name in `name_label`, if any."""
+    """One kind of custom resource. All its pods have `labels`, and the resource's name in `name_label`, if any.
+
+    leaders   the pod or pods that lead, by name or host name, from the status of a live `resource`
+    """
 
     name: Text
     version: Text
@@ -158,6 +161,7 @@ class Operator(Section, kw_only=True):
     objects: tuple[MadeObject, ...] = ()
     backups: tuple[Remark, ...] | None = None
     mistakes: tuple[Mistake, ...] = ()
+    leaders: Template = None
     behaviour: Behaviour = Behaviour()
 
 

@@ -26,7 +26,7 @@ Symptom = Literal[
     "no-failover",
 ]
 """What a member can report about itself or its group."""
-VARIABLES = ("pod", "env", "flags", "ports", "limit", "leader", "target")
+VARIABLES = ("pod", "env", "flags", "ports", "limit", "leader", "target", "value", "series")
 """Those of all templates in the section, besides the names of its queries."""
 
 
@@ -166,6 +166,9 @@ class Status(Section):
     """The beginning of all scripts, e.g. to find the password. Pass it in the environment or on stdin, never as an argument."""
     state: dict[str, Any] = field(default_factory=dict)
     """A template of a MemberState. It also has the variable `pod`. If it has no `role`, `errors` says why."""
+    metrics: dict[str, Any] = field(default_factory=dict)
+    """A template of a MemberState from one scrape of the pod's exporter, for members that cannot be queried. `value.NAME` is the
+    value of a metric, and `series.NAME` lists its series: their labels, and `value`. Positions have the same `unit`."""
     errors: dict[Literal["denied", "down", "timeout"], Regex] = field(default_factory=dict)
     """In the output, if the login is `denied`, the server is `down`, or the client ran into a `timeout`."""
     unit: str = ""

@@ -23,6 +23,7 @@ from quorate.software.queries import Action, Query
 from quorate.software.templates import TemplateError
 from quorate.sources.cluster.client import ClusterClient
 from quorate.sources.cluster.connection import ClusterError, status_message
+from quorate.system.threads import map_in_threads
 
 Send = Callable[[str, str, Request, float], Reply]
 """(namespace, pod, request, seconds) -> its reply. It is called from several threads."""
@@ -30,7 +31,6 @@ Simulator = Callable[[Obj, str], Answer]
 """(pod, question) -> what the model of a simulated cluster answers for it."""
 PAUSES = (0.3, 2.0)
 """Seconds before the further rounds. The first is enough for a replica that keeps up; the second outlasts a periodic flush."""
-MAX_PARALLEL = 64
 
 
 @dataclass(frozen=True)
@@ -122,13 +122,9 @@ class Members:
             for software, pod in pods:
                 yield simulator(pod, "status") if status_section(software).queries else _not_asked(software)
             return
-        # Its threads are daemons, unlike those of concurrent.futures: Ctrl-C does not wait for a frozen member.
-        from multiprocessing.pool import ThreadPool
-
         sections = [status_section(software) for software, _ in pods]
         calls = [(one[0], query, one[1]) for one, s in zip(pods, sections, strict=True) for query in s.queries.values()]
-        with ThreadPool(max(1, min(len(calls), MAX_PARALLEL))) as pool:
-            replies = iter(pool.starmap(self.run, calls, chunksize=1))
+        replies = iter(map_in_threads(lambda call: self.run(*call), calls))
         for (software, pod), section in zip(pods, sections, strict=True):
             own = {name: reply for name in section.queries if (reply := next(replies))}
             yield answer_from(section, pod, own) if own else _not_asked(software)

@@ -49,6 +49,17 @@ class Prometheus(MonitoringServer):
         except MALFORMED:
             raise NoResponseError(f"{self.label} rejected a query: {str(answer.get('error'))[:160]}") from None
 
+    def matrix(self, query: str) -> list[Any]:
+        """Return the series of a range selector, each with `metric` and `values`. Raises InputError, NoResponseError."""
+        series = self.vector(query)
+        try:
+            return [
+                {"metric": {**one["metric"]}, "values": [(float(time), float(value)) for time, value in one["values"]]}
+                for one in series
+            ]
+        except MALFORMED:
+            raise NoResponseError(f"{self.label} returned no valid samples") from None
+
     def rule_groups(self) -> tuple[dict[str, Any], ...]:
         """Return the rules that it has loaded, as in a rule file. Raises InputError, NoResponseError."""
         answer = self.get("rules", exclude_alerts="true")
@@ -84,12 +95,13 @@ def with_monitoring(evidence: Evidence, prometheus: str | None, alertmanager: st
     except NoResponseError as error:
         monitoring = replace(monitoring, routes_error=str(error))
     if prometheus and evidence.kind == "cluster":
-        evidence = _with_volume_stats(evidence, Prometheus(prometheus))
+        evidence = with_prometheus_stats(evidence, prometheus)
     return replace(evidence, monitoring=monitoring)
 
 
-def _with_volume_stats(evidence: Evidence, prometheus: Prometheus) -> Evidence:
-    """Ask Prometheus, which also knows the growth. A kubelet's own report is newer. Raises InputError."""
+def with_prometheus_stats(evidence: Evidence, url: str) -> Evidence:
+    """Add the volume usage that Prometheus knows, and its growth. A kubelet's own report is newer. Raises InputError."""
+    prometheus = Prometheus(url)
     namespace = evidence.namespaces[0] if evidence.namespaces and len(evidence.namespaces) == 1 else None
     try:
         found = stats_of_series({field: prometheus.vector(query) for field, query in stats_queries(namespace).items()})

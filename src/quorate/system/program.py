@@ -6,7 +6,7 @@ import sys
 
 PLUGIN = "kubectl quorate"
 _CALL = re.compile(
-    r"(-\w[\w-]* |kubectl |[\w/.=:-])?quorate (?=(audit|rehearse|diagnose|watch|rollout|resize|claims|alerts|sim|mcp"
+    r"(-\w[\w-]* |kubectl |[\w/.=:-])?quorate (?=(audit|rehearse|status|diagnose|watch|rollout|resize|claims|alerts|sim|mcp"
     r"|--help|--version|--schema|--completion)\b)"
 )
 """The first group matches where "quorate" is not the program, as in `kubectl --context quorate rollout restart`."""

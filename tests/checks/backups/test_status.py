@@ -4,7 +4,7 @@ import pytest
 from tests.audit.auditing import cluster, manifests
 from tests.audit.backup_objects import NOW, cron_job, database, obj, velero_backup, velero_schedule, volume_snapshot
 
-from quorate.checks.backups import BackupStatus, newest_backup
+from quorate.checks.backup_status import BackupStatus, newest_backup
 from quorate.checks.scope import Scope
 from quorate.kube import Obj
 from quorate.kube.clock import DAY, HOUR

@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 from functools import partial
 
 from quorate.checks import misconfigurations
-from quorate.checks.backups import newest_backup
+from quorate.checks.backup_status import newest_backup
 from quorate.checks.check import check
 from quorate.checks.finalizers import BUILT_IN, FinalizerOwner
 from quorate.checks.misconfigurations import retain_volume

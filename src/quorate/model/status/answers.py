@@ -42,7 +42,7 @@ OUTCOMES: Mapping[Outcome, str] = {
 """Each completes a sentence that begins with the name of the member."""
 DOWN: frozenset[Outcome] = frozenset({"not-running", "down"})
 """The member certainly does not serve. After the other failures that is unknown."""
-Source = Literal["members", "operator", "labels", "prometheus", "simulation"]
+Source = Literal["members", "operator", "labels", "lock", "prometheus", "simulation"]
 
 MISSING_TOOL = r"executable file not found|exec: .*no such file or directory|: (?:command )?not found$"
 """What runc, crun and shells say."""
@@ -96,12 +96,17 @@ def answer_from(status: Status, pod: Obj, replies: Mapping[str, Reply]) -> Answe
         for name in status.queries
     }
     try:
-        fields = render(status.state, {**variables, "pod": pod_variable(pod)}) or {}
-        state = msgspec.convert(sanitize_data(_without_empty(fields)), MemberState, strict=False)
+        state = state_from(status.state, {**variables, "pod": pod_variable(pod)})
     except (TemplateError, msgspec.ValidationError, RecursionError) as error:
         said = _line(next((r.stderr or r.text for r in replies.values() if r.stderr or r.text), "")) or "nothing"
         return next(iter(failures.values()), Answer("unreadable", detail=f"{said} ({_line(str(error))})"))
     return Answer(state=state, gaps=tuple(f"{name}: {failure.failure}" for name, failure in failures.items()))
+
+
+def state_from(template: Mapping[str, Any], variables: Mapping[str, Any]) -> MemberState:
+    """Return the value of a template, with its texts masked. Raises TemplateError, msgspec.ValidationError."""
+    fields = render(template, variables) or {}
+    return msgspec.convert(sanitize_data(_without_empty(fields)), MemberState, strict=False)
 
 
 def _without_empty(value: Any) -> Any:

@@ -6,7 +6,7 @@ The evidence names those that fail or exceed the limit (reader.py).
 
 import re
 import time
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from pathlib import Path
 from typing import Any
 
@@ -115,6 +115,15 @@ class ClusterClient:
 
     def custom_resource(self, name: str) -> APIResource | None:
         """Return the custom resource with this name, as kubectl accepts it; None if there is none. Raises RequestError."""
+        named = (
+            r
+            for r in self.custom_resources()
+            if name.lower() in (r.group_resource, r.plural, r.singular, r.kind.lower(), *r.short_names)
+        )
+        return next(named, None)
+
+    def custom_resources(self) -> Sequence[APIResource]:
+        """Return all that the server has. Raises RequestError."""
         if self._custom is None:  # requested only once, even if the server refuses
             try:
                 self._custom = list(
@@ -126,15 +135,7 @@ class ClusterClient:
                 )
         if isinstance(self._custom, RequestError):
             raise self._custom
-        lower = name.lower()
-        return next(
-            (
-                r
-                for r in self._custom
-                if lower in (r.group_resource, r.plural, r.singular, r.kind.lower(), *r.short_names)
-            ),
-            None,
-        )
+        return self._custom
 
     def _items(self, body: bytes) -> "Objs":
         try:

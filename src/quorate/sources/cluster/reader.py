@@ -4,6 +4,7 @@ from collections import Counter
 from collections.abc import Callable, Iterable
 from contextlib import suppress
 from dataclasses import replace
+from typing import Any
 
 from quorate.kube import Obj
 from quorate.kube.clock import Instant
@@ -28,6 +29,8 @@ from quorate.sources.cluster.client import LOG_BYTES, ClusterClient
 from quorate.sources.cluster.connection import NOT_IN_DUMP, ClusterError, RequestError
 
 Request = ListRequest | LogKey
+Map = Callable[[Callable[[Any], Any], Iterable[Any]], Iterable[Any]]
+"""The built-in `map`, or `map_in_threads`."""
 
 
 class UnreadError(ClusterError):
@@ -72,11 +75,14 @@ class ClusterReader:
         self.evidence = self._evidence()
         """The evidence read so far."""
 
-    def read(self, needs: Iterable[Request]) -> Evidence:
-        """Make the requests that are new, and return everything read so far. Raises the same errors as `read`."""
-        for request in filter(self.is_new, needs):
+    def read(self, needs: Iterable[Request], map: Map = map) -> Evidence:
+        """Make the requests that are new, and return everything read so far. Raises the same errors as `read`.
+
+        With a `map` that uses threads, the lists are read at the same time, so none may depend on another.
+        """
+        for request, listed in map(lambda need: (need, self._fetch(need)), filter(self.is_new, needs)):
             if isinstance(request, ListRequest):
-                self._list(request)
+                self._list(request, listed)
             else:
                 self._log(request)
             self.evidence = self._evidence()
@@ -91,19 +97,22 @@ class ClusterReader:
         scopes = {"namespace": request.namespace or self.namespace, "kube-system": "kube-system"}
         return scopes.get(request.scope, "") if is_namespaced(request.resource) else ""
 
-    def _list(self, request: ListRequest) -> None:
+    def _fetch(self, request: Request) -> list[Obj] | RequestError:
+        if not isinstance(request, ListRequest) or (request.only_if and not request.only_if(self.evidence)):
+            return []
+        if self._on_progress is not None:
+            self._on_progress(f"reading {request.resource.partition('.')[0]}")
+        try:
+            return self.cluster.list(request.resource, self._namespace_of(request))
+        except RequestError as error:
+            return [] if request.optional and error.message == NOT_SERVED else error
+
+    def _list(self, request: ListRequest, items: list[Obj] | RequestError) -> None:
         resource, namespace = request.resource, self._namespace_of(request)
         self._asked.setdefault(resource, set()).add(namespace)
-        items: list[Obj] = []
-        try:
-            if request.only_if is None or request.only_if(self.evidence):
-                if self._on_progress is not None:
-                    self._on_progress(f"reading {resource.partition('.')[0]}")
-                items = self.cluster.list(resource, namespace)
-        except RequestError as error:
-            if not (request.optional and error.message == NOT_SERVED):
-                self._fail(request, UnreadResource(resource, namespace, error.message))
-                return
+        if isinstance(items, RequestError):
+            self._fail(request, UnreadResource(resource, namespace, items.message))
+            return
         collect(items, self._objects)
         self._listed.add(resource)
         self._latest = max(self._latest, latest_time(items))
@@ -163,18 +172,28 @@ def check_namespace(cluster: ClusterClient, evidence: Evidence, namespace: str) 
             raise ClusterError(f"{cluster.source}: there is no namespace {namespace} (kubectl get namespaces)")
 
 
-def with_volume_stats(evidence: Evidence, cluster: ClusterClient) -> Evidence:
-    """Ask the kubelets how full the volumes are, with the requests that are left. Raises ClusterError."""
-    stats, unread, refusal = dict(evidence.volume_stats), {}, ""
-    for node in nodes_with_claims(evidence):
-        if refusal or cluster.requests_left <= 0:
-            unread[node] = refusal or "request limit reached before their nodes were asked; use --prometheus URL"
-            continue
+def with_volume_stats(
+    evidence: Evidence, cluster: ClusterClient, nodes: Iterable[str] | None = None, map: Map = map
+) -> Evidence:
+    """Ask the kubelets how full the volumes are, with the requests that are left. Raises ClusterError.
+
+    `nodes`: by default all that have PVCs.
+    """
+    stats, unread, refusal = dict(evidence.volume_stats), {}, f"nodes/proxy: {FORBIDDEN}"
+
+    def ask(node: str) -> tuple[str, Any, str]:
+        if refusal in unread.values():
+            return node, None, refusal
+        if cluster.requests_left <= 0:
+            return node, None, "request limit reached before their nodes were asked; use --prometheus URL"
         try:
-            stats.update(stats_of_summary(cluster.kubelet_summary(node)))
+            return node, cluster.kubelet_summary(node), ""
         except RequestError as error:
-            unread[node] = f"nodes/proxy: {error.message}"
-            refusal = unread[node] if error.message == FORBIDDEN else ""
+            return node, None, f"nodes/proxy: {error.message}"
+
+    for node, summary, failure in map(ask, nodes_with_claims(evidence) if nodes is None else nodes):
+        stats.update(stats_of_summary(summary))
+        unread |= {node: failure} if failure else {}
     return replace(evidence, volume_stats=stats, unread_stats=unread)
 
 

@@ -1,0 +1,267 @@
+"""The status of all selected workloads: its summary, what is unknown, its exit code, and its JSON."""
+
+from collections import Counter, defaultdict
+from collections.abc import Hashable, Iterator
+from dataclasses import dataclass, field, replace
+from functools import cached_property
+
+from quorate.checks.backup_status import BackupStatus
+from quorate.checks.resources import DEPLOYMENTS
+from quorate.inputs.given import Input
+from quorate.kube import Obj
+from quorate.kube.clock import SECOND
+from quorate.kube.times import time_text
+from quorate.model.command import Command, kubectl, placeholder
+from quorate.model.finding import Finding, Observed
+from quorate.model.fix import ObjectRef
+from quorate.model.status.answers import DOWN, OUTCOMES
+from quorate.model.status.calls import Exec, Request
+from quorate.model.wording import plural, some
+from quorate.report.formats import Formats
+from quorate.status.reading import Reading
+from quorate.status.workloads import TROUBLE, VERDICTS, PlacedMember, WorkloadStatus
+
+ROLE = "quorate-status"
+OWN_QUERIES = "Write queries for it, and pass their folder with --software-dir: see docs/guides/status.md."
+ADVICE = {
+    "forbidden": "Queries need get and create on pods/exec and pods/portforward. These let you run any command in the pods.",
+    "denied": "Queries use the credentials that the container has. Check that its password is current; -v shows the query.",
+    "missing-tool": OWN_QUERIES,
+    "unreadable": "Run the query that -v shows, to see the whole answer.",
+    "unreachable": "Check the pod's node, and that a proxy in front of the API server lets WebSockets through.",
+    "cut": "Try again: the container may have been restarting.",
+}
+"""By outcome."""
+
+
+@dataclass(frozen=True, slots=True)
+class Unknown:
+    """One reason why something is not known, and what to do about it."""
+
+    reason: str
+    advice: str = ""
+    commands: tuple[Command, ...] = field(default=(), compare=False)
+
+
+class StatusReport:
+    """The status of the stateful workloads that were selected.
+
+    workloads   those with the worst verdict first
+    outdated    the error that has kept it from being refreshed
+    """
+
+    def __init__(self, given: Input, reading: Reading, outdated: str = "") -> None:
+        self.given, self.reading, self.evidence, self.outdated = given, reading, reading.evidence, outdated
+        found = (WorkloadStatus(workload, self.evidence) for workload in reading.workloads)
+        self.workloads = sorted(found, key=lambda w: (VERDICTS.index(w.verdict), w.ref.namespace, w.ref.name))
+
+    @property
+    def exit_code(self) -> int:
+        """1 if a workload has a problem, else 2 if something that could hide one is unknown, else 0."""
+        verdicts = {workload.verdict for workload in self.workloads}
+        if not (self.outdated or verdicts.isdisjoint(TROUBLE)):
+            return 1
+        return 2 if self.outdated or "unknown" in verdicts or self._unlisted else 0
+
+    @property
+    def _unlisted(self) -> str:
+        """Why there may be more workloads. A dump shows what it shows."""
+        return "" if self.given.targets or not self.given.is_live else self.evidence.why_unread(DEPLOYMENTS)
+
+    @property
+    def summary(self) -> str:
+        """E.g. "5 stateful workloads in prod: 1 down, 4 healthy"."""
+        origin = "" if self.given.is_live else "In the dump: " if self.given.dump_paths else "Simulated: "
+        if not self.workloads:
+            scope = self.given.is_live and self.given.scope
+            return f"{origin}No stateful workloads" + (f" in namespace {scope}. Use -A for all." if scope else ".")
+        if len(self.workloads) == 1:
+            return f"{origin}{self.workloads[0].ref.full_name}: {self.workloads[0].verdict}"
+        counts = ", ".join(f"{n} {verdict}" for verdict, n in Counter(w.verdict for w in self.workloads).items())
+        namespaces = {workload.ref.namespace for workload in self.workloads}
+        where = min(namespaces) if len(namespaces) == 1 else plural(len(namespaces), "namespace")
+        return f"{origin}{len(self.workloads)} workloads in {where}: {counts}"
+
+    def command(self, name: str, ref: ObjectRef) -> Command:
+        """Return our command with this name for one workload of the same input."""
+        namespace = self.given.namespace if self.given.has_manifests else ref.namespace
+        one = replace(self.given, namespace=namespace, everywhere=False, kubeconfig=None, context=None)
+        return Command(("quorate", name, ref.argument, *one.arguments(targets=False)))
+
+    def next_command(self, workload: WorkloadStatus) -> Command | None:
+        return self.command("diagnose", workload.ref) if workload.verdict in TROUBLE else None
+
+    # -- what is unknown
+
+    @cached_property
+    def unknowns(self) -> dict[Unknown, list[str]]:
+        """Each with the names of what it is about: whole workloads, else members."""
+        found: dict[Unknown, list[str]] = defaultdict(list)
+        for workload in self.workloads:
+            own = defaultdict(list)
+            for member in workload.members if workload.verdict != "ready" else ():
+                for unknown in self._unknowns_of(workload, member):
+                    own[unknown].append(member.name)
+            for unknown, names in own.items():
+                found[unknown] += [workload.ref.argument] if len(names) == len(workload.members) else names
+            if workload.workload.problem:
+                found[Unknown(workload.workload.problem)].append(workload.ref.argument)
+        if self._unlisted:
+            found[Unknown(f"cannot be listed: {self._unlisted}")].append("Deployments")
+        return dict(found)
+
+    def _unknowns_of(self, workload: WorkloadStatus, member: PlacedMember) -> Iterator[Unknown]:
+        answer, namespace = member.status.answer, workload.ref.namespace
+        yield from (Unknown(f"query {gap}") for gap in answer.gaps)
+        if answer.outcome == "forbidden":
+            yield Unknown(OUTCOMES["forbidden"], ADVICE["forbidden"], _grant(namespace, answer.detail))
+        elif answer.outcome == "not-asked" and not workload.has_queries:
+            yield Unknown("no queries for this software, so only readiness is known", OWN_QUERIES)
+        elif answer.outcome == "not-asked" and self.given.is_live and not answer.detail:
+            yield Unknown("not queried, because of --no-exec", "Leave it out, or add --prometheus URL.")
+        elif answer.outcome == "not-asked" and self.given.dump_paths:
+            yield Unknown("the dump has no answers of the members", "quorate diagnose --save-dump saves them.")
+        elif answer.outcome not in ("answered", "timeout", *DOWN):
+            yield Unknown(answer.failure, ADVICE.get(answer.outcome, ""))
+
+    @property
+    def notes(self) -> list[str]:
+        """Why volume use and backups are unknown. They do not change a verdict."""
+        reasons: dict[str, list[str]] = defaultdict(list)
+        for workload in self.workloads:
+            if workload.backup and workload.backup.state == "unknown":
+                reasons[workload.backup.reason].append(workload.ref.name)
+        nodes: dict[str, list[str]] = defaultdict(list)
+        for node, reason in sorted(self.evidence.unread_stats.items()):
+            nodes[reason].append(node)
+        return [
+            *(f"Volume use on {some(names)} is unknown: {reason}." for reason, names in nodes.items()),
+            *(f"Backups of {some(names)} are unknown: {reason}." for reason, names in reasons.items()),
+        ]
+
+    # -- formats
+
+    @property
+    def fingerprint(self) -> Hashable:
+        """It differs if something has changed besides figures that always do: lag, volume use and ages."""
+
+        def of_member(member: PlacedMember) -> Hashable:
+            status, state = member.status, member.status.state
+            said = state and (state.role, state.version, state.writable)
+            return member.name, member.is_ready, member.node, status.answer.outcome, status.in_sync, said
+
+        return bool(self.outdated), *(
+            (w.ref, w.verdict, *(issue.title for issue in w.issues), *map(of_member, w.members)) for w in self.workloads
+        )
+
+    def formats(self, verbose: bool = False) -> Formats:
+        from quorate.status.screen import document
+
+        findings = [
+            Finding(check=issue.id, subject=w.ref, workload=w.ref, message=issue.text, proof=Observed(issue.detail))
+            for w in self.workloads
+            for issue in w.issues
+        ]
+        return Formats(
+            kind="StatusReport",
+            exit_code=self.exit_code,
+            data=lambda: self._data(verbose),
+            document=lambda format: document(self, verbose, folds=format != "text"),
+            warnings=self.evidence.remarks,
+            findings=findings,
+        ).lacking(() if self.given.targets else self.evidence.not_judged)
+
+    @property
+    def queries(self) -> list[tuple[Command, list[str]]]:
+        """What was sent: the command that does the same in the first pod, and all pods."""
+        sent = [(request, sorted(pods)) for request, pods in self.reading.sent.items()]
+        found = [(_as_command(request, *pods[0]), [name for _, name in pods]) for request, pods in sent]
+        return sorted(found, key=lambda one: (one[1], one[0].words))
+
+    def _data(self, verbose: bool) -> Obj:
+        unknowns = [
+            {"about": names, "reason": u.reason, "advice": u.advice, "commands": [*map(str, u.commands)]}
+            for u, names in self.unknowns.items()
+        ]
+        queries = [{"command": str(command), "pods": pods} for command, pods in self.queries] if verbose else None
+        return {
+            "source": self.evidence.source,
+            "at": time_text(self.evidence.now),
+            "outdated": self.outdated or None,
+            "summary": self.summary,
+            "workloads": [self._workload_data(workload) for workload in self.workloads],
+            "unknown": unknowns,
+            "notes": self.notes,
+            **({} if queries is None else {"queries": queries}),
+        }
+
+    def _workload_data(self, workload: WorkloadStatus) -> Obj:
+        group, command = workload.group, self.next_command(workload)
+        return {
+            **workload.ref.data,
+            "verdict": workload.verdict,
+            "software": workload.software.name if workload.software.known else None,
+            "sources": [*group.sources] if group else [],
+            "leaders": workload.leaders,
+            "writable": group and group.writable,
+            "canLose": group and group.can_lose,
+            "disruptionsAllowed": workload.disruptions_allowed,
+            "lagUnit": (group and group.unit) or None,
+            "problems": [{"id": i.id, "pods": [*i.pods], "message": i.text} for i in workload.issues],
+            "members": [*map(_member_data, workload.members)],
+            "backup": _backup_data(workload.backup),
+            "nextCommand": command and str(command),
+        }
+
+
+def _grant(namespace: str, refusal: str) -> tuple[Command, ...]:
+    """The API server's refusal begins with `User "NAME" cannot`."""
+    user = refusal.split('"')[1] if refusal.startswith('User "') else placeholder("user")
+    return (
+        kubectl("create", "role", ROLE, verb="get,create", resource="pods/exec,pods/portforward", n=namespace),
+        kubectl("create", "rolebinding", ROLE, role=ROLE, user=user, n=namespace),
+    )
+
+
+def _as_command(request: Request, namespace: str, pod: str) -> Command:
+    if isinstance(request, Exec):
+        return kubectl("exec", pod, c=request.container, n=namespace).followed_by("--", *request.command)
+    return kubectl("port-forward", pod, str(request.port), n=namespace)
+
+
+def _member_data(member: PlacedMember) -> Obj:
+    status, state = member.status, member.status.state
+    volumes = [
+        {
+            "claim": volume.claim,
+            "size": volume.size or None,
+            "storageClass": volume.storage_class or None,
+            "used": volume.share and round(volume.share, 4),
+        }
+        for volume in member.volumes
+    ]
+    return {
+        "name": member.name,
+        "outcome": status.answer.outcome,
+        "detail": status.answer.detail,
+        "source": state and status.answer.source,
+        "role": state and state.role,
+        "writable": status.writable,
+        "inSync": status.in_sync,
+        "lag": status.lag,
+        "version": (state and state.version) or None,
+        "ready": member.is_ready,
+        "node": member.node or None,
+        "zone": member.zone or None,
+        "volumes": volumes,
+    }
+
+
+def _backup_data(status: BackupStatus | None) -> Obj:
+    if status is None:
+        return {"state": "not needed"}
+    data: Obj = {"state": status.state, "schedules": [schedule.label for schedule in status.schedules]}
+    if (backup := status.backup) is not None and status.age is not None:
+        data |= {"kind": backup.kind, "newest": backup.label}
+        data |= {"takenAt": time_text(backup.taken), "ageSeconds": status.age // SECOND}
+    return data | ({"reason": status.reason} if status.reason else {})
