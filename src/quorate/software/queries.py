@@ -24,9 +24,10 @@ Symptom = Literal[
     "partitioned",
     "under-replicated",
     "no-failover",
+    "wrong-leader",
 ]
 """What a member can report about itself or its group."""
-VARIABLES = ("pod", "env", "flags", "ports", "limit", "leader", "target", "value", "series")
+VARIABLES = ("pod", "env", "flags", "paths", "ports", "limit", "leader", "target", "value", "series")
 """Those of all templates in the section, besides the names of its queries."""
 
 
@@ -34,7 +35,8 @@ class Call(Section):
     """One way to ask. Write one of `run`, `script`, `path` and `send`.
 
     Its templates have the variables `pod` (`name`, `namespace`, `ip`), `env` and `flags` (those of the container by name, flags
-    without their dashes; the value is empty if it is secret or not in the pod's spec), `ports` (by name) and `limit` (seconds).
+    without their dashes; the value is empty if it is secret or not in the pod's spec), `paths` (the files that its command names),
+    `ports` (by name), `limit` (seconds) and the `variables` of the section.
     """
 
     container: Regex = ""
@@ -162,6 +164,8 @@ class Status(Section):
     JSON documents in the output), `fields` (lines such as `key: value`, `key=value` or with a tab) and `records` (these lines in
     groups: a new one begins when a key repeats). All are empty if the query has failed, and `outcome` says how, e.g. `timeout`,
     `down` or `denied`; else it is `answered`. There is no exit code."""
+    variables: dict[str, Any] = field(default_factory=dict)
+    """Templates for what several calls need, such as the client's options. Each may use those before it."""
     prelude: str = ""
     """The beginning of all scripts, e.g. to find the password. Pass it in the environment or on stdin, never as an argument."""
     state: dict[str, Any] = field(default_factory=dict)

@@ -92,7 +92,7 @@ def _evaluate(source: str, variables: Variables) -> Any:
 
     try:
         value = compiled(source, frozenset(variables)).run(dict(variables))
-    except CelError as error:
+    except (CelError, TypeError) as error:  # the latter: a value is not of the type that `orValue` suggests
         raise TemplateError(f"{error}, in {' '.join(source.split())}") from None
     return value.value if isinstance(value, Optional) else value
 

@@ -10,7 +10,7 @@ from msgspec import structs
 from quorate.kube import Obj
 from quorate.kube.objects import name_of, namespace_of, status_of
 from quorate.kube.pod import sidecars_of
-from quorate.model.redaction import is_secret
+from quorate.model.redaction import is_secret, redact
 from quorate.software.configuration import accompanies, image_name, names_server
 from quorate.software.entry import Software, catalogue
 from quorate.software.queries import Call, Query, Status
@@ -19,8 +19,8 @@ from quorate.software.templates import render
 TIMED_OUT = "quorate: timed out"
 LIMITED = (
     'limited() { { "$@" <&3 3<&- & } 3<&0; _p=$!; _n=0; while kill -0 $_p 2>/dev/null; do '
-    f"[ $((_n += 1)) -le $((LIMIT * 20)) ] || {{ kill -9 $_p; echo '{TIMED_OUT}' >&2; break; }}; "
-    "sleep 0.05; done; wait $_p; }"
+    f"[ $((_n += 1)) -le $((LIMIT * 20 + 4)) ] || {{ kill -9 $_p; echo '{TIMED_OUT}' >&2; break; }}; "
+    "sleep 0.0$((_n <= 5 ? 1 : 5)); done; wait $_p; }"
 )
 """A process outlives its exec stream, so a client that waits for a frozen server has to be ended in the container.
 
@@ -28,6 +28,7 @@ This is not `timeout`, whose BusyBox version leaves an orphan. A server that is 
 some take their end for the crash of a child of their own.
 """
 FLAG = r"""(?<![\w-])--([\w.-]+)(?:(?:=|[ \t]+(?!-))["']?([^\s"']*))?"""
+PATH = r"""(?<![^\s"'=])(?:/[\w.-]+)+\.\w+(?![^\s"';])"""
 
 
 @dataclass(frozen=True, slots=True)
@@ -85,6 +86,8 @@ def requests_for(
         if (container := _container(software, call.container, pod)) is None:
             continue
         known = {"pod": pod_variable(pod), "limit": seconds, **_settings(container), **(variables or {})}
+        for name, template in status_section(software).variables.items():
+            known[name] = render(template, known)
         if not call.when or render(call.when, known):
             yield _request(call, container["name"], status_section(software).prelude, known)
 
@@ -125,5 +128,6 @@ def _settings(container: Obj) -> dict[str, dict[str, Any]]:
     return {
         "env": env,
         "flags": {name: "" if is_secret(name, value) else value for name, value in re.findall(FLAG, expanded)},
+        "paths": re.findall(PATH, redact(expanded)),
         "ports": {port["name"]: port["containerPort"] for port in container.get("ports") or () if port.get("name")},
     }

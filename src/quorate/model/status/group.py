@@ -25,7 +25,6 @@ ProblemId = Literal[
     "split-brain",
     "cluster-ids-differ",
     "no-leader",
-    "wrong-leader",
     "member-down",
     "member-unresponsive",
     "member-missing",

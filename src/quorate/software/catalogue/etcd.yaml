@@ -64,31 +64,96 @@ measured:
   killed: [1.0, 1.9]
   hung: [1.0, 1.9]
 status:
+  variables:
+    # Each setting is a flag or a variable.
+    given: >-
+      ${['listen-client-urls', 'listen-peer-urls', 'advertise-client-urls', 'cert-file', 'key-file', 'trusted-ca-file', 'peer-cert-file',
+      'peer-key-file', 'peer-trusted-ca-file'].transformMapEntry(i, name,
+      {name: flags[?name].or(env[?'ETCD_' + name.upperAscii().replace('-', '_')]).orValue('')})}
+    urls: "${given['listen-client-urls'] != '' ? given['listen-client-urls'] : given['advertise-client-urls']}"
+    loopback: ${urls.find(r'https?://(?:0\.0\.0\.0|127\.0\.0\.1|localhost|\[::1?\]):\d+')}
+    url: "${loopback != '' ? loopback.replace('0.0.0.0', '127.0.0.1').replace('[::]', 'localhost') : urls.find(r'https?://[^,]*')}"
+    port: ${url.find(r':\d+$')}
+    endpoint: >-
+      ${loopback != '' ? url : url == '' ? 'http://127.0.0.1:2379' :
+      url.find('https?://') + (pod.ip.contains(':') ? '[' + pod.ip + ']' : pod.ip) + (port != '' ? port : ':2379')}
+    # A peer's certificate is always valid for a client. The server's own may not be.
+    holder: "${given['peer-cert-file'] != '' && given['peer-trusted-ca-file'] == given['trusted-ca-file'] ? 'peer-' : ''}"
+    # The connection stays in the pod, and certificates seldom name its loopback address.
+    tls: >-
+      ${!endpoint.startsWith('https') ? [] : ['--insecure-transport=false', '--insecure-skip-tls-verify=true'] +
+      (given['trusted-ca-file'] == '' ? [] : ['--cert=' + given[holder + 'cert-file'], '--key=' + given[holder + 'key-file']])}
+    # etcdctl refuses a flag whose variable is set.
+    options: >-
+      ${(['--endpoints=' + endpoint, '--dial-timeout=%ds'.format([limit]), '--command-timeout=%ds'.format([limit])] + tls)
+      .filter(option, !('ETCDCTL_' + option.find(r'\w[\w-]*').upperAscii().replace('-', '_') in env))}
+    needs_shell: ${env.exists(name, name.matches('^ETCDCTL_ENDPOINTS$|ROOT_PASSWORD'))}
+  prelude: |
+    unset ETCDCTL_ENDPOINTS
+    PASSWORD=${ETCD_ROOT_PASSWORD:-$(cat "${ETCD_ROOT_PASSWORD_FILE:-/dev/null}")}
   queries:
     own:
-    - run: [etcdctl, endpoint, status, -w, json, "--command-timeout=${limit}s", "--dial-timeout=${limit}s"]
+    - when: ${needs_shell}
+      # A login needs a quorum, so it is tried only if the server asks for one.
+      script: &ask |
+        said=$(limited etcdctl "$@" 2>&1)
+        case $PASSWORD:$said in
+          ?*:*'user name is empty'*) export ETCDCTL_USER="root:$PASSWORD"; limited etcdctl "$@" ;;
+          *:[\[{]* | *:Leadership*) echo "$said" ;;
+          *) echo "$said" >&2 ;;
+        esac
+      args: [endpoint, status, -w, json, "${options}", "${has(env.ETCDCTL_ENDPOINTS) ? ['--endpoints=' + endpoint] : []}"]
+    - run: [etcdctl, endpoint, status, -w, json, "${options}"]
     list:
-    - run: [etcdctl, member, list, -w, json, "--command-timeout=${limit}s", "--dial-timeout=${limit}s"]
+    # Unlike `member list`, this answers without a quorum, without a login, and on a learner.
+    - when: ${given['listen-peer-urls'].matches(r'^http://(0\.0\.0\.0|\[::\]):\d+$')}
+      port: ${given['listen-peer-urls'].find(r'\d+$')}
+      path: /members
+    - when: ${needs_shell}
+      script: *ask
+      args: [member, list, -w, json, "${options}", "${has(env.ETCDCTL_ENDPOINTS) ? ['--endpoints=' + endpoint] : []}"]
+    - run: [etcdctl, member, list, -w, json, "${options}"]
   state:
     variables:
-      s: ${own.json[0][0].Status}
+      # Without a shell, ETCDCTL_ENDPOINTS stays in force, and may name other members.
+      s: >-
+        ${own.json[0].filter(one, one.Endpoint.matches(
+        r'^(\w+://)?(127\.0\.0\.1|localhost|\[::1\]|0\.0\.0\.0|\[?%s\]?|%s)[.:]'.format([pod.ip, pod.name])))[0].Status}
       leads: ${s.?leader.orValue(0) == s.header.member_id}
-    role: "${leads ? 'leader' : 'follower'}"
+      learns: ${s.?isLearner.orValue(false)}
+      alarms: ${s.?errors.orValue([]).join(' ')}
+      listed: "${size(list.json) == 0 ? [] : type(list.json[0]) == type([]) ? list.json[0] : list.json[0].?members.orValue([])}"
+    role: "${leads ? 'leader' : learns ? 'learner' : 'follower'}"
     leads: ${leads}
     joined: ${has(s.leader)}
-    writable: ${has(s.leader) && !has(s.errors)}
+    writable: ${has(s.leader) && !learns && alarms == ''}
+    votes: ${!learns}
     id: ${'%x'.format([s.header.member_id])}
     cluster: ${'%x'.format([s.header.cluster_id])}
     follows: ["${s.?leader.optMap(id, '%x'.format([id]))}"]
-    term: ${s.raftTerm}
-    position: ${s.raftAppliedIndex}
+    term: ${s.?raftTerm}
+    position: ${s.?raftAppliedIndex}
     version: ${s.version}
     members:
-    - for-each: {m: "${list.json[?0].members}"}
-      names: ["${m.?name}", "${'%x'.format([m.ID])}", "${m.peerURLs}"]
+    - for-each: {m: "${listed}"}
+      names: ["${m.?name}", "${'%x'.format([has(m.ID) ? m.ID : m.id])}", "${m.peerURLs}"]
+      votes: ${!m.?isLearner.orValue(false)}
     symptoms:
       no-quorum: "${has(s.leader) ? '' : 'it has no leader'}"
+      quota-full: ${alarms.find('alarm:NOSPACE')}
+      writes-refused: ${alarms.find('alarm:CORRUPT')}
   errors:
+    denied: 'etcdserver: (?:authentication failed|user name is empty|permission denied)|tls: (?:bad|unknown) certificate|certificate required'
     down: connection refused
     timeout: context deadline exceeded
   unit: entries
+  switchover:
+    act:
+      calls:
+      - when: ${needs_shell}
+        script: *ask
+        args: [move-leader, "${target.id}", "${options}", "${has(env.ETCDCTL_ENDPOINTS) ? ['--endpoints=' + endpoint] : []}"]
+      - run: [etcdctl, move-leader, "${target.id}", "${options}"]
+      accepted: Leadership transferred
+    limit: 15
+  tried: [etcd 3.4.23]

@@ -44,3 +44,63 @@ measured:
   killed: [30.4, 30.9]
   hung: [30.8, 31.7]
   switchover: [0.2, 4.6]
+status:
+  like: redis
+  switchover:
+    picks-target: true
+    # One script pauses, acts and resumes. Each exec would lengthen the pause, and only the script knows when it is safe to resume.
+    act:
+      accepted: ^switched to
+      calls:
+      - container: ^(?!sentinel |.* 26379\b)
+        script: &switch |
+          LIMIT=2
+          configure redis "$1"
+          fail() { echo "$*"; exit; }
+          resume() { ask client unpause >/dev/null; fail "$*"; }
+          sentinel() (configure sentinel; HOST=${at:-$HOST}; ask "$@" 2>/dev/null)
+          position() { sed -nE 's/^master_repl(id|_offset):([0-9a-f]*).*/\2/p'; }
+          # Sentinel may choose any replica that it takes for healthy, so each must have the writes.
+          all_have() {
+            for replica in $replicas; do
+              set -- "$1" "$2" $(ask -h "${replica%,*}" -p "${replica#*,}" info replication | position)
+              [ "$3" = "$1" ] && [ "$4" -ge "$2" ] || return 1
+            done
+          }
+          id=$(ask info server | sed -n 's/^run_id:\([0-9a-f]*\).*/\1/p')
+          # The Sentinel in this pod, else one that is logged in here as the same user: it gets no password that it does not know.
+          for at in '' $(ask client list | sed -n "s/.* addr=\[*\([^] ]*\)\]*:[0-9]* .* name=sentinel-.*-cmd .* user=${LOGIN:-default}\( .*\)*$/\1/p"); do
+            group=$(sentinel sentinel masters | sed -n "/^name$/{n;h;}; /^runid$/{n;/^${id:-none}$/{n;n;/^master$/{x;p;};};}")
+            [ -z "$group" ] || break
+          done
+          [ -n "$group" ] || fail "no Sentinel that can be reached takes this server for a healthy primary"
+          old=$(sentinel sentinel get-master-addr-by-name "$group")
+          replicas=$(sentinel sentinel slaves "$group" | sed -n '/^ip$/{n;h;}; /^port$/{n;H;}; /^flags$/{n;/^slave$/{x;s/\n/,/p;};}')
+          [ -n "$replicas" ] || fail "Sentinel knows no healthy replica"
+          set -- $(ask info replication | position)
+          all_have "$1" 0 || fail "$replica cannot be reached, or does not replicate from this server"
+          # Sentinel notices a promotion one second after its previous INFO. If that was half a second ago, the pause is half as long.
+          period=$(sentinel sentinel debug | sed -n '/^INFO-PERIOD$/{n;p;}')
+          if [ -n "$period" ]; then
+            { echo sentinel debug info-period 50; sleep 0.3; echo sentinel debug info-period "$period"; } | sentinel >/dev/null
+            sleep 0.5
+          fi
+          said=$(printf '%s\n' 'client pause 30000 write' 'info replication' | ask)
+          case $said in OK*role:master*) ;; *) resume "writes cannot be paused: ${said%%#*}" ;; esac
+          set -- $(echo "$said" | position)
+          all_have "$@" || { sleep 0.2; all_have "$@"; } || resume "$replica has not caught up"
+          said=$(sentinel sentinel failover "$group")
+          case $said in OK | '') ;; *) resume "$said" ;; esac
+          # From here on it stays paused until it is a replica. Sentinel would let it acknowledge writes for ten more seconds.
+          end=$(($(date +%s) + 10))
+          until new=$(sentinel sentinel get-master-addr-by-name "$group"); [ "${new:-$old}" != "$old" ]; do
+            [ "$(date +%s)" -lt $end ] || fail "Sentinel has named no new primary; the pause of writes ends after 30 s"
+            sleep 0.02
+          done
+          set -- $new
+          case $(ask slaveof "$1" "$2") in OK*) ;; *) fail "it could not be made a replica of $1; the pause of writes ends after 30 s" ;; esac
+          # As Sentinel does when it demotes a server. The clients then ask for the new primary.
+          printf '%s\n' 'client kill type normal' 'client unpause' 'config rewrite' | ask >/dev/null
+          echo "switched to $1"
+        args: ["${settings}"]
+      - {script: *switch, args: ["${settings}"]}

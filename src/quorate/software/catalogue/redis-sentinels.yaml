@@ -15,3 +15,10 @@ members:
 storage:
   holds-data: false
 source: general knowledge
+status:
+  like: redis
+  queries:
+    server: []
+    sentinel:
+    - script: ask_sentinel "$1"
+      args: ["${settings}"]

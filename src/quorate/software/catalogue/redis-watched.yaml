@@ -39,3 +39,5 @@ storage:
   unsaved: 300
   saved-if: appendonly["']?[= ]+["']?yes|_AOF_ENABLED=yes
 source: measured as for Redis with Sentinel
+status:
+  like: redis-sentinel
