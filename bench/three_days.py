@@ -5,6 +5,8 @@ It takes a quarter of an hour; QUORATE_SPEED sets the speed of the clock.
 
 import json
 import os
+import re
+import secrets
 import subprocess
 import sys
 import threading
@@ -14,6 +16,7 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 from typing import Any
 
+import urllib3
 from scenarios.three_days import COMMANDS, LENGTH, NAMESPACE, NODES, ThreeDays
 
 from quorate.kube.clock import HOUR, MINUTE, SECOND
@@ -21,6 +24,7 @@ from quorate.kube.times import parse_time
 from quorate.testing.cluster import Cluster
 
 SPEED = float(os.environ.get("QUORATE_SPEED", "300"))
+TOKEN = secrets.token_hex(16)
 QUORATE = (sys.executable, "-m", "quorate")
 
 
@@ -53,7 +57,7 @@ def main() -> None:
         options = ("-A", "--data-dir", str(folder))
         watcher = subprocess.Popen(
             [*QUORATE, "watch", *options, "--port", "0", "--notify", f"http://127.0.0.1:{hook.server_address[1]}/"],
-            env=cluster.env,
+            env={**cluster.env, "QUORATE_WATCH_TOKEN": TOKEN},
             stdout=stack.enter_context((log := cluster.folder / "log").open("w")),
         )
         stack.callback(watcher.wait)
@@ -71,10 +75,9 @@ def main() -> None:
             time.sleep(0.2)
         memory[72] = resident_megabytes(watcher.pid)
         print(f"72 hours at speed {SPEED:g} took {time.monotonic() - began:.0f} s")
-        state = subprocess.run(
-            [*QUORATE, "watch", *options, "--once", "-o", "json"], env=cluster.env, capture_output=True, check=False
-        )
-        report(days, messages, json.loads(state.stdout)["workloads"])
+        address = re.search(r"http://[\d.:]+", log.read_text())[0]
+        state = urllib3.request("GET", f"{address}/api/workloads", headers={"Authorization": f"Bearer {TOKEN}"})
+        report(days, messages, state.json()["workloads"])
         print("resident memory in MB, by hour: " + ", ".join(f"{hour}: {size:.1f}" for hour, size in memory.items()))
         print(f"on disk: {sum(file.stat().st_size for file in folder.iterdir()) / 1e6:.1f} MB")
 

@@ -1,4 +1,4 @@
-"""Small objects for the tests of backups, alerts, checklists and the inventory."""
+"""Small objects for the tests of backups, alerts and checklists."""
 
 import json
 from typing import Any

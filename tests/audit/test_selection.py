@@ -10,7 +10,6 @@ from tests.audit.results import budget, stateful_set
 from quorate.audit import engine
 from quorate.audit.api import AuditResult, audit_input
 from quorate.audit.checklist import read_checklist
-from quorate.audit.inventory import read_inventory
 from quorate.inputs.given import Input
 from quorate.kube import Obj
 from quorate.model.finding import Simulated
@@ -100,10 +99,8 @@ def test_a_baseline_keeps_the_workloads_that_were_not_selected() -> None:
     assert not result.findings and len(result.baselined) == 2
 
 
-def test_the_inventory_and_the_checklist_follow_the_selection() -> None:
+def test_the_checklist_follows_the_selection() -> None:
     selection = given([stateful_set(), stateful_set("logs"), UNKNOWN_OPERATOR], "sts/logs")
-    inventory = read_inventory(selection, None, engine.ignore_progress).inventory
     checklist = read_checklist("production", selection, None, engine.ignore_progress).checklist
-    assert [entry.workload.name for entry in inventory.entries] == ["logs"] and not inventory.not_judged
     assert {entry.subject.name for item in checklist.items for entry in item.entries if entry.subject} == {"logs"}
     assert not checklist.not_judged

@@ -59,7 +59,7 @@ def test_exit_codes_and_reports(audit: Audit) -> None:
         ("k8s -o pdf", "no such output format"),
         ("k8s --fail-on fail", "choose error"),
         ("k8s --list --fix", "--list and --fix cannot be used together"),
-        ("k8s --inventory", "--inventory and --check cannot"),
+        ("k8s --checklist incident", "--checklist and --check cannot"),
         ("k8s --baseline a --write-baseline b", "cannot be used together"),
         ("k8s --kubernetes-version new", "like 1.36"),
         ("--changed", "changed files"),
@@ -212,10 +212,9 @@ def test_ignore_rules_and_baselines_tell_environments_apart(audit: Audit) -> Non
     assert failing() == [["test"]]
 
 
-@pytest.mark.parametrize("command", [["--inventory"], ["--checklist", "production"]])
 @pytest.mark.usefixtures("audit")
-def test_other_reports_name_what_was_not_judged(command: list[str], capsys: pytest.CaptureFixture[str]) -> None:
+def test_a_checklist_names_what_was_not_judged(capsys: pytest.CaptureFixture[str]) -> None:
     write("m.yaml", {"apiVersion": "x.io/v1", "kind": "MongoDB", "metadata": {"name": "m"}, "spec": {"replicas": 3}})
     with pytest.raises(SystemExit) as end:
-        main(["audit", *command, "m.yaml"])
+        main(["audit", "--checklist", "production", "m.yaml"])
     assert end.value.code == 2 and "mongodb/m at m.yaml:1" in capsys.readouterr().out

@@ -26,9 +26,8 @@ quorate sim clock advance 5m
 quorate sim snapshot save "$FOLDER/saved.snap"
 quorate diagnose sts/etcd
 quorate audit -n default --check budget-missing
-quorate watch -o json
+quorate status -o json
 quorate claims --all
-quorate watch --once --data-dir "$FOLDER"
 quorate rollout sts/etcd --image etcd=etcd:new --dry-run
 quorate resize sts/etcd --field podManagementPolicy=OrderedReady --dry-run
 exit 7
@@ -68,7 +67,7 @@ def run(program: Sequence[str], line: str, code: int, **env: str) -> str:
             "alert-missing",
         ),
         (f"audit --checklist incident {DUMP}", 1, "db"),
-        (f"audit --inventory {DUMP} -o markdown", 0, "db"),
+        (f"status {DUMP} -o markdown", 1, "db"),
         (f"rehearse {SPOILED} --drill node-drain -o sarif", 1, "node-drain"),
         ("rehearse examples/etcd.yaml --drills examples/drills --list", 0, "upgrade-night"),
         (f"diagnose -A {DUMP} -o yaml", 1, "verdict: problem"),

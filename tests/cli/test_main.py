@@ -193,7 +193,13 @@ def run(capsys: pytest.CaptureFixture[str], *words: str) -> tuple[int, str]:
 
 @pytest.mark.parametrize(
     ("word", "place"),
-    [("fault", "sim fault"), ("inventory", "audit --inventory"), ("version", "--version"), ("slos", "alerts slos")],
+    [
+        ("fault", "sim fault"),
+        ("checklist", "audit --checklist"),
+        ("inventory", "status"),
+        ("version", "--version"),
+        ("slos", "alerts slos"),
+    ],
 )
 def test_an_unknown_command_is_looked_for_below(word: str, place: str, capsys: pytest.CaptureFixture[str]) -> None:
     assert run(capsys, word) == (2, f"quorate: no such command: {word}. Did you mean: quorate {place}\n")
@@ -260,7 +266,13 @@ def test_a_folder_that_was_taken_for_a_name_gets_a_hint(
     assert code == 2 and out.endswith("To read the path examples, write ./examples\n")
 
 
-@pytest.mark.parametrize("words", ["watch --once", "claims", "alerts indicators"])
+@pytest.mark.parametrize("words", ["audit --inventory", "watch -A --once"])
+def test_an_option_that_was_replaced_says_by_what(words: str, capsys: pytest.CaptureFixture[str]) -> None:
+    code, out = run(capsys, *words.split())
+    assert code == 2 and out.endswith(" was replaced by: quorate status\n")
+
+
+@pytest.mark.parametrize("words", ["status", "claims", "alerts indicators"])
 def test_a_chart_that_was_not_rendered_is_not_a_pass(
     words: str, capsys: pytest.CaptureFixture[str], tmp_path: Path
 ) -> None:

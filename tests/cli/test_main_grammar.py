@@ -53,7 +53,7 @@ def options_of(name: str) -> dict[str, click.Parameter]:
 
 
 def test_the_first_screen_leaves_room() -> None:
-    assert [*SUMMARIES][:4] == ["audit", "rehearse", "diagnose", "watch"] and len(SUMMARIES) <= 10
+    assert [*SUMMARIES][:5] == ["audit", "rehearse", "status", "diagnose", "watch"] and len(SUMMARIES) <= 11
 
 
 @pytest.mark.parametrize("name", COMMANDS)
@@ -61,7 +61,7 @@ def test_every_command_has_all_input_flags_and_all_formats(name: str) -> None:
     options = options_of(name)
     if not name.startswith(tuple(WITHOUT_WORKLOADS)):
         assert set(INPUT_FLAGS) <= options.keys()
-    if name != "mcp":  # its output is the protocol
+    if name not in ("mcp", "watch"):  # servers
         assert options["-o"].type.words == FORMATS  # type: ignore[attr-defined]
 
 
@@ -96,7 +96,7 @@ ROWS = {
     "audit": Row("audit --check budget-missing", "-n bare"),
     "rehearse": Row("rehearse --drill node-drain --no-fixes", "-n bare"),
     "diagnose": Row("diagnose -v", "-n broken"),
-    "watch": Row("watch --once", "-n broken"),
+    "status": Row("status", "-n broken"),
     "rollout": Row("rollout --image etcd:v3.6.5 --dry-run", "sts/etcd -n broken"),
     "resize": Row("resize --storage 50Gi --dry-run", "sts/etcd -n broken"),
     "claims": Row("claims --all", "claims delete pvc/data-etcd-0 -n shop --dry-run", "pvc/data-etcd-0"),

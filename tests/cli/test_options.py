@@ -48,20 +48,16 @@ def cluster() -> Iterator[Cluster]:
 
 @pytest.mark.parametrize(
     "command",
-    [
-        "audit db.json --check members-even",
-        "audit --inventory db.json",
-        "rehearse db.json --drill pod-delete --no-fixes",
-    ],
+    ["audit db.json --check members-even", "status db.json", "rehearse db.json --drill pod-delete --no-fixes"],
 )
 def test_manifests_are_judged_by_a_user_s_entry(run: Run, command: str) -> None:
     assert "Example DB" in run(f"{command} --software-dir own")[1]
     assert "Example DB" not in run(command)[1]
 
 
-def test_a_cluster_is_watched_by_a_user_s_entry(run: Run, cluster: Cluster, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_cluster_is_shown_by_a_user_s_entry(run: Run, cluster: Cluster, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("QUORATE_SOFTWARE_DIR", "own")
-    assert "Example DB" in run(f"watch --once -o json --kubeconfig {cluster.kubeconfig}")[1]
+    assert "Example DB" in run(f"status -o json --kubeconfig {cluster.kubeconfig}")[1]
 
 
 def test_a_dump_is_diagnosed_by_a_user_s_entry(run: Run) -> None:

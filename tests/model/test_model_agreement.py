@@ -1,4 +1,4 @@
-"""`audit`, `rehearse`, `diagnose` and `watch` are asked about the same cluster, and say the same.
+"""`audit`, `rehearse`, `status`, `diagnose` and `watch` are asked about the same cluster, and say the same.
 
 One served cluster has a StatefulSet for each combination. The commands are asked through their command lines.
 """
@@ -14,8 +14,10 @@ from typing import Any
 
 import pytest
 from tests.rehearse.live_cluster import apart_from
+from tests.watch.first_state import first_state
 
 from quorate.cli.main import main
+from quorate.inputs.given import Input
 from quorate.software.entry import catalogue
 from quorate.testing.cluster import Cluster
 
@@ -153,13 +155,17 @@ def watched(workload: Obj) -> Obj:
     }
 
 
-def audited(entry: Obj, findings: list[Obj]) -> Obj:
-    checks = {finding["check"] for finding in findings if finding["object"]["namespace"] == entry["namespace"]}
+def shown(workload: Obj) -> Obj:
     return {
-        "software": entry["software"] or UNKNOWN,
-        "blocks drains": "budget-blocks" in checks,
-        "budget costs the quorum": "budget-too-loose" in checks,
+        "software": workload["software"] or UNKNOWN,
+        "has quorum": workload["verdict"] != "down",
+        "evictions now": workload["disruptionsAllowed"],
     }
+
+
+def audited(namespace: str, findings: list[Obj]) -> Obj:
+    checks = {finding["check"] for finding in findings if finding["object"]["namespace"] == namespace}
+    return {"blocks drains": "budget-blocks" in checks, "budget costs the quorum": "budget-too-loose" in checks}
 
 
 def expected(case: Generated) -> Obj:
@@ -181,10 +187,14 @@ def test_all_commands_say_the_same(cluster: Cluster, tmp_path: Path) -> None:
     live = ("--kubeconfig", str(cluster.kubeconfig))
     findings = ask("audit", "-A", "--check", "budget-blocks", "--check", "budget-too-loose", *live)["findings"]
     answers = {
-        "audit": {w["namespace"]: audited(w, findings) for w in ask("audit", "--inventory", "-A", *live)["workloads"]},
+        "audit": {case.name: audited(case.name, findings) for case in GENERATED},
+        "status": {w["namespace"]: shown(w) for w in ask("status", "-A", "--no-exec", *live)["workloads"]},
         "rehearse": {case.name: rehearsed(case, tmp_path) for case in GENERATED},
         "diagnose": {d["object"]["namespace"]: diagnosed(d) for d in ask("diagnose", "-A", *live)["diagnoses"]},
-        "watch": {w["namespace"]: watched(w) for w in ask("watch", "--once", "-A", *live)["workloads"]},
+        "watch": {
+            w["namespace"]: watched(w)
+            for w in first_state(Input(kubeconfig=cluster.kubeconfig, everywhere=True), tmp_path)["workloads"]
+        },
     }
     wrong = [
         f"{case.name}, budget {case.limit}: {command} says {question}: {answer}"
@@ -228,7 +238,7 @@ def racks(namespace: str) -> list[Obj]:
     return objects
 
 
-def test_an_application_of_several_stateful_sets() -> None:
+def test_an_application_of_several_stateful_sets(tmp_path: Path) -> None:
     unready = {"spare": ("a-0",), "edge": ("a-0", "a-1"), "lost": ("a-0", "a-1", "b-0")}
     # Four of six are needed: each needs as many as the others lack. Alone, each would need both of its members.
     needed = {"spare": (0, 1, 1), "edge": (0, 2, 2), "lost": (1, 2, 2)}
@@ -244,7 +254,7 @@ def test_an_application_of_several_stateful_sets() -> None:
         live = ("--kubeconfig", str(cluster.kubeconfig))
         diagnoses, workloads = (
             ask("diagnose", "-A", *live)["diagnoses"],
-            ask("watch", "--once", "-A", *live)["workloads"],
+            first_state(Input(kubeconfig=cluster.kubeconfig, everywhere=True), tmp_path)["workloads"],
         )
         deleted = {
             space: ask("rehearse", "pod/c-0", "-n", space, "--what-if", "delete", *live)["effects"] for space in needed

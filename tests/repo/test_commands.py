@@ -30,7 +30,7 @@ OTHER_PROGRAMS = ("flux", "helm", "kubectl")
 """Not every machine has them. Commands that use a missing one are skipped."""
 PATIENCE = 180.0
 """Seconds after which a command hangs; on an idle machine each takes a second."""
-FINDS_PROBLEMS = re.compile(r"quorate (audit|diagnose|rehearse|watch .*--once|alerts test)")
+FINDS_PROBLEMS = re.compile(r"quorate (audit|diagnose|rehearse|status|alerts test)")
 """Commands for which exit code 1 is a result."""
 
 

@@ -21,11 +21,11 @@ from tests.rehearse.formats import rehearsal_formats
 from quorate.audit.api import run_audit
 from quorate.audit.checklist import ChecklistReport, checklist_formats, fill_in
 from quorate.audit.configuration import Configuration
-from quorate.audit.inventory import InventoryReport, inventory_formats, inventory_of
 from quorate.audit.report import Report, audit_formats
 from quorate.diagnose.report.document import View, diagnosis_formats
 from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult, diagnose_evidence
 from quorate.drills.drill_file import default_drills
+from quorate.inputs.given import Input
 from quorate.kube.times import parse_time
 from quorate.model.command import KubeconfigOptions
 from quorate.model.evidence import Evidence, LogKey
@@ -35,6 +35,8 @@ from quorate.report.data import json_bytes
 from quorate.report.formats import Formats
 from quorate.sources.dump.reader import Dump
 from quorate.sources.manifests.reader import read_manifests
+from quorate.status.reading import Reading, selected
+from quorate.status.report import StatusReport
 from quorate.watch.notify.messages import mail_headers, notification_of, slack_message, text_of
 from quorate.watch.notify.policy import FiringAlert, Message, Situation, Thread
 from quorate.watch.notify.policy import Report as Notified
@@ -145,7 +147,7 @@ def check(formats: Formats, *names: str) -> str:
 
 
 def check_notifications(result: DiagnosisResult) -> None:
-    """What `watch` makes of a diagnosis: the data of its page, its table, and the messages."""
+    """What `watch` makes of a diagnosis: the data of its page and its API, and the messages."""
     for diagnosis in result.diagnoses[:1]:
         now, problem = diagnosis.at, problem_of(diagnosis, MARK)
         workload = Workload(
@@ -184,11 +186,13 @@ def test_diagnoses(part: int) -> None:
 
 
 @pytest.mark.parametrize("path", sorted(FOLDER.glob("dumps/*.tar.xz"))[::34], ids=lambda path: path.name)
-def test_audits_inventories_and_checklists(path: Path) -> None:
+def test_audits_statuses_and_checklists(path: Path) -> None:
     evidence = evidence_of(path)
     report = Report(run_audit(evidence, jobs=1), verbose=True)
     assert "marker" in check(audit_formats(report), "text", "json", "yaml", "markdown", "html", "junit", "sarif")
-    check(inventory_formats(InventoryReport(inventory_of([evidence]), (), MARK)), "text", "json", "markdown", "html")
+    given = Input(dump=(path,))
+    status = StatusReport(given, Reading(evidence, selected(given, evidence), {}))
+    check(status.formats(verbose=True), "text", "json", "markdown", "html", "junit", "sarif")
     checklist = ChecklistReport(fill_in("incident", evidence, Configuration()), MARK, KubeconfigOptions(MARK))
     check(checklist_formats(checklist), "text", "json", "markdown")
 

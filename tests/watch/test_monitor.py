@@ -247,7 +247,7 @@ def test_a_cause_of_a_missing_member_must_be_found_twice() -> None:
     m.cluster.inject("write-denied", resource="pods", namespace=NAMESPACE)
     m.cluster.client.delete("pods", NAMESPACE, "db-2", grace_seconds=0)
     m.run(MINUTE)
-    late = Monitored(m.cluster)  # As --once does, it has not seen the trouble begin.
+    late = Monitored(m.cluster)  # It has not seen the trouble begin.
     for watcher in (m, late):
         diagnose(watcher)
     assert (m["db"].state, late["db"].state) == ("degraded", "problem")

@@ -10,9 +10,11 @@ from typing import Any
 
 import pytest
 from tests.rehearse.live_cluster import stateful_set
+from tests.watch.first_state import first_state
 
 from quorate.cli.main import main
 from quorate.cli.watch import tested_of as summary_of_test
+from quorate.inputs.given import Input
 from quorate.kube.clock import HOUR, MINUTE
 from quorate.model.evidence import Evidence
 from quorate.monitoring.slo.objective import Availability, Objective
@@ -154,47 +156,37 @@ def test_in_a_crowded_namespace_a_neighbour_is_still_found_to_be_the_cause(
     assert problems["app"].check == problems["etcd"].check == "crash-out-of-memory"
 
 
-def test_once_prints_the_state_and_tells_by_its_exit_code(cluster: Cluster, capsys: pytest.CaptureFixture[str]) -> None:
-    def once(*words: str) -> tuple[Any, str]:
-        with pytest.raises(SystemExit) as ended:
-            main(["watch", "--once", "--kubeconfig", str(cluster.kubeconfig), *words])
-        return ended.value.code, capsys.readouterr().out
-
-    code, text = once()
-    assert code == 0 and text.startswith("No problems with statefulset/etcd in default.") and "+++" in text
-    assert once("-n", "defualt") == (2, "")
+def test_the_api_has_the_state_and_the_diagnosis(cluster: Cluster, tmp_path: Path) -> None:
+    given = Input(kubeconfig=cluster.kubeconfig)
+    report = first_state(given, tmp_path)
+    assert (report["exitCode"], report["summary"]) == (0, "No problems with statefulset/etcd in default.")
     cluster.faults.inject("pod-crashing", pod="etcd-1", exit_code=137)
     cluster.advance("3m")
-    code, text = once("-o", "json")
-    (etcd,) = json.loads(text)["workloads"]
-    assert (code, etcd["state"], etcd["errorBudget"]["allowedSeconds"]) == (1, "problem", 2592)
+    report = first_state(given, tmp_path / "later")
+    (etcd,) = report["workloads"]
+    assert (report["exitCode"], etcd["state"], etcd["errorBudget"]["allowedSeconds"]) == (1, "problem", 2592)
     assert etcd["diagnosis"]["finding"]["since"].endswith("Z") and etcd["diagnosis"]["finding"]["fix"]["commands"]
 
 
-def once(capsys: pytest.CaptureFixture[str], *words: str) -> tuple[Any, Any]:
-    with pytest.raises(SystemExit) as ended:
-        main(["watch", *words, "-o", "json"])
-    return ended.value.code, json.loads(capsys.readouterr().out)
-
-
-def test_manifests_are_simulated_and_a_name_selects(capsys: pytest.CaptureFixture[str]) -> None:
+def test_manifests_are_simulated_and_a_name_selects(tmp_path: Path) -> None:
     files = str(ETCD), str(ETCD.with_name("zookeeper.yaml"))
-    code, report = once(capsys, *files, "sts/etcd")
-    assert (code, report["origin"], [w["name"] for w in report["workloads"]]) == (0, "simulation", ["etcd"])
+    report = first_state(Input.of([*files, "sts/etcd"]), tmp_path)
+    assert (report["exitCode"], report["origin"], [w["name"] for w in report["workloads"]]) == (
+        0,
+        "simulation",
+        ["etcd"],
+    )
     assert report["summary"].startswith("Simulated: ") and "assumed to work" in report["warnings"][0]
-    with pytest.raises(SystemExit) as ended:
-        main(["watch", str(ETCD), "-l", "app=other", "--once"])
-    assert ended.value.code == 2 and "matches -l app=other" in capsys.readouterr().err
 
 
-def test_a_failed_node_is_one_incident_in_the_report(cluster: Cluster, capsys: pytest.CaptureFixture[str]) -> None:
+def test_a_failed_node_is_one_incident_in_the_report(cluster: Cluster, tmp_path: Path) -> None:
     cluster.apply([stateful_set("a"), stateful_set("b")])
     cluster.advance("5m")
     cluster.faults.inject("node-down", node="node-1")
     cluster.advance("2m")
-    code, report = once(capsys, "--kubeconfig", str(cluster.kubeconfig))
+    report = first_state(Input(kubeconfig=cluster.kubeconfig), tmp_path)
     (incident,) = report["incidents"]
-    assert (code, incident["title"]) == (1, "node/node-1 failed: 3 workloads are affected")
+    assert (report["exitCode"], incident["title"]) == (1, "node/node-1 failed: 3 workloads are affected")
     assert [w["name"] for w in incident["workloads"]] == ["a", "b", "etcd"]
 
 
@@ -206,7 +198,6 @@ def test_a_failed_node_is_one_incident_in_the_report(cluster: Cluster, capsys: p
         (["--notify", "ftp://x"], "--notify"),
         (["--token-file", "/dev/null"], "at least 16"),
         (["--tested", __file__], "quorate alerts test -o json"),
-        (["--once", "--notify", "-"], "only print"),
         (["--page-url", "http://[::1"], "--page-url"),
         (["--alertmanager", "http://[::1"], "no valid host"),
     ],

@@ -9,7 +9,6 @@ from typing import Any, Literal
 from quorate.audit.api import run_audit
 from quorate.audit.configuration import Configuration, read_configuration
 from quorate.audit.engine import AuditResult, ignore_progress
-from quorate.audit.inventory import budget_text
 from quorate.audit.report import subject_of
 from quorate.audit.selection import check_selection, limited, relevant
 from quorate.audit.simulations import CachingSimulator
@@ -28,11 +27,11 @@ from quorate.diagnose.api import ATTACHMENTS, Case, Diagnosis, DiagnosisRequest,
 from quorate.drills.errors import RehearsalError
 from quorate.errors import UsageError
 from quorate.inputs.given import Input
-from quorate.kube import selectors
+from quorate.kube import Obj, selectors
 from quorate.kube import volume_snapshots as snapshots
 from quorate.kube.claims import is_growing, storage_class_name
 from quorate.kube.names import HOSTNAME
-from quorate.kube.objects import field_at, name_of, status_of
+from quorate.kube.objects import field_at, name_of, spec_of, status_of
 from quorate.kube.pod import claim_names, is_ready, is_terminating
 from quorate.kube.times import human_duration
 from quorate.model.application import who_must_serve
@@ -573,7 +572,7 @@ def budget(workload: AuditedWorkload, _: Simulator) -> Iterator[ItemEntry]:
         yield unknown
     else:
         budgets = {name_of(b): b for peer in workload.peers for b in peer.budgets_with_roles}
-        yield from (done(f"PodDisruptionBudget {name} has {budget_text(b)}") for name, b in budgets.items())
+        yield from (done(f"PodDisruptionBudget {name} has {_budget_text(b)}") for name, b in budgets.items())
         for peer in (p for p in workload.peers if not p.budgets_with_roles and (p.replicas > 1 or not budgets)):
             yield not_done(f"no PodDisruptionBudget selects the pods of {peer.ref.argument}")
 
@@ -820,3 +819,10 @@ def checklist_formats(report: ChecklistReport) -> Formats:
         data=partial(checklist_data, report),
         document=lambda _: checklist_document(report),
     )
+
+
+def _budget_text(budget: Obj) -> str:
+    """Return e.g. "maxUnavailable 1"."""
+    spec = spec_of(budget)
+    limits = [f"{key} {spec[key]}" for key in ("maxUnavailable", "minAvailable") if spec.get(key) is not None]
+    return " and ".join(limits) or "no limit"

@@ -84,7 +84,6 @@ def _check_ids(_: Typed) -> list[str]:
 )
 @section(
     "Instead of findings",
-    flag("--inventory", help="List the workloads with volumes, PDBs and backups."),
     option(
         "--checklist",
         type=OneOf("checklist", *CHECKLISTS),
@@ -112,7 +111,6 @@ def audit(
     write_baseline: Path | None,
     baseline: Path | None,
     changed: bool,
-    inventory: bool,
     checklist: str | None,
     policies: bool,
     enforce: bool,
@@ -127,13 +125,10 @@ def audit(
     threshold, fixes = _threshold(fail_on), None
     refuse_if(dry_run and not fix, "--dry-run needs --fix: without it an audit changes nothing")
     refuse_if(enforce and not policies, "--enforce needs --policies")
-    modes = {"--explain": explain, "--list": list_checks, "--policies": policies}
-    modes |= {"--inventory": inventory, "--checklist": checklist}
+    modes = {"--explain": explain, "--list": list_checks, "--policies": policies, "--checklist": checklist}
     _refuse_together(modes | {"--fix": fix, "--write-baseline": write_baseline, "--changed": changed})
     _refuse_together(modes | {"--baseline": baseline, "--write-baseline": write_baseline})
-    _refuse_together(
-        {"--inventory": inventory, "--checklist": checklist, "--skip" if skip else "--check": checks or skip}
-    )
+    _refuse_together({"--checklist": checklist, "--skip" if skip else "--check": checks or skip})
     with exit_on_signals(), progress() as on_progress:
         if explain is not None:
             formats = explanation_formats(known_check(explain))
@@ -147,10 +142,6 @@ def audit(
                 "--policies takes no input. Apply them with: quorate audit --policies | kubectl apply -f -",
             )
             formats = policy_formats(chosen_checks(checks, skip), bool(checks), enforce, given.namespace or "")
-        elif inventory:
-            from quorate.audit.inventory import inventory_formats, read_inventory
-
-            formats = inventory_formats(read_inventory(given, config, on_progress))
         elif checklist:
             from quorate.audit.checklist import checklist_formats, read_checklist
 

@@ -48,6 +48,8 @@ GROUPS = {
 SUMMARIES = {name: summary for commands in GROUPS.values() for name, summary in commands.items()}
 SHORTCUTS = {"up": "sim", "down": "sim", "clock": "sim", "rules": "alerts"}
 """Subcommands that work without their group, too."""
+REPLACED = dict.fromkeys(("inventory", "--inventory", "--once"), "quorate status")
+"""Commands and options of earlier versions."""
 EPILOG = """\
 Examples:
   quorate audit .                          a repository
@@ -92,7 +94,7 @@ class Program(Group):
 
     def resolve_command(self, ctx: click.Context, args: list[str]) -> Any:
         if self.get_command(ctx, args[0]) is None and not args[0].startswith("-") and not ctx.resilient_parsing:
-            if places := [*_places_of(args[0], self, ctx, ("quorate",))]:
+            if places := [*filter(None, [REPLACED.get(args[0])]), *_places_of(args[0], self, ctx, ("quorate",))]:
                 raise UsageError(f"no such command: {args[0]}. Did you mean: {' or '.join(places[:3])}")
             raise click.NoSuchCommand(args[0], possibilities=SUMMARIES, ctx=ctx)
         return super().resolve_command(ctx, args)
@@ -109,7 +111,7 @@ class Program(Group):
 
 
 def _places_of(word: str, command: click.Command, ctx: click.Context, path: tuple[str, ...]) -> Iterator[str]:
-    """Yield the subcommands and options that have this name: `sim fault` for "fault", `audit --inventory` for "inventory"."""
+    """Yield the subcommands and options that have this name: `sim fault` for "fault", `audit --checklist` for "checklist"."""
     if path[-1] == word:
         yield " ".join(path)
     if any(f"--{word}" in param.opts for param in command.params):
@@ -216,6 +218,11 @@ def _run(words: list[str]) -> int:
     except click.exceptions.Exit as end:
         return end.exit_code
     except click.ClickException as error:
+        if isinstance(error, click.NoSuchOption) and error.option_name in REPLACED:
+            error.message, error.possibilities = (
+                f"{error.option_name} was replaced by: {REPLACED[error.option_name]}",
+                None,
+            )
         error.show(message := io.StringIO())
         _print_error(message.getvalue())
         _print_envelope(error.format_message(), words)

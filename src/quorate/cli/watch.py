@@ -9,12 +9,9 @@ from contextlib import closing, contextmanager
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-import click
-
 from quorate.cli.alerts import about, period_option, slo_option
 from quorate.cli.inputs import input_options
-from quorate.cli.options import output_option
-from quorate.cli.parsing import DURATION, PATH, PORT, Parsed, command, flag, option, refuse_if, repeatable, section
+from quorate.cli.parsing import DURATION, PATH, PORT, Parsed, command, option, refuse_if, repeatable, section
 from quorate.errors import UsageError
 from quorate.report.output import LossyOutput, progress
 
@@ -28,17 +25,16 @@ Examples:
   quorate watch -A                         serve the page for all namespaces
   quorate watch -A --notify env:SLACK_URL  also send incidents to Slack
   quorate watch -n prod --slo slos.yaml    one namespace, with your SLOs
-  quorate watch sts/db --once              print the state and exit
-  quorate watch --dump ./dump -o json      the state in a dump, as JSON
+  quorate watch --dump ./dump              the page for a dump
 
 It never writes to the cluster or reads Secrets. With the token, it also serves /metrics and /api/workloads.
 
-Exit codes of --once: 0 no problem, 1 a problem, 2 an error or unknown.
+To print the state in a terminal, use quorate status.
+
+Exit code: 0 it was stopped, 2 an error.
 """
 TOKEN_VARIABLE = "QUORATE_WATCH_TOKEN"
 MIN_TOKEN_LENGTH = 16
-ONCE_TIMEOUT = 60.0
-"""Seconds for which --once waits for diagnoses."""
 
 
 def _retention(text: str) -> int:
@@ -50,8 +46,6 @@ def _retention(text: str) -> int:
 
 
 @command(EPILOG)
-@flag("--once", help="Print the state and exit. -o implies it.")
-@output_option
 @slo_option
 @period_option
 @section(
@@ -89,8 +83,6 @@ def _retention(text: str) -> int:
 @input_options
 def watch(
     given: Input,
-    once: bool,
-    output: str,
     slo: Sequence[Path],
     period: int,
     notify: Sequence[str],
@@ -112,16 +104,12 @@ def watch(
     from quorate.watch.notify.destinations import parse_destination
     from quorate.watch.watching import WatchOptions
 
-    once = once or click.get_current_context().get_parameter_source("output") is click.ParameterSource.COMMANDLINE
     sends = bool(notify or silences)
-    refuse_if(sends and once, "--once and -o only print: remove --notify and --alertmanager")
     refuse_if(sends and not given.is_live, "--notify and --alertmanager need a live cluster")
     refuse_if(cluster_label and not sends, "--cluster-label needs --notify or --alertmanager")
     refuse_if(page_url and not is_url(page_url), "--page-url: expected https://HOST[:PORT][/PATH]")
     slos = read_objectives(slo, period)
-    options = WatchOptions("", slos, period, data_dir, keep, *tested_of(tested), once=once, name=cluster_name)
-    if once:
-        return _print_once(given, options, output)
+    options = WatchOptions("", slos, period, data_dir, keep, *tested_of(tested), name=cluster_name)
     from quorate.watch.serving import ServingOptions  # loads aiohttp
 
     token, is_new = token_of(token_file)
@@ -131,19 +119,6 @@ def watch(
     serving = ServingOptions(token, listen, port, page_url, destinations, alertmanager, cluster_label)
     _serve(given, options, serving, shows_token=is_new)
     return 0
-
-
-def _print_once(given: Input, options: WatchOptions, output: str) -> int:
-    from quorate.watch.report import state_formats
-
-    with _watching(given, options, LossyOutput(err=True)) as watcher:
-        with progress() as show:
-            show("diagnosing")
-            workloads = watcher.first_step(ONCE_TIMEOUT).changed
-        if problem := watcher.problem() or watcher.absence():
-            raise UsageError(problem)
-        given.select(watcher.monitor.owners())
-        return state_formats(watcher.status(), workloads).lacking(given.not_judged).print(output)
 
 
 def _serve(given: Input, options: WatchOptions, serving: ServingOptions, *, shows_token: bool) -> None:

@@ -69,7 +69,7 @@ def read(given: Input, *, ask: bool = True, limit: float | None = None) -> Readi
         evidence = _read_cluster(given, replace(members, send=send) if ask else None, limit or DEFAULT_LIMIT)
     else:
         evidence = given.read_snapshot(ask=ask)
-    workloads = _selected(given, evidence)
+    workloads = selected(given, evidence)
     evidence = completed(evidence, _applications(workloads), given.prometheus)
     return Reading(evidence, workloads, sent)
 
@@ -83,7 +83,7 @@ def _read_cluster(given: Input, members: Members | None, limit: float) -> Eviden
     first = reader.read(WORKLOADS, map_in_threads)
     if given.scope:
         check_namespace(cluster, first, given.scope)
-    if not (applications := _applications(_selected(given, first))):
+    if not (applications := _applications(selected(given, first))):
         return first
     cluster.timeouts = (limit, limit)
     kubelets = copy(cluster)  # those that hang must not count against the lists
@@ -116,8 +116,8 @@ def _lists_of_operators(cluster: ClusterClient, applications: Sequence[Applicati
     return [ListRequest(resource, optional=True) for resource in (*operators, *backups)]
 
 
-def _selected(given: Input, evidence: Evidence) -> list[AuditedWorkload]:
-    """A pod stands for its workload, and a workload for its application. Raises TargetError."""
+def selected(given: Input, evidence: Evidence) -> list[AuditedWorkload]:
+    """Return the `workloads` of a Reading. A pod stands for its workload, and that for its application. Raises TargetError."""
     has_pods = any(target.kind == "Pod" for target in given.targets)
 
     def objects(workload: AuditedWorkload) -> list[Obj]:

@@ -45,34 +45,32 @@ class HistoryError(QuorateError):
 class History:
     """Thread-safe. Without a path it is in memory. Raises HistoryError.
 
-    One process writes a file at a time; others may open it with `writes=False`.
+    One process uses a file at a time.
     """
 
-    def __init__(self, path: Path | None, *, writes: bool = True) -> None:
+    def __init__(self, path: Path | None) -> None:
         self.path, self._lock, self._file_lock = path, threading.Lock(), -1
         self._connection: sqlite3.Connection | None = None
         try:
-            self._open(writes)
+            self._open()
         except (OSError, sqlite3.Error, HistoryError) as error:
             self.close()
             reason = error.strerror if isinstance(error, OSError) else error
             raise HistoryError(f"cannot use {path}: {reason}; use another --data-dir") from None
 
-    def _open(self, writes: bool) -> None:
-        if writes and self.path is not None:
+    def _open(self) -> None:
+        if self.path is not None:
             self.path.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
             self._file_lock = os.open(self.path.with_suffix(".lock"), os.O_CREAT | os.O_RDWR, 0o600)
             if not try_lock(self._file_lock):
                 raise HistoryError("another quorate watch is using it")
             self.path.touch(mode=0o600)  # It quotes logs.
-        file = self.path if self.path is not None and self.path.exists() else None
-        self._connection = connection = sqlite3.connect(file or ":memory:", check_same_thread=False)
+        self._connection = connection = sqlite3.connect(self.path or ":memory:", check_same_thread=False)
         if connection.execute("pragma user_version").fetchone()[0] > VERSION:
             raise HistoryError("it was written by a newer version of quorate")
-        if writes or file is None:
-            connection.executescript(
-                f"pragma journal_mode = wal; pragma synchronous = normal; {SCHEMA} pragma user_version = {VERSION};"
-            )
+        connection.executescript(
+            f"pragma journal_mode = wal; pragma synchronous = normal; {SCHEMA} pragma user_version = {VERSION};"
+        )
 
     def close(self) -> None:
         with self._lock:

@@ -130,7 +130,7 @@ def _files(folder: Traversable, prefix: str) -> Iterator[tuple[str, Route]]:
 
 
 def _data_routes(overview: Overview) -> dict[str, Route]:
-    """/api/workloads is public JSON, as of `--once -o json`. The others are for the page, and may change."""
+    """/api/workloads is public JSON. The others are for the page, and may change."""
 
     def report(_: RouteRequest) -> bytes:
         update = overview.update(0, 0)

@@ -1,37 +1,20 @@
-"""The state of all workloads at one time: for `quorate watch --once` and for /api/workloads."""
+"""The state of all workloads at one time: its summary, and /api/workloads."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 
 from quorate.kube import Obj
 from quorate.kube.clock import SECOND, Instant
-from quorate.kube.times import human_duration, optional_time_text, time_text
+from quorate.kube.times import optional_time_text, time_text
 from quorate.model.finding import Finding
 from quorate.model.fix import ObjectRef
-from quorate.model.kubectl import shell_lines
 from quorate.model.pod_owner import parts_of
 from quorate.model.wording import plural
-from quorate.report.document import (
-    Block,
-    Document,
-    Gap,
-    Item,
-    Paragraph,
-    Section,
-    Text,
-    code,
-    labelled,
-    plain,
-    status,
-    table,
-)
+from quorate.report.document import Document, plain
 from quorate.report.formats import Formats
 from quorate.report.shapes import finding_data
 from quorate.watch.state import Cluster, Entry, NodeFailure, Workload, impact, split_diagnose, worst_first
 
 WRONG = ("down", "problem", "degraded")
-COLUMNS = ("NAMESPACE", "WORKLOAD", "STATE", "READY", "NEEDED", "PODS", "PDB", "ERROR BUDGET")
-_SIGNS = {"ready": "+", "not-ready": "!", "pending": "~", "terminating": "x", "missing": "?"}
-LEGEND = "Pods by ordinal: " + ", ".join(f"{sign} {state.replace('-', ' ')}" for state, sign in _SIGNS.items())
 PREFIXES = {"cluster": "", "dump": "In the dump: ", "simulation": "Simulated: "}
 
 
@@ -85,69 +68,18 @@ def state_formats(cluster: Cluster, workloads: Sequence[Workload]) -> Formats:
             "workloads": [_workload_data(workload) for workload in workloads],
         }
 
-    def document(_: str) -> Document:
-        blocks: list[Block] = [Section(_heading(i, cluster.now), [*_details(i)], indent=2) for i in found]
-        if workloads:
-            first = int(len({workload.namespace for workload in workloads}) == 1)
-            rows = (_row(workload)[first:] for workload in workloads)
-            blocks += (Gap(), table(COLUMNS[first:], rows), Paragraph(LEGEND, "dim"))
-        return Document(summary(cluster, workloads), blocks)
-
     return Formats(
         kind="WatchReport",
         exit_code=2 if cluster.stale_since is not None else int(bool(found)),
         data=data,
-        document=document,
+        document=lambda _: Document(summary(cluster, workloads), ()),
         warnings=cluster.warnings,
-        findings=[_finding(incident) for incident in found],
     )
 
 
 def _since(incident: Sequence[Workload]) -> Instant | None:
     failure, first = NodeFailure.of(incident), incident[0]
     return failure.since if failure else first.problem.since if first.problem else first.since
-
-
-def _heading(incident: Sequence[Workload], now: Instant) -> str:
-    failure, since = NodeFailure.of(incident), _since(incident)
-    name = failure.name if failure else incident[0].ref.full_name
-    return name if since is None else f"{name}, for {human_duration(max(0, now - since))}"
-
-
-def _details(incident: Sequence[Workload]) -> Iterator[Block]:
-    problem = incident[0].problem
-    for workload in incident if incident[0].node_failure else ():
-        own = workload.problem
-        other = f"; {own.title}" if own and own.check and not (problem and problem.check == own.check) else ""
-        down = "down, " if workload.state == "down" else ""
-        yield Item(f"{workload.ref.full_name}: {down}{workload.readiness}{other}")
-    if problem is None:
-        yield from labelled("Cause", "unknown")
-        yield from (Paragraph(f"{alert.name}: {alert.summary}") for alert in incident[0].alerts)
-        return
-    yield from labelled("Cause" if problem.check else "Observed", problem.message)
-    yield from labelled("Fix", problem.fix.title)
-    yield from labelled("Risk", problem.fix.risk, "warning")
-    yield from code(shell_lines(problem.fix.steps))
-
-
-def _finding(incident: Sequence[Workload]) -> Finding:
-    """For SARIF and JUnit, in which an incident without a diagnosis must fail too."""
-    return incident[0].problem or Finding(subject=incident[0].ref, message=title(incident))
-
-
-def _row(workload: Workload) -> tuple[Text, ...]:
-    budget = workload.error_budget
-    return (
-        workload.namespace,
-        workload.ref.argument,
-        status(workload.state),
-        f"{workload.ready}/{workload.wanted}",
-        str(workload.needed),
-        "".join(_SIGNS[member.state] for member in workload.members[:12]) + "..." * (len(workload.members) > 12),
-        f"allows {workload.budget.allowed}" if workload.budget else "-",
-        f"{budget.left:.1%} left" if budget else "",
-    )
 
 
 # The JSON of schemas/WatchReport.yaml. Notifications share some of it.

@@ -106,7 +106,6 @@ class WatchOptions:
 
     namespace   "" for all
     data_dir    None: the user's folder for this cluster. A dump or a simulation has its history in memory
-    once        for a single report: the history is only read, and there are no metrics
     name        of the cluster; "" for that of its context
     selects     whether a workload is reported; `selection` is the same in words, "" for all
     remarks     what was assumed about a dump or a simulation
@@ -119,7 +118,6 @@ class WatchOptions:
     keep: Duration = 24 * HOUR
     tested: str = ""
     test_failed: bool = False
-    once: bool = False
     name: str = ""
     origin: Origin = "cluster"
     remarks: Sequence[str] = ()
@@ -140,7 +138,7 @@ class WatchOptions:
 
 def resources_for(options: WatchOptions) -> tuple[str, ...]:
     """Return the resources that are listed and watched. The Leases that matter are those of the control plane."""
-    has_metrics = not options.once and options.origin == "cluster"
+    has_metrics = options.origin == "cluster"
     for_metrics = (r for r in FOR_METRICS if has_metrics and not (r == LEASES and options.namespace))
     return tuple(dict.fromkeys((*monitor.RESOURCES, *FOR_DIAGNOSES, *WHAT_IF_RESOURCES, *for_metrics)))
 
@@ -167,7 +165,7 @@ class Watcher:
             self._config_maps.read(MAX_DELAY)
             self.data_dir = options.data_dir or state_folder() / "watch" / _identity(cluster, options)
             file = self.data_dir / "history.db" if options.origin == "cluster" else None
-            self._history = History(file, writes=not options.once)
+            self._history = History(file)
             stack.callback(self._history.close)
             self._begin()
             self._stack = stack.pop_all()
@@ -200,8 +198,7 @@ class Watcher:
         return Monitor(self._options.objectives, outages, self._options.period, self._options.selects)
 
     def _outages_until(self, now: Instant) -> dict[str, list[Outage]]:
-        if not self._options.once:
-            self._history.forget_after(now)
+        self._history.forget_after(now)
         return {id: [Outage(*row) for row in rows] for id, rows in self._history.outages().items()}
 
     def _begin_again(self, now: Instant) -> Step:
@@ -327,8 +324,6 @@ class Watcher:
             self._answered, answered, self._unreachable = time.monotonic(), wall_microseconds(), ""
 
     def _remember(self, step: Step, now: Instant) -> None:
-        if self._options.once:
-            return
         try:
             self._writer.write(step, now)
             if now - self._forgotten_at >= HOUR:
@@ -386,5 +381,5 @@ def _identity(cluster: ClusterClient, options: WatchOptions) -> str:
     with suppress(RequestError, StopIteration):
         meta = next(n["metadata"] for n in cluster.list("namespaces") if name_of(n) == "kube-system")
         key = f"{meta.get('uid')} {meta.get('creationTimestamp')}"
-    key += "" if options.once else options.selection
+    key += options.selection
     return hashlib.sha256(key.encode()).hexdigest()[:16] + (f"-{options.namespace}" if options.namespace else "")

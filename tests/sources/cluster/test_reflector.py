@@ -262,6 +262,6 @@ def test_an_unreachable_cluster_is_a_one_line_error(tmp_path: Path) -> None:
         "clusters: [{name: c, cluster: {server: 'http://127.0.0.1:1'}}]\n"
         "contexts: [{name: c, context: {cluster: c, user: u}}]\nusers: [{name: u, user: {}}]\n"
     )
-    done = CliRunner().invoke(app, ["watch", "--once", "--kubeconfig", str(file)])
+    done = CliRunner().invoke(app, ["watch", "--kubeconfig", str(file)])
     assert done.exit_code != 0
     assert "connection refused" in str(done.exception)

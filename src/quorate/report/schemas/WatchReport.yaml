@@ -1,4 +1,4 @@
-description: The state of the stateful workloads, from quorate watch --once or its /api/workloads.
+description: The state of the stateful workloads, from /api/workloads of quorate watch.
 properties:
   cluster: {type: string, description: "The kubeconfig context, or what else was read."}
   origin: {enum: [cluster, dump, simulation], description: "A live cluster, a dump, or manifests in a simulated cluster."}
