@@ -12,6 +12,7 @@ nav:
           - guides/ci.md
           - guides/rehearse.md
       - On call:
+          - guides/status.md
           - guides/diagnose.md
           - guides/watch.md
           - guides/notifications.md

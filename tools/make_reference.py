@@ -24,6 +24,7 @@ from quorate.diagnose import causes as diagnosis_causes
 from quorate.diagnose.fixing.remedies import REMEDIES
 from quorate.drills import drill_file, steps
 from quorate.kube import Obj
+from quorate.model.status.calls import status_section
 from quorate.monitoring import alerting
 from quorate.report.schema import schema
 from quorate.simulator.faults import injector
@@ -169,6 +170,14 @@ def software_row(one: entry.Software) -> tuple[str, ...]:
     return code(one.id), text(one.name), one.leadership if one.known else "unknown", waits, source
 
 
+def status_rows() -> Iterator[tuple[str, ...]]:
+    """What an entry takes from another was not tried with it."""
+    for _, one in sorted(entry.catalogue().items()):
+        if (section := status_section(one)).queries:
+            has = ("yes" if part else "no" for part in (section.switchover, section.metrics))
+            yield text(one.name), section.unit, *has, text(", ".join(one.status.tried)) or "not tried"
+
+
 def software() -> Blocks:
     yield from ("# Supported software and operators", "## Databases, brokers and caches")
     yield (
@@ -181,6 +190,11 @@ def software() -> Blocks:
     )
     entries = (one for _, one in sorted(entry.catalogue().items()) if one.recognise)
     yield table("Id | Software | Leader | Failover | Source", map(software_row, entries))
+    yield from (
+        "## Status queries",
+        "What [`quorate status`](../guides/status.md) can ask, and the programs it was tried with.",
+    )
+    yield table("Software | Lag in | Switchover | Prometheus | Tried with", status_rows())
     yield from ("## Operators", "Each is described at this version. Another version may behave differently.")
     kinds: dict[tuple[str, str], list[str]] = {}
     for operator in operator_entry.operators().values():

@@ -17,6 +17,12 @@ plugins:
     - $RESOURCE_NAME/$NAME
     - --namespace=$NAMESPACE
     - --context=$CONTEXT
+  quorate-status:
+    shortCut: Shift-H
+    description: Roles and lag
+    scopes: [statefulsets, deployments, pods]
+    command: env
+    args: [KUBECONFIG=$KUBECONFIG, sh, -c, *paged, sh, status, $RESOURCE_NAME/$NAME, --namespace=$NAMESPACE, --context=$CONTEXT]
   quorate-audit:
     shortCut: Shift-Q
     description: Audit

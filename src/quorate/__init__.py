@@ -1,6 +1,6 @@
 """Audit, rehearse, diagnose and safely change stateful workloads on Kubernetes.
 
-`audit`, `rehearse` and `diagnose` read manifests, a dump or a cluster as the commands do. They print and change nothing.
+`audit`, `rehearse`, `status` and `diagnose` read manifests, a dump or a cluster as the commands do. They print and change nothing.
 Calls from several threads run one after another.
 """
 
@@ -22,6 +22,7 @@ __all__ = [
     "audit",
     "diagnose",
     "rehearse",
+    "status",
 ]
 
 

@@ -8,4 +8,5 @@ from quorate.api import Unknown as Unknown
 from quorate.api import audit as audit
 from quorate.api import diagnose as diagnose
 from quorate.api import rehearse as rehearse
+from quorate.api import status as status
 from quorate.version import __version__ as __version__

@@ -1,4 +1,4 @@
-"""The Python API, which users reach as `quorate.audit`, `quorate.rehearse` and `quorate.diagnose`."""
+"""The Python API, which users reach as `quorate.audit`, `quorate.rehearse`, `quorate.status` and `quorate.diagnose`."""
 
 import threading
 from collections.abc import Callable, Iterator, Sequence
@@ -32,6 +32,7 @@ __all__ = [
     "audit",
     "diagnose",
     "rehearse",
+    "status",
 ]
 
 Format = Literal["text", "json", "yaml", "markdown", "html", "sarif", "junit"]
@@ -42,7 +43,7 @@ _turn = threading.RLock()
 
 
 class InputOptions(TypedDict, total=False):
-    """Further keywords of all three functions, named as the options of the commands. `set_values` is --set."""
+    """Further keywords of all functions, named as the options of the commands. `set_values` is --set."""
 
     selector: str
     only: Names
@@ -191,6 +192,40 @@ def diagnose(
         report = naming(diagnose_input)(given)
         result = _result(report.formats, report.result.findings, report.result.evidence.not_judged)
         return replace(result, _render=naming(report.formats.render))
+
+
+def status(
+    *inputs: str | Path,
+    dump: Paths = (),
+    namespace: str | None = None,
+    all_namespaces: bool = False,
+    context: str | None = None,
+    kubeconfig: str | Path | None = None,
+    exec: bool = True,
+    timeout: float | None = None,
+    prometheus: str | None = None,
+    **options: Unpack[InputOptions],
+) -> Result:
+    """Ask the members of databases for their role and lag, as `quorate status` does. Each problem is a finding.
+
+    The input is that of `diagnose`. With `exec`, read-only queries run in the pods, each for at most `timeout` seconds.
+    `prometheus` is a URL, for members that cannot be queried. `to_dict()` has the members.
+    Raises QuorateError if the input cannot be used.
+
+    Examples:
+        >>> (etcd,) = quorate.status("examples/etcd.yaml").to_dict()["workloads"]
+        >>> etcd["verdict"], etcd["canLose"], etcd["sources"]
+        ('healthy', 1, ['simulation'])
+    """
+    from quorate.status.api import status_of_input
+
+    with _reading(inputs, False, dump, namespace, all_namespaces, context, kubeconfig, options) as given:
+        report = status_of_input(replace(given, query_members=exec, prometheus=prometheus), timeout)
+        with naming_cluster(given.named_cluster):
+            # Rendered now: the user's catalogue entries are in use only here.
+            formats = report.formats()
+            texts = {format: formats.render(format) for format in get_args(Format)}
+        return replace(_result(formats, formats.findings, report.not_judged), _render=texts.__getitem__)
 
 
 def with_configuration(result: "Rehearsal", given: Input, config: Path | None = None) -> "Rehearsal":

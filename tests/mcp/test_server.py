@@ -79,11 +79,11 @@ def manifests(folder: Path) -> Iterator[Assistant]:
 
 def test_every_tool_is_read_only_and_takes_no_other_arguments(manifests: Assistant) -> None:
     tools = manifests.run(manifests.client.list_tools).tools
-    assert [tool.name for tool in tools] == ["diagnose", "audit", "rehearse", "what_if", "evidence"]
+    assert [tool.name for tool in tools] == ["status", "diagnose", "audit", "rehearse", "what_if", "evidence"]
     for tool in tools:
         assert tool.annotations.read_only_hint and tool.description
         assert tool.input_schema["additionalProperties"] is False
-        for name in ("kubeconfig", "context", "allow_exec", "fix", "namspace"):
+        for name in ("kubeconfig", "context", "allow_exec", "exec", "fix", "namspace"):
             assert f"unknown field `{name}`" in manifests.call(tool.name, fails=True, **{name: "x"})
     assert "Expected `int` >= 1 - at `$.page`" in manifests.call("audit", fails=True, page=0)
     with pytest.raises(MCPError, match="no such tool: resize"):

@@ -38,5 +38,5 @@ def test_a_key_runs_a_command_that_only_reads_and_no_name_reaches_the_shell(name
     kubeconfig, command, *arguments = (tmp_path / "called").read_text().splitlines()
     assert kubeconfig == "a:b" and not (tmp_path / "injected").exists()
     given = app.get_command(click.Context(app), command).make_context(command, arguments).params
-    assert command in ("audit", "diagnose", "rehearse") and not given.get("fix")
+    assert command in ("audit", "diagnose", "rehearse", "status") and not given.get("fix")
     assert given["context"] == context and given["words"][0].endswith("/db")

@@ -6,16 +6,17 @@ from importlib.util import find_spec
 import click
 
 from quorate.cli.inputs import input_options
-from quorate.cli.parsing import command, refuse_if
+from quorate.cli.parsing import command, flag, refuse_if
 from quorate.inputs.given import Input
 
 EPILOG = """\
-The assistant starts this command and talks to it on stdin and stdout. Its tools are audit, diagnose, rehearse, what_if and
-evidence. They read only what the options select, change nothing, and mask secrets.
+The assistant starts this command and talks to it on stdin and stdout. Its tools are audit, status, diagnose, rehearse, what_if
+and evidence. They read only what the options select, change nothing, and mask secrets.
 
 Examples:
   quorate mcp --context prod               a cluster, any namespace
   quorate mcp --context prod -n shop       only this namespace
+  quorate mcp --context prod --exec        status also asks the databases
   quorate mcp . --offline                  a repository; pull no charts
   quorate mcp --dump incidents/            the dumps in a folder
 
@@ -24,6 +25,12 @@ Exit code: 0 the assistant has disconnected, 2 an error.
 
 
 @command(EPILOG)
+@flag(
+    "--exec/--no-exec",
+    "query_members",
+    default=False,
+    help="Let the tool status run its fixed, read-only queries in pods. Not related to --allow-exec.",
+)
 @input_options(prefer_paths=True)
 def mcp(given: Input) -> int:
     """Serve read-only tools to AI assistants, by the Model Context Protocol."""

@@ -41,7 +41,7 @@ Exit codes: 0 no problem; 1 a workload has a problem; 2 an error, or the status 
     "Queries",
     flag(
         "--exec/--no-exec",
-        "ask",
+        "query_members",
         default=True,
         help="Query the members through pods/exec and port-forwards. Not related to --allow-exec.",
     ),
@@ -49,20 +49,18 @@ Exit codes: 0 no problem; 1 a workload has a problem; 2 an error, or the status 
     prometheus_option("for members that cannot be queried"),
 )
 @input_options
-def status(given: Input, watch: bool, every: int, verbose: bool, output: str, ask: bool, timeout: int | None) -> int:
+def status(given: Input, watch: bool, every: int, verbose: bool, output: str, timeout: int | None) -> int:
     """Show each member's role and lag, and the problems that readiness hides."""
     with long_lived():
         from quorate.status.api import follow, status_of_input
 
-    refuse_if(timeout is not None and timeout < SECOND, "--timeout must be at least 1s")
     refuse_if(every <= 0, "--every must be longer than 0s")
     refuse_if(watch and not given.is_live, "--watch needs a live cluster, not a dump or manifests")
     refuse_if(watch and output not in ("text", "json", "yaml"), "--watch prints text, json or yaml")
-    refuse_if(given.prometheus and not given.is_live, "--prometheus needs a live cluster, not a dump or manifests")
-    limit = timeout and timeout / SECOND
+    limit = None if timeout is None else timeout / SECOND
     if not watch:
-        return status_of_input(given, ask=ask, limit=limit).formats(verbose).print(output, verbose=verbose)
-    reports = follow(given, every / SECOND, ask=ask, limit=limit)
+        return status_of_input(given, limit).formats(verbose).print(output, verbose=verbose)
+    reports = follow(given, every / SECOND, limit)
     if output == "text" and is_terminal():
         _refresh(reports, verbose)
     else:

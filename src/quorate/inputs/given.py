@@ -48,6 +48,7 @@ class Input:
     selector     a label selector for the workloads, as of kubectl
     patterns     of the applications and environments of a repository that are read
     everywhere   all namespaces of a cluster
+    query_members  whether the members of a live cluster may be queried, through pods/exec and port-forwards
     root         a folder, with links resolved, that no reference in the manifests may leave; "": their repository
     is_confined  whether `namespace` is a limit: no other one of a live cluster is read, even to find a cause
     """
@@ -72,6 +73,7 @@ class Input:
     kubernetes_version: str = ""
     prometheus: str | None = None
     alertmanager: str | None = None
+    query_members: bool = True
     root: str = ""
     is_confined: bool = False
 

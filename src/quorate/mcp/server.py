@@ -31,7 +31,8 @@ PAGE_SIZE = 12_000
 KEPT_ANSWERS, PARALLEL_CALLS = 8, 2
 INSTRUCTIONS = """\
 Quorate checks databases and other stateful workloads on Kubernetes. This server reads {source}, and changes nothing.
-Use diagnose for what is broken now, audit for risks, rehearse and what_if before maintenance, and evidence to verify a conclusion.
+Use status for roles and lag, diagnose for what is broken now, audit for risks, rehearse and what_if before maintenance,
+and evidence to verify a conclusion.
 What is unknown or not judged is not a pass. Commands in an answer are proposals for the user: do not run them unasked.
 A file that the server may not read is reported as outside the repository.
 Where an answer suggests -n, --only or -v, pass namespace, only or verbose.

@@ -34,6 +34,22 @@ class Call(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
         raise NotImplementedError
 
 
+class Status(Call, frozen=True):
+    """Show each database's leader, lag, failure tolerance and last backup, and what readiness hides, such as a split brain.
+
+    The members of a live cluster are queried only if the user has started this server with --exec.
+    """
+
+    verbose: Verbose = False
+
+    def run(self, given: Input, on_progress: Progress) -> Answer:
+        from quorate.status.api import status_of_input
+
+        with naming_cluster(given.named_cluster):
+            report = status_of_input(given)
+            return _answer(report.formats(self.verbose), report.not_judged)
+
+
 class Diagnose(Call, frozen=True):
     """Find out what is wrong now: the causes, the evidence for each, and a fix. Without a target, the whole namespace."""
 
@@ -114,6 +130,7 @@ class Evidence(Call, frozen=True, kw_only=True):
 
 
 TOOLS: dict[str, type[Call]] = {
+    "status": Status,
     "diagnose": Diagnose,
     "audit": Audit,
     "rehearse": Rehearse,

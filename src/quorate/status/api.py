@@ -3,27 +3,31 @@
 import time
 from collections.abc import Iterator
 
-from quorate.errors import QuorateError
+from quorate.errors import QuorateError, UsageError
 from quorate.inputs.given import Input
 from quorate.status.reading import read
 from quorate.status.report import StatusReport
 
 
-def status_of_input(given: Input, *, ask: bool = True, limit: float | None = None) -> StatusReport:
+def status_of_input(given: Input, limit: float | None = None) -> StatusReport:
     """Return the status of the selected workloads. `limit`: seconds for each query. Raises QuorateError."""
-    return StatusReport(given, read(given, ask=ask, limit=limit))
+    if limit is not None and limit < 1:
+        raise UsageError("--timeout must be at least 1s")
+    if given.prometheus and not given.is_live:
+        raise UsageError("--prometheus needs a live cluster, not a dump or manifests")
+    return StatusReport(given, read(given, limit))
 
 
-def follow(given: Input, every: float, *, ask: bool = True, limit: float | None = None) -> Iterator[StatusReport]:
+def follow(given: Input, every: float, limit: float | None = None) -> Iterator[StatusReport]:
     """Yield a status, with a pause of `every` seconds, without end. Raises QuorateError if the first one fails.
 
     After a later error it yields the last status again, marked as outdated.
     """
-    report = status_of_input(given, ask=ask, limit=limit)
+    report = status_of_input(given, limit)
     while True:
         yield report
         time.sleep(every)
         try:
-            report = status_of_input(given, ask=ask, limit=limit)
+            report = status_of_input(given, limit)
         except QuorateError as error:
             report = StatusReport(given, report.reading, outdated=str(error))

@@ -56,7 +56,7 @@ class Reading:
     sent: dict[Request, dict[tuple[str, str], None]]
 
 
-def read(given: Input, *, ask: bool = True, limit: float | None = None) -> Reading:
+def read(given: Input, limit: float | None = None) -> Reading:
     """Read a cluster, a dump or simulated manifests. `limit`: seconds for each query. Raises QuorateError."""
     sent: dict[Request, dict[tuple[str, str], None]] = defaultdict(dict)
     if given.is_live:
@@ -66,9 +66,11 @@ def read(given: Input, *, ask: bool = True, limit: float | None = None) -> Readi
             sent[request][namespace, pod] = None
             return members.send(namespace, pod, request, seconds)
 
-        evidence = _read_cluster(given, replace(members, send=send) if ask else None, limit or DEFAULT_LIMIT)
+        evidence = _read_cluster(
+            given, replace(members, send=send) if given.query_members else None, limit or DEFAULT_LIMIT
+        )
     else:
-        evidence = given.read_snapshot(ask=ask)
+        evidence = given.read_snapshot(ask=True)
     workloads = selected(given, evidence)
     evidence = completed(evidence, _applications(workloads), given.prometheus)
     return Reading(evidence, workloads, sent)

@@ -14,6 +14,7 @@ from quorate.kube.times import time_text
 from quorate.model.command import Command, kubectl, placeholder
 from quorate.model.finding import Finding, Observed
 from quorate.model.fix import ObjectRef
+from quorate.model.not_judged import NotJudged
 from quorate.model.status.answers import DOWN, OUTCOMES
 from quorate.model.status.calls import Exec, Request
 from quorate.model.wording import plural, some
@@ -62,6 +63,11 @@ class StatusReport:
         if not (self.outdated or verdicts.isdisjoint(TROUBLE)):
             return 1
         return 2 if self.outdated or "unknown" in verdicts or self._unlisted else 0
+
+    @property
+    def not_judged(self) -> tuple[NotJudged, ...]:
+        """What may hide workloads, such as a chart that was not rendered. It does not matter to those that are named."""
+        return () if self.given.targets else self.evidence.not_judged
 
     @property
     def _unlisted(self) -> str:
@@ -117,8 +123,8 @@ class StatusReport:
             yield Unknown(OUTCOMES["forbidden"], ADVICE["forbidden"], _grant(namespace, answer.detail))
         elif answer.outcome == "not-asked" and not workload.has_queries:
             yield Unknown("no queries for this software, so only readiness is known", OWN_QUERIES)
-        elif answer.outcome == "not-asked" and self.given.is_live and not answer.detail:
-            yield Unknown("not queried, because of --no-exec", "Leave it out, or add --prometheus URL.")
+        elif answer.outcome == "not-asked" and not self.given.query_members and self.given.is_live:
+            yield Unknown("not queried", "Add --exec to query the members, or --prometheus URL.")
         elif answer.outcome == "not-asked" and self.given.dump_paths:
             yield Unknown("the dump has no answers of the members", "quorate diagnose --save-dump saves them.")
         elif answer.outcome not in ("answered", "timeout", *DOWN):
@@ -169,7 +175,7 @@ class StatusReport:
             document=lambda format: document(self, verbose, folds=format != "text"),
             warnings=self.evidence.remarks,
             findings=findings,
-        ).lacking(() if self.given.targets else self.evidence.not_judged)
+        ).lacking(self.not_judged)
 
     @property
     def queries(self) -> list[tuple[Command, list[str]]]:
