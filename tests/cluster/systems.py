@@ -1,6 +1,8 @@
 """A database in a real cluster, and the status that Quorate must find in each state that a test brings about."""
 
 import os
+import re
+import subprocess
 import sys
 import time
 from collections.abc import Iterator
@@ -10,7 +12,7 @@ from typing import Any
 
 import msgspec
 import yaml
-from tests.cluster.cluster import WORKLOADS, Cluster
+from tests.cluster.cluster import WORKLOADS, Cluster, eventually
 from tests.recorded_members import RECORDINGS, Replies, query_name, summary
 
 from quorate.kube.objects import name_of, status_of
@@ -122,10 +124,10 @@ class System:
                 self.cluster.node(node, "run", "sh", "-c", 'kill -CONT "$@" || true', "-", *pids)
 
     @contextmanager
-    def isolated(self, *pods: str) -> Iterator[None]:
-        """Drop the packets that reach these pods meanwhile. They can still be queried through the kubelet. It needs the lab."""
+    def isolated(self, *pods: str, port: int = 0) -> Iterator[None]:
+        """Drop the packets that reach these pods, or their TCP `port`. The kubelet can still query them. It needs the lab."""
         networks = [(node, pids[0]) for node, pids in (self._processes(pod, "") for pod in pods)]
-        drop = ("INPUT", "-i", "eth0", "-j", "DROP")
+        drop = ("INPUT", "-i", "eth0", *(("-p", "tcp", "--dport", str(port)) if port else ()), "-j", "DROP")
 
         def rule(action: str) -> None:
             for node, pid in networks:
@@ -136,6 +138,32 @@ class System:
             yield
         finally:
             rule("-D")
+
+    @contextmanager
+    def leaving_no_process(self, pod: str, container: str = "") -> Iterator[None]:
+        """Fail if the container has a process afterwards that it did not have before. Zombies count."""
+
+        def processes() -> set[str]:
+            listing = (
+                'for p in /proc/[0-9]*; do [ $p = /proc/$$ ] || { read -r name <$p/comm && echo "$p $name"; }; done'
+            )
+            return set(self.exec(pod, "sh", "-c", f"{listing}; true", container=container).splitlines())
+
+        before = processes()
+        yield
+        try:
+            eventually(lambda: processes() <= before, 20)
+        except TimeoutError:
+            raise AssertionError(f"left in {pod}: {processes() - before}") from None
+
+    def create_certificate(self, secret: str) -> None:
+        """Create a Secret with a self-signed certificate for another host: tls.crt, tls.key, and both in tls.pem."""
+        request = "openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=elsewhere -keyout - -out -"
+        both = subprocess.run(request.split(), capture_output=True, text=True, check=True).stdout
+        start = both.index("-----BEGIN CERTIFICATE")
+        files = {"tls.key": both[:start], "tls.crt": both[start:], "tls.pem": both}
+        obj = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": secret}, "stringData": files}
+        self.kubectl("create", "-f", "-", stdin=yaml.safe_dump(obj))
 
     def kill(self, pod: str, container: str = "") -> None:
         """End the processes of a container with SIGKILL. The kubelet starts it again. It needs the lab."""
@@ -155,8 +183,14 @@ class System:
 
 
 @contextmanager
-def running(cluster: Cluster, manifest: str, name: str = "") -> Iterator[System]:
-    """Apply tests/cluster/workloads/MANIFEST.yaml in a new namespace, which is deleted afterwards. It does not wait."""
+def running(cluster: Cluster, manifest: str, name: str = "", image: str = "") -> Iterator[System]:
+    """Apply tests/cluster/workloads/MANIFEST.yaml in a new namespace, which is deleted afterwards. It does not wait.
+
+    `image` takes the place of the other versions of that image.
+    """
+    text = (WORKLOADS / f"{manifest}.yaml").read_text()
+    if image:
+        text = re.sub(rf"(?<=image: ){re.escape(image.rpartition(':')[0])}:\S+", image, text)
     with cluster.namespace(manifest.replace(".", "-")) as namespace:
-        cluster.apply(namespace, WORKLOADS / f"{manifest}.yaml")
+        cluster.apply(namespace, text)
         yield System(cluster, namespace, manifest, name)

@@ -120,3 +120,11 @@ def test_the_list_of_members_is_compared_with_the_pods_in_both_directions(group)
 )
 def test_a_member_is_known_by_its_addresses(group, name, is_own):
     assert group(leader(), follower(names=("fd00::1",)), follower()).members[1].is_called([name]) is is_own
+
+
+@pytest.mark.parametrize(
+    ("other", "problem"), [("down", "no-quorum"), ("timeout", "no-quorum"), ("forbidden", "no-leader")]
+)
+def test_a_group_without_a_leader_has_no_quorum_if_too_few_are_left_to_vote(group, other, problem):
+    status = group(Answer("down"), Answer(other), follower(joined=False, writable=False))
+    assert [found.id for found in status.problems if not found.pods] == [problem]

@@ -337,7 +337,7 @@ class GroupStatus:
         is_led = self.leaders or any(s.joined is not False for s in self._states.values() if s.holds_data)
         if self.application.rules.has_leader and self._shards and not is_led:
             unknown = [m.name for m in self.members if m.is_unknown]
-            yield Problem("no-leader", (), f"unless it is {join_words(unknown)}" if unknown else "")
+            yield self._lost_vote or Problem("no-leader", (), f"unless it is {join_words(unknown)}" if unknown else "")
         for member, state in self._states.items():
             leader = member if state.leads else member.leader
             followed = (m for m in self.members if any(m.is_called([name]) for name in state.follows))
@@ -347,6 +347,17 @@ class GroupStatus:
                 yield Problem(
                     "wrong-leader", (member.name,), f"it takes {wrong[0]} for the leader, which is {leader.name}"
                 )
+
+    @property
+    def _lost_vote(self) -> Problem | None:
+        """Why there is no leader, if the members do not say so themselves: too few of them are left to elect one."""
+        states = self._states.values()
+        if self.application.software.failover.votes != "majority" or any("no-quorum" in s.symptoms for s in states):
+            return None
+        left = sum(m.state.votes if m.state else m.is_unknown and m.answer.outcome != "timeout" for m in self.members)
+        if not 0 < left < self._votes_needed:
+            return None
+        return Problem("no-quorum", (), f"an election needs {self._votes_needed} votes, and has {left}")
 
     def _of_membership(self) -> Iterator[Problem]:
         if self._roster is None:

@@ -9,3 +9,5 @@ replication:
 storage:
   second-server: refuses
 source: general knowledge
+status:
+  like: mongodb

@@ -60,3 +60,122 @@ health:
       periodSeconds: 10
       timeoutSeconds: 10
 source: documented (MongoDB manual 8.3); a planned stop is from general knowledge
+status:
+  prelude: |
+    # The options of the running server, from its arguments and its file: start scripts and operators put them in either.
+    for p in /proc/[0-9]*; do
+      { read -r name <$p/comm && [ "$name" = mongod ] && options=$(tr '\0' ' ' <$p/cmdline) && break; } 2>/dev/null
+    done
+    option() { printf ' %s\n' "$options" | sed -nE "s/^[^#]*[ {,\"](--)?($1)\"?[=: ]+\"?([^ \",}]+).*/\3/p" | head -n "${2:-1}"; }
+    options="$options
+    $(cat "$(option 'config|-f')" 2>/dev/null)"
+    port=$(option port)
+    case $(option 'tlsMode|sslMode|mode' 9) in *require*)
+      certificate=$(option 'tlsCertificateKeyFile|sslPEMKeyFile|certificateKeyFile|PEMKeyFile')
+      tls="--tls --tlsAllowInvalidCertificates ${certificate:+--tlsCertificateKeyFile=$certificate}"
+    esac
+    value() { printenv "$1" | grep . || cat "$(printenv "$1_FILE")" 2>/dev/null || cat "/etc/users-secret/$1" 2>/dev/null; }
+    account() { [ -n "$Q_PASSWORD" ] || { Q_USER=$(value "$1"); Q_PASSWORD=$(value "$2"); }; }
+    account MONGO_INITDB_ROOT_USERNAME MONGO_INITDB_ROOT_PASSWORD # the official image
+    account MONGODB_INITDB_ROOT_USERNAME MONGODB_INITDB_ROOT_PASSWORD # mongodb-community-server
+    account MONGODB_ROOT_USER MONGODB_ROOT_PASSWORD # Bitnami
+    account MONGODB_INITIAL_PRIMARY_ROOT_USER MONGODB_INITIAL_PRIMARY_ROOT_PASSWORD
+    account MONGODB_CLUSTER_ADMIN_USER MONGODB_CLUSTER_ADMIN_PASSWORD # Percona
+    # The Community Operator gives the container only the key of the members.
+    [ -n "$Q_PASSWORD" ] || { Q_USER=__system; Q_PASSWORD=$(cat "$(option keyFile)" 2>/dev/null | tr -d ' \t\r\n'); }
+    # Without a home mongosh writes no log file for each call. The official image has its home on the data volume.
+    export Q_USER="${Q_USER:-root}" Q_PASSWORD HOME=/dev/null MONGOSH_FORCE_DISABLE_TELEMETRY_FOR_TESTING=1
+    # The old shell, where there is one, starts much faster.
+    evaluate() {
+      limited "$(command -v mongo || echo mongosh)" --quiet --norc $tls \
+        "mongodb://127.0.0.1:${port:-27017}/admin?directConnection=true&serverSelectionTimeoutMS=${LIMIT}000" --eval '
+        function env(name) { return typeof process == "object" ? process.env[name] : _getEnv(name) }
+        function send(command) { try { return db.runCommand(command) } catch (e) { return {code: e.code, errmsg: e.message} } }
+        var loggedIn = false, refusal = "";
+        function run(command) {
+          var reply = send(command), user = env("Q_USER");
+          if (reply.code == 13 && !loggedIn && env("Q_PASSWORD")) {
+            loggedIn = true;
+            try { db.getSiblingDB(user == "__system" ? "local" : "admin").auth(user, env("Q_PASSWORD")) } catch (e) { print(e.message) }
+            reply = send(command);
+          }
+          if (reply.code == 13 && !refusal) print(refusal = reply.errmsg);
+          return reply;
+        }'"$1"
+    }
+  queries:
+    # isMaster needs no login, so a refused one costs only the cluster ID, the votes, the version and the lock.
+    own:
+    - script: |
+        evaluate '
+          var hello = send({isMaster: 1}), last = hello.lastWrite || {}, inSet = hello.setName || hello.isreplicaset;
+          // An arbiter has no users.
+          if (hello.arbiterOnly) run = send;
+          var status = inSet ? run({replSetGetStatus: 1}) : {};
+          var config = hello.setName && run({replSetGetConfig: 1}).config || {};
+          var lock = hello.ismaster || hello.secondary ? run({currentOp: 1, desc: "none"}).fsyncLock : undefined;
+          function seconds(date) { return date && Math.floor(date.getTime() / 1000) }
+          print(JSON.stringify({
+            primary: hello.ismaster, secondary: hello.secondary, arbiter: hello.arbiterOnly, set: hello.setName,
+            unconfigured: hello.isreplicaset, code: status.code, me: hello.me, follows: hello.primary,
+            arbiters: hello.arbiters, passive: hello.passive || hello.hidden,
+            delay: Number(hello.secondaryDelaySecs || hello.slaveDelay || 0),
+            now: seconds(hello.localTime), written: seconds(last.lastWriteDate), committed: seconds(last.majorityWriteDate),
+            term: status.term && Number(status.term), id: config.settings && config.settings.replicaSetId,
+            state: (status.members || []).filter(m => m.self).map(m => m.stateStr)[0],
+            members: config.members && config.members.map(m => ({host: m.host, votes: Number(m.votes)})),
+            version: send({buildInfo: 1}).version, lock: lock}))'
+  state:
+    variables:
+      s: ${own.json[0]}
+      in_set: ${has(s.set)}
+      unconfigured: ${has(s.unconfigured)}
+      # Their answers to isMaster are the same. 93 is InvalidReplicaSetConfig, 94 NotYetInitialized.
+      removed: ${s.?code.orValue(0) == 93}
+      is_new: ${s.?code.orValue(0) == 94}
+      arbiter: ${has(s.arbiter)}
+      secondary: ${s.?secondary.orValue(false)}
+      locked: ${s.?lock.orValue(false)}
+      # An idle primary writes a no-op every 10 to 20 seconds.
+      uncommitted: ${s.primary && has(s.committed) && s.committed < s.written && s.now - s.committed > 30}
+    role: >-
+      ${removed ? 'removed' : unconfigured ? 'unconfigured' : !in_set ? 'standalone' : s.primary ? 'primary'
+      : secondary ? 'secondary' : arbiter ? 'arbiter' : s.?state.orValue('recovering').lowerAscii()}
+    leads: ${s.primary}
+    # By default a write waits for a majority, except in a replica set with an arbiter.
+    writable: ${s.primary && !locked && (!uncommitted || has(s.arbiters))}
+    joined: ${s.primary || (secondary || arbiter) && has(s.follows)}
+    names: ["${s.?me}"]
+    cluster: ${s.?id}
+    follows: ["${s.?follows}"]
+    term: ${s.?term}
+    # A delayed member is measured against its delay.
+    position: "${arbiter ? optional.none() : s.?written.optMap(at, s.delay > 0 ? at + s.delay + 20 : at)}"
+    version: ${s.?version}
+    holds-data: ${!arbiter}
+    votes: ${in_set && s.?members.orValue([]).all(m, m.host != s.me || m.votes > 0)}
+    promotable: ${!s.?passive.orValue(false)}
+    members:
+    - for-each: {m: "${s.?members}"}
+      names: ["${m.host}"]
+      votes: ${m.votes > 0}
+    symptoms:
+      not-initialized: "${is_new ? 'it has no replica set configuration' : ''}"
+      not-a-member: "${unconfigured && !is_new ? 'it is in no replica set configuration' : ''}"
+      syncing: "${in_set && !s.primary && !secondary && !arbiter ? 'its state is ' + s.?state.orValue('not SECONDARY') : ''}"
+      writes-refused: "${locked && s.primary ? 'it is locked by db.fsyncLock()' : ''}"
+      waiting-for-standby: "${uncommitted ? 'no majority has acknowledged a write for over 30 seconds' : ''}"
+  errors:
+    denied: Authentication failed|requires authentication|not authorized on
+    down: ECONNREFUSED|Connection refused
+    timeout: Server selection timed out
+  unit: seconds
+  limit: 15
+  switchover:
+    act:
+      at: target
+      calls:
+      - script: |
+          evaluate 'var reply = run({replSetStepUp: 1}); print(reply.ok ? "stepped up" : reply.errmsg)'
+      accepted: stepped up
+  tried: [MongoDB 8.3.7 with mongosh 2.12.0, MongoDB 4.2.15]

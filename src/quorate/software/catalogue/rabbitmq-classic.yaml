@@ -14,3 +14,5 @@ members:
   start-takes: 5
   grows: true
 source: documented (Classic Queues); the start was measured with RabbitMQ 3.10.8
+status:
+  like: rabbitmq

@@ -60,3 +60,97 @@ measured:
   stopped: [0.07, 0.13]
   killed: [0.15, 0.5]
   hung: [5.5, 9.6]
+status:
+  queries:
+    # The node evaluates this itself. Unlike `cluster_status` and the health checks, it gives a frozen peer only two seconds.
+    own:
+    - script: |
+        question='
+          Within = fun(Ms, Funs) ->
+            Calls = [spawn_monitor(fun() -> timer:kill_after(Ms), exit(try {ok, F()} catch _:_ -> error end) end) || F <- Funs],
+            [receive {_, Ref, _, _, {ok, Value}} -> Value; {_, Ref, _, _, _} -> null end || {_, Ref} <- Calls] end,
+          Queues = fun() -> maps:from_list([{element(1, amqqueue:get_pid(Q)),
+            case maps:get(nodes, amqqueue:get_type_state(Q)) of M when is_map(M) -> maps:keys(M); L -> L end}
+            || Q <- rabbit_amqqueue:list_by_type(rabbit_quorum_queue)]) end,
+          Running = rabbit:is_running(),
+          [Members, Before, Cluster, Alarms, Partitions, Drained] = Within(2000, [
+            fun() -> try rabbit_db_cluster:members() catch error:undef -> rabbit_mnesia:cluster_nodes(all) end end, Queues,
+            fun() -> <<_/binary>> = rabbit_runtime_parameters:value_global(internal_cluster_id) end,
+            fun() -> [#{resource => R, own => N == node()} || {{resource_limit, R, N}, _} <- rabbit_alarm:get_alarms()] end,
+            fun() -> rabbit_node_monitor:partitions() end,
+            fun() -> rabbit_maintenance:is_being_drained_local_read(node()) end]),
+          Raft = Running andalso is_list(Members) andalso is_map(Before) andalso begin
+            Groups = maps:merge(Before, maps:from_list([{rabbitmq_metadata, Members} || true <- [catch rabbit_khepri:is_enabled()]])),
+            Replicas = fun(Node) ->
+              Alive = maps:keys(maps:with(erpc:call(Node, erlang, registered, []), Groups)),
+              try maps:from_list(lists:zip(Alive, erpc:call(Node, lists, map, [fun ra:key_metrics/1, [{G, Node} || G <- Alive]])))
+              catch error:_ -> maps:from_list([{G, #{}} || G <- Alive]) end end,
+            %% The pauses let a new queue start, and a replica that keeps up reach what its leader had.
+            timer:sleep(200),
+            Peers = [P || P <- Within(2000, [fun() -> Replicas(N) end || N <- Members, lists:member(N, nodes())]), is_map(P)],
+            timer:sleep(300),
+            Own = Replicas(node()),
+            [After] = Within(2000, [Queues]),
+            [begin
+              Others = [maps:get(G, P) || P <- Peers, is_map_key(G, P)],
+              Applied = maps:get(last_applied, maps:get(G, Own, #{}), null),
+              {G == rabbitmq_metadata, length(Others ++ [G || is_map_key(G, Own)]) - length(Nodes) div 2 - 1,
+               lists:member(node(), Nodes) andalso not is_map_key(G, Own), Applied,
+               lists:max([0 | [C - Applied || is_integer(Applied), #{state := leader, commit_index := C} <- Others]])}
+             end || {G, Nodes} <- maps:to_list(Groups), G == rabbitmq_metadata orelse After == null orelse is_map_key(G, After)] end,
+          io:format("~s~n", [rabbit_json:encode(maps:filter(fun(_, V) -> V /= null end, #{
+            node => node(), running => Running, version => list_to_binary(rabbit_misc:version()), members => Members,
+            cluster => Cluster, alarms => Alarms, partitions => Partitions, drained => Drained,
+            raft => if Raft == false -> null; true -> #{
+              queues => length([1 || {false, _, _, _, _} <- Raft]),
+              minority => length([1 || {false, Spare, _, _, _} <- Raft, Spare < 0]),
+              metadata => length([1 || {true, Spare, _, _, _} <- Raft, Spare < 0]),
+              spare => lists:min([length(Members) | [Spare || {_, Spare, _, _, _} <- Raft]]),
+              stopped => length([1 || {_, _, true, _, _} <- Raft]),
+              lag => lists:sum([Lag || {_, _, _, _, Lag} <- Raft]),
+              applied => lists:sum([Applied || {_, _, _, Applied, Lag} <- Raft, Lag > 0])} end}))]).'
+        # erl_call starts no Erlang VM, and the node reuses the name that it gives it (-R), so no atoms pile up.
+        # It knows neither TLS between nodes nor a cookie in a variable; rabbitmqctl does.
+        PATH=$PATH:$(dirname "$(readlink -f "$(command -v erl)")")
+        echo "$question" | limited erl_call -address "127.0.0.1:${RABBITMQ_DIST_PORT:-25672}" -R -e -fetch_stdout
+        case $? in 0|137) ;; *) limited rabbitmqctl eval "$question" ;; esac
+  state:
+    variables:
+      s: ${own.json[0]}
+      # Queues and the metadata store each have a leader of their own. The lag is the sum over its replicas of them.
+      raft: "${s.running ? s.raft : {'queues': 0, 'minority': 0, 'metadata': 0, 'stopped': 0, 'lag': 0}}"
+      alarms: ${s.?alarms.orValue([])}
+      own_alarms: ${alarms.filter(a, a.own).map(a, a.resource)}
+      drained: ${s.?drained.orValue(false)}
+      partitions: ${s.?partitions.orValue([])}
+      refuses: ${!s.running || drained || size(alarms) > 0 || raft.minority > 0 && raft.minority == raft.queues}
+      lacking:
+      - "${raft.minority > 0 ? optional.of('%d of %d quorum queues'.format([raft.minority, raft.queues])) : optional.none()}"
+      - "${raft.metadata > 0 ? optional.of('the metadata store') : optional.none()}"
+    role: "${!s.running ? 'stopped' : drained ? 'maintenance' : 'running'}"
+    # With only some queues in minority it depends on the queue.
+    writable: "${refuses || lacking == null ? optional.of(!refuses) : optional.none()}"
+    joined: ${s.running && !drained && size(partitions) == 0}
+    votes: ${s.running}
+    id: ${s.node}
+    cluster: ${s.?cluster}
+    lag: ${s.?raft.lag}
+    position: "${raft.lag > 0 ? optional.of(raft.applied) : optional.none()}"
+    version: ${s.version}
+    can-lose: ${s.?raft.spare}
+    members:
+    - for-each: {node: "${s.running ? s.members : []}"}
+      names: ["${node}"]
+    symptoms:
+      no-quorum: "${lacking == null ? '' : 'no majority of replicas is online for ' + lacking.join(' and ')}"
+      writes-refused: >-
+        ${!s.running ? 'the RabbitMQ application is not running' : drained ? 'it is in maintenance mode'
+        : size(own_alarms) > 0 ? 'its ' + own_alarms.join(' and ') + ' alarm blocks publishers on all nodes' : ''}
+      partitioned: "${size(partitions) > 0 ? 'it was cut off from ' + partitions.join(', ') : ''}"
+      under-replicated: "${raft.stopped > 0 ? 'replicas of quorum queues that are not running on it: ' + string(raft.stopped) : ''}"
+  errors:
+    denied: Erlang distribution failed|Invalid challenge
+    down: node '.*' not running at all|unable to connect to epmd
+  unit: entries
+  limit: 10
+  tried: [RabbitMQ 4.2.5, RabbitMQ 3.10.8]

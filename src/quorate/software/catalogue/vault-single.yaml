@@ -18,3 +18,5 @@ health:
   - read: vault status|bao status|/sys/health
     checks: member
 source: general knowledge
+status:
+  like: vault

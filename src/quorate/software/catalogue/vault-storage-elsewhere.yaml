@@ -32,3 +32,5 @@ health:
   - read: vault status|bao status|/sys/health
     checks: member
 source: general knowledge (Consul as storage)
+status:
+  like: vault

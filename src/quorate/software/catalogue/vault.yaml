@@ -35,3 +35,47 @@ health:
       service of the cloud can do so by itself (auto-unseal). Only a Vault that never had data is initialised, once
     check: [vault, status]
 source: documented (Vault, Integrated Storage); the upper limits are from general knowledge
+status:
+  # These paths need no token. Without one Vault does not list its members, and does not step down: there is no switchover.
+  prelude: bao=$(command -v bao || echo vault)
+  queries:
+    health:
+    - &tls
+      when: ${!env.?BAO_ADDR.or(env.?VAULT_ADDR).orValue('').startsWith('http:')}
+      port: &port ${ports.?https.or(ports.?http).orValue(8200)}
+      tls: true
+      path: /v1/sys/health
+    - {port: *port, path: /v1/sys/health}
+    - script: >-
+        limited $bao read -tls-skip-verify -format=raw sys/health
+        standbycode=200 performancestandbycode=200 drsecondarycode=200 haunhealthycode=200 sealedcode=200 uninitcode=200 removedcode=200
+    leader:
+    - {<<: *tls, path: /v1/sys/leader}
+    - {port: *port, path: /v1/sys/leader}
+    - script: limited $bao read -tls-skip-verify -format=raw sys/leader
+  state:
+    variables:
+      own: ${health.json[0]}
+      ha: ${leader.json[?0].orValue({})}
+      removed: ${own.?removed_from_cluster.orValue(false)}
+      active: ${!own.sealed && !own.standby}
+      # A standby goes on naming a leader that is gone. Before version 1.19 it does not say that it has lost the connection.
+      lost: ${own.standby && (ha.?leader_address.orValue('unknown') == '' || !own.?ha_connection_healthy.orValue(true))}
+      serves: ${!own.sealed && !lost}
+    role: "${removed ? 'removed' : !own.initialized ? 'uninitialized' : own.sealed ? 'sealed' : active ? 'active' : 'standby'}"
+    leads: ${active}
+    joined: ${serves}
+    writable: "${!serves || active || has(own.ha_connection_healthy) ? optional.of(serves) : optional.none()}"
+    votes: ${!own.sealed}
+    cluster: ${own.?cluster_id}
+    follows: ["${serves && !active ? ha.?leader_cluster_address.orValue('') : ''}"]
+    position: ${ha.?raft_applied_index}
+    version: ${own.version}
+    symptoms:
+      not-a-member: "${removed ? 'it was removed from the cluster' : ''}"
+      not-initialized: "${removed || own.initialized ? '' : 'it has not been initialized, and has not joined a cluster'}"
+      sealed: "${own.sealed && own.initialized && !removed ? 'it serves nothing until it is unsealed' : ''}"
+  errors:
+    down: connection refused
+  unit: entries
+  tried: [Vault 2.0.1]
