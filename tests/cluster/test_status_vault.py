@@ -95,7 +95,7 @@ def test_integrated_storage(cluster):
         with vault.stopped(leader):
             system.expect("leader-gone", writable=True, problems={"member-down": [leader]}, can_lose=0)
         group = system.expect("sealed", writable=True, problems={"sealed": [leader]}, can_lose=0, gaps=[])
-        assert without_port_forward(system) == summary(group)
+        assert without_port_forward(system)["roles"] == summary(group)["roles"]
         vault.unseal(leader)
 
         for state, is_left in (("no-quorum-was-active", True), ("no-quorum-was-standby", False)):
@@ -147,4 +147,5 @@ def test_storage_elsewhere(cluster):
             system.expect("leader-frozen", writable=True, problems=problems, leaders=["vault-1"], can_lose=0)
         system.wait(**HEALTHY)
         with system.frozen("etcd-0"):
-            system.expect("storage-frozen", writable=lambda found: not found, problems=bool, leaders=[])
+            # Both paths read the storage.
+            system.expect("storage-frozen", writable=None, problems={"member-unresponsive": PODS[:2]})

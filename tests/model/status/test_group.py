@@ -122,6 +122,12 @@ def test_a_member_is_known_by_its_addresses(group, name, is_own):
     assert group(leader(), follower(names=("fd00::1",)), follower()).members[1].is_called([name]) is is_own
 
 
+def test_a_follower_that_has_not_noticed_that_its_leader_is_gone_accepts_no_writes(group):
+    gone = summary(group(Answer("down"), follower(), follower()))
+    assert (gone["writable"], gone["problems"]) == (False, {"no-leader": [], "member-down": ["etcd-0"]})
+    assert group(Answer("timeout"), follower(), follower()).writable is None
+
+
 @pytest.mark.parametrize(
     ("other", "problem"), [("down", "no-quorum"), ("timeout", "no-quorum"), ("forbidden", "no-leader")]
 )

@@ -94,7 +94,17 @@ class MemberStatus:
 
     @property
     def writable(self) -> bool | None:
+        if self.state and self.state.writable and self.lost_leader:  # it would forward the write
+            return None if self.lost_leader.is_unknown else False
         return self.state.writable if self.state else False if self.is_down else None
+
+    @property
+    def lost_leader(self) -> "MemberStatus | None":
+        """The member that it still follows, although nobody leads and that one does not serve. It notices after a timeout."""
+        if self.group.leaders or not self.state or not self.group.application.has_failover:
+            return None
+        followed = (m for m in self.group.members if m.is_called(self.state.follows))
+        return next((m for m in followed if m.state is None or m.state.joined is False), None)
 
     @cached_property
     def names(self) -> frozenset[str]:
@@ -334,7 +344,8 @@ class GroupStatus:
                 claims = (_claim(m.name, self._states[m]) for m in leaders)
                 yield Problem("split-brain", tuple(m.name for m in leaders), f"{join_words(claims)} each claim to lead")
         # A replica with a working link has a leader, even if that is in another cluster.
-        is_led = self.leaders or any(s.joined is not False for s in self._states.values() if s.holds_data)
+        linked = (m for m, state in self._states.items() if state.holds_data and state.joined is not False)
+        is_led = self.leaders or any(m.lost_leader is None or m.lost_leader.is_unknown for m in linked)
         if self.application.rules.has_leader and self._shards and not is_led:
             unknown = [m.name for m in self.members if m.is_unknown]
             yield self._lost_vote or Problem("no-leader", (), f"unless it is {join_words(unknown)}" if unknown else "")

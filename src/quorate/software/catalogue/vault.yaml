@@ -59,13 +59,13 @@ status:
       ha: ${leader.json[?0].orValue({})}
       removed: ${own.?removed_from_cluster.orValue(false)}
       active: ${!own.sealed && !own.standby}
-      # A standby goes on naming a leader that is gone. Before version 1.19 it does not say that it has lost the connection.
+      # A standby goes on naming a leader that is gone, and calls the connection healthy for ten seconds more, if it says so at all.
       lost: ${own.standby && (ha.?leader_address.orValue('unknown') == '' || !own.?ha_connection_healthy.orValue(true))}
       serves: ${!own.sealed && !lost}
     role: "${removed ? 'removed' : !own.initialized ? 'uninitialized' : own.sealed ? 'sealed' : active ? 'active' : 'standby'}"
     leads: ${active}
     joined: ${serves}
-    writable: "${!serves || active || has(own.ha_connection_healthy) ? optional.of(serves) : optional.none()}"
+    writable: ${serves}
     votes: ${!own.sealed}
     cluster: ${own.?cluster_id}
     follows: ["${serves && !active ? ha.?leader_cluster_address.orValue('') : ''}"]
