@@ -201,7 +201,14 @@ def _has_secret(text: str) -> bool:
 
 # Alertmanager's routes and inhibition. The order of routes and what they inherit: dispatch/route.go.
 
-NEVER_SILENCED = ("QuorateQuorumLost", "QuorateClaimLost", "QuorateMemberOnLostNode", "QuorateVolumeNotAttached")
+NEVER_SILENCED = (
+    "QuorateQuorumLost",
+    "QuorateClaimLost",
+    "QuorateMemberOnLostNode",
+    "QuorateVolumeNotAttached",
+    "QuorateSplitBrain",
+    "QuorateWritesRefused",
+)
 """A successful planned change never raises these alerts, so Quorate's silences and mute times exclude them."""
 MAINTENANCE, NIGHTS = "maintenance", "nights"
 """The names of the time intervals."""
@@ -230,7 +237,9 @@ def configuration(
         "inhibit_rules": [
             {
                 # One rule, and only over tickets: with a rule for each source, the two would inhibit each other.
-                "source_matchers": ['alertname =~ "QuorateQuorumLost|QuorateMemberOnLostNode"'],
+                "source_matchers": [
+                    'alertname =~ "QuorateQuorumLost|QuorateMemberOnLostNode|QuorateSplitBrain|QuorateWritesRefused"'
+                ],
                 # A label in `equal` that both alerts lack counts as equal.
                 "target_matchers": ['severity =~ "warning|info"', _HAS_STATEFULSET],
                 "equal": list(_STATEFULSET_LABELS),

@@ -17,7 +17,7 @@ from quorate.model.application import Application
 from quorate.model.redaction import sanitize, sanitize_data
 from quorate.model.status.answers import Answer, Answers, Outcome, Reply, answer_from
 from quorate.model.status.calls import Connect, Request, requests_for, status_section
-from quorate.model.status.group import GroupStatus
+from quorate.model.status.group import GroupStatus, MemberStatus
 from quorate.software.entry import Software
 from quorate.software.queries import Action, Query
 from quorate.software.templates import TemplateError
@@ -145,6 +145,23 @@ def ask_simulator(get: Callable[[str, dict[str, str]], tuple[int, bytes]], pod: 
 
 def _not_asked(software: Software) -> Answer:
     return Answer("not-asked", detail=f"no query for {software.name}")
+
+
+def seconds_behind(member: MemberStatus) -> float | None:
+    """Return a lower bound on a replica's lag in seconds: for how many PAUSES it has lacked what the leader had at first.
+
+    None for a leader, and if its lag is unknown or its answers are too few to tell.
+    """
+    if member.lag is None or member.group.unit == "seconds":
+        return member.lag
+    first = member.leader and member.leader.answers[0].state
+    if first is None or first.position is None:
+        return None if member.lag else 0
+    positions = [answer.state and answer.state.position for answer in member.answers[1:-1]] + [member.position]
+    late = [position is not None and position < first.position for position in positions]
+    if member.is_behind:
+        return sum(PAUSES[: len(member.answers) - 1]) or None
+    return sum(PAUSES[: sum(late)])
 
 
 def _key(pod: Obj) -> tuple[str, str]:

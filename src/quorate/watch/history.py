@@ -230,11 +230,17 @@ class LiveOverview:
 
 def _point(at: Instant, state: Obj) -> Point:
     left = (state.get("error_budget") or {}).get("left")
-    return Point(at, state.get("ready", 0), state.get("wanted", 0), state.get("needed", 0), left)
+    outage = (state.get("replication") or {}).get("outage", "")
+    return Point(at, state.get("ready", 0), state.get("wanted", 0), state.get("needed", 0), left, outage)
+
+
+def _steady(workload: Workload) -> Workload:
+    members = (replace(m, role=replace(m.role, lag=None)) if m.role else m for m in workload.members)
+    return replace(workload, error_budget=None, members=tuple(members))
 
 
 class StateWriter:
-    """Writes steps to the history. A state in which only the error budget has moved is written `every` so often."""
+    """Writes steps to the history. A state in which only the error budget or lag has moved is written `every` so often."""
 
     def __init__(self, history: History, now: Instant, every: Duration) -> None:
         self._history, self._every = history, every
@@ -249,7 +255,7 @@ class StateWriter:
             self._written.pop(id, None)
         for workload in step.changed:
             at, last = self._written.get(workload.id, (0, None))
-            if last is None or now - at >= self._every or replace(last, error_budget=workload.error_budget) != workload:
+            if last is None or now - at >= self._every or _steady(last) != _steady(workload):
                 self._written[workload.id], states[workload.id] = (now, workload), orjson.dumps(for_json(workload))
         outages = {
             id: (start, [(o.start, o.end, o.planned) for o in found]) for id, (start, found) in step.outages.items()

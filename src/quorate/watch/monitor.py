@@ -22,10 +22,12 @@ from quorate.model.events import created_at, deleted_at
 from quorate.model.parts import Part, parts_in
 from quorate.model.pod_owner import parts_of, workload_id
 from quorate.model.workload import RESOURCES as OWNERS
+from quorate.monitoring.group_metrics import GroupMeasurement
 from quorate.monitoring.slo.objective import DEFAULT_PERIOD, LONGEST, Objective
 from quorate.watch import groups
 from quorate.watch.groups import DEPLOYMENTS, SETS, Group, node_of, workloads_of_pod
 from quorate.watch.node_failures import BY_ZONE, zones_of
+from quorate.watch.replication import GroupTracker, Poll
 from quorate.watch.service import Outage, Outages, Service, ready_changed_at
 from quorate.watch.state import Alert, DisruptionBudget, Entry, Node, Workload
 from quorate.watch.tracker import SLOW_RESYNC, Tracker, entries_between
@@ -78,9 +80,15 @@ class Monitor:
         outages: Mapping[str, Sequence[Outage]] | None = None,
         period: Duration = DEFAULT_PERIOD,
         selects: Callable[[Obj], bool] = bool,
+        context: str = "",
     ) -> None:
-        """`period` is that of the default SLO. Workloads that `selects` rejects are not reported, but count for shared quorums."""
-        self._selects = selects
+        """`period` is that of the default SLO. Workloads that `selects` rejects are not reported, but count for shared quorums.
+
+        `context` is kubectl's name of the cluster.
+        """
+        self._selects, self._context = selects, context
+        self.measurements: dict[str, GroupMeasurement] = {}
+        """Of each group, by its first workload."""
         self._default = [Objective("", period=period)]
         self.objects = Indexer()
         self.objects.add_index("pods", groups.INDEX, workloads_of_pod)
@@ -130,11 +138,20 @@ class Monitor:
         self._step, self._is_first = Step(), False
         return step
 
-    def take_diagnosis(self, id: str, diagnosis: Diagnosis, context: str = "") -> None:
-        """It shows in the next step. `context` is kubectl's name of the cluster."""
+    def take_diagnosis(self, id: str, diagnosis: Diagnosis) -> None:
+        """It shows in the next step."""
         if id in self._trackers:
-            self._trackers[id].take(diagnosis, context)
+            self._trackers[id].take(diagnosis)
             self._due[id] = 0
+
+    def take_poll(self, ids: Sequence[str], poll: Poll | None) -> None:
+        """Take the answers of the application with these workloads; None if they no longer form one."""
+        for tracker in filter(None, map(self._trackers.get, ids)):
+            if poll is None or tracker.replicated is None:
+                tracker.replicated = poll and GroupTracker(poll, tracker.id == ids[0])
+            else:
+                tracker.replicated.take(poll, tracker.id == ids[0])
+            self._due[tracker.id] = 0
 
     def take_config_maps(self, id: str, config_maps: tuple[Obj, ...]) -> None:
         """Take the ConfigMaps of a StatefulSet with their contents, also before its first step."""
@@ -300,7 +317,9 @@ class Monitor:
         service, was_down = tracker.service, tracker.service.down_since
         tracker.observe(group, self._up_beside(tracker), at, since)
         if was_down is None and service.down_since is not None:
-            text = f"down: {group.ready} of {group.wanted} ready, needs {service.needed}"
+            outage = tracker.replicated.replication().outage if tracker.replicated and service.broken_since else ""
+            reason = f"but {outage}" if outage else f"needs {service.needed}"
+            text = f"down: {group.ready} of {group.wanted} ready, {reason}"
             self._step.entries.append(Entry(service.down_since, tracker.id, "down", text))
         elif was_down is not None and service.down_since is None and group.wanted:
             text = f"available again after {human_duration(max(0, at - was_down))}"
@@ -308,7 +327,7 @@ class Monitor:
 
     def _sync(self, id: str, since: Instant, now: Instant) -> None:
         is_new = id not in self._trackers
-        tracker = self._trackers.get(id) or Tracker(id, self._objectives.get(id, self._default))
+        tracker = self._trackers.get(id) or Tracker(id, self._objectives.get(id, self._default), context=self._context)
         self._due.pop(id, None)
         if (group := self._group(tracker, now)) is None:
             if not is_new:
@@ -321,6 +340,7 @@ class Monitor:
                 record := self.objects.get("configmaps", group.namespace, RECORD_PREFIX + group.name)
             ):
                 tracker.service.plan(f"quorate {kind} in progress", created_at(record) or 0)
+        tracker.follow_group(self.objects, group, now)
         self._observe(tracker, group, now, since)
         service = tracker.service
         all_serving = service.short_since is None and not any(map(is_terminating, group.pods))
@@ -328,6 +348,10 @@ class Monitor:
             service.planned, service.planned_until = "", 0
         tracker.subject = group.subject or tracker.subject
         self._show(tracker, tracker.workload(self.objects, group, self._budget_of(group), now), now)
+        if tracker.shown and tracker.shown.replication and tracker.replicated and tracker.replicated.is_first:
+            self.measurements[id] = tracker.replicated.measurement()
+        else:
+            self.measurements.pop(id, None)
         if (due := tracker.requeue_at(now)) is not None:
             self._due[id] = due
         self._note_outages(tracker)
@@ -344,9 +368,10 @@ class Monitor:
     def _mark_unknown(self, id: str, now: Instant) -> None:
         if id not in self._trackers:
             service = Service(Outages(self._earlier.pop(id, ())))
-            self._trackers[id] = Tracker(id, self._objectives.get(id, self._default), service)
+            self._trackers[id] = Tracker(id, self._objectives.get(id, self._default), service, context=self._context)
         self._show(self._trackers[id], self._trackers[id].unknown(self.failures[id], now), now)
         self._due[id] = now + SLOW_RESYNC
+        self.measurements.pop(id, None)
 
     def _remove(self, tracker: Tracker, since: Instant, now: Instant) -> None:
         tracker.service.end(now, since)
@@ -356,6 +381,7 @@ class Monitor:
             self._earlier[tracker.id] = outages  # Recreating a StatefulSet does not reset its error budget.
         del self._trackers[tracker.id]
         self.config_maps.pop(tracker.id, None)
+        self.measurements.pop(tracker.id, None)
         self._budgets.pop(parts_of(tracker.id)[1], None)
         self._step.removed += [tracker.id] if tracker.shown else []
         self._step.entries.append(Entry(now, tracker.id, "member", "deleted"))

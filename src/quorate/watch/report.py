@@ -1,18 +1,28 @@
 """The state of all workloads at one time: its summary, and /api/workloads."""
 
 from collections.abc import Sequence
-
 from quorate.kube import Obj
-from quorate.kube.clock import SECOND, Instant
-from quorate.kube.times import optional_time_text, time_text
+from quorate.kube.clock import Instant
+from quorate.kube.clock import SECOND
+from quorate.kube.times import optional_time_text
+from quorate.kube.times import time_text
 from quorate.model.finding import Finding
 from quorate.model.fix import ObjectRef
 from quorate.model.pod_owner import parts_of
 from quorate.model.wording import plural
-from quorate.report.document import Document, plain
+from quorate.model.wording import some
+from quorate.report.document import Document
+from quorate.report.document import plain
 from quorate.report.formats import Formats
 from quorate.report.shapes import finding_data
-from quorate.watch.state import Cluster, Entry, NodeFailure, Workload, impact, split_diagnose, worst_first
+from quorate.watch.state import Cluster
+from quorate.watch.state import Entry
+from quorate.watch.state import NodeFailure
+from quorate.watch.state import Replication
+from quorate.watch.state import Workload
+from quorate.watch.state import impact
+from quorate.watch.state import split_diagnose
+from quorate.watch.state import worst_first
 
 WRONG = ("down", "problem", "degraded")
 PREFIXES = {"cluster": "", "dump": "In the dump: ", "simulation": "Simulated: "}
@@ -37,6 +47,8 @@ def title(incident: Sequence[Workload]) -> str:
 def summary(cluster: Cluster, workloads: Sequence[Workload]) -> str:
     if found := incidents(workloads):
         text = f"{title(found[0])}." + (f" {plural(len(found) - 1, 'more incident')}." if found[1:] else "")
+    elif unknown := [workload.ref.full_name for workload in workloads if workload.state == "unknown"]:
+        text = f"The status of {some(unknown)} is unknown."
     elif workloads:
         subject = f"{len(workloads)} stateful workloads" if workloads[1:] else workloads[0].ref.full_name
         text = f"No problems with {subject}."
@@ -108,6 +120,17 @@ def _incident_data(incident: Sequence[Workload]) -> Obj:
     }
 
 
+def _replication_data(group: Replication) -> Obj:
+    return {
+        "sources": [*group.sources],
+        "lagUnit": group.unit,
+        "writable": group.writable,
+        "failureTolerance": group.can_lose,
+        "problems": [*group.problems],
+        "unknowns": [*group.unknowns],
+    }
+
+
 def _workload_data(workload: Workload) -> Obj:
     pdb, budget = workload.budget, workload.error_budget
     pods = [
@@ -115,6 +138,9 @@ def _workload_data(workload: Workload) -> Obj:
             "name": member.pod,
             **{name: getattr(member, name) for name in ("state", "reason", "node", "zone", "revision", "restarts")},
             "pvcs": [{"name": volume.claim, "phase": volume.phase, "size": volume.size} for volume in member.volumes],
+            "role": member.role.name if member.role else "",
+            "lag": member.role and member.role.lag,
+            "inSync": member.role and member.role.in_sync,
         }
         for member in workload.members
     ]
@@ -143,6 +169,7 @@ def _workload_data(workload: Workload) -> Obj:
         "plannedChange": workload.planned,
         "updateRevision": workload.revisions.update,
         "pods": pods,
+        "replication": workload.replication and _replication_data(workload.replication),
         "podDisruptionBudget": pdb and {"name": pdb.name, "disruptionsAllowed": pdb.allowed},
         "errorBudget": error_budget,
         "alerts": alerts,

@@ -135,6 +135,7 @@ class Service:
     standbys     members that are not ready by design, beside `leaders` that are
     leaving      members that are not counted, as an operator may be removing them
     others       members of its application in other StatefulSets
+    broken_since since when its members have reported an outage that readiness does not show
     """
 
     outages: Outages = field(default_factory=Outages)
@@ -148,6 +149,7 @@ class Service:
     leaders: int = 0
     leaving: int = 0
     others: int = 0
+    broken_since: Instant | None = None
     planned: str = ""
     planned_until: Instant = 0
     changed_at: Instant | None = None
@@ -190,13 +192,12 @@ class Service:
             self._count(self.down_since, at)
         shrinks = group.wanted < self.wanted
         self._resize(group, at)
-        is_down = group.ready < self.needed
+        is_down = group.ready < self.needed or self.broken_since is not None
         is_short = group.ready - group.surplus + min(self.standbys, group.idle) < group.wanted
         if is_down and self.down_since is None:
             began = short_since(group, self.needed) if is_first else None
-            self.down_since = self.changed_at = (
-                min(at, max(began or at, self.grew_at + TIME_TO_START)) if is_first else at
-            )
+            unready = min(at, max(began or at, self.grew_at + TIME_TO_START)) if is_first else at
+            self.down_since = self.changed_at = min(unready, self.broken_since or at)
             self._count(self.down_since, at)
         elif not is_down and self.down_since is not None:
             # The watch of pods can be ahead of the watch that reports the scale-down.

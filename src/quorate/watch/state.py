@@ -12,12 +12,14 @@ from quorate.kube.clock import Duration, Instant
 from quorate.model.finding import Finding
 from quorate.model.fix import ObjectRef
 from quorate.model.kubectl import commands_for
+from quorate.model.status.answers import Source
 from quorate.model.wording import some
 from quorate.monitoring.slo.objective import Needs
 
-State = Literal["down", "problem", "degraded", "changing", "healthy", "stopped"]
-"""The worst first. down: too few pods are ready. problem: it is available, but the diagnosis has found a cause or an alert
-fires. degraded: a pod is missing, no cause is known. changing: it starts, scales up or is updated. stopped: scaled to 0."""
+State = Literal["down", "problem", "degraded", "unknown", "changing", "healthy", "stopped"]
+"""The worst first. down: too few pods are ready, or its group is split or refuses writes. problem: it is available, but the
+diagnosis has found a cause or an alert fires. degraded: a pod is missing or its members report a problem. unknown: its pods are
+ready, but queries fail. changing: it starts, scales up or is updated. stopped: scaled to 0."""
 MemberState = Literal["ready", "not-ready", "pending", "terminating", "missing"]
 AlertSeverity = Literal["critical", "warning", "info"]
 """critical: a page; the others: a ticket."""
@@ -33,6 +35,43 @@ class Volume:
 
 
 @dataclass(frozen=True, slots=True)
+class MemberRole:
+    """A member in its group. `name` is e.g. "primary"; "" if it is unknown. `lag` is in the group's unit."""
+
+    name: str = ""
+    leads: bool = False
+    lag: int | None = None
+    in_sync: bool | None = None
+
+    def text(self, unit: str) -> str:
+        """E.g. "replica, lag 12 bytes, not in sync"."""
+        lag = "" if self.lag is None else f"lag {self.lag} {unit}".rstrip()
+        return (
+            ", ".join(filter(None, (self.name, lag, "not in sync" * (self.in_sync is False))))
+            if self.name
+            else "unknown"
+        )
+
+
+@dataclass(frozen=True, slots=True)
+class Replication:
+    """The group of a workload, by the answers of its members or by other `sources`. None is unknown.
+
+    unit       of lag, e.g. "bytes"
+    problems   a sentence each, the worst first; like `unknowns`, which say what could not be found out
+    outage     why it is down however many pods are ready, e.g. "split brain"; "" if it is not
+    """
+
+    sources: tuple[Source, ...] = ()
+    unit: str = ""
+    writable: bool | None = None
+    can_lose: int | None = None
+    problems: tuple[str, ...] = ()
+    unknowns: tuple[str, ...] = ()
+    outage: str = ""
+
+
+@dataclass(frozen=True, slots=True)
 class Member:
     """One pod, or the place of a missing one. `ordinal` is None for pods without one; `reason` e.g. "CrashLoopBackOff"."""
 
@@ -45,6 +84,7 @@ class Member:
     revision: str = ""
     restarts: int = 0
     volumes: tuple[Volume, ...] = ()
+    role: MemberRole | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -152,14 +192,21 @@ class Workload:
     error_budget: ErrorBudget | None = None
     alerts: tuple[Alert, ...] = ()
     node_failure: NodeFailure | None = None
+    replication: Replication | None = None
 
     @property
     def ref(self) -> ObjectRef:
         return ObjectRef(self.kind, self.namespace, self.name)
 
     @property
+    def outage(self) -> str:
+        """See `Replication`."""
+        return self.replication.outage if self.replication else ""
+
+    @property
     def readiness(self) -> str:
-        return f"{self.ready} of {self.wanted} ready" + (f", needs {self.needed}" if self.state == "down" else "")
+        reason = f"but {self.outage}" if self.outage and self.ready >= self.needed else f"needs {self.needed}"
+        return f"{self.ready} of {self.wanted} ready" + (f", {reason}" if self.state == "down" else "")
 
 
 def worst_first(workloads: Iterable[Workload]) -> list[Workload]:
@@ -237,13 +284,14 @@ class Update:
 
 @dataclass(frozen=True, slots=True)
 class Point:
-    """From `at` until the next point. `left` is the fraction of the error budget that was left at `at`."""
+    """From `at` until the next point. `left` is the fraction of the error budget that was left at `at`. `outage`: see `Replication`."""
 
     at: Instant
     ready: int
     wanted: int
     needed: int
     left: float | None
+    outage: str = ""
 
 
 class Overview(Protocol):

@@ -20,14 +20,27 @@ from quorate.model.fix import Fix, ObjectRef
 from quorate.model.kubectl import commands_for
 from quorate.model.parts import Part, part_alone, stand_in
 from quorate.model.pod_owner import parts_of
-from quorate.model.wording import some
+from quorate.model.status.answers import OUTCOMES
+from quorate.model.wording import join_words, some
 from quorate.monitoring.routing import NEVER_SILENCED
 from quorate.monitoring.slo.objective import Availability, Objective, windows
 from quorate.sources.silences import SetKey, tail_after_restarts
+from quorate.watch import replication
 from quorate.watch.groups import Group, members_of, needs_of, revisions_of
 from quorate.watch.node_failures import Displaced, displaced, explanation
-from quorate.watch.service import Service, ready_changed_at
-from quorate.watch.state import Alert, AlertSeverity, DisruptionBudget, Entry, EntryKind, Member, State, Workload
+from quorate.watch.replication import GroupTracker
+from quorate.watch.service import TIME_TO_START, Service, ready_changed_at
+from quorate.watch.state import (
+    Alert,
+    AlertSeverity,
+    DisruptionBudget,
+    Entry,
+    EntryKind,
+    Member,
+    MemberRole,
+    State,
+    Workload,
+)
 
 # The alerts that need no Prometheus. They have the names, severities and `for` durations of the Prometheus rules.
 
@@ -39,6 +52,10 @@ RULES: dict[str, tuple[AlertSeverity, Duration]] = {
     "QuorateVolumeNotAttached": ("critical", 10 * MINUTE),
     "KubePodCrashLooping": ("warning", 15 * MINUTE),
     "QuorateMemberMissing": ("warning", 20 * MINUTE),
+    replication.SPLIT: ("critical", 2 * MINUTE),
+    replication.REFUSED: ("critical", 3 * MINUTE),
+    replication.STOPPED: ("warning", 5 * MINUTE),
+    replication.UNKNOWN: ("warning", 15 * MINUTE),
 }
 """Name -> (severity, for how long its condition must hold)."""
 
@@ -53,7 +70,7 @@ def conditions(objects: Indexer, group: Group, members: Iterable[Member], servic
     """Yield what holds now; an alert may come once for each member."""
     ready = f"{group.ready} of {group.wanted} pods are ready"
     beyond = f", {group.surplus} of them beyond spec.replicas" if group.surplus else ""
-    if service.down_since is not None and service.has_quorum_to_lose:
+    if service.down_since is not None and group.ready < service.needed and service.has_quorum_to_lose:
         yield "QuorateQuorumLost", service.down_since, f"{ready}; needs {service.needed}"
     if service.short_since is not None:
         yield "QuorateMemberMissing", service.short_since, ready + beyond
@@ -157,7 +174,7 @@ class PlannedSilences:
             if workload.kind != "StatefulSet" or (workload.state == "down" and (workload.wanted >= 3 or is_paged)):
                 continue
             tail = tail_after_restarts(workload.wanted)
-            is_healthy = workload.state == "healthy"
+            is_healthy = workload.state in ("healthy", "unknown")
             is_burning = any(a.name == BURN and a.silenced and a.severity == "critical" for a in workload.alerts)
             if workload.planned or (is_healthy and is_burning):
                 found[key], until[key] = workload.planned or AFTERWARDS, now + (tail or LAG)
@@ -206,6 +223,7 @@ class Tracker:
     subject     see `Group.subject`; it is kept while an operator's workload has no pods
     restarted   the pods that have become ready since the record of a change was last written
     part        a StatefulSet as it was discovered in its namespace; None for other workloads, and without members
+    replicated  the group to which it belongs; None for unknown software
     """
 
     id: str
@@ -216,6 +234,8 @@ class Tracker:
     gone: dict[str, tuple[Obj, Instant]] = field(default_factory=dict)
     restarted: set[str] = field(default_factory=set)
     part: Part | None = None
+    replicated: GroupTracker | None = None
+    context: str = ""
     received: tuple[Alert, ...] = ()
     problem: Finding | None = None
     is_progressing: bool = False
@@ -234,18 +254,32 @@ class Tracker:
         part = self._part_of(group)
         self.service.needed_of = self._chosen.needed if self._chosen else partial(part.needed, up=up)
         self.service.others = 0 if self._chosen or up is None else sum(other.size for other in part.others)
+        self.service.broken_since = self.replicated.down_since if self.replicated and group.wanted else None
         self.service.observe(group, at, unsure_since)
+
+    def follow_group(self, objects: Indexer, group: Group, now: Instant) -> None:
+        """Bring `replicated` up to date, before `observe`."""
+        if self.replicated is None:
+            return
+        service, revisions = self.service, revisions_of(group)
+        is_starting = not self.replicated.was_writable and now < service.grew_at + TIME_TO_START
+        must_serve = group.ready >= max(1, service.needed) and not is_starting
+        is_updated = revisions.current != revisions.update and service.short_since is not None
+        planned = now < service.planned_until or is_updated
+        self.replicated.update(
+            partial(objects.get, "pods", group.namespace), now, must_serve=must_serve, planned=planned
+        )
 
     @property
     def _chosen(self) -> Availability | None:
         """The members that its SLO requires. This takes precedence over the software catalogue."""
         return next((o.availability for o in self.objectives if o.availability is not None), None)
 
-    def take(self, diagnosis: Diagnosis, context: str) -> None:
+    def take(self, diagnosis: Diagnosis) -> None:
         if self.service.short_since is None and diagnosis.at < (self.service.changed_at or 0):
             return  # It has recovered while it was diagnosed.
         same = self.problem is not None and self.problem.check == (diagnosis.first.cause if diagnosis.first else "")
-        problem = problem_of(diagnosis, context, self.service.short_since)
+        problem = problem_of(diagnosis, self.context, self.service.short_since)
         suspected, self._suspected = self._suspected, problem.check if problem is not None else None
         if problem is not None and not same and problem.check != suspected and self._is_between_steps():
             return
@@ -266,10 +300,15 @@ class Tracker:
 
     def workload(self, objects: Indexer, group: Group, budget: DisruptionBudget | None, now: Instant) -> Workload:
         service, members = self.service, members_of(objects, group)
+        replicated = self.replicated if self.replicated and self.replicated.is_shown and group.wanted else None
+        if replicated:
+            roles = replicated.roles()
+            members = tuple(replace(member, role=roles.get(member.pod, MemberRole())) for member in members)
         objectives = self.objectives
         service.outages.forget(now - max(objective.period for objective in objectives))
         planned = service.planned if now < service.planned_until else ""
         found = [*conditions(objects, group, members, service), *self._crash_loop(members, now)]
+        found += replicated.conditions() if replicated else ()
         alerts = [*firing(found, self._pending, bool(planned), now)]
         for objective in objectives:
             before = self._burning.get(objective.name, ())
@@ -298,7 +337,12 @@ class Tracker:
             self.problem,
             service.outages.budget(max(objectives, key=lambda objective: objective.target), now),
             tuple(sorted(alerts, key=lambda alert: (alert.severity != "critical", alert.since, alert.name))),
+            replication=replicated.replication() if replicated else None,
         )
+        if replicated and (reported := replicated.finding(shown.ref, self.context)):
+            # A diagnosis says more about a pod that is not ready.
+            is_explained = group.ready < group.wanted and self.problem is not None and self.problem.check
+            shown = replace(shown, problem=self.problem if is_explained and not shown.outage else reported)
         state = self._state(shown)
         self._was_healthy |= state == "healthy"
         self._displaced = displaced(objects, shown, self._displaced, service.standbys, now)
@@ -332,6 +376,7 @@ class Tracker:
         is_active = (
             self._pending
             or self.gone
+            or service.broken_since
             or service.leaving
             or service.counted < service.wanted
             or now < service.planned_until
@@ -344,15 +389,17 @@ class Tracker:
         if self.service.down_since is not None:
             return "down"
         # A burn alert outlasts its outage by hours; that alone is no reason to act.
-        is_alerted = any(not a.silenced and a.name != BURN and a.severity != "info" for a in shown.alerts)
+        is_alerted = any(
+            not a.silenced and a.name not in (BURN, replication.UNKNOWN) and a.severity != "info" for a in shown.alerts
+        )
         if is_alerted or (self.problem is not None and self.problem.check):
             return "problem"
         if not shown.wanted:
             return "stopped"
         if shown.planned or self.is_progressing or self.service.counted < shown.wanted:
             return "changing"
-        if self.service.short_since is None and self.problem is None:
-            return "healthy"
+        if self.service.short_since is None and shown.problem is None:
+            return "unknown" if shown.replication and shown.replication.unknowns else "healthy"
         is_updated = shown.revisions.current != shown.revisions.update
         return "changing" if is_updated and self.problem is None else "degraded"
 
@@ -370,6 +417,7 @@ class Tracker:
 
 # The lines of the timeline: what differs between two states of a workload.
 
+MAX_ROLES = 9
 _STATES = {
     "ready": "is ready",
     "not-ready": "is not ready",
@@ -387,14 +435,17 @@ def entries_between(old: Workload | None, new: Workload, now: Instant) -> Iterat
 
     if old is not None:
         yield from (entry("member", text) for text in _members(old, new))
+    yield from (entry("member", text) for text in _roles(old, new))
     if new.planned != (old.planned if old else ""):
         yield entry("planned", new.planned or "the planned change has ended")
     cause = new.problem.check if new.problem else ""
     old_cause = old.problem.check if old and old.problem else ""
     if new.problem is not None and cause and cause != old_cause:
-        yield entry("problem", f"{new.problem.title}: {new.problem.message}")
-    if old is not None and old.state in ("down", "problem", "degraded") and new.state == "healthy":
-        yield entry("recovered", f"healthy again: {new.ready} of {new.wanted} pods are ready")
+        yield entry("problem", titled(new.problem))
+    if old is not None and old.state in ("down", "problem", "degraded") and new.state in ("healthy", "unknown"):
+        yield entry(
+            "recovered", f"{'healthy again: ' * (new.state == 'healthy')}{new.ready} of {new.wanted} pods are ready"
+        )
     before = {(a.name, a.severity, a.silenced) for a in old.alerts} if old else set()
     for alert in new.alerts:
         if (alert.name, alert.severity, alert.silenced) not in before:
@@ -415,6 +466,24 @@ def _members(old: Workload, new: Workload) -> Iterator[str]:
         # A member that starts goes through several states; only the first and the last are listed.
         if was is not None and (was.state == "ready") != (member.state == "ready"):
             yield _sentence(member)
+
+
+def titled(problem: Finding) -> str:
+    return problem.message if problem.message.startswith(problem.title) else f"{problem.title}: {problem.message}"
+
+
+def _roles(old: Workload | None, new: Workload) -> Iterator[str]:
+    """Yield all roles in one line if a member has another, or has fallen behind or caught up; and each new failure to ask."""
+    if (group := new.replication) is None:
+        return
+    before = {m.pod: (m.role.name, m.role.in_sync) for m in (old.members if old else ()) if m.role}
+    roles = {member.pod: member.role for member in new.members if member.role}
+    if any(role.name and before.get(pod) != (role.name, role.in_sync) for pod, role in roles.items()):
+        listed = some([f"{pod} {role.text(group.unit)}" for pod, role in roles.items()], MAX_ROLES, "; ")
+        yield listed + ("" if group.sources == ("members",) else f" (from {join_words(group.sources)})")
+    known = old.replication.unknowns if old and old.replication else ()
+    if new.state == "unknown":
+        yield from (text for text in group.unknowns if text not in known and OUTCOMES["not-asked"] not in text)
 
 
 def _sentence(member: Member) -> str:

@@ -18,23 +18,27 @@ from quorate.kube.indexer import key_of
 from quorate.kube.names import LEASES
 from quorate.kube.objects import name_of
 from quorate.kube.volume_snapshots import SNAPSHOTS
+from quorate.model.evidence import Evidence
 from quorate.model.parts import config_maps_of
 from quorate.model.pod_owner import workload_id
 from quorate.model.replication import depends_on_config_maps
 from quorate.model.wording import some
+from quorate.monitoring.group_metrics import group_metrics
 from quorate.monitoring.slo.objective import DEFAULT_PERIOD, LONGEST, Objective
 from quorate.rehearse.api import WHAT_IF_RESOURCES, WhatIfError
 from quorate.simulator.server.running import state_folder
 from quorate.sources.cluster.client import ClusterClient
 from quorate.sources.cluster.connection import ClusterError, RequestError
 from quorate.sources.cluster.reflector import Reflector
+from quorate.sources.members import Members
 from quorate.system.wall_clock import wall_microseconds
-from quorate.watch import monitor
+from quorate.watch import monitor, polling
 from quorate.watch.diagnoser import Diagnoser
 from quorate.watch.groups import DEPLOYMENTS, SETS
 from quorate.watch.history import History, HistoryError, LiveOverview, StateWriter
 from quorate.watch.metrics import ClusterMetrics
 from quorate.watch.monitor import Change, Monitor, Step
+from quorate.watch.polling import Poller, PollOptions
 from quorate.watch.service import Outage, ready_changed_at
 from quorate.watch.state import Cluster, Entry, Origin
 
@@ -123,6 +127,7 @@ class WatchOptions:
     remarks: Sequence[str] = ()
     selects: Callable[[Obj], bool] = bool
     selection: str = ""
+    polls: PollOptions = PollOptions()
 
     def for_input(self, given: Input) -> "WatchOptions":
         """Return these options with the namespace, selection and origin of an input. Raises QuorateError."""
@@ -159,6 +164,7 @@ class Watcher:
             cluster, resources_for(options), lambda _: None, options.namespace, self._on_change, (SETS, DEPLOYMENTS)
         )
         self.diagnoser = Diagnoser(cluster, self.reflector, lambda *result: self._results.append(result), log)
+        self._poller = Poller(options.polls, Members.of(cluster), self._evidence, lambda _: {}, log)
         with ExitStack() as stack:
             stack.callback(self.reflector.stop)
             self._read(cluster)
@@ -170,6 +176,7 @@ class Watcher:
             self._begin()
             self._stack = stack.pop_all()
         self.diagnoser.start()
+        self._poller.start()
         threading.Thread(target=self._config_maps.run, args=(self._stop,), name="config maps", daemon=True).start()
         threading.Thread(target=self._check_server, name="heartbeat", daemon=True).start()
 
@@ -195,7 +202,15 @@ class Watcher:
         self._was_stale = False
 
     def _new_monitor(self, outages: dict[str, list[Outage]]) -> Monitor:
-        return Monitor(self._options.objectives, outages, self._options.period, self._options.selects)
+        options = self._options
+        return Monitor(options.objectives, outages, options.period, options.selects, self.context)
+
+    def _evidence(self, namespace: str) -> Evidence:
+        """Return what shows the applications of a namespace. Thread-safe."""
+        lists = self.reflector.read(lambda objects: {r: [*objects.list(r, namespace)] for r in polling.RESOURCES})
+        read = (maps for id, maps in self.monitor.config_maps.copy().items() if id.startswith(f"{namespace}/"))
+        known = {key_of(obj): obj for maps in read for obj in maps}
+        return Evidence.of_lists({**lists, "configmaps": known.values()}, self.now)
 
     def _outages_until(self, now: Instant) -> dict[str, list[Outage]]:
         self._history.forget_after(now)
@@ -220,6 +235,7 @@ class Watcher:
     def close(self) -> None:
         self._stop.set()
         self.diagnoser.stop()
+        self._poller.stop()
         self._stack.close()
 
     def step(self) -> Step:
@@ -247,7 +263,9 @@ class Watcher:
             while self._config_maps.results:
                 self.monitor.take_config_maps(*self._config_maps.results.popleft())
             while self._results:
-                self.monitor.take_diagnosis(*self._results.popleft(), self.context)
+                self.monitor.take_diagnosis(*self._results.popleft())
+            for result in self._poller.results():
+                self.monitor.take_poll(*result)
             step = self.monitor.step(self._take_changes(arrived), self._times[0][1], now)
             self._times.append((time.monotonic(), now))
             while self._times[1][0] < self._times[-1][0] - MAX_DELAY:
@@ -256,13 +274,14 @@ class Watcher:
         self._remember(step, self.now)
         self.overview.publish(step)
         self.diagnoser.update(step)
+        self._poller.update(step)
         return step
 
     def first_step(self, timeout: float) -> Step:
-        """Step until the unhealthy workloads are diagnosed, for up to `timeout` seconds. Return everything as one step."""
+        """Step until the members are asked and the unhealthy workloads diagnosed, for up to `timeout` seconds. Return one step."""
         end, entries, is_last = time.monotonic() + timeout, self.step().entries, False
         while not is_last:
-            is_last = time.monotonic() >= end or not self.diagnoser.is_behind()
+            is_last = time.monotonic() >= end or not (self.diagnoser.is_behind() or self._poller.is_behind())
             time.sleep(0 if is_last else INTERVAL / 4)
             entries += self.step().entries
         return Step(self.overview.workloads(), entries=entries)
@@ -277,7 +296,7 @@ class Watcher:
         """Return Prometheus' text format. Thread-safe. Raises ClusterError: old values must not pass for current."""
         if problem := self.problem():
             raise ClusterError(problem)
-        return self._metrics.render(self.reflector)
+        return self._metrics.render(self.reflector) + group_metrics(self.monitor.measurements.copy().values())
 
     def absence(self) -> str:
         """Return a sentence if the watched namespace does not exist; "" if it does, or may."""

@@ -89,7 +89,7 @@ Answers = Mapping[tuple[str, str], Sequence[Answer]]
 
 def answer_from(status: Status, pod: Obj, replies: Mapping[str, Reply]) -> Answer:
     """Return the answer of a member from the replies to its queries, by name. One that did not fit the pod is missing."""
-    failures = {name: failure for name, reply in replies.items() if (failure := _failure(status, reply))}
+    failures = {name: failure for name, reply in replies.items() if (failure := failure_of(status, reply))}
     outcomes = dict.fromkeys(replies, "answered") | {name: failure.outcome for name, failure in failures.items()}
     variables = {
         name: {**_decoded(replies.get(name, Reply())), "outcome": outcomes.get(name, "not-asked")}
@@ -115,7 +115,8 @@ def _without_empty(value: Any) -> Any:
     return [_without_empty(item) for item in value if item != ""] if isinstance(value, list) else value
 
 
-def _failure(status: Status, reply: Reply) -> Answer | None:
+def failure_of(status: Status, reply: Reply) -> Answer | None:
+    """Return why a query has failed; None if it has not."""
     if reply.lacks_tool:
         return Answer("missing-tool", detail=_line(reply.stderr, MISSING_TOOL))
     said = f"{reply.stderr}\n{reply.text}"

@@ -93,6 +93,10 @@ class MemberStatus:
         return self.state is None and not self.is_down
 
     @property
+    def is_partly_known(self) -> bool:
+        return self.state is not None and bool(self.answer.gaps or self.state.unknown)
+
+    @property
     def writable(self) -> bool | None:
         if self.state and self.state.writable and self.lost_leader:  # it would forward the write
             return None if self.lost_leader.is_unknown else False

@@ -21,8 +21,8 @@ properties:
         namespace: {type: string, description: Its namespace.}
         name: {type: string, description: Its name.}
         state:
-          enum: [down, problem, degraded, changing, healthy, stopped]
-          description: Too few pods are ready; a cause or an alert is known; a pod is missing; it starts or is updated; all is well; scaled to 0.
+          enum: [down, problem, degraded, unknown, changing, healthy, stopped]
+          description: It does not serve; a cause or an alert is known; a pod is missing or reports a problem; queries fail; it starts or is updated; all is well; scaled to 0.
         ready: {type: integer, description: Ready pods.}
         desired: {type: integer, description: Desired pods.}
         needed: {type: integer, description: Pods that must be ready for it to be available.}
@@ -48,6 +48,19 @@ properties:
                     name: {type: string, description: Its name.}
                     phase: {type: string, description: "Its phase, or Terminating, or Missing."}
                     size: {type: string, description: "E.g. 10Gi."}
+              role: {type: string, description: "E.g. primary. Empty if unknown."}
+              lag: {type: integer, nullable: true, description: "In the lagUnit. Null for a leader, and if unknown."}
+              inSync: {type: boolean, nullable: true, description: Whether it has joined and caught up. Null if unknown.}
+        replication:
+          nullable: true
+          description: Its group. Null if its members are not queried and no other source knows them.
+          properties:
+            sources: {items: {enum: [members, operator, labels, prometheus, simulation]}, description: Where the roles are from.}
+            lagUnit: {type: string, description: "E.g. bytes."}
+            writable: {type: boolean, nullable: true, description: Whether it accepts writes. Null if unknown.}
+            failureTolerance: {type: integer, nullable: true, description: How many more members it can lose. Null if unknown.}
+            problems: {items: {type: string}, description: "What its members report, the worst first."}
+            unknowns: {items: {type: string}, description: What could not be found out.}
         podDisruptionBudget:
           nullable: true
           description: The strictest one that selects its pods.

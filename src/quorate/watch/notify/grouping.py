@@ -11,7 +11,9 @@ from quorate.watch.notify.policy import SETTLE, FiringAlert, Incident, has_laste
 from quorate.watch.state import Workload
 
 NODES = "nodes"
-SYMPTOM = lazy_regex(r"QuorumLost|LostNode|MemberMissing|NotAttached|NotReady|Unreachable|Mismatch|NotEnough|Down$")
+SYMPTOM = lazy_regex(
+    r"QuorumLost|LostNode|MemberMissing|NotAttached|NotReady|Unreachable|Mismatch|NotEnough|Down$|ReplicationStopped|StatusUnknown"
+)
 """The names of the alerts that a failed node causes, beside burn alerts. Any other, such as a full disk, stays its own incident."""
 
 

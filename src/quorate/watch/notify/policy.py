@@ -261,6 +261,7 @@ def _service_changes(last: Report, thread: Thread, situation: Situation) -> Iter
         yield from [f"Now down: {some(new)}."] if new else ()
     elif situation.is_down and not last.is_down:
         lost = "Quorum lost" if workload is None or workload.needed > 1 else "No pod is ready"
+        lost = f"Down ({workload.outage})" if workload and workload.outage else lost
         yield f"{lost}{' again' if thread.outages > 1 else ''}."
     elif last.is_down and not situation.is_down and workload is not None:
         back = "Quorum restored." if workload.needed > 1 else "Available again."

@@ -30,12 +30,14 @@ _OWNER_BY_NAME = {
 }
 
 Owners = Mapping[tuple[str, str, str], str]
-"""(kind, namespace, name) of a pod, PVC, PDB or SLO -> the id of its workload."""
+"""(kind, namespace, name) of a pod, PVC, PDB, group or SLO -> the id of its workload."""
 
 
 def owners_of(workloads: Iterable[Workload]) -> Owners:
     owners = {}
     for w in workloads:
+        if w.replication:
+            owners["Group", w.namespace, w.name] = w.id
         for member in w.members:
             owners["Pod", w.namespace, member.pod] = w.id
             owners |= {("PersistentVolumeClaim", w.namespace, volume.claim): w.id for volume in member.volumes}
@@ -69,7 +71,8 @@ def _subject(labels: Mapping[str, str], owners: Owners) -> str:
     if (objective := objective_of(labels)) and (target is None or target.kind != "StatefulSet"):
         return owners.get(("SLO", "", objective), f"SLO/{objective}")
     if target is None:
-        return f"{namespace}/{alert.name}" if namespace else alert.name
+        own = f"{namespace}/{alert.name}" if namespace else alert.name
+        return owners.get(("Group", namespace, labels.get("workload", "")), own)
     if owner := owners.get((target.kind, namespace, target.name)):
         return owner
     if target.kind in CLUSTER_SCOPED or not namespace:

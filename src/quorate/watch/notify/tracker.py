@@ -189,8 +189,10 @@ class Tracker:
         incident, w = self._incidents.get(situation.subject, Incident()), situation.workload
         earlier = {a.name for t in (incident.page, incident.ticket) if t and is_open(t) for a in t.alerts}
         is_missing = bool(earlier - {alert.name for alert in situation.alerts})
-        if is_missing and w is not None and w.ready < w.wanted and not has_lasted(self._watching_since, WARM_UP, now):
-            return True
+        if is_missing and w is not None:
+            is_unconfirmed = w.ready < w.wanted or bool(w.replication and w.replication.problems)
+            if w.state == "unknown" or (is_unconfirmed and not has_lasted(self._watching_since, WARM_UP, now)):
+                return True
         self._restored.discard(situation.subject)
         return False
 

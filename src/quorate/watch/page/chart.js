@@ -15,11 +15,11 @@ const colour = (name) => getComputedStyle(document.documentElement).getPropertyV
 /** Return the points with one for the present, so that the lines reach it. */
 export function untilNow(points, workload, now) {
   const { ready, wanted, needed } = workload;
-  return [...points.filter((point) => point.at < now), { at: now, ready, wanted, needed, left: workload.error_budget?.left ?? null }];
+  return [...points.filter((point) => point.at < now), { at: now, ready, wanted, needed, left: workload.error_budget?.left ?? null, outage: workload.replication?.outage ?? "" }];
 }
 
 function inWords(points) {
-  const lacks = (point) => point.ready < point.needed;
+  const lacks = (point) => point.ready < point.needed || Boolean(point.outage);
   const outages = points.filter((point, i) => lacks(point) && !(i && lacks(points[i - 1]))).length;
   const length = points.reduce((sum, point, i) => sum + (lacks(point) ? (points[i + 1] ?? point).at - point.at : 0), 0);
   const lowest = points.reduce((least, point) => Math.min(least, point.ready), Infinity);
@@ -28,9 +28,9 @@ function inWords(points) {
 }
 
 export function chartsView(points) {
-  const changes = points.filter((point, i) => !i || ["ready", "wanted"].some((name) => point[name] !== points[i - 1][name]));
+  const changes = points.filter((point, i) => !i || ["ready", "wanted", "outage"].some((name) => point[name] !== points[i - 1][name]));
   const line = (point) => h("tr", { key: point.at }, cell(null, clock(point.at, true)),
-    cell(null, `${point.ready} of ${point.wanted}`), cell(null, point.needed), cell(null, point.left == null ? "–" : percent(point.left)));
+    cell(null, `${point.ready} of ${point.wanted}`, point.outage && `, but ${point.outage}`), cell(null, point.needed), cell(null, point.left == null ? "–" : percent(point.left)));
   const chart = (id, title) => h("div", null, h("h4", null, title), h("div", { id, class: "chart", "aria-hidden": "true" }));
   return [
     h("p", null, inWords(points)),

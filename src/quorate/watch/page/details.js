@@ -6,6 +6,7 @@ import { h, patch, spoken } from "./dom.js";
 import { history } from "./history.js";
 import { notice } from "./past.js";
 import { findings } from "./problems.js";
+import { lag, role, writes } from "./replication.js";
 import { badge, cell, headings, memberChip, memberState, nameOf, percent, quorum } from "./signs.js";
 import { change, shownTime, shownWorkloads, staleSince, state } from "./state.js";
 import { duration, exactDuration, since } from "./time.js";
@@ -37,6 +38,7 @@ function memberRow(workload, member, index) {
   return h("tr", { key: member.pod },
     h("th", { scope: "row" }, h("span", { "aria-hidden": "true" }, memberChip(member, index)), " ", member.pod),
     cell("State", memberState(member), member.restarts > 0 && h("span", { class: "note" }, ` restarts: ${member.restarts}`)),
+    workload.replication && [cell("Role", role(member)), cell("Lag", lag(member, workload.replication))],
     cell("Node", member.node || "–", member.zone && h("span", { class: "note" }, ` ${member.zone}`)),
     cell("Revision", member.revision ? h("code", { title: member.revision }, shortRevision(member.revision)) : "–"),
     cell("Volumes", member.volumes.length ? member.volumes.map(volume) : "none"),
@@ -66,13 +68,14 @@ function content(workload, series) {
     findings(workload, "h3"),
     h("dl", { class: "facts" },
       fact("Quorum", h("b", null, quorum(workload)), h("span", { class: "note" }, workload.needs === "one" ? " one ready pod is enough" : " a majority must be ready")),
+      workload.replication && fact("Writes", writes(workload.replication)),
       fact("Revision", revision(workload)),
       fact("PodDisruptionBudget", evictions(workload), workload.budget && h("span", { class: "note" }, ` ${workload.budget.name}`)),
       workload.error_budget && fact("Error budget", errorBudget(workload.error_budget))),
     workload.members.length > 0 && [
       h("h3", { id: "members-title" }, "Pods"),
       h("table", { class: "rows", "aria-labelledby": "members-title" },
-        headings("Pod", "State", "Node", "Revision", "Volumes", "What if"),
+        headings("Pod", "State", ...(workload.replication ? ["Role", "Lag"] : []), "Node", "Revision", "Volumes", "What if"),
         h("tbody", null, workload.members.map((member, index) => memberRow(workload, member, index)))),
     ],
     h("h3", null, "History"),

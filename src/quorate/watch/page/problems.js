@@ -1,6 +1,7 @@
 // The incidents, the worst first, each with its fix.
 
 import { h, spoken, whenUsed } from "./dom.js";
+import { roles } from "./replication.js";
 import { badge, count, linkTo, list, members, nameOf, quorum, section } from "./signs.js";
 import { change, shownTime, shownWorkloads, state } from "./state.js";
 import { since } from "./time.js";
@@ -52,7 +53,8 @@ function alertLine(alert) {
 
 /** The diagnosis, fix and alerts of a workload. `heading` is the tag of its headings. */
 export function findings(workload, heading) {
-  const { problem, alerts, planned } = workload;
+  const { problem, alerts, planned, replication } = workload;
+  const others = [...new Set([...(problem?.others ?? []), ...(replication?.problems ?? [])])].filter((text) => text !== problem?.headline);
   const part = (title, ...content) => h("div", { key: title, class: "part" }, h(heading, null, title), h("div", null, content));
   const remedy = (problem?.remedy ? "Fix" : "Next steps") + (state.past ? " at that time" : "");
   return [
@@ -64,7 +66,8 @@ export function findings(workload, heading) {
       problem.risk && h("p", { class: "risk" }, h("b", null, "Risk: "), problem.risk),
       problem.commands.map(command)),
     problem?.evidence.length > 0 && part("Evidence", list(problem.evidence, "evidence")),
-    problem?.others.length > 0 && part("Other problems", list(problem.others)),
+    others.length > 0 && part("Other problems", list(others)),
+    replication?.unknowns.length > 0 && part("Unknown", list(replication.unknowns)),
     alerts.length > 0 && part("Alerts", list(alerts.map(alertLine), "plain")),
     problem?.diagnose && part("Full diagnosis", command(problem.diagnose)),
   ];
@@ -116,6 +119,7 @@ function card([workload, ...others], index) {
       h("span", { class: "soft" }, since(unhealthySince(workload), shownTime())), " ",
       h("span", { class: "gist" }, reasonFor(workload))),
     h("p", { class: "quorum" }, members(workload), h("span", null, quorum(workload)), h("span", null, "Pods and history: ", linkTo(workload.id))),
+    workload.replication?.problems.length > 0 && h("div", { class: "part" }, h("h4", null, "Members"), list(roles(workload), "plain")),
     findings(workload, "h4"),
     others.length > 0 && h("details", { class: "others" },
       h("summary", null, `${count(others.length, "more workload")} with ${alike}; open one for its own commands`),

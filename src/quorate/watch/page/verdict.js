@@ -58,6 +58,10 @@ function verdictOf(workloads) {
     const shared = alike.every((workload) => reasonFor(workload) === reasonFor(worst));
     return { level: worst.state, text, at: times.length ? Math.min(...times) : null, reason: shared ? reasonFor(worst) : "" };
   }
+  if (worst.state === "unknown") {
+    const more = alike.length > 1 ? ` and ${alike.length - 1} more` : "";
+    return { level: "unknown", text: `The status of ${nameOf(worst.id)}${more} is unknown`, reason: worst.replication.unknowns[0] };
+  }
   const running = workloads.filter((workload) => workload.state !== "stopped");
   const waiting = running.filter((workload) => !serves(workload));
   if (!running.length) return { level: "stopped", text: "All workloads are scaled to 0" };

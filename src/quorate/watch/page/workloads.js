@@ -1,6 +1,7 @@
 // Every workload in a row, with filters.
 
 import { h, whenUsed } from "./dom.js";
+import { leaders } from "./replication.js";
 import { badge, budgetLeft, cell, choice, count, field, headings, linkTo, memberLegend, members, nameOf, section } from "./signs.js";
 import { STATES, change, keepIn, shownWorkloads, sortedNames } from "./state.js";
 
@@ -40,6 +41,7 @@ function row(workload) {
       cell(null, badge(workload.state)),
       cell(null, members(workload)),
       cell("Ready", h("b", null, `${workload.ready} of ${workload.wanted}`), h("span", { class: "soft" }, `, needs ${workload.needed}`)),
+      cell("Leader", leaders(workload)),
       cell("Revision", revision(workload)),
       cell("Volumes", volumes(workload)),
       cell("PDB", evictions(workload)),
@@ -84,7 +86,7 @@ export function workloadsView() {
       field("State", choice(filter.state, keepIn(filter, "state"), options(STATES))),
       h("p", { class: "soft" }, found.length < all.length && `${found.length} of `, count(all.length, "workload"))),
     found.length > 0 && h("table", { class: "rows", "aria-labelledby": "workloads-title" },
-      headings("Workload", "State", "Pods", "Ready", "Revision", "Volumes", "PDB", "Error budget left"),
+      headings("Workload", "State", "Pods", "Ready", "Leader", "Revision", "Volumes", "PDB", "Error budget left"),
       h("tbody", null, found.filter((workload, index) => index < maxRows || workload.id === inUse).map(row))),
     !found.length && h("p", null, all.length ? "No workload matches these filters." : "StatefulSets and other pods with PVCs appear here."),
     found.length > maxRows && h("p", null, h("button", { type: "button", onclick: showAll }, `Show all ${found.length.toLocaleString("en")}`)),

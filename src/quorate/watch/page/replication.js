@@ -1,0 +1,44 @@
+// What the members of a group say: their roles and lag, and whether it accepts writes.
+
+import { h } from "./dom.js";
+import { count } from "./signs.js";
+
+const SOURCES = { members: "the members", operator: "the operator's status", labels: "role labels", prometheus: "Prometheus", simulation: "the simulation" };
+const MAX_LEADERS = 3;
+
+const amount = (lag, unit) => `${lag.toLocaleString("en")} ${unit}`.trim();
+const unknown = () => h("span", { class: "soft" }, "unknown");
+const sources = ({ sources }) => sources.length > 0 && ` from ${sources.map((source) => SOURCES[source]).join(" and ")}`;
+
+export const role = (member) => (!member.role?.name ? unknown() : member.role.leads ? h("b", null, member.role.name) : member.role.name);
+
+export function lag({ role }, { unit }) {
+  if (role?.leads) return "–";
+  return [role?.lag == null ? unknown() : amount(role.lag, unit), role?.name && role.in_sync === false && [" ", h("b", { class: "problem" }, "not in sync")]];
+}
+
+/** For the row of a workload: its leaders, and the largest lag. */
+export function leaders({ members, replication }) {
+  if (!replication) return "–";
+  const names = members.filter((member) => member.role?.leads).map((member) => member.pod);
+  const lags = members.map((member) => member.role?.lag).filter((value) => value != null);
+  const isKnown = members.every((member) => member.role?.name);
+  return [
+    names.length > MAX_LEADERS ? count(names.length, "leader") : names.join(", ") || (isKnown ? "none" : unknown()),
+    h("span", { class: "note" }, lags.length > 0 && ` lag ${amount(Math.max(...lags), replication.unit)}`,
+      !replication.sources.includes("members") && sources(replication)),
+  ];
+}
+
+/** The role and lag of each member, as lines. */
+export const roles = ({ members, replication }) =>
+  members.map((member) => [member.pod, " ", role(member), member.role?.name && !member.role.leads && [", lag ", lag(member, replication)]]);
+
+export function writes(replication) {
+  const { writable, can_lose } = replication;
+  return [
+    writable == null ? unknown() : h("b", { class: writable ? null : "down" }, writable ? "accepted" : "refused"),
+    h("span", { class: "note" }, can_lose == null ? " failure tolerance unknown" : ` can lose ${count(can_lose, "member")}`),
+    h("span", { class: "note" }, sources(replication)),
+  ];
+}
