@@ -12,6 +12,20 @@ clusterName: ""
 # How far back the timeline reaches: 1h to 90d.
 retention: 24h
 
+# Query the members for their role and lag, and alert on split brain, refused writes and stopped replication.
+# WARNING: this grants pods/exec and pods/portforward. That equals full access to the databases, and to the Secrets and
+# ServiceAccounts of every pod in these namespaces. Whoever can control Quorate's pod, or read its token, has that access.
+exec:
+  enabled: false
+  # Where the right is granted, with a Role in each. Required, unless watchNamespace or allNamespaces is set.
+  namespaces: []
+  # Grant it everywhere, including kube-system. In most clusters that equals cluster-admin.
+  allNamespaces: false
+  interval: 30s  # 5s to 10m. Each query starts a process in the pod and adds a line to the audit log.
+# Your own entries for the software catalogue, e.g. --set-file 'software.mydb\.yaml=mydb.yaml'.
+# With exec, their queries run in your pods: review them like code.
+software: {}
+
 # The token that protects the page's data, /metrics and /api/alerts.
 token:
   # A Secret of your own. Required with Argo CD and `helm template`, which cannot read the generated token back and

@@ -14,7 +14,7 @@ class Monitored:
     """Begins to watch on construction. `fired`: (time, workload, alert, severity) whenever an alert begins to notify."""
 
     def __init__(self, cluster: ScenarioCluster, *objectives: Objective, **earlier: object) -> None:
-        self.cluster, self.monitor = cluster, Monitor(objectives, **earlier)
+        self.cluster, self.monitor = cluster, Monitor(objectives, context="prod cluster", **earlier)
         store = cluster.world.store
         self._changes = [(r, None, obj) for r in monitor.RESOURCES for obj in store.objects.list(r)]
         store.subscribe(self._on_change)

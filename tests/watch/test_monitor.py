@@ -54,7 +54,7 @@ def silenced(m: Monitored, silences: PlannedSilences) -> str:
 
 def diagnose(m: Monitored) -> None:
     request = DiagnosisRequest(((Target("StatefulSet", "db", NAMESPACE), None),))
-    m.monitor.take_diagnosis(DB, diagnose_evidence(m.cluster.evidence(), request).diagnoses[0], "prod cluster")
+    m.monitor.take_diagnosis(DB, diagnose_evidence(m.cluster.evidence(), request).diagnoses[0])
     m.step()
 
 

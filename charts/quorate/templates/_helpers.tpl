@@ -39,6 +39,22 @@ labels: {{- include "quorate.labels" . | nindent 2 }}
 {{ if and .Values.ingress.enabled (eq .Values.ingress.login "oauth2-proxy") }}true{{ end }}
 {{- end }}
 
+{{/* The namespaces in which members are queried, separated by spaces. Empty: all, or none without exec.enabled. */}}
+{{- define "quorate.execNamespaces" -}}
+{{- $exec := .Values.exec }}
+{{- $watched := .Values.watchNamespace }}
+{{- if $exec.enabled }}
+{{- if and $exec.allNamespaces (or $exec.namespaces $watched) }}
+{{- fail "exec.allNamespaces cannot be combined with exec.namespaces or watchNamespace" }}
+{{- else if and $watched (without $exec.namespaces $watched) }}
+{{- fail "exec.namespaces has a namespace that is not watched" }}
+{{- else if not (or $exec.allNamespaces $exec.namespaces $watched) }}
+{{- fail "exec.enabled needs exec.namespaces: the namespaces in which Quorate may run commands in pods" }}
+{{- end }}
+{{- $watched | default (join " " $exec.namespaces) }}
+{{- end }}
+{{- end }}
+
 {{- define "quorate.securityContext" -}}
 allowPrivilegeEscalation: false
 readOnlyRootFilesystem: true

@@ -13,7 +13,7 @@ spec:
       labels: {{- merge (include "quorate.labels" . | fromYaml) .Values.podLabels | toYaml | nindent 8 }}
       annotations:
         kubectl.kubernetes.io/default-container: watch
-        checksum/slos: {{ toJson .Values.slos | sha256sum }}
+        checksum/files: {{ list .Values.slos .Values.software | toJson | sha256sum }}
         {{- with .Values.podAnnotations }}
         {{- toYaml . | nindent 8 }}
         {{- end }}
@@ -49,6 +49,16 @@ spec:
             {{- end }}
             {{- range $name, $_ := .Values.slos }}
             - --slo=/etc/quorate/slos/{{ $name }}
+            {{- end }}
+            {{- if .Values.exec.enabled }}
+            - --exec
+            - --every={{ .Values.exec.interval }}
+            {{- range include "quorate.execNamespaces" . | splitList " " | compact }}
+            - --exec-namespace={{ . }}
+            {{- end }}
+            {{- end }}
+            {{- if .Values.software }}
+            - --software-dir=/etc/quorate/software
             {{- end }}
             {{- with .Values.alertmanager.url }}
             - {{ printf "--alertmanager=%s" . | quote }}
@@ -168,6 +178,14 @@ spec:
                   items:
                     {{- range $name, $_ := . }}
                     - {key: {{ $name | quote }}, path: slos/{{ $name }}}
+                    {{- end }}
+              {{- end }}
+              {{- with .Values.software }}
+              - configMap:
+                  name: {{ include "quorate.fullname" $ }}-software
+                  items:
+                    {{- range $name, $_ := . }}
+                    - {key: {{ $name | quote }}, path: software/{{ $name }}}
                     {{- end }}
               {{- end }}
         - name: service-account

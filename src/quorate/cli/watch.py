@@ -11,8 +11,10 @@ from typing import TYPE_CHECKING
 
 from quorate.cli.alerts import about, period_option, slo_option
 from quorate.cli.inputs import input_options
-from quorate.cli.parsing import DURATION, PATH, PORT, Parsed, command, option, refuse_if, repeatable, section
+from quorate.cli.options import prometheus_option
+from quorate.cli.parsing import DURATION, PATH, PORT, Parsed, command, flag, option, refuse_if, repeatable, section
 from quorate.errors import UsageError
+from quorate.kube.clock import MINUTE, SECOND
 from quorate.report.output import LossyOutput, progress
 
 if TYPE_CHECKING:
@@ -23,6 +25,7 @@ if TYPE_CHECKING:
 EPILOG = """\
 Examples:
   quorate watch -A                         serve the page for all namespaces
+  quorate watch -A --exec                  also show roles, lag and split brain
   quorate watch -A --notify env:SLACK_URL  also send incidents to Slack
   quorate watch -n prod --slo slos.yaml    one namespace, with your SLOs
   quorate watch --dump ./dump              the page for a dump
@@ -48,6 +51,18 @@ def _retention(text: str) -> int:
 @command(EPILOG)
 @slo_option
 @period_option
+@section(
+    "Queries",
+    flag(
+        "--exec/--no-exec",
+        "ask",
+        default=False,
+        help="Query the members through pods/exec and port-forwards. Not related to --allow-exec.",
+    ),
+    option("--every", type=DURATION, default="30s", help="Interval of the queries, 5s to 10m."),
+    repeatable("--exec-namespace", metavar="NAME", help="Query only the members in these namespaces."),
+    prometheus_option("for members that are not queried"),
+)
 @section(
     "Notifications",
     repeatable(
@@ -85,6 +100,9 @@ def watch(
     given: Input,
     slo: Sequence[Path],
     period: int,
+    ask: bool,
+    every: int,
+    exec_namespace: Sequence[str],
     notify: Sequence[str],
     cluster_name: str,
     silences: str | None,
@@ -102,14 +120,19 @@ def watch(
     from quorate.monitoring.routing import is_url
     from quorate.sources.alertmanager import Alertmanager
     from quorate.watch.notify.destinations import parse_destination
+    from quorate.watch.polling import PollOptions
     from quorate.watch.watching import WatchOptions
 
     sends = bool(notify or silences)
     refuse_if(sends and not given.is_live, "--notify and --alertmanager need a live cluster")
     refuse_if(cluster_label and not sends, "--cluster-label needs --notify or --alertmanager")
     refuse_if(page_url and not is_url(page_url), "--page-url: expected https://HOST[:PORT][/PATH]")
+    refuse_if(not 5 * SECOND <= every <= 10 * MINUTE, "--every must be between 5s and 10m")
+    refuse_if(exec_namespace and not ask, "--exec-namespace needs --exec")
+    refuse_if((ask or given.prometheus) and not given.is_live, "--exec and --prometheus need a live cluster")
+    polls = PollOptions(ask, every / SECOND, exec_namespace, given.prometheus or "")
     slos = read_objectives(slo, period)
-    options = WatchOptions("", slos, period, data_dir, keep, *tested_of(tested), name=cluster_name)
+    options = WatchOptions("", slos, period, data_dir, keep, *tested_of(tested), name=cluster_name, polls=polls)
     from quorate.watch.serving import ServingOptions  # loads aiohttp
 
     token, is_new = token_of(token_file)

@@ -104,6 +104,10 @@ aliases:
   quoratevolumefillsup: KubePersistentVolumeErrors
   quorateleaderchurn: stateful-failure-modes
   quoratebackupold: stateful-failure-modes
+  quoratesplitbrain: stateful-failure-modes
+  quoratewritesrefused: stateful-failure-modes
+  quoratereplicationstopped: stateful-failure-modes
+  quoratestatusunknown: stateful-failure-modes
 # Labels that say what an alert is about, the most telling first.
 labels:
   - [statefulset, StatefulSet]

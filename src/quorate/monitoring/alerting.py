@@ -49,11 +49,20 @@ SERIES,
 )
 and on (cluster, namespace, statefulset) max_over_time(kube_statefulset_replicas{job="kube-state-metrics"}[5m])""",
 }
+# `still_firing(NAME)` is that alert while it fires, and while its group exists or `quorate watch` is not scraped. A rule that
+# adds it, unless the state is known, does not resolve merely because nobody can tell.
+_STILL_FIRING = r"""(
+  max by (cluster, namespace, statefulset, workload, pod) (
+    ALERTS{alertname="\1", alertstate="firing"} and on (cluster, namespace, workload) quorate_group_info{job="kube-state-metrics"}
+    or ALERTS{alertname="\1", alertstate="firing"} unless on (cluster) quorate_world_time_seconds{job="kube-state-metrics"}
+  )
+)"""
 _CALL = r"with_statefulset_of_(pod|pvc|pdb)\("
 
 
 def expand(expr: str) -> str:
     """Return the expression as plain PromQL."""
+    expr = re.sub(r"still_firing\((\w+)\)", _STILL_FIRING, expr)
     call = re.search(_CALL, expr)
     if call is None:
         return expr
@@ -211,6 +220,8 @@ WANTED, WITHOUT_QUORUM, WITHOUT_MEMBER = (
     "quorate:without_quorum:bool",
     "quorate:without_member:bool",
 )
+AVAILABLE = "quorate_group_available"
+"""Only `quorate watch --exec` has it; the recording rules also work without it."""
 LOST_NODE = "quorate:lost_node:info"
 """Has the label `lost_node` throughout an outage of a single replica that began on a NotReady node."""
 RECOVERY = 2 * MINUTE
@@ -259,16 +270,17 @@ def recording_groups(job: str = JOB, interval: Duration = INTERVAL) -> list[Obj]
     """Return the groups, as a rule file has them under `groups`.
 
     The desired replicas are the minimum of the last 15 minutes, and a younger StatefulSet has none: a first start and a
-    scale-up are not outages.
+    scale-up are not outages. A group that is split or refuses writes is down, however many of its pods are ready.
     """
     replicas = of_job("kube_statefulset_replicas", job)
     ready = f"max by ({SET}) ({of_job('kube_statefulset_status_replicas_ready', job)})"
     owner = of_job("kube_pod_owner", job, 'owner_kind="StatefulSet"')
+    broken = f"(1 - max by ({SET}) ({of_job(AVAILABLE, job)}) == 1 and {WANTED} > 0)"
     rules = {
         WANTED: f"max by ({SET}) (min_over_time({replicas}[15m]))\n"
         f"  and max by ({SET}) (max_over_time({replicas}[15m] offset 15m))",
-        WITHOUT_QUORUM: f"{ready}\n  < bool floor(({WANTED} > 0) / 2) + 1",
-        WITHOUT_MEMBER: f"({ready} < bool 1)\n  and {WANTED} > 0",
+        WITHOUT_QUORUM: f"{broken}\nor {ready}\n  < bool floor(({WANTED} > 0) / 2) + 1",
+        WITHOUT_MEMBER: f"{broken}\nor ({ready} < bool 1)\n  and {WANTED} > 0",
         LOST_NODE: _lost_node(job, interval),
         "quorate:pod_owner:info": "max by (cluster, namespace, pod, statefulset) (\n"
         f'  label_replace({owner}, "statefulset", "$1", "owner_name", "(.*)")\n)',

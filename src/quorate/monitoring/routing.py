@@ -210,6 +210,7 @@ NEVER_SILENCED = (
     "QuorateWritesRefused",
 )
 """A successful planned change never raises these alerts, so Quorate's silences and mute times exclude them."""
+_INHIBITING = ("QuorateQuorumLost", "QuorateMemberOnLostNode", "QuorateSplitBrain", "QuorateWritesRefused")
 MAINTENANCE, NIGHTS = "maintenance", "nights"
 """The names of the time intervals."""
 _HAS_STATEFULSET = 'statefulset =~ ".+"'

@@ -162,11 +162,15 @@ def unanswered(application: Application, is_queried: bool, reason: str) -> Poll:
 
 @dataclass(frozen=True, slots=True)
 class PollOptions:
-    """`exec`: whether members are queried, and only those in `namespaces` if there are any. `interval` is in seconds."""
+    """`exec`: whether members are queried, and only those in `namespaces` if there are any. `interval` is in seconds.
+
+    prometheus   its URL, for members that do not answer themselves
+    """
 
     exec: bool = False
     interval: float = 30.0
     namespaces: Collection[str] = ()
+    prometheus: str = ""
 
 
 RESOURCES = (SETS, DEPLOYMENTS, "pods", "services", CLAIMS)

@@ -82,7 +82,7 @@ def _knowledge(status: GroupStatus) -> Knowledge:
         if member.state is None:
             return FULLY if member.is_down else NOTHING
         if member.answer.source not in ("members", "simulation"):
-            return HEARSAY
+            return HEARSAY if member.answer.outcome == "answered" else NOTHING  # a role alone shows no problem
         return PARTLY if member.is_partly_known else FULLY
 
     return {member.name: level(member) for member in status.members}
@@ -216,13 +216,13 @@ class GroupTracker:
         return [(alert, streak) for (alert, _), streak in self._streaks.items() if streak.is_confirmed]
 
     def conditions(self) -> list[tuple[str, Instant, str]]:
-        """Return (alert, since when its condition holds, summary)."""
-        return [(alert, streak.first, streak.summary) for alert, streak in self._confirmed() if self.is_first]
+        """Return (alert, since when its condition holds, summary). As in its rule, refused writes count once confirmed."""
+        confirmed = self._confirmed() if self.is_first else ()
+        return [(alert, streak.first + CONFIRM * (alert == REFUSED), streak.summary) for alert, streak in confirmed]
 
     @property
     def _outages(self) -> list[_Streak]:
-        """Other sources than the members may be out of date, so they spend no error budget."""
-        return [s for alert, s in self._confirmed() if alert in (SPLIT, REFUSED) and self._poll.is_queried]
+        return [streak for alert, streak in self._confirmed() if alert in (SPLIT, REFUSED)]
 
     @property
     def down_since(self) -> Instant | None:
@@ -288,7 +288,7 @@ class GroupTracker:
             status,
             self._poll.is_queried,
             writable(status),
-            False if is_down else None if is_unsure or not self._poll.is_queried else True,
+            False if is_down else None if is_unsure else True,
             {**dict.fromkeys(absent, False), **{problem.id: True for problem in status.problems}},
             dict(self._leader_changes),
             {m.name: self._behind[m.name] for m in status.members if m.name in self._behind and m.lag is not None},

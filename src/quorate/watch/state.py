@@ -284,7 +284,10 @@ class Update:
 
 @dataclass(frozen=True, slots=True)
 class Point:
-    """From `at` until the next point. `left` is the fraction of the error budget that was left at `at`. `outage`: see `Replication`."""
+    """From `at` until the next point. `left` is the fraction of the error budget that was left at `at`.
+
+    outage   see `Replication`
+    """
 
     at: Instant
     ready: int

@@ -53,7 +53,7 @@ RULES: dict[str, tuple[AlertSeverity, Duration]] = {
     "KubePodCrashLooping": ("warning", 15 * MINUTE),
     "QuorateMemberMissing": ("warning", 20 * MINUTE),
     replication.SPLIT: ("critical", 2 * MINUTE),
-    replication.REFUSED: ("critical", 3 * MINUTE),
+    replication.REFUSED: ("critical", 2 * MINUTE),
     replication.STOPPED: ("warning", 5 * MINUTE),
     replication.UNKNOWN: ("warning", 15 * MINUTE),
 }

@@ -7,7 +7,7 @@ import time
 from collections import deque
 from collections.abc import Callable, Iterable, Sequence
 from contextlib import ExitStack, suppress
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 
 from quorate.diagnose.api import Diagnosis
@@ -127,7 +127,7 @@ class WatchOptions:
     remarks: Sequence[str] = ()
     selects: Callable[[Obj], bool] = bool
     selection: str = ""
-    polls: PollOptions = PollOptions()
+    polls: PollOptions = field(default_factory=PollOptions)
 
     def for_input(self, given: Input) -> "WatchOptions":
         """Return these options with the namespace, selection and origin of an input. Raises QuorateError."""

@@ -293,6 +293,7 @@ def run_alert_drill(task: DrillTask) -> SimulatedDrill:
     pods = list(run.member_pods().values())
     generated = synthetic.steady(
         run.workload.namespace,
+        run.workload.name,
         [name_of(pod) for pod in pods],
         list(dict.fromkeys(claim for pod in pods for claim in claims_of(pod))),
         task.jobs,

@@ -209,6 +209,30 @@
     - update_deployment: {}
     - sleep: {duration: 26h}
 
+- name: split-brain
+  about: Two members claim to lead, for 10m.
+  synthesize: split_brain
+  steps:
+    - sleep: {duration: 10m}
+
+- name: writes-refused
+  about: All pods are ready, but the group accepts no writes, for 10m.
+  synthesize: refuse_writes
+  steps:
+    - sleep: {duration: 10m}
+
+- name: replication-stopped
+  about: A replica is ready, but has no link to its leader, for 10m.
+  synthesize: stop_replication
+  steps:
+    - sleep: {duration: 10m}
+
+- name: queries-fail
+  about: The members refuse the logins of quorate watch, for 20m.
+  synthesize: refuse_logins
+  steps:
+    - sleep: {duration: 20m}
+
 - name: leader-churn
   about: etcd elects a leader every two minutes, for 30m.
   synthesize: elect_often

@@ -29,6 +29,10 @@ QuorateSpecRewritten: {drill: spec-rewritten, within: 17m}
 QuorateDeploymentPausedForgotten: {drill: deployment-paused, within: 24h30m}
 QuorateBudgetNeverAllows: {drill: tight-budget, within: 62m}
 QuorateHeadlessServiceMissing: {drill: service-deleted, within: 12m}
+QuorateSplitBrain: {drill: split-brain, within: 3m}
+QuorateWritesRefused: {drill: writes-refused, within: 4m}
+QuorateReplicationStopped: {drill: replication-stopped, within: 6m}
+QuorateStatusUnknown: {drill: queries-fail, within: 17m}
 QuorateLeaderChurn: {drill: leader-churn, within: 15m}
 QuorateBackupOld: {drill: backup-stops, within: 27h30m}
 QuorateVolumeFillsUp: {drill: volume-fills, within: 18h}

@@ -73,6 +73,8 @@ def missing(rule: AlertRule, jobs: Mapping[str, str]) -> dict[str, str]:
     for selector in rule.inputs:
         if re.fullmatch(r"kube_\w+_(labels|annotations)", selector.metric) and selector not in rule.required:
             continue  # an exemption by a label, which no object here has
+        if selector.metric == "ALERTS" and ("alertname", "=", rule.name) in selector.matchers:
+            continue  # its own, with which it keeps firing
         if not selector.metric:
             out[selector_text(selector)] = "a pattern for metrics"
         elif selector.metric not in available():

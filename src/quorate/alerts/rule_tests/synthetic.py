@@ -1,4 +1,4 @@
-"""Series that a simulated cluster does not have: etcd, Velero, backups, kubelet volume statistics, and broken scrapes.
+"""Series that a simulated cluster does not have: etcd, Velero, backups, volume statistics, members' answers, broken scrapes.
 
 Their names and labels are those of the exporters, their values are generated: steady in every drill but their own.
 """
@@ -27,12 +27,25 @@ _STEADY: Mapping[str, Piece] = {
     _VOLUME + "inodes_used": Piece(0, 360),
     _VOLUME + "inodes_free": Piece(0, 655000),
 }
-METRICS = frozenset(_STEADY)
+_OF_GROUP: Mapping[str, float | None] = {
+    'quorate_group_info{exec="true",': 1,
+    "quorate_group_writable{": 1,
+    "quorate_group_available{": 1,
+    'quorate_group_problem{problem="split-brain",': 0,
+    'quorate_group_problem{problem="replication-stopped",': 0,
+    'quorate_member_problem{problem="replication-stopped",': None,
+    'quorate_member_query_outcome{outcome="answered",': 1,
+    'quorate_member_query_outcome{outcome="denied",': None,
+}
+"""The beginnings of series of `quorate watch --exec`, with their steady values. Those of members are about the last pod."""
+METRICS = frozenset(_STEADY) | set(map(metric_of, _OF_GROUP))
 FILL_RATE = 75_000
 """Bytes a second, with which the 6 GiB that are free last for a day."""
 
 
-def steady(namespace: str, pods: Sequence[str], claims: Sequence[str], jobs: Mapping[str, str]) -> dict[str, Pieces]:
+def steady(
+    namespace: str, name: str, pods: Sequence[str], claims: Sequence[str], jobs: Mapping[str, str]
+) -> dict[str, Pieces]:
     """Return the series of a healthy cluster. `jobs`: exporter -> its job label."""
 
     def label_sets(metric: str) -> Iterator[str]:
@@ -44,7 +57,37 @@ def steady(namespace: str, pods: Sequence[str], claims: Sequence[str], jobs: Map
         else:
             yield f'namespace="velero",schedule="daily",job="{jobs["velero"]}",instance="velero:8085"'
 
-    return {f"{metric}{{{labels}}}": (piece,) for metric, piece in _STEADY.items() for labels in label_sets(metric)}
+    group = f'namespace="{namespace}",statefulset="{name}",workload="{name}",job="{jobs[JOB]}",instance="{INSTANCE}"}}'
+    member = "".join(f'pod="{pod}",' for pod in pods[-1:])
+    return {
+        **{f"{metric}{{{labels}}}": (piece,) for metric, piece in _STEADY.items() for labels in label_sets(metric)},
+        **{start + member * ("_member_" in start) + group: (Piece(0, value),) for start, value in _OF_GROUP.items()},
+    }
+
+
+def _changed(series: Series, changes: Mapping[str, Piece]) -> Series:
+    """Add a piece to each series of a group whose name has one of these texts."""
+    return {
+        name: (*pieces, *(piece for text, piece in changes.items() if text in name and 'workload="' in name))
+        for name, pieces in series.items()
+    }
+
+
+def split_brain(series: Series) -> Series:
+    return _changed(series, {'problem="split-brain"': Piece(1, 1), "_available{": Piece(60, 0)})
+
+
+def refuse_writes(series: Series) -> Series:
+    return _changed(series, {"_writable{": Piece(1, 0), "_available{": Piece(60, 0)})
+
+
+def stop_replication(series: Series) -> Series:
+    return _changed(series, {'problem="replication-stopped"': Piece(1, 1)})
+
+
+def refuse_logins(series: Series) -> Series:
+    unknown = dict.fromkeys(("_writable{", "_available{", "_problem{", 'outcome="answered"'), Piece(1, None))
+    return _changed(series, {**unknown, 'outcome="denied"': Piece(1, 1)})
 
 
 def elect_often(series: Series) -> Series:

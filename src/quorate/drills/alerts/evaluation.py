@@ -28,6 +28,7 @@ from quorate.drills.sampling import JOB, KUBELET_JOB, KUBELET_METRICS, UP, Sampl
 from quorate.kube import Obj
 from quorate.kube.clock import HOUR, SECOND, Duration
 from quorate.kube.objects import without
+from quorate.monitoring.alerting import AVAILABLE
 from quorate.monitoring.promql import Selector, selectors
 from quorate.monitoring.rule_engine import Engine, EngineResult, EngineTask
 
@@ -366,7 +367,9 @@ def _has_inputs(rule: Definition, recordings: Sequence[Definition], job: str, wi
         if recorders := [recording for recording in recordings if recording.body["record"] == name]:
             # Several rules may record one name: one that works is enough.
             return name in within or any(_has_inputs(one, recordings, job, (*within, name)) for one in recorders)
-        return name in known_metrics() and any(has_job(selector, one) for one in _jobs(name, job))
+        return name == AVAILABLE or (
+            name in known_metrics() and any(has_job(selector, one) for one in _jobs(name, job))
+        )
 
     return all(map(exists, selectors(rule.expr)))
 

@@ -334,6 +334,68 @@ rules:
       Service {{ $labels.service_name }} of StatefulSet {{ $labels.namespace }}/{{ $labels.statefulset }} does not exist. The
       pods have no DNS names, so peer discovery fails.
 
+  # These four need `quorate watch --exec`. A failover shows two leaders, or none, for less than a minute.
+  - alert: QuorateSplitBrain
+    expr: |
+      max by (cluster, namespace, statefulset, workload) (
+        quorate_group_problem{problem=~"split-brain|cluster-ids-differ", job="kube-state-metrics"} == 1
+      )
+      or still_firing(QuorateSplitBrain)
+      unless on (cluster, namespace, workload) quorate_group_problem{problem=~"split-brain|cluster-ids-differ", job="kube-state-metrics"}
+    for: 2m
+    severity: critical
+    summary: A group has two leaders, or its members belong to different clusters.
+    description: >-
+      The members of {{ $labels.namespace }}/{{ $labels.workload }} do not form one group, so their data may diverge. Do not
+      restart or delete any of them before you know which has the right data.
+
+  # quorate_group_available becomes 0 after a minute, and only while enough pods are ready.
+  - alert: QuorateWritesRefused
+    expr: |
+      max by (cluster, namespace, statefulset, workload) (
+        quorate_group_writable{job="kube-state-metrics"} == 0 and quorate_group_available{job="kube-state-metrics"} == 0
+      )
+      or still_firing(QuorateWritesRefused)
+      unless on (cluster, namespace, workload) quorate_group_writable{job="kube-state-metrics"}
+    for: 2m
+    severity: critical
+    summary: A group accepts no writes, although its pods are ready.
+    description: >-
+      {{ $labels.namespace }}/{{ $labels.workload }} has accepted no writes for 3 minutes. It has no quorum or leader, is sealed,
+      has a full quota, or waits for a synchronous standby.
+
+  - alert: QuorateReplicationStopped
+    expr: |
+      max by (cluster, namespace, statefulset, workload, pod) (
+        quorate_member_problem{problem=~"replication-stopped|replica-stalled", job="kube-state-metrics"}
+      )
+      or still_firing(QuorateReplicationStopped)
+      unless on (cluster, namespace, workload) quorate_group_problem{problem=~"replication-stopped|replica-stalled", job="kube-state-metrics"}
+    for: 5m
+    severity: warning
+    summary: A replica no longer replicates.
+    description: >-
+      {{ $labels.namespace }}/{{ $labels.pod }} has had no link to its leader, or has applied nothing, for 5 minutes. It serves
+      old data, and a failover to it would lose writes.
+
+  # Pods that are not ready have alerts of their own. The other two parts are about `quorate watch` itself.
+  - alert: QuorateStatusUnknown
+    expr: |
+      max by (cluster, namespace, statefulset, workload, pod) (
+        quorate_member_query_outcome{outcome!~"answered|down|not-running", job="kube-state-metrics"}
+      )
+      unless on (cluster, namespace, pod) kube_pod_status_ready{condition="true", job="kube-state-metrics"} == 0
+      or max by (cluster, namespace, statefulset, workload) (max_over_time(quorate_group_info{exec="true", job="kube-state-metrics"}[20m]))
+      unless on (cluster) quorate_world_time_seconds{job="kube-state-metrics"}
+      or still_firing(QuorateStatusUnknown)
+      unless on (cluster, namespace, workload) quorate_group_info{job="kube-state-metrics"}
+    for: 15m
+    severity: warning
+    summary: The members of a group cannot be queried.
+    description: >-
+      {{ if $labels.pod }}Queries to {{ $labels.namespace }}/{{ $labels.pod }} have failed{{ else }}quorate watch has not reported on
+      {{ $labels.namespace }}/{{ $labels.workload }}{{ end }} for 15 minutes. A split brain or stopped replication would go unnoticed.
+
   # Every member counts the same election, and its first leader after a restart. The outer sum only subtracts: one election for each
   # pod that was replaced, as in a rollout or a drain.
   - alert: QuorateLeaderChurn

@@ -12,7 +12,8 @@ from quorate.watch.state import Workload
 
 NODES = "nodes"
 SYMPTOM = lazy_regex(
-    r"QuorumLost|LostNode|MemberMissing|NotAttached|NotReady|Unreachable|Mismatch|NotEnough|Down$|ReplicationStopped|StatusUnknown"
+    r"QuorumLost|LostNode|MemberMissing|NotAttached|NotReady|Unreachable|Mismatch|NotEnough|Down$"
+    r"|ReplicationStopped|StatusUnknown"
 )
 """The names of the alerts that a failed node causes, beside burn alerts. Any other, such as a full disk, stays its own incident."""
 
