@@ -251,6 +251,7 @@ MOUNTED = owned() | twice(
 SNAPSHOTTED = (
     MOUNTED | twice("kube_persistentvolumeclaim_info", 1, CLAIM) | twice("quorate_world_time_seconds", 9 * DAY)
 )
+GROUP = {"namespace": "ns", "statefulset": "db", "workload": "db"}
 OF_CLAIM, OF_POD = "statefulset/db in ns (data-db-0)", "statefulset/db in ns (db-0)"
 
 # (indicator, trap, seconds between two scrapes, scrapes, series, subject -> value)
@@ -383,6 +384,31 @@ CASES: list[tuple[str, str, int, int, InputSeries, dict[str, float]]] = [
         8,
         elections("1 1 1 2 2 2 2 2") | owned(0, "old", "1 1 1 stale") | owned(0, "new", "_x3 1+0x4"),
         {"statefulset/db in ns": 0},
+    ),
+    (
+        "leader-elections",
+        "other software, without the planned switchovers",
+        DAY,
+        8,
+        twice("quorate_group_leader_changes_total", "0 0 1 1 2 2 2 2", GROUP, planned="false")
+        | twice("quorate_group_leader_changes_total", "0+1x7", GROUP, planned="true"),
+        {"statefulset/db in ns": 2},
+    ),
+    (
+        "leader-elections",
+        "etcd's own count is finer, and a group is listed once",
+        DAY,
+        8,
+        elections("1 1 2 2 3 3 3 3") | owned() | twice("quorate_group_leader_changes_total", 0, GROUP, planned="false"),
+        {"statefulset/db in ns": 2},
+    ),
+    (
+        "replication-lag",
+        "the leader has no series",
+        MINUTE,
+        2,
+        twice("quorate_member_lag_seconds", 30, GROUP, pod="db-0"),
+        {OF_POD: 30},
     ),
     ("leader-elections", "sets without etcd have no value", DAY, 8, owned(), {}),
     (

@@ -48,6 +48,8 @@ VARIANTS: dict[str, Obj] = {
         "smtp": {"secretName": "mail"},
         "alertmanager": {"url": "http://alertmanager.monitoring:9093", "clusterLabel": "east"},
         "slos": {"shop.yaml": SLOS},
+        "exec": {"enabled": True, "namespaces": ["orders", "123"], "interval": "1m"},
+        "software": {"own.yaml": (ROOT / "src/quorate/software/catalogue/memcached.yaml").read_text()},
         "rbac": {"customResources": [{"apiGroup": "postgresql.cnpg.io", "resources": ["clusters"]}]},
         "ingress": INGRESS,
         "oauth2Proxy": PROXY,
@@ -67,8 +69,13 @@ def helm(*words: Any, values: Obj | None = None) -> subprocess.CompletedProcess[
     return subprocess.run(command, input=json.dumps(IMAGE | (values or {})), capture_output=True, text=True)
 
 
-def render(values: Obj) -> dict[str, Obj]:
-    """Return the objects of the release quorate in the namespace quorate, by kind."""
-    done = helm("template", "quorate", CHART, "--namespace", "quorate", values=values)
+def objects_of(values: Obj, namespace: str = "quorate") -> list[Obj]:
+    """Return the objects of the release quorate."""
+    done = helm("template", "quorate", CHART, "--namespace", namespace, values=values)
     assert done.returncode == 0, done.stderr
-    return {obj["kind"]: obj for obj in map(go_yaml.load, done.stdout.encode().split(b"---\n")) if obj}
+    return [obj for obj in map(go_yaml.load, done.stdout.encode().split(b"---\n")) if obj]
+
+
+def render(values: Obj) -> dict[str, Obj]:
+    """Return the last object of each kind."""
+    return {obj["kind"]: obj for obj in objects_of(values)}

@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from tests.charts.rendered import CHART, HELM, INGRESS, PROXY, ROOT, VARIANTS, helm, render
+from tests.charts.rendered import CHART, HELM, INGRESS, PROXY, ROOT, VARIANTS, helm, objects_of, render
 from tests.rehearse.live_cluster import stateful_set
 
 from quorate import __version__
@@ -19,6 +19,7 @@ from quorate.diagnose import reading
 from quorate.kube import Obj, api_resources, go_yaml
 from quorate.sources.cluster.connect import connect
 from quorate.testing.cluster import Cluster
+from quorate.watch.polling import PollOptions
 from quorate.watch.watching import Watcher, WatchOptions, resources_for
 
 pytestmark = pytest.mark.skipif(HELM is None, reason="tools/helm.sh has not been run")
@@ -37,8 +38,12 @@ MAY_READ_THE_CLOCK = [
 
 
 @cache
+def objects(variant: str) -> list[Obj]:
+    return objects_of(VARIANTS[variant])
+
+
 def rendered(variant: str) -> dict[str, Obj]:
-    return render(VARIANTS[variant])
+    return {obj["kind"]: obj for obj in objects(variant)}
 
 
 def pod_of(variant: str) -> Obj:
@@ -84,6 +89,9 @@ def test_its_version_is_the_packages() -> None:
         ({"alertmanager": {"clusterLabel": "east"}}, "needs alertmanager.url or notify"),
         ({"serviceAccount": {"create": False}}, "serviceAccount.name"),
         ({"retention": "5m"}, "retention"),
+        ({"exec": {"enabled": True}}, "needs exec.namespaces"),
+        ({"exec": {"enabled": True, "namespaces": ["a"]}, "watchNamespace": "b"}, "not watched"),
+        ({"exec": {"enabled": True, "namespaces": ["a"], "allNamespaces": True}}, "cannot be combined"),
         ({"notify": ["https://example.com/secret"]}, "notify"),
         ({"notify": [{"secretName": "a", "key": "b", "route": "urgent"}]}, "route"),
         ({"slos": {"../token": "x"}}, "token"),
@@ -129,10 +137,11 @@ def test_the_command_accepts_the_arguments_and_the_mounted_files(
     variant: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     pod, calls = pod_of(variant), []
+    config_maps = {o["metadata"]["name"]: o["data"] for o in objects(variant) if o["kind"] == "ConfigMap"}
     for source in next(volume for volume in pod["volumes"] if volume["name"] == "config")["projected"]["sources"]:
         for item in (source.get("secret") or source["configMap"])["items"]:
             text = (
-                rendered(variant)["ConfigMap"]["data"][item["key"]]
+                config_maps[source["configMap"]["name"]][item["key"]]
                 if "configMap" in source
                 else "https://a.test/secret"
             )
@@ -148,8 +157,30 @@ def test_the_command_accepts_the_arguments_and_the_mounted_files(
         len(values.get("slos", ())),
         len(values.get("notify", ())),
     )
+    polls = PollOptions(True, 60, ("orders", "123")) if "exec" in values else PollOptions(namespaces=())
+    assert options.polls == polls
     assert options.name == values.get("clusterName", "") and not shows_token
     assert not given.selects(rendered(variant)["Deployment"]) and given.selects(stateful_set())
+
+
+@pytest.mark.parametrize(
+    ("values", "where"),
+    [
+        ({"exec": {"namespaces": ["a"], "allNamespaces": True}}, []),
+        ({"exec": {"enabled": True, "namespaces": ["a", "1"]}}, ["a", "1"]),
+        ({"exec": {"enabled": True}, "watchNamespace": "a"}, ["a"]),
+        ({"exec": {"enabled": True, "allNamespaces": True}}, [None]),
+    ],
+)
+def test_exec_is_granted_only_where_it_is_asked_for(values: Obj, where: list[str | None]) -> None:
+    found = objects_of(values)
+    roles = [obj for obj in found if "pods/exec" in str(obj.get("rules"))]
+    rule = {"apiGroups": [""], "resources": ["pods/exec", "pods/portforward"], "verbs": ["get", "create"]}
+    wanted = [("Role" if namespace else "ClusterRole", namespace, [rule]) for namespace in where]
+    assert [(role["kind"], role["metadata"].get("namespace"), role["rules"]) for role in roles] == wanted
+    bindings = [obj for obj in found if obj.get("roleRef", {}).get("name") == "quorate:quorate:exec"]
+    assert [(b["kind"], b["metadata"].get("namespace")) for b in bindings] == [(f"{k}Binding", n) for k, n, _ in wanted]
+    assert ("--exec" in str(found)) == bool(where)
 
 
 def granted(variant: str, verb: str) -> set[str]:

@@ -34,6 +34,7 @@ if_it_discovers = pytest.mark.skipif(
 QUIET = {
     "QuorateSpecRewritten",
     "QuorateControllerNotRenewing",
+    *("QuorateSplitBrain", "QuorateWritesRefused", "QuorateReplicationStopped", "QuorateStatusUnknown"),
     "QuorateLeaderChurn",
     "QuorateBackupOld",
     "QuorateVolumeFillsUp",

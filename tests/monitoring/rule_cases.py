@@ -734,3 +734,80 @@ CASES: list[Case] = [
         [],
     ),
 ]
+
+# The answers of members. "stale" ends a series: the state is unknown from then on.
+
+GROUP = {**DB, "workload": "db"}
+REPLICA = {**GROUP, "pod": "db-1"}
+
+
+def group(watched: Any = 1, exists: Any = 1, **values: Any) -> list[Series]:
+    info = ("quorate_group_info", {**GROUP, "exec": "true"}, exists)
+    own = [(f"quorate_group_{name}", GROUP, value) for name, value in values.items()]
+    return [("quorate_world_time_seconds", {}, watched), info, *own]
+
+
+def problem(id: str, value: Any) -> Series:
+    return "quorate_group_problem", {**GROUP, "problem": id}, value
+
+
+def stopped(value: Any, pod: str = "db-1", id: str = "replication-stopped") -> Series:
+    return "quorate_member_problem", {**GROUP, "pod": pod, "problem": id}, value
+
+
+def outcome(name: str, ready: int = 1) -> list[Series]:
+    pod = ("kube_pod_status_ready", {"namespace": "ns", "pod": "db-1", "condition": "true"}, ready)
+    return [*group(), ("quorate_member_query_outcome", {**REPLICA, "outcome": name}, 1), pod]
+
+
+ENDS = "1+0x7 stale"
+SPLIT, REFUSED = "QuorateSplitBrain", "QuorateWritesRefused"
+STOPPED, UNKNOWN = "QuorateReplicationStopped", "QuorateStatusUnknown"
+CASES += [
+    (
+        SPLIT,
+        "two leaders and two IDs",
+        3,
+        [*group(), problem("split-brain", 1), problem("cluster-ids-differ", 1)],
+        [GROUP],
+    ),
+    (SPLIT, "an old leader returns and steps down", 3, [*group(), problem("split-brain", "0 0 1 0")], []),
+    (SPLIT, "seen once, then unknown", 9, [*group(), problem("split-brain", "0 1 stale")], []),
+    (SPLIT, "the members stop answering", 20, [*group(), problem("split-brain", ENDS)], [GROUP]),
+    (SPLIT, "quorate watch is down", 20, [*group(ENDS, ENDS), problem("split-brain", ENDS)], [GROUP]),
+    (SPLIT, "it is repaired while unknown", 20, [*group(), problem("split-brain", f"{ENDS} _x5 0+0x9")], []),
+    (SPLIT, "the workload is deleted", 20, [*group(exists=ENDS), problem("split-brain", ENDS)], []),
+    (REFUSED, "a full quota", 3, group(writable=0, available="1 0+0x5"), [GROUP]),
+    (REFUSED, "a standby cluster, or a series of failovers", 9, group(writable=0, available=1), []),
+    (REFUSED, "a split brain is another alert", 9, group(writable=1, available=0), []),
+    (REFUSED, "the members stop answering", 20, group(writable="0+0x7 stale", available="0+0x7 stale"), [GROUP]),
+    (REFUSED, "it recovers", 20, group(writable=(0, 1), available=(0, 1)), []),
+    (
+        STOPPED,
+        "stalled, then stopped",
+        6,
+        [*group(), stopped("1 1 1 stale", id="replica-stalled"), stopped("_x3 1+0x9")],
+        [REPLICA],
+    ),
+    (
+        STOPPED,
+        "a rollout, one after the other",
+        7,
+        [*group(), stopped("1+0x3 stale"), stopped("_x4 1+0x9", "db-0")],
+        [],
+    ),
+    (STOPPED, "a replica that catches up", 9, [*group(), stopped(1, id="syncing")], []),
+    (
+        STOPPED,
+        "the replica stops answering",
+        20,
+        [*group(), stopped(ENDS), problem("replication-stopped", ENDS)],
+        [REPLICA],
+    ),
+    (STOPPED, "it recovers", 20, [*group(), stopped(ENDS), problem("replication-stopped", "1+0x7 0+0x20")], []),
+    (UNKNOWN, "a wrong password", 16, outcome("denied"), [REPLICA]),
+    (UNKNOWN, "a member that is down is known", 16, outcome("down"), []),
+    (UNKNOWN, "a pod that is not ready has other alerts", 16, outcome("unreachable", ready=0), []),
+    (UNKNOWN, "quorate watch is down", 40, group(ENDS, ENDS), [GROUP]),
+    (UNKNOWN, "the workload is deleted", 25, group(exists=ENDS), []),
+]

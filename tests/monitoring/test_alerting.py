@@ -17,6 +17,7 @@ from quorate.diagnose.alerts import playbook_for, target_of, targets_of_alerts
 from quorate.diagnose.telemetry import Alert
 from quorate.kube.clock import SECOND
 from quorate.monitoring.alerting import SETS, Rule, rule_groups, rules, select_rules
+from quorate.monitoring.group_metrics import FAMILIES
 from quorate.monitoring.kinds import all_metrics
 from quorate.monitoring.metrics import JOINED, render
 from quorate.monitoring.slo.rules import ALERTS
@@ -165,7 +166,7 @@ def test_the_alerts_of_the_playbooks_are_among_them() -> None:
 @pytest.mark.parametrize("rule", rules(), ids=lambda rule: rule.alert)
 def test_what_a_rule_reads_is_served(rule: Rule) -> None:
     served = {family.name for kind in all_metrics() for family in kind.families} | {"quorate_world_time_seconds"}
-    served |= {name for name, *_ in JOINED}
+    served |= {name for name, *_ in JOINED} | FAMILIES.keys()
     read = set(METRIC.findall(rule.expr))
     assert read <= served
 

@@ -177,14 +177,20 @@ def _members() -> list[Panel]:
     ]
 
 
+def _either(metric: str, otherwise: str) -> str:
+    return f"({of_members(metric)} or {of_members(otherwise)})"
+
+
 def _replication() -> list[Panel]:
-    lag = "Needs the application's exporter: quorate alerts dashboards --lag-query EXPR"
-    leader = "Needs etcd's metrics, or another exporter: quorate alerts dashboards --leader-query EXPR"
+    lag = "Needs quorate watch --exec, or the application's exporter: quorate alerts dashboards --lag-query EXPR"
+    leader = (
+        "Needs quorate watch --exec, etcd's metrics, or another exporter: quorate alerts dashboards --leader-query EXPR"
+    )
     return [
         graph(
             LAG,
             f"How far each replica is behind, in seconds. {lag}, or a recording rule quorate:replication_lag:seconds.",
-            {"{{pod}}": of_members("quorate:replication_lag:seconds")},
+            {"{{pod}}": _either("quorate:replication_lag:seconds", "quorate_member_lag_seconds")},
             lag,
             unit="s",
             steps=line_at("replication-lag"),
@@ -193,7 +199,7 @@ def _replication() -> list[Panel]:
             LEADER,
             f"The role that each member reports. {leader}.",
             "{{pod}}",
-            by_ordinal(of_members("etcd_server_is_leader")),
+            by_ordinal(_either("etcd_server_is_leader", "quorate_member_leader")),
             leader,
             [("follower", "blue"), ("leader", "green")],
         ),

@@ -22,6 +22,7 @@ from quorate.kube.stateful_sets import REVISIONS
 from quorate.kube.times import human_duration
 from quorate.model.evidence import Evidence, ListRequest, UnreadResource
 from quorate.model.fix import ObjectRef
+from quorate.model.status.group import GroupStatus
 from quorate.model.wording import some
 from quorate.monitoring.family import seconds, text
 from quorate.monitoring.indicators import INDICATORS, Indicator, Unit
@@ -31,6 +32,7 @@ from quorate.report.document import Document, Gap, Paragraph, Row, Table
 from quorate.report.formats import Formats
 from quorate.sources.alerts import InputError
 from quorate.sources.cluster.reader import UnreadError
+from quorate.sources.members import Members, seconds_behind
 from quorate.sources.prometheus import Prometheus
 from quorate.system.http_client import NoResponseError
 
@@ -100,6 +102,8 @@ class _Cluster:
         selected = set(map(id, select([workload.obj for workload in workloads])))
         self.workloads = [workload for workload in workloads if id(workload.obj) in selected]
         self.excluded = {workload.ref for workload in workloads if id(workload.obj) not in selected}
+        applications = ((w.application, w) for w in reversed(self.workloads) if w.application)
+        self.replicated = {one: w for one, w in applications if one.is_known and not one.is_single}
         self._attachments: dict[str, list[Obj]] = {}
         for attachment in self.evidence.list(VOLUME_ATTACHMENTS):
             if not is_terminating(attachment) and (volume := volume_of(attachment)):
@@ -142,6 +146,17 @@ def _backup_age(cluster: _Cluster) -> Found:
                 yield f"{workload.ref.full_name}: {status.reason}"
             elif status.age is not None or status.state == "none":
                 yield _value(workload, math.inf if status.age is None else status.age // SECOND)
+
+
+def _replication_lag(cluster: _Cluster) -> Found:
+    for application, workload in cluster.replicated.items():
+        for member in GroupStatus(application, cluster.evidence.answers).members:
+            if (lag := seconds_behind(member)) is not None:
+                yield _value(workload, lag, member.name)
+            elif member.state is None:
+                yield f"{member.name} {member.answer.failure}"
+            elif not member.state.leads and member.state.holds_data and member.group.leaders:
+                yield f"the lag of {member.name} is unknown"
 
 
 def _rollout_success(cluster: _Cluster) -> Found:
@@ -246,6 +261,7 @@ METHODS: Mapping[str, Method] = {
         (PODS, CLAIMS, VOLUME_ATTACHMENTS),
         "fraction of the current VolumeAttachments that are attached",
     ),
+    "replication-lag": Method(_replication_lag, (PODS,), advice="--exec, and permission for pods/exec"),
     "backup-age": Method(_backup_age, ()),
     "rollout-success": Method(
         _rollout_success, (REVISIONS,), "fraction of the rollouts in the revision history that were not rollbacks"
@@ -266,9 +282,11 @@ METHODS: Mapping[str, Method] = {
 }
 
 
-def measure_objects(given: Evidence, select: Select = list) -> tuple[Measurement, ...]:
-    """Measure every indicator."""
+def measure_objects(given: Evidence, select: Select = list, members: Members | None = None) -> tuple[Measurement, ...]:
+    """Measure every indicator. `members` asks the selected applications that replicate."""
     cluster = _Cluster(given, select)
+    if members is not None:
+        cluster.evidence = replace(given, answers=members.ask([*cluster.replicated]))
     return tuple(_measure(indicator, cluster) for indicator in INDICATORS)
 
 
@@ -323,8 +341,6 @@ def measure_series(query: Query, namespace: str, own: Mapping[str, str]) -> tupl
 
 
 def _measure_series(indicator: Indicator, query: Query, namespace: str) -> Measurement:
-    if not indicator.expr:
-        return Measurement(indicator, gaps=("the metric depends on the exporter",), advice=indicator.source)
     if values := worst_first(indicator, _values(query(indicator.expr), namespace)):
         return Measurement(indicator, values)
     needs = indicator.needs or dict.fromkeys(s.metric for s in selectors(indicator.expr) if s.metric)
@@ -341,7 +357,8 @@ def _values(series: Sequence[Series], namespace: str) -> Iterator[Value]:
 
 def _series_value(labels: Mapping[str, str], number: float) -> Value:
     """The subject is e.g. "statefulset/db in prod (data-db-0)", "eu: pod/x in prod" or "schedule=nightly"."""
-    named = [(label, labels[label]) for label in ("statefulset", *PARTS) if labels.get(label)]
+    owner = "statefulset" if labels.get("statefulset") else "workload"
+    named = [(label, labels[label]) for label in (owner, *PARTS) if labels.get(label)]
     namespace = labels.get("namespace", "")
     if named:
         text = "/".join(named[0]) + f" in {namespace}" * bool(namespace) + "".join(f" ({n})" for _, n in named[1:2])
@@ -358,12 +375,15 @@ MAX_REQUESTS = 200
 """About 25 lists; the rest is for kubelets."""
 
 
-def measure_input(given: Input, own: Mapping[str, str]) -> Formats:
-    """Measure in the input's Prometheus, or else its objects. `own`: indicator -> the user's PromQL. Raises QuorateError."""
+def measure_input(given: Input, own: Mapping[str, str], *, ask: bool = True) -> Formats:
+    """Measure in the input's Prometheus, or else its objects. `own`: indicator -> the user's PromQL. Raises QuorateError.
+
+    ask   whether to query the members of a live cluster for their lag
+    """
     if given.prometheus:
         source, namespace, found = given.prometheus, given.namespace, _measure_prometheus(given, given.prometheus, own)
     else:
-        source, namespace, found = given.cluster.source, given.scope, _measure_cluster(given)
+        source, namespace, found = given.cluster.source, given.scope, _measure_cluster(given, ask)
     source += f", namespace {namespace}" if namespace else ""
     return Formats(
         kind="IndicatorReport",
@@ -374,12 +394,12 @@ def measure_input(given: Input, own: Mapping[str, str]) -> Formats:
     ).lacking(given.not_judged)
 
 
-def _measure_cluster(given: Input) -> Sequence[Measurement]:
+def _measure_cluster(given: Input, ask: bool) -> Sequence[Measurement]:
     given.cluster.max_requests = MAX_REQUESTS
     evidence = read_cluster(given.cluster, given.scope, more=[ListRequest(resource) for resource in MORE_RESOURCES])
     if refusal := evidence.why_unread(SETS):
         raise UnreadError(given.cluster.source, UnreadResource(SETS, given.scope or "", refusal))
-    return measure_objects(evidence, given.select)
+    return measure_objects(evidence, given.select, Members.of(given.cluster) if ask and given.is_live else None)
 
 
 def _measure_prometheus(given: Input, url: str, own: Mapping[str, str]) -> Sequence[Measurement]:

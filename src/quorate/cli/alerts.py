@@ -122,7 +122,7 @@ Exit codes: 0 sent, 1 delivery failed, 2 error.
 """
 INDICATORS = """\
 Examples:
-  quorate alerts indicators -A                from the Kubernetes API
+  quorate alerts indicators -A                from the cluster and its members
   quorate alerts indicators statefulset/db    one StatefulSet
   quorate alerts indicators --prometheus http://localhost:9090
   quorate alerts indicators --prometheus URL --query replication-lag=pg_lag
@@ -576,8 +576,14 @@ def notify(destinations: Sequence[str], output: str) -> int:
 )
 @output_option
 @prometheus_option("to query instead of the cluster")
+@flag(
+    "--exec/--no-exec",
+    "ask",
+    default=True,
+    help="Query the members through pods/exec and port-forwards. Not related to --allow-exec.",
+)
 @input_options
-def indicators(given: Input, query: Sequence[tuple[str, str]], output: str) -> int:
+def indicators(given: Input, query: Sequence[tuple[str, str]], output: str, ask: bool) -> int:
     """Compare health indicators, such as backup age, with their targets."""
     from quorate.alerts.indicators import measure_input
 
@@ -592,4 +598,4 @@ def indicators(given: Input, query: Sequence[tuple[str, str]], output: str) -> i
             re.match(r"[^/]*(//)?[^/]*@", given.prometheus),
             "--prometheus: put the credentials in PROMETHEUS_USER and PROMETHEUS_PASSWORD, not in the URL",
         )
-    return measure_input(given, dict(query)).print(output)
+    return measure_input(given, dict(query), ask=ask).print(output)

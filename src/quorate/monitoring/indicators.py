@@ -17,7 +17,7 @@ Comparison = Literal[">=", "<", "<="]
 class Indicator:
     """One health indicator. `id` is its name, e.g. "replication-lag".
 
-    expr       PromQL; "" if only the user knows the metric. No series means no measurement, and +Inf that something never succeeded
+    expr       PromQL. No series means no measurement, and +Inf that something never succeeded
     needs      the metrics that it measures; the ones for labels and for the time are left out
     source     what exports them
     target     a common starting target, in words

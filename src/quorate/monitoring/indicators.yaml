@@ -27,11 +27,12 @@
   good: ['>=', 0.9995]
 
 - id: replication-lag
-  expr: ""
-  needs: []
-  source: the application's exporter, and `--query replication-lag=EXPR` in seconds
+  expr: |-
+    max by (cluster, namespace, statefulset, pod) (quorate_member_lag_seconds)
+  needs: [quorate_member_lag_seconds]
+  source: '`quorate watch --exec`; for a finer value, an exporter with `--query replication-lag=EXPR` in seconds'
   target: < 200ms
-  measures: time that a replica is behind its primary
+  measures: time that a replica is behind its leader, at least; less than 300ms counts as 0
   unit: seconds
   good: [<, 0.2]
 
@@ -41,7 +42,7 @@
       histogram_quantile(0.99, sum by (cluster, namespace, pod, le) (rate(etcd_disk_wal_fsync_duration_seconds_bucket[5m]))) >= 0
     )
   needs: [etcd_disk_wal_fsync_duration_seconds_bucket]
-  source: etcd; for the whole commit, the client's metric with `--query commit-latency=EXPR` in seconds
+  source: etcd; queries only read, so for other software and the whole commit, the client's metric with `--query commit-latency=EXPR` in seconds
   target: < 50ms
   measures: p99 of etcd's WAL fsync over 5 minutes, which is only part of a commit
   unit: seconds
@@ -125,10 +126,13 @@
       1 - count by (cluster, namespace, statefulset, pod) (max by (cluster, namespace, statefulset, pod, uid) (label_replace(max_over_time(kube_pod_owner{owner_kind="StatefulSet"}[7d]), "statefulset", "$1", "owner_name", "(.*)")))
         and on (cluster, namespace, pod) max_over_time(etcd_server_leader_changes_seen_total[7d])
     ), 0)
-  needs: [etcd_server_leader_changes_seen_total]
-  source: etcd; for other software, its exporter with `--query leader-elections=EXPR`
+    or max by (cluster, namespace, statefulset, workload) (
+      round(increase(quorate_group_leader_changes_total{planned="false"}[7d]))
+    ) unless on (cluster, namespace, statefulset) with_statefulset_of_pod(etcd_server_leader_changes_seen_total)
+  needs: [quorate_group_leader_changes_total, etcd_server_leader_changes_seen_total]
+  source: '`quorate watch --exec`, or etcd''s own metrics'
   target: < 1 a week
-  measures: elections in 7 days, minus one for each replaced pod
+  measures: leader changes in 7 days, without those of planned restarts
   unit: count
   good: [<, 1]
 

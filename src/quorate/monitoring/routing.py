@@ -238,9 +238,7 @@ def configuration(
         "inhibit_rules": [
             {
                 # One rule, and only over tickets: with a rule for each source, the two would inhibit each other.
-                "source_matchers": [
-                    'alertname =~ "QuorateQuorumLost|QuorateMemberOnLostNode|QuorateSplitBrain|QuorateWritesRefused"'
-                ],
+                "source_matchers": [f'alertname =~ "{"|".join(_INHIBITING)}"'],
                 # A label in `equal` that both alerts lack counts as equal.
                 "target_matchers": ['severity =~ "warning|info"', _HAS_STATEFULSET],
                 "equal": list(_STATEFULSET_LABELS),

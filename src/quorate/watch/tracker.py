@@ -389,9 +389,8 @@ class Tracker:
         if self.service.down_since is not None:
             return "down"
         # A burn alert outlasts its outage by hours; that alone is no reason to act.
-        is_alerted = any(
-            not a.silenced and a.name not in (BURN, replication.UNKNOWN) and a.severity != "info" for a in shown.alerts
-        )
+        alerts = (alert for alert in shown.alerts if alert.name not in (BURN, replication.UNKNOWN))
+        is_alerted = any(not alert.silenced and alert.severity != "info" for alert in alerts)
         if is_alerted or (self.problem is not None and self.problem.check):
             return "problem"
         if not shown.wanted:

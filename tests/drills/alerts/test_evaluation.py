@@ -16,11 +16,12 @@ def group(*exprs: str, **recorded: str) -> dict[str, Any]:
 def test_our_rules_can_be_judged_unless_they_need_other_exporters() -> None:
     found = evaluable_rules(rule_groups(rules())["groups"])
     assert {rule.alert for rule in rules()} - {rule.name for rule in found.alerts} == {
+        *("QuorateSplitBrain", "QuorateWritesRefused", "QuorateReplicationStopped", "QuorateStatusUnknown"),
         "QuorateLeaderChurn",
         "QuorateBackupOld",
         "QuorateVolumeFillsUp",
     }
-    assert len(found.alerts) == len(rules()) - 3
+    assert len(found.alerts) == len(rules()) - 7
     (waiting,) = (rule for rule in found.alerts if rule.name == "KubeContainerWaiting")
     assert (waiting.hold, waiting.lookback) == (3600, 300)
 

@@ -14,6 +14,7 @@ from tests.programs import program
 from quorate.drills.sampling import known_metrics
 from quorate.monitoring.alerting import select_rules
 from quorate.monitoring.dashboards import LAG, dashboard
+from quorate.monitoring.group_metrics import FAMILIES
 from quorate.monitoring.metrics import ATTACH, DELETED, JOINED, ROLLOUTS
 from quorate.monitoring.promql import selectors
 from quorate.monitoring.promtool import Promtool
@@ -143,7 +144,7 @@ def test_stuck_members_and_a_failed_drill(shown: Shown) -> None:
 
 @needs_promtool
 def test_members_are_sorted_by_ordinal(shown: Shown) -> None:
-    assert list(shown("crowded", "on-call", "Leader", END)) == ["etcd-0", "etcd-2", "etcd-10"]
+    assert list(shown("crowded", "on-call", "Leader", END)) == ["etcd-0", "etcd-1", "etcd-2", "etcd-10"]
 
 
 def test_each_selector_keeps_to_the_chosen_cluster() -> None:
@@ -155,5 +156,5 @@ def test_each_selector_keeps_to_the_chosen_cluster() -> None:
 
 def test_metrics_of_kube_state_metrics_and_quorate_exist() -> None:
     named = {selector.metric for query in QUERIES for selector in selectors(interpolated(query, ""))}
-    exported = known_metrics() | {ROLLOUTS, DELETED, ATTACH} | {name for name, *_ in JOINED}
+    exported = known_metrics() | {ROLLOUTS, DELETED, ATTACH, *FAMILIES} | {name for name, *_ in JOINED}
     assert {metric for metric in named if re.match("kube_|quorate_", metric)} <= exported
