@@ -88,7 +88,13 @@ def _objects(recording: Mapping[str, Any]) -> Iterator[Any]:
             continue
         name, template = obj["metadata"]["name"], obj["spec"]["template"]
         obj["spec"]["replicas"] = recording["replicas"][name]
-        owner = {"kind": "StatefulSet", "name": name, "uid": f"{name}StatefulSet", "controller": True}
+        owner = {
+            "apiVersion": "apps/v1",
+            "kind": "StatefulSet",
+            "name": name,
+            "uid": f"{name}StatefulSet",
+            "controller": True,
+        }
         for pod, seen in recording["pods"].items():
             if pod.rpartition("-")[0] == name:
                 ready = [{"type": "Ready", "status": str(seen["ready"])}]

@@ -18,7 +18,9 @@ def test_promtool_accepts_every_family() -> None:
     if (promtool := program("promtool")) is None:
         pytest.skip("no promtool here")
     by_pod = {member.name: 0.25 for member in STATUS.members}
-    text = group_metrics([GroupMeasurement(STATUS, True, True, True, {"no-leader": False}, {False: 1}, by_pod, by_pod)])
+    evidence, application = replay({**load("etcd/healthy"), "namespace": "other"})
+    full = GroupMeasurement(STATUS, True, True, True, {"no-leader": False}, {False: 1}, by_pod, by_pod)
+    text = group_metrics([full, GroupMeasurement(GroupStatus(application, evidence.answers))])
     done = subprocess.run([promtool, "check", "metrics"], input=text, capture_output=True)
     assert (done.returncode, done.stderr) == (0, b"")
     assert {line.split()[2] for line in text.decode().splitlines() if line[0] == "#"} == {

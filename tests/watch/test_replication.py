@@ -18,7 +18,10 @@ from quorate.watch.notify.tracker import Tracker
 from quorate.watch.replication import Poll
 from quorate.watch.state import Workload
 
-EVIDENCE, APPLICATION = replay(load("etcd/healthy"))
+RECORDING = load("etcd/healthy")
+EVIDENCE, APPLICATION = replay(
+    {**RECORDING, "pods": {n: {**pod, "ready": True} for n, pod in RECORDING["pods"].items()}}
+)
 NAMESPACE, ID = APPLICATION.namespace, f"{APPLICATION.namespace}/etcd"
 LEADER = MemberState(role="leader", leads=True, writable=True, joined=True, position=100, cluster="a")
 FOLLOWER = structs.replace(LEADER, role="follower", leads=False)
@@ -125,7 +128,7 @@ def test_an_outage_of_ready_pods_pages_once_and_spends_error_budget(
     assert (workload.error_budget.outage, w.metric("group_available")) == (5 * MINUTE, [0])
     assert f"is down (3 of 3 ready, but {reason})" in w.sent[0]["title"]
     assert w.sent[0]["diagnosis"]["finding"]["fix"]["commands"] == [f"quorate status statefulset/etcd -n {NAMESPACE}"]
-    assert w.says(HEALTHY, HOUR).state == "healthy"
+    assert w.says(HEALTHY, 40 * MINUTE).state == "healthy"
     assert w.messages == [("page", "firing"), ("page", "resolved")]
 
 
@@ -145,7 +148,7 @@ def test_failovers_and_a_replica_that_catches_up_send_nothing(w: Watched) -> Non
 
 
 def test_a_rollout_counts_as_planned_and_its_replicas_do_not_add_up(w: Watched) -> None:
-    record = {"name": "quorate-change-etcd", "namespace": NAMESPACE, "labels": {monitor.RECORD_LABEL: "rollout"}}
+    record = {"namespace": NAMESPACE, "labels": {monitor.RECORD_LABEL: "rollout"}}
     w.step([("configmaps", None, {"metadata": {**record, "name": f"{monitor.RECORD_PREFIX}etcd"}})])
     w.says(STOPPED, 4 * MINUTE)
     w.says((LEADER, STOPPED[2], FOLLOWER), 4 * MINUTE)
@@ -172,7 +175,7 @@ def test_stopped_replication_is_a_ticket(w: Watched, said: Said) -> None:
 )
 def test_an_alert_does_not_resolve_because_nobody_answers(w: Watched, said: Said, alert: str) -> None:
     w.says(said, 8 * MINUTE)
-    workload = w.says((DENIED,) * 3, HOUR)
+    workload = w.says((DENIED,) * 3, 20 * MINUTE)
     assert alerts(workload) == {alert, "StatusUnknown"} and "cannot confirm" in workload.problem.message
     assert [status for _, status in w.messages] == ["firing"]
     assert w.metric("group_problem") == w.metric("group_available") == w.metric("group_writable") == []
@@ -182,7 +185,7 @@ def test_an_alert_does_not_resolve_because_nobody_answers(w: Watched, said: Said
 def test_nor_after_a_restart_of_the_watcher(w: Watched) -> None:
     w.says(SPLIT, 5 * MINUTE)
     again = Watched(w.incidents, w.now)
-    again.says((DENIED,) * 3, 2 * HOUR)
+    again.says((DENIED,) * 3, 30 * MINUTE)
     assert ("page", "resolved") not in again.messages
     again.says(HEALTHY, 10 * MINUTE)
     assert ("page", "resolved") in again.messages

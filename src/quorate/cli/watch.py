@@ -119,6 +119,7 @@ def watch(
     from quorate.monitoring.objectives import read_objectives
     from quorate.monitoring.routing import is_url
     from quorate.sources.alertmanager import Alertmanager
+    from quorate.sources.prometheus import Prometheus
     from quorate.watch.notify.destinations import parse_destination
     from quorate.watch.polling import PollOptions
     from quorate.watch.watching import WatchOptions
@@ -130,6 +131,8 @@ def watch(
     refuse_if(not 5 * SECOND <= every <= 10 * MINUTE, "--every must be between 5s and 10m")
     refuse_if(exec_namespace and not ask, "--exec-namespace needs --exec")
     refuse_if((ask or given.prometheus) and not given.is_live, "--exec and --prometheus need a live cluster")
+    if given.prometheus:
+        Prometheus(given.prometheus)  # A wrong URL is an error now, not a warning later.
     polls = PollOptions(ask, every / SECOND, exec_namespace, given.prometheus or "")
     slos = read_objectives(slo, period)
     options = WatchOptions("", slos, period, data_dir, keep, *tested_of(tested), name=cluster_name, polls=polls)

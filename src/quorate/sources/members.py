@@ -157,7 +157,7 @@ def seconds_behind(member: MemberStatus) -> float | None:
     first = member.leader and member.leader.answers[0].state
     if first is None or first.position is None:
         return None if member.lag else 0
-    positions = [answer.state and answer.state.position for answer in member.answers[1:-1]] + [member.position]
+    positions = [a.state.position if a.state else None for a in member.answers[1:-1]] + [member.position]
     late = [position is not None and position < first.position for position in positions]
     if member.is_behind:
         return sum(PAUSES[: len(member.answers) - 1]) or None

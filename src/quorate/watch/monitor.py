@@ -148,7 +148,7 @@ class Monitor:
         """Take the answers of the application with these workloads; None if they no longer form one."""
         for tracker in filter(None, map(self._trackers.get, ids)):
             if poll is None or tracker.replicated is None:
-                tracker.replicated = poll and GroupTracker(poll, tracker.id == ids[0])
+                tracker.replicated = GroupTracker(poll, tracker.id == ids[0]) if poll else None
             else:
                 tracker.replicated.take(poll, tracker.id == ids[0])
             self._due[tracker.id] = 0

@@ -8,7 +8,8 @@ import time
 import traceback
 from collections import deque
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
-from dataclasses import dataclass, field
+from contextlib import suppress
+from dataclasses import dataclass, field, replace
 from typing import Any
 
 from quorate.kube import Obj
@@ -21,10 +22,14 @@ from quorate.model.evidence import Evidence
 from quorate.model.pod_owner import parts_of, workload_id
 from quorate.model.status.answers import Answer, Answers, Reply, failure_of
 from quorate.model.status.calls import status_section
+from quorate.model.status.fallbacks import metrics_query, operator_resource
 from quorate.model.status.group import GroupStatus
 from quorate.software.entry import Software
 from quorate.software.queries import Query
+from quorate.sources.cluster.connection import ClusterError, RequestError
+from quorate.sources.fallbacks import completed
 from quorate.sources.members import Members
+from quorate.watch.diagnoser import CachedClient
 from quorate.watch.groups import DEPLOYMENTS, SETS, workloads_of_pod
 from quorate.watch.monitor import Step
 from quorate.watch.replication import Poll, incarnation, is_suspect
@@ -180,22 +185,16 @@ Result = tuple[Sequence[str], Poll | None]
 
 
 class Poller:
-    """Give it each step with `update`, and take the `results`.
+    """Give it each step with `update`, and take the `results`. `read` returns the RESOURCES of a namespace.
 
-    read       returns the RESOURCES of a namespace
-    fallback   returns what other sources know of the members of an application that is not queried
+    warning   why Prometheus could not be read the last time; "" if it could
     """
 
     def __init__(
-        self,
-        options: PollOptions,
-        members: Members,
-        read: Callable[[str], Evidence],
-        fallback: Callable[[Application], Answers],
-        log: Callable[[str], None],
+        self, options: PollOptions, cluster: CachedClient, read: Callable[[str], Evidence], log: Callable[[str], None]
     ) -> None:
-        self._options, self._members, self._log = options, members, log
-        self._read, self._fallback = read, fallback
+        self._options, self._members, self._read, self._log = options, Members.of(cluster), read, log
+        self._cluster, self._cluster_lock, self.warning = cluster, threading.Lock(), ""
         self._schedule, self._lock, self._stop = Schedule(options.interval), threading.Lock(), threading.Event()
         self._watched: set[str] = set()
         self._changed: set[str] = set()
@@ -272,11 +271,11 @@ class Poller:
     def _poll(self, place: Place) -> None:
         application, suspect = place.application, False
         try:
+            poll = Poll(application, {}, is_queried=False)
             if self._queries(place):
                 place.members = place.members or GentleMembers(**vars(self._members))
                 poll = place.members.poll(application)
-            else:
-                poll = Poll(application, self._fallback(application), is_queried=False)
+            poll = replace(poll, answers=self._with_fallbacks(application, poll.answers))
             suspect = is_suspect(GroupStatus(application, poll.answers))
         except Exception as error:
             self._failed(place.ids[0])
@@ -285,6 +284,19 @@ class Poller:
             self._schedule.finish(place, time.monotonic(), suspect)
             if self._schedule.places.get(place.ids[0]) is place:
                 self._results.append((place.ids, poll))
+
+    def _with_fallbacks(self, application: Application, answers: Answers) -> Answers:
+        if answers and all(own[-1].state for own in answers.values()):
+            return answers
+        lists = {}
+        if operated := operator_resource(application):
+            with self._cluster_lock, suppress(ClusterError, RequestError):  # Labels may still tell.
+                self._cluster.begin()
+                lists[operated[1]] = self._cluster.list(operated[1], application.namespace)
+        found = completed(Evidence.of_lists(lists, 0, answers=answers), [application], self._options.prometheus)
+        if metrics_query([application]):
+            self.warning = "; ".join(found.remarks)
+        return found.answers
 
     def _failed(self, subject: str) -> None:
         """Log the current exception, once for each subject."""

@@ -17,7 +17,9 @@ from quorate.model.command import KubeconfigOptions, quorate
 from quorate.model.finding import Finding
 from quorate.model.fix import Fix, ObjectRef
 from quorate.model.status.answers import Answer, Answers
+from quorate.model.status.fallbacks import SOURCES
 from quorate.model.status.group import TITLES, GroupStatus, MemberStatus, Problem, ProblemId
+from quorate.model.wording import join_words
 from quorate.monitoring.group_metrics import GroupMeasurement
 from quorate.sources.members import seconds_behind
 from quorate.watch.state import MemberRole, Replication
@@ -204,7 +206,7 @@ class GroupTracker:
         for member in self.status.members:
             if (seconds := seconds_behind(member)) is None:
                 continue
-            leader = member.leader and member.leader.position
+            leader = member.leader.position if member.leader else None
             if member.is_behind and leader is not None and member.position is not None:
                 position, since = before.get(member.name, (0, now))
                 if not member.position < position <= leader:
@@ -248,6 +250,7 @@ class GroupTracker:
         status = self.status
         return Replication(
             status.sources,
+            join_words([SOURCES[source] for source in status.sources]) if status.sources else "",
             status.unit,
             writable(status),
             status.can_lose,

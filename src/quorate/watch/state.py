@@ -57,12 +57,14 @@ class MemberRole:
 class Replication:
     """The group of a workload, by the answers of its members or by other `sources`. None is unknown.
 
+    origin     the sources in words, e.g. "role labels"
     unit       of lag, e.g. "bytes"
     problems   a sentence each, the worst first; like `unknowns`, which say what could not be found out
     outage     why it is down however many pods are ready, e.g. "split brain"; "" if it is not
     """
 
     sources: tuple[Source, ...] = ()
+    origin: str = ""
     unit: str = ""
     writable: bool | None = None
     can_lose: int | None = None

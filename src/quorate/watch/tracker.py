@@ -21,7 +21,7 @@ from quorate.model.kubectl import commands_for
 from quorate.model.parts import Part, part_alone, stand_in
 from quorate.model.pod_owner import parts_of
 from quorate.model.status.answers import OUTCOMES
-from quorate.model.wording import join_words, some
+from quorate.model.wording import some
 from quorate.monitoring.routing import NEVER_SILENCED
 from quorate.monitoring.slo.objective import Availability, Objective, windows
 from quorate.sources.silences import SetKey, tail_after_restarts
@@ -479,7 +479,7 @@ def _roles(old: Workload | None, new: Workload) -> Iterator[str]:
     roles = {member.pod: member.role for member in new.members if member.role}
     if any(role.name and before.get(pod) != (role.name, role.in_sync) for pod, role in roles.items()):
         listed = some([f"{pod} {role.text(group.unit)}" for pod, role in roles.items()], MAX_ROLES, "; ")
-        yield listed + ("" if group.sources == ("members",) else f" (from {join_words(group.sources)})")
+        yield listed + ("" if group.sources == ("members",) else f" (according to {group.origin})")
     known = old.replication.unknowns if old and old.replication else ()
     if new.state == "unknown":
         yield from (text for text in group.unknowns if text not in known and OUTCOMES["not-asked"] not in text)

@@ -30,10 +30,9 @@ from quorate.simulator.server.running import state_folder
 from quorate.sources.cluster.client import ClusterClient
 from quorate.sources.cluster.connection import ClusterError, RequestError
 from quorate.sources.cluster.reflector import Reflector
-from quorate.sources.members import Members
 from quorate.system.wall_clock import wall_microseconds
 from quorate.watch import monitor, polling
-from quorate.watch.diagnoser import Diagnoser
+from quorate.watch.diagnoser import CachedClient, Diagnoser
 from quorate.watch.groups import DEPLOYMENTS, SETS
 from quorate.watch.history import History, HistoryError, LiveOverview, StateWriter
 from quorate.watch.metrics import ClusterMetrics
@@ -164,7 +163,7 @@ class Watcher:
             cluster, resources_for(options), lambda _: None, options.namespace, self._on_change, (SETS, DEPLOYMENTS)
         )
         self.diagnoser = Diagnoser(cluster, self.reflector, lambda *result: self._results.append(result), log)
-        self._poller = Poller(options.polls, Members.of(cluster), self._evidence, lambda _: {}, log)
+        self._poller = Poller(options.polls, CachedClient(cluster, self.reflector), self._evidence, log)
         with ExitStack() as stack:
             stack.callback(self.reflector.stop)
             self._read(cluster)
@@ -360,6 +359,7 @@ class Watcher:
             problem,
             self.absence(),
             self._history_error,
+            self._poller.warning,
             *(line for more in self.more_warnings for line in more()),
         ]
         if unmatched := self.monitor.unmatched(self.namespace):

@@ -55,7 +55,7 @@ properties:
           nullable: true
           description: Its group. Null if its members are not queried and no other source knows them.
           properties:
-            sources: {items: {enum: [members, operator, labels, prometheus, simulation]}, description: Where the roles are from.}
+            sources: {items: {enum: [members, operator, labels, lock, prometheus, simulation]}, description: Where the roles are from.}
             lagUnit: {type: string, description: "E.g. bytes."}
             writable: {type: boolean, nullable: true, description: Whether it accepts writes. Null if unknown.}
             failureTolerance: {type: integer, nullable: true, description: How many more members it can lose. Null if unknown.}

@@ -12,6 +12,7 @@ from quorate.watch.notify.messages import notification_of
 from quorate.watch.notify.policy import FiringAlert, Incident, Situation, decide, firing_of, has_lasted, is_open, merged
 from quorate.watch.notify.received import ReceivedAlert
 from quorate.watch.notify.subjects import FOREIGN, DiagnosisJob, objective_of
+from quorate.watch.replication import PROBLEMS
 from quorate.watch.state import Alert, Workload, worst_first
 
 SWEEP = 10 * SECOND
@@ -190,7 +191,8 @@ class Tracker:
         earlier = {a.name for t in (incident.page, incident.ticket) if t and is_open(t) for a in t.alerts}
         is_missing = bool(earlier - {alert.name for alert in situation.alerts})
         if is_missing and w is not None:
-            is_unconfirmed = w.ready < w.wanted or bool(w.replication and w.replication.problems)
+            is_reported = bool(w.replication.problems if w.replication else earlier & PROBLEMS.keys())
+            is_unconfirmed = w.ready < w.wanted or is_reported
             if w.state == "unknown" or (is_unconfirmed and not has_lasted(self._watching_since, WARM_UP, now)):
                 return True
         self._restored.discard(situation.subject)

@@ -3,12 +3,11 @@
 import { h } from "./dom.js";
 import { count } from "./signs.js";
 
-const SOURCES = { members: "the members", operator: "the operator's status", labels: "role labels", prometheus: "Prometheus", simulation: "the simulation" };
 const MAX_LEADERS = 3;
 
 const amount = (lag, unit) => `${lag.toLocaleString("en")} ${unit}`.trim();
 const unknown = () => h("span", { class: "soft" }, "unknown");
-const sources = ({ sources }) => sources.length > 0 && ` from ${sources.map((source) => SOURCES[source]).join(" and ")}`;
+const sources = ({ origin }) => origin && ` according to ${origin}`;
 
 export const role = (member) => (!member.role?.name ? unknown() : member.role.leads ? h("b", null, member.role.name) : member.role.name);
 
