@@ -1,28 +1,18 @@
 """The state of all workloads at one time: its summary, and /api/workloads."""
 
 from collections.abc import Sequence
+
 from quorate.kube import Obj
-from quorate.kube.clock import Instant
-from quorate.kube.clock import SECOND
-from quorate.kube.times import optional_time_text
-from quorate.kube.times import time_text
+from quorate.kube.clock import SECOND, Instant
+from quorate.kube.times import optional_time_text, time_text
 from quorate.model.finding import Finding
 from quorate.model.fix import ObjectRef
 from quorate.model.pod_owner import parts_of
-from quorate.model.wording import plural
-from quorate.model.wording import some
-from quorate.report.document import Document
-from quorate.report.document import plain
+from quorate.model.wording import plural, some
+from quorate.report.document import Document, plain
 from quorate.report.formats import Formats
 from quorate.report.shapes import finding_data
-from quorate.watch.state import Cluster
-from quorate.watch.state import Entry
-from quorate.watch.state import NodeFailure
-from quorate.watch.state import Replication
-from quorate.watch.state import Workload
-from quorate.watch.state import impact
-from quorate.watch.state import split_diagnose
-from quorate.watch.state import worst_first
+from quorate.watch.state import Cluster, Entry, NodeFailure, Replication, Workload, impact, split_diagnose, worst_first
 
 WRONG = ("down", "problem", "degraded")
 PREFIXES = {"cluster": "", "dump": "In the dump: ", "simulation": "Simulated: "}
