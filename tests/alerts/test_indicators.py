@@ -91,7 +91,8 @@ def test_every_indicator_is_measured_or_says_by_what(cluster: Cluster) -> None:
     def since(minutes: int) -> Any:
         return pytest.approx(minutes * 60 + 140, abs=150)  # the world's clock runs on while the test does
 
-    assert found.keys() == METHODS.keys() - {"disk-usage"}, "simulated kubelets have no file systems"
+    # Simulated kubelets have no file systems, and this software has no queries.
+    assert found.keys() == METHODS.keys() - {"disk-usage", "replication-lag"}
     assert found["availability"] == {
         "statefulset/db in broken": 0,
         "statefulset/db in waiting": 0,
@@ -120,7 +121,19 @@ def test_a_good_namespace_passes(cluster: Cluster) -> None:
     assert done.exit_code == 0, done.output
     assert re.findall(r"^([a-z-]+)  ", done.stdout, re.M) == list(BY_ID)
     assert re.search(r"^restore-time +< 1h +80s +met\n.*: statefulset/db in good 80s$", done.stdout, re.M)
-    assert done.stdout.endswith("namespace good: 5 met, 3 no data, 7 unknown.\n")
+    assert done.stdout.endswith("namespace good: 5 met, 4 no data, 6 unknown.\n")
+
+
+def test_the_members_are_asked_for_their_lag() -> None:
+    with Cluster(tls=False) as served:
+        served.apply(Path(__file__).parents[2] / "examples" / "etcd.yaml")
+        served.wait_for("statefulset/etcd", "rollout", within="10m")
+        asked, unasked = (json.loads(run(served, "-o", "json", *more).stdout) for more in ((), ("--no-exec",)))
+    assert [value["value"] for value in asked["indicators"][2]["values"]] == [0, 0]
+    assert (unasked["indicators"][2]["result"], unasked["indicators"][2]["gaps"][0]) == (
+        "unknown",
+        "etcd-0 was not queried",
+    )
 
 
 def test_a_name_selects_a_workload(cluster: Cluster) -> None:

@@ -36,7 +36,7 @@ def test_the_selectors_of_an_expression(expr: str, found: list[Selector]) -> Non
 
 @pytest.mark.parametrize("rule", rules(), ids=lambda rule: rule.alert)
 def test_the_selectors_of_our_rules(rule: Rule) -> None:
-    metrics = set(re.findall(r"\b(?:kube|quorate|kubelet|etcd|velero)_\w+", re.sub(r'"[^"]*"', "", rule.expr)))
+    metrics = set(re.findall(r"\b(?:kube|quorate|kubelet|etcd|velero)_\w+|ALERTS", re.sub(r'"[^"]*"', "", rule.expr)))
     assert {selector.metric for selector in selectors(rule.expr)} == metrics
 
 

@@ -3,7 +3,10 @@
 import pytest
 from tests.recorded_members import RECORDINGS, load, replay, summary
 
+from quorate.model.status.answers import Answer
 from quorate.model.status.group import GroupStatus
+from quorate.software.queries import MemberState
+from quorate.sources.members import seconds_behind
 
 RECORDED = sorted(f"{file.parent.name}/{file.stem}" for file in RECORDINGS.glob("*/*.yaml"))
 
@@ -14,3 +17,14 @@ def test_recorded_replies_give_the_status_that_the_group_had(name):
     evidence, application = replay(recording)
     found = summary(GroupStatus(application, evidence.answers))
     assert {key: found[key] for key in recording["status"]} == recording["status"]
+
+
+@pytest.mark.parametrize(
+    ("positions", "seconds"), [([9], 0), ([8, 9], 0), ([7, 8, 9], 0.3), ([6, 7, 8], 2.3), ([8], None), ([None], None)]
+)
+def test_seconds_behind_is_a_lower_bound(positions: list[int | None], seconds: float | None) -> None:
+    _, application = replay(load("etcd/healthy"))
+    leader = [Answer(state=MemberState(role="leader", leads=True, position=9 + n)) for n in range(len(positions))]
+    replica = [Answer(state=MemberState(role="follower", position=position)) for position in positions]
+    answers = {(application.namespace, "etcd-0"): leader, (application.namespace, "etcd-1"): replica}
+    assert [*map(seconds_behind, GroupStatus(application, answers).members)] == [None, seconds, None]

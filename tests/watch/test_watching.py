@@ -26,6 +26,7 @@ from quorate.sources.cluster.connect import connect
 from quorate.testing.cluster import Cluster
 from quorate.watch import diagnoser, watching
 from quorate.watch.history import History, HistoryError
+from quorate.watch.polling import PollOptions
 from quorate.watch.state import Workload
 from quorate.watch.watching import Watcher, WatchOptions
 
@@ -67,6 +68,33 @@ def test_the_config_map_tells_that_the_members_vote(tmp_path: Path, capsys: pyte
             assert until(found, bool).needed == 2
             for read in (Evidence.of_lists(*found.objects()), read_cluster(connect(served.kubeconfig))):
                 assert what_if(Scenario("pod-delete", "default/vault-0"), read).effects[0].needed == 2
+
+
+def test_members_are_queried_only_with_exec_and_in_its_namespaces(cluster: Cluster, tmp_path: Path) -> None:
+    for polls in (PollOptions(), PollOptions(True, namespaces=("other",)), PollOptions(True)):
+        options = WatchOptions(data_dir=tmp_path, polls=polls)
+        with closing(Watcher(connect(cluster.kubeconfig), options, pytest.fail)) as found:
+            (etcd,) = found.first_step(300).changed
+            roles = sorted(member.role.name for member in etcd.members if member.role)
+            assert (len(roles), b"quorate_member_leader{" in found.metrics()) == (
+                (3, True) if polls == PollOptions(True) else (0, False)
+            )
+    assert (etcd.state, etcd.replication.writable, sum(member.role.leads for member in etcd.members)) == (
+        "healthy",
+        True,
+        1,
+    )
+
+
+def test_a_role_label_is_used_without_exec(tmp_path: Path) -> None:
+    with Cluster(tls=False) as served:
+        served.apply(stateful_set("pg", image="patroni:3"))
+        served.wait_for("statefulset/pg", "rollout", within="10m")
+        served.world.client().patch("pods", "default", "pg-1", {"metadata": {"labels": {"role": "primary"}}})
+        with watcher(served, tmp_path) as found:
+            pg = until(found, lambda w: w.replication)
+    assert [member.role.leads for member in pg.members] == [False, True, False]
+    assert (pg.state, pg.replication.origin, pg.replication.writable) == ("healthy", "role labels", None)
 
 
 def test_an_outage_is_explained_and_remembered(cluster: Cluster, tmp_path: Path) -> None:

@@ -103,7 +103,7 @@ class _Cluster:
         self.workloads = [workload for workload in workloads if id(workload.obj) in selected]
         self.excluded = {workload.ref for workload in workloads if id(workload.obj) not in selected}
         applications = ((w.application, w) for w in reversed(self.workloads) if w.application)
-        self.replicated = {one: w for one, w in applications if one.is_known and not one.is_single}
+        self.replicated = {one: w for one, w in applications if not one.is_single}
         self._attachments: dict[str, list[Obj]] = {}
         for attachment in self.evidence.list(VOLUME_ATTACHMENTS):
             if not is_terminating(attachment) and (volume := volume_of(attachment)):

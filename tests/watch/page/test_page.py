@@ -18,7 +18,7 @@ from quorate.model.fix import Fix, ObjectRef
 from quorate.rehearse.what_if.scenario import Effect, Scenario, WhatIfError, WhatIfResult
 from quorate.testing.cluster import Cluster
 from quorate.watch.page_routes import PageServer
-from quorate.watch.state import Alert, Entry, NodeFailure, Workload
+from quorate.watch.state import Alert, Entry, MemberRole, NodeFailure, Replication, Workload
 
 pytestmark = pytest.mark.skipif(CHROMIUM is None, reason="no Chromium")
 ETCD = Path(__file__).parents[3] / "examples" / "etcd.yaml"
@@ -80,6 +80,30 @@ def tab_to(tab: Tab, text: str) -> None:
         if text in tab.evaluate(FOCUSED):
             return
     pytest.fail(f"the keyboard does not reach {text}")
+
+
+def test_a_ready_group_that_is_split_or_unknown_is_not_available(tab: Tab) -> None:
+    roles = (MemberRole("primary", True), MemberRole(HOSTILE, True), MemberRole("replica", False, 4096, False))
+    members = tuple(replace(member, role=role) for member, role in zip(workload("db").members, roles, strict=True))
+    group = Replication(
+        ("members",), "the members", "bytes", True, 0, ("split brain (db-0, db-1)",), outage="split brain"
+    )
+    overview = ScriptedOverview([replace(workload("db"), state="down", members=members, replication=group)])
+    with served(overview) as server:
+        visit(tab, server.login_url, 375)
+        for text in (
+            "3 of 3 ready, but split brain",
+            "db-2 replica, lag 4,096 bytes not in sync",
+            "split brain (db-0, db-1)",
+        ):
+            until(tab, "#problems", text)
+        click(tab, "#workloads a", "db")
+        until(tab, "dialog td[data-label=Lag]", "4,096 bytes")
+        assert tab.evaluate("document.documentElement.scrollWidth") <= 375
+    unknown = replace(workload("db"), state="unknown", replication=Replication(unknowns=("db-0: refused the login",)))
+    with served(ScriptedOverview([unknown, workload("other")])) as server:
+        visit(tab, server.login_url)
+        until(tab, "h1", "The status of statefulset/db in prod is unknown")
 
 
 def test_a_fault_is_shown_and_its_remedy_is_copied_by_keyboard(tab: Tab, tmp_path: Path) -> None:
