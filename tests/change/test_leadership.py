@@ -21,8 +21,9 @@ from tests.change.cluster import (
 from tests.change.test_rollout import STATEFULSETS, check_as_before, copy_of, images, update
 
 from quorate.change import rollout
+from quorate.change.group_view import GroupReader, GroupView
 from quorate.change.guards import notes_on_restarts
-from quorate.change.leadership import notes_on_leader, read_leaders
+from quorate.change.leadership import notes_on_leader
 from quorate.change.machine import Done, Stop
 from quorate.change.rollout import Plan
 from quorate.change.trial import Members, rehearse_change
@@ -244,7 +245,7 @@ def test_who_leads_by_a_lease_or_the_lock_of_patroni() -> None:
     world = led_by("db-0", "db-1", "db-2")  # A label that all have tells nothing.
 
     def leaders() -> Leaders:
-        return read_leaders(Writer(world), view(world), "")
+        return GroupReader(Writer(world)).read(view(world), queries=False).leaders
 
     for name, holder, age in (("left", "db-0", HOUR), ("held", "db-1_5f0c", 0), ("other", "db-10", 0)):
         renewed = time_text(world.now - age).replace("Z", ".000000Z")
@@ -267,14 +268,14 @@ def test_who_leads_by_a_lease_or_the_lock_of_patroni() -> None:
 
 def test_the_plan_says_what_is_known_of_the_leader() -> None:
     seen = view(led_by())
-    first, second = notes_on_leader(seen, Leaders((1,), "by its label"), "", 0)
+    first, second = notes_on_leader(seen, GroupView(Leaders((1,), "by its label")), "", 0)
     assert first == "db-1 is the leader and is updated last (by its label)"
     assert second.startswith("until then, if db-0 is lost after its update, it may restart with the old template")
-    assert len(list(notes_on_leader(seen, Leaders((1,), "by its label"), "", 1))) == 1
-    assert not list(notes_on_leader(seen, Leaders(), "", 0))
+    assert len(list(notes_on_leader(seen, GroupView(Leaders((1,), "by its label")), "", 1))) == 1
+    assert not list(notes_on_leader(seen, GroupView(Leaders()), "", 0))
     pod = {"spec": {"containers": [{"name": "etcd", "image": "etcd:v3.6.5"}]}, "metadata": {"labels": {"app": NAME}}}
     seen = view(world_with_set(template=pod, replicas=2))
-    assert "pass --leader POD" in next(notes_on_leader(seen, Leaders(), "", 0))
+    assert "pass --leader POD" in next(notes_on_leader(seen, GroupView(Leaders()), "", 0))
     assert "has two members and loses its quorum" in next(notes_on_restarts(seen, seen.obj or {}))
 
 
@@ -296,7 +297,9 @@ def test_a_budget_is_asked_before_each_member() -> None:
 
 def test_the_copy_knows_the_leader_and_keeps_the_roles_that_a_budget_counts() -> None:
     world = copy_of(with_budget(led_by("db-0"), {"role": "replica"}, 1))
-    tried = rehearse_change(world, NAMESPACE, NAME, update("db:2"), rollout.MACHINE, Leaders((2,), "by a Lease"))
+    tried = rehearse_change(
+        world, NAMESPACE, NAME, update("db:2"), rollout.MACHINE, GroupView(Leaders((2,), "by a Lease"))
+    )
     assert isinstance(tried.result, Done)
     assert tried.restarted == ("db-1", "db-0", "db-2")
 

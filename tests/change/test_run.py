@@ -12,13 +12,12 @@ from tests.change.test_resize import LARGER, WAL
 from tests.change.test_rollout import STATEFULSETS, check_as_before, copy_of, images, update
 
 from quorate.change import record, resize, rollout
-from quorate.change.leadership import Leads
+from quorate.change.group_view import GroupReader, GroupView
 from quorate.change.machine import Done, RefusedError, Stop
 from quorate.change.resize import check_drains
 from quorate.change.rollout import Plan, change_of
 from quorate.change.run import Event, run
 from quorate.change.trial import Members, begin_and_run, rehearse_change, send_first
-from quorate.change.view import SetView
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.model.fix import Create, Patch
 from quorate.model.leaders import Leaders
@@ -30,9 +29,12 @@ RECORD = f"quorate-change-{NAME}"
 CRASH = {"metadata": {"annotations": {"sim.quorate.dev/fault": "CrashLoopBackOff"}}}
 
 
-def roll(world: World, leads: Leads, plan: Plan = QUICK) -> Any:
-    begin = update("db:2", plan=plan)
-    return begin_and_run(Writer(world), view(world), begin, rollout.MACHINE, lambda _: None, leads=leads)
+def answering(world: World, leads: Callable[[], Leaders]) -> GroupReader:
+    class Answering(GroupReader):
+        def read(self, *_: Any, **__: Any) -> GroupView:
+            return GroupView(leads())
+
+    return Answering(Writer(world))
 
 
 class After(Writer):
@@ -53,15 +55,16 @@ def test_no_member_is_restarted_if_another_has_failed_while_the_leader_was_asked
     world, answers = led_by(), list[int]()
     members = Members(world, view(world))
 
-    def slowly(seen: SetView, _: str) -> Leaders:
-        assert strategy(world)["type"] == "RollingUpdate", "a slow command would keep the set OnDelete"
+    def slowly() -> Leaders:
+        assert strategy(world)["type"] == "RollingUpdate", "a slow answer would keep the set OnDelete"
         answers.append(2)
         if len(answers) == question:
             world.client().patch("pods", NAMESPACE, "db-2", CRASH)
         world.run_for(MINUTE)
         return Leaders((2,))
 
-    roll(world, slowly, Plan(dwell=2, deadline=20))
+    begin = update("db:2", plan=Plan(dwell=2, deadline=20))
+    begin_and_run(Writer(world), view(world), begin, rollout.MACHINE, lambda _: None, groups=answering(world, slowly))
     assert members.away == 1
 
 
@@ -70,12 +73,14 @@ def test_an_abort_looks_again_after_a_slow_answer_to_who_leads() -> None:
     assert start(world, update("db:2", plan=Plan(dwell=2, stop_at=2, deadline=20)), rollout.MACHINE).wanted
     members = Members(world, view(world))
 
-    def slowly(*_: Any) -> Leaders:
+    def slowly() -> Leaders:
         world.client().patch("pods", NAMESPACE, "db-0", CRASH)
         world.run_for(MINUTE)
         return Leaders((2,))
 
-    begin_and_run(Writer(world), view(world), rollout.abort, rollout.MACHINE, lambda _: None, leads=slowly)
+    begin_and_run(
+        Writer(world), view(world), rollout.abort, rollout.MACHINE, lambda _: None, groups=answering(world, slowly)
+    )
     assert (members.away, members.restarted) == (1, {})
 
 
@@ -87,12 +92,6 @@ def test_a_rollout_waits_while_nobody_leads() -> None:
     assert (images(world), strategy(world)["type"]) == (["db:1", "db:2", "db:1"], "RollingUpdate")
     send(world, partial(rollout.promote, leader="none"))
     assert isinstance(go_on(world, rollout.MACHINE), Done)
-
-
-def test_a_leader_command_that_fails_after_the_plan_restarts_nobody() -> None:
-    world = led_by()
-    assert isinstance(roll(world, lambda *_: Leaders(), Plan(deadline=10, leader="db-2")), Stop)
-    assert images(world) == ["db:1"] * 3
 
 
 def test_a_member_that_is_ready_now_and_then_does_not_renew_its_deadline() -> None:
@@ -301,5 +300,5 @@ def test_the_set_is_not_deleted_if_a_drain_has_begun_while_the_claims_grew() -> 
     writer = After(world, lambda do: do.ref.name == "data-db-0", lambda: drain(world, {"unschedulable": True}))
     assert "until no drain can evict db-1" in start(world, LARGER, resize.MACHINE, writer).reason
     assert identities(world, STATEFULSETS) == before
-    send(world, resize.ignore_drains)
+    send(world, partial(resize.go_on, drains=False))
     assert isinstance(go_on(world, resize.MACHINE), Done)

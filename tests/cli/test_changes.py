@@ -12,7 +12,7 @@ import yaml
 from tests.change.cluster import NAMESPACE, statefulset
 
 from quorate.change.report import ChangePrinter
-from quorate.change.restore_run import causes_of
+from quorate.change.trial import causes_of
 from quorate.change.user_checks import UserChecks
 from quorate.cli.main import main
 from quorate.model.claim_usage import DELETE_AFTER
@@ -94,14 +94,9 @@ def test_what_fails_in_the_copy_is_refused(cluster: Cluster, run: Run) -> None:
         (["rollout", "sts/db"], "nothing to roll out"),
         (["rollout", "sts/db", "--image", "db:2", "--check-query", "up"], "needs --prometheus URL"),
         (["rollout", "sts/db", "--image", "db:2", "--leader", "db-7"], "not a pod of statefulset/db"),
-        (
-            ["rollout", "sts/db", "--image", "db:2", "--leader-command", "false"],
-            "succeeds for no pod: false exited with code 1",
-        ),
-        (
-            ["rollout", "sts/db", "--image", "db:2", "--leader-command", "test $POD = db-1"],
-            "db-2, db-0, db-1 restarted",
-        ),
+        (["rollout", "sts/db", "--image", "db:2", "--leader", "db-1"], "db-2, db-0, db-1 restarted"),
+        (["rollout", "sts/db", "--image", "db:2"], "the members cannot be queried (no query for"),
+        (["rollout", "sts/db", "--image", "db:2", "--no-exec"], "the members are not queried (--no-exec)"),
     ],
     ids=lambda value: " ".join(value) if isinstance(value, list) else "",
 )
@@ -340,7 +335,6 @@ def test_a_change_of_manifests_is_only_planned(offline: Run, line: str, restarte
         ("rollout sts/db -f db.json", "--template db.json"),
         ("rollout sts/db -f db.json --image db:2 --yes", "--yes changes a live cluster"),
         ("claims delete pvc/data-db-0 db.json --yes", "--yes changes a live cluster"),
-        ("rollout sts/db db.json --image db:2 --leader-command true", "needs a live cluster"),
         ("rollout status sts/db --canary", "--canary"),
     ],
 )

@@ -24,10 +24,11 @@ from quorate.sources.cluster.writer import ClusterWriter
 EBS = ("ebs.csi.aws.com", "ebs.csi.eks.amazonaws.com", "kubernetes.io/aws-ebs")
 
 
-def check_set(view: SetView, *, needs_members: bool = True, otherwise: str = "") -> Obj:
+def check_set(view: SetView, *, needs_members: bool = True, repairs: bool = False, otherwise: str = "") -> Obj:
     """Return the StatefulSet if any change may begin now. Raises RefusedError.
 
     needs_members   whether all pods must be ready and up to date; otherwise only PVCs change
+    repairs         whether one pod may be down, as the change begins with that one
     otherwise       what the user can do while a pod is unavailable
     """
     obj, label = view.obj, view.ref.argument
@@ -41,7 +42,7 @@ def check_set(view: SetView, *, needs_members: bool = True, otherwise: str = "")
                 f"a rollout of {label} is not complete ({rollout}): finish or undo it first "
                 f"({view.rollout_command('status')})"
             )
-        if away := list(_members(view, obj)):
+        if (away := list(_members(view, obj))) and not (repairs and len(away) == 1 and view.down):
             reasons += [*away, otherwise] if otherwise else away
         reasons += view.dying_claims(ordinals(obj))
     if reasons:

@@ -2,35 +2,40 @@
 
 from collections.abc import Callable, Collection, Iterator, Sequence
 from contextlib import suppress
-from functools import partial
+from functools import cached_property, partial
 from typing import Any, NoReturn
 
 from quorate.change import resize, rollout
+from quorate.change.first_answers import FirstAnswers, ask_first
+from quorate.change.group_view import GroupReader, GroupView
 from quorate.change.guards import notes_on_nodes
-from quorate.change.leadership import Leads
-from quorate.change.machine import Begin, Done, Machine, Stop
+from quorate.change.machine import Ask, Begin, Check, Do, Done, Machine, Stop, SwitchOver, Wait, WhichNodes
 from quorate.change.record import kind_of
 from quorate.change.report import ChangePrinter
 from quorate.change.run import MANAGER, Judge
-from quorate.change.trial import COPIED, CopyWriter, Rehearsal, begin_and_run, copy_of, rehearse_change
+from quorate.change.trial import COPIED, CopyWriter, Rehearsal, begin_and_run, causes_of, copy_of, rehearse_change
 from quorate.change.view import CONFIG_MAPS, SetView, read_view
 from quorate.errors import UsageError
 from quorate.inputs.given import Input
+from quorate.inputs.simulation import simulated_members
 from quorate.kube import Obj
 from quorate.kube.objects import uid_of
 from quorate.kube.stateful_sets import ordinals
 from quorate.kube.times import human_duration
 from quorate.model.command import Command, get
 from quorate.model.fix import ObjectRef
-from quorate.model.leaders import Leaders
 from quorate.model.target import TargetError
 from quorate.report.output import progress
 from quorate.sources.cluster.connection import ClusterError, RequestError
 from quorate.sources.cluster.writer import live_writer
+from quorate.sources.members import Members
 from quorate.sources.silences import Silencer, silenced, tail_after_restarts
 from quorate.system.signals import interrupted_by_signals
 
 MACHINES = {m.kind: m for m in (resize.MACHINE, rollout.MACHINE)}
+Recorded = tuple[bool, bool, Obj | None]
+"""Of a change in progress: whether it queries the members, whether it switches over, and the pod template before it."""
+LOG_LINES = 5
 
 
 def _identity(view: SetView) -> tuple[Any, ...]:
@@ -61,6 +66,36 @@ class LiveChange:
         if self.unread:
             self.printer.warnings.append(f"not in the input, so the plan ignores them: {self.unread}")
 
+    @cached_property
+    def groups(self) -> GroupReader:
+        """With manifests or a dump as input, simulated members answer."""
+        if isinstance(self.writer, CopyWriter):
+            return GroupReader(self.writer, simulated_members(self.writer.world))
+        return GroupReader(self.writer, Members.of(self.cluster))
+
+    def ask_first(self, queries: bool | None, switchover: bool, recorded: Recorded | None = None) -> FirstAnswers:
+        """Query the members before the plan. `queries` is --exec, None by default. A change in progress goes on as `recorded`."""
+        was_queried, switches, template = recorded or (None, True, None)
+        wanted = next(choice for choice in (queries, was_queried, True) if choice is not None)
+        with progress() as report:
+            report("querying the members")
+            return ask_first(
+                self.groups,
+                self.view,
+                queries=wanted,
+                switchover=switchover and switches,
+                is_bound=bool(was_queried),
+                template=template,
+            )
+
+    def next_step(self, queries: bool | None = None) -> Do | Wait | Check | SwitchOver | WhichNodes | Stop | Done:
+        """Return what the change in progress would do now. With `queries` False no member is queried for that."""
+        decision = self.machine.decide(self.view)
+        if isinstance(decision, Ask):
+            queries = decision.queries and queries is not False
+            return decision.then(self.groups.read(self.view, queries=queries, template=decision.template))
+        return decision
+
     def unless_in_progress(self) -> int | None:
         """Return None if a change of this kind is in progress. Otherwise say so, and return the exit code."""
         if self.view.record is not None:
@@ -89,14 +124,13 @@ class LiveChange:
         judge: Judge = lambda _: "",
         new: Sequence[Obj] = (),
         must_work: bool = False,
-        leaders: Leaders | None = None,
-        leads: Leads | None = None,
+        group: GroupView | None = None,
     ) -> int:
         """Simulate the change, show the plan, ask, and do it. Returns the exit code.
 
         new         the workloads that will be written
         must_work   whether `yes` does not cover a change that is in progress and fails in the simulation
-        leaders     the current leaders; `leads` reads them again before each step
+        group       as it is now
         """
         view, printer, planned = self.view, self.printer, None
         restarts: tuple[str, ...] | None = None
@@ -104,7 +138,7 @@ class LiveChange:
             notes = (*notes, *notes_on_nodes(view, self.writer.list_if_allowed("nodes", "")))
         if not view.is_missing or view.record is None or dry_run or self.machine is not resize.MACHINE:
             try:
-                rehearsal = self._rehearse(begin, new, leaders)
+                rehearsal = self._rehearse(begin, new, group)
             except ClusterError as error:
                 if view.record is None or dry_run:
                     raise
@@ -135,7 +169,7 @@ class LiveChange:
         if not yes and not printer.ask():
             return self.end("declined", "Nothing was changed.")
         return self._perform(
-            partial(begin_and_run, begin=begin, judge=judge, planned=planned, leads=leads), notes, restarts
+            partial(begin_and_run, begin=begin, judge=judge, planned=planned, groups=self.groups), notes, restarts
         )
 
     def _perform(
@@ -162,8 +196,25 @@ class LiveChange:
         if restarts is not None:
             notes = (*notes, *self._surprises(now, restarts))
         if isinstance(result, Stop):
+            notes = (*notes, *self.notes_on_crash(result))
             return self.end("paused" if result.wanted else state, result.reason, notes, self.next_commands)
         return self.end("done", result.summary, tuple(dict.fromkeys((*result.notes, *notes))))
+
+    def notes_on_crash(self, stop: Stop) -> Iterator[str]:
+        """Yield the diagnosis and the last lines of a container that has crashed, as far as they can be read."""
+        if stop.crashed is None:
+            return
+        (pod, container), namespace = stop.crashed, self.view.namespace
+        self.cluster.begin()
+        if causes := causes_of(self.cluster, ObjectRef("Pod", namespace, pod)):
+            yield causes
+        for previous in (True, False):
+            with suppress(ClusterError, RequestError):
+                # Each line begins with a timestamp. The kubelet's own excuses have none.
+                log = [line for line in self.cluster.log(namespace, pod, container, previous) if line[:4].isdecimal()]
+                if lines := [line.partition(" ")[2] for line in log[-LOG_LINES:]]:
+                    yield "\n".join((f"the last lines of container {container} in {pod}:", *lines))
+                    return
 
     def _run_quietly(self, act: Callable[[], Done | Stop], view: SetView, *, may_restart: bool) -> Done | Stop:
         if self.silencer is None:
@@ -190,11 +241,11 @@ class LiveChange:
                 events = get("events", n=before.namespace)
                 yield f"not in the plan: {', '.join(names)} restarted or was deleted during the change ({events})"
 
-    def _rehearse(self, begin: Begin | None, new: Sequence[Obj], leaders: Leaders | None) -> Rehearsal:
+    def _rehearse(self, begin: Begin | None, new: Sequence[Obj], group: GroupView | None) -> Rehearsal:
         with progress() as report:
             report("simulating the change")
             world = copy_of(self.cluster, self.view.namespace, new)
-            return rehearse_change(world, self.view.namespace, self.view.name, begin, self.machine, leaders)
+            return rehearse_change(world, self.view.namespace, self.view.name, begin, self.machine, group)
 
     @property
     def next_commands(self) -> dict[str, Command]:

@@ -6,8 +6,9 @@ from functools import partial
 
 from quorate.change import guards
 from quorate.change import resize as machine
+from quorate.change.first_answers import NOT_ASKED, check_group
 from quorate.change.live import LiveChange
-from quorate.change.machine import Do, RefusedError, Stop, Wait, WhichNodes
+from quorate.change.machine import Do, RefusedError, Stop, SwitchOver, Wait, WhichNodes
 from quorate.change.resize import check_drains, with_changes
 from quorate.errors import UsageError
 
@@ -27,6 +28,8 @@ class ResizeOptions:
     claims_only: bool = False
     committed: bool = False
     ignore_cordons: bool = False
+    exec: bool | None = None
+    no_switchover: bool = False
     yes: bool = False
     dry_run: bool = False
 
@@ -56,6 +59,8 @@ def run_resize(change: LiveChange, verb: str, options: ResizeOptions) -> int:
             return change.end("unneeded", f"{view.ref.argument} already has these values: nothing to change")
         if not claims_only and not options.ignore_cordons:
             check_drains(view, change.writer.list_if_allowed("nodes", ""))
+        first = change.ask_first(options.exec, not options.no_switchover) if added else NOT_ASKED
+        check_group(view, first.group)
     except RefusedError as error:
         return change.end("refused", str(error))
     notes = (
@@ -63,6 +68,7 @@ def run_resize(change: LiveChange, verb: str, options: ResizeOptions) -> int:
         *guards.notes_on_fields(view, fields),
         *guards.notes_on_driver(view, obj, sizes),
         *guards.notes_on_owner(obj),
+        *first.notes_for(dry_run=options.dry_run),
     )
     begin = partial(
         machine.begin,
@@ -71,26 +77,37 @@ def run_resize(change: LiveChange, verb: str, options: ResizeOptions) -> int:
         claims_only=claims_only,
         added=added,
         drains=not options.ignore_cordons,
+        **first.fields,
     )
-    return change.start(begin, notes, yes=options.yes, dry_run=options.dry_run)
+    return change.start(begin, notes, yes=options.yes, dry_run=options.dry_run, group=first.group)
 
 
 def _act(change: LiveChange, verb: str, options: ResizeOptions) -> int:
     """Carry out `status`, `resume` or `abort` on the resize that is in progress."""
     if (exit_code := change.unless_in_progress()) is not None:
         return exit_code
-    if verb != "status":
-        first = machine.abort if verb == "abort" else machine.ignore_drains if options.ignore_cordons else None
-        return change.start(first, (), yes=options.yes, dry_run=options.dry_run)
     view = change.view
-    decision = machine.decide(view)
+    if verb == "abort":
+        return change.start(machine.abort, (), yes=options.yes, dry_run=options.dry_run)
+    if verb == "resume":
+        recorded = machine.settings_of(view)
+        first = change.ask_first(options.exec, not options.no_switchover, recorded) if recorded else NOT_ASKED
+        settings = (first.fields if recorded else {}) | ({"drains": False} if options.ignore_cordons else {})
+        begin, notes = (
+            partial(machine.go_on, **settings) if settings else None,
+            first.notes_for(dry_run=options.dry_run),
+        )
+        return change.start(begin, notes, yes=options.yes, dry_run=options.dry_run, group=first.group)
+    decision = change.next_step()
     if isinstance(decision, WhichNodes):
         decision = decision.then(change.writer.list_if_allowed("nodes", ""))
     state, lines = "in progress", [f"resizing {view.ref.argument} to {machine.describe(view)}"]
     match decision:
         case Do(summary=summary):
             lines.append(f"next step: {summary}")
-        case Wait(until=until, hint=hint):
+        case SwitchOver(leader=leader, target=target):
+            lines.append(f"next step: switch over from {leader} to {target}")
+        case Wait(text=until, hint=hint):
             lines.append(f"waiting {until}{hint and f': {hint}'}")
         case Stop(reason=reason):
             state, lines = "stopped", [*lines, reason]

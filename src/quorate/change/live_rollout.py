@@ -8,22 +8,21 @@ from typing import Any
 
 from quorate.change import guards
 from quorate.change import rollout as machine
-from quorate.change.leadership import NO_LEADER, Leads, notes_on_leader, read_leaders
+from quorate.change.first_answers import check_group
+from quorate.change.leadership import NO_LEADER, notes_on_leader
 from quorate.change.live import LiveChange
-from quorate.change.machine import RefusedError, Stop, WhoLeads
-from quorate.change.restore_run import causes_of
+from quorate.change.machine import RefusedError, Stop, SwitchOver, Wait
 from quorate.change.rollout import Plan, change_of
 from quorate.change.run import Judge
-from quorate.change.trial import hold, send_first
+from quorate.change.trial import causes_of, hold, send_first
 from quorate.change.user_checks import UserChecks
 from quorate.change.view import SetView, open_rollout
 from quorate.errors import UsageError
 from quorate.kube.clock import SECOND
 from quorate.kube.objects import all_containers_in, field_at, name_of, namespace_of, non_null, with_spec
-from quorate.kube.stateful_sets import partition_of, pod_name
+from quorate.kube.stateful_sets import partition_of
 from quorate.model.command import quorate
 from quorate.model.fix import ObjectRef, replace_field
-from quorate.model.leaders import Leaders, leaders_among
 from quorate.sources.cluster.connection import RequestError
 from quorate.sources.cluster.writer import ClusterWriter
 from quorate.sources.manifests.reader import read_manifests
@@ -44,7 +43,8 @@ class RolloutOptions:
     prometheus: str | None = None
     check_command: str = ""
     leader: str | None = None
-    leader_command: str = ""
+    exec: bool | None = None
+    no_switchover: bool = False
     ignore_pdbs: bool = False
     committed: bool = False
     yes: bool = False
@@ -67,12 +67,14 @@ def run_rollout(change: LiveChange, verb: str, options: RolloutOptions) -> int:
     view, fields = change.view, options.plan_fields()
     prometheus = Prometheus(options.prometheus) if options.prometheus else None
     judge = UserChecks(change.cluster, view.namespace, options.check_query, prometheus, options.check_command)
+    if fields.get("leader", NO_LEADER) not in (NO_LEADER, "", *view.members.values()):
+        raise UsageError(f"--leader {fields['leader']}: not a pod of {view.ref.argument}")
     if verb:
         return _act(change, verb, judge, options)
     if view.record is not None:
         return change.refuse_second()
     try:
-        obj = guards.check_set(view)
+        obj = guards.check_set(view, repairs=True)
         guards.check_strategy(view, obj)
         template = _template(change.writer, view, options.image, options.template)
         new = {**obj, "spec": {**obj["spec"], "template": template}}
@@ -80,50 +82,26 @@ def run_rollout(change: LiveChange, verb: str, options: RolloutOptions) -> int:
             # A commit before the partition is raised would update all pods unverified.
             how = "add --committed, and commit these fields when this command asks you to, not before"
             guards.check_committed(view, obj, new["spec"], how)
+        if template == obj["spec"]["template"]:
+            return change.end("unneeded", f"{view.ref.argument} already has this template: nothing to change")
+        first = change.ask_first(options.exec, not options.no_switchover)
+        check_group(view, first.group)
     except RefusedError as error:
         return change.end("refused", str(error))
-    if template == obj["spec"]["template"]:
-        return change.end("unneeded", f"{view.ref.argument} already has this template: nothing to change")
-    leaders, leads = _leadership(change, options.leader_command, fields, must_find=True)
+    fields |= first.fields
     plan = Plan(stop_at=1 if options.canary else -1, committed=options.committed, **fields)
     notes = (
-        *notes_on_leader(view, leaders, plan.leader, partition_of(obj)),
+        *notes_on_leader(view, first.group, plan.leader, partition_of(obj)),
+        *(f"{name} is down, and is updated first" for name in view.unready(view.members)),
+        *first.notes_for(dry_run=options.dry_run),
         *guards.notes_on_restarts(view, obj),
         *guards.notes_on_versions(obj, template),
         *guards.notes_on_owner(obj),
     )
     begin = partial(machine.begin, template=template, plan=plan)
     return change.start(
-        begin, notes, yes=options.yes, dry_run=options.dry_run, judge=judge, new=[new], leaders=leaders, leads=leads
+        begin, notes, yes=options.yes, dry_run=options.dry_run, judge=judge, new=[new], group=first.group
     )
-
-
-def _leadership(
-    change: LiveChange, command: str, fields: dict[str, Any], *, must_find: bool
-) -> tuple[Leaders, Leads | None]:
-    """Return the current leaders, and the function that runs the user's command again. Raises UsageError.
-
-    The command's answer is added to `fields`, for a resume without the command.
-    """
-    view = change.view
-    members = list(view.members.values())
-    if fields.get("leader", NO_LEADER) not in (NO_LEADER, "", *members):
-        raise UsageError(f"--leader {fields['leader']}: not a pod of {view.ref.argument}")
-    if not command or len(members) < 2:
-        stored = change_of(view).settings.leader if view.record is not None else ""
-        return read_leaders(change.writer, view, fields.get("leader", stored)), None
-    objection = UserChecks(change.cluster, view.namespace, (), None, command)
-
-    def leads(seen: SetView, _: str = "") -> Leaders:
-        return leaders_among(seen.members, lambda pod: not objection(pod), "from --leader-command")
-
-    leaders = leads(view)
-    if leaders.ordinals:
-        fields["leader"] = pod_name(view.name, leaders.ordinals[0])
-    elif must_find:
-        why = objection(members[0])
-        raise UsageError(f"--leader-command succeeds for {f'no pod: {why}' if why else 'every pod'}")
-    return leaders, leads
 
 
 def _act(change: LiveChange, verb: str, judge: Judge, options: RolloutOptions) -> int:
@@ -136,7 +114,7 @@ def _act(change: LiveChange, verb: str, judge: Judge, options: RolloutOptions) -
     if (exit_code := change.unless_in_progress()) is not None:
         return exit_code
     if verb == "status":
-        return _status(change)
+        return _status(change, options.exec)
     is_aborted = change_of(view).aborting
     if verb == "pause" and is_aborted:
         reason = (
@@ -153,29 +131,28 @@ def _act(change: LiveChange, verb: str, judge: Judge, options: RolloutOptions) -
         return change.end(
             "paused", f"{view.ref.argument} is paused: {machine.describe(view)}", (), change.next_commands
         )
-    leaders, leads = _leadership(change, options.leader_command, fields, must_find=verb != "abort" and not is_aborted)
+    plan, old = change_of(view).settings, change_of(view).old
+    first = change.ask_first(options.exec, not options.no_switchover, (plan.queries, plan.switchover, old))
+    fields |= first.fields
     begin = partial(machine.abort if verb == "abort" else machine.promote, **fields)
     notes = machine.notes_on_abort(view) if verb == "abort" or is_aborted else ()
     if is_aborted and verb != "abort":
         notes = ("the rollout was aborted: this continues the rollback", *notes)
     return change.start(
         begin,
-        notes,
+        (*notes, *first.notes_for(dry_run=options.dry_run)),
         yes=options.yes,
         dry_run=options.dry_run,
         judge=judge,
         must_work=verb != "abort",
-        leaders=leaders,
-        leads=leads,
+        group=first.group,
     )
 
 
-def _status(change: LiveChange) -> int:
+def _status(change: LiveChange, queries: bool | None) -> int:
     """Report the progress, why pods are not ready, and how to resume or abort."""
     view, state, lines = change.view, "in progress", [machine.describe(change.view)]
-    decision = machine.decide(view)
-    if isinstance(decision, WhoLeads):
-        decision = decision.then(read_leaders(change.writer, view, decision.stated).ordinals)
+    decision = change.next_step(queries)
     if machine.hold(view) is not None:
         lines.append(
             "its strategy is OnDelete now, so deleted pods get the new template: if no command is running this "
@@ -184,6 +161,10 @@ def _status(change: LiveChange) -> int:
     if isinstance(decision, Stop):
         state = "paused" if decision.wanted else "stopped"
         lines.append(decision.reason)
+    if isinstance(decision, Wait) and decision.detail:
+        lines.append(f"waiting {decision.text}")
+    if isinstance(decision, SwitchOver):
+        lines.append(f"next step: switch over from {decision.leader} to {decision.target}")
     for name in view.unready(view.members):
         causes = causes_of(change.cluster, ObjectRef("Pod", view.namespace, name))
         state = "stopped" if causes else state

@@ -1,13 +1,15 @@
 """What a state machine decides (write, wait, stop, or be done), and the functions of a change as the commands use them."""
 
-from collections.abc import Callable, Collection, Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
+from quorate.change.group_view import GroupView
 from quorate.change.view import SetView
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, Duration
 from quorate.kube.objects import uid_of
+from quorate.model.application import Application
 from quorate.model.command import Command, quorate
 from quorate.model.fix import Create, Delete, ObjectRef, Patch
 
@@ -28,6 +30,7 @@ class Wait:
 
     at_least   how long it is known to take
     awaited    the write by another client that ends it; a simulation sends it itself
+    detail     how it stands now. Unlike `until` it may change without starting the time anew
     """
 
     until: str
@@ -35,14 +38,25 @@ class Wait:
     hint: str = ""
     at_least: Duration = 0
     awaited: "Do | None" = None
+    detail: str = ""
+
+    @property
+    def text(self) -> str:
+        """E.g. "until db-2 has rejoined and caught up: db-2 is 4 MiB behind"."""
+        return f"{self.until}: {self.detail}" if self.detail else self.until
 
 
 @dataclass(frozen=True, slots=True)
 class Stop:
-    """The change cannot continue by itself. It can be resumed or aborted later. `wanted`: the user asked for this pause."""
+    """The change cannot continue by itself. It can be resumed or aborted later.
+
+    wanted    the user asked for this pause
+    crashed   (pod, container) whose log may tell more
+    """
 
     reason: str
     wanted: bool = False
+    crashed: tuple[str, str] | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -90,16 +104,21 @@ class Check:
 
 
 @dataclass(frozen=True, slots=True)
-class WhoLeads:
-    """Ask which pods are leaders; `then` takes their ordinals.
+class SwitchOver:
+    """Move the leadership of an application between two pods."""
 
-    stated       the pod that the user has named, or ""
-    leaderless   what follows instead if a leader was known before, and none is now
-    """
+    application: Application
+    leader: str
+    target: str
 
-    stated: str
-    then: Callable[[Collection[int]], Do | Wait | Stop]
-    leaderless: Do | Wait | None = None
+
+@dataclass(frozen=True, slots=True)
+class Ask:
+    """Ask how the group is; `then` takes the answer. For `queries` and `template` see GroupReader.read."""
+
+    then: Callable[[GroupView], Do | Wait | Check | SwitchOver | Stop]
+    queries: bool
+    template: Obj | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -109,7 +128,7 @@ class WhichNodes:
     then: Callable[[Sequence[dict[str, Any]]], Do | Wait]
 
 
-Decision = Do | Wait | Check | WhoLeads | WhichNodes | Stop | Done
+Decision = Do | Wait | Check | SwitchOver | Ask | WhichNodes | Stop | Done
 
 
 def until_all(names: Sequence[str], state: str) -> str:

@@ -10,7 +10,21 @@ from functools import partial
 from typing import Any
 
 from quorate.change import record
-from quorate.change.machine import Decision, Do, Done, Machine, RefusedError, Stop, Wait, WhichNodes, until_all
+from quorate.change.gate import Gate
+from quorate.change.group_view import GroupView
+from quorate.change.machine import (
+    Ask,
+    Decision,
+    Do,
+    Done,
+    Machine,
+    RefusedError,
+    Stop,
+    SwitchOver,
+    Wait,
+    WhichNodes,
+    until_all,
+)
 from quorate.change.run import MANAGER
 from quorate.change.view import SetView, open_rollout, revision_of
 from quorate.kube import Obj
@@ -187,7 +201,7 @@ def _drain_of(spec: Obj) -> str:
 # Restarting the pods of a StatefulSet that was recreated with an additional claim template.
 
 
-def give_volumes(view: SetView, obj: Obj) -> Decision | None:
+def give_volumes(view: SetView, obj: Obj, change: "Change") -> Decision | None:
     """Return the next step for pods without a volume of each claim template; None if all have them.
 
     Until the lowest of them is recreated, the controller fails to update it, and does nothing for the others. So this command
@@ -216,7 +230,12 @@ def give_volumes(view: SetView, obj: Obj) -> Decision | None:
             return Wait(until, 10 * MINUTE + seconds * SECOND, at_least=left)
     if reason := next(view.dying_claims(lacking[:1]), ""):
         return Stop(reason)
-    return Do.delete(f"restart {name} with its new volume", lowest)
+    restart, pending = Do.delete(f"restart {name} with its new volume", lowest), [view.members[i] for i in lacking]
+
+    def gated(group: GroupView) -> Do | Wait | SwitchOver | Stop:
+        return Gate(view, group, 10 * MINUTE, change.switchover, pending).before_restart(name) or restart
+
+    return Ask(gated, queries=True) if change.queries else restart
 
 
 WRITTEN = (*IMMUTABLE, "volumeClaimTemplates", "updateStrategy", "persistentVolumeClaimRetentionPolicy")
@@ -240,6 +259,8 @@ class Change:
     aborting       whether the user wants the old fields back
     claims_only    whether the StatefulSet keeps its claim templates: only its existing PVCs are expanded
     drains         whether the StatefulSet is only deleted while no drain can evict a pod
+    queries        whether the members are queried before a pod is restarted
+    switchover     whether a leader hands over before its restart
     """
 
     sizes: dict[str, str]
@@ -254,6 +275,8 @@ class Change:
     claims_only: bool = False
     added: Sequence[Obj] = ()
     drains: bool = True
+    queries: bool = False
+    switchover: bool = True
 
     @property
     def wanted(self) -> Obj:
@@ -266,12 +289,12 @@ def begin(
     fields: Obj,
     claims_only: bool = False,
     added: Sequence[Obj] = (),
-    drains: bool = True,
+    **settings: bool,
 ) -> Do:
-    """Return the first write. guards.py has checked the view before."""
+    """Return the first write. guards.py has checked the view before. `settings`: further fields of the Change."""
     assert view.obj is not None
-    change = Change(sizes, fields, "", 0, {}, [], claims_only=claims_only, added=added, drains=drains)
-    return record.create(view, "resize", asdict(_taken_from(view.obj, change)))
+    change = Change(sizes, fields, "", 0, {}, [], claims_only=claims_only, added=added)
+    return record.create(view, "resize", asdict(_taken_from(view.obj, change)) | settings)
 
 
 def is_needed(view: SetView, sizes: dict[str, str], fields: Obj, claims_only: bool) -> bool:
@@ -300,9 +323,15 @@ def abort(view: SetView) -> Do:
     return record.update(view, "record that the change is aborted", {**asdict(change), "aborting": True})
 
 
-def ignore_drains(view: SetView) -> Do:
-    """Return the write after which cordoned nodes block nothing. Raises DamagedRecordError."""
-    return record.update(view, "record that cordoned nodes are ignored", {**asdict(_change(view)), "drains": False})
+def settings_of(view: SetView) -> tuple[bool, bool, None] | None:
+    """Return `queries` and `switchover` of the change in progress, if it has pods to restart. Raises DamagedRecordError."""
+    change = _change(view)
+    return (change.queries, change.switchover, None) if change.added and not view.is_missing else None
+
+
+def go_on(view: SetView, **settings: bool) -> Do:
+    """Return the write after which the change continues with these fields of the Change. Raises DamagedRecordError."""
+    return record.update(view, "record how the change continues", asdict(_change(view)) | settings)
 
 
 def decide(view: SetView) -> Decision:
@@ -331,7 +360,7 @@ def decide(view: SetView) -> Decision:
         return growing
     if not has_same_immutable_fields(obj, change.wanted):
         return _replace(view, obj, change)
-    return give_volumes(view, obj) or _finish(view, obj, change)
+    return give_volumes(view, obj, change) or _finish(view, obj, change)
 
 
 def _without_record(view: SetView) -> Decision:

@@ -16,10 +16,9 @@ from quorate.change.report import ChangePrinter, input_warnings
 from quorate.change.restore import Drill, plan_drill, without_velero
 from quorate.change.restored_pod import DRILL, LISTENER, new_object
 from quorate.change.run import MANAGER, Event, Judge, Show, run
-from quorate.change.trial import copy_of, rehearse
+from quorate.change.trial import causes_of, copy_of, rehearse
 from quorate.change.user_checks import UserChecks
 from quorate.change.view import SetView, read_view, statefulset_ref
-from quorate.diagnose.api import DiagnosisRequest, Target, TargetError, diagnose_cluster
 from quorate.inputs.given import Input
 from quorate.kube import Obj, quantity
 from quorate.kube.claims import reclaim_policy, requested_storage
@@ -36,8 +35,7 @@ from quorate.monitoring.restore_tests import HISTORY, NEWEST, newest_results, re
 from quorate.report.document import Document, Paragraph, table
 from quorate.report.formats import Formats
 from quorate.report.output import progress
-from quorate.sources.cluster.client import ClusterClient
-from quorate.sources.cluster.connection import ClusterError, RequestError
+from quorate.sources.cluster.connection import RequestError
 from quorate.sources.cluster.writer import ClusterWriter, live_writer
 from quorate.system.signals import interrupted_by_signals
 
@@ -462,16 +460,6 @@ class RestoreTestRun:
         if result is not None:
             self.printer.data["restoreTest"] = result.data()
         return self.printer.end(state, text, notes)
-
-
-def causes_of(cluster: ClusterClient, pod: ObjectRef) -> str:
-    """Return why a pod does not start, as far as a diagnosis finds it."""
-    target = Target(pod.kind, pod.name, pod.namespace)
-    try:
-        found = diagnose_cluster(cluster, DiagnosisRequest(((target, None),), pod.namespace))
-    except (ClusterError, TargetError):
-        return ""
-    return "; ".join(d.first.sentence for d in found.diagnoses if d.first is not None)
 
 
 def _rehearsed(drill: Drill, backup: Backup, writer: ClusterWriter, show: Show, view: SetView) -> Done | Stop:

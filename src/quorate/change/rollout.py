@@ -8,14 +8,17 @@ from dataclasses import asdict, dataclass, replace
 from functools import partial
 
 from quorate.change import record
-from quorate.change.leadership import NO_LEADER
-from quorate.change.machine import Check, Decision, Do, Done, Machine, Stop, Wait, WhoLeads, until_all
+from quorate.change.crashes import crash_of
+from quorate.change.gate import Gate, broken_members
+from quorate.change.group_view import GroupView
+from quorate.change.leadership import NO_LEADER, goes_last
+from quorate.change.machine import Ask, Check, Decision, Do, Done, Machine, Stop, SwitchOver, Wait, until_all
 from quorate.change.view import SetView, revision_of
 from quorate.kube import Obj
 from quorate.kube.budgets import refusal
 from quorate.kube.clock import HOUR, SECOND
 from quorate.kube.objects import name_of, status_of, uid_of
-from quorate.kube.pod import container_statuses, is_ready, is_terminating
+from quorate.kube.pod import is_ready, is_terminating
 from quorate.kube.stateful_sets import (
     FROZEN,
     is_on_delete,
@@ -44,6 +47,8 @@ class Plan:
     committed  whether a GitOps tool writes the template, so that this waits for it
     leader     the leader that the user named, or leadership.NO_LEADER; "": detect it
     budgets    whether a pod is restarted only if its PodDisruptionBudgets allow it
+    queries    whether the members are queried. Then a missing answer holds the rollout back
+    switchover whether a leader hands over before its restart
     """
 
     batch: int = 1
@@ -53,6 +58,8 @@ class Plan:
     committed: bool = False
     leader: str = ""
     budgets: bool = True
+    queries: bool = False
+    switchover: bool = True
 
 
 @dataclass(frozen=True, slots=True)
@@ -122,7 +129,7 @@ def patch(view: SetView, summary: str, *, strategy: Obj | None = None, template:
     return Do(summary, Patch(view.ref, body, "json"), meta["uid"], meta["resourceVersion"])
 
 
-def finish(view: SetView, obj: Obj, change: Change, end: Done) -> Decision:
+def finish(view: SetView, obj: Obj, change: Change, end: Done) -> Do:
     if (obj["spec"].get("updateStrategy") or {}) != change.strategy:
         return patch(view, f"restore the update strategy of {view.ref.argument}", strategy=change.strategy)
     return record.delete(view, end)
@@ -144,6 +151,19 @@ def min_ready_wait(view: SetView, change: Change, ordinal: int, min_ready: int) 
     return Wait(until, (change.settings.deadline + min_ready) * SECOND, view.diagnose_hint(ordinal), at_least=left)
 
 
+def gate_of(view: SetView, change: Change, group: GroupView, pending: Iterable[int] = ()) -> Gate:
+    plan, names = change.settings, [pod_name(view.name, i) for i in pending]
+    return Gate(view, group, plan.deadline * SECOND, plan.switchover, names, change.aborting)
+
+
+def when_caught_up(view: SetView, change: Change, members: Iterable[int], step: Do | Check) -> Do | Check | Ask:
+    """Return the step, but not before these pods have rejoined their group."""
+    names = [pod_name(view.name, i) for i in members]
+    if not (change.settings.queries and names):
+        return step
+    return Ask(lambda group: gate_of(view, change, group).until_caught_up(names) or step, True, change.old)
+
+
 def pod_names(view: SetView, members: Iterable[int]) -> str:
     return ", ".join(pod_name(view.name, i) for i in members)
 
@@ -154,21 +174,38 @@ def pod_names(view: SetView, members: Iterable[int]) -> str:
 # has the strategy OnDelete only until the pod is recreated.
 
 
-def update_next(view: SetView, change: Change, old: list[int], leaders: Collection[int]) -> Do | Wait | Stop:
+def update_next(
+    view: SetView, change: Change, old: list[int], group: GroupView
+) -> Do | Wait | Check | SwitchOver | Stop:
     """Return the next step towards updating one of these pods.
 
     One at a time, as StatefulSets with the policy Parallel, or with maxUnavailable, would update several at once.
     """
     assert view.obj is not None
-    following = min(old, key=lambda i: (i in leaders, i not in change.reached, -i))
+    plan, broken = change.settings, broken_members(group.status)
+    last = goes_last(view, group, plan.leader)
+    is_leaderless = group.had_leader and not (last or group.status or plan.leader)
+    if is_leaderless and len(old) > 1 and not view.unready(old):
+        # During an election a restart takes a vote away, and may hit the member that is about to win.
+        hint = f"to continue in ordinal order, add --leader {NO_LEADER}"
+        return hold(view) or Wait(f"until {view.ref.argument} has a leader again", plan.deadline * SECOND, hint)
+    following = min(old, key=lambda i: (i in last, view.members[i] not in broken, i not in change.reached, -i))
     name, updated = pod_name(view.name, following), updated_members(view, change)
     if reason := next(view.dying_claims([following]), ""):
         return Stop(reason)
-    if waiting := _until_budget_allows(view, change.settings, following):
-        return hold(view) or waiting
+    gate = gate_of(view, change, group, (i for i in view.members if i not in updated))
+    step: Do | Wait | Check | SwitchOver | Stop | None = gate.before_restart(name)
+    if isinstance(step, SwitchOver):
+        # Only a verified pod may lead, even in the middle of a batch.
+        unverified = _judge(view, view.obj, change, updated, is_last=True)
+        step = unverified.then(group) if isinstance(unverified, Ask) else unverified or step
+    # A PDB that selects the leader by its label allows the restart only after the switchover.
+    if step := step or _until_budget_allows(view, plan, following):
+        return hold(view) or step
     reached = sorted({*change.reached, *updated, following})
     partition = partition_for(view.obj, change, {*updated, following})
-    if following in ordinals(view.obj)[partition:]:
+    # With the policy OrderedReady the controller replaces no pod that is not ready.
+    if following in ordinals(view.obj)[partition:] and is_ready(view.pods[following]):
         return patch(view, f"update {name}", strategy=rolling(change, partition))
     if reached != list(change.reached):
         return record.update(view, f"record that {name} is next", asdict(replace(change, reached=reached)))
@@ -263,10 +300,13 @@ def go_back(view: SetView, obj: Obj, change: Change) -> Decision:
         )
     if is_unobserved(obj):
         return Wait(f"until the controller has observed the latest generation of {label}")
+    recreated = [i for i in view.created_since_record if i not in updated]
+    crashes = (crash_of(view, i) for i in recreated if view.unready([i]))
+    # A broken pod of the new revision may be the reason, so that is replaced first.
+    if not view.unready(updated) and (crash := next(filter(None, crashes), None)):
+        return crash
     if updated:
-        take_back = partial(_take_back, view, obj, change, updated)
-        has_choice = len(updated) > 1 and not view.unready(ordinals(obj))
-        return WhoLeads(plan.leader, take_back) if has_choice else take_back(())
+        return _take_back(view, obj, change, updated)
     if unready := view.unready(ordinals(obj)):
         return Wait(until_all(unready, "ready"), plan.deadline * SECOND, view.diagnose_hint())
     if is_new:
@@ -275,14 +315,29 @@ def go_back(view: SetView, obj: Obj, change: Change) -> Decision:
         return patch(view, f"restore the old template of {label}", template=change.old)
     if status.get("updateRevision") != change.revision:
         return Wait(f"until {label} has its old revision")
-    return finish(view, obj, change, Done(f"{label} is rolled back"))
+    return when_caught_up(view, change, recreated, finish(view, obj, change, Done(f"{label} is rolled back")))
 
 
-def _take_back(
-    view: SetView, obj: Obj, change: Change, updated: list[int], leaders: Collection[int]
-) -> Do | Wait | Stop:
-    """Return the next step for the updated pods: those that are not ready first, the leader last."""
-    ordinal = min(updated, key=lambda i: (is_ready(view.pods[i]), i in leaders, -i))
+def _take_back(view: SetView, obj: Obj, change: Change, updated: list[int]) -> Decision:
+    """Return the next step for the updated pods: those that are not ready or broken first, the leader last."""
+    plan = change.settings
+
+    def step(group: GroupView) -> Do | Wait | SwitchOver | Stop:
+        last, broken = goes_last(view, group, plan.leader), broken_members(group.status)
+        ordinal = min(updated, key=lambda i: (is_ready(view.pods[i]), i in last, view.members[i] not in broken, -i))
+        name, gate = view.members[ordinal], gate_of(view, change, group, updated)
+        delete = Do.delete(f"delete {name} to recreate it with the old revision", view.pods[ordinal])
+        return _until_others_are_ready(view, obj, change, ordinal) or gate.before_restart(name) or delete
+
+    is_settled = not view.unready(ordinals(obj))
+    if plan.queries and (is_settled or view.unready(updated)) and not view.away(updated):
+        return Ask(step, True, change.old)
+    if plan.queries:
+        return Wait(until_all(view.unready(ordinals(obj)), "ready"), plan.deadline * SECOND, view.diagnose_hint())
+    return Ask(step, False) if is_settled and len(updated) > 1 else step(GroupView())
+
+
+def _until_others_are_ready(view: SetView, obj: Obj, change: Change, ordinal: int) -> Wait | Stop | None:
     pod, name = view.pods[ordinal], pod_name(view.name, ordinal)
     others = [i for i in ordinals(obj) if i != ordinal]
     if awaited := [name] if is_terminating(pod) else view.unready(others) if is_ready(pod) else []:
@@ -291,9 +346,7 @@ def _take_back(
     available = min_ready_seconds(obj) if is_ready(pod) else 0
     if waiting := next(filter(None, (min_ready_wait(view, change, i, available) for i in others if available)), None):
         return waiting
-    if reason := next(view.dying_claims([ordinal]), ""):
-        return Stop(reason)
-    return Do.delete(f"delete {name} to recreate it with the old revision", view.pods[ordinal])
+    return next(map(Stop, view.dying_claims([ordinal])), None)
 
 
 def _until_reverted(view: SetView, change: Change) -> Wait:
@@ -308,7 +361,7 @@ def begin(view: SetView, template: Obj, plan: Plan) -> Do:
     change = Change(
         spec["template"], template, spec.get("updateStrategy") or {}, str(status.get("updateRevision") or ""), fields
     )
-    return record.create(view, "rollout", asdict(change))
+    return record.create(view, "rollout", asdict(replace(change, reached=view.down)))
 
 
 def abort(view: SetView, /, **fields: int | str) -> Do:
@@ -412,17 +465,15 @@ def _go_on(view: SetView, obj: Obj, change: Change) -> Decision:
     if not old:
         end = Done(f"{view.ref.argument} has {difference(change.old, change.new)}", _kept(view, change, members))
         return finish(view, obj, change, end)
-    # A pod that was lost after its update and came back old may not be able to read its data: it does not wait for its turn.
+    # These do not wait for their turn: a pod that was down at the start, and one that was lost after its update and came back
+    # old, which may not be able to read its data.
     fallen = [i for i in old if i in change.reached and i in view.pods and not is_ready(view.pods[i])]
     if waiting := _before_next(view, obj, change, new, fallen):
         return hold(view) or waiting
-    choose = partial(update_next, view, change, fallen or old)
-    if len(fallen or old) == 1:
-        return choose(())
-    # During an election a restart takes a vote away, and may hit the member that is about to win.
-    plan, hint = change.settings, f"to continue in ordinal order, add --leader {NO_LEADER}"
-    election = Wait(f"until {view.ref.argument} has a leader again", plan.deadline * SECOND, hint)
-    return WhoLeads(plan.leader, choose, None if fallen else hold(view) or election)
+    choose, plan = partial(update_next, view, change, fallen or old), change.settings
+    if plan.queries or (len(fallen or old) > 1 and not plan.leader):
+        return Ask(choose, plan.queries, change.old)
+    return choose(GroupView())
 
 
 def _give_template(view: SetView, obj: Obj, change: Change) -> Decision:
@@ -452,7 +503,9 @@ def _give_template(view: SetView, obj: Obj, change: Change) -> Decision:
     )
 
 
-def _judge(view: SetView, obj: Obj, change: Change, new: list[int], *, is_last: bool) -> Check | Wait | Stop | None:
+def _judge(
+    view: SetView, obj: Obj, change: Change, new: list[int], *, is_last: bool
+) -> Do | Check | Ask | Wait | Stop | None:
     """Return what these pods still have to pass, such as the user's checks; None if the rollout may continue."""
     plan, available, judged = change.settings, min_ready_seconds(obj), set(change.judged)
     fresh = [i for i in new if i not in view.pods or uid_of(view.pods[i]) not in judged]
@@ -468,21 +521,19 @@ def _judge(view: SetView, obj: Obj, change: Change, new: list[int], *, is_last: 
     names = tuple(pod_name(view.name, i) for i in fresh)
     summary = f"record that {', '.join(names)} {verb(names, 'is')} verified"
     good = [uid_of(view.pods[i]) for i in new]
-    return Check(names, record.update(view, summary, asdict(replace(change, judged=good))))
+    check = Check(names, record.update(view, summary, asdict(replace(change, judged=good))))
+    return when_caught_up(view, change, fresh, check)
 
 
 def _not_yet_good(view: SetView, change: Change, ordinal: int, min_ready: int, *, is_fresh: bool) -> Wait | Stop | None:
     """Return what a released pod still has to pass; None if it has been ready for `min_ready` seconds with the new revision."""
     pod = view.pods.get(ordinal)
-    if pod is None or is_terminating(pod) or revision_of(pod) == change.revision or not is_ready(pod):
+    is_new = pod is not None and revision_of(pod) != change.revision
+    if is_new and (is_fresh or view.unready([ordinal])) and (crash := crash_of(view, ordinal)):
+        return crash
+    if not is_new or view.unready([ordinal]):
         until = f"until {pod_name(view.name, ordinal)} is ready with the new revision"
         return Wait(until, change.settings.deadline * SECOND, view.diagnose_hint(ordinal))
-    if not is_fresh:
-        return None
-    restarts = sum(int(c.get("restartCount") or 0) for c in container_statuses(pod))
-    if restarts:
-        name = pod_name(view.name, ordinal)
-        return Stop(f"{name} has restarted {restarts} times with the new revision ({view.diagnose_hint(ordinal)})")
     return min_ready_wait(view, change, ordinal, min_ready)
 
 

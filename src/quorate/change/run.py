@@ -6,12 +6,15 @@ from dataclasses import dataclass, field, replace
 from functools import partial
 from typing import Any, Literal
 
-from quorate.change.leadership import KnownLeaders, Leads, read_leaders
-from quorate.change.machine import Check, Decision, Do, Done, Stop, Wait, WhichNodes, WhoLeads
+from quorate.change.group_view import GroupReader, GroupView
+from quorate.change.machine import Ask, Check, Decision, Do, Done, Stop, SwitchOver, Wait, WhichNodes
 from quorate.change.record import reason_to_leave
+from quorate.change.switchover import LiveGroup, switch_over
 from quorate.change.view import SetView, read_view
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
+from quorate.kube.objects import uid_of
+from quorate.kube.pod import is_ready
 from quorate.kube.times import human_duration
 from quorate.model.command import get
 from quorate.model.fix import Create, Delete
@@ -27,8 +30,12 @@ MANAGER = "quorate-change"
 """The field manager of every write."""
 POLL_INTERVAL: Duration = 2 * SECOND
 POLL_INTERVAL_WHILE_MISSING: Duration = SECOND // 5
+ANSWER_TTL: Duration = 5 * SECOND
+"""How long what the group has answered is valid: for the few writes that replace one pod."""
+DETAIL_INTERVAL: Duration = 15 * SECOND
+"""The least time between two reports of the same wait."""
 MAX_REPEATS = 3
-"""How often the same write is sent, if another client reverts it."""
+"""How often the same write is sent, if another client reverts it. The same holds for switchovers."""
 RETRY_TIMEOUT: Duration = 2 * MINUTE
 """How long requests are retried after a timeout, a server error or a conflict."""
 RETRY_TIMEOUT_WHILE_MISSING: Duration = 60 * MINUTE
@@ -60,18 +67,48 @@ def run(
     judge: Judge = lambda _: "",
     planned: Collection[str] | None = None,
     read: Callable[[ClusterWriter, str, str], Any] = read_view,
-    leads: Leads | None = None,
+    groups: GroupReader | None = None,
 ) -> Done | Stop:
     """Execute the steps that `decide` returns for what `read` sees, and return the result: a Stop if a write is refused.
 
     planned   the writes that were agreed to, by summary; another one is not sent, but ends the run with a Stop
-    leads     returns the leaders; by default they are read from the cluster
+    groups    answers an Ask; by default no member can be queried
 
     An interrupt, a signal or a closed terminal takes effect only while the StatefulSet exists: the run must not stop
     between its deletion and its creation.
     """
-    known = KnownLeaders(leads or partial(read_leaders, writer))
+    known = _Answer(groups or GroupReader(writer))
     return _Run(decide, writer, partial(read, writer, namespace, name), show, judge, planned, known, name).to_the_end()
+
+
+class _Answer:
+    """What the group has answered last."""
+
+    def __init__(self, groups: GroupReader) -> None:
+        self.groups, self.group = groups, GroupView()
+        self.about: tuple[object, ...] = ()
+        self.since: Instant | None = None
+
+    def on_read(self, now: Instant) -> None:
+        """Its age counts from the first read after it, however slow the server is."""
+        self.since = now if self.since is None else self.since
+        if now - self.since >= ANSWER_TTL:
+            self.forget()
+
+    def is_valid(self, view: SetView, ask: Ask) -> bool:
+        return self.about == self._subject(view, ask)
+
+    def renew(self, view: SetView, ask: Ask) -> None:
+        had_leader = self.group.had_leader or bool(self.group.leaders.ordinals)
+        self.group = replace(self.groups.read(view, queries=ask.queries, template=ask.template), had_leader=had_leader)
+        self.about, self.since = self._subject(view, ask), None
+
+    def forget(self) -> None:
+        self.about = ()
+
+    @staticmethod
+    def _subject(view: SetView, ask: Ask) -> tuple[object, ...]:
+        return ask.queries, *((uid_of(pod), is_ready(pod)) for pod in view.pods.values())
 
 
 class _Records:
@@ -107,7 +144,7 @@ class _Run:
     show: Show
     judge: Judge
     planned: Collection[str] | None
-    leaders: KnownLeaders
+    answer: _Answer
     name: str
     records: _Records = field(default_factory=_Records)
     view: Any = None
@@ -116,6 +153,8 @@ class _Run:
     """By what was awaited, since the last write: a flapping pod must not restart its timeout."""
     waiting: tuple[str, Instant] | None = None
     """What was awaited at the last step, and when that was."""
+    shown: tuple[str, Instant] = ("", 0)
+    """The last wait that was reported, and when."""
     failing_since: Instant | None = None
     is_interrupted: bool = False
 
@@ -150,36 +189,66 @@ class _Run:
             if reason := self.records.reason_to_leave(self.view):
                 return Stop(reason)
             self.view = self.records.remembered(self.view)
-        self.leaders.on_read(self.writer.now)
+        self.answer.on_read(self.writer.now)
         decision = self.decide(self.view)
-        if isinstance(decision, WhoLeads) and not self.leaders.is_current(self.view, decision.stated):
-            self.leaders.ask(self.view, decision.stated)
-            return None  # Meanwhile a pod may have failed, or the change may have been paused.
-        answered = _answered(decision, self.writer, self.judge, self.leaders)
+        if isinstance(decision, Ask):
+            if not self.answer.is_valid(self.view, decision):
+                self.answer.renew(self.view, decision)
+                return None  # Meanwhile a pod may have failed, or the change may have been paused.
+            decision = decision.then(self.answer.group)
+        answered = _answered(decision, self.writer, self.judge)
         if isinstance(answered, Do):
             return self._write(answered)
         self.failing_since = None
+        if isinstance(answered, SwitchOver):
+            return self._switch_over(answered)
         return self._wait(answered) if isinstance(answered, Wait) else answered
+
+    def _switch_over(self, step: SwitchOver) -> Stop | None:
+        leader, members = step.leader, self.answer.groups.members
+        way_on = f"{leader} was not restarted. To restart it without a switchover, add --no-switchover"
+        if self.sent[leader] >= MAX_REPEATS:
+            return Stop(f"the leadership keeps returning to {leader}, e.g. because of its priority\n{way_on}")
+        assert members is not None
+        until = f"until {step.target} has taken over from {leader}"
+        if self.waiting is None or self.waiting[0] != until:
+            self._report(Event(self.writer.now, "waiting", until, self.view))
+        if self.is_interrupted:
+            return None
+        self.answer.forget()
+        result = switch_over(LiveGroup(members, step.application), self.writer, leader, step.target)
+        if not result.has_begun:
+            return self._wait(Wait(until, hint=way_on, detail=result.failure))
+        if result.failure:
+            return Stop(f"the switchover from {leader} to {step.target} has failed: {result.failure}\n{way_on}")
+        self.sent[leader] += 1
+        self._done(Event(self.writer.now, "done", f"switch over from {leader} to {result.leader}", self.view))
+        return None
+
+    def _done(self, event: Event) -> None:
+        self.waiting = self.failing_since = None
+        self.waited.clear()
+        self._report(event)
 
     def _write(self, do: Do) -> Done | Stop | None:
         if not self.is_missing and (difference := _unexpected(do, self.sent, self.planned)):
             return Stop(difference)
         send(do, self.writer)
         self.sent[do.summary] += 1
-        self.waiting = self.failing_since = None
-        self.waited.clear()
-        self._report(event_of(do, self.writer.now, self.view))
+        self._done(event_of(do, self.writer.now, self.view))
         return do.end
 
     def _wait(self, wait: Wait) -> Stop | None:
         if self.waiting is not None:
             self.waited[self.waiting[0]] += self.writer.now - self.waiting[1]
-        if self.waiting is None or self.waiting[0] != wait.until:
-            self._report(Event(self.writer.now, "waiting", wait.until, self.view))
+        has_news = wait.text != self.shown[0] and self.writer.now - self.shown[1] >= DETAIL_INTERVAL
+        if self.waiting is None or self.waiting[0] != wait.until or has_news:
+            self.shown = wait.text, self.writer.now
+            self._report(Event(self.writer.now, "waiting", wait.text, self.view))
         self.waiting = wait.until, self.writer.now
         if self.waited[wait.until] >= wait.within:
-            hint = f": {wait.hint}" if wait.hint else ""
-            return Stop(f"timed out after {human_duration(self.waited[wait.until])} waiting {wait.until}{hint}")
+            hint = f"{'; ' if wait.detail else ': '}{wait.hint}" if wait.hint else ""
+            return Stop(f"timed out after {human_duration(self.waited[wait.until])} waiting {wait.text}{hint}")
         self.writer.wait(POLL_INTERVAL_WHILE_MISSING if self.is_missing else POLL_INTERVAL)
         return None
 
@@ -215,13 +284,9 @@ def _unexpected(do: Do, counts: Counter[str], planned: Collection[str] | None) -
 
 
 def _answered(
-    decision: Decision, writer: ClusterWriter, judge: Judge, leaders: KnownLeaders
-) -> Do | Wait | Stop | Done:
+    decision: Do | Wait | Check | SwitchOver | WhichNodes | Stop | Done, writer: ClusterWriter, judge: Judge
+) -> Do | Wait | SwitchOver | Stop | Done:
     """Return the decision; in place of a question, what follows from its answer."""
-    if isinstance(decision, WhoLeads):
-        if decision.leaderless is not None and leaders.had_any and not leaders.ordinals:
-            return decision.leaderless
-        return decision.then(leaders.ordinals)
     if isinstance(decision, WhichNodes):
         return decision.then(writer.list_if_allowed("nodes", ""))
     if not isinstance(decision, Check):

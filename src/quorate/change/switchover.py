@@ -3,33 +3,35 @@
 What a command prints only tells whether it was accepted. Whether it has worked is read from the members, also after an error.
 """
 
-import re
+import shlex
 from dataclasses import dataclass, replace
-from typing import Any, Protocol
+from typing import Any, Literal, Protocol, get_args
 
 import msgspec
 
 from quorate.kube.clock import SECOND, Duration, Instant
 from quorate.model.application import Application
-from quorate.model.redaction import sanitize
-from quorate.model.status.answers import MAX_DETAIL, OUTCOMES, Reply
-from quorate.model.status.calls import pod_variable, status_section
+from quorate.model.status.answers import MAX_DETAIL
+from quorate.model.status.calls import Exec, pod_variable, requests_for, status_section
 from quorate.model.status.group import GroupStatus, MemberStatus
-from quorate.software.queries import Action, Switchover
+from quorate.model.wording import amount_text
+from quorate.software.queries import Switchover
 from quorate.sources.members import Members
 
+Step = Literal["pause", "act", "resume"]
 POLL_INTERVAL: Duration = SECOND // 5
 """Short, as writes may be paused meanwhile."""
 
 
-class Group(Protocol):
-    """The running members of one application."""
+@dataclass(frozen=True)
+class LiveGroup:
+    """The running members of an application, with the pods that it had when it was read."""
+
+    members: Members
+    application: Application
 
     def status(self) -> GroupStatus:
-        """Ask them now. Nothing is raised, and the API server is only needed to reach them."""
-
-    def perform(self, action: Action, leader: MemberStatus, target: MemberStatus, limit: float) -> Reply | None:
-        """Run a step for at most `limit` seconds. Return None if none of its calls fits the pod."""
+        return GroupStatus(self.application, self.members.ask([self.application]))
 
 
 class Clock(Protocol):
@@ -74,7 +76,10 @@ def obstacle(status: GroupStatus, leader: str, target: str) -> str:
     possible = candidates(old)
     if member_of(status, target) not in possible:
         return f"{target} is not a replica of {leader}"
-    needed = (m for m in possible if section.picks_target or m.name == target)
+    promotable = [m for m in possible if m.state is None or m.state.promotable]
+    if member_of(status, target) not in promotable:
+        return f"{target} may not become the leader"
+    needed = (m for m in promotable if section.picks_target or m.name == target)
     return next((why_not_in_sync(m) for m in needed if not m.in_sync), "")
 
 
@@ -85,7 +90,7 @@ def why_not_in_sync(member: MemberStatus) -> str:
     if problem := next((p for p in member.group.problems if member.name in p.pods), None):
         return problem.text
     if member.is_behind:
-        return f"{member.name} is {member.lag} {member.group.unit} behind"
+        return f"{member.name} is {amount_text(member.lag or 0, member.group.unit)} behind"
     return f"{member.name} {'does not say whether it has' if member.state.joined is None else 'has not'} joined"
 
 
@@ -98,14 +103,42 @@ def variables_of(leader: MemberStatus, target: MemberStatus) -> dict[str, Any]:
 
     def variable(member: MemberStatus) -> dict[str, Any]:
         listed, pod = member.listed_by(leader), pod_variable(member.pod or {"metadata": {"name": member.name}})
-        state = {key: value for key, value in msgspec.to_builtins(member.state).items() if value is not None}
+        state = {key: value for key, value in (msgspec.to_builtins(member.state) or {}).items() if value is not None}
         fields = {**state, "pod": member.name, "ip": pod["ip"], "listed": list(listed.names) if listed else []}
         return dict(msgspec.json.decode(msgspec.json.encode(fields)))  # CEL has lists, but no tuples
 
     return {"leader": variable(leader), "target": variable(target)}
 
 
-def switch_over(group: Group, clock: Clock, leader: str, target: str) -> Result:
+def commands_of(leader: MemberStatus, target: MemberStatus) -> str:
+    """Return what a switchover runs, for people to read; "" if one of its steps does not fit the pods."""
+    software, section, lines = leader.group.application.software, section_of(leader.group), []
+    variables = variables_of(leader, target)
+    variables["target"]["id"] = variables["target"].get("id") or f"ID-OF-{target.name}"  # A simulated member has none.
+    for step in get_args(Step):
+        if section is None or (action := getattr(section, step)) is None:
+            continue
+        member = leader if action.at == "leader" else target
+        ways = (
+            (c, r)
+            for c in action.calls
+            for r in requests_for(software, (c,), member.pod or {}, section.limit, variables)
+        )
+        call, request = next(ways, (None, None))
+        if call is None or request is None:
+            return ""
+        lines.append(f"# in container {request.container} of {member.name}")
+        if not isinstance(request, Exec):
+            lines.append(f"# to port {request.port}: {request.path or request.send}")
+        elif call.script:
+            arguments = request.command[4:]  # after sh -c SCRIPT NAME
+            lines += [shlex.join(("set", "--", *arguments))] * bool(arguments) + call.script.splitlines()
+        else:
+            lines.append(shlex.join(request.command))
+    return "\n".join(lines)
+
+
+def switch_over(group: LiveGroup, clock: Clock, leader: str, target: str) -> Result:
     """Let `target` take over from `leader`; both are names of pods.
 
     After Ctrl-C it still waits for the result, and then raises KeyboardInterrupt: if writes were resumed in the middle of a
@@ -120,15 +153,17 @@ def switch_over(group: Group, clock: Clock, leader: str, target: str) -> Result:
     try:
         result = attempt.run()
     finally:
-        if section.resume:
-            group.perform(section.resume, old, new, section.limit)
+        unresumed = attempt.perform("resume")
     # The last state must be one without the pause.
-    return attempt.result(attempt.refusal) if section.resume and attempt.has_acted else result
+    result = attempt.result() if section.resume and attempt.has_acted else result
+    if result.failure and unresumed:
+        return Result(failure=f"{result.failure}. Writes may stay paused until the pause expires: {unresumed}")
+    return result
 
 
 @dataclass
 class _Attempt:
-    group: Group
+    group: LiveGroup
     clock: Clock
     section: Switchover
     leader: MemberStatus
@@ -138,43 +173,41 @@ class _Attempt:
     refusal: str = ""
 
     def run(self) -> Result:
-        if self.section.pause and (reason := self._pause(self.section.pause)):
+        if self.section.pause and (reason := self._pause()):
             return Result(failure=reason)
         try:
             self.has_acted = True
-            self.refusal = self._perform(self.section.act)
+            self.refusal = self.perform("act")
             return self._await()
         except KeyboardInterrupt:
             self._await()
             raise
 
-    def _pause(self, pause: Action) -> str:
+    def _pause(self) -> str:
         """Stop the writes, and return why the switchover must not go on. Only now can a replica have all of them."""
-        if refusal := self._perform(pause):
+        if refusal := self.perform("pause"):
             return f"writes could not be paused: {refusal}"
         if reason := obstacle(self.group.status(), self.leader.name, self.target.name):
             return f"while writes were paused, {reason}"
         is_late = (self.deadline - self.clock.now) * 2 < self.section.limit * SECOND
         return "the members answer too slowly: the pause could end before the switchover" if is_late else ""
 
-    def _perform(self, action: Action) -> str:
+    def perform(self, step: Step) -> str:
         """Return why the member has not accepted the step, or may not have; "" if it has."""
-        reply = self.group.perform(action, self.leader, self.target, self.section.limit)
-        pod = (self.leader if action.at == "leader" else self.target).name
-        if reply is None:
-            return f"no command for it fits {pod}"
-        said = sanitize(" ".join(f"{reply.text} {reply.stderr}".split()))[-MAX_DETAIL:]
-        if reply.outcome != "answered":
-            return f"{pod} {OUTCOMES[reply.outcome]}{said and ': '}{said}"
-        is_accepted = not reply.lacks_tool and re.search(action.accepted, f"{reply.text}\n{reply.stderr}", re.MULTILINE)
-        return "" if is_accepted else f"{pod} answered: {said or 'nothing'}"
+        if (action := getattr(self.section, step)) is None:
+            return ""
+        member, members = self.leader if action.at == "leader" else self.target, self.group.members
+        assert member.pod is not None
+        software, variables = self.group.application.software, variables_of(self.leader, self.target)
+        refusal = replace(members, limit=self.section.limit).act(software, step, member.pod, variables)
+        return refusal and f"{member.name}: {refusal[-MAX_DETAIL:]}"
 
     def _await(self) -> Result:
-        while not (result := self.result(self.refusal)).leader and self.clock.now < self.deadline:
+        while not (result := self.result()).leader and self.clock.now < self.deadline:
             self.clock.wait(POLL_INTERVAL)
         return result
 
-    def result(self, refusal: str) -> Result:
+    def result(self) -> Result:
         """It has worked if the old leader says that it no longer leads, and one other member of its shard does."""
         status, shard = self.group.status(), self.leader.state and self.leader.state.shard
         old = member_of(status, self.leader.name)
@@ -187,21 +220,4 @@ class _Attempt:
             return Result(leaders[0])
         else:
             state = f"{old.name} still leads" if leaders else "no member leads"
-        return Result(failure=f"{state} ({refusal})" if refusal else state)
-
-
-@dataclass(frozen=True)
-class LiveGroup:
-    """The members of an application in a cluster, with the pods that it had when it was read."""
-
-    members: Members
-    application: Application
-
-    def status(self) -> GroupStatus:
-        return GroupStatus(self.application, self.members.ask([self.application]))
-
-    def perform(self, action: Action, leader: MemberStatus, target: MemberStatus, limit: float) -> Reply | None:
-        pod = (leader if action.at == "leader" else target).pod
-        assert pod is not None
-        members = replace(self.members, limit=limit)
-        return members.run(self.application.software, action.calls, pod, variables_of(leader, target))
+        return Result(failure=f"{state} ({self.refusal})" if self.refusal else state)

@@ -2,15 +2,17 @@
 
 from collections.abc import Callable, Collection, Sequence
 from contextlib import suppress
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
+from functools import partial
 
-from quorate.change.leadership import Leads
-from quorate.change.machine import Begin, Decision, Do, Done, Machine, Stop, Wait
+from quorate.change.group_view import GroupReader, GroupView
+from quorate.change.machine import Ask, Begin, Check, Decision, Do, Done, Machine, Stop, SwitchOver, Wait
 from quorate.change.run import CONFLICT, MANAGER, MAX_REPEATS, POLL_INTERVAL, Event, Judge, Show, event_of, run, send
 from quorate.change.view import SetView, read_view
-from quorate.diagnose.api import DiagnosisRequest, Target, TargetError, diagnose_world
+from quorate.diagnose.api import DiagnosisRequest, Target, TargetError, diagnose_cluster, diagnose_world
+from quorate.inputs.simulation import simulated_members
 from quorate.kube import Obj
-from quorate.kube.clock import MILLISECOND, MINUTE, SECOND, Duration
+from quorate.kube.clock import MILLISECOND, MINUTE, SECOND, Duration, Instant
 from quorate.kube.errors import StatusError
 from quorate.kube.indexer import key_of
 from quorate.kube.objects import field_at, labels_of, name_of, uid_of
@@ -18,14 +20,14 @@ from quorate.kube.pod import is_ready, is_terminating
 from quorate.kube.stateful_sets import PODS, parse_pod_name
 from quorate.model.evidence import ListRequest
 from quorate.model.fix import Create, Delete, Evict, ObjectRef, Patch
-from quorate.model.leaders import Leaders
+from quorate.model.leaders import has_leading_label
 from quorate.simulator.apiserver.store import Change
 from quorate.simulator.cluster_copy import copy_cluster, simulated
 from quorate.simulator.controllers import statefulset
 from quorate.simulator.runtime.controller import Key
 from quorate.simulator.world import World
 from quorate.sources.cluster.client import ClusterClient
-from quorate.sources.cluster.connection import RequestError
+from quorate.sources.cluster.connection import ClusterError, RequestError
 from quorate.sources.cluster.reader import read
 from quorate.sources.cluster.writer import ClusterWriter
 from quorate.sources.simulated import WorldTransport
@@ -38,6 +40,8 @@ COPIED = (
     *map(ListRequest, ("persistentvolumes", "priorityclasses.scheduling.k8s.io")),
 )
 """What a change is simulated with. Secrets are never read: those that pods refer to are assumed to exist."""
+CATCH_UP: Duration = 30 * SECOND
+"""How long simulated members get to rejoin."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -133,7 +137,9 @@ class RunningLabels:
     def __init__(self, world: World, view: SetView) -> None:
         self.world = world
         given = labels_of(field_at(view.obj, "spec", "template"))
-        self.labels = {key_of(p): {k: v for k, v in labels_of(p).items() if k not in given} for p in view.pods.values()}
+        self.labels: dict[Key, Obj] = {
+            key_of(p): {k: v for k, v in labels_of(p).items() if k not in given} for p in view.pods.values()
+        }
         world.subscribe(self.on_change)
 
     def on_change(self, change: Change) -> None:
@@ -142,32 +148,73 @@ class RunningLabels:
             if lost := {k: v for k, v in self.labels.get(key, {}).items() if k not in has}:
                 self.world.loop.call_later(MILLISECOND, self._label, key, lost)
 
+    def swap_roles(self, step: SwitchOver) -> None:
+        """Move the labels that name a role, as the software does in a switchover."""
+        keys = [(step.application.namespace, pod) for pod in (step.leader, step.target)]
+        old, new = (self.labels.get(key, {}) for key in keys)
+        for label in [k for k, v in old.items() if has_leading_label({"metadata": {"labels": {k: v}}})]:
+            old[label], new[label] = new.get(label), old[label]
+            for key, labels in zip(keys, (old, new), strict=True):
+                self._label(key, {label: labels[label]})
+
     def _label(self, key: Key, labels: Obj) -> None:
         with suppress(StatusError):  # it has gone again
             self.world.client().patch(PODS, *key, {"metadata": {"labels": labels}})
 
 
+@dataclass
+class _Simulated:
+    """Decides as `machine` does, and stands in for what does not run in a copy."""
+
+    machine: Machine
+    world: World
+    labels: RunningLabels
+    objections: dict[str, Instant] = field(default_factory=dict)
+    """What was awaited of the members, and since when."""
+
+    def decide(self, view: SetView) -> Decision:
+        decision = self.machine.decide(view)
+        if isinstance(decision, Ask):
+            return replace(decision, then=partial(self._answer, decision))
+        if isinstance(decision, Wait) and decision.awaited is not None:
+            return decision.awaited
+        self._skip(decision)
+        return decision
+
+    def _answer(self, ask: Ask, group: GroupView) -> Do | Wait | Check | SwitchOver | Stop:
+        step = ask.then(group)
+        if isinstance(step, Wait) and step.detail:
+            # Simulated members that do not get there by themselves, as sealed ones, are no reason to refuse the change.
+            since = self.objections.setdefault(step.until, self.world.now)
+            if self.world.now - since >= min(CATCH_UP, step.within // 2):
+                return ask.then(replace(group, status=None))
+        if isinstance(step, SwitchOver):
+            self.labels.swap_roles(step)
+        self._skip(step)
+        return step
+
+    def _skip(self, decision: Decision) -> None:
+        if isinstance(decision, Wait) and decision.at_least > POLL_INTERVAL:
+            # No other client writes here, so there is nothing to watch for.
+            self.world.run_for(decision.at_least - POLL_INTERVAL)
+
+
 def rehearse_change(
-    world: World, namespace: str, name: str, begin: Begin | None, machine: Machine, leaders: Leaders | None = None
+    world: World, namespace: str, name: str, begin: Begin | None, machine: Machine, group: GroupView | None = None
 ) -> Rehearsal:
     """Simulate the change. If it fails, the reason includes a diagnosis of the simulated cluster.
 
-    leaders   those of the live cluster: the simulation runs no elections
+    group   that of the live cluster, whose leaders lead in the copy too
     """
 
-    def decide(view: SetView) -> Decision:
-        decision = machine.decide(view)
-        if isinstance(decision, Wait) and decision.awaited is not None:
-            return decision.awaited
-        if isinstance(decision, Wait) and decision.at_least > POLL_INTERVAL:
-            # No other client writes here, so there is nothing to watch for.
-            world.run_for(decision.at_least - POLL_INTERVAL)
-        return decision
-
     def act(writer: ClusterWriter, view: SetView, show: Show) -> Done | Stop:
-        RunningLabels(world, view)
-        leads = None if leaders is None else lambda *_: leaders
-        return begin_and_run(writer, view, begin, replace(machine, decide=decide), show, leads=leads)
+        live = group.status if group else None
+        members = simulated_members(world, [(namespace, member.name) for member in live.leaders] if live else ())
+        groups = GroupReader(writer, members, group.leaders if group else None)
+        if live:
+            groups.read(view, queries=True)  # The models begin with the first question.
+        simulated = _Simulated(machine, world, RunningLabels(world, view))
+        return begin_and_run(writer, view, begin, replace(machine, decide=simulated.decide), show, groups=groups)
 
     # Each sync looks at all pods. With a short delay, one serves all the changes of a moment, as in a real controller.
     world.manager.runners[statefulset.CONTROLLERS[0].name].set_delay(MILLISECOND)
@@ -181,6 +228,16 @@ def rehearse_change(
         if hint in reason:
             reason = reason.replace(hint, _causes(world, target))
     return replace(done, result=Stop(reason))
+
+
+def causes_of(cluster: ClusterClient, pod: ObjectRef) -> str:
+    """Return why a pod does not start, as far as a diagnosis finds it."""
+    target = Target(pod.kind, pod.name, pod.namespace)
+    try:
+        found = diagnose_cluster(cluster, DiagnosisRequest(((target, None),), pod.namespace))
+    except (ClusterError, TargetError):
+        return ""
+    return "; ".join(d.first.sentence for d in found.diagnoses if d.first is not None)
 
 
 def _causes(world: World, target: Target) -> str:
@@ -217,19 +274,19 @@ def begin_and_run(
     show: Show,
     judge: Judge = lambda _: "",
     planned: Collection[str] | None = None,
-    leads: Leads | None = None,
+    groups: GroupReader | None = None,
 ) -> Done | Stop:
     """Write the record, unless the change is in progress (`begin` None), and run the machine as `run` does. Raises RequestError."""
     if begin is not None:
         show(event_of(send_first(writer, view, begin), writer.now, view))
     try:
-        result = run(machine.decide, writer, view.namespace, view.name, show, judge, planned, leads=leads)
+        result = run(machine.decide, writer, view.namespace, view.name, show, judge, planned, groups=groups)
     except KeyboardInterrupt:
         if failure := hold(writer, view, machine):
             raise KeyboardInterrupt(failure) from None
         raise
     if isinstance(result, Stop) and (failure := hold(writer, view, machine)):
-        return Stop(f"{result.reason}\n{failure}")
+        return replace(result, reason=f"{result.reason}\n{failure}")
     return result
 
 

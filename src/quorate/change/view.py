@@ -6,8 +6,8 @@ from dataclasses import dataclass
 from quorate.kube import Obj
 from quorate.kube.budgets import BUDGETS, budgets_selecting
 from quorate.kube.clock import SECOND, Duration, Instant
-from quorate.kube.objects import controller_of, labels_of, name_of, status_of
-from quorate.kube.pod import condition, is_ready, is_terminating
+from quorate.kube.objects import controller_of, field_at, labels_of, metadata_of, name_of, status_of
+from quorate.kube.pod import condition, container_statuses, is_ready, is_terminating
 from quorate.kube.selectors import selector
 from quorate.kube.stateful_sets import (
     CLAIMS,
@@ -82,6 +82,19 @@ class SetView:
         """The names of the desired pods, by ordinal."""
         return {i: pod_name(self.name, i) for i in (ordinals(self.obj) if self.obj is not None else ())}
 
+    @property
+    def down(self) -> list[int]:
+        """The desired pods with a container that crashes or cannot start. One that runs may be recovering its data."""
+        return [
+            i for i in self.members if i in self.pods and not is_terminating(self.pods[i]) and _is_down(self.pods[i])
+        ]
+
+    @property
+    def created_since_record(self) -> list[int]:
+        """The desired pods that were created during the change."""
+        began = metadata_of(self.record or {}).get("creationTimestamp") or ""
+        return [i for i in self.members if metadata_of(self.pods.get(i, {})).get("creationTimestamp", "") >= began]
+
     def budgets_of(self, pod: Obj) -> list[Obj]:
         return budgets_selecting(self.budgets, pod["metadata"].get("labels"))
 
@@ -149,6 +162,11 @@ def open_rollout(view: SetView) -> str:
         old = [name for i, name in view.members.items() if i in view.pods and revision_of(view.pods[i]) != new]
         return f"{', '.join(old)} {verb(old, 'has')} an older template" if old else ""
     return f"{current} -> {new}" if current and new and current != new else ""
+
+
+def _is_down(pod: Obj) -> bool:
+    reasons = (field_at(status, "state", "waiting").get("reason") or "" for status in container_statuses(pod))
+    return any(reason.endswith(("BackOff", "Error")) for reason in reasons)
 
 
 def _may_belong(pod: Obj, obj: Obj | None, set_name: str) -> bool:

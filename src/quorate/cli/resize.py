@@ -6,7 +6,7 @@ from typing import Any
 
 import click
 
-from quorate.cli.changes import EXIT_CODES, WithVerbs, change_options, example
+from quorate.cli.changes import EXIT_CODES, WithVerbs, change_options, example, member_options
 from quorate.cli.inputs import input_options
 from quorate.cli.options import output_option, silence_options, silencer_for
 from quorate.cli.parsing import Parsed, flag, is_positive_quantity, pair, refuse_if, repeatable
@@ -69,6 +69,7 @@ def _volume(text: str) -> tuple[str, str, str]:
 )
 @flag("--committed", help="The change is already in the repository that Argo CD or Flux applies.")
 @ignore_cordons
+@member_options
 @silence_options
 @change_options()
 def resize(field: Sequence[tuple[str, str]], **options: Any) -> int:
@@ -90,6 +91,7 @@ def status(**options: Any) -> int:
 
 @resize.command(epilog=example("resize", "resume"))
 @ignore_cordons
+@member_options
 @silence_options
 @change_options()
 def resume(**options: Any) -> int:

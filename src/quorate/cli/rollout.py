@@ -4,7 +4,7 @@ from typing import Any
 
 import click
 
-from quorate.cli.changes import EXIT_CODES, WithVerbs, change_options, example
+from quorate.cli.changes import EXIT_CODES, WithVerbs, change_options, example, exec_option, member_options
 from quorate.cli.inputs import input_options
 from quorate.cli.options import output_option, prometheus_option, silence_options, silencer_for
 from quorate.cli.parsing import DURATION, PATH, POSITIVE, combined, flag, option, refuse_if, repeatable
@@ -20,7 +20,8 @@ Examples:
   quorate rollout abort sts/db
 
 The rollout is simulated first, and nothing is changed until you confirm the plan. With manifests or a dump as input, it is only
-simulated.
+simulated. The members are queried as by quorate status: each must catch up before the next is restarted, and the leader is
+switched over before its turn.
 
 {EXIT_CODES}
 """
@@ -29,7 +30,7 @@ pace_options = combined(
     option("--min-ready", "min_ready", type=DURATION, help="How long an updated pod must stay ready; by default 30s."),
     option("--timeout", "deadline", type=DURATION, help="How long to wait for each pod; by default 10m."),
     option("--leader", metavar="POD", help="Update this pod last; by default it is detected. none: ordinal order."),
-    option("--leader-command", default="", help="Shell command that succeeds if $POD is the leader."),
+    member_options,
 )
 update_options = combined(
     option("--batch", type=POSITIVE, help="After the first pod, verify this many at once; by default 1."),
@@ -62,6 +63,7 @@ def rollout(given: Input, **options: Any) -> int:
 
 
 @rollout.command(epilog=example("rollout", "status"))
+@exec_option
 @output_option
 @input_options
 def status(**options: Any) -> int:
@@ -110,7 +112,5 @@ def _run(verb: str, given: Input, output: str, cluster_label: str | None = None,
 
     options = RolloutOptions(prometheus=given.prometheus, **values)
     refuse_if(options.check_query and not options.prometheus, "--check-query needs --prometheus URL")
-    refuse_if(options.leader and options.leader_command, "--leader cannot be used with --leader-command")
-    refuse_if(options.leader_command and not given.is_live, "--leader-command needs a live cluster: use --leader POD")
     silencer = silencer_for(given.alertmanager, cluster_label, "quorate rollout") if given.alertmanager else None
     return run_rollout(LiveChange(given, MACHINE, output, silencer), verb, options)

@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Sequence, Sized
 
 from quorate.kube.clock import MINUTE, SECOND, Duration
-from quorate.kube.times import duration_text
+from quorate.kube.times import duration_text, human_duration
 
 
 def short_duration(duration: Duration) -> str:
@@ -43,3 +43,11 @@ def verb(subjects: Sized | int, singular: str) -> str:
     """Return the verb for these subjects, or for this count: "waits" for one, "wait" for several."""
     count = subjects if isinstance(subjects, int) else len(subjects)
     return singular if count == 1 else PLURAL.get(singular, singular.removesuffix("s"))
+
+
+def amount_text(number: int, unit: str) -> str:
+    """Return e.g. "0", "1.5 MiB", "12 entries", "3m20s"."""
+    if number and unit == "bytes":
+        power = min((number.bit_length() - 1) // 10, 4)
+        return f"{round(number / 1024**power, 1):g} {('B', 'KiB', 'MiB', 'GiB', 'TiB')[power]}"
+    return human_duration(number * 10**6) if number and unit == "seconds" else f"{number} {unit}" if number else "0"

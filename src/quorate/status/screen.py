@@ -6,7 +6,7 @@ from itertools import zip_longest
 from quorate.checks.backup_status import BackupStatus
 from quorate.kube.times import human_duration, time_text
 from quorate.model.status.fallbacks import SOURCES
-from quorate.model.wording import join_words, plural, some
+from quorate.model.wording import amount_text, join_words, plural, some
 from quorate.report.document import (
     Block,
     Document,
@@ -115,7 +115,7 @@ def _member(workload: WorkloadStatus, member: PlacedMember) -> Cells:
     role = Span(state.role, "strong" if state.leads else "") if state else Span(silent, "bad") if silent else unknown
     lag = NONE if state and (state.leads or not own.leader or not state.holds_data) else unknown
     if own.lag is not None:
-        lag = Span(_amount(own.lag, own.group.unit), "warning" if own.is_behind else "")
+        lag = Span(amount_text(own.lag, own.group.unit), "warning" if own.is_behind else "")
     return {
         "Member": member.name,
         "Role": role,
@@ -159,14 +159,6 @@ def _table(rows: Sequence[Cells], notes: Sequence[Sequence[Text]] = ()) -> Table
     headings = [heading for heading in rows[0] if any(row[heading] != NONE for row in rows)]
     pairs = zip_longest(rows, notes, fillvalue=())
     return Table(headings, [Row([row[heading] for heading in headings], own) for row, own in pairs], keys=1)
-
-
-def _amount(number: int, unit: str) -> str:
-    """Return e.g. "0", "1.5 MiB", "12 entries", "3m20s"."""
-    if number and unit == "bytes":
-        power = min((number.bit_length() - 1) // 10, 4)
-        return f"{round(number / 1024**power, 1):g} {('B', 'KiB', 'MiB', 'GiB', 'TiB')[power]}"
-    return human_duration(number * 10**6) if number and unit == "seconds" else f"{number} {unit}" if number else "0"
 
 
 def _volume(volumes: Sequence[Volume], with_size: bool = False) -> Text:

@@ -1,0 +1,142 @@
+"""What the members have to say before one of them is restarted, and before its successor counts as back."""
+
+from collections.abc import Collection, Iterable, Iterator
+from dataclasses import dataclass
+
+from quorate.change.group_view import GroupView
+from quorate.change.machine import Stop, SwitchOver, Wait
+from quorate.change.switchover import candidates, member_of, obstacle, section_of, why_not_in_sync
+from quorate.change.view import SetView
+from quorate.kube.clock import SECOND, Duration
+from quorate.kube.pod import available_at, is_ready
+from quorate.model.command import quorate
+from quorate.model.status.group import GroupStatus, MemberStatus
+
+DNS_SECONDS = 35
+"""Until a pod has been ready for so long, peers and clients may get the address of its predecessor. CoreDNS caches for 30 s."""
+CAUSED_BY_REPLICAS = ("no-failover", "under-replicated", "waiting-for-standby")
+"""What the others report while a replica takes no part."""
+
+
+@dataclass(frozen=True, slots=True)
+class Gate:
+    """Decides about the pods of one StatefulSet. Everything passes if the members were not queried.
+
+    within       how long each wait may take
+    switchover   whether a leader hands over before its restart
+    pending      the names of the pods that have yet to be restarted
+    rolls_back   whether those have a revision that the user wants gone, which may be the reason why they give no answer
+    """
+
+    view: SetView
+    group: GroupView
+    within: Duration
+    switchover: bool = True
+    pending: Collection[str] = ()
+    rolls_back: bool = False
+
+    def before_restart(self, name: str) -> SwitchOver | Wait | Stop | None:
+        """Return what must happen before this pod is restarted; None if it may go now."""
+        status = self.group.status
+        member = status and member_of(status, name)
+        if not (status and member) or _is_out(member):
+            return None
+        if reason := next(self.objections(member), ""):
+            return self._wait(f"until the group can do without {name}", reason)
+        if waiting := next(self._until_reachable(member), None):
+            return waiting
+        if member in status.leaders:
+            return self._hand_over(member) if self.switchover and can_switch_over(member) else None
+        for service, ips in self.group.routes.items():
+            if member.is_called(ips) and status.leaders and not any(m.is_called(ips) for m in status.leaders):
+                return self._wait(f"until service/{service} points to the leader", f"it still points to {name}")
+        return None
+
+    def until_caught_up(self, names: Iterable[str]) -> Wait | None:
+        """Return the wait until these pods have rejoined their group; None if they have."""
+        members = (m for m in self.group.status.members if m.name in names) if self.group.status else ()
+        for member in members:
+            own = (problem.text for problem in member.group.problems if member.name in problem.pods)
+            if reason := _doubt(member) or next(own, ""):
+                return self._wait(f"until {member.name} has rejoined and caught up", reason)
+        return None
+
+    def objections(self, member: MemberStatus) -> Iterator[str]:
+        """Yield why the group cannot do without a member. Its own faults are no reason: a restart may repair them."""
+        status, application = member.group, member.group.application
+        excused = self._excused(member)
+        for problem in status.problems:
+            is_own = problem.pods and set(problem.pods) <= ({member.name} if problem.id == "wrong-leader" else excused)
+            if not (is_own and excused) and not (problem.id in CAUSED_BY_REPLICAS and _is_idle(member)):
+                yield problem.text
+        yield from filter(None, (_doubt(m) for m in status.members if m.name not in excused))
+        if member.state is None and application.rules.has_leader and not (status.leaders and status.writable):
+            yield f"{why_not_in_sync(member)}, and may be the leader"
+        # Where every restart is an outage, as with two members of etcd, there is nothing to wait for.
+        is_redundant = application.has_failover and application.are_enough_without([member.member.name])
+        if is_redundant and member.in_sync and not status.can_lose:
+            yield "it cannot lose a member" if status.can_lose == 0 else "it is not known whether it can lose a member"
+
+    def _excused(self, member: MemberStatus) -> set[str]:
+        """Return the members whose faults do not matter for the restart of this one."""
+        status = member.group
+        if member in status.leaders:
+            return {member.name} if len(status.members) == 1 else set()
+        if member.is_unknown and member.answer.outcome != "timeout" and not self.rolls_back:
+            return set()
+        # Otherwise two replicas that have the same fault would keep each other from being repaired.
+        alike = (m for m in status.members if m.name in self.pending and _is_idle(m))
+        return {member.name, *(m.name for m in alike if _is_idle(member) and status.writable)}
+
+    def _until_reachable(self, member: MemberStatus) -> Iterator[Wait]:
+        """A new pod reaches the others at once, so it joins and catches up before they can reach it."""
+        for other in member.group.members if member.group.is_replicated else ():
+            at = available_at(other.pod, DNS_SECONDS) if other.pod and other is not member else None
+            if at is not None and at > self.view.now:
+                until = f"until DNS caches have the new address of {other.name}"
+                yield Wait(until, self.within + DNS_SECONDS * SECOND, at_least=at - self.view.now)
+
+    def _hand_over(self, leader: MemberStatus) -> SwitchOver | Wait | Stop:
+        def rank(member: MemberStatus) -> tuple[bool, bool]:
+            """A member that has been restarted keeps the leadership to the end."""
+            listed = member.listed_by(leader)
+            return not (listed and listed.synchronous), member.name in self.pending
+
+        target = min((m for m in candidates(leader) if m.state and m.state.promotable), key=rank, default=None)
+        if target is None:
+            return Stop(f"no replica may take over from {leader.name}. To restart it anyway, add --no-switchover")
+        if reason := obstacle(leader.group, leader.name, target.name):
+            return self._wait(f"until {target.name} can take over from {leader.name}", reason)
+        return SwitchOver(leader.group.application, leader.name, target.name)
+
+    def _wait(self, until: str, reason: str) -> Wait:
+        status = quorate("status", self.view.ref.argument, n=self.view.namespace)
+        return Wait(until, self.within, f"see {status}; to rely on readiness alone, add --no-exec", detail=reason)
+
+
+def can_switch_over(leader: MemberStatus) -> bool:
+    """Whether a leader can hand over. Without automatic failover, clients would not follow it."""
+    return bool(leader.group.application.has_failover and section_of(leader.group) and candidates(leader))
+
+
+def broken_members(status: GroupStatus | None) -> set[str]:
+    """Return the names of the members that a problem is about. They go first, as no other may go while they are broken."""
+    return {pod for problem in status.problems for pod in problem.pods} if status else set()
+
+
+def _is_out(member: MemberStatus) -> bool:
+    """Whether it serves nobody, so that its restart takes nothing from the group."""
+    is_unready = member.pod is not None and not is_ready(member.pod)
+    return member.is_down or (is_unready and not member.in_sync and member not in member.group.leaders)
+
+
+def _is_idle(member: MemberStatus) -> bool:
+    return member.state is not None and member.state.joined is False and not member.state.leads
+
+
+def _doubt(member: MemberStatus) -> str:
+    """Return why a member is not known to be in sync; "" if it is."""
+    if member.state is None or (member.group.is_replicated and not member.in_sync):
+        return why_not_in_sync(member)
+    unknown = [*(f"query {gap}" for gap in member.answer.gaps), member.state.unknown][0]
+    return unknown and f"{member.name}: {unknown}"

@@ -1,0 +1,214 @@
+"""Rollouts, aborts and resizes that ask the members: who goes when, and what holds them back."""
+
+from dataclasses import replace
+from functools import partial
+from typing import Any
+
+import pytest
+from tests.change.cluster import KilledError, send, view
+from tests.change.group import NEW, OLD, Group, fails, says
+from tests.change.test_leadership import add, raising, strategy, with_budget
+from tests.change.test_resize import WAL
+from tests.change.test_rollout import copy_of, images, update
+
+from quorate.change import resize, rollout
+from quorate.change.gate import DNS_SECONDS, Gate
+from quorate.change.group_view import GroupReader
+from quorate.change.machine import Done, Stop, SwitchOver
+from quorate.change.rollout import Plan
+from quorate.change.trial import rehearse_change
+from quorate.kube.clock import SECOND
+
+PLAN = Plan(dwell=0, deadline=20, queries=True)
+UPDATE = update(NEW, plan=PLAN)
+IDLE = says(joined=False)
+
+
+def roll(group: Group, **fields: Any) -> Any:
+    return group.run(update(NEW, plan=replace(PLAN, **fields)))
+
+
+@pytest.mark.parametrize(
+    ("fields", "story"),
+    [
+        ({}, ["db-2", "db-0", "db-1 > db-0", "db-1"]),
+        ({"switchover": False}, ["db-2", "db-0", "db-1"]),
+        ({"leader": "none"}, ["db-2", "db-1 > db-2", "db-1", "db-0"]),
+    ],
+    ids=str,
+)
+def test_the_leader_hands_over_once_to_an_updated_member(fields: dict[str, Any], story: list[str]) -> None:
+    group = Group()
+    assert isinstance(roll(group, **fields), Done)
+    assert group.story == story
+    assert group.time_of("update db-0") - group.time_of("update db-2") > DNS_SECONDS * SECOND
+
+
+def test_leadership_moves_only_to_a_verified_member_that_can_be_reached() -> None:
+    group = Group(replicas=5, leaders=["db-0"])
+    assert isinstance(roll(group, batch=9), Done)
+    texts = [event.text for event in group.events]
+    assert texts.index("record that db-1, db-2, db-3 are verified") < texts.index("switch over from db-0 to db-1")
+    assert group.time_of("switch over") - group.time_of("update db-1") > DNS_SECONDS * SECOND
+
+
+def test_the_leader_may_change_meanwhile() -> None:
+    group = Group()
+    group.after["record that db-2 is verified"] = lambda: group.lead("db-0")
+    assert isinstance(roll(group), Done)
+    assert group.story == ["db-2", "db-1", "db-0 > db-1", "db-0"]
+
+
+@pytest.mark.parametrize(
+    ("pod", "false", "waited"),
+    [
+        ("db-2", says(lag=9), "until db-2 has rejoined and caught up: db-2 is 9 entries behind"),
+        ("db-2", fails("denied"), "until db-2 has rejoined and caught up: db-2 refused the login"),
+        ("db-1", fails("forbidden"), "until the group can do without"),
+        ("db-0", says(leads=True), "split brain"),
+    ],
+)
+def test_nothing_follows_an_update_while_something_is_wrong_or_unknown(pod: str, false: Any, waited: str) -> None:
+    group = Group()
+    group.after["update db-2"] = lambda: group.false.update({pod: false})
+    assert waited in roll(group).reason
+    assert (group.story, strategy(group.world)["type"]) == (["db-2"], "RollingUpdate")
+
+
+def test_a_failed_switchover_does_not_restart_the_leader() -> None:
+    group = Group(on={"act": lambda _: ""})
+    assert roll(group).reason.splitlines() == [
+        "the switchover from db-1 to db-0 has failed: db-1 still leads",
+        "db-1 was not restarted. To restart it without a switchover, add --no-switchover",
+    ]
+    assert images(group.world) == [NEW, OLD, NEW]
+    assert isinstance(group.run(partial(rollout.promote, switchover=False)), Done)
+
+
+def test_a_leader_that_takes_the_leadership_back_stops_the_rollout() -> None:
+    group = Group()
+
+    def act(do: Any) -> str:
+        group.after["switch over"] = lambda: group.lead("db-1")
+        return do()
+
+    group.on["act"] = act
+    assert roll(group).reason.startswith("the leadership keeps returning to db-1")
+    assert images(group.world)[1] == OLD
+
+
+@pytest.mark.parametrize(
+    "when", ["record that db-0 is verified", "until db-0 has taken", "act", "switch over", "update db-1"]
+)
+def test_a_killed_rollout_is_resumed_without_a_second_switchover(when: str) -> None:
+    group, kill = Group(), raising(KilledError())
+    group.after[when] = kill
+    group.on["act"] = lambda do: do() or (when == "act" and kill()) or ""
+    with pytest.raises(KilledError):
+        roll(group)
+    assert isinstance(group.run(None), Done)
+    assert (group.steps, images(group.world), group.read().leaders.ordinals) == (["act"], [NEW] * 3, (0,))
+
+
+def test_an_abort_hands_over_to_a_member_with_the_old_revision() -> None:
+    group = Group(leaders=["db-0"])
+    assert roll(group, stop_at=2).wanted
+    group.lead("db-2")
+    assert group.run(rollout.abort) == Done("statefulset/db is rolled back")
+    assert group.story[2:] == ["db-1", "db-2 > db-0", "db-2"]
+
+
+@pytest.mark.parametrize("false", [IDLE, fails("missing-tool")])
+def test_an_abort_replaces_a_member_that_the_new_revision_has_broken(false: Any) -> None:
+    group = Group()
+    group.after |= {"update db-2": lambda: group.false.update({"db-2": false}), "delete db-2": group.false.clear}
+    assert isinstance(roll(group), Stop)
+    assert isinstance(group.run(rollout.abort), Done)
+    assert images(group.world) == [OLD] * 3
+
+
+def test_a_broken_member_goes_first() -> None:
+    group = Group(false={"db-0": IDLE})
+    group.after["update db-0"] = group.false.clear
+    assert roll(group, stop_at=1).wanted
+    assert group.story == ["db-0"]
+
+
+def test_a_resize_hands_over_too() -> None:
+    group = Group(["db-2"], "patroni:4.0")
+    begin = partial(resize.begin, sizes={}, fields={}, added=[WAL], queries=True)
+    assert isinstance(group.run(begin, resize.MACHINE), Done)
+    assert group.story[-4:] == ["db-0", "db-1", "db-2 > db-0", "db-2"]
+
+
+def verdict(group: Group, pod: str, seen: Any = None, **fields: Any) -> str:
+    step = Gate(view(group.world), seen or group.read(), SECOND, **fields).before_restart(pod)
+    if isinstance(step, SwitchOver):
+        return f"to {step.target}"
+    return step.reason if isinstance(step, Stop) else step.detail if step else "go"
+
+
+@pytest.mark.parametrize(
+    ("pod", "false", "fields", "wanted"),
+    [
+        ("db-0", {"db-0": fails("down"), "db-2": fails("down")}, {}, "go"),
+        ("db-0", {"db-0": fails("timeout")}, {}, "go"),
+        ("db-0", {"db-0": fails("denied")}, {}, "db-0 refused the login"),
+        ("db-1", {"db-1": fails("timeout")}, {}, "db-1 did not answer in time, and may be the leader"),
+        ("db-0", {"db-2": IDLE}, {}, "replication stopped (db-2)"),
+        ("db-0", {"db-2": says(unknown="no privilege")}, {}, "db-2: no privilege"),
+        ("db-0", {"db-0": IDLE, "db-2": IDLE}, {"pending": ["db-0", "db-2"]}, "go"),
+        ("db-0", {"db-0": IDLE, "db-2": IDLE}, {"pending": ["db-0"]}, "replication stopped"),
+        ("db-0", {"db-2": says(follows=("db-0",))}, {}, "follows the wrong leader (db-2)"),
+        ("db-0", {"db-1": says(can_lose=0)}, {}, "it cannot lose a member"),
+        ("db-1", {"db-1": says(symptoms={"quota-full": ""})}, {}, "quota full (db-1)"),
+        ("db-1", {}, {"pending": ["db-0", "db-1"]}, "to db-2"),
+        ("db-1", {"db-0": says(promotable=False)}, {}, "to db-2"),
+    ],
+)
+def test_who_may_go(pod: str, false: Any, fields: Any, wanted: str) -> None:
+    assert verdict(Group(false=false), pod, **fields).startswith(wanted)
+
+
+def test_a_group_without_redundancy_is_not_waited_for() -> None:
+    assert verdict(Group(replicas=2), "db-0") == "go"
+
+
+@pytest.mark.parametrize(("selector", "waits"), [(None, True), ({"role": "primary"}, True), ({"pod": "db-0"}, False)])
+def test_a_former_leader_stays_until_its_service_has_moved(selector: Any, waits: bool) -> None:
+    group = Group()
+    add(group.world, "services", "v1", "Service", "rw", {}, spec={"selector": selector, "ports": [{"port": 1}]})
+    addresses = [{"ip": view(group.world).pods[0]["status"]["podIP"]}]
+    add(
+        group.world,
+        "endpoints",
+        "v1",
+        "Endpoints",
+        "rw",
+        {},
+        subsets=[{"addresses": addresses, "ports": [{"port": 1}]}],
+    )
+
+    class Live:
+        def ask(self, applications: Any) -> Any:
+            answers = group.simulated.ask(applications)
+            return {key: [type(a)(state=a.state) for a in own] for key, own in answers.items()}
+
+    seen = GroupReader(group.writer, Live()).read(view(group.world), queries=True)
+    assert verdict(group, "db-0", seen) == ("it still points to db-0" if waits else "go")
+
+
+def test_the_simulation_has_the_live_leader_and_moves_its_label() -> None:
+    group = Group(leaders=["db-2"])
+    group.world.client().patch("pods", "shop", "db-2", {"metadata": {"labels": {"role": "primary"}}})
+    copy = copy_of(with_budget(group.world, {"role": "primary"}, 1))
+    tried = rehearse_change(copy, "shop", "db", UPDATE, rollout.MACHINE, group.read())
+    assert (type(tried.result), tried.restarted) == (Done, ("db-1", "db-0", "db-2"))
+    assert "switch over from db-2 to db-0" in tried.planned
+
+
+def test_an_image_that_is_not_recognised_is_asked_like_the_old_one() -> None:
+    group = Group()
+    send(group.world, update("mirror/kv:1", plan=PLAN))
+    tried = rehearse_change(copy_of(group.world), "shop", "db", None, rollout.MACHINE, group.read())
+    assert isinstance(tried.result, Done)

@@ -1,0 +1,114 @@
+"""`quorate rollout` beside `kubectl rollout restart`, while a client writes. Run it with -s to see the figures.
+
+Both restart the same three members with the same manifests, one after the other. Before each, member 1 leads, and all pods are
+older than the DNS cache's 30 s.
+"""
+
+import json
+import subprocess
+import sys
+import time
+from pathlib import Path
+
+import pytest
+from tests.cluster.cluster import WORKLOADS, Cluster
+from tests.cluster.systems import System
+from tests.cluster.writes import writing
+
+from quorate.change.gate import DNS_SECONDS
+from quorate.change.switchover import LiveGroup, switch_over
+from quorate.sources.cluster.writer import live_writer
+from quorate.sources.members import Members
+
+HEALTHY = {"writable": True, "problems": {}, "can_lose": 1, "in_sync": lambda names: len(names) == 3}
+
+
+def quorate(system: System, *words: str) -> tuple[int, str]:
+    command = [sys.executable, "-m", "quorate", "rollout", *words, f"statefulset/{system.name}", "-n", system.namespace]
+    done = subprocess.run([*command, "--yes"], capture_output=True, text=True)
+    print(done.stdout, done.stderr, flush=True)
+    return done.returncode, " ".join(done.stdout.split())
+
+
+def manifest_of(system: System) -> dict:
+    return json.loads(system.kubectl("get", "statefulset", system.name, "-o", "json"))
+
+
+def led_by_member_1(system: System) -> None:
+    """A switchover may end at another member, if the software chooses."""
+    system.wait(**HEALTHY)
+    time.sleep(DNS_SECONDS)
+    client, wanted = system.cluster.client, f"{system.name}-1"
+    for _ in range(10):
+        group = system.wait(**HEALTHY)
+        if group.leaders[0].name == wanted:
+            return
+        switch_over(
+            LiveGroup(Members.of(client), group.application), live_writer(client), group.leaders[0].name, wanted
+        )
+    pytest.fail(f"{wanted} does not become the leader")
+
+
+@pytest.mark.parametrize(
+    ("software", "manifest", "name", "image"),
+    [
+        pytest.param("etcd", "etcd", "etcd", "", id="etcd"),
+        pytest.param("redis", "redis-sentinel", "redis", "", id="redis"),
+        pytest.param("patroni", "patroni", "pg", "patroni:3.0.2-sigint", id="patroni-sigint", marks=pytest.mark.lab),
+        pytest.param("patroni", "patroni", "pg", "patroni:3.0.2", id="patroni-sigterm", marks=pytest.mark.lab),
+    ],
+)
+def test_it_loses_no_write_and_pauses_less_than_kubectl(
+    cluster: Cluster, namespace: str, tmp_path: Path, software: str, manifest: str, name: str, image: str
+) -> None:
+    cluster.apply(namespace, (WORKLOADS / f"{manifest}.yaml").read_text().replace("patroni:3.0.2\n", f"{image}\n"))
+    cluster.wait_for_rollout(namespace)
+    system = System(cluster, namespace, manifest, name)
+
+    led_by_member_1(system)
+    changed = manifest_of(system)
+    changed["spec"]["template"]["metadata"]["annotations"] = {"example.com/restarted": "1"}
+    (file := tmp_path / "changed.json").write_text(json.dumps(changed))
+    with writing(cluster, namespace, software) as ours:
+        began = time.monotonic()
+        code, output = quorate(system, "--template", str(file))
+        took = time.monotonic() - began
+        system.wait(**HEALTHY)
+    print(f"{image or software}, quorate rollout in {took:.0f} s: {ours}", flush=True)
+    assert (code, ours.lost) == (0, [])
+    assert output.count("done switch over") == 1
+
+    led_by_member_1(system)
+    with writing(cluster, namespace, software) as theirs:
+        began = time.monotonic()
+        system.kubectl("rollout", "restart", f"statefulset/{name}")
+        cluster.wait_for_rollout(namespace)
+        took = time.monotonic() - began
+        system.wait(**HEALTHY)
+    print(f"{image or software}, kubectl rollout restart in {took:.0f} s: {theirs}", flush=True)
+    assert ours.without_writes < 1 or ours.without_writes <= theirs.without_writes / 3
+
+
+def test_a_crash_looping_update_stops_at_once_and_is_aborted(cluster: Cluster, namespace: str, tmp_path: Path) -> None:
+    cluster.apply(namespace, WORKLOADS / "etcd.yaml")
+    cluster.wait_for_rollout(namespace)
+    system = System(cluster, namespace, "etcd", "etcd")
+    system.wait(**HEALTHY)
+    time.sleep(DNS_SECONDS)
+    before, broken = manifest_of(system), manifest_of(system)
+    broken["spec"]["template"]["spec"]["containers"][0]["command"].append("--heartbeat-interval=5000")
+    (file := tmp_path / "broken.json").write_text(json.dumps(broken))
+
+    with writing(cluster, namespace, "etcd") as writes:
+        began = time.monotonic()
+        code, output = quorate(system, "--template", str(file))
+        took = time.monotonic() - began
+        assert code == 1
+        assert "is crash-looping: container etcd has exited 3 times with code 1" in output
+        assert "should be at least as 5 times as --heartbeat-interval" in output
+        assert quorate(system, "abort")[0] == 0
+    print(f"stopped after {took:.0f} s; {writes}")
+    assert took < 150  # Its timeout is 10 minutes.
+    assert not writes.lost
+    assert manifest_of(system)["spec"] == before["spec"]
+    system.wait(0, **HEALTHY)
