@@ -101,6 +101,15 @@ def test_answers_expire_once_if_the_next_poll_hangs() -> None:
     assert schedule.set(ETCD.namespace, {}, 100) == [place]
 
 
+def test_an_application_that_needs_no_requests_is_polled_only_when_it_changes() -> None:
+    schedule, place = scheduled(30)
+    place.is_remote = False
+    schedule.finish(place, 0, is_suspect=False)
+    assert schedule.start(9000) == schedule.expire(9000) == []
+    schedule.set(ETCD.namespace, {(ID,): REPLACED}, 9000)
+    assert schedule.start(9000) == [place]
+
+
 def test_polls_that_hang_do_not_hold_up_the_others() -> None:
     schedule = Schedule(30)
     schedule.set("ns", {(f"ns/{n}",): ETCD for n in range(100)}, 0)

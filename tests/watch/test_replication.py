@@ -114,7 +114,7 @@ def test_recorded_answers_give_roles_and_lag() -> None:
         (SPLIT, "SplitBrain", "split brain"),
         ((LEADER, FOLLOWER, follower(cluster="b")), "SplitBrain", "members of different clusters"),
         (FULL, "WritesRefused", "quota full"),
-        ((TIMEOUT, TIMEOUT, NO_LEADER[0]), "WritesRefused", "no leader"),
+        ((TIMEOUT, TIMEOUT, NO_LEADER[0]), "WritesRefused", "no quorum"),
         ((Answer("down"),) * 3, "WritesRefused", "member down"),
     ],
 )
@@ -182,11 +182,12 @@ def test_an_alert_does_not_resolve_because_nobody_answers(w: Watched, said: Said
     assert alerts(w.says(HEALTHY)) == set()
 
 
-def test_nor_after_a_restart_of_the_watcher(w: Watched) -> None:
-    w.says(SPLIT, 5 * MINUTE)
+@pytest.mark.parametrize("said", [SPLIT, (DENIED,) * 3])
+def test_nor_does_it_resolve_or_page_again_when_the_watcher_restarts(w: Watched, said: Said) -> None:
+    w.says(SPLIT, 8 * MINUTE)
     again = Watched(w.incidents, w.now)
-    again.says((DENIED,) * 3, 30 * MINUTE)
-    assert ("page", "resolved") not in again.messages
+    again.says(said, 30 * MINUTE)
+    assert [(one["title"], one["changes"]) for one in again.sent] == []
     again.says(HEALTHY, 10 * MINUTE)
     assert ("page", "resolved") in again.messages
 

@@ -10,6 +10,7 @@ from collections import deque
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
+from math import inf
 from typing import Any
 
 from quorate.kube import Obj
@@ -97,11 +98,15 @@ STARTS_PER_TICK, TICK = 2, 0.1
 
 @dataclass(slots=True)
 class Place:
-    """An application in the schedule. `ids` are its watched workloads; the first stands for it."""
+    """An application in the schedule. `ids` are its watched workloads; the first stands for it.
+
+    is_remote   whether a poll sends requests. If not, its pods say everything, and it is polled only when they change
+    """
 
     ids: tuple[str, ...]
     application: Application
     due: float
+    is_remote: bool = True
     expires: float | None = None
     ended: float = -GAP
     is_running: bool = False
@@ -128,14 +133,16 @@ class Schedule:
 
     def start(self, now: float) -> list[Place]:
         """Return those to poll now. `finish` must follow for each."""
-        due = (place for place in self.places.values() if place.due <= now and not place.is_running)
-        started = sorted(due, key=lambda place: place.due)[:STARTS_PER_TICK]
+        due = [place for place in self.places.values() if place.due <= now and not place.is_running]
+        remote = sorted((place for place in due if place.is_remote), key=lambda place: place.due)
+        started = remote[:STARTS_PER_TICK] + [place for place in due if not place.is_remote]
         for place in started:
-            place.is_running, place.due = True, float("inf")
+            place.is_running, place.due = True, inf
         return started
 
     def finish(self, place: Place, now: float, is_suspect: bool) -> None:
         wait = min(self._interval, WHILE_SUSPECT) if is_suspect else self._interval
+        wait = wait if place.is_remote else inf
         place.due = max(now + GAP, min(place.due, now + wait))
         place.is_running, place.ended, place.expires = False, now, now + wait + GRACE
 
@@ -249,7 +256,10 @@ class Poller:
             with self._lock:
                 started, self._is_searching = self._schedule.start(time.monotonic()), False
             for place in started:
-                threading.Thread(target=self._poll, args=(place,), name=f"poll {place.ids[0]}", daemon=True).start()
+                if place.is_remote:
+                    threading.Thread(target=self._poll, args=(place,), name=f"poll {place.ids[0]}", daemon=True).start()
+                else:
+                    self._poll(place)
 
     def _search(self, namespace: str) -> None:
         began = time.monotonic()
@@ -263,8 +273,12 @@ class Poller:
             now, known = time.monotonic(), set(self._schedule.places)
             watched = {own: one for ids, one in found if (own := tuple(id for id in ids if id in self._watched))}
             self._results += ((place.ids, None) for place in self._schedule.set(namespace, watched, now))
-            for place in (self._schedule.places[own[0]] for own in watched if own[0] not in known):
-                self._results.append((place.ids, unanswered(place.application, self._queries(place), "not yet")))
+            for place in (self._schedule.places[own[0]] for own in watched):
+                application, is_queried = place.application, self._queries(place)
+                has_metrics = self._options.prometheus and metrics_query([application])
+                place.is_remote = bool(is_queried or has_metrics or operator_resource(application))
+                if is_queried and place.ids[0] not in known:
+                    self._results.append((place.ids, unanswered(application, is_queried, "not yet")))
             # A crowded namespace takes seconds, and may change all the time.
             self._searched[namespace] = now + max(GAP, 20 * (now - began))
 

@@ -84,8 +84,10 @@ class Situation:
 
     @property
     def is_unknown(self) -> bool:
-        """Whether the workloads have not been read since the start."""
-        return self.is_uncertain and self.workload is None
+        """Whether the workloads have not been read since the start, or their members have yet to confirm an outage."""
+        workload = self.workload
+        is_unconfirmed = workload is None or (workload.ready == workload.wanted and not self.is_down)
+        return self.is_uncertain and is_unconfirmed
 
     @property
     def cause(self) -> str:
@@ -336,7 +338,8 @@ def _is_relapse(page: Thread, situation: Situation, audible: Sequence[FiringAler
     if (
         page.serving_since is None and page.down_since is not None
     ):  # It may have recovered while the watcher did not run.
-        return (situation.down_since or 0) > page.down_since + SETTLE
+        is_dated = not (situation.workload and situation.workload.outage)  # Members do not say since when.
+        return is_dated and (situation.down_since or 0) > page.down_since + SETTLE
     # A second outage pages after 1 minute of service, a third after 4, a fourth after 16; see also LASTING.
     return has_lasted(page.serving_since, min(_doubled(SETTLE, 2 * page.repeats, 6), recovery), until)
 
