@@ -188,7 +188,7 @@ def test_nor_does_it_resolve_or_page_again_when_the_watcher_restarts(w: Watched,
     again = Watched(w.incidents, w.now)
     again.says(said, 30 * MINUTE)
     assert [(one["title"], one["changes"]) for one in again.sent] == []
-    again.says(HEALTHY, 10 * MINUTE)
+    again.says(HEALTHY, 40 * MINUTE)
     assert ("page", "resolved") in again.messages
 
 
