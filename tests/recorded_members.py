@@ -22,6 +22,8 @@ from quorate.model.status.group import GroupStatus
 from quorate.sources.members import Members
 
 RECORDINGS = Path(__file__).parent / "sources" / "recordings"
+SCRAPES = RECORDINGS.with_name("scrapes")
+"""The same with the `series` of a Prometheus in place of replies."""
 WORKLOADS = Path(__file__).parent / "cluster" / "workloads"
 LOADER = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
 Replies = dict[str, dict[str, list[dict[str, Any]]]]
@@ -76,7 +78,7 @@ def replay(recording: Mapping[str, Any]) -> tuple[Evidence, Application]:
     evidence = Evidence.of_lists(lists, 0)
     applications = namespace_in(evidence, recording["namespace"]).applications
     application = next(one for one in applications if one.name == recording["application"])
-    replies = {pod: {name: [*each] for name, each in own.items()} for pod, own in recording["replies"].items()}
+    replies = {pod: {name: [*each] for name, each in own.items()} for pod, own in recording.get("replies", {}).items()}
     answers = Replaying(None, sleep=lambda _: None, replies=replies).ask([application])
     return replace(evidence, answers=answers), application
 

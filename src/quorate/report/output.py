@@ -153,14 +153,22 @@ def progress() -> Iterator[Callable[[str], None]]:
 
 @contextmanager
 def refreshed() -> Iterator[Callable[[Document], None]]:
-    """Yield a function that shows a document on the terminal in place of the one before. The last one stays.
-
-    Lines below the bottom of the terminal are cut until the end.
-    """
+    """Yield a function that fills the terminal with as much of a document as fits. At the end the last one is printed whole."""
     from rich.live import Live
 
-    with Live(console=_console(), auto_refresh=False, redirect_stdout=False) as live:
-        yield lambda document: live.update(_rich_text(terminal.lines(document, _width(err=False))), refresh=True)
+    last = Document("", ())
+
+    def update(document: Document) -> None:
+        nonlocal last
+        last = document
+        live.update(_rich_text(terminal.lines(document, _width(err=False))), refresh=True)
+
+    try:
+        with Live("Reading ...", console=_console(), screen=True, auto_refresh=False) as live:
+            live.refresh()
+            yield update
+    finally:
+        print_document(last)
 
 
 class LossyOutput:

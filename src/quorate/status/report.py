@@ -11,13 +11,14 @@ from quorate.inputs.given import Input
 from quorate.kube import Obj
 from quorate.kube.clock import SECOND
 from quorate.kube.times import time_text
-from quorate.model.command import Command, kubectl, placeholder
+from quorate.model.command import Command, Document, kubectl, placeholder
+from quorate.model.evidence import FORBIDDEN
 from quorate.model.finding import Finding, Observed
 from quorate.model.fix import ObjectRef
 from quorate.model.not_judged import NotJudged
 from quorate.model.status.answers import DOWN, OUTCOMES
 from quorate.model.status.calls import Exec, Request
-from quorate.model.wording import plural, some
+from quorate.model.wording import some
 from quorate.report.formats import Formats
 from quorate.status.reading import Reading
 from quorate.status.workloads import TROUBLE, VERDICTS, PlacedMember, WorkloadStatus
@@ -76,17 +77,31 @@ class StatusReport:
 
     @property
     def summary(self) -> str:
-        """E.g. "5 stateful workloads in prod: 1 down, 4 healthy"."""
-        origin = "" if self.given.is_live else "In the dump: " if self.given.dump_paths else "Simulated: "
+        """E.g. "1 down, 4 healthy in prod"."""
+        is_simulated = any(answers[-1].source == "simulation" for answers in self.evidence.answers.values())
+        is_dump = not self.given.is_live and self.given.dump_paths
+        origin = "In the dump: " if is_dump else "Simulated: " * (is_simulated or not self.given.is_live)
         if not self.workloads:
             scope = self.given.is_live and self.given.scope
             return f"{origin}No stateful workloads" + (f" in namespace {scope}. Use -A for all." if scope else ".")
         if len(self.workloads) == 1:
             return f"{origin}{self.workloads[0].ref.full_name}: {self.workloads[0].verdict}"
         counts = ", ".join(f"{n} {verdict}" for verdict, n in Counter(w.verdict for w in self.workloads).items())
-        namespaces = {workload.ref.namespace for workload in self.workloads}
-        where = min(namespaces) if len(namespaces) == 1 else plural(len(namespaces), "namespace")
-        return f"{origin}{len(self.workloads)} workloads in {where}: {counts}"
+        where = f" in {self.namespaces[0]}" if len(self.namespaces) == 1 else ""
+        return f"{origin}{counts}{where}"
+
+    @cached_property
+    def namespaces(self) -> list[str]:
+        return sorted({workload.ref.namespace for workload in self.workloads})
+
+    def name(self, workload: WorkloadStatus, member: str = "") -> str:
+        """Return the short name of a workload or of one of its members: with the namespace, if there are several."""
+        return f"{workload.ref.namespace}/" * (len(self.namespaces) > 1) + (member or workload.ref.name)
+
+    @property
+    def failed_nodes(self) -> list[str]:
+        """The nodes of members that are not ready themselves. One of them may explain the trouble of many workloads."""
+        return sorted({member.node for w in self.workloads for member in w.members if member.has_failed_node})
 
     def command(self, name: str, ref: ObjectRef) -> Command:
         """Return our command with this name for one workload of the same input."""
@@ -107,11 +122,11 @@ class StatusReport:
             own = defaultdict(list)
             for member in workload.members if workload.verdict != "ready" else ():
                 for unknown in self._unknowns_of(workload, member):
-                    own[unknown].append(member.name)
+                    own[unknown].append(self.name(workload, member.name))
             for unknown, names in own.items():
-                found[unknown] += [workload.ref.argument] if len(names) == len(workload.members) else names
+                found[unknown] += [self.name(workload)] if len(names) == len(workload.members) else names
             if workload.workload.problem:
-                found[Unknown(workload.workload.problem)].append(workload.ref.argument)
+                found[Unknown(workload.workload.problem)].append(self.name(workload))
         if self._unlisted:
             found[Unknown(f"cannot be listed: {self._unlisted}")].append("Deployments")
         return dict(found)
@@ -119,6 +134,8 @@ class StatusReport:
     def _unknowns_of(self, workload: WorkloadStatus, member: PlacedMember) -> Iterator[Unknown]:
         answer, namespace = member.status.answer, workload.ref.namespace
         yield from (Unknown(f"query {gap}") for gap in answer.gaps)
+        if answer.state and answer.state.unknown:
+            yield Unknown(answer.state.unknown)
         if answer.outcome == "forbidden":
             yield Unknown(OUTCOMES["forbidden"], ADVICE["forbidden"], _grant(namespace, answer.detail))
         elif answer.outcome == "not-asked" and not workload.has_queries:
@@ -126,7 +143,7 @@ class StatusReport:
         elif answer.outcome == "not-asked" and not self.given.query_members and self.given.is_live:
             yield Unknown("not queried", "Add --exec to query the members, or --prometheus URL.")
         elif answer.outcome == "not-asked" and self.given.dump_paths:
-            yield Unknown("the dump has no answers of the members", "quorate diagnose --save-dump saves them.")
+            yield Unknown("the dump has no answers of the members", "quorate diagnose --save DIR saves them.")
         elif answer.outcome not in ("answered", "timeout", *DOWN):
             yield Unknown(answer.failure, ADVICE.get(answer.outcome, ""))
 
@@ -136,14 +153,13 @@ class StatusReport:
         reasons: dict[str, list[str]] = defaultdict(list)
         for workload in self.workloads:
             if workload.backup and workload.backup.state == "unknown":
-                reasons[workload.backup.reason].append(workload.ref.name)
-        nodes: dict[str, list[str]] = defaultdict(list)
-        for node, reason in sorted(self.evidence.unread_stats.items()):
-            nodes[reason].append(node)
-        return [
-            *(f"Volume use on {some(names)} is unknown: {reason}." for reason, names in nodes.items()),
-            *(f"Backups of {some(names)} are unknown: {reason}." for reason, names in reasons.items()),
-        ]
+                reasons[workload.backup.reason].append(self.name(workload))
+        notes = [f"Backups of {some(names)} are unknown: {reason}." for reason, names in reasons.items()]
+        if unread := self.evidence.unread_stats:
+            reason = unread[min(unread)]
+            advice = " Allow get on it, or add --prometheus URL." * reason.endswith(FORBIDDEN)
+            notes.append(f"Volume use on {some(sorted(unread))} is unknown: {reason}.{advice}")
+        return notes
 
     # -- formats
 
@@ -178,18 +194,20 @@ class StatusReport:
         ).lacking(self.not_judged)
 
     @property
-    def queries(self) -> list[tuple[Command, list[str]]]:
-        """What was sent: the command that does the same in the first pod, and all pods."""
-        sent = [(request, sorted(pods)) for request, pods in self.reading.sent.items()]
-        found = [(_as_command(request, *pods[0]), [name for _, name in pods]) for request, pods in sent]
-        return sorted(found, key=lambda one: (one[1], one[0].words))
+    def queries(self) -> list[tuple[Command, str]]:
+        """What was sent: the command that does the same in the first pod, and in words what went to which pods."""
+        sent = sorted(((sorted(pods), request) for request, pods in self.reading.sent.items()), key=repr)
+        return [
+            (_as_command(request, *pods[0]), f"{_described(request)} {some([name for _, name in pods], 5)}")
+            for pods, request in sent
+        ]
 
     def _data(self, verbose: bool) -> Obj:
         unknowns = [
             {"about": names, "reason": u.reason, "advice": u.advice, "commands": [*map(str, u.commands)]}
             for u, names in self.unknowns.items()
         ]
-        queries = [{"command": str(command), "pods": pods} for command, pods in self.queries] if verbose else None
+        queries = [{"command": str(command), "what": what} for command, what in self.queries] if verbose else None
         return {
             "source": self.evidence.source,
             "at": time_text(self.evidence.now),
@@ -231,8 +249,14 @@ def _grant(namespace: str, refusal: str) -> tuple[Command, ...]:
 
 def _as_command(request: Request, namespace: str, pod: str) -> Command:
     if isinstance(request, Exec):
-        return kubectl("exec", pod, c=request.container, n=namespace).followed_by("--", *request.command)
+        return kubectl("exec", pod, c=request.container, n=namespace).followed_by("--", *map(Document, request.command))
     return kubectl("port-forward", pod, str(request.port), n=namespace)
+
+
+def _described(request: Request) -> str:
+    if isinstance(request, Exec):
+        return "A program in"
+    return f"GET {request.path} from" if request.path else f"{request.send!r} to"
 
 
 def _member_data(member: PlacedMember) -> Obj:

@@ -1,38 +1,47 @@
 """A status for people: the workloads with trouble in detail, the others in a row each, then what is unknown."""
 
-from collections.abc import Iterator, Sequence
-from itertools import zip_longest
-
+from collections.abc import Iterable
+from collections.abc import Iterator
+from collections.abc import Sequence
+from itertools import groupby
 from quorate.checks.backup_status import BackupStatus
-from quorate.kube.times import human_duration, time_text
+from quorate.kube.times import human_duration
 from quorate.model.status.fallbacks import SOURCES
-from quorate.model.wording import amount_text, join_words, plural, some
-from quorate.report.document import (
-    Block,
-    Document,
-    Gap,
-    Item,
-    Paragraph,
-    Row,
-    Section,
-    Span,
-    Table,
-    Text,
-    code,
-    optional,
-    status,
-)
+from quorate.model.wording import amount_text
+from quorate.model.wording import join_words
+from quorate.model.wording import plural
+from quorate.model.wording import some
+from quorate.model.wording import verb
+from quorate.report.document import Block
+from quorate.report.document import Document
+from quorate.report.document import Gap
+from quorate.report.document import Item
+from quorate.report.document import Paragraph
+from quorate.report.document import Section
+from quorate.report.document import Span
+from quorate.report.document import Table
+from quorate.report.document import Text
+from quorate.report.document import code
+from quorate.report.document import optional
+from quorate.report.document import status
+from quorate.report.document import table
 from quorate.status.report import StatusReport
-from quorate.status.workloads import FULL, TROUBLE, PlacedMember, Volume, WorkloadStatus
+from quorate.status.workloads import FULL
+from quorate.status.workloads import PlacedMember
+from quorate.status.workloads import TROUBLE
+from quorate.status.workloads import Volume
+from quorate.status.workloads import WorkloadStatus
 
 FEW = 3
-"""So many workloads are shown in detail: all if there are no more, else those with the worst trouble."""
-LONG = 12
-"""With more workloads the summary scrolls away, so it is repeated at the end."""
+"""So many workloads are shown in detail: all if there are no more, else those with trouble. Of more, only the worst is."""
+MAX_ROWS = 12
+"""In a terminal, further workloads are only counted."""
 MAX_LEADER = 12
 NONE, UNKNOWN = Span("-", "dim"), Span("?", "warning")
 SILENT = {"not-running": "not running", "down": "down", "timeout": "no answer"}
 """In place of the role, by outcome."""
+LATE = ("stale", "none")
+"""States of backups."""
 Cells = dict[str, Text]
 """By heading."""
 
@@ -40,32 +49,67 @@ Cells = dict[str, Text]
 def document(report: StatusReport, verbose: bool = False, *, folds: bool = False) -> Document:
     """`verbose`: all members, and the queries. `folds`: the format can hide details, so all are included."""
     workloads = report.workloads
-    is_few = len(workloads) <= FEW
-    detailed = workloads if is_few or verbose else [w for w in workloads[:FEW] if w.verdict in TROUBLE]
-    others = workloads[len(detailed) :]
-    blocks: list[Block] = []
-    if report.outdated:
-        since = time_text(report.evidence.now)
-        blocks.append(Paragraph(f"Outdated, as of {since}: {report.outdated}. Retrying.", "bad"))
-    if len(workloads) == 1:
-        blocks += _details(report, workloads[0])
-    else:
-        blocks += (Section(_heading(w), [*_details(report, w)], indent=2) for w in detailed)
-    if others:
-        blocks += (Gap(), _overview(others, with_namespaces=len({w.ref.namespace for w in workloads}) > 1))
-    if folds:
-        blocks += (Section(_heading(w), [*_details(report, w)], fold="closed") for w in others)
-    elif others:
-        hint = f"To see the members, add -v, or run: {report.command('status', others[0].ref)}"
-        blocks += (Gap(), Paragraph(hint, "dim", hang=2))
-    blocks += optional("Unknown", _unknowns(report))
-    blocks += (Gap(), *(Paragraph(note, "dim", hang=2) for note in report.notes))
+    blocks = [
+        *_banners(report),
+        *(_details(report, workloads[0]) if len(workloads) == 1 else _several(report, verbose, folds)),
+        *optional("Unknown", _unknowns(report)),
+        Gap(),
+        *(Paragraph(note, "dim", hang=2) for note in report.notes),
+    ]
     if verbose:
-        queries = (Item(some(pods, 5), code([command], indent=0)) for command, pods in report.queries)
+        queries = (Item(what, code([command], indent=0)) for command, what in report.queries)
         blocks += optional("Queries that were sent", queries)
-    if len(workloads) > LONG and not folds:
-        blocks += (Gap(), Paragraph(report.summary, "strong"))
+    if len(workloads) > FEW and (verbose or workloads[0].verdict in TROUBLE) and not folds:
+        blocks += (Gap(), Paragraph(report.summary, "strong"))  # the first line has scrolled away
     return Document(report.summary, blocks, workloads[0].verdict if workloads else "")
+
+
+def _banners(report: StatusReport) -> Iterator[Block]:
+    if report.outdated:
+        yield Paragraph(f"Outdated: {report.outdated}. Retrying.", "bad")
+    if len(report.workloads) > 1 and (nodes := report.failed_nodes):
+        yield Paragraph(f"{'Nodes' if nodes[1:] else 'Node'} {join_words(nodes)} {verb(nodes, 'is')} not ready.", "bad")
+
+
+def _several(report: StatusReport, verbose: bool, folds: bool) -> Iterator[Block]:
+    workloads, shows_all = report.workloads, verbose or folds
+    trouble = [workload for workload in workloads if workload.verdict in TROUBLE]
+    if len(trouble) > FEW:
+        listed, detailed = trouble[: None if shows_all else MAX_ROWS], trouble[:1]
+        yield from (Gap(), _troubles(report, listed))
+    else:
+        listed = detailed = workloads if len(workloads) <= FEW else trouble
+    yield from (Section(_heading(w), [*_details(report, w)], indent=2) for w in detailed)
+    yield Gap()
+    others = workloads[len(listed) :]
+    if others and (shows_all or (len(others) <= MAX_ROWS and others[0].verdict not in TROUBLE)):
+        yield from (_overview(report, others), Gap())
+    else:
+        yield from _counted(report, others)
+    if hidden := workloads[len(detailed) :]:
+        sections = (Section(_heading(w), [*_details(report, w)], fold="closed", indent=2) for w in hidden)
+        hint = f"Add -v to see all members, or run: {report.command('status', hidden[0].ref)}"
+        yield from sections if shows_all else [Paragraph(hint, "dim", hang=2)]
+
+
+def _counted(report: StatusReport, workloads: Sequence[WorkloadStatus]) -> Iterator[Block]:
+    """Yield a line for each verdict, and for what deserves a look although nothing is wrong now."""
+
+    def line(label: Span, found: Iterable[WorkloadStatus]) -> Iterator[Block]:
+        if names := [*map(report.name, found)]:
+            yield Paragraph((label, f" ({len(names)}): {some(names, 2)}"), hang=2)
+
+    for verdict, same in groupby(workloads, key=lambda workload: workload.verdict):
+        if verdict != "unknown":  # they have their own section
+            yield from line(status(verdict), same)
+    yield from line(Span("cannot lose a member", "warning"), filter(_is_at_risk, workloads))
+    yield from line(Span("no recent backup", "warning"), (w for w in workloads if w.backup and w.backup.state in LATE))
+
+
+def _is_at_risk(workload: WorkloadStatus) -> bool:
+    """Whether it is meant to survive the loss of a member, and now would not."""
+    group = workload.group
+    return group is not None and group.can_lose == 0 and bool(group.writable) and group.application.has_failover
 
 
 def _heading(workload: WorkloadStatus) -> Text:
@@ -98,12 +142,13 @@ def _facts(workload: WorkloadStatus) -> Iterator[Text]:
         facts.append(Span("accepts writes") if group.writable else Span("accepts no writes", "bad"))
     if group.can_lose:
         facts.append(Span(f"can lose {plural(group.can_lose, 'member')}"))
-    elif group.can_lose == 0 and group.writable is not False:
-        has_failover = group.application.has_failover
-        facts.append(Span("cannot lose a member", "warning") if has_failover else Span("no automatic failover"))
+    elif _is_at_risk(workload):
+        facts.append(Span("cannot lose a member", "warning"))
+    elif group.writable and not group.application.has_failover:
+        facts.append(Span("no automatic failover"))
     yield [part for fact in facts for part in (", ", fact)][1:]
-    if others := [SOURCES[source] for source in group.sources if source != "members"]:
-        yield Span(f"According to {join_words(others)}", "" if group.sources == ("simulation",) else "warning")
+    if others := [SOURCES[source] for source in group.sources if source not in ("members", "simulation")]:
+        yield Span(f"According to {join_words(others)}", "warning")
     if backup := workload.backup:
         yield "Last backup: ", _backup(backup), f" ({backup.backup.label})" if backup.backup else ""
 
@@ -129,22 +174,28 @@ def _member(workload: WorkloadStatus, member: PlacedMember) -> Cells:
     }
 
 
-def _overview(workloads: Sequence[WorkloadStatus], with_namespaces: bool) -> Table:
+def _row(report: StatusReport, workload: WorkloadStatus) -> Cells:
+    ready = f"{sum(member.is_ready for member in workload.members)}/{len(workload.members)}"
+    return {"Workload": report.name(workload), "Status": status(workload.verdict), "Ready": ready}
+
+
+def _troubles(report: StatusReport, workloads: Sequence[WorkloadStatus]) -> Table:
+    return _table([{**_row(report, w), "Problem": w.issues[0].name} for w in workloads])
+
+
+def _overview(report: StatusReport, workloads: Sequence[WorkloadStatus]) -> Table:
     def cells(workload: WorkloadStatus) -> Cells:
-        members, can_lose = workload.members, workload.group and workload.group.can_lose
-        has_tolerance = workload.verdict not in ("ready", "stopped")
+        can_lose = workload.group and workload.group.can_lose
+        tolerance = UNKNOWN if can_lose is None else Span(str(can_lose), "warning" if _is_at_risk(workload) else "")
         return {
-            "Workload": f"{workload.ref.namespace}/" * with_namespaces + workload.ref.name,
-            "Status": status(workload.verdict),
-            "Ready": f"{sum(member.is_ready for member in members)}/{len(members)}",
+            **_row(report, workload),
             "Leader": _leader(workload),
-            "Can lose": (UNKNOWN if can_lose is None else str(can_lose)) if has_tolerance else NONE,
-            "Volume": _volume([volume for member in members for volume in member.volumes]),
+            "Can lose": NONE if workload.verdict in ("ready", "stopped") else tolerance,
+            "Volume": _volume([volume for member in workload.members for volume in member.volumes]),
             "Backup": _backup(workload.backup) if workload.backup else NONE,
         }
 
-    notes = [[Span(issue.title, "bad") for issue in workload.issues[:1]] for workload in workloads]
-    return _table([*map(cells, workloads)], notes)
+    return _table([*map(cells, workloads)])
 
 
 def _leader(workload: WorkloadStatus) -> Text:
@@ -154,11 +205,10 @@ def _leader(workload: WorkloadStatus) -> Text:
     return leaders[0].replace(workload.ref.name, "...") if len(leaders[0]) > MAX_LEADER else leaders[0]
 
 
-def _table(rows: Sequence[Cells], notes: Sequence[Sequence[Text]] = ()) -> Table:
+def _table(rows: Sequence[Cells]) -> Table:
     """Leave out the columns that say nothing."""
     headings = [heading for heading in rows[0] if any(row[heading] != NONE for row in rows)]
-    pairs = zip_longest(rows, notes, fillvalue=())
-    return Table(headings, [Row([row[heading] for heading in headings], own) for row, own in pairs], keys=1)
+    return table(headings, ([row[heading] for heading in headings] for row in rows), keys=1)
 
 
 def _volume(volumes: Sequence[Volume], with_size: bool = False) -> Text:
@@ -173,9 +223,7 @@ def _volume(volumes: Sequence[Volume], with_size: bool = False) -> Text:
 
 def _backup(backup: BackupStatus) -> Span:
     text = backup.state if backup.age is None else f"{human_duration(backup.age)} ago"
-    return Span(
-        f"{text}, stale" if backup.state == "stale" else text, "warning" if backup.state in ("stale", "none") else ""
-    )
+    return Span(f"{text}, stale" if backup.state == "stale" else text, "warning" if backup.state in LATE else "")
 
 
 def _unknowns(report: StatusReport) -> Iterator[Block]:

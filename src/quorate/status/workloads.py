@@ -14,13 +14,14 @@ from quorate.kube.budgets import is_healthy
 from quorate.kube.claims import requested_storage, storage_class_name
 from quorate.kube.names import ZONE
 from quorate.kube.objects import field_at, is_terminating, labels_of, status_of
-from quorate.kube.pod import claim_names, is_ready, node_of
+from quorate.kube.pod import claim_names, condition, is_ready, node_of
 from quorate.model.evidence import Evidence
 from quorate.model.measurements import VolumeStats
 from quorate.model.operator_status import complaints
 from quorate.model.status.calls import status_section
 from quorate.model.status.fallbacks import operator_resource
 from quorate.model.status.group import TITLES, GroupStatus, MemberStatus
+from quorate.model.wording import some
 
 Verdict = Literal["split brain", "down", "degraded", "unknown", "healthy", "ready", "stopped"]
 VERDICTS: tuple[Verdict, ...] = get_args(Verdict)
@@ -44,10 +45,13 @@ class Issue:
     detail: str
 
     @property
+    def name(self) -> str:
+        return next(text for id, text in (*TITLES.items(), *OWN_TITLES.items()) if id == self.id)
+
+    @property
     def title(self) -> str:
         """E.g. "replica stalled (db-2)"."""
-        title = next(text for id, text in (*TITLES.items(), *OWN_TITLES.items()) if id == self.id)
-        return f"{title} ({', '.join(self.pods)})" if self.pods else title
+        return f"{self.name} ({some(self.pods, 5)})" if self.pods else self.name
 
     @property
     def text(self) -> str:
@@ -76,8 +80,9 @@ class PlacedMember:
         self.status, self.name, self._evidence = status, status.name, evidence
         self.is_ready = status.pod is not None and is_healthy(status.pod)
         self.node = node_of(status.pod) if status.pod else ""
-        self._node = evidence.get(NODES, "", self.node)
-        self.zone = labels_of(self._node).get(ZONE, "") if self._node else ""
+        node = evidence.get(NODES, "", self.node)
+        self.zone = labels_of(node).get(ZONE, "") if node else ""
+        self.has_failed_node = node is not None and condition(node, "Ready") is not None and not is_ready(node)
         self.volumes = tuple(map(self._volume, claim_names(status.pod))) if status.pod else ()
 
     def _volume(self, name: str) -> Volume:
@@ -91,7 +96,7 @@ class PlacedMember:
     @property
     def why_not_ready(self) -> str:
         """The reason, if there is a plain one."""
-        if self._node and not is_ready(self._node):
+        if self.has_failed_node:
             return f"node {self.node} is not ready"
         return "it is terminating" if self.status.pod and is_terminating(self.status.pod) else ""
 

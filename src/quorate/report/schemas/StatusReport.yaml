@@ -80,6 +80,6 @@ properties:
     items:
       properties:
         command: {type: string, description: It does the same in the first pod.}
-        pods: {ref: strings, description: Those to which it was sent.}
+        what: {type: string, description: "The kind of request, and the pods that got it."}
 definitions:
   statusSource: {enum: [members, simulation, prometheus, operator, labels, lock]}

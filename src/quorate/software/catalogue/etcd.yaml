@@ -142,6 +142,23 @@ status:
       no-quorum: "${has(s.leader) ? '' : 'it has no leader'}"
       quota-full: ${alarms.find('alarm:NOSPACE')}
       writes-refused: ${alarms.find('alarm:CORRUPT')}
+  metrics:
+    # Its own. They show neither alarms nor the cluster ID.
+    variables:
+      led: ${value.etcd_server_has_leader == 1}
+      learns: ${value.?etcd_server_is_learner.orValue(0) == 1}
+      # The alarm is raised by the write that would exceed the quota.
+      full: ${double(value.etcd_mvcc_db_total_size_in_bytes) > 0.98 * double(value.etcd_server_quota_backend_bytes)}
+    role: "${value.etcd_server_is_leader == 1 ? 'leader' : learns ? 'learner' : 'follower'}"
+    leads: ${value.etcd_server_is_leader == 1}
+    joined: ${led}
+    writable: ${led && !learns && !full}
+    votes: ${!learns}
+    position: ${value.etcd_server_proposals_applied_total}
+    version: ${series.etcd_server_version[0].server_version}
+    symptoms:
+      no-quorum: "${led ? '' : 'it has no leader'}"
+      quota-full: "${full ? 'its database has reached --quota-backend-bytes' : ''}"
   errors:
     denied: 'etcdserver: (?:authentication failed|user name is empty|permission denied)|tls: (?:bad|unknown) certificate|certificate required'
     down: connection refused

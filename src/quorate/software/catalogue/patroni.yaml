@@ -99,6 +99,25 @@ status:
     can_lose: "${trouble != '' && api.outcome == 'answered' ? dyn(0) : dyn('')}"
     symptoms:
       no-failover: ${trouble}
+  metrics:
+    # Its own. Before 3.0.4 they do not say whether a replica streams; its position then shows that under load.
+    variables:
+      primary: ${value.?patroni_primary.or(value.?patroni_master).value() == 1}
+      leads: ${primary || value.patroni_standby_leader == 1}
+      running: ${value.patroni_postgres_running == 1}
+    role: "${primary ? 'primary' : leads ? 'standby leader' : 'replica'}"
+    leads: ${leads}
+    joined: ${running && (leads || value.?patroni_postgres_streaming.orValue(1) == 1)}
+    writable: ${primary && running}
+    term: ${value.patroni_postgres_timeline}
+    position: "${!running ? dyn('') : primary ? value.patroni_xlog_location : value.patroni_xlog_replayed_location}"
+    version: "${'%d.%d'.format([value.patroni_postgres_server_version / 10000, value.patroni_postgres_server_version % 10000])}"
+    unknown: ""
+    symptoms:
+      replication-stopped: "${value.patroni_xlog_paused == 1 ? 'WAL replay is paused' : ''}"
+      no-failover: >-
+        ${value.?patroni_is_paused.orValue(0) == 1 ? 'Patroni is paused'
+          : value.patroni_cluster_unlocked == 1 ? 'Patroni sees no leader lock, or cannot reach its DCS' : ''}
   switchover:
     # Patroni shuts the primary down cleanly before it releases the lock, so no write is acknowledged that the target lacks.
     act:

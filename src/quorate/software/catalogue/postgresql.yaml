@@ -147,6 +147,22 @@ status:
     unknown: >-
       ${has(s.user) && !s.privileged && (has(s.receiver) || needed > 0 || senders != [])
         ? 'user %s cannot see the state of replication: grant it pg_monitor'.format([s.user]) : ''}
+  metrics:
+    # Of postgres_exporter 0.13 or later. A standby's own lag in seconds is 0 while it receives nothing.
+    variables:
+      standby: ${value.?pg_replication_is_replica.optMap(is, is == 1)}
+      end: ${value.?pg_stat_replication_pg_current_wal_lsn_bytes}
+    role: "${standby ? 'replica' : 'primary'}"
+    leads: ${!standby}
+    joined: "${standby ? dyn('') : dyn(true)}"
+    writable: "${standby ? dyn(false) : dyn('')}"
+    position: ${end}
+    version: ${series.?pg_static[0].short_version}
+    replicas:
+    - for-each: {r: "${series.?pg_stat_replication_pg_wal_lsn_diff}"}
+      names: ["${r.?application_name}", "${r.?client_addr}"]
+      position: ${end - r.value}
+    unknown: its metrics do not show whether standbys stream, or commits wait for one
   errors:
     denied: 'authentication failed|no password supplied|no pg_hba\.conf entry|pg_hba\.conf rejects|FATAL: +(?:role .*|permission denied.*)'
     down: Connection refused|failed. No such file or directory|the database system is (?:starting up|shutting down|in recovery mode|not (?:yet )?accepting)

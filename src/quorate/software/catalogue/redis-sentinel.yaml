@@ -46,6 +46,8 @@ measured:
   switchover: [0.2, 4.6]
 status:
   like: redis
+  metrics:
+    unknown: its metrics do not show whether the Sentinels can fail over
   switchover:
     picks-target: true
     # One script pauses, acts and resumes. Each exec would lengthen the pause, and only the script knows when it is safe to resume.

@@ -186,6 +186,24 @@ status:
         ${sentinel.text.contains('NOQUORUM') ? 'NOQUORUM: its Sentinel reaches too few others' :
         size(counts) == 3 && candidates == 0 ? 'its Sentinel knows no healthy replica' :
         has(sentinel.fields.sentinel_masters) && size(watches) == 0 ? 'its Sentinel monitors no primary' : ''}
+  metrics:
+    # Of redis_exporter. Its redis_up is 1 also while the server loads its data or refuses writes.
+    variables:
+      info: ${series.redis_instance_info[0]}
+      leads: ${info.role == 'master'}
+      linked: ${value.?redis_master_link_up.orValue(0) == 1}
+      loading: ${value.redis_loading_dump_file == 1}
+      unsaved: ${leads && value.redis_rdb_last_bgsave_status * value.redis_aof_last_write_status == 0}
+    role: "${leads ? 'primary' : 'replica'}"
+    leads: ${leads}
+    joined: ${!loading && (leads || linked)}
+    writable: ${leads && !loading && !unsaved}
+    follows: ["${series.?redis_master_link_up[0].master_host}"]
+    position: "${leads ? value.?redis_master_repl_offset : linked ? value.?redis_slave_repl_offset : optional.none()}"
+    version: ${info.redis_version}
+    symptoms:
+      syncing: "${loading ? 'it is loading its data' : ''}"
+      writes-refused: "${unsaved ? 'it cannot write its data to disk' : ''}"
   errors:
     denied: ^(?:AUTH failed. )?(?:NOAUTH|WRONGPASS|NOPERM|ERR invalid password).*
     down: Connection refused

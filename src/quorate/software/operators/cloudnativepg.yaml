@@ -191,6 +191,7 @@ mistakes:
   fix: run two PgBouncer pods
   set: {/spec/instances: 2}
 
+leaders: ${resource.status.currentPrimary}
 behaviour:
   switchover: true
   updates: the replicas one at a time, the primary last

@@ -141,6 +141,7 @@ mistakes:
   message: the databases are in an emptyDir, so they are lost when the pod is deleted
   fix: create a MariaDB with spec.storage.size from a backup of this one
 
+leaders: ${resource.status.currentPrimary}
 behaviour:
   updates: by default the replicas one at a time, the primary last
   not-applicable:

@@ -170,6 +170,9 @@ mistakes:
   message: the data of ${replset.name} is in an emptyDir, so it is lost when all its pods are deleted
   fix: create a cluster with volumeSpec.persistentVolumeClaim from a backup of this one
 
+leaders: >-
+  ${resource.status.replsets.map(name, cel.bind(members, resource.status.replsets[name].?members.orValue({}),
+  members.map(pod, members[pod].?stateStr.orValue('') == 'PRIMARY', members[pod].name)))}
 behaviour:
   updates: by default the secondaries one at a time, then the primary after it has stepped down
   not-applicable:
