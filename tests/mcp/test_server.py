@@ -184,6 +184,7 @@ def test_a_cluster_and_the_pages_of_an_answer(tmp_path: Path) -> None:
         cluster.advance("5m")
         with connected("--kubeconfig", cluster.kubeconfig, "-n", "default", cwd=tmp_path) as assistant:
             assert "statefulset/etcd" in assistant.call("what_if", target="pod/etcd-0", action="delete")
+            assert "not queried" in assistant.call("status"), "nothing runs in a pod without --exec"
             assert "bank" not in assistant.call("diagnose", fails=True, target="sts/ledger")
             assert "page 1 first" in assistant.call("evidence", fails=True, target="cm/db", page=2)
             first = assistant.call("evidence", target="cm/db")

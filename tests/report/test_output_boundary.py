@@ -17,6 +17,7 @@ from xml.etree import ElementTree
 
 import pytest
 from tests.rehearse.formats import rehearsal_formats
+from tests.status.reports import report_of
 
 from quorate.audit.api import run_audit
 from quorate.audit.checklist import ChecklistReport, checklist_formats, fill_in
@@ -25,7 +26,6 @@ from quorate.audit.report import Report, audit_formats
 from quorate.diagnose.report.document import View, diagnosis_formats
 from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult, diagnose_evidence
 from quorate.drills.drill_file import default_drills
-from quorate.inputs.given import Input
 from quorate.kube.times import parse_time
 from quorate.model.command import KubeconfigOptions
 from quorate.model.evidence import Evidence, LogKey
@@ -35,8 +35,6 @@ from quorate.report.data import json_bytes
 from quorate.report.formats import Formats
 from quorate.sources.dump.reader import Dump
 from quorate.sources.manifests.reader import read_manifests
-from quorate.status.reading import Reading, selected
-from quorate.status.report import StatusReport
 from quorate.watch.notify.messages import mail_headers, notification_of, slack_message, text_of
 from quorate.watch.notify.policy import FiringAlert, Message, Situation, Thread
 from quorate.watch.notify.policy import Report as Notified
@@ -190,9 +188,7 @@ def test_audits_statuses_and_checklists(path: Path) -> None:
     evidence = evidence_of(path)
     report = Report(run_audit(evidence, jobs=1), verbose=True)
     assert "marker" in check(audit_formats(report), "text", "json", "yaml", "markdown", "html", "junit", "sarif")
-    given = Input(dump=(path,))
-    status = StatusReport(given, Reading(evidence, selected(given, evidence), {}))
-    check(status.formats(verbose=True), "text", "json", "markdown", "html", "junit", "sarif")
+    check(report_of(evidence).formats(verbose=True), "text", "json", "markdown", "html", "junit", "sarif")
     checklist = ChecklistReport(fill_in("incident", evidence, Configuration()), MARK, KubeconfigOptions(MARK))
     check(checklist_formats(checklist), "text", "json", "markdown")
 

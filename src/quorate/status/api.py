@@ -1,7 +1,7 @@
 """The status of what the user has selected: once, or again and again."""
 
-import time
 from collections.abc import Iterator
+from time import sleep
 
 from quorate.errors import QuorateError, UsageError
 from quorate.inputs.given import Input
@@ -26,7 +26,7 @@ def follow(given: Input, every: float, limit: float | None = None) -> Iterator[S
     report = status_of_input(given, limit)
     while True:
         yield report
-        time.sleep(every)
+        sleep(every)
         try:
             report = status_of_input(given, limit)
         except QuorateError as error:

@@ -1,36 +1,29 @@
 """A status for people: the workloads with trouble in detail, the others in a row each, then what is unknown."""
 
-from collections.abc import Iterable
-from collections.abc import Iterator
-from collections.abc import Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from itertools import groupby
+
 from quorate.checks.backup_status import BackupStatus
 from quorate.kube.times import human_duration
 from quorate.model.status.fallbacks import SOURCES
-from quorate.model.wording import amount_text
-from quorate.model.wording import join_words
-from quorate.model.wording import plural
-from quorate.model.wording import some
-from quorate.model.wording import verb
-from quorate.report.document import Block
-from quorate.report.document import Document
-from quorate.report.document import Gap
-from quorate.report.document import Item
-from quorate.report.document import Paragraph
-from quorate.report.document import Section
-from quorate.report.document import Span
-from quorate.report.document import Table
-from quorate.report.document import Text
-from quorate.report.document import code
-from quorate.report.document import optional
-from quorate.report.document import status
-from quorate.report.document import table
+from quorate.model.wording import amount_text, join_words, plural, some, verb
+from quorate.report.document import (
+    Block,
+    Document,
+    Gap,
+    Item,
+    Paragraph,
+    Section,
+    Span,
+    Table,
+    Text,
+    code,
+    optional,
+    status,
+    table,
+)
 from quorate.status.report import StatusReport
-from quorate.status.workloads import FULL
-from quorate.status.workloads import PlacedMember
-from quorate.status.workloads import TROUBLE
-from quorate.status.workloads import Volume
-from quorate.status.workloads import WorkloadStatus
+from quorate.status.workloads import FULL, TROUBLE, PlacedMember, Volume, WorkloadStatus
 
 FEW = 3
 """So many workloads are shown in detail: all if there are no more, else those with trouble. Of more, only the worst is."""

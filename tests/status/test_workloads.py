@@ -1,0 +1,53 @@
+"""The verdict of a workload."""
+
+import pytest
+from tests.status.reports import evidence_of, report_of, running
+
+from quorate.model.measurements import VolumeStats
+from quorate.model.status.answers import Answer
+from quorate.software.queries import MemberState
+
+CACHE = {"image": "memcached:1", "data": False}
+
+
+@pytest.mark.parametrize(
+    ("options", "verdict", "exit_code"),
+    [
+        (CACHE, "ready", 0),
+        ({**CACHE, "ready": 1}, "degraded", 1),
+        ({**CACHE, "ready": 0}, "down", 1),
+        ({"image": "example.org/store", "data": False}, "ready", 0),
+        ({"image": "example.org/store"}, "unknown", 2),
+        ({"image": "etcd:3"}, "unknown", 2),
+        ({"image": "etcd:3", "ready": 2}, "degraded", 1),
+        ({"image": "etcd:3", "ready": 1}, "down", 1),
+        ({"image": "etcd:3", "replicas": 0}, "stopped", 0),
+    ],
+)
+def test_without_answers_readiness_can_show_a_problem_but_not_health(options, verdict, exit_code):
+    report = report_of(evidence_of(running("db", **options)))
+    assert (report.workloads[0].verdict, report.exit_code) == (verdict, exit_code)
+    assert report.unknowns or verdict != "unknown"
+    assert report.formats().render("text").startswith(f"In the dump: statefulset/db in prod: {verdict}\n")
+
+
+def answers(*leaders: int) -> dict:
+    states = (MemberState("member", leads=n in leaders, writable=True, joined=True) for n in range(3))
+    return {("prod", f"db-{n}"): [Answer(state=state)] for n, state in enumerate(states)}
+
+
+@pytest.mark.parametrize(
+    ("leaders", "ready", "verdict"), [((0,), 3, "healthy"), ((0, 1), 3, "split brain"), ((0,), 0, "degraded")]
+)
+def test_the_members_count_before_readiness(leaders, ready, verdict):
+    (found,) = report_of(evidence_of(running("db", "etcd:3", ready=ready), answers=answers(*leaders))).workloads
+    assert found.verdict == verdict
+
+
+def test_a_volume_is_full_by_its_bytes_or_its_inodes():
+    stats = [VolumeStats(95, 5, 100), VolumeStats(1, 99, 100, inode_share=1), VolumeStats(80, 20, 100)]
+    usage = {("prod", f"data-db-{n}"): one for n, one in enumerate(stats)}
+    (found,) = report_of(evidence_of(running("db", "etcd:3"), answers=answers(0), volume_stats=usage)).workloads
+    assert [issue.text for issue in found.issues] == [
+        "volume almost full (db-0, db-1): PVC data-db-0 is 95% full, PVC data-db-1 is 100% full"
+    ]
