@@ -46,15 +46,15 @@ def run(capsys):
     return run
 
 
-def test_a_pod_stands_for_its_workload_and_the_queries_are_shown(cluster, run):
-    code, text = run(cluster.kubeconfig, "pod/etcd-1", "-v")
+def test_a_pod_stands_for_its_workload(cluster, run):
+    code, text = run(cluster.kubeconfig, "pod/etcd-1")
     assert (code, text.splitlines()[0]) == (0, "Simulated: statefulset/etcd in default: healthy")
-    assert "can lose 1 member" in text and "kubectl exec etcd-0" in text
+    assert "can lose 1 member" in text
 
 
 def test_no_exec_sends_nothing(cluster, run):
-    code, text = run(cluster.kubeconfig, "--no-exec", "-v", "-o", "json")
-    assert (code, json.loads(text)["queries"], json.loads(text)["workloads"][0]["verdict"]) == (2, [], "unknown")
+    code, text = run(cluster.kubeconfig, "--no-exec", "-o", "json")
+    assert (code, {m["outcome"] for m in json.loads(text)["workloads"][0]["members"]}) == (2, {"not-asked"})
     assert [quorate.status(kubeconfig=cluster.kubeconfig, exec=on).exit_code for on in (False, True)] == [2, 0]
 
 

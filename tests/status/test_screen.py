@@ -7,6 +7,7 @@ import pytest
 from tests.recorded_members import RECORDINGS, load, replay
 from tests.status.reports import evidence_of, report_of, running
 
+from quorate.model.status.calls import Connect, Exec
 from quorate.model.status.group import TITLES
 from quorate.status.workloads import OWN_TITLES, TROUBLE
 
@@ -14,6 +15,8 @@ from quorate.status.workloads import OWN_TITLES, TROUBLE
 @pytest.mark.parametrize("file", sorted(RECORDINGS.glob("etcd/*.yaml")), ids=lambda file: file.stem)
 def test_the_worst_problem_of_a_real_group_is_in_the_second_line(file):
     recording = load(f"etcd/{file.stem}")
+    for pod in recording["pods"].values():  # Some were recorded before the first probe.
+        pod["ready"] = True
     report = report_of(replay(recording)[0])
     formats, (workload,) = report.formats(), report.workloads
     lines = formats.render("text", 80).splitlines()
@@ -49,3 +52,14 @@ def test_the_guide_says_what_to_do_about_each_problem():
     guide = (Path(__file__).parents[2] / "docs/guides/status.md").read_text().partition("## Act on a problem")[2]
     listed = {title for cell in re.findall(r"(?m)^\| (.*?) \|", guide) for title in cell.split(", ")}
     assert listed - {"Problem", "---"} == {*TITLES.values(), *OWN_TITLES.values()}
+
+
+def test_verbose_shows_each_query_once():
+    report = report_of(evidence_of(running("db", "etcd:3")))
+    pods = dict.fromkeys([("prod", "db-1"), ("prod", "db-0")])
+    report.reading.sent.update({Exec("main", ("client", "a b")): pods, Connect("main", 80, path="/state"): pods})
+    assert "A program" not in report.formats().render("text")
+    text = report.formats(verbose=True).render("text")
+    assert "- A program in db-0, db-1\n  kubectl exec db-0 -c main -n prod -- client 'a b'\n" in text
+    assert "- GET /state from db-0, db-1\n  kubectl port-forward db-0 80 -n prod\n" in text
+    assert len(report.formats(verbose=True).envelope()["queries"]) == 2

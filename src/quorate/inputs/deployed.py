@@ -7,7 +7,7 @@ from quorate.drills.preparation import prepare
 from quorate.inputs.simulation import simulated_members
 from quorate.kube.clock import MINUTE
 from quorate.kube.objects import namespace_of
-from quorate.model.discovery import namespace_in
+from quorate.model.discovery import namespace_in, not_judged_in
 from quorate.model.evidence import Evidence
 from quorate.model.manifests import Manifest
 from quorate.sources.simulated import evidence_of_world
@@ -34,7 +34,7 @@ def deployed(given: Evidence, namespace: str = "", *, ask: bool = False) -> Evid
         answers=answers,
         source=f"a simulation of {given.source}",
         remarks=(ASSUMED, *prepared.warnings, *filter(None, skipped)),
-        not_judged=given.not_judged,
+        not_judged=tuple(not_judged_in(given)),
     )
 
 

@@ -90,7 +90,7 @@ def _read_cluster(given: Input, members: Members | None, limit: float) -> Eviden
     cluster.timeouts = (limit, limit)
     kubelets = copy(cluster)  # those that hang must not count against the lists
     pods = (pod for one in applications for pod in one.pods.values() if claim_names(pod))
-    nodes = sorted(set(map(node_of, pods)) - {""})
+    nodes = [] if cluster.connection.is_simulated else sorted(set(map(node_of, pods)) - {""})
 
     def answers() -> Answers:
         return members.ask(applications) if members else {}

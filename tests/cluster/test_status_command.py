@@ -1,0 +1,48 @@
+"""`quorate status` from end to end: as an administrator, as a user without pods/exec, and with a frozen member."""
+
+import json
+import shlex
+import subprocess
+import sys
+
+import pytest
+import yaml
+from tests.cluster.cluster import eventually
+from tests.cluster.systems import running
+
+
+def status(*words):
+    command = [sys.executable, "-m", "quorate", "status", "-o", "json", *words]
+    report = json.loads(subprocess.run(command, capture_output=True, check=False).stdout)
+    print(report)
+    return report, report["workloads"][0]
+
+
+@pytest.mark.lab
+def test_status(cluster, tmp_path):
+    with running(cluster, "patroni") as pg:
+        own = ("-n", pg.namespace)
+        eventually(lambda: status(*own)[0]["exitCode"] == 0)
+        report, found = status(*own, "-v")
+        (leader,) = found["leaders"]
+        assert (found["verdict"], found["writable"], found["sources"]) == ("healthy", True, ["members"])
+        assert all(m["node"] and m["zone"] and m["version"] and m["volumes"][0]["size"] for m in found["members"])
+        query = next(one["command"] for one in report["queries"] if one["command"].startswith("kubectl exec"))
+        assert '"standby"' in subprocess.run(query, shell=True, capture_output=True, text=True, check=True).stdout
+
+        pg.kubectl("create", "rolebinding", "ann", "--clusterrole=view", "--user=ann")
+        config = yaml.safe_load(cluster.kubectl("config", "view", "--raw", "--minify"))
+        config["users"][0]["user"]["as"] = "ann"
+        (file := tmp_path / "kubeconfig").write_text(yaml.safe_dump(config))
+        as_ann = (*own, f"--kubeconfig={file}")
+        report, found = status(*as_ann)
+        assert (report["exitCode"], found["leaders"], found["sources"]) == (2, [leader], ["labels"])
+        for command in report["unknown"][0]["commands"]:
+            cluster.kubectl(*[word for word in shlex.split(command)[1:] if "kubeconfig" not in word])
+        eventually(lambda: status(*as_ann)[0]["exitCode"] == 0, 30)
+
+        replica = next(m["name"] for m in found["members"] if m["name"] != leader)
+        with pg.frozen(replica):
+            report, found = status(*own, "--timeout=10s")
+        assert (report["exitCode"], found["verdict"], found["leaders"]) == (1, "degraded", [leader])
+        assert (found["problems"][0]["id"], found["problems"][0]["pods"]) == ("member-unresponsive", [replica])
