@@ -19,6 +19,7 @@ DENIED = dict.fromkeys(("db-0", "db-1", "db-2"), fails("denied"))
         ({}, {"switchover": False}, True, "db-1 is restarted without a switchover"),
         ({}, {"queries": False}, False, "the members are not queried (--no-exec)"),
         ({"false": DENIED}, {}, False, "the members cannot be queried (db-0 refused the login)"),
+        ({"false": dict.fromkeys(DENIED, fails("timeout"))}, {}, True, "member unresponsive (db-0, db-1, db-2)"),
         ({"false": DENIED}, {"is_bound": True}, True, "db-0, db-1, db-2: refused the login"),
         (
             {"image": "postgres:17", "command": ("postgres", "-c", "primary_conninfo=host=db-0")},
@@ -27,7 +28,7 @@ DENIED = dict.fromkeys(("db-0", "db-1", "db-2"), fails("denied"))
             "without a switchover, so writes fail until there is a leader again: quorate knows",
         ),
     ],
-    ids=range(6),
+    ids=range(7),
 )
 def test_the_plan_says_what_the_change_relies_on(group: Any, options: Any, queries: bool, note: str) -> None:
     made = Group(**group)

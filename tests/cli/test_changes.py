@@ -444,3 +444,22 @@ def test_a_stuck_rollout_that_kubectl_began_is_not_reported_as_none(cluster: Clu
 def test_a_misspelt_namespace_is_not_free_of_unused_claims(cluster: Cluster, offline: Run) -> None:
     code, out, _ = offline("claims", "-n", "shpo", "--kubeconfig", str(cluster.kubeconfig), "-o", "junit")
     assert code == 2 and "<error" in out and "there is no namespace shpo" in out
+
+
+def test_the_plan_has_the_switchover_and_its_command(capsys: pytest.CaptureFixture[str]) -> None:
+    obj = statefulset()
+    obj["metadata"]["namespace"] = "default"
+    obj["spec"]["template"]["spec"]["containers"][0]["image"] = "etcd:v3.6.5"
+    with Cluster(nodes=3) as cluster:
+        cluster.apply(obj)
+        cluster.advance("3m")
+
+        def run(*words: str) -> tuple[int, str]:
+            with pytest.raises(SystemExit) as ended:
+                main(["rollout", *words, "sts/db", "--kubeconfig", str(cluster.kubeconfig)])
+            return int(ended.value.code or 0), " ".join(capsys.readouterr().out.split())
+
+        code, out = run("--image", "etcd:v3.6.6", "--dry-run")
+        assert (code, out.count("switch over from")) == (0, 1) and "etcdctl move-leader" in out
+        code, out = run("--image", "etcd:v3.6.6", "--dry-run", "--no-switchover")
+        assert "switch over from" not in out and "is restarted without a switchover" in out

@@ -48,14 +48,15 @@ def ask_first(
 ) -> FirstAnswers:
     """Query the members if `queries`, and fall back on labels and locks if none answers. Raises RequestError.
 
-    is_bound   whether they have answered earlier in this change: then there is no fallback
+    is_bound   whether the user demands answers, or they have answered earlier in this change: then there is no fallback
     template   see GroupReader.read
     """
     reason = "the members are not queried (--no-exec)"
     if queries and view.obj is not None:
         group = groups.read(view, queries=True, template=template)
         assert group.status is not None
-        if is_bound or any(member.state for member in group.status.members):
+        # A member that is too slow can be queried: that is a problem of the group, and no reason to do without its answers.
+        if is_bound or any(m.state or m.answer.outcome in ("timeout", "cut") for m in group.status.members):
             notes, is_possible = [*_notes_on_members(group.status)], True
             if leader := next(
                 (m for m in group.status.leaders if m.name in view.members.values() and candidates(m)), None

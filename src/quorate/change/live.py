@@ -84,7 +84,7 @@ class LiveChange:
                 self.view,
                 queries=wanted,
                 switchover=switchover and switches,
-                is_bound=bool(was_queried),
+                is_bound=bool(queries or was_queried),
                 template=template,
             )
 

@@ -17,7 +17,11 @@ from quorate.inputs.given import Input
 from quorate.model.command import quorate
 
 EXIT_CODES = "Exit codes: 0 done, planned or paused; 1 refused or stopped; 2 error; 130 interrupted."
-exec_option = click.option("--exec/--no-exec", default=None, help="Query the members in their pods; the default.")
+exec_option = click.option(
+    "--exec/--no-exec",
+    default=None,
+    help="Query the members through pods/exec and port-forwards; by default, if that works.",
+)
 member_options = combined(
     exec_option, flag("--no-switchover", help="Restart the leader without moving the leadership first.")
 )
