@@ -1,6 +1,6 @@
 """`quorate rollout` beside `kubectl rollout restart`, while a client writes. Run it with -s to see the figures.
 
-Both restart the same three members with the same manifests, one after the other. Before each, member 1 leads, and all pods are
+Both restart the same three members with the same manifests, one after the other. Before each, the leader is not member 0, and all pods are
 older than the DNS cache's 30 s.
 """
 
@@ -34,19 +34,17 @@ def manifest_of(system: System) -> dict:
     return json.loads(system.kubectl("get", "statefulset", system.name, "-o", "json"))
 
 
-def led_by_member_1(system: System) -> None:
-    """A switchover may end at another member, if the software chooses."""
+def settled_leader(system: System) -> str:
+    """Return the leader, after a switchover if it was member 0, which a StatefulSet restarts last anyway."""
     system.wait(**HEALTHY)
     time.sleep(DNS_SECONDS)
-    client, wanted = system.cluster.client, f"{system.name}-1"
-    for _ in range(10):
-        group = system.wait(**HEALTHY)
-        if group.leaders[0].name == wanted:
-            return
-        switch_over(
-            LiveGroup(Members.of(client), group.application), live_writer(client), group.leaders[0].name, wanted
+    client, first = system.cluster.client, f"{system.name}-0"
+    if (group := system.wait(**HEALTHY)).leaders[0].name == first:
+        result = switch_over(
+            LiveGroup(Members.of(client), group.application), live_writer(client), first, f"{system.name}-1"
         )
-    pytest.fail(f"{wanted} does not become the leader")
+        assert result.leader, result.failure
+    return system.wait(**HEALTHY, leaders=lambda names: first not in names).leaders[0].name
 
 
 @pytest.mark.parametrize(
@@ -65,7 +63,7 @@ def test_it_loses_no_write_and_pauses_less_than_kubectl(
     cluster.wait_for_rollout(namespace)
     system = System(cluster, namespace, manifest, name)
 
-    led_by_member_1(system)
+    leader = settled_leader(system)
     changed = manifest_of(system)
     changed["spec"]["template"]["metadata"]["annotations"] = {"example.com/restarted": "1"}
     (file := tmp_path / "changed.json").write_text(json.dumps(changed))
@@ -74,18 +72,18 @@ def test_it_loses_no_write_and_pauses_less_than_kubectl(
         code, output = quorate(system, "--template", str(file))
         took = time.monotonic() - began
         system.wait(**HEALTHY)
-    print(f"{image or software}, quorate rollout in {took:.0f} s: {ours}", flush=True)
+    print(f"{image or software}, led by {leader}, quorate rollout in {took:.0f} s: {ours}", flush=True)
     assert (code, ours.lost) == (0, [])
     assert output.count("done switch over") == 1
 
-    led_by_member_1(system)
+    leader = settled_leader(system)
     with writing(cluster, namespace, software) as theirs:
         began = time.monotonic()
         system.kubectl("rollout", "restart", f"statefulset/{name}")
         cluster.wait_for_rollout(namespace)
         took = time.monotonic() - began
         system.wait(**HEALTHY)
-    print(f"{image or software}, kubectl rollout restart in {took:.0f} s: {theirs}", flush=True)
+    print(f"{image or software}, led by {leader}, kubectl rollout restart in {took:.0f} s: {theirs}", flush=True)
     assert ours.without_writes < 1 or ours.without_writes <= theirs.without_writes / 3
 
 

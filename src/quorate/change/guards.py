@@ -279,6 +279,8 @@ def notes_on_versions(obj: Obj, template: Obj) -> Iterator[str]:
                 f"{new_image} is {which} {old_image}. It may reject the data or migrate it irreversibly: read the "
                 "upgrade notes, and take a backup first"
             )
+        if new > old and len(old) > 1 and (rule := Workload(obj).recognised.software.storage.minor_upgrade):
+            yield f"{new_image} is another release series than {old_image}: {rule}"
 
 
 def _version(image: str) -> tuple[int, ...]:

@@ -299,6 +299,8 @@ class Storage(Section):
     """A second server on the data of a running one `refuses` to start, or `writes` too, and data is lost."""
     host_data_unless: Pattern = ""
     """Without these settings its directory has the name of the host, so a new pod of a Deployment does not find the data."""
+    minor_upgrade: str = ""
+    """What an upgrade to another minor or major version requires. The plan of a rollout says it."""
     directories: tuple[Directory, ...] = ()
     save: tuple[Save, ...] = ()
 

@@ -29,6 +29,7 @@ members:
     do: "remove the member from the cluster and add it again: etcdctl member remove, etcdctl member add"
     unless: ^ETCD_ON_K8S=yes
 storage:
+  minor-upgrade: etcd must be upgraded by one minor version at a time
   second-server: refuses
 health:
   probes:

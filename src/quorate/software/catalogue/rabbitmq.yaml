@@ -30,6 +30,7 @@ members:
   start-takes: 5
   grows-if: cluster_formation|peer_discovery|join_cluster|^(?:K8S_SERVICE_NAME|AUTOCLUSTER\w*|RABBITMQ_CLUSTER\w*)=
 storage:
+  minor-upgrade: enable all stable feature flags first. Most series cannot be skipped, see https://www.rabbitmq.com/docs/upgrade
   host-data-unless: ^RABBITMQ_NODENAME=[^$]+$
   directories:
   - image: '^docker\.io/(?:library/)?rabbitmq:'
