@@ -51,3 +51,8 @@ def test_a_volume_is_full_by_its_bytes_or_its_inodes():
     assert [issue.text for issue in found.issues] == [
         "volume almost full (db-0, db-1): PVC data-db-0 is 95% full, PVC data-db-1 is 100% full"
     ]
+
+
+def test_a_group_whose_members_all_hang_is_down_although_they_are_ready():
+    hanging = {key: [Answer("timeout")] for key in answers()}
+    assert report_of(evidence_of(running("db", "etcd:3"), answers=hanging)).workloads[0].verdict == "down"

@@ -127,7 +127,8 @@ class WorkloadStatus:
         """Readiness decides only if the members do not: a quorum is more than a count of ready pods."""
         if group.writable is not None:
             return not group.writable
-        away = [m.status.member.name for m in self.members if not m.is_ready and not m.status.in_sync]
+        silent = (m for m in self.members if not m.is_ready or m.status.is_down or m.status.answer.outcome == "timeout")
+        away = [m.status.member.name for m in silent if not m.status.in_sync]
         is_leaderless = any(issue.id in ("no-quorum", "no-leader") for issue in self.issues)
         return is_leaderless or (bool(away) and not group.application.are_enough_without(away))
 
