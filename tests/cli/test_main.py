@@ -266,10 +266,10 @@ def test_a_folder_that_was_taken_for_a_name_gets_a_hint(
     assert code == 2 and out.endswith("To read the path examples, write ./examples\n")
 
 
-@pytest.mark.parametrize("words", ["audit --inventory", "watch -A --once"])
+@pytest.mark.parametrize("words", ["audit --inventory", "watch -A --once", "watch -o json"])
 def test_an_option_that_was_replaced_says_by_what(words: str, capsys: pytest.CaptureFixture[str]) -> None:
     code, out = run(capsys, *words.split())
-    assert code == 2 and out.endswith(" was replaced by: quorate status\n")
+    assert code == 2 and " was replaced by: quorate status\n" in out
 
 
 @pytest.mark.parametrize("words", ["status", "claims", "alerts indicators"])

@@ -2,6 +2,7 @@
 
 import json
 import os
+import re
 import socket
 import subprocess
 from collections.abc import Iterator
@@ -146,7 +147,7 @@ def record(system: System, case: Case, state: str, group: GroupStatus, series: l
     )
     recording = {
         "manifest": f"{system.manifest}.yaml",
-        "program": version.partition("(")[0].strip() or case.program,
+        "program": f"{case.program} {re.search(r'[0-9]+[.][0-9]+[.][0-9]+', version)[0]}" if version else case.program,
         "namespace": system.namespace,
         "application": group.application.name,
         "replicas": {workload.name: workload.replicas for workload in group.application.workloads},

@@ -11,7 +11,7 @@ from pathlib import Path
 import click
 
 from quorate.cli.inputs import input_options
-from quorate.cli.options import Typed, output_option, prometheus_option, silence_options, silencer_for
+from quorate.cli.options import Typed, exec_option, output_option, prometheus_option, silence_options, silencer_for
 from quorate.cli.parsing import (
     DURATION,
     PATH,
@@ -576,12 +576,7 @@ def notify(destinations: Sequence[str], output: str) -> int:
 )
 @output_option
 @prometheus_option("to query instead of the cluster")
-@flag(
-    "--exec/--no-exec",
-    "ask",
-    default=True,
-    help="Query the members through pods/exec and port-forwards. Not related to --allow-exec.",
-)
+@exec_option("ask", default=True)
 @input_options
 def indicators(given: Input, query: Sequence[tuple[str, str]], output: str, ask: bool) -> int:
     """Compare health indicators, such as backup age, with their targets."""

@@ -48,7 +48,9 @@ GROUPS = {
 SUMMARIES = {name: summary for commands in GROUPS.values() for name, summary in commands.items()}
 SHORTCUTS = {"up": "sim", "down": "sim", "clock": "sim", "rules": "alerts"}
 """Subcommands that work without their group, too."""
-REPLACED = dict.fromkeys(("inventory", "--inventory", "--once"), "quorate status")
+REPLACED = dict.fromkeys(
+    ("inventory", "audit --inventory", "watch --once", "watch -o", "watch --output"), "quorate status"
+)
 """Commands and options of earlier versions."""
 EPILOG = """\
 Examples:
@@ -218,11 +220,9 @@ def _run(words: list[str]) -> int:
     except click.exceptions.Exit as end:
         return end.exit_code
     except click.ClickException as error:
-        if isinstance(error, click.NoSuchOption) and error.option_name in REPLACED:
-            error.message, error.possibilities = (
-                f"{error.option_name} was replaced by: {REPLACED[error.option_name]}",
-                None,
-            )
+        if isinstance(error, click.NoSuchOption) and error.ctx:
+            old = f"{error.ctx.info_name} {error.option_name}"
+            error = click.UsageError(f"{old} was replaced by: {REPLACED[old]}") if old in REPLACED else error
         error.show(message := io.StringIO())
         _print_error(message.getvalue())
         _print_envelope(error.format_message(), words)

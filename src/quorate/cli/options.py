@@ -170,6 +170,12 @@ def prometheus_option(purpose: str) -> Decorator:
     return option("--prometheus", metavar="URL", help=f"Address of a Prometheus, {purpose}. {login}")
 
 
+def exec_option(name: str, *, default: bool) -> Decorator:
+    """--exec and --no-exec, as the parameter `name`."""
+    text = "Query the members through pods/exec and port-forwards. Not related to --allow-exec."
+    return flag("--exec/--no-exec", name, default=default, help=text)
+
+
 def software_option(function: Callable[..., Any]) -> Callable[..., Any]:
     """--software-dir. Its entries are in use while the command runs, also in its worker processes."""
 

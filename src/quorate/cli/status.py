@@ -8,7 +8,7 @@ from itertools import groupby
 from typing import TYPE_CHECKING
 
 from quorate.cli.inputs import input_options
-from quorate.cli.options import output_option, prometheus_option
+from quorate.cli.options import exec_option, output_option, prometheus_option
 from quorate.cli.parsing import DURATION, command, flag, option, refuse_if, section
 from quorate.kube.clock import SECOND
 from quorate.report.document import Document, Paragraph
@@ -39,12 +39,7 @@ Exit codes: 0 no problem; 1 a workload has a problem; 2 an error, or the status 
 @output_option
 @section(
     "Queries",
-    flag(
-        "--exec/--no-exec",
-        "query_members",
-        default=True,
-        help="Query the members through pods/exec and port-forwards. Not related to --allow-exec.",
-    ),
+    exec_option("query_members", default=True),
     option("--timeout", type=DURATION, help="How long to wait for each query; by default 5s for most software."),
     prometheus_option("for members that cannot be queried"),
 )

@@ -11,8 +11,8 @@ from typing import TYPE_CHECKING
 
 from quorate.cli.alerts import about, period_option, slo_option
 from quorate.cli.inputs import input_options
-from quorate.cli.options import prometheus_option
-from quorate.cli.parsing import DURATION, PATH, PORT, Parsed, command, flag, option, refuse_if, repeatable, section
+from quorate.cli.options import exec_option, prometheus_option
+from quorate.cli.parsing import DURATION, PATH, PORT, Parsed, command, option, refuse_if, repeatable, section
 from quorate.errors import UsageError
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.report.output import LossyOutput, progress
@@ -53,12 +53,7 @@ def _retention(text: str) -> int:
 @period_option
 @section(
     "Queries",
-    flag(
-        "--exec/--no-exec",
-        "ask",
-        default=False,
-        help="Query the members through pods/exec and port-forwards. Not related to --allow-exec.",
-    ),
+    exec_option("ask", default=False),
     option("--every", type=DURATION, default="30s", help="Interval of the queries, 5s to 10m."),
     repeatable("--exec-namespace", metavar="NAME", help="Query only the members in these namespaces."),
     prometheus_option("for members that are not queried"),

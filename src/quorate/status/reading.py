@@ -16,7 +16,7 @@ from quorate.kube.volume_snapshots import SNAPSHOTS
 from quorate.model.application import Application
 from quorate.model.backups import BACKUPS, SCHEDULES
 from quorate.model.evidence import Evidence, ListRequest
-from quorate.model.status.answers import Answers, Reply
+from quorate.model.status.answers import Reply
 from quorate.model.status.calls import Request
 from quorate.model.status.fallbacks import operator_resource
 from quorate.sources.cluster.client import ClusterClient
@@ -92,20 +92,18 @@ def _read_cluster(given: Input, members: Members | None, limit: float) -> Eviden
     pods = (pod for one in applications for pod in one.pods.values() if claim_names(pod))
     nodes = [] if cluster.connection.is_simulated else sorted(set(map(node_of, pods)) - {""})
 
-    def answers() -> Answers:
-        return members.ask(applications) if members else {}
+    def answers() -> Evidence:
+        return replace(first, answers=members.ask(applications)) if members else first
 
     def details() -> Evidence:
-        needs = [*_lists_of_operators(cluster, applications), *DETAILS]
-        return reader.read(needs, map_in_threads)
+        return reader.read([*_lists_of_operators(cluster, applications), *DETAILS], map_in_threads)
 
     def volumes() -> Evidence:
         found = with_volume_stats(first, kubelets, nodes, map_in_threads)
         return with_prometheus_stats(found, given.prometheus) if given.prometheus and found.unread_stats else found
 
-    said, evidence, usage = map_in_threads(lambda step: step(), (answers, details, volumes))
-    assert isinstance(evidence, Evidence) and isinstance(usage, Evidence) and not isinstance(said, Evidence)
-    return replace(evidence, answers=said, volume_stats=usage.volume_stats, unread_stats=usage.unread_stats)
+    asked, listed, usage = map_in_threads(lambda step: step(), (answers, details, volumes))
+    return replace(listed, answers=asked.answers, volume_stats=usage.volume_stats, unread_stats=usage.unread_stats)
 
 
 def _lists_of_operators(cluster: ClusterClient, applications: Sequence[Application]) -> list[ListRequest]:

@@ -6,7 +6,7 @@ from dataclasses import dataclass, field, replace
 from functools import cached_property
 
 from quorate.checks.backup_status import BackupStatus
-from quorate.checks.resources import DEPLOYMENTS
+from quorate.checks.resources import CLAIMS, DEPLOYMENTS, NODES
 from quorate.inputs.given import Input
 from quorate.kube import Obj
 from quorate.kube.clock import SECOND
@@ -34,6 +34,7 @@ ADVICE = {
     "cut": "Try again: the container may have been restarting.",
 }
 """By outcome."""
+SHOWN_BY = {NODES: "Zones", CLAIMS: "Volume sizes", "configmaps": "The settings of the software"}
 
 
 @dataclass(frozen=True, slots=True)
@@ -149,12 +150,15 @@ class StatusReport:
 
     @property
     def notes(self) -> list[str]:
-        """Why volume use and backups are unknown. They do not change a verdict."""
+        """Why details such as backups and volume use are unknown. They do not change a verdict."""
         reasons: dict[str, list[str]] = defaultdict(list)
         for workload in self.workloads:
             if workload.backup and workload.backup.state == "unknown":
                 reasons[workload.backup.reason].append(self.name(workload))
         notes = [f"Backups of {some(names)} are unknown: {reason}." for reason, names in reasons.items()]
+        for resource, what in SHOWN_BY.items():
+            if self.given.is_live and (reason := self.evidence.why_unread(resource)):
+                notes.append(f"{what} are unknown: cannot list {resource}: {reason}.")
         if unread := self.evidence.unread_stats:
             reason = unread[min(unread)]
             advice = " Allow get on it, or add --prometheus URL." * reason.endswith(FORBIDDEN)

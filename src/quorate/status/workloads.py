@@ -70,7 +70,7 @@ class Volume:
     @property
     def share(self) -> float | None:
         """The part of its bytes or inodes that is used, whichever is larger."""
-        return self.stats and max(self.stats.share, self.stats.inode_share)
+        return max(self.stats.share, self.stats.inode_share) if self.stats else None
 
 
 class PlacedMember:
@@ -106,7 +106,7 @@ class WorkloadStatus:
 
     def __init__(self, workload: AuditedWorkload, evidence: Evidence) -> None:
         self.workload, self.ref, self._evidence = workload, workload.written, evidence
-        self.group = workload.application and GroupStatus(workload.application, evidence.answers)
+        self.group = GroupStatus(workload.application, evidence.answers) if workload.application else None
         self.members = tuple(PlacedMember(member, evidence) for member in (self.group.members if self.group else ()))
         self.software = workload.recognised.software
         self.has_queries = bool(status_section(self.software).queries)

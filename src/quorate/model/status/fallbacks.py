@@ -102,13 +102,13 @@ def _with_roles(
     if source is None or is_led:
         return {}
 
-    def state(name: str) -> MemberState:
+    def role(name: str) -> MemberState:
         # Several leaders are those of shards as often as not, so they do not prove a split brain.
         shard = name if name in leaders and len(leaders) > 1 else ""
-        return MemberState("leader" if name in leaders else "replica", leads=name in leaders, shard=shard)
+        return MemberState(role="leader" if name in leaders else "replica", leads=name in leaders, shard=shard)
 
     return {
-        (application.namespace, name): [structs.replace(answer, state=state(name), source=source)]
+        (application.namespace, name): [structs.replace(answer, state=role(name), source=source)]
         for name, answer in unasked.items()
     }
 

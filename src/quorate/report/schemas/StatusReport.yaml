@@ -73,7 +73,7 @@ properties:
         reason: {type: string, description: Why.}
         advice: {type: string, description: What to do.}
         commands: {ref: commands}
-  notes: {ref: strings, description: Why volume use or backups are unknown.}
+  notes: {ref: strings, description: Why details such as backups are unknown.}
   queries:
     optional: true
     description: "With -v: what was sent."

@@ -179,7 +179,8 @@ def with_volume_stats(
 
     `nodes`: by default all that have PVCs.
     """
-    stats, unread, refusal = dict(evidence.volume_stats), {}, f"nodes/proxy: {FORBIDDEN}"
+    stats, refusal = dict(evidence.volume_stats), f"nodes/proxy: {FORBIDDEN}"
+    unread: dict[str, str] = {}
 
     def ask(node: str) -> tuple[str, Any, str]:
         if refusal in unread.values():
