@@ -37,6 +37,7 @@ EPILOG = """\
 Examples:
   quorate diagnose statefulset/kafka -n prod   one workload, or any object
   quorate diagnose -A                          the whole cluster
+  quorate diagnose sts/kafka --save ./dump     also save the evidence
   quorate diagnose --dump ./dump               a dump, or kubectl's output
   quorate diagnose --alert alert.json          the workload of an alert
   quorate diagnose sts/kafka --report out.md   also write an incident report
@@ -52,6 +53,8 @@ class Options:
     """The options that say how to diagnose. Times are in microseconds."""
 
     requests: int
+    ask: bool
+    save: Path | None
     now: int | None
     watch: bool
     every: int
@@ -70,8 +73,9 @@ class Options:
         of_fix = {"--yes": self.yes, "--dry-run": self.dry_run, "--remedy": self.remedy, "--param": self.parameters}
         for name, value in of_fix.items():
             refuse_if(value and not self.fix, f"{name} requires --fix")
-        for name, value in {"--fix": self.fix, "--watch": self.watch}.items():
+        for name, value in {"--fix": self.fix, "--watch": self.watch, "--save": self.save}.items():
             refuse_if(value and not given.is_live, f"{name} needs a live cluster, not a dump or manifests")
+        refuse_if(self.save and (self.fix or self.watch), "--save writes one diagnosis: remove --fix and --watch")
         refuse_if(self.watch and (self.output != "text" or self.reports), "--watch prints text: remove -o and --report")
         if self.fix:
             refuse_if(self.watch, "--fix already waits until everything is healthy: remove --watch")
@@ -115,6 +119,8 @@ def _playbooks_and_causes(typed: Typed) -> Iterable[str]:
     "Evidence",
     option("--alert", type=PATH, metavar="FILE", help="Start from this alert (Alertmanager or Prometheus JSON, or -)."),
     prometheus_option("for its alerts and metrics"),
+    flag("--exec/--no-exec", "ask", default=True, help="Query the members through pods/exec and port-forwards."),
+    option("--save", type=PATH, metavar="DIR", help="Save what was read, with secrets masked, for --dump."),
     option("--requests", type=click.IntRange(min=20), default=25, help="Limit of API requests; more read more logs."),
     option("--now", type=Parsed("time", _time, quotes=False), help="When the dump was taken (RFC 3339)."),
 )
@@ -149,7 +155,7 @@ def diagnose(
 ) -> int:
     """Find the cause of a problem, and what to do.
 
-    It changes nothing without --fix. Manifests are applied to a simulated cluster and diagnosed there.
+    It changes nothing without --fix. It asks the members of databases how they are, as quorate status does. Manifests are applied to a simulated cluster and diagnosed there.
     """
     if list_all or explain is not None:
         from quorate.diagnose.report.listing import explain_formats, list_formats
@@ -161,6 +167,7 @@ def diagnose(
 
     options.check(given)
     request = request_of(given, alert=alert, playbook=playbook, playbooks=playbooks)
+    request = replace(request, ask=options.ask)
     if given.is_live:
         given.cluster.max_requests = options.requests
     try:
@@ -182,7 +189,9 @@ def _run(given: Input, request: DiagnosisRequest, options: Options) -> int:
 
         return follow(lambda: diagnose_input(given, request, verbose=options.verbose), max(0.1, options.every / SECOND))
     with progress() as on_progress:
-        report = diagnose_input(given, request, now=options.now, verbose=options.verbose, on_progress=on_progress)
+        report = diagnose_input(
+            given, request, now=options.now, verbose=options.verbose, save_in=options.save, on_progress=on_progress
+        )
     return report.formats.print(options.output, reports=options.reports, verbose=options.verbose)
 
 

@@ -11,6 +11,7 @@ from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult, ShowProg
 from quorate.diagnose.target import UnreadTargetError
 from quorate.kube.clock import Instant
 from quorate.model.evidence import Evidence, ListRequest
+from quorate.model.status.calls import status_section
 from quorate.model.target import TargetError, unknown_kind
 from quorate.sources.dump.reader import Dump
 
@@ -34,6 +35,8 @@ def diagnose_dump(
     namespace = request.namespace or next((t.namespace for t in targets if t.namespace), None)
     on_progress("reading the dump")
     dump = Dump(paths, now, namespace, [(t.kind, t.namespace or "default", t.name) for t in targets])
+    if dump.saved is not None and not (namespace or request.everywhere):
+        request = replace(request, namespace=dump.saved.namespace or None)  # it has only parts of the others
     try:
         return diagnose_evidence(dump.evidence(), request, on_progress=on_progress)
     except MALFORMED:
@@ -81,7 +84,28 @@ def diagnose_cluster(
         evidence = read(wanted[: min(at_once, cluster.requests_left)])
     if wanted:
         evidence.remarks += (_limit_reached(wanted, cluster.max_requests),)
+    if request.ask:
+        evidence = _with_answers(cluster, evidence, request, subjects, on_progress)
     return diagnose_evidence(evidence, request, cluster.requests, on_progress)
+
+
+def _with_answers(
+    cluster: "ClusterClient",
+    evidence: Evidence,
+    request: DiagnosisRequest,
+    subjects: reading.Subjects,
+    on_progress: ShowProgress,
+) -> Evidence:
+    """Ask the members of what is diagnosed, and of the servers that it has trouble with. It is not counted as requests."""
+    from quorate.sources.members import Members
+
+    cases = [*(case for case, _ in cases_of(evidence, request)), *reading.Progress(evidence, subjects).suspects]
+    found = {case.application: None for case in cases if case.application}
+    applications = [one for one in found if status_section(one.software).queries]
+    if not applications:
+        return evidence
+    on_progress("asking the members")
+    return replace(evidence, answers=Members.of(cluster).ask(applications))
 
 
 def _name_of_list(request: ListRequest) -> str:

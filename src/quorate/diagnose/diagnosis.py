@@ -44,6 +44,8 @@ class Diagnosis:
     next_steps: tuple[Command, ...] = ()
     """Commands that would show more, if no cause was found."""
     resource: str = ""
+    members: str = ""
+    """Whether its members were asked, and what is not known of them; "" if its software has no queries."""
 
     @property
     def ref(self) -> ObjectRef:

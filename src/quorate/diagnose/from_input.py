@@ -16,6 +16,7 @@ from quorate.kube.clock import Instant
 from quorate.kube.suggestions import nearest
 from quorate.report.formats import Formats
 from quorate.sources.alerts import read_alert, read_playbooks
+from quorate.sources.dump.saved import check_folder, save
 
 
 @dataclass(frozen=True, slots=True)
@@ -30,13 +31,25 @@ def diagnose_input(
     *,
     now: Instant | None = None,
     verbose: bool = False,
+    save_in: Path | None = None,
     on_progress: ShowProgress = lambda _: None,
 ) -> DiagnosisReport:
-    """Diagnose the input, by default as `request_of` asks. `now`: the time of a dump. Raises QuorateError."""
+    """Diagnose the input, by default as `request_of` asks. Raises QuorateError.
+
+    now       the time of a dump
+    save_in   a folder in which the evidence of a live cluster is saved as a dump
+    """
+    if save_in is not None:
+        check_folder(save_in)
     request = with_metrics(given, request or request_of(given), now)
     request = replace(request, healthy=verbose)
     if given.is_live:
         result = diagnose_cluster(given.cluster, request, on_progress)
+        if save_in is not None:
+            save(result.evidence, save_in)
+            result.evidence.remarks += (
+                f"saved in {save_in}; it has logs and settings, so read it before you share it",
+            )
     elif given.dump_paths:
         result = diagnose_dump(given.dump_paths, request, now, on_progress)
     else:

@@ -324,6 +324,11 @@ class Progress:
                     cases.append(found.setdefault(uid_of(other.obj), other))
         return cases
 
+    @property
+    def suspects(self) -> list[Case]:
+        """Those in trouble, and the servers that they call."""
+        return [*self.troubled, *(server for case in self.troubled for server in _servers(case))]
+
     @cached_property
     def complaints(self) -> set[str]:
         """The kinds of messages in the logs of those in trouble."""

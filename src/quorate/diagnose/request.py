@@ -1,7 +1,7 @@
 """What a user wants diagnosed, and which cases that makes in the evidence."""
 
 from collections.abc import Callable
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 
 from quorate.diagnose.case import ASKED_FOR, Case
 from quorate.diagnose.cluster.autoscaling import AUTOSCALERS, target_of
@@ -20,6 +20,7 @@ from quorate.model.evidence import Evidence
 from quorate.model.finding import Finding
 from quorate.model.measurements import Sign
 from quorate.model.not_judged import exit_code
+from quorate.model.status.answers import Answers
 from quorate.model.target import Target, TargetError
 from quorate.software.log_phrases import Phrase
 
@@ -64,6 +65,8 @@ class DiagnosisRequest:
     selects     without targets: which objects to diagnose; None: all
     is_alert    whether it was made from alerts
     warnings    what was skipped when it was made
+    ask         whether the members in a live cluster are asked, through pods/exec and port-forwards
+    answers     what members have answered already
     """
 
     targets: tuple[tuple[Target, Playbook | None], ...] = ()
@@ -77,6 +80,8 @@ class DiagnosisRequest:
     selects: Callable[[Obj], bool] | None = None
     is_alert: bool = False
     warnings: tuple[str, ...] = ()
+    ask: bool = False
+    answers: Answers = field(default_factory=dict)
 
     def within(self, default: str) -> "DiagnosisRequest":
         """Return the request for a live cluster, whose context has the namespace `default`."""
@@ -127,7 +132,9 @@ def diagnose_evidence(
     evidence: Evidence, request: DiagnosisRequest, requests: int = 0, on_progress: ShowProgress = lambda _: None
 ) -> DiagnosisResult:
     """Diagnose evidence that has been read. Raises TargetError."""
-    evidence.phrases, evidence.signs = request.phrases, request.signs
+    evidence.phrases, evidence.signs = request.phrases, request.signs or evidence.signs
+    if request.answers:  # what was concluded without them must not stay in the cache
+        evidence = replace(evidence, answers={**request.answers, **evidence.answers})
     targets = [identify(evidence, replace(t, namespace=t.namespace or request.namespace)) for t, _ in request.targets]
     diagnoses, cases = [], cases_of(evidence, request)
     if request.selects is not None and not cases:

@@ -4,6 +4,7 @@ from dataclasses import dataclass
 
 from quorate.diagnose.case import Case, clause, names
 from quorate.diagnose.hypothesis import BlastRadius
+from quorate.diagnose.members import problems_of
 from quorate.diagnose.target import workloads
 from quorate.diagnose.workload import ALONE
 from quorate.kube.claims import reclaim_policy, volume_name
@@ -16,6 +17,7 @@ from quorate.model.logs.lines import parse_lines
 from quorate.model.logs.messages import messages_of
 from quorate.model.logs.quoted_errors import harmless_meaning
 from quorate.model.pod_state import PodState
+from quorate.model.status.group import TITLES
 from quorate.model.unknown_fields import (
     AT_LEAST,
     NO_ENDPOINTS,
@@ -32,7 +34,7 @@ from quorate.model.wording import verb
 
 @dataclass(frozen=True, slots=True)
 class Symptom:
-    """`id` is one of unseen, unobserved, missing, unready, not-rolled-out, terminating, claim-pending, deadline, failed."""
+    """`id` is one of unseen, unobserved, missing, unready, not-rolled-out, terminating, claim-pending, deadline, failed, members."""
 
     id: str
     message: str
@@ -123,7 +125,13 @@ def symptoms_of(case: Case) -> list[Symptom]:
                     "claim-pending", f"PVC {name_of(claim)} is not bound", f"PersistentVolumeClaim/{name_of(claim)}"
                 )
             )
-    return out
+    return [*out, *_of_members(case, out)]
+
+
+def _of_members(case: Case, others: list[Symptom]) -> list[Symptom]:
+    """Return the most serious problem of its group, so that it is never healthy. That a pod is down is said only once."""
+    problems = [p for p in problems_of(case) if not (others and p.id == "member-down")]
+    return [Symptom("members", f"its members show: {TITLES[p.id]}", "the answers of the members") for p in problems[:1]]
 
 
 OF_OBJECTS = ("not-applied", "immutable", "budget", "retired-version")
@@ -234,6 +242,8 @@ def blast_radius_of(case: Case) -> BlastRadius:
     # Of a group whose size is not known, only this is: no members serve, if all that exist were seen.
     is_known = not may_be_more or (not case.ready and case.was_read("pods"))
     quorum = case.needed if case.is_ready_known and is_known else None
+    if quorum is not None and case.ready >= quorum and problems_of(case):
+        quorum = None  # Ready pods are no proof of it.
     return BlastRadius(
         ready=serving,
         desired=case.desired,

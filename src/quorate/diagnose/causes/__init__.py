@@ -1,11 +1,11 @@
 """The causes that a diagnosis can find, in one module for each subject.
 
-A cause is a function under `@cause`. `load()` finds them; there is no other list.
+A cause is a function under `@cause`. `load()` finds them, and adds those of members.yaml.
 """
 
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, replace
-from functools import lru_cache
+from functools import lru_cache, wraps
 from importlib import import_module
 from inspect import getdoc
 from pkgutil import iter_modules
@@ -82,7 +82,28 @@ def load() -> tuple[Cause, ...]:
     """Return all causes, sorted by id."""
     modules = [import_module(f"{__name__}.{module.name}") for module in iter_modules(__path__)]
     causes = {value for module in modules for value in vars(module).values() if isinstance(value, Cause)}
-    return tuple(sorted(causes, key=lambda one: one.id))
+    by_id = {one.id: one for one in causes}
+    for told in import_module(f"{__name__}.members").CAUSES:
+        by_id[told.id] = _combined(by_id[told.id], told) if told.id in by_id else told
+    return tuple(one for _, one in sorted(by_id.items()))
+
+
+def _combined(inferred: Cause, told: Cause) -> Cause:
+    """Return a cause that both logs and the answers of members can show. The advice from a log is the more specific."""
+
+    @wraps(inferred.function)
+    def detect(case: Case) -> Hypothesis | None:
+        found, said = inferred.function(case), told.function(case)
+        if found is None or said is None or found.caused_by is not None or found.severity != "problem":
+            return said or found
+        return replace(
+            found,
+            confidence=max(found.confidence, said.confidence),
+            evidence_for=(*said.evidence_for, *found.evidence_for),
+            objects=tuple(dict.fromkeys((*found.objects, *said.objects))),
+        )
+
+    return replace(inferred, explains=inferred.explains | told.explains, function=detect)
 
 
 @lru_cache(maxsize=1)

@@ -60,6 +60,7 @@ def diagnosis(found: Diagnosis) -> Data:
             }
             for m in found.timeline
         ],
+        "members": found.members,
         "notRead": list(found.unread),
         "notExamined": list(found.unexamined),
         "remarks": list(found.remarks),

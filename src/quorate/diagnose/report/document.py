@@ -6,6 +6,7 @@ from dataclasses import dataclass, replace
 
 from quorate.diagnose.diagnosis import Diagnosis
 from quorate.diagnose.hypothesis import EvidenceItem, Hypothesis
+from quorate.diagnose.members import NOT_ASKED
 from quorate.diagnose.playbook_run import PlaybookRun
 from quorate.diagnose.report.data import report
 from quorate.diagnose.request import DiagnosisResult
@@ -211,6 +212,8 @@ def _counts(diagnoses: Sequence[Diagnosis]) -> Paragraph:
 def _healthy(hidden: Sequence[Diagnosis], adjective: str) -> Iterator[Block]:
     if hidden:
         yield Paragraph(f"{_counted(hidden, adjective)} healthy", "good")
+    for members in dict.fromkeys(d.members for d in hidden if d.members):
+        yield _line(f"{some([d.title for d in hidden if d.members == members], MAX_NAMES)}: {members}", "dim")
     if steps := next((d.next_steps for d in hidden if d.next_steps), ()):
         yield from (Paragraph(MORE), *code(shell_lines(steps)))
 
@@ -229,7 +232,7 @@ def _table(diagnoses: Sequence[Diagnosis]) -> Block:
             title = f"caused by {shown_name(by)}" + ("" if (by.label, by.namespace) in known else f": {title}")
         text: Text = title if d.verdict == "problem" else (verdict, f": {title}")
         if first is None and d.verdict == "healthy":
-            text = verdict
+            text = (verdict, f": {d.members}" if d.members else "")
         namespace = Span(d.namespace if has_namespaces else "", "dim")
         rows.append((namespace, Span(d.title, verdict.style), ready, Span(age, "dim"), text))
     return table((), rows, prose=20)
@@ -288,6 +291,8 @@ def _state(diagnosis: Diagnosis) -> Iterator[Block]:
         yield _line("; ".join(shown))
     if is_unknown:
         yield _line(diagnosis.headline, "strong")
+    if diagnosis.members and (diagnosis.verdict == "healthy" or diagnosis.members != NOT_ASKED):
+        yield _line(diagnosis.members, "dim")
     if diagnosis.next_steps:
         yield _line("Next, run:" if is_unknown else MORE, blocks=code(shell_lines(diagnosis.next_steps)))
 

@@ -194,7 +194,7 @@ _OUT_OF_SYNC = ("wrong-leader", "not-a-member", "replication-stopped", "syncing"
 def _spellings(name: str) -> set[str]:
     """Return an ID as it is, and of "rabbit@db-1.db:25672" or "https://db-1.db:2380" also the host and its first label."""
     host = re.sub(r"^(?:\w+://|[^@:]*@)", "", name)
-    host = found[1] or found[2] if (found := re.match(r"\[(.*)\]|([^:/]*)(?::\d|/|$)", host)) else host
+    host = found[1] or found[2] or "" if (found := re.match(r"\[(.*)\]|([^:/]*)(?::\d|/|$)", host)) else host
     return {name, host, host if re.fullmatch(r"[\d.]+", host) else host.partition(".")[0]}
 
 

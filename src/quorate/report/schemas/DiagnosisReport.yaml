@@ -95,6 +95,7 @@ properties:
               source: {type: string, description: "Where it was read, e.g. event."}
               count: {type: integer, description: How often it happened.}
               warning: {type: boolean, description: Whether it indicates a problem.}
+        members: {type: string, description: "Whether the members of its database were asked, and what is not known of them. Empty if its software has no queries."}
         notRead: {ref: strings, description: "Resources that were not read, with the reasons."}
         notExamined: {ref: strings, description: Causes that were not checked because an object is malformed.}
         remarks: {ref: strings, description: Notes on the input.}

@@ -15,7 +15,9 @@ from quorate.kube import Obj, api_resources, go_yaml
 from quorate.kube.clock import Instant
 from quorate.model.evidence import LISTED, LISTED_FILE, Evidence, collect
 from quorate.model.evidence_time import NOW_HINT, dump_time, latest_time
+from quorate.model.fix import Fix
 from quorate.model.measurements import ClaimKey, VolumeStats, stats_of_summary
+from quorate.model.not_judged import NotJudged
 from quorate.model.wording import some
 from quorate.sources.dump.documents import ParseError, kind_from_path, parse_documents, unfold
 from quorate.sources.dump.files import (
@@ -30,6 +32,7 @@ from quorate.sources.dump.files import (
     is_log,
 )
 from quorate.sources.dump.gaps import add_inferred_workloads, partial_pod_lists
+from quorate.sources.dump.saved import SAVED_FILE, Saved, load
 from quorate.system.memory import long_lived
 
 NO_OBJECTS = (
@@ -52,7 +55,7 @@ def read(paths: Iterable[Path], namespace: str = "", *, as_lists: bool = False) 
     """
     dump = Dump(paths)
     dump.repair()
-    if as_lists and not dump.printed:
+    if as_lists and not (dump.printed or dump.saved):
         dump.complete |= dump.listed
     evidence = dump.evidence()
     custom = {r for r in evidence.objects.resources() if as_lists and api_resources.by_resource(r) is None}
@@ -72,6 +75,7 @@ class Dump:
     within     resources that were listed in these namespaces only
     modified   the newest modification time of its files, in seconds since the epoch
     printed    when pasted text was printed; 0 if there is none
+    saved      what Quorate has saved beside the objects; None in other dumps
     """
 
     def __init__(
@@ -96,12 +100,16 @@ class Dump:
         self.within: dict[str, set[str]] = {}
         self.remarks: list[str] = []
         self.modified, self.printed, self.text = 0.0, 0, ""
+        self.saved: Saved | None = None
+        self.not_judged: list[NotJudged] = []
         self._hints: list[str] = []
         self._long: list[str] = []
         self._nested: list[str] = []
         with long_lived():
             for path in self.paths:
                 self._read(files_in(path))
+        if self.saved is not None:
+            self.complete, self.now = set(self.saved.read), self.now or self.saved.now
         if self._nested:
             self.remarks.append(f"archives within the dump are not opened: {some(self._nested)}")
         if not self.objects and not self.listed:
@@ -123,7 +131,7 @@ class Dump:
             objects, read = collect(self.objects), frozenset(self.complete)
         inferred = add_inferred_workloads(objects, read, self.within.get("pods", ()))
         now, assumed = (self.now, "") if self.now is not None else self._time()
-        return Evidence(
+        evidence = Evidence(
             objects,
             now,
             kind="dump",
@@ -135,7 +143,9 @@ class Dump:
             unread=tuple(partial_pod_lists(objects)) if "pods" in read else (),
             remarks=tuple(filter(None, (*self.remarks, *inferred, assumed))),
             volume_stats=self.volume_stats,
+            not_judged=tuple(self.not_judged),
         )
+        return evidence if self.saved is None else replace(evidence, **self.saved.fields())
 
     def repair(self) -> None:
         """Drop values that are invalid for their field, with a remark. This is slower than reading."""
@@ -184,12 +194,29 @@ class Dump:
             LISTED
         ):
             self.complete |= set(note.removeprefix(LISTED).strip().split("|"))
+        elif path.rpartition("/")[2] == SAVED_FILE:
+            self._read_saved(file)
         elif is_single or path.endswith(MANIFEST_SUFFIXES):
             self._read_objects_or_text(file, alone=alone)
         elif path.endswith(TEXT_SUFFIXES):
             self._read_text(file, alone=alone)
         elif path.endswith(ARCHIVE_SUFFIXES):
             self._nested.append(path)
+
+    def _read_saved(self, file: DumpFile) -> None:
+        """Without the answers in it a broken group may look healthy, so a file that is not read keeps the run from passing."""
+        try:
+            if self.saved is not None:
+                raise ValueError("another saved dump was read before it")
+            self.saved = load(file)
+        except (ValueError, OSError) as error:
+            reason = f"the answers of the members and the logs were not read: {error}"
+            again = Fix("save the dump again, or give one dump at a time")
+            self.not_judged.append(NotJudged(file.path, file.path, reason, again))
+            return
+        self.remarks += self.saved.remarks
+        for log in self.saved.logs:
+            self.logs.add_text((log.namespace, log.pod, log.container, log.previous), "\n".join(log.lines))
 
     def _read_objects_or_text(self, file: DumpFile, *, alone: bool) -> None:
         # Markdown is text with manifests in it, although its last part alone may be valid YAML.

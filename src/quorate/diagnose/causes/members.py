@@ -1,0 +1,82 @@
+"""Causes that the members of a group show when they are asked. members.yaml has one for each problem of a GroupStatus."""
+
+from functools import partial
+from pathlib import Path
+from typing import Literal
+
+import msgspec
+
+from quorate.diagnose.case import Case
+from quorate.diagnose.causes import Cause
+from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity
+from quorate.diagnose.members import group_of, members_away, problems_of
+from quorate.kube import go_yaml
+from quorate.model.command import quorate
+from quorate.model.fix import Fix, ObjectRef
+from quorate.model.status.group import TITLES, ProblemId
+
+CERTAIN, CONSEQUENCE = 0.95, 0.6
+"""The weight of the members' own words as a cause: by themselves, and beside a pod that is down."""
+OF_PODS = ("not-ready", "logged-error", "readiness-probe-wrong", "slow-start", "progress-deadline")
+"""What is inferred from readiness and logs where the members say what is wrong."""
+
+
+class Entry(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
+    """How a problem is diagnosed.
+
+    cause      its id, if not that of the problem. A cause that is also found in logs has its description there
+    follows    when it is only a consequence of what Kubernetes shows: `group` if any member is away, `member` if its own pods
+               are or the leader is. `pod` is like `member`, but says nothing new then
+    """
+
+    title: str
+    do: str
+    risk: str = ""
+    cause: str = ""
+    description: str = ""
+    follows: Literal["", "group", "member", "pod"] = ""
+    explains: tuple[str, ...] = ()
+    severity: Severity = "problem"
+
+
+def _detect(id: ProblemId, entry: Entry, case: Case) -> Hypothesis | None:
+    problems = [problem for problem in problems_of(case) if problem.id == id]
+    if not problems or (group := group_of(case)) is None:
+        return None
+    pods = [*dict.fromkeys(pod for problem in problems for pod in problem.pods)]
+    away, own = members_away(case), {*(pod.name for pod in case.pods), *case.missing}
+    if entry.follows == "pod" and own.intersection(away).issuperset(pods):
+        return None
+    is_of_member = set(pods) <= away.keys() or not group.leaders
+    follows = bool(away) and (entry.follows == "group" or (entry.follows != "" and is_of_member))
+    assessment = Assessment(*(f"Pod/{pod}" for pod in pods), case)
+    for number, problem in enumerate(problems):
+        weight = 0 if number else CONSEQUENCE if follows else CERTAIN  # they are not independent
+        assessment.supports(weight, problem.text, "the answers of the members")
+    steps = (
+        quorate("status", case.ref.argument, n=case.namespace),
+        *(case.show_logs(m.name, all_containers=True) for m in group.members if m.pod and m.name in pods[:2]),
+    )
+    writes = {True: "", False: " and accepts no writes", None: ""}[group.writable]
+    elsewhere = (ObjectRef.of(workload.obj) for name, workload in away.items() if name not in own)
+    return assessment.finding(
+        f"{group.application.software.name} in {case.label} has a problem{writes}: {TITLES[id]}"
+        + (f" ({', '.join(pods)})" if pods else ""),
+        Fix(entry.do, steps, entry.risk),
+        title=entry.title,
+        # While writes go on, the pod that is away decides whether this is a problem or a rollout.
+        severity="notice" if follows and group.writable and own.issuperset(away) else entry.severity,
+        waits_for=[*(f"Pod/{name}" for name in away), case.label] if follows else (),
+        suspect=next(elsewhere, None) if follows else None,
+    )
+
+
+def _cause(id: ProblemId, entry: Entry) -> Cause:
+    detect = partial(_detect, id, entry)
+    detect.__doc__ = entry.description
+    explains = frozenset((*entry.explains, *OF_PODS) if entry.follows in ("", "member") else entry.explains)
+    return Cause(entry.cause or id, entry.title, ("pods",), explains, True, detect)
+
+
+ENTRIES = msgspec.convert(go_yaml.load(Path(__file__).with_suffix(".yaml").read_bytes()), dict[ProblemId, Entry])
+CAUSES = tuple(_cause(id, entry) for id, entry in ENTRIES.items())
