@@ -100,10 +100,17 @@ def _objects(recording: Mapping[str, Any]) -> Iterator[Any]:
         for pod, seen in recording["pods"].items():
             if pod.rpartition("-")[0] == name:
                 ready = [{"type": "Ready", "status": str(seen["ready"])}]
+                state = {"ready": seen["ready"], "state": {"running": {}}}
+                running = [{"name": container["name"], **state} for container in template["spec"]["containers"]]
                 yield {
                     "apiVersion": "v1",
                     "kind": "Pod",
                     "metadata": {**template["metadata"], "name": pod, "ownerReferences": [owner]},
-                    "spec": template["spec"],
-                    "status": {"phase": "Running", "podIP": seen["ip"], "conditions": ready},
+                    "spec": {**template["spec"], "nodeName": "node"},
+                    "status": {
+                        "phase": "Running",
+                        "podIP": seen["ip"],
+                        "conditions": ready,
+                        "containerStatuses": running,
+                    },
                 }

@@ -73,8 +73,8 @@ class Options:
         of_fix = {"--yes": self.yes, "--dry-run": self.dry_run, "--remedy": self.remedy, "--param": self.parameters}
         for name, value in of_fix.items():
             refuse_if(value and not self.fix, f"{name} requires --fix")
-        for name, value in {"--fix": self.fix, "--watch": self.watch, "--save": self.save}.items():
-            refuse_if(value and not given.is_live, f"{name} needs a live cluster, not a dump or manifests")
+        for name, is_set in {"--fix": self.fix, "--watch": self.watch, "--save": bool(self.save)}.items():
+            refuse_if(is_set and not given.is_live, f"{name} needs a live cluster, not a dump or manifests")
         refuse_if(self.save and (self.fix or self.watch), "--save writes one diagnosis: remove --fix and --watch")
         refuse_if(self.watch and (self.output != "text" or self.reports), "--watch prints text: remove -o and --report")
         if self.fix:
@@ -155,7 +155,8 @@ def diagnose(
 ) -> int:
     """Find the cause of a problem, and what to do.
 
-    It changes nothing without --fix. It asks the members of databases how they are, as quorate status does. Manifests are applied to a simulated cluster and diagnosed there.
+    It changes nothing without --fix. It asks the members of databases how they are, as quorate status does.
+    Manifests are applied to a simulated cluster and diagnosed there.
     """
     if list_all or explain is not None:
         from quorate.diagnose.report.listing import explain_formats, list_formats

@@ -84,7 +84,7 @@ def diagnose_cluster(
         evidence = read(wanted[: min(at_once, cluster.requests_left)])
     if wanted:
         evidence.remarks += (_limit_reached(wanted, cluster.max_requests),)
-    if request.ask:
+    if request.ask or request.prometheus:
         evidence = _with_answers(cluster, evidence, request, subjects, on_progress)
     return diagnose_evidence(evidence, request, cluster.requests, on_progress)
 
@@ -97,6 +97,7 @@ def _with_answers(
     on_progress: ShowProgress,
 ) -> Evidence:
     """Ask the members of what is diagnosed, and of the servers that it has trouble with. It is not counted as requests."""
+    from quorate.sources.fallbacks import completed
     from quorate.sources.members import Members
 
     cases = [*(case for case, _ in cases_of(evidence, request)), *reading.Progress(evidence, subjects).suspects]
@@ -105,7 +106,8 @@ def _with_answers(
     if not applications:
         return evidence
     on_progress("asking the members")
-    return replace(evidence, answers=Members.of(cluster).ask(applications))
+    answers = Members.of(cluster).ask(applications) if request.ask else request.answers
+    return completed(replace(evidence, answers=answers), applications, request.prometheus)
 
 
 def _name_of_list(request: ListRequest) -> str:

@@ -105,7 +105,8 @@ def with_metrics(given: Input, request: DiagnosisRequest, now: Instant | None = 
 
     namespace = request.within(given.cluster.namespace if given.is_live else "").namespace
     signs, failures = read_signs(Prometheus(given.prometheus), namespace, now or wall_microseconds())
-    return replace(request, signs=(*request.signs, *signs), warnings=(*request.warnings, *failures))
+    warnings = (*request.warnings, *failures)
+    return replace(request, signs=(*request.signs, *signs), warnings=warnings, prometheus=given.prometheus)
 
 
 def _playbook(name: str, books: Sequence[Playbook]) -> Playbook:

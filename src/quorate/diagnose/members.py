@@ -3,6 +3,7 @@
 from quorate.diagnose.case import Case, per_case
 from quorate.kube.budgets import is_healthy
 from quorate.model.status.calls import status_section
+from quorate.model.status.fallbacks import SOURCES
 from quorate.model.status.group import GroupStatus, Problem
 from quorate.model.wording import join_words, plural
 from quorate.model.workload import Workload
@@ -51,6 +52,6 @@ def asked(case: Case) -> str:
         m.answer.outcome == "answered" and m.answer.source in ("members", "simulation") for m in group.members
     )
     kind = "simulated member" if "simulation" in group.sources else "member"
-    others = [source for source in group.sources if source not in ("members", "simulation")]
+    others = [SOURCES[source] for source in group.sources if source not in ("members", "simulation")]
     counted = f"{answered} of {plural(len(group.members), kind)} answered"
     return "; ".join((counted, *group.unknowns, *([f"according to {join_words(others)}"] if others else ())))

@@ -67,6 +67,7 @@ class DiagnosisRequest:
     warnings    what was skipped when it was made
     ask         whether the members in a live cluster are asked, through pods/exec and port-forwards
     answers     what members have answered already
+    prometheus  the URL of a Prometheus, for members that give no answer
     """
 
     targets: tuple[tuple[Target, Playbook | None], ...] = ()
@@ -82,6 +83,7 @@ class DiagnosisRequest:
     warnings: tuple[str, ...] = ()
     ask: bool = False
     answers: Answers = field(default_factory=dict)
+    prometheus: str | None = None
 
     def within(self, default: str) -> "DiagnosisRequest":
         """Return the request for a live cluster, whose context has the namespace `default`."""
