@@ -15,8 +15,8 @@ from quorate.model.command import quorate
 from quorate.model.fix import Fix, ObjectRef
 from quorate.model.status.group import TITLES, ProblemId
 
-CERTAIN, CONSEQUENCE = 0.95, 0.6
-"""The weight of the members' own words as a cause: by themselves, and beside a pod that is down."""
+CONSEQUENCE = 0.6
+"""The weight of a problem as the cause while it may follow from a pod that is down."""
 OF_PODS = ("not-ready", "logged-error", "readiness-probe-wrong", "slow-start", "progress-deadline")
 """What is inferred from readiness and logs where the members say what is wrong."""
 
@@ -27,6 +27,7 @@ class Entry(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     cause      its id, if not that of the problem. A cause that is also found in logs has its description there
     follows    when it is only a consequence of what Kubernetes shows: `group` if any member is away, `member` if its own pods
                are or the leader is. `pod` is like `member`, but says nothing new then
+    weight     1 puts it before all other causes: following their advice first could lose data
     """
 
     title: str
@@ -37,6 +38,7 @@ class Entry(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     follows: Literal["", "group", "member", "pod"] = ""
     explains: tuple[str, ...] = ()
     severity: Severity = "problem"
+    weight: float = 0.95
 
 
 def _detect(id: ProblemId, entry: Entry, case: Case) -> Hypothesis | None:
@@ -51,17 +53,17 @@ def _detect(id: ProblemId, entry: Entry, case: Case) -> Hypothesis | None:
     follows = bool(away) and (entry.follows == "group" or (entry.follows != "" and is_of_member))
     assessment = Assessment(*(f"Pod/{pod}" for pod in pods), case)
     for number, problem in enumerate(problems):
-        weight = 0 if number else CONSEQUENCE if follows else CERTAIN  # they are not independent
+        weight = 0 if number else CONSEQUENCE if follows else entry.weight  # they are not independent
         assessment.supports(weight, problem.text, "the answers of the members")
     steps = (
         quorate("status", case.ref.argument, n=case.namespace),
         *(case.show_logs(m.name, all_containers=True) for m in group.members if m.pod and m.name in pods[:2]),
     )
-    writes = {True: "", False: " and accepts no writes", None: ""}[group.writable]
+    about = f" ({', '.join(pods)})" if pods else ""
+    writes = "; it accepts no writes" if group.writable is False else ""
     elsewhere = (ObjectRef.of(workload.obj) for name, workload in away.items() if name not in own)
     return assessment.finding(
-        f"{group.application.software.name} in {case.label} has a problem{writes}: {TITLES[id]}"
-        + (f" ({', '.join(pods)})" if pods else ""),
+        f"the members of {case.label} show: {TITLES[id]}{about}{writes}",
         Fix(entry.do, steps, entry.risk),
         title=entry.title,
         # While writes go on, the pod that is away decides whether this is a problem or a rollout.

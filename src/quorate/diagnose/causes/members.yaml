@@ -7,6 +7,7 @@ split-brain:
     Stop the writes of clients, and back up each of these members. Then find out what keeps them apart, and let the owner of the data
     decide which one stays the leader
   risk: a leader that is restarted or demoted loses the writes that only it has; do not restart one or reconnect them before the backups
+  weight: 1
   explains: [wrong-leader, not-a-member, replication-stopped, replica-stalled, no-failover, writes-refused]
 cluster-ids-differ:
   cause: data-of-another-cluster
@@ -15,6 +16,7 @@ cluster-ids-differ:
     Stop the writes of clients, and back up a member of each cluster. Then let the owner of the data decide which cluster stays. Check
     why a member founded its own: an empty volume with the settings for a new cluster does that
   risk: each cluster may have writes that the other one lacks; delete no PVC
+  weight: 1
   explains: [split-brain, no-quorum, no-leader, wrong-leader, not-a-member, scaled-below-members, replication-stopped, replica-stalled]
 no-quorum:
   title: No quorum
