@@ -218,7 +218,8 @@ def test_a_remedy_by_name(cluster: Cluster, run: Run) -> None:
     code, out, _ = run("--fix", "--yes", "--remedy", "scale", "--param", "to=1")
     assert code == 2 and "majority is 3" in out
     node = (cluster.get("pod/web-0") or {})["spec"]["nodeName"]
-    code, out, _ = run("--fix", "--yes", "--remedy", "drain", target=f"node/{node}")
+    # This etcd has no volumes, so the evicted member would say that it cannot rejoin.
+    code, out, _ = run("--fix", "--yes", "--no-exec", "--remedy", "drain", target=f"node/{node}")
     assert code == 0, out
     assert (cluster.get("pod/web-0") or {})["spec"]["nodeName"] != node
 

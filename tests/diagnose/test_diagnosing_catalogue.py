@@ -20,6 +20,7 @@ from scenarios.scenario import Scenario
 from scenarios.targets import parse_target
 
 from quorate.diagnose.causes import load
+from quorate.diagnose.causes.members import ENTRIES
 from quorate.diagnose.diagnosis import Diagnosis
 from quorate.diagnose.engine import diagnose
 from quorate.diagnose.hypothesis import MIN_PROBLEM_CONFIDENCE
@@ -136,13 +137,13 @@ def test_the_cause_is_found_in_the_dump(case: Scenario) -> None:
 
 def test_every_cause_has_a_case() -> None:
     """Each has a fault, a healthy variant and a dump, or is the first answer to a recorded cluster or a pasted text, or a
-    consequence of it.
+    consequence of it. Those that only members can show are in causes/test_members.py.
     """
     recorded = [json.loads(p.read_text()) for p in CASES.glob("*.json")]
     recorded_causes = {c for r in recorded for c in (*r["accepted"][:1], *r.get("consequences", ()))}
     pasted = [re.match(r"<!-- .*?: ?([\w-]+)", p.read_text()) for p in PASTED.glob("*.md")]
     pasted_causes = {found[1] for found in pasted if found is not None}
-    assert {c.id for c in load()} - {c.cause for c in SCENARIOS} - recorded_causes - pasted_causes == set()
+    assert {c.id for c in load()} - {c.cause for c in SCENARIOS} - recorded_causes - pasted_causes <= set(ENTRIES)
     assert {c.cause for c in SCENARIOS} - {c.id for c in load()} == set()
 
 

@@ -5,6 +5,7 @@ no object, so asking has no effect on the cluster.
 """
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
+from dataclasses import replace
 
 import msgspec
 
@@ -49,7 +50,7 @@ class PassiveApplication(SimulatedApplication):
         """Let the model begin with all members up, and lose those that are away now."""
         now, up = self.world.now, replicas.MemberState(True)
         states = {n: self._running_state(name, pods[name]) if name in pods else up for name, n in self._numbers.items()}
-        self.model.observe(now - 2 * SETTLED, states)
+        self.model.observe(now - 2 * SETTLED, {n: replace(state, segment="") for n, state in states.items()})
         self.model.advance(now - SETTLED)
         known = [name for name, pod in pods.items() if name_of(pod) in leaders] or self.spec.leaders
         for name in known:
