@@ -23,8 +23,9 @@ def test_a_ready_replica_without_a_link(cluster, tmp_path, capsys):
     with running(cluster, "redis-sentinel") as redis:
         cluster.wait_for_rollout(redis.namespace)
         group = redis.wait(problems={}, can_lose=1)
-        eventually(lambda: diagnose()[0] == 0)
-        assert diagnose()[1]["members"] == "3 of 3 members answered"
+        eventually(
+            lambda: ((found := diagnose()[1])["verdict"], found["members"]) == ("healthy", "3 of 3 members answered")
+        )
 
         replica = next(member.name for member in group.members if member not in group.leaders)
         redis.exec(replica, "redis-cli", "config", "set", "masteruser", "nobody", "masterauth", "wrong")
