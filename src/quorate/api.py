@@ -218,12 +218,13 @@ def status(
         ('healthy', 1, ['simulation'])
     """
     from quorate.status.api import status_of_input
+    from quorate.status.screen import status_formats
 
     with _reading(inputs, False, dump, namespace, all_namespaces, context, kubeconfig, options) as given:
         report = status_of_input(replace(given, query_members=exec, prometheus=prometheus), timeout)
         with naming_cluster(given.named_cluster):
             # Rendered now: the user's catalogue entries are in use only here.
-            formats = report.formats()
+            formats = status_formats(report)
             texts = {format: formats.render(format) for format in get_args(Format)}
         return replace(_result(formats, formats.findings, report.not_judged), _render=texts.__getitem__)
 

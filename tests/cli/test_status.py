@@ -17,6 +17,7 @@ from quorate.model.status.answers import Reply
 from quorate.sources.members import Members
 from quorate.sources.software_dir import using
 from quorate.status import api
+from quorate.status.screen import status_formats
 from quorate.testing import Cluster
 
 ROOT = Path(__file__).parents[2]
@@ -56,6 +57,13 @@ def test_no_exec_sends_nothing(cluster, run):
     code, text = run(cluster.kubeconfig, "--no-exec", "-o", "json")
     assert (code, {m["outcome"] for m in json.loads(text)["workloads"][0]["members"]}) == (2, {"not-asked"})
     assert [quorate.status(kubeconfig=cluster.kubeconfig, exec=on).exit_code for on in (False, True)] == [2, 0]
+
+
+def test_a_dump_shows_the_answers_that_were_saved_in_it(cluster, tmp_path):
+    with pytest.raises(SystemExit):
+        main(["diagnose", "sts/etcd", "--kubeconfig", str(cluster.kubeconfig), "--save", str(tmp_path / "dump")])
+    lines = quorate.status(dump=tmp_path / "dump").render().splitlines()
+    assert lines[0] == "In the dump: statefulset/etcd in default: healthy" and "can lose 1 member" in lines[1]
 
 
 @pytest.mark.skipif(shutil.which("kubectl") is None, reason="needs kubectl")
@@ -114,15 +122,17 @@ def test_a_custom_resource_that_is_not_known_is_not_a_pass(tmp_path):
 
 def test_the_queries_of_the_guide(tmp_path):
     guide = (ROOT / "docs/guides/status.md").read_text()
-    said, entry = re.search(r"```json\n(.*?)```\s*```yaml[^\n]*\n(.*?)```", guide, re.DOTALL).groups()
+    reported, entry = re.search(r"```json\n(.*?)```\s*```yaml[^\n]*\n(.*?)```", guide, re.DOTALL).groups()
     (tmp_path / "exampledb.yaml").write_text(entry)
 
     def send(_namespace, pod, request, _seconds):
         assert (request.port, request.path) == (8080, "/state")
-        return Reply(text=json.dumps({**json.loads(said), "id": pod, **({"applied": 1100} if pod == "db-2" else {})}))
+        return Reply(
+            text=json.dumps({**json.loads(reported), "id": pod, **({"applied": 1100} if pod == "db-2" else {})})
+        )
 
     with using([tmp_path]):
         applications = namespace_in(evidence_of(running("db", "exampledb:2")), "prod").applications
         answers = Members(send, sleep=lambda _: None).ask(applications)
-        text = report_of(evidence_of(running("db", "exampledb:2"), answers=answers)).formats().render("text")
+        text = status_formats(report_of(evidence_of(running("db", "exampledb:2"), answers=answers))).render("text")
     assert "! replica stalled (db-2): 100 entries behind" in text and "Example DB, leader db-0, accepts writes" in text

@@ -106,7 +106,7 @@ def scraping(group: GroupStatus, port: int, folder: Path) -> Iterator[Prometheus
 def test_metrics_agree_with_the_members(cluster, namespace, manifest, tmp_path):
     case, system = CASES[manifest], System(cluster, namespace, manifest)
     cluster.apply(namespace, with_exporter(manifest, case.exporter))
-    asked = system.wait(writable=True, problems={}, outcomes={})
+    queried = system.wait(writable=True, problems={}, outcomes={})
 
     def expect(state: str, application: Any, problems: set[str]) -> dict[str, Any]:
         def probe() -> dict[str, Any] | None:
@@ -126,10 +126,10 @@ def test_metrics_agree_with_the_members(cluster, namespace, manifest, tmp_path):
 
         return eventually(probe, 60)
 
-    with scraping(asked, case.port, tmp_path) as prometheus:
-        found = expect("healthy", asked.application, set())
-        assert (found["leaders"], found["roles"]) == (summary(asked)["leaders"], summary(asked)["roles"])
-        replica = next(member.name for member in asked.members if member not in asked.leaders)
+    with scraping(queried, case.port, tmp_path) as prometheus:
+        found = expect("healthy", queried.application, set())
+        assert (found["leaders"], found["roles"]) == (summary(queried)["leaders"], summary(queried)["roles"])
+        replica = next(member.name for member in queried.members if member not in queried.leaders)
         for pod, script in case.harm:
             system.exec(replica if pod == "replica" else pod, "sh", "-c", script)
         if case.problem == "no-quorum":

@@ -35,6 +35,7 @@ from quorate.report.data import json_bytes
 from quorate.report.formats import Formats
 from quorate.sources.dump.reader import Dump
 from quorate.sources.manifests.reader import read_manifests
+from quorate.status.screen import status_formats
 from quorate.watch.notify.messages import mail_headers, notification_of, slack_message, text_of
 from quorate.watch.notify.policy import FiringAlert, Message, Situation, Thread
 from quorate.watch.notify.policy import Report as Notified
@@ -188,7 +189,7 @@ def test_audits_statuses_and_checklists(path: Path) -> None:
     evidence = evidence_of(path)
     report = Report(run_audit(evidence, jobs=1), verbose=True)
     assert "marker" in check(audit_formats(report), "text", "json", "yaml", "markdown", "html", "junit", "sarif")
-    check(report_of(evidence).formats(verbose=True), "text", "json", "markdown", "html", "junit", "sarif")
+    check(status_formats(report_of(evidence), verbose=True), "text", "json", "markdown", "html", "junit", "sarif")
     checklist = ChecklistReport(fill_in("incident", evidence, Configuration()), MARK, KubeconfigOptions(MARK))
     check(checklist_formats(checklist), "text", "json", "markdown")
 

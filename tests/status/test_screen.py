@@ -9,6 +9,7 @@ from tests.status.reports import evidence_of, report_of, running
 
 from quorate.model.status.calls import Connect, Exec
 from quorate.model.status.group import TITLES
+from quorate.status.screen import status_formats
 from quorate.status.workloads import OWN_TITLES, TROUBLE
 
 
@@ -18,7 +19,7 @@ def test_the_worst_problem_of_a_real_group_is_in_the_second_line(file):
     for pod in recording["pods"].values():  # Some were recorded before the first probe.
         pod["ready"] = True
     report = report_of(replay(recording)[0])
-    formats, (workload,) = report.formats(), report.workloads
+    formats, (workload,) = status_formats(report), report.workloads
     lines = formats.render("text", 80).splitlines()
     assert max(map(len, lines)) <= 80
     assert formats.envelope()["workloads"][0]["writable"] == recording["status"]["writable"]
@@ -35,8 +36,8 @@ def many(broken: int) -> list[str]:
     ready = [{"type": "Ready", "status": "Unknown"}]
     node = {"apiVersion": "v1", "kind": "Node", "metadata": {"name": "node-2"}, "status": {"conditions": ready}}
     report = report_of(evidence_of([*(obj for objects in sets for obj in objects), *[node] * bool(broken)]))
-    assert all(f"cache-{n:02}-2" in report.formats(verbose=True).render("text") for n in (0, 59))
-    return report.formats().render("text", 80).splitlines()
+    assert all(f"cache-{n:02}-2" in status_formats(report, verbose=True).render("text") for n in (0, 59))
+    return status_formats(report).render("text", 80).splitlines()
 
 
 def test_sixty_workloads_fit_a_screen_with_the_trouble_first():
@@ -58,8 +59,8 @@ def test_verbose_shows_each_query_once():
     report = report_of(evidence_of(running("db", "etcd:3")))
     pods = dict.fromkeys([("prod", "db-1"), ("prod", "db-0")])
     report.reading.sent.update({Exec("main", ("client", "a b")): pods, Connect("main", 80, path="/state"): pods})
-    assert "A program" not in report.formats().render("text")
-    text = report.formats(verbose=True).render("text")
+    assert "A program" not in status_formats(report).render("text")
+    text = status_formats(report, verbose=True).render("text")
     assert "- A program in db-0, db-1\n  kubectl exec db-0 -c main -n prod -- client 'a b'\n" in text
     assert "- GET /state from db-0, db-1\n  kubectl port-forward db-0 80 -n prod\n" in text
-    assert len(report.formats(verbose=True).envelope()["queries"]) == 2
+    assert len(status_formats(report, verbose=True).envelope()["queries"]) == 2

@@ -6,6 +6,7 @@ from tests.status.reports import evidence_of, report_of, running
 from quorate.model.measurements import VolumeStats
 from quorate.model.status.answers import Answer
 from quorate.software.queries import MemberState
+from quorate.status.screen import status_formats
 
 CACHE = {"image": "memcached:1", "data": False}
 
@@ -28,7 +29,7 @@ def test_without_answers_readiness_can_show_a_problem_but_not_health(options, ve
     report = report_of(evidence_of(running("db", **options)))
     assert (report.workloads[0].verdict, report.exit_code) == (verdict, exit_code)
     assert report.unknowns or verdict != "unknown"
-    assert report.formats().render("text").startswith(f"In the dump: statefulset/db in prod: {verdict}\n")
+    assert status_formats(report).render("text").startswith(f"In the dump: statefulset/db in prod: {verdict}\n")
 
 
 def answers(*leaders: int) -> dict:

@@ -48,13 +48,14 @@ def status(given: Input, watch: bool, every: int, verbose: bool, output: str, ti
     """Show each member's role and lag, and the problems that readiness hides."""
     with long_lived():
         from quorate.status.api import follow, status_of_input
+        from quorate.status.screen import status_formats
 
     refuse_if(every <= 0, "--every must be longer than 0s")
     refuse_if(watch and not given.is_live, "--watch needs a live cluster, not a dump or manifests")
     refuse_if(watch and output not in ("text", "json", "yaml"), "--watch prints text, json or yaml")
     limit = None if timeout is None else timeout / SECOND
     if not watch:
-        return status_of_input(given, limit).formats(verbose).print(output, verbose=verbose)
+        return status_formats(status_of_input(given, limit), verbose).print(output, verbose=verbose)
     reports = follow(given, every / SECOND, limit)
     if output == "text" and is_terminal():
         _refresh(reports, verbose)
@@ -70,6 +71,8 @@ def _refresh(reports: Iterable[StatusReport], verbose: bool) -> None:
 
 
 def _print_changes(reports: Iterable[StatusReport], output: str, verbose: bool) -> None:
+    from quorate.status.screen import status_formats
+
     for _, same in groupby(reports, key=lambda report: report.fingerprint):
         report = next(same)
         if output == "text":
@@ -77,14 +80,15 @@ def _print_changes(reports: Iterable[StatusReport], output: str, verbose: bool) 
             echo()
         else:
             echo("---\n" * (output == "yaml"), end="")
-            report.formats(verbose).print(output)
+            status_formats(report, verbose).print(output)
 
 
 def _with_time(report: StatusReport, verbose: bool) -> Document:
     """Its warnings are a part of it, as lines on stderr would scroll the screen."""
     from quorate.kube.times import time_text
+    from quorate.status.screen import status_formats
 
-    formats = report.formats(verbose)
+    formats = status_formats(report, verbose)
     document = formats.document("text")
     head = [Paragraph(time_text(report.evidence.now), "dim"), *(Paragraph(w, "warning") for w in formats.warnings)]
     return replace(document, blocks=[*head, *document.blocks])

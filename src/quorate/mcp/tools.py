@@ -44,10 +44,11 @@ class Status(Call, frozen=True):
 
     def run(self, given: Input, on_progress: Progress) -> Answer:
         from quorate.status.api import status_of_input
+        from quorate.status.screen import status_formats
 
         with naming_cluster(given.named_cluster):
             report = status_of_input(given)
-            return _answer(report.formats(self.verbose), report.not_judged)
+            return _answer(status_formats(report, self.verbose), report.not_judged)
 
 
 class Diagnose(Call, frozen=True):

@@ -102,8 +102,8 @@ def _read_cluster(given: Input, members: Members | None, limit: float) -> Eviden
         found = with_volume_stats(first, kubelets, nodes, map_in_threads)
         return with_prometheus_stats(found, given.prometheus) if given.prometheus and found.unread_stats else found
 
-    asked, listed, usage = map_in_threads(lambda step: step(), (answers, details, volumes))
-    return replace(listed, answers=asked.answers, volume_stats=usage.volume_stats, unread_stats=usage.unread_stats)
+    queried, listed, usage = map_in_threads(lambda step: step(), (answers, details, volumes))
+    return replace(listed, answers=queried.answers, volume_stats=usage.volume_stats, unread_stats=usage.unread_stats)
 
 
 def _lists_of_operators(cluster: ClusterClient, applications: Sequence[Application]) -> list[ListRequest]:

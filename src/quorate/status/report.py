@@ -19,7 +19,6 @@ from quorate.model.not_judged import NotJudged
 from quorate.model.status.answers import DOWN, OUTCOMES
 from quorate.model.status.calls import Exec, Request
 from quorate.model.wording import some
-from quorate.report.formats import Formats
 from quorate.status.reading import Reading
 from quorate.status.workloads import TROUBLE, VERDICTS, PlacedMember, WorkloadStatus
 
@@ -173,29 +172,21 @@ class StatusReport:
 
         def of_member(member: PlacedMember) -> Hashable:
             status, state = member.status, member.status.state
-            said = state and (state.role, state.version, state.writable)
-            return member.name, member.is_ready, member.node, status.answer.outcome, status.in_sync, said
+            reported = state and (state.role, state.version, state.writable)
+            return member.name, member.is_ready, member.node, status.answer.outcome, status.in_sync, reported
 
         return bool(self.outdated), *(
             (w.ref, w.verdict, *(issue.title for issue in w.issues), *map(of_member, w.members)) for w in self.workloads
         )
 
-    def formats(self, verbose: bool = False) -> Formats:
-        from quorate.status.screen import document
-
-        findings = [
+    @property
+    def findings(self) -> list[Finding]:
+        """One for each problem."""
+        return [
             Finding(check=issue.id, subject=w.ref, workload=w.ref, message=issue.text, proof=Observed(issue.detail))
             for w in self.workloads
             for issue in w.issues
         ]
-        return Formats(
-            kind="StatusReport",
-            exit_code=self.exit_code,
-            data=lambda: self._data(verbose),
-            document=lambda format: document(self, verbose, folds=format != "text"),
-            warnings=self.evidence.remarks,
-            findings=findings,
-        ).lacking(self.not_judged)
 
     @property
     def queries(self) -> list[tuple[Command, str]]:
@@ -206,7 +197,8 @@ class StatusReport:
             for pods, request in sent
         ]
 
-    def _data(self, verbose: bool) -> Obj:
+    def data(self, verbose: bool) -> Obj:
+        """Return the fields of schemas/StatusReport.yaml."""
         unknowns = [
             {"about": names, "reason": u.reason, "advice": u.advice, "commands": [*map(str, u.commands)]}
             for u, names in self.unknowns.items()

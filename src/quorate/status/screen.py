@@ -22,6 +22,7 @@ from quorate.report.document import (
     status,
     table,
 )
+from quorate.report.formats import Formats
 from quorate.status.report import StatusReport
 from quorate.status.workloads import FULL, TROUBLE, PlacedMember, Volume, WorkloadStatus
 
@@ -39,7 +40,18 @@ Cells = dict[str, Text]
 """By heading."""
 
 
-def document(report: StatusReport, verbose: bool = False, *, folds: bool = False) -> Document:
+def status_formats(report: StatusReport, verbose: bool = False) -> Formats:
+    return Formats(
+        kind="StatusReport",
+        exit_code=report.exit_code,
+        data=lambda: report.data(verbose),
+        document=lambda format: _document(report, verbose, folds=format != "text"),
+        warnings=report.evidence.remarks,
+        findings=report.findings,
+    ).lacking(report.not_judged)
+
+
+def _document(report: StatusReport, verbose: bool, *, folds: bool) -> Document:
     """`verbose`: all members, and the queries. `folds`: the format can hide details, so all are included."""
     workloads = report.workloads
     blocks = [
@@ -125,7 +137,7 @@ def _details(report: StatusReport, workload: WorkloadStatus) -> Iterator[Block]:
 
 
 def _facts(workload: WorkloadStatus) -> Iterator[Text]:
-    """Yield e.g. "etcd 3.5.16, leader etcd-1, accepts writes, can lose 1 member" and "Last backup: ..."."""
+    """Yield e.g. "NAME 3.5.16, leader db-1, accepts writes, can lose 1 member" and "Last backup: ..."."""
     group = workload.group
     assert group is not None
     facts = [Span(" ".join((workload.software.name, *workload.versions[:1] * (len(workload.versions) == 1))))]

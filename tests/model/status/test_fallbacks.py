@@ -12,6 +12,7 @@ from quorate.model.status.fallbacks import metrics_query, with_fallbacks
 from quorate.model.status.group import GroupStatus
 from quorate.software.operator_entry import operators
 from quorate.software.queries import MemberState
+from quorate.status.screen import status_formats
 
 FORBIDDEN = Answer("forbidden", detail='User "ann" cannot get resource "pods/exec"')
 
@@ -74,7 +75,7 @@ def test_a_label_gives_roles_but_no_health():
         None,
         {None},
     )
-    text = report.formats().render("text")
+    text = status_formats(report).render("text")
     assert "According to role labels" in text and "--user=ann" in text
 
 
@@ -99,20 +100,22 @@ MEMBERS = {
 
 
 @pytest.mark.parametrize(
-    ("group", "kind", "said"),
+    ("group", "kind", "reported"),
     [
         ("postgresql.cnpg.io", "Cluster", {"currentPrimary": "db-2"}),
         ("k8s.mariadb.com", "MariaDB", {"currentPrimary": "db-2"}),
         ("psmdb.percona.com", "PerconaServerMongoDB", {"replsets": {"rs0": {"members": MEMBERS}, "cfg": {}}}),
     ],
 )
-def test_an_operator_counts_before_labels_and_its_failure_is_a_problem(group, kind, said):
+def test_an_operator_counts_before_labels_and_its_failure_is_a_problem(group, kind, reported):
     operator = operators()[group, kind]
     objects = running("db", "example.org/db", **operator.labels, **{operator.name_label: "db"})
     objects[1]["metadata"]["labels"]["role"] = "primary"
     failed = {"conditions": [{"type": "Ready", "status": "False", "message": "cannot archive"}]}
     meta, version = {"name": "db", "namespace": "prod"}, f"{group}/{operator.versions[0]}"
-    found = workload([*objects, {"apiVersion": version, "kind": kind, "metadata": meta, "status": said | failed}])[1]
+    found = workload([*objects, {"apiVersion": version, "kind": kind, "metadata": meta, "status": reported | failed}])[
+        1
+    ]
     assert (found.leaders, found.group.sources) == (["db-2"], ("operator",))
     assert [issue.text for issue in found.issues] == ["the operator reports a failure: Ready is False: cannot archive"]
 
