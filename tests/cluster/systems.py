@@ -1,5 +1,6 @@
 """A database in a real cluster, and the status that Quorate must find in each state that a test brings about."""
 
+import json
 import os
 import re
 import subprocess
@@ -52,6 +53,8 @@ class System:
     namespace: str
     manifest: str
     name: str = ""
+    version: str = ""
+    """That of its image, if it is not the manifest's. Its recordings have a folder of their own."""
     replies: Replies = field(default_factory=dict)
     """Those of the last `status`."""
 
@@ -61,6 +64,19 @@ class System:
     def exec(self, pod: str, *command: str, container: str = "") -> str:
         """Run a program in a pod and return its output. Raises CommandError."""
         return self.kubectl("exec", pod, *(("-c", container) if container else ()), "--", *command)
+
+    def address(self, pod: str) -> str:
+        """Return the IP address of a pod. Only in the lab can a test connect to it."""
+        return self.kubectl("get", "pod", pod, "-o", "jsonpath={.status.podIP}")
+
+    def reconfigure(self, config_map: str, edits: dict[str, str]) -> None:
+        """Replace texts in a ConfigMap, and then all pods."""
+        obj = json.loads(self.kubectl("get", "configmap", config_map, "-o", "json"))
+        for old, new in edits.items():
+            assert any(old in text for text in obj["data"].values()), old
+            obj["data"] = {key: text.replace(old, new) for key, text in obj["data"].items()}
+        self.kubectl("replace", "-f", "-", stdin=json.dumps(obj))
+        self.kubectl("delete", "pods", "--all")
 
     def status(self) -> GroupStatus:
         evidence = read(self.cluster.client, map(ListRequest, RESOURCES), self.namespace)
@@ -107,7 +123,7 @@ class System:
             "status": wanted,
             "replies": {pod: dict(sorted(own.items())) for pod, own in sorted(self.replies.items())},
         }
-        file = RECORDINGS / self.manifest / f"{state}.yaml"
+        file = RECORDINGS / "-".join(filter(None, (self.manifest, self.version))) / f"{state}.yaml"
         file.parent.mkdir(parents=True, exist_ok=True)
         file.write_text(yaml.dump(recording, Dumper=_Dumper, sort_keys=False, width=1000))
 
@@ -189,8 +205,9 @@ def running(cluster: Cluster, manifest: str, name: str = "", image: str = "") ->
     `image` takes the place of the other versions of that image.
     """
     text = (WORKLOADS / f"{manifest}.yaml").read_text()
+    version = "" if image in text else image.rpartition(":")[2]
     if image:
         text = re.sub(rf"(?<=image: ){re.escape(image.rpartition(':')[0])}:\S+", image, text)
     with cluster.namespace(manifest.replace(".", "-")) as namespace:
         cluster.apply(namespace, text)
-        yield System(cluster, namespace, manifest, name)
+        yield System(cluster, namespace, manifest, name, version)

@@ -93,7 +93,7 @@ class Members:
                 hung_up = reply.outcome == "cut" and isinstance(request, Connect)
                 if not (reply.lacks_tool or hung_up or reply.outcome in ("down", "forbidden")):
                     return reply
-                failed = failed or reply
+                failed = reply if hung_up and failed and failed.outcome == "down" else failed or reply  # it runs
         except TemplateError as error:
             return Reply("unreadable", stderr=f"the query for {software.name} is invalid: {error}")
         return failed

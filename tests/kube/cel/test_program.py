@@ -108,6 +108,7 @@ def run(text: str, self: Any = None) -> Any:
         ("'1 2 3'.findAll('[0-9]', 2)", None, ["1", "2"]),
         ("[3, 1, 2].min() + [3, 1].max()", None, 4),
         ("[1, 2, 2].isSorted()", None, True),
+        ("[[1], [], [2, 3]].flatten() == [1, 2, 3]", None, True),
         ("[1, 2, 1].lastIndexOf(1)", None, 2),
         ("sets.contains([1, 2], [2]) && sets.equivalent([1, 1], [1]) && !sets.intersects([1], [2])", None, True),
         ("isURL('nope') || url('https://u@a.b:80/c%20d?x=1&x=2').getHost() == 'a.b:80'", None, True),

@@ -347,6 +347,7 @@ def list_library() -> Library:
             *((f"list({kind})|sum()", kind, partial(_sum, zero=_ZEROS[kind])) for kind in _SUMMED),
             *((f"list({kind})|min()", kind, partial(_extreme, min)) for kind in _ORDERED),
             *((f"list({kind})|max()", kind, partial(_extreme, max)) for kind in _ORDERED),
+            ("list(list(A))|flatten()", "list(A)", lambda lists: [item for each in lists for item in each]),
             ("list(A)|indexOf(A)", "int", _list_index_of),
             ("list(A)|lastIndexOf(A)", "int", _list_last_index_of),
             ("sets.contains(list(A), list(A))", "bool", _contains),

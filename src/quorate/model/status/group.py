@@ -224,7 +224,8 @@ class GroupStatus:
     @cached_property
     def is_replicated(self) -> bool:
         """False for servers that do not know each other. Their answers count, as manifests need not show replication."""
-        return self.application.software.leadership != "separate" or any(s.follows for s in self._states.values())
+        know_others = any(state.follows or state.members for state in self._states.values())
+        return self.application.software.leadership != "separate" or know_others
 
     @cached_property
     def writable(self) -> bool | None:
@@ -256,7 +257,9 @@ class GroupStatus:
     @cached_property
     def can_lose(self) -> int | None:
         """How many more members, whichever they are, it can lose and still accept writes without manual intervention."""
-        if self.writable is False or not self.application.has_failover:
+        # Without data there is nothing to fail over: each member serves as well as any other.
+        are_alike = self.is_replicated and not self.application.holds_data
+        if self.writable is False or not (self.application.has_failover or are_alike):
             return 0 if self._states or self.writable is False else None
         # A member that does not answer in time is of no use in a failover. Other failures are ours, not the member's.
         if self.writable is None or any(m.in_sync is None and m.answer.outcome != "timeout" for m in self.members):

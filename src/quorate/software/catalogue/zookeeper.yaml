@@ -49,6 +49,44 @@ health:
     needs-group: true
   - image: zookeeper
     probe: {tcpSocket: {port: 2181}}
+status:
+  # ZooKeeper always answers srvr, and conf only if 4lw.commands.whitelist has it. Neither needs a login.
+  queries:
+    srvr:
+    - {container: strimzi, port: 12181, send: srvr} # its port 2181 demands a client certificate
+    - port: &port ${ports.?client.or(ports[?'tcp-client']).or(env.?ZOO_PORT_NUMBER).or(env.?ZOOKEEPER_CLIENT_PORT).orValue(2181)}
+      send: srvr
+    - {port: &secure "${ports[?'client-tls'].or(ports.?client).orValue(2281)}", tls: true, send: srvr}
+    conf:
+    - {container: strimzi, port: 12181, send: conf}
+    - {port: *port, send: conf}
+    - {port: *secure, tls: true, send: conf}
+  state:
+    variables:
+      role: "${srvr.text.contains('not currently serving requests') ? 'looking' : srvr.fields.Mode}"
+      serves: ${role in ['leader', 'follower', 'observer', 'standalone']}
+      # A zxid is an epoch and a counter of 8 hex digits. Until a new leader's first write, its followers show the old epoch.
+      zxid: ${'00000000' + srvr.fields.?Zxid.orValue('0x0').substring(2)}
+      digits: ${zxid.substring(size(zxid) - 8).split('').map(digit, '0123456789abcdef'.indexOf(digit))}
+      values: [268435456, 16777216, 1048576, 65536, 4096, 256, 16, 1]
+      servers: ${conf.fields.filter(key, key.startsWith('server.'))}
+    role: ${role}
+    leads: ${role in ['leader', 'standalone']}
+    joined: ${serves}
+    writable: ${serves}
+    votes: ${role != 'observer'}
+    promotable: ${role != 'observer'}
+    id: ${conf.fields.?serverId.optMap(id, 'server.' + id)}
+    position: "${serves ? dyn([0, 1, 2, 3, 4, 5, 6, 7].map(i, digits[i] * values[i]).sum()) : ''}"
+    version: ${srvr.fields[?'Zookeeper version'].optMap(text, text.find('[0-9.]+'))}
+    members:
+    - for-each: {server: "${servers}"}
+      names: ["${server}", "${conf.fields[server]}"]
+      votes: ${!conf.fields[server].contains(':observer')}
+    symptoms:
+      no-quorum: "${serves ? '' : role == 'looking' ? 'not currently serving requests' : 'it is read-only'}"
+  unit: transactions
+  tried: [ZooKeeper 3.8.0, ZooKeeper 3.9.6]
 source: measured with ZooKeeper 3.8.0
 measured:
   stopped: [0.8, 1.3]

@@ -203,4 +203,7 @@ def _get(tunnel: _Tunnel, request: Connect) -> Reply:
     (tunnel.tls or tunnel).sendall(f"{line}\r\nHost: localhost:{request.port}\r\nConnection: close\r\n\r\n".encode())
     response = http.client.HTTPResponse(tunnel)  # type: ignore[arg-type]
     response.begin()
-    return Reply(text=response.read().decode("utf-8", "replace"), status=response.status)
+    text = response.read().decode("utf-8", "replace")
+    if response.status == 400 and "HTTP request to an HTTPS server" in text:  # Go's way to hang up on plain text
+        return Reply("cut", stderr=text)
+    return Reply(text=text, status=response.status)

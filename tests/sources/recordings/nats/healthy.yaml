@@ -1,0 +1,868 @@
+manifest: nats.yaml
+images:
+- nats:2.15.1
+namespace: nats-b4cede
+application: nats
+replicas:
+  nats: 3
+pods:
+  nats-0:
+    ip: 10.244.2.26
+    ready: true
+  nats-1:
+    ip: 10.244.1.21
+    ready: true
+  nats-2:
+    ip: 10.244.3.33
+    ready: true
+status:
+  software: nats
+  leaders:
+  - nats-0
+  writable: true
+  can_lose: 1
+  problems: {}
+  gaps: []
+  in_sync:
+  - nats-0
+  - nats-1
+  - nats-2
+replies:
+  nats-0:
+    healthz:
+    - text: '{"status":"ok"}'
+      status: 200
+    jsz:
+    - text: |-
+        {
+          "memory": 0,
+          "storage": 0,
+          "reserved_memory": 0,
+          "reserved_storage": 0,
+          "accounts": 1,
+          "ha_assets": 2,
+          "api": {
+            "level": 5,
+            "total": 1,
+            "errors": 0
+          },
+          "server_id": "NB5LXKHEBDN6DK63C7OVD6A7OWVVOGX3UVJLHHK32JOJVE7SVTICLRCX",
+          "now": "2026-12-26T19:06:06.084696088Z",
+          "config": {
+            "max_memory": 1048576,
+            "max_storage": 1048576,
+            "store_dir": "/data/jetstream",
+            "sync_interval": 120000000000,
+            "compress_ok": true,
+            "strict": true
+          },
+          "limits": {
+            "default_max_consumers": 1000
+          },
+          "streams": 1,
+          "consumers": 0,
+          "messages": 0,
+          "bytes": 0,
+          "meta_cluster": {
+            "name": "nats",
+            "leader": "nats-0",
+            "peer": "S1Nunr6R",
+            "replicas": [
+              {
+                "name": "nats-1",
+                "current": true,
+                "active": 571123942,
+                "peer": "yrzKKRBu"
+              },
+              {
+                "name": "nats-2",
+                "current": true,
+                "active": 585678122,
+                "peer": "cnrtt3eg"
+              }
+            ],
+            "cluster_size": 3,
+            "quorum_needed": 2,
+            "pending": 0,
+            "pending_requests": 0,
+            "pending_infos": 0,
+            "snapshot": {
+              "pending_entries": 1,
+              "pending_size": 1030,
+              "last_time": "0001-01-01T00:00:00Z"
+            }
+          },
+          "account_details": [
+            {
+              "name": "$G",
+              "id": "$G",
+              "memory": 0,
+              "storage": 0,
+              "reserved_memory": 18446744073709551615,
+              "reserved_storage": 18446744073709551615,
+              "accounts": 0,
+              "ha_assets": 0,
+              "api": {
+                "level": 0,
+                "total": 1,
+                "errors": 0
+              },
+              "stream_detail": [
+                {
+                  "name": "orders",
+                  "created": "2026-12-26T19:06:03.396953264Z",
+                  "cluster": {
+                    "name": "nats",
+                    "raft_group": "S-R3F-hSorQncV",
+                    "leader": "nats-0",
+                    "leader_since": "2026-12-26T19:06:05.421739935Z",
+                    "system_account": true,
+                    "traffic_account": "$SYS",
+                    "replicas": [
+                      {
+                        "name": "nats-1",
+                        "current": true,
+                        "active": 633341210,
+                        "peer": "yrzKKRBu"
+                      },
+                      {
+                        "name": "nats-2",
+                        "current": true,
+                        "active": 315254482,
+                        "peer": "cnrtt3eg"
+                      }
+                    ]
+                  },
+                  "state": {
+                    "messages": 0,
+                    "bytes": 0,
+                    "first_seq": 0,
+                    "first_ts": "0001-01-01T00:00:00Z",
+                    "last_seq": 0,
+                    "last_ts": "0001-01-01T00:00:00Z",
+                    "consumer_count": 0
+                  }
+                }
+              ]
+            }
+          ],
+          "total": 1
+        }
+      status: 200
+    varz:
+    - text: |-
+        {
+          "server_id": "NB5LXKHEBDN6DK63C7OVD6A7OWVVOGX3UVJLHHK32JOJVE7SVTICLRCX",
+          "server_name": "nats-0",
+          "version": "2.15.1",
+          "proto": 1,
+          "go": "go1.27.2",
+          "host": "0.0.0.0",
+          "port": 4222,
+          "auth_required": true,
+          "connect_urls": [
+            "10.244.2.26:4222",
+            "10.244.1.21:4222",
+            "10.244.3.33:4222"
+          ],
+          "max_connections": 65536,
+          "ping_interval": 120000000000,
+          "ping_max": 2,
+          "http_host": "0.0.0.0",
+          "http_port": 8222,
+          "http_base_path": "",
+          "https_port": 0,
+          "auth_timeout": 2,
+          "max_control_line": 4096,
+          "max_payload": 1048576,
+          "max_pending": 67108864,
+          "cluster": {
+            "name": "nats",
+            "addr": "0.0.0.0",
+            "cluster_port": 6222,
+            "auth_timeout": 2,
+            "urls": [
+              "nats-0.nats:6222",
+              "nats-1.nats:6222",
+              "nats-2.nats:6222"
+            ],
+            "tls_timeout": 2,
+            "pool_size": 3
+          },
+          "gateway": {},
+          "leaf": {},
+          "mqtt": {},
+          "websocket": {},
+          "jetstream": {
+            "config": {
+              "max_memory": 1048576,
+              "max_storage": 1048576,
+              "store_dir": "/data/jetstream",
+              "sync_interval": 120000000000,
+              "compress_ok": true,
+              "strict": true
+            },
+            "stats": {
+              "memory": 0,
+              "storage": 0,
+              "reserved_memory": 0,
+              "reserved_storage": 0,
+              "accounts": 1,
+              "ha_assets": 2,
+              "api": {
+                "level": 5,
+                "total": 1,
+                "errors": 0
+              }
+            },
+            "meta": {
+              "name": "nats",
+              "leader": "nats-0",
+              "peer": "S1Nunr6R",
+              "replicas": [
+                {
+                  "name": "nats-1",
+                  "current": true,
+                  "active": 967038639,
+                  "peer": "yrzKKRBu"
+                },
+                {
+                  "name": "nats-2",
+                  "current": true,
+                  "active": 981592819,
+                  "peer": "cnrtt3eg"
+                }
+              ],
+              "cluster_size": 3,
+              "quorum_needed": 2,
+              "pending": 0,
+              "pending_requests": 0,
+              "pending_infos": 0,
+              "snapshot": {
+                "pending_entries": 1,
+                "pending_size": 1030,
+                "last_time": "0001-01-01T00:00:00Z"
+              }
+            },
+            "limits": {
+              "default_max_consumers": 1000
+            }
+          },
+          "tls_timeout": 2,
+          "write_deadline": 10000000000,
+          "start": "2026-12-26T19:05:40.267281671Z",
+          "now": "2026-12-26T19:06:06.480603524Z",
+          "uptime": "26s",
+          "mem": 23699456,
+          "cores": 2,
+          "gomaxprocs": 2,
+          "cpu": 3,
+          "connections": 0,
+          "total_connections": 1,
+          "routes": 6,
+          "remotes": 2,
+          "leafnodes": 0,
+          "in_msgs": 58,
+          "in_bytes": 21303,
+          "in_client_msgs": 1,
+          "in_client_bytes": 61,
+          "out_msgs": 60,
+          "out_bytes": 22765,
+          "out_client_msgs": 1,
+          "out_client_bytes": 1140,
+          "slow_consumers": 0,
+          "stale_connections": 0,
+          "stalled_clients": 0,
+          "subscriptions": 222,
+          "http_req_stats": {
+            "/healthz": 10,
+            "/jsz": 7,
+            "/varz": 7
+          },
+          "config_load_time": "2026-12-26T19:05:40.267281671Z",
+          "config_digest": "sha256:bcecdcae870aff7c2b85ab11514d412bcc8ac4ad23cb887895ea358555f28191",
+          "feature_flags": {
+            "js_ack_fc_v2": false,
+            "js_api_reply_v2": false,
+            "js_raft_delete_range": true,
+            "js_snapshot_sources": false
+          },
+          "system_account": "$SYS",
+          "slow_consumer_stats": {
+            "clients": 0,
+            "routes": 0,
+            "gateways": 0,
+            "leafs": 0
+          },
+          "stale_connection_stats": {
+            "clients": 0,
+            "routes": 0,
+            "gateways": 0,
+            "leafs": 0
+          },
+          "disk_io_wait_stats": {
+            "waiters": 0,
+            "waits": 0,
+            "wait_time": 0,
+            "max_wait_time": 0
+          }
+        }
+      status: 200
+  nats-1:
+    healthz:
+    - text: '{"status":"ok"}'
+      status: 200
+    jsz:
+    - text: |-
+        {
+          "memory": 0,
+          "storage": 0,
+          "reserved_memory": 0,
+          "reserved_storage": 0,
+          "accounts": 1,
+          "ha_assets": 2,
+          "api": {
+            "level": 5,
+            "total": 0,
+            "errors": 0
+          },
+          "server_id": "NCF3DHTJ4G7ZABIUOZHMRFOMY7FC7UPMIKAZL352NKJBFXZUBEJQRTXI",
+          "now": "2026-12-26T19:06:06.907157883Z",
+          "config": {
+            "max_memory": 1048576,
+            "max_storage": 1048576,
+            "store_dir": "/data/jetstream",
+            "sync_interval": 120000000000,
+            "compress_ok": true,
+            "strict": true
+          },
+          "limits": {
+            "default_max_consumers": 1000
+          },
+          "streams": 1,
+          "consumers": 0,
+          "messages": 0,
+          "bytes": 0,
+          "meta_cluster": {
+            "name": "nats",
+            "leader": "nats-0",
+            "peer": "S1Nunr6R",
+            "replicas": [
+              {
+                "name": "nats-0",
+                "current": true,
+                "active": 352132099,
+                "peer": "S1Nunr6R"
+              },
+              {
+                "name": "nats-2",
+                "current": false,
+                "active": 0,
+                "peer": "cnrtt3eg"
+              }
+            ],
+            "cluster_size": 3,
+            "quorum_needed": 2,
+            "pending": 0,
+            "pending_requests": 0,
+            "pending_infos": 0,
+            "snapshot": {
+              "pending_entries": 1,
+              "pending_size": 1030,
+              "last_time": "0001-01-01T00:00:00Z"
+            }
+          },
+          "account_details": [
+            {
+              "name": "$G",
+              "id": "$G",
+              "memory": 0,
+              "storage": 0,
+              "reserved_memory": 18446744073709551615,
+              "reserved_storage": 18446744073709551615,
+              "accounts": 0,
+              "ha_assets": 0,
+              "api": {
+                "level": 0,
+                "total": 0,
+                "errors": 0
+              },
+              "stream_detail": [
+                {
+                  "name": "orders",
+                  "created": "2026-12-26T19:06:03.396953264Z",
+                  "cluster": {
+                    "name": "nats",
+                    "raft_group": "S-R3F-hSorQncV",
+                    "leader": "nats-0",
+                    "system_account": true,
+                    "traffic_account": "$SYS",
+                    "replicas": [
+                      {
+                        "name": "nats-0",
+                        "current": true,
+                        "active": 661088151,
+                        "peer": "S1Nunr6R"
+                      },
+                      {
+                        "name": "nats-2",
+                        "current": false,
+                        "active": 0,
+                        "peer": "cnrtt3eg"
+                      }
+                    ]
+                  },
+                  "state": {
+                    "messages": 0,
+                    "bytes": 0,
+                    "first_seq": 0,
+                    "first_ts": "0001-01-01T00:00:00Z",
+                    "last_seq": 0,
+                    "last_ts": "0001-01-01T00:00:00Z",
+                    "consumer_count": 0
+                  }
+                }
+              ]
+            }
+          ],
+          "total": 1
+        }
+      status: 200
+    varz:
+    - text: |-
+        {
+          "server_id": "NCF3DHTJ4G7ZABIUOZHMRFOMY7FC7UPMIKAZL352NKJBFXZUBEJQRTXI",
+          "server_name": "nats-1",
+          "version": "2.15.1",
+          "proto": 1,
+          "go": "go1.27.2",
+          "host": "0.0.0.0",
+          "port": 4222,
+          "auth_required": true,
+          "connect_urls": [
+            "10.244.1.21:4222",
+            "10.244.2.26:4222",
+            "10.244.3.33:4222"
+          ],
+          "max_connections": 65536,
+          "ping_interval": 120000000000,
+          "ping_max": 2,
+          "http_host": "0.0.0.0",
+          "http_port": 8222,
+          "http_base_path": "",
+          "https_port": 0,
+          "auth_timeout": 2,
+          "max_control_line": 4096,
+          "max_payload": 1048576,
+          "max_pending": 67108864,
+          "cluster": {
+            "name": "nats",
+            "addr": "0.0.0.0",
+            "cluster_port": 6222,
+            "auth_timeout": 2,
+            "urls": [
+              "nats-0.nats:6222",
+              "nats-1.nats:6222",
+              "nats-2.nats:6222"
+            ],
+            "tls_timeout": 2,
+            "pool_size": 3
+          },
+          "gateway": {},
+          "leaf": {},
+          "mqtt": {},
+          "websocket": {},
+          "jetstream": {
+            "config": {
+              "max_memory": 1048576,
+              "max_storage": 1048576,
+              "store_dir": "/data/jetstream",
+              "sync_interval": 120000000000,
+              "compress_ok": true,
+              "strict": true
+            },
+            "stats": {
+              "memory": 0,
+              "storage": 0,
+              "reserved_memory": 0,
+              "reserved_storage": 0,
+              "accounts": 1,
+              "ha_assets": 2,
+              "api": {
+                "level": 5,
+                "total": 0,
+                "errors": 0
+              }
+            },
+            "meta": {
+              "name": "nats",
+              "leader": "nats-0",
+              "peer": "S1Nunr6R",
+              "replicas": [
+                {
+                  "name": "nats-0",
+                  "current": true,
+                  "active": 223647626,
+                  "peer": "S1Nunr6R"
+                },
+                {
+                  "name": "nats-2",
+                  "current": false,
+                  "active": 0,
+                  "peer": "cnrtt3eg"
+                }
+              ],
+              "cluster_size": 3,
+              "quorum_needed": 2,
+              "pending": 0,
+              "pending_requests": 0,
+              "pending_infos": 0,
+              "snapshot": {
+                "pending_entries": 1,
+                "pending_size": 1030,
+                "last_time": "0001-01-01T00:00:00Z"
+              }
+            },
+            "limits": {
+              "default_max_consumers": 1000
+            }
+          },
+          "tls_timeout": 2,
+          "write_deadline": 10000000000,
+          "start": "2026-12-26T19:05:43.618027679Z",
+          "now": "2026-12-26T19:06:06.678447454Z",
+          "uptime": "23s",
+          "mem": 23248896,
+          "cores": 2,
+          "gomaxprocs": 2,
+          "cpu": 1,
+          "connections": 0,
+          "total_connections": 0,
+          "routes": 8,
+          "remotes": 2,
+          "leafnodes": 0,
+          "in_msgs": 38,
+          "in_bytes": 20481,
+          "in_client_msgs": 0,
+          "in_client_bytes": 0,
+          "out_msgs": 37,
+          "out_bytes": 21770,
+          "out_client_msgs": 0,
+          "out_client_bytes": 0,
+          "slow_consumers": 0,
+          "stale_connections": 0,
+          "stalled_clients": 0,
+          "subscriptions": 222,
+          "http_req_stats": {
+            "/healthz": 9,
+            "/jsz": 5,
+            "/varz": 6
+          },
+          "config_load_time": "2026-12-26T19:05:43.618027679Z",
+          "config_digest": "sha256:9943d3ccdeb02dd8e1b8a097a3f82478bab155fe5dd30deaffccc74423a48a8f",
+          "feature_flags": {
+            "js_ack_fc_v2": false,
+            "js_api_reply_v2": false,
+            "js_raft_delete_range": true,
+            "js_snapshot_sources": false
+          },
+          "system_account": "$SYS",
+          "slow_consumer_stats": {
+            "clients": 0,
+            "routes": 0,
+            "gateways": 0,
+            "leafs": 0
+          },
+          "stale_connection_stats": {
+            "clients": 0,
+            "routes": 0,
+            "gateways": 0,
+            "leafs": 0
+          },
+          "disk_io_wait_stats": {
+            "waiters": 0,
+            "waits": 0,
+            "wait_time": 0,
+            "max_wait_time": 0
+          }
+        }
+      status: 200
+  nats-2:
+    healthz:
+    - text: '{"status":"ok"}'
+      status: 200
+    jsz:
+    - text: |-
+        {
+          "memory": 0,
+          "storage": 0,
+          "reserved_memory": 0,
+          "reserved_storage": 0,
+          "accounts": 1,
+          "ha_assets": 2,
+          "api": {
+            "level": 5,
+            "total": 0,
+            "errors": 0
+          },
+          "server_id": "NC4HLSYXWJM32QCBSZH5ASN3LYSQRQ54P3FRKB3W7C7J3AB6WQ5NTEEQ",
+          "now": "2026-12-26T19:06:06.628844342Z",
+          "config": {
+            "max_memory": 1048576,
+            "max_storage": 1048576,
+            "store_dir": "/data/jetstream",
+            "sync_interval": 120000000000,
+            "compress_ok": true,
+            "strict": true
+          },
+          "limits": {
+            "default_max_consumers": 1000
+          },
+          "streams": 1,
+          "consumers": 0,
+          "messages": 0,
+          "bytes": 0,
+          "meta_cluster": {
+            "name": "nats",
+            "leader": "nats-0",
+            "peer": "S1Nunr6R",
+            "replicas": [
+              {
+                "name": "nats-0",
+                "current": true,
+                "active": 99077970,
+                "peer": "S1Nunr6R"
+              },
+              {
+                "name": "nats-1",
+                "current": false,
+                "active": 0,
+                "peer": "yrzKKRBu"
+              }
+            ],
+            "cluster_size": 3,
+            "quorum_needed": 2,
+            "pending": 0,
+            "pending_requests": 0,
+            "pending_infos": 0,
+            "snapshot": {
+              "pending_entries": 1,
+              "pending_size": 1030,
+              "last_time": "0001-01-01T00:00:00Z"
+            }
+          },
+          "account_details": [
+            {
+              "name": "$G",
+              "id": "$G",
+              "memory": 0,
+              "storage": 0,
+              "reserved_memory": 18446744073709551615,
+              "reserved_storage": 18446744073709551615,
+              "accounts": 0,
+              "ha_assets": 0,
+              "api": {
+                "level": 0,
+                "total": 0,
+                "errors": 0
+              },
+              "stream_detail": [
+                {
+                  "name": "orders",
+                  "created": "2026-12-26T19:06:03.396953264Z",
+                  "cluster": {
+                    "name": "nats",
+                    "raft_group": "S-R3F-hSorQncV",
+                    "leader": "nats-0",
+                    "system_account": true,
+                    "traffic_account": "$SYS",
+                    "replicas": [
+                      {
+                        "name": "nats-0",
+                        "current": true,
+                        "active": 297798768,
+                        "peer": "S1Nunr6R"
+                      },
+                      {
+                        "name": "nats-1",
+                        "current": false,
+                        "active": 0,
+                        "peer": "yrzKKRBu"
+                      }
+                    ]
+                  },
+                  "state": {
+                    "messages": 0,
+                    "bytes": 0,
+                    "first_seq": 0,
+                    "first_ts": "0001-01-01T00:00:00Z",
+                    "last_seq": 0,
+                    "last_ts": "0001-01-01T00:00:00Z",
+                    "consumer_count": 0
+                  }
+                }
+              ]
+            }
+          ],
+          "total": 1
+        }
+      status: 200
+    varz:
+    - text: |-
+        {
+          "server_id": "NC4HLSYXWJM32QCBSZH5ASN3LYSQRQ54P3FRKB3W7C7J3AB6WQ5NTEEQ",
+          "server_name": "nats-2",
+          "version": "2.15.1",
+          "proto": 1,
+          "go": "go1.27.2",
+          "host": "0.0.0.0",
+          "port": 4222,
+          "auth_required": true,
+          "connect_urls": [
+            "10.244.3.33:4222",
+            "10.244.1.21:4222",
+            "10.244.2.26:4222"
+          ],
+          "max_connections": 65536,
+          "ping_interval": 120000000000,
+          "ping_max": 2,
+          "http_host": "0.0.0.0",
+          "http_port": 8222,
+          "http_base_path": "",
+          "https_port": 0,
+          "auth_timeout": 2,
+          "max_control_line": 4096,
+          "max_payload": 1048576,
+          "max_pending": 67108864,
+          "cluster": {
+            "name": "nats",
+            "addr": "0.0.0.0",
+            "cluster_port": 6222,
+            "auth_timeout": 2,
+            "urls": [
+              "nats-0.nats:6222",
+              "nats-1.nats:6222",
+              "nats-2.nats:6222"
+            ],
+            "tls_timeout": 2,
+            "pool_size": 3
+          },
+          "gateway": {},
+          "leaf": {},
+          "mqtt": {},
+          "websocket": {},
+          "jetstream": {
+            "config": {
+              "max_memory": 1048576,
+              "max_storage": 1048576,
+              "store_dir": "/data/jetstream",
+              "sync_interval": 120000000000,
+              "compress_ok": true,
+              "strict": true
+            },
+            "stats": {
+              "memory": 0,
+              "storage": 0,
+              "reserved_memory": 0,
+              "reserved_storage": 0,
+              "accounts": 1,
+              "ha_assets": 2,
+              "api": {
+                "level": 5,
+                "total": 0,
+                "errors": 0
+              }
+            },
+            "meta": {
+              "name": "nats",
+              "leader": "nats-0",
+              "peer": "S1Nunr6R",
+              "replicas": [
+                {
+                  "name": "nats-0",
+                  "current": true,
+                  "active": 90133510,
+                  "peer": "S1Nunr6R"
+                },
+                {
+                  "name": "nats-1",
+                  "current": false,
+                  "active": 0,
+                  "peer": "yrzKKRBu"
+                }
+              ],
+              "cluster_size": 3,
+              "quorum_needed": 2,
+              "pending": 0,
+              "pending_requests": 0,
+              "pending_infos": 0,
+              "snapshot": {
+                "pending_entries": 1,
+                "pending_size": 1030,
+                "last_time": "0001-01-01T00:00:00Z"
+              }
+            },
+            "limits": {
+              "default_max_consumers": 1000
+            }
+          },
+          "tls_timeout": 2,
+          "write_deadline": 10000000000,
+          "start": "2026-12-26T19:05:45.239157465Z",
+          "now": "2026-12-26T19:06:06.631299662Z",
+          "uptime": "21s",
+          "mem": 23339008,
+          "cores": 2,
+          "gomaxprocs": 2,
+          "cpu": 1,
+          "connections": 0,
+          "total_connections": 0,
+          "routes": 6,
+          "remotes": 2,
+          "leafnodes": 0,
+          "in_msgs": 35,
+          "in_bytes": 18722,
+          "in_client_msgs": 0,
+          "in_client_bytes": 0,
+          "out_msgs": 34,
+          "out_bytes": 17014,
+          "out_client_msgs": 0,
+          "out_client_bytes": 0,
+          "slow_consumers": 0,
+          "stale_connections": 0,
+          "stalled_clients": 0,
+          "subscriptions": 221,
+          "http_req_stats": {
+            "/healthz": 8,
+            "/jsz": 6,
+            "/varz": 6
+          },
+          "config_load_time": "2026-12-26T19:05:45.239157465Z",
+          "config_digest": "sha256:9e929db974f61e7fcc53cd83ec8e872f57637d57afbd0916377efa8ebe37200f",
+          "feature_flags": {
+            "js_ack_fc_v2": false,
+            "js_api_reply_v2": false,
+            "js_raft_delete_range": true,
+            "js_snapshot_sources": false
+          },
+          "system_account": "$SYS",
+          "slow_consumer_stats": {
+            "clients": 0,
+            "routes": 0,
+            "gateways": 0,
+            "leafs": 0
+          },
+          "stale_connection_stats": {
+            "clients": 0,
+            "routes": 0,
+            "gateways": 0,
+            "leafs": 0
+          },
+          "disk_io_wait_stats": {
+            "waiters": 0,
+            "waits": 0,
+            "wait_time": 0,
+            "max_wait_time": 0
+          }
+        }
+      status: 200
