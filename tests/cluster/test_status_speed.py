@@ -1,0 +1,67 @@
+"""How long `quorate status` takes for 30 members. It prints figures, which mean something only on a quiet machine.
+
+make test-cluster TESTS=tests/cluster/test_status_speed.py ARGS=-s
+"""
+
+import subprocess
+import sys
+import time
+from collections.abc import Sequence
+from statistics import median
+
+import pytest
+from tests.cluster.cluster import WORKLOADS, Cluster, eventually
+from tests.cluster.systems import System
+
+from quorate.model.status.calls import requests_for, status_section
+
+GROUPS, RUNS = 10, 3
+
+
+def seconds(commands: Sequence[Sequence[str]], code: int = 0, says: str = "") -> float:
+    """Return the time of whole commands, one after the other. It counts only if they have done their work."""
+    begun = time.monotonic()
+    for command in commands:
+        done = subprocess.run(command, capture_output=True, text=True)
+        assert done.returncode == code and says in done.stdout, done.stdout + done.stderr
+    return time.monotonic() - begun
+
+
+@pytest.mark.lab
+def test_status_of_30_members(cluster: Cluster, namespace: str, monkeypatch: pytest.MonkeyPatch) -> None:
+    for name in ("GOGC", "GOMAXPROCS"):  # kubectl runs as it does for users
+        monkeypatch.delenv(name)
+    manifest = (WORKLOADS / "redis-group.yaml").read_text()
+    cluster.need_images(manifest)
+    groups = "---\n".join(manifest.replace("cache", f"cache{number}") for number in range(GROUPS))
+    cluster.kubectl("-n", namespace, "apply", "-f", "-", stdin=groups)
+    cluster.wait_for_rollout(namespace)
+    status = [sys.executable, "-m", "quorate", "status", "-n", namespace]
+    eventually(lambda: subprocess.run(status, capture_output=True).returncode == 0)
+
+    system = System(cluster, namespace, "redis-group")
+    group = system.status()
+    software = group.application.software
+    section = status_section(software)
+    ways = (requests_for(software, query, group.members[0].pod, section.limit) for query in section.queries.values())
+    queries = [first for each in ways if (first := next(each, None))]
+    pods = cluster.kubectl("-n", namespace, "get", "pods", "-o", "name").split()
+    execs = [["kubectl", "-n", namespace, "exec", pod, "--"] for pod in pods]
+    same = [[*prefix, *query.command] for prefix in execs for query in queries]
+    least = [[*prefix, "redis-cli", "info"] for prefix in execs]
+
+    # In turns, so that a change in the machine's load hits all alike.
+    runs = [(seconds([status]), seconds(same), seconds(least, says="role:")) for _ in range(RUNS)]
+    ours, one_by_one, by_hand = map(median, zip(*runs, strict=True))
+    with system.frozen("cache0-1"):
+        frozen = median(seconds([status], code=1, says="member unresponsive") for _ in range(RUNS))
+
+    print(f"\n{len(pods)} members, medians of {RUNS} runs")
+    print(f"quorate status                        {ours:5.1f} s")
+    print(
+        f"kubectl exec, the same {len(same)} queries     {one_by_one:5.1f} s, {one_by_one / ours:.1f} times as long; the target is 3"
+    )
+    print(f"kubectl exec, only redis-cli info     {by_hand:5.1f} s, {by_hand / ours:.1f} times as long")
+    print(
+        f"quorate status with a frozen member   {frozen:5.1f} s, {frozen - ours:.1f} s more; the time limit is {section.limit} s"
+    )
