@@ -112,7 +112,12 @@ def watching(arguments: list[str], folder: Path) -> Iterator[Watch]:
 
     with HTTPServer(("127.0.0.1", 0), Receiver) as receiver, open(folder / "output", "w") as output:
         threading.Thread(target=receiver.serve_forever, daemon=True).start()
-        own = ("--port=0", f"--data-dir={folder}", f"--notify=http://127.0.0.1:{receiver.server_port}/")
+        own = (
+            "--port=0",
+            "--timeout=20s",
+            f"--data-dir={folder}",
+            f"--notify=http://127.0.0.1:{receiver.server_port}/",
+        )
         environment = {**os.environ, "KUBECONFIG": str(folder / "kubeconfig"), "QUORATE_WATCH_TOKEN": TOKEN}
         command = [sys.executable, "-m", "quorate", *arguments, *own]
         with subprocess.Popen(command, env=environment, stdout=output, stderr=output) as process:
@@ -147,7 +152,7 @@ def test_a_stopped_replica_is_a_ticket_and_a_split_brain_one_page(redis: System,
     with watching(install(redis.cluster, redis.namespace, tmp_path, with_exec=True), tmp_path) as watch:
         replica = next(pod["name"] for pod in watch.until("healthy")["pods"] if pod["role"] == "replica")
         assert sorted(watch.values("member_leader")) == [0, 0, 1] and len(watch.values("member_lag_bytes")) == 2
-        assert re.search(rf"{replica} replica, lag \d+ bytes", watch.output)
+        assert re.search(rf"{replica} replica, lag \d", watch.output)
 
         cli(replica, "config", "set", "masterauth", "wrong")
         cli(replica, "client", "kill", "type", "master")

@@ -105,7 +105,7 @@ def test_recorded_answers_give_roles_and_lag() -> None:
     workload = w.step()
     assert sorted((m.role.name, m.role.lag) for m in workload.members) == [("follower", 0)] * 2 + [("leader", None)]
     assert (workload.state, workload.replication.writable, workload.replication.can_lose) == ("healthy", True, 1)
-    assert "follower, lag 0 entries" in w.lines[-1]
+    assert "follower, lag 0" in w.lines[-1]
 
 
 @pytest.mark.parametrize(

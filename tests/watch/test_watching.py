@@ -222,6 +222,9 @@ def test_a_failed_node_is_one_incident_in_the_report(cluster: Cluster, tmp_path:
     ("words", "message"),
     [
         ([str(ETCD), "--notify", "-"], "need a live cluster"),
+        ([str(ETCD), "--exec"], "need a live cluster"),
+        (["--exec-namespace", "prod"], "needs --exec"),
+        (["--exec", "--every", "1s"], "between 5s and 10m"),
         (["--retention", "5m"], "between 1h and 90d"),
         (["--notify", "ftp://x"], "--notify"),
         (["--token-file", "/dev/null"], "at least 16"),

@@ -55,6 +55,7 @@ def _retention(text: str) -> int:
     "Queries",
     exec_option("ask", default=False),
     option("--every", type=DURATION, default="30s", help="Interval of the queries, 5s to 10m."),
+    option("--timeout", type=DURATION, help="How long to wait for each query; by default 5s for most software."),
     repeatable("--exec-namespace", metavar="NAME", help="Query only the members in these namespaces."),
     prometheus_option("for members that are not queried"),
 )
@@ -97,6 +98,7 @@ def watch(
     period: int,
     ask: bool,
     every: int,
+    timeout: int | None,
     exec_namespace: Sequence[str],
     notify: Sequence[str],
     cluster_name: str,
@@ -124,11 +126,12 @@ def watch(
     refuse_if(cluster_label and not sends, "--cluster-label needs --notify or --alertmanager")
     refuse_if(page_url and not is_url(page_url), "--page-url: expected https://HOST[:PORT][/PATH]")
     refuse_if(not 5 * SECOND <= every <= 10 * MINUTE, "--every must be between 5s and 10m")
+    refuse_if(timeout is not None and not SECOND <= timeout <= 20 * SECOND, "--timeout must be between 1s and 20s")
     refuse_if(exec_namespace and not ask, "--exec-namespace needs --exec")
     refuse_if((ask or given.prometheus) and not given.is_live, "--exec and --prometheus need a live cluster")
     if given.prometheus:
         Prometheus(given.prometheus)  # A wrong URL is an error now, not a warning later.
-    polls = PollOptions(ask, every / SECOND, exec_namespace, given.prometheus or "")
+    polls = PollOptions(ask, every / SECOND, exec_namespace, given.prometheus or "", timeout and timeout / SECOND)
     slos = read_objectives(slo, period)
     options = WatchOptions("", slos, period, data_dir, keep, *tested_of(tested), name=cluster_name, polls=polls)
     from quorate.watch.serving import ServingOptions  # loads aiohttp

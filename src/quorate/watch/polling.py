@@ -177,12 +177,14 @@ class PollOptions:
     """`exec`: whether members are queried, and only those in `namespaces` if there are any. `interval` is in seconds.
 
     prometheus   its URL, for members that do not answer themselves
+    limit        seconds for each query; None: as its catalogue entry says
     """
 
     exec: bool = False
     interval: float = 30.0
     namespaces: Collection[str] = ()
     prometheus: str = ""
+    limit: float | None = None
 
 
 RESOURCES = (SETS, DEPLOYMENTS, "pods", "services", CLAIMS)
@@ -200,7 +202,7 @@ class Poller:
     def __init__(
         self, options: PollOptions, cluster: CachedClient, read: Callable[[str], Evidence], log: Callable[[str], None]
     ) -> None:
-        self._options, self._members, self._read, self._log = options, Members.of(cluster), read, log
+        self._options, self._members, self._read, self._log = options, Members.of(cluster, options.limit), read, log
         self._cluster, self._cluster_lock, self.warning = cluster, threading.Lock(), ""
         self._schedule, self._lock, self._stop = Schedule(options.interval), threading.Lock(), threading.Event()
         self._watched: set[str] = set()

@@ -13,7 +13,7 @@ from quorate.model.finding import Finding
 from quorate.model.fix import ObjectRef
 from quorate.model.kubectl import commands_for
 from quorate.model.status.answers import Source
-from quorate.model.wording import some
+from quorate.model.wording import amount_text, some
 from quorate.monitoring.slo.objective import Needs
 
 State = Literal["down", "problem", "degraded", "unknown", "changing", "healthy", "stopped"]
@@ -44,8 +44,8 @@ class MemberRole:
     in_sync: bool | None = None
 
     def text(self, unit: str) -> str:
-        """E.g. "replica, lag 12 bytes, not in sync"."""
-        lag = "" if self.lag is None else f"lag {self.lag} {unit}".rstrip()
+        """E.g. "replica, lag 1.5 MiB, not in sync"."""
+        lag = "" if self.lag is None else f"lag {amount_text(self.lag, unit)}"
         return (
             ", ".join(filter(None, (self.name, lag, "not in sync" * (self.in_sync is False))))
             if self.name

@@ -93,12 +93,12 @@ def test_a_ready_group_that_is_split_or_unknown_is_not_available(tab: Tab) -> No
         visit(tab, server.login_url, 375)
         for text in (
             "3 of 3 ready, but split brain",
-            "db-2 replica, lag 4,096 bytes not in sync",
+            "db-2 replica, lag 4 KiB not in sync",
             "split brain (db-0, db-1)",
         ):
             until(tab, "#problems", text)
         click(tab, "#workloads a", "db")
-        until(tab, "dialog td[data-label=Lag]", "4,096 bytes")
+        until(tab, "dialog td[data-label=Lag]", "4 KiB")
         assert tab.evaluate("document.documentElement.scrollWidth") <= 375
     unknown = replace(workload("db"), state="unknown", replication=Replication(unknowns=("db-0: refused the login",)))
     with served(ScriptedOverview([unknown, workload("other")])) as server:

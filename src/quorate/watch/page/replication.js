@@ -5,7 +5,13 @@ import { count } from "./signs.js";
 
 const MAX_LEADERS = 3;
 
-const amount = (lag, unit) => `${lag.toLocaleString("en")} ${unit}`.trim();
+/** As `amount_text` in wording.py. */
+function amount(lag, unit) {
+  if (!lag || unit !== "bytes") return lag ? `${lag.toLocaleString("en")} ${unit}` : "0";
+  const power = Math.min(Math.floor(Math.log2(lag) / 10), 4);
+  return `${Number((lag / 1024 ** power).toFixed(1))} ${["B", "KiB", "MiB", "GiB", "TiB"][power]}`;
+}
+
 const unknown = () => h("span", { class: "soft" }, "unknown");
 const sources = ({ origin }) => origin && ` according to ${origin}`;
 
