@@ -114,7 +114,8 @@ def test_recorded_answers_give_roles_and_lag() -> None:
         (SPLIT, "SplitBrain", "split brain"),
         ((LEADER, FOLLOWER, follower(cluster="b")), "SplitBrain", "members of different clusters"),
         (FULL, "WritesRefused", "quota full"),
-        ((TIMEOUT, TIMEOUT, NO_LEADER[0]), "WritesRefused", "no quorum"),
+        ((TIMEOUT, TIMEOUT, follower(writable=False, symptoms={"no-quorum": "no leader"})), "WritesRefused", "no quorum"),
+        ((TIMEOUT, *NO_LEADER[1:]), "WritesRefused", "no leader"),
         ((Answer("down"),) * 3, "WritesRefused", "member down"),
     ],
 )
@@ -155,6 +156,11 @@ def test_a_rollout_counts_as_planned_and_its_replicas_do_not_add_up(w: Watched) 
     workload = w.says((STOPPED[2], FOLLOWER, LEADER), 4 * MINUTE)
     assert (workload.state, workload.alerts, w.sent) == ("changing", (), [])
     assert w.metric("group_leader_changes_total") == [0, 1]
+
+
+def test_slow_members_beside_a_replica_without_a_link_are_no_outage(w: Watched) -> None:
+    workload = w.says((TIMEOUT, TIMEOUT, NO_LEADER[0]), 5 * MINUTE)
+    assert (workload.state, workload.replication.writable, w.sent) == ("degraded", None, [])
 
 
 def test_a_group_that_is_read_only_by_design_is_not_down(w: Watched) -> None:

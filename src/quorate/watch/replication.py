@@ -69,9 +69,16 @@ def is_suspect(status: GroupStatus) -> bool:
 
 
 def writable(status: GroupStatus) -> bool | None:
-    """A member that does not answer might lead, but not if the others report that there is no leader."""
-    is_leaderless = not status.leaders and any(p.id in ("no-quorum", "no-leader") for p in status.problems)
-    return False if status.writable is None and is_leaderless else status.writable
+    """A member that does not answer might lead, but not if one reports a lost quorum, or if most of them have no leader.
+
+    One replica without a link proves nothing: on a busy node the others may only be slow.
+    """
+    if status.writable is not None or status.leaders:
+        return status.writable
+    has_no_quorum = any("no-quorum" in member.state.symptoms for member in status.members if member.state)
+    are_most_known = 2 * sum(member.is_unknown for member in status.members) < len(status.members)
+    is_leaderless = any(problem.id in ("no-quorum", "no-leader") for problem in status.problems)
+    return False if has_no_quorum or (are_most_known and is_leaderless) else None
 
 
 Knowledge = Mapping[str, int]
