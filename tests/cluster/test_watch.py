@@ -173,7 +173,7 @@ def test_a_stopped_replica_is_a_ticket_and_a_split_brain_one_page(redis: System,
         assert split["ready"] == 3 and split["errorBudget"]["spentSeconds"] >= 100
         assert watch.values("group_problem", "split-brain") == [1] and watch.values("group_available") == [0]
         (page,) = (one for one in watch.sent if (one["route"], one["status"]) == ("page", "firing"))
-        assert "3 of 3 ready, but split brain" in page["title"]
+        assert "3 of 3 ready, but split brain" in page["title"] and page["diagnosis"]["finding"]["fix"]["title"]
         if promtool := program("promtool"):
             ours = re.sub(rb"(?m)^(# \w+ )?kube_.*\n", b"", watch.get("/metrics"))
             subprocess.run([promtool, "check", "metrics"], input=ours, check=True)

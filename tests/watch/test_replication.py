@@ -1,15 +1,18 @@
 """What the monitor and the notifier make of the answers of members over time."""
 
 from collections.abc import Mapping
+from dataclasses import replace
 from typing import Any
 
 import pytest
 from msgspec import structs
 from tests.recorded_members import load, replay
 
+from quorate.diagnose.request import DiagnosisRequest, diagnose_evidence
 from quorate.kube.clock import HOUR, MINUTE, SECOND
 from quorate.kube.objects import name_of
 from quorate.model.status.answers import Answer
+from quorate.model.target import Target
 from quorate.monitoring.group_metrics import group_samples
 from quorate.software.queries import MemberState
 from quorate.watch import monitor
@@ -114,7 +117,11 @@ def test_recorded_answers_give_roles_and_lag() -> None:
         (SPLIT, "SplitBrain", "split brain"),
         ((LEADER, FOLLOWER, follower(cluster="b")), "SplitBrain", "members of different clusters"),
         (FULL, "WritesRefused", "quota full"),
-        ((TIMEOUT, TIMEOUT, follower(writable=False, symptoms={"no-quorum": "no leader"})), "WritesRefused", "no quorum"),
+        (
+            (TIMEOUT, TIMEOUT, follower(writable=False, symptoms={"no-quorum": "no leader"})),
+            "WritesRefused",
+            "no quorum",
+        ),
         ((TIMEOUT, *NO_LEADER[1:]), "WritesRefused", "no leader"),
         ((Answer("down"),) * 3, "WritesRefused", "member down"),
     ],
@@ -131,6 +138,17 @@ def test_an_outage_of_ready_pods_pages_once_and_spends_error_budget(
     assert w.sent[0]["diagnosis"]["finding"]["fix"]["commands"] == [f"quorate status statefulset/etcd -n {NAMESPACE}"]
     assert w.says(HEALTHY, 40 * MINUTE).state == "healthy"
     assert w.messages == [("page", "firing"), ("page", "resolved")]
+
+
+def test_only_a_problem_that_lasts_is_diagnosed_with_the_answers(w: Watched) -> None:
+    w.says(SPLIT, MINUTE)
+    assert w.monitor.answers() == {}
+    w.says(SPLIT)
+    request = DiagnosisRequest(((Target("StatefulSet", "etcd", NAMESPACE), None),), answers=w.monitor.answers())
+    w.monitor.take_diagnosis(ID, diagnose_evidence(replace(EVIDENCE, answers={}, now=w.now), request).diagnoses[0])
+    problem = w.step().problem
+    assert problem.check == "split-brain" and problem.fix.title
+    assert (w.says(HEALTHY).state, w.monitor.answers()) == ("healthy", {})
 
 
 def test_failovers_and_a_replica_that_catches_up_send_nothing(w: Watched) -> None:

@@ -5,7 +5,7 @@ import threading
 import time
 import traceback
 from collections.abc import Callable, Iterable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from itertools import islice
 
 from quorate.diagnose.api import Diagnosis, DiagnosisRequest, DiagnosisResult, Target, TargetError, diagnose_cluster
@@ -14,6 +14,7 @@ from quorate.kube.clock import Instant
 from quorate.kube.names import LEASES
 from quorate.kube.objects import name_of
 from quorate.model.events import about_of
+from quorate.model.status.answers import Answers
 from quorate.model.workload import RESOURCES
 from quorate.sources.cluster.client import MAX_REQUESTS, ClusterClient, Lines
 from quorate.sources.cluster.connection import ClusterError, RequestError
@@ -189,15 +190,17 @@ REST = 9
 
 
 class Diagnoser:
-    """`on_result` is called from its threads, with the id of the workload."""
+    """`on_result` is called from its threads, with the id of the workload. So is `answers`: it never asks members itself."""
 
     def __init__(
         self,
         cluster: ClusterClient,
         reflector: Reflector,
         on_result: Callable[[str, Diagnosis], None],
+        answers: Callable[[], Answers],
         log: Callable[[str], None],
     ) -> None:
+        self._answers = answers
         self._cluster, self._reflector, self._on_result, self._log = cluster, reflector, on_result, log
         self._client, self._for_others, self._for_healthy = (CachedClient(cluster, reflector) for _ in range(3))
         self._for_healthy.reads_logs, self._for_healthy.fresh = False, ROUND / 5
@@ -227,7 +230,7 @@ class Diagnoser:
     def diagnose(self, request: DiagnosisRequest) -> DiagnosisResult:
         """For other threads. Raises ClusterError, TargetError."""
         with self._others_lock:
-            return diagnose_cluster(self._for_others, request, at_once=AT_ONCE)
+            return diagnose_cluster(self._for_others, replace(request, answers=self._answers()), at_once=AT_ONCE)
 
     def _run(self) -> None:
         rested_at = 0.0
@@ -292,7 +295,9 @@ class Diagnoser:
         if not targets:
             return []
         client.max_requests = MAX_REQUESTS + 5 * (len(targets) - 1)
-        request = DiagnosisRequest(tuple((target, None) for _, target in targets), batch[0].namespace)
+        request = DiagnosisRequest(
+            tuple((target, None) for _, target in targets), batch[0].namespace, answers=self._answers()
+        )
         try:
             found = diagnose_cluster(client, request, at_once=AT_ONCE * len(targets)).diagnoses
         except ClusterError:

@@ -21,6 +21,7 @@ from quorate.kube.times import human_duration
 from quorate.model.events import created_at, deleted_at
 from quorate.model.parts import Part, parts_in
 from quorate.model.pod_owner import parts_of, workload_id
+from quorate.model.status.answers import Answers
 from quorate.model.workload import RESOURCES as OWNERS
 from quorate.monitoring.group_metrics import GroupMeasurement
 from quorate.monitoring.slo.objective import DEFAULT_PERIOD, LONGEST, Objective
@@ -89,6 +90,7 @@ class Monitor:
         self._selects, self._context = selects, context
         self.measurements: dict[str, GroupMeasurement] = {}
         """Of each group, by its first workload."""
+        self._evidence: dict[str, Answers] = {}
         self._default = [Objective("", period=period)]
         self.objects = Indexer()
         self.objects.add_index("pods", groups.INDEX, workloads_of_pod)
@@ -163,6 +165,10 @@ class Monitor:
         for id, tracker in self._trackers.items():
             if tracker.received != (alerts := received.get(id, ())):
                 tracker.received, self._due[id] = alerts, 0
+
+    def answers(self) -> Answers:
+        """Return those that diagnoses should use. Thread-safe."""
+        return {pod: own for answers in self._evidence.copy().values() for pod, own in answers.items()}
 
     def owners(self) -> list[Obj]:
         """Return what `selects` is asked about: one object for each workload."""
@@ -348,10 +354,7 @@ class Monitor:
             service.planned, service.planned_until = "", 0
         tracker.subject = group.subject or tracker.subject
         self._show(tracker, tracker.workload(self.objects, group, self._budget_of(group), now), now)
-        if tracker.shown and tracker.shown.replication and tracker.replicated and tracker.replicated.is_first:
-            self.measurements[id] = tracker.replicated.measurement()
-        else:
-            self.measurements.pop(id, None)
+        self._note_group(id, tracker.replicated if tracker.shown and tracker.shown.replication else None)
         if (due := tracker.requeue_at(now)) is not None:
             self._due[id] = due
         self._note_outages(tracker)
@@ -371,7 +374,7 @@ class Monitor:
             self._trackers[id] = Tracker(id, self._objectives.get(id, self._default), service, context=self._context)
         self._show(self._trackers[id], self._trackers[id].unknown(self.failures[id], now), now)
         self._due[id] = now + SLOW_RESYNC
-        self.measurements.pop(id, None)
+        self._note_group(id, None)
 
     def _remove(self, tracker: Tracker, since: Instant, now: Instant) -> None:
         tracker.service.end(now, since)
@@ -381,10 +384,23 @@ class Monitor:
             self._earlier[tracker.id] = outages  # Recreating a StatefulSet does not reset its error budget.
         del self._trackers[tracker.id]
         self.config_maps.pop(tracker.id, None)
-        self.measurements.pop(tracker.id, None)
+        self._note_group(tracker.id, None)
         self._budgets.pop(parts_of(tracker.id)[1], None)
         self._step.removed += [tracker.id] if tracker.shown else []
         self._step.entries.append(Entry(now, tracker.id, "member", "deleted"))
+
+    def _note_group(self, id: str, group: GroupTracker | None) -> None:
+        if group is not None and group.is_first:
+            self.measurements[id] = group.measurement()
+        else:
+            self.measurements.pop(id, None)
+        answers = group.evidence if group is not None else {}
+        if bool(answers) != (id in self._evidence):
+            self._step.touched.add(id)
+        if answers:
+            self._evidence[id] = answers
+        else:
+            self._evidence.pop(id, None)
 
     def _note_outages(self, tracker: Tracker) -> None:
         outages = tracker.service.outages

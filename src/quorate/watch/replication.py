@@ -230,6 +230,12 @@ class GroupTracker:
         return [(alert, streak.first + CONFIRM * (alert == REFUSED), streak.summary) for alert, streak in confirmed]
 
     @property
+    def evidence(self) -> Answers:
+        """The answers for a diagnosis: none until they show a problem that lasts."""
+        lasting = (streak for alert, streak in self._confirmed() if alert != UNKNOWN and not streak.is_held)
+        return self._answers if any(lasting) and self.is_first else {}
+
+    @property
     def _outages(self) -> list[_Streak]:
         return [streak for alert, streak in self._confirmed() if alert in (SPLIT, REFUSED)]
 

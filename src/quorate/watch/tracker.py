@@ -241,6 +241,8 @@ class Tracker:
     is_progressing: bool = False
     shown: Workload | None = None
     _was_healthy: bool = False
+    _is_from_answers: bool = False
+    """Whether the diagnosis of `problem` had the answers of the members."""
     _suspected: str | None = None
     _displaced: Displaced | None = None
     _crashing: tuple[str, Instant] | None = None
@@ -269,6 +271,8 @@ class Tracker:
         self.replicated.update(
             partial(objects.get, "pods", group.namespace), now, must_serve=must_serve, planned=planned
         )
+        if self._is_from_answers and not self.replicated.evidence:
+            self.problem, self._is_from_answers = None, False
 
     @property
     def _chosen(self) -> Availability | None:
@@ -287,6 +291,7 @@ class Tracker:
             # Events expire, and pods are replaced.
             problem = replace(problem, since=min(filter(None, (problem.since, self.problem.since)), default=None))
         self.problem, self.is_progressing = problem, diagnosis.verdict == "progressing"
+        self._is_from_answers = bool(self.replicated and self.replicated.evidence)
         reach = diagnosis.blast_radius
         if diagnosis.verdict == "healthy" and diagnosis.kind == "StatefulSet" and 0 < reach.ready < reach.desired:
             self.service.accept_standbys(reach.desired - reach.ready, reach.ready)
@@ -340,9 +345,9 @@ class Tracker:
             replication=replicated.replication() if replicated else None,
         )
         if replicated and (reported := replicated.finding(shown.ref, self.context)):
-            # A diagnosis says more about a pod that is not ready.
-            is_explained = group.ready < group.wanted and self.problem is not None and self.problem.check
-            shown = replace(shown, problem=self.problem if is_explained and not shown.outage else reported)
+            # A diagnosis has a fix, but without the answers it only knows why a pod is not ready.
+            is_informed = self._is_from_answers or (group.ready < group.wanted and not shown.outage)
+            shown = shown if is_informed and self.problem and self.problem.check else replace(shown, problem=reported)
         state = self._state(shown)
         self._was_healthy |= state == "healthy"
         self._displaced = displaced(objects, shown, self._displaced, service.standbys, now)

@@ -162,7 +162,9 @@ class Watcher:
         self.reflector = Reflector(
             cluster, resources_for(options), lambda _: None, options.namespace, self._on_change, (SETS, DEPLOYMENTS)
         )
-        self.diagnoser = Diagnoser(cluster, self.reflector, lambda *result: self._results.append(result), log)
+        self.diagnoser = Diagnoser(
+            cluster, self.reflector, lambda *result: self._results.append(result), lambda: self.monitor.answers(), log
+        )
         self._poller = Poller(options.polls, CachedClient(cluster, self.reflector), self._evidence, log)
         with ExitStack() as stack:
             stack.callback(self.reflector.stop)
