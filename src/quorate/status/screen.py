@@ -140,7 +140,8 @@ def _facts(workload: WorkloadStatus) -> Iterator[Text]:
     """Yield e.g. "NAME 3.5.16, leader db-1, accepts writes, can lose 1 member" and "Last backup: ..."."""
     group = workload.group
     assert group is not None
-    facts = [Span(" ".join((workload.software.name, *workload.versions[:1] * (len(workload.versions) == 1))))]
+    name = workload.software.name if workload.software.known else "Its software is not recognized"
+    facts = [Span(" ".join((name, *workload.versions[:1] * (len(workload.versions) == 1))))]
     if leaders := workload.leaders:
         facts.append(Span(f"{'leaders' if leaders[1:] else 'leader'} {join_words(leaders)}"))
     if group.writable is not None:
