@@ -16,6 +16,7 @@ import yaml
 from tests.cluster.cluster import WORKLOADS, Cluster, eventually
 from tests.recorded_members import RECORDINGS, Replies, query_name, summary
 
+from quorate.change.switchover import LiveGroup, switch_over
 from quorate.kube.objects import name_of, status_of
 from quorate.kube.pod import is_ready
 from quorate.model.discovery import namespace_in
@@ -23,6 +24,7 @@ from quorate.model.evidence import ListRequest
 from quorate.model.status.answers import Reply
 from quorate.model.status.group import GroupStatus
 from quorate.sources.cluster.reader import read
+from quorate.sources.cluster.writer import live_writer
 from quorate.sources.members import Members
 
 RESOURCES = ("statefulsets.apps", "pods", "services", "configmaps")
@@ -110,6 +112,21 @@ class System:
             self._record(state, group, {key: value for key, value in summary(group).items() if key in wanted})
         return group
 
+    def assert_steady(self, times: int = 20) -> None:
+        """Demand no problem and no member out of sync, so many times. It is asked again if the machine was too busy to answer."""
+        for _ in range(times):
+            found = summary(self.wait(outcomes={}, gaps=[]))
+            assert (found["problems"], found["in_sync"]) == ({}, sorted(found["roles"]))
+
+    def switch_over(self, target: str = "") -> tuple[str, str]:
+        """Let a replica take over, by default the first. Return the old leader and the new one."""
+        group, client = self.wait(problems={}, can_lose=1), self.cluster.client
+        replica = next(m for m in group.members if m.leader and m.state.holds_data and target in ("", m.name))
+        live = LiveGroup(Members.of(client, 20), group.application)
+        result = switch_over(live, live_writer(client), replica.leader.name, replica.name)
+        assert not result.failure
+        return replica.leader.name, result.leader
+
     def _record(self, state: str, group: GroupStatus, wanted: dict[str, Any]) -> None:
         application, pods = group.application, [member.pod for member in group.members if member.pod]
         sets = self._list("statefulsets.apps")
@@ -140,10 +157,14 @@ class System:
                 self.cluster.node(node, "run", "sh", "-c", 'kill -CONT "$@" || true', "-", *pids)
 
     @contextmanager
-    def isolated(self, *pods: str, port: int = 0) -> Iterator[None]:
-        """Drop the packets that reach these pods, or their TCP `port`. The kubelet can still query them. It needs the lab."""
+    def isolated(self, *pods: str, port: int = 0, size: int = 0) -> Iterator[None]:
+        """Drop the packets that reach these pods: all, those to a TCP `port`, or those of at least `size` bytes.
+
+        The kubelet can still query them. It needs the lab.
+        """
         networks = [(node, pids[0]) for node, pids in (self._processes(pod, "") for pod in pods)]
-        drop = ("INPUT", "-i", "eth0", *(("-p", "tcp", "--dport", str(port)) if port else ()), "-j", "DROP")
+        drop = ("INPUT", "-i", "eth0", *(("-p", "tcp", "--dport", str(port)) if port else ()))
+        drop += (*(("-m", "length", "--length", f"{size}:") if size else ()), "-j", "DROP")
 
         def rule(action: str) -> None:
             for node, pid in networks:
@@ -172,14 +193,23 @@ class System:
         except TimeoutError:
             raise AssertionError(f"left in {pod}: {processes() - before}") from None
 
-    def create_certificate(self, secret: str) -> None:
-        """Create a Secret with a self-signed certificate for another host: tls.crt, tls.key, and both in tls.pem."""
-        request = "openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=elsewhere -keyout - -out -"
+    def create_certificate(self, secret: str, host: str = "elsewhere") -> None:
+        """Create a Secret with a self-signed certificate for this host: tls.crt, tls.key, and both in tls.pem."""
+        request = f"openssl req -x509 -newkey rsa:2048 -nodes -subj /CN={host} -addext subjectAltName=DNS:{host} -keyout - -out -"
         both = subprocess.run(request.split(), capture_output=True, text=True, check=True).stdout
         start = both.index("-----BEGIN CERTIFICATE")
         files = {"tls.key": both[:start], "tls.crt": both[start:], "tls.pem": both}
         obj = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": secret}, "stringData": files}
         self.kubectl("create", "-f", "-", stdin=yaml.safe_dump(obj))
+
+    @contextmanager
+    def stopped(self, *pods: str, container: str = "") -> Iterator[None]:
+        """Keep a container from running meanwhile, by an image that does not exist. The pod keeps its address."""
+        own = json.loads(self.kubectl("get", "pod", pods[0], "-o", "jsonpath={.spec.containers}"))
+        name, image = next((c["name"], c["image"]) for c in own if container in ("", c["name"]))
+        self.kubectl("set", "image", "pod", *pods, f"{name}=missing.invalid/image:1")
+        yield
+        self.kubectl("set", "image", "pod", *pods, f"{name}={image}")
 
     def kill(self, pod: str, container: str = "") -> None:
         """End the processes of a container with SIGKILL. The kubelet starts it again. It needs the lab."""

@@ -25,6 +25,7 @@ Symptom = Literal[
     "under-replicated",
     "no-failover",
     "wrong-leader",
+    "member-down",
 ]
 """What a member can report about itself or its group."""
 VARIABLES = ("pod", "env", "flags", "paths", "ports", "limit", "leader", "target", "value", "series")
@@ -50,6 +51,8 @@ class Call(Section):
     as `limited PROGRAM ...`, which ends the program after `$LIMIT` seconds, and must leave no process behind."""
     args: tuple[Template, ...] = ()
     """The arguments of the script."""
+    stdin_flag: str = ""
+    """A flag of the container that holds a password. If the pod's spec has its value, the script gets that as a line on stdin."""
     port: int | Template = 0
     """The port in the pod for `path` and `send`, which use a port-forward."""
     tls: bool = False

@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Iterator, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Any
 
 from msgspec import structs
@@ -33,10 +33,11 @@ PATH = r"""(?<![^\s"'=])(?:/[\w.-]+)+\.\w+(?![^\s"';])"""
 
 @dataclass(frozen=True, slots=True)
 class Exec:
-    """A program to run in a container."""
+    """A program to run in a container. `stdin` may be secret."""
 
     container: str
     command: tuple[str, ...]
+    stdin: str = field(default="", repr=False)
 
 
 @dataclass(frozen=True, slots=True)
@@ -89,19 +90,22 @@ def requests_for(
         for name, template in status_section(software).variables.items():
             known[name] = render(template, known)
         if not call.when or render(call.when, known):
-            yield _request(call, container["name"], status_section(software).prelude, known)
+            yield _request(call, container, status_section(software).prelude, known)
 
 
-def _request(call: Call, container: str, prelude: str, variables: Mapping[str, Any]) -> Request:
+def _request(call: Call, container: Obj, prelude: str, variables: Mapping[str, Any]) -> Request:
+    name = container["name"]
     words = tuple(map(str, render(list(call.run or call.args), variables) or ()))
     if call.run:
-        return Exec(container, words)
+        return Exec(name, words)
     if call.script:
         script = "\n".join((f"LIMIT={variables['limit']}", LIMITED, prelude, call.script))
-        return Exec(container, ("sh", "-c", script, "quorate", *words))
+        secret = dict(re.findall(FLAG, _command(container))).get(call.stdin_flag, "")
+        stdin = f"{secret}\n" if secret and not secret.startswith("$") else ""
+        return Exec(name, ("sh", "-c", script, "quorate", *words), stdin)
     port = str(render(call.port, variables))
     path = str(render(call.path, variables))
-    return Connect(container, int(port) if port.isdecimal() else 0, call.tls, path, call.send, call.until)
+    return Connect(name, int(port) if port.isdecimal() else 0, call.tls, path, call.send, call.until)
 
 
 def _container(software: Software, pattern: str, pod: Obj) -> Obj | None:
@@ -119,12 +123,15 @@ def _container(software: Software, pattern: str, pod: Obj) -> Obj | None:
     return next((c for c in sorted(containers, key=rank) if re.search(pattern, text(c))), None)
 
 
+def _command(container: Obj) -> str:
+    return " ".join(map(str, (*(container.get("command") or ()), *(container.get("args") or ()))))
+
+
 def _settings(container: Obj) -> dict[str, dict[str, Any]]:
     """Secrets are left out, so that no template can put one into a request: the API server logs its arguments."""
     env = {v["name"]: str(v.get("value") or "") for v in container.get("env") or ()}
     env = {name: "" if is_secret(name, value) else value for name, value in env.items()}
-    command = " ".join(map(str, (*(container.get("command") or ()), *(container.get("args") or ()))))
-    expanded = re.sub(r"\$[({](\w+)[)}]", lambda found: env.get(found[1]) or found[0], command)
+    expanded = re.sub(r"\$[({](\w+)[)}]", lambda found: env.get(found[1]) or found[0], _command(container))
     return {
         "env": env,
         "flags": {name: "" if is_secret(name, value) else value for name, value in re.findall(FLAG, expanded)},

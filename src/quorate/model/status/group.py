@@ -25,7 +25,6 @@ ProblemId = Literal[
     "split-brain",
     "cluster-ids-differ",
     "no-leader",
-    "member-down",
     "member-unresponsive",
     "member-missing",
     "replica-stalled",
@@ -129,10 +128,17 @@ class MemberStatus:
         )
 
     @cached_property
+    def shard(self) -> str | None:
+        """That of the leader whom it follows, else its own: while data moves between shards, each describes it differently."""
+        if self.state is None:
+            return None
+        followed = (m.state for m in self.group.leaders if not self.state.leads and m.is_called(self.state.follows))
+        return (next(followed, None) or self.state).shard
+
+    @cached_property
     def leader(self) -> "MemberStatus | None":
         """The only other member that leads its shard."""
-        shard = self.state.shard if self.state else None
-        found = [m for m in self.group.leaders if m.state and shard in (m.state.shard, None)]
+        found = [m for m in self.group.leaders if self.shard in (m.shard, None)]
         found = [m for m in found if self.listed_by(m)] if len(found) > 1 and not self.state else found
         return found[0] if len(found) == 1 and found[0] is not self and self.group.is_replicated else None
 
@@ -229,7 +235,9 @@ class GroupStatus:
 
     @cached_property
     def writable(self) -> bool | None:
-        """Whether the group accepts writes, in each of its shards."""
+        """Whether the group accepts writes, in each of its shards. Monitors alone, such as Sentinels, have no answer."""
+        if self._states and not self._shards and not self.application.software.storage.holds_data:
+            return None
         unknown = any(m.is_unknown for m in self.members)
         shards = [{m.writable for m in shard} for shard in self._shards.values()] or [{False}]
         if all(True in shard for shard in shards):
@@ -241,7 +249,7 @@ class GroupStatus:
         shards = defaultdict(list)
         for member, state in self._states.items():
             if state.holds_data:
-                shards[state.shard].append(member)
+                shards[member.shard or ""].append(member)
         return shards
 
     @property
@@ -386,6 +394,9 @@ class GroupStatus:
             if entries[member] is None and member is not lister and state.holds_data and not state.symptoms:
                 yield Problem("not-a-member", (member.name,), f"{lister.name} does not list it")
         strangers = [peer for peer in peers if peer not in entries.values() and not peer.healthy]
+        for member in self.members:
+            if member.is_down and entries[member] is None and all(peer in entries.values() for peer in peers):
+                yield Problem("not-a-member", (member.name,), f"{lister.name} does not list it")
         # A member that has not said its ID may be any of them.
         if len(strangers) > sum(entries[m] is None and m.state is None for m in self.members):
             names = join_words([peer.names[0] for peer in strangers if peer.names])

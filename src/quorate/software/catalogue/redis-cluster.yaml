@@ -57,3 +57,13 @@ measured:
   killed: [17, 21]
   hung: [19, 29]
   switchover: [0.19, 0.29]
+status:
+  like: redis
+  switchover:
+    # The primary pauses its clients by itself, until the replica has all writes.
+    act:
+      at: target
+      calls:
+      - {script: configure redis "$1"; ask cluster failover, args: ["${settings}"], stdin-flag: requirepass}
+      accepted: ^OK
+    limit: 15

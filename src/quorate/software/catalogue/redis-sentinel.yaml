@@ -59,9 +59,10 @@ status:
           LIMIT=2
           configure redis "$1"
           fail() { echo "$*"; exit; }
-          resume() { ask client unpause >/dev/null; fail "$*"; }
           sentinel() (configure sentinel; HOST=${at:-$HOST}; ask "$@" 2>/dev/null)
           position() { sed -nE 's/^master_repl(id|_offset):([0-9a-f]*).*/\2/p'; }
+          # Prints the name under which the Sentinel takes this server for a healthy primary.
+          watched_as() { sentinel sentinel masters | sed -n "/^name$/{n;h;}; /^runid$/{n;/^${id:-none}$/{n;n;/^master$/{x;p;};};}"; }
           # Sentinel may choose any replica that it takes for healthy, so each must have the writes.
           all_have() {
             for replica in $replicas; do
@@ -72,7 +73,7 @@ status:
           id=$(ask info server | sed -n 's/^run_id:\([0-9a-f]*\).*/\1/p')
           # The Sentinel in this pod, else one that is logged in here as the same user: it gets no password that it does not know.
           for at in '' $(ask client list | sed -n "s/.* addr=\[*\([^] ]*\)\]*:[0-9]* .* name=sentinel-.*-cmd .* user=${LOGIN:-default}\( .*\)*$/\1/p"); do
-            group=$(sentinel sentinel masters | sed -n "/^name$/{n;h;}; /^runid$/{n;/^${id:-none}$/{n;n;/^master$/{x;p;};};}")
+            group=$(watched_as)
             [ -z "$group" ] || break
           done
           [ -n "$group" ] || fail "no Sentinel that can be reached takes this server for a healthy primary"
@@ -87,14 +88,23 @@ status:
             { echo sentinel debug info-period 50; sleep 0.3; echo sentinel debug info-period "$period"; } | sentinel >/dev/null
             sleep 0.5
           fi
-          said=$(printf '%s\n' 'client pause 30000 write' 'info replication' | ask)
-          case $said in OK*role:master*) ;; *) resume "writes cannot be paused: ${said%%#*}" ;; esac
-          set -- $(echo "$said" | position)
-          all_have "$@" || { sleep 0.2; all_have "$@"; } || resume "$replica has not caught up"
-          said=$(sentinel sentinel failover "$group")
-          case $said in OK | '') ;; *) resume "$said" ;; esac
-          # From here on it stays paused until it is a replica. Sentinel would let it acknowledge writes for ten more seconds.
           end=$(($(date +%s) + 10))
+          said=$(printf '%s\n' 'client pause 30000 write' 'info replication' | ask)
+          set -- $(echo "$said" | position)
+          case $said in
+            OK*role:master*)
+              if ! { all_have "$@" || { sleep 0.2; all_have "$@"; }; }; then refusal="$replica has not caught up"
+              elif [ "$(date +%s)" -ge $end ]; then refusal="the replicas answer too slowly"
+              else refusal=$(sentinel sentinel failover "$group"); fi ;;
+            *) refusal="writes cannot be paused: ${said%%#*}" ;;
+          esac
+          # Sentinel takes a long pause for a failure. If it has begun a failover by itself, that is awaited.
+          if [ "${refusal:-OK}" != OK ] && [ -n "$(watched_as)" ]; then
+            ask client unpause >/dev/null
+            fail "$refusal"
+          fi
+          # From here on it stays paused until it is a replica. Sentinel would let it acknowledge writes for ten more seconds.
+          end=$((end + 10))
           until new=$(sentinel sentinel get-master-addr-by-name "$group"); [ "${new:-$old}" != "$old" ]; do
             [ "$(date +%s)" -lt $end ] || fail "Sentinel has named no new primary; the pause of writes ends after 30 s"
             sleep 0.02
@@ -105,4 +115,5 @@ status:
           printf '%s\n' 'client kill type normal' 'client unpause' 'config rewrite' | ask >/dev/null
           echo "switched to $1"
         args: ["${settings}"]
-      - {script: *switch, args: ["${settings}"]}
+        stdin-flag: requirepass
+      - {script: *switch, args: ["${settings}"], stdin-flag: requirepass}

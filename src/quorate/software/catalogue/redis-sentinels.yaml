@@ -20,5 +20,4 @@ status:
   queries:
     server: []
     sentinel:
-    - script: ask_sentinel "$1"
-      args: ["${settings}"]
+    - {script: ask_sentinel "$1", args: ["${settings}"], stdin-flag: requirepass}

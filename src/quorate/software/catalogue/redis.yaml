@@ -55,18 +55,25 @@ status:
     # The container's arguments, as lines of a configuration file.
     settings: >-
       ${(['#'] + paths.filter(path, path.endsWith('.conf')).map(path, 'include ' + path) +
-      flags.filter(name, name.matches('^(port|tls-(port|.*-file))$') || name == 'requirepass' && flags[name].startsWith('$'))
+      flags.filter(name, name.matches('^(port|tls-(port|.*-file)|.*-announce-ip)$') || name == 'requirepass' && flags[name].startsWith('$'))
       .map(name, (name == 'requirepass' ? 'password-in ' + flags[name].find(r'\w+') : name + ' ' + flags[name]))).join('\n')}
   prelude: |
     for CLI in valkey-cli keydb-cli redict-cli redis-cli; do command -v $CLI >/dev/null && break; done
     variable() { for name; do eval "value=\${$name:-}"; [ -z "$value" ] || return 0; done; return 1; }
     prefixed() { for prefix in $PREFIXES; do for suffix; do variable "${prefix}_$suffix" && return; done; done; return 1; }
     password() { prefixed PASSWORD || { prefixed PASSWORD_FILE && [ -r "$value" ] && value=$(cat "$value"); }; }
+    # A stock file has 2,000 lines, which a shell would read byte by byte.
+    include() {
+      [ ! -r "$1" ] || read_settings "$(sed -nE 's/[[:space:]]+$//; s/^[[:space:]]*(include|port|tls-[a-z-]*|requirepass|[a-z]*-announce-ip)[[:space:]]+/\1 /p' "$1")"
+    }
     read_settings() {
-      while read -r key value || [ -n "$key" ]; do
-        value=${value#[\"\']} value=${value%[\"\']}
+      set -f; IFS='
+    '; set -- $1; unset IFS; set +f
+      for line; do
+        key=${line%% *} value=${line#* }
+        value=${value#[\"\']}; value=${value%[\"\']}
         case $key in
-          include) [ ! -r "$value" ] || read_settings <"$value" ;;
+          include) include "$value" ;;
           port) PORT=$value ;;
           tls-port) TLS_PORT=$value ;;
           tls-ca-cert-file) CA=$value ;;
@@ -74,6 +81,7 @@ status:
           tls-key-file) KEY=$value ;;
           tls-client-cert-file) CLIENT_CERT=$value ;;
           tls-client-key-file) CLIENT_KEY=$value ;;
+          replica-announce-ip | slave-announce-ip) ANNOUNCED=$value ;;
           requirepass) WRITTEN=$value ;;
           password-in) variable "$value" && NAMED=$value ;;
         esac
@@ -84,15 +92,14 @@ status:
       HOST=localhost PORT=6379 TLS_PORT= WRITTEN= NAMED= PREFIXES='REDIS VALKEY KEYDB' MODE=
       [ $1 = redis ] || PORT=26379 PREFIXES='REDIS_SENTINEL VALKEY_SENTINEL SENTINEL' MODE='[sentinel]'
       for file in /etc/redis/$1.conf /usr/local/etc/*/$1.conf /opt/bitnami/*/etc/$1.conf /redis/$1.conf /data/conf/$1.conf; do
-        [ ! -r "$file" ] || read_settings <"$file"
+        include "$file"
       done
-      read_settings <<END
-    $2
-    END
+      read_settings "$2"
       # The title of its process has the address on which it really listens.
       for file in /proc/[0-9]*/cmdline; do
         read -r program address mode <"$file"
-        case "$program $address $mode" in *-se*" "*:[0-9]*" $MODE") PORT=${address##*:} HOST=${address%:*} ;; esac
+        case $program in *-server | *-sentinel) ;; *) continue ;; esac
+        case "$address ${mode#'[cluster]'}" in *:[0-9]*" $MODE") PORT=${address##*:} HOST=${address%:*} ;; esac
       done 2>/dev/null
       case $HOST in *'*' | 0.0.0.0 | ::) HOST=localhost ;; esac
       prefixed TLS_ENABLED && case $value in yes | true) prefixed TLS_PORT_NUMBER TLS_PORT; TLS_PORT=${value:-$PORT} ;; esac
@@ -101,9 +108,9 @@ status:
       prefixed TLS_KEY_FILE && KEY=$value
       case $PORT in 0 | "$TLS_PORT") PORT=$TLS_PORT TLS=--tls ;; esac
       if [ $1 = redis ]; then
-        variable NAMED VALKEYCLI_AUTH REDISCLI_AUTH || password || variable AUTH WRITTEN
+        variable NAMED GIVEN VALKEYCLI_AUTH REDISCLI_AUTH || password || variable AUTH WRITTEN
       else
-        variable NAMED SENTINELAUTH || password || variable WRITTEN VALKEYCLI_AUTH REDISCLI_AUTH || PREFIXES='REDIS VALKEY' password
+        variable NAMED SENTINELAUTH || password || variable WRITTEN GIVEN VALKEYCLI_AUTH REDISCLI_AUTH || PREFIXES='REDIS VALKEY' password
       fi && export REDISCLI_AUTH="$value" VALKEYCLI_AUTH="$value"
       prefixed USERNAME USER
       LOGIN=${value#default}; LOGIN=${LOGIN:+$value}
@@ -112,80 +119,104 @@ status:
       [ -z "$TLS" ] || set -- --tls ${CERT:+--cert "${CLIENT_CERT:-$CERT}" --key "${CLIENT_KEY:-$KEY}"} ${CA:+--cacert} "${CA:---insecure}" "$@"
       limited $CLI -h "$HOST" -p "$PORT" ${LOGIN:+--user "$LOGIN"} "$@"
     }
+    ask_server() {
+      configure redis "$1"
+      # Errors, and what `state` reads.
+      info=$(printf '%s\n' ping info | ask |
+        grep -E '^([A-Z]{3}|(redis|valkey)_version:|role:|master_|slave[0-9_]|min_slaves|loading:|maxmemory|used_memory:|mem_not|paused_a|cluster_en|db[0-9])')
+      printf '%s\n' "$info" ${ANNOUNCED:+"announced:$ANNOUNCED"}
+      case $info in *min_slaves_good_slaves:*) ask config get min-slaves-to-write | sed -n '2s/^[0-9]/needs_replicas:&/p' ;; esac
+      case $info in *cluster_enabled:1*) printf 'cluster %s\n' info nodes | ask | grep -v ^cluster_stats ;; esac
+    }
     ask_sentinel() {
       configure sentinel "$1"
-      info=$(ask info)
+      info=$(ask info | grep -E '^([A-Z]{3}|(redis|valkey)_version:|sentinel_masters:|master[0-9])')
       echo "$info"
       groups=$(echo "$info" | sed -n 's/^master[0-9]*:name=\([^,]*\),.*/\1/p')
-      [ -z "$groups" ] || for group in $groups; do printf 'sentinel %s %s\n' ckquorum $group master $group slaves $group; done | ask
+      [ -z "$groups" ] || for group in $groups; do printf 'sentinel %s %s\n' ckquorum $group master $group slaves $group; done | ask |
+        sed -nE '/^(flags|quorum|num-other-sentinels)$/{N;s/\n/:/p;}; /^[A-Z]{2}/p'
     }
-    TLS= CA= CERT= KEY= CLIENT_CERT= CLIENT_KEY=
+    TLS= CA= CERT= KEY= CLIENT_CERT= CLIENT_KEY= ANNOUNCED=
+    read -r GIVEN
   queries:
     server:
-    - container: ^(?!sentinel |.* 26379\b)
-      script: &server |
-        configure redis "$1"
-        info=$(printf '%s\n' ping info | ask)
-        echo "$info"
-        case $info in *min_slaves_good_slaves:*) echo "needs_replicas:$(ask config get min-slaves-to-write | tail -n 1)" ;; esac
-        case $info in *cluster_enabled:1*) printf 'cluster %s\n' info nodes | ask ;; esac
-      args: ["${settings}"]
-    - {script: *server, args: ["${settings}"]}
+    - {container: '^(?!sentinel |.* 26379\b)', script: ask_server "$1", args: ["${settings}"], stdin-flag: requirepass}
+    - {script: ask_server "$1", args: ["${settings}"], stdin-flag: requirepass}
     sentinel:
-    - container: ^sentinel |^\S* \S*-sentinel\b| 26379\b
-      script: ask_sentinel "$1"
-      args: ["${settings}"]
+    - {container: '^sentinel |^\S* \S*-sentinel\b| 26379\b', script: ask_sentinel "$1", args: ["${settings}"], stdin-flag: requirepass}
   state:
     variables:
       f: ${server.fields}
-      is_server: ${has(f.role)}
-      leads: ${f.?role.orValue('') == 'master'}
+      s: ${sentinel.fields}
+      is_sentinel: ${server.outcome == 'not-asked' && has(s.sentinel_masters)}
+      is_primary: ${f.?role.orValue('') == 'master'}
       linked: ${f.?master_link_status.orValue('') == 'up'}
       loading: ${f.?loading.orValue('0') == '1' || f.?master_sync_in_progress.orValue('0') == '1'}
       # It can evict nothing under noeviction, or if the policy is for keys with an expiry and there are none.
       full: >-
-        ${int(f.?maxmemory.orValue('0')) > 0 && int(f.used_memory) - int(f.?mem_not_counted_for_evict.orValue('0')) > int(f.maxmemory) &&
+        ${f.?maxmemory.orValue('0') != '0' && int(f.used_memory) - int(f.?mem_not_counted_for_evict.orValue('0')) > int(f.maxmemory) &&
         (f.maxmemory_policy == 'noeviction' || f.maxmemory_policy.startsWith('volatile') && !server.text.matches('expires=[1-9]'))}
-      spare: >-
-        ${!has(f.min_slaves_good_slaves) ? dyn(null) :
-        int(f.min_slaves_good_slaves) - (f.needs_replicas.matches(r'^\d+$') ? int(f.needs_replicas) : 1)}
+      # Replicas beyond those that it needs for a write. Without CONFIG it is only known that it needs one.
+      spare: ${f.?min_slaves_good_slaves.optMap(good, int(good) - int(f.?needs_replicas.orValue('1')))}
+      # Cluster: ID, address, flags, primary, four other fields, and slots.
+      nodes: ${server.text.findAll(r'(?m)^[0-9a-f]{40} .*').map(line, line.split(' ')).filter(node, !node[2].contains('handshake'))}
+      me: ${nodes.filter(node, node[2].contains('myself'))[?0]}
+      slots: ${nodes.filter(node, node[0] in [me[0], me[3]] && size(node) > 8 && !node[8].startsWith('['))[?0][?8]}
+      is_empty: ${me != null && slots == null}
+      leads: ${is_primary && !is_empty}
+      is_alone: ${size(nodes) == 1 && is_empty}
+      unserved: "${me == null || is_alone ? 0 : 16384 - int(f.cluster_slots_assigned) + int(f.cluster_slots_fail)}"
+      is_cut_off: ${me != null && f.cluster_state == 'fail' && f.cluster_slots_pfail != '0'}
       refusal: >-
-        ${!leads ? '' : server.text.matches('(?m)^MISCONF') ? 'MISCONF: it cannot write its data to disk' :
+        ${unserved > 0 ? 'CLUSTERDOWN: %d of 16384 slots have no primary'.format([unserved]) : !leads ? '' :
+        f.?cluster_state.orValue('ok') != 'ok' && !is_cut_off ? 'CLUSTERDOWN: its cluster_state is fail' :
+        server.text.matches('(?m)^MISCONF') ? 'MISCONF: it cannot write its data to disk' :
         spare != null && spare < 0 ? 'NOREPLICAS: it has fewer replicas than min-replicas-to-write' :
         f.?paused_actions.orValue('none') != 'none' ? 'its clients are paused' : ''}
-      is_sentinel: ${server.outcome == 'not-asked' && has(sentinel.fields.sentinel_masters)}
+      # Sentinel
       watches: ${sentinel.text.findAll(r'(?m)^master\d+:name=\S+')}
       down: ${watches.filter(line, !line.contains('status=ok')).map(line, line.find('address=[^,]*').substring(8))}
-      # Of Sentinels that are usable, that it knows besides itself, and that must agree. It never forgets one.
-      counts: >-
-        ${[r'^OK \d+ usable', r'^num-other-sentinels\n\d+', r'^quorum\n\d+'].map(pattern, sentinel.text.find('(?m)' + pattern))
-        .filter(found, found != '').map(found, int(found.find(r'\d+')))}
-      candidates: ${size(sentinel.text.findAll(r'(?m)^flags\nslave$'))}
-      about: "${is_server ? f : sentinel.fields}"
-    role: "${is_sentinel ? 'sentinel' : !is_server ? '' : leads ? 'primary' : 'replica'}"
-    holds-data: ${!is_sentinel}
+      usable: ${sentinel.text.find(r'(?m)^OK \d+ usable').find(r'\d+')}
+      candidates: ${size(sentinel.text.findAll('(?m)^flags:slave$'))}
+      # A failover needs the quorum, a majority of all Sentinels that were ever seen, and a replica that Sentinel takes for healthy.
+      margins: >-
+        ${(spare == null ? [] : [spare]) + (size(watches) != 1 || usable == '' ? [] :
+        [candidates, int(usable) - int(s.quorum), int(usable) - (int(s['num-other-sentinels']) + 1) / 2 - 1])}
+      about: "${is_sentinel ? s : f}"
+    role: "${is_sentinel ? 'sentinel' : !has(f.role) ? '' : leads ? 'primary' : is_primary ? 'empty' : 'replica'}"
     leads: ${leads}
-    joined: "${is_sentinel ? size(watches) > 0 : !loading && (leads || linked)}"
-    writable: ${leads && !loading && !full && refusal == ''}
+    holds-data: ${!is_sentinel && !is_empty}
+    joined: "${is_sentinel ? size(watches) > 0 : !loading && !is_alone && (is_primary || linked)}"
+    writable: ${leads && !loading && !full && !is_cut_off && refusal == ''}
+    id: "${me == null ? '' : me[0]}"
+    names: ["${f.?announced}"]
+    # The first range of its slots. Unlike the ID of its primary, that outlasts a failover.
+    shard: ${slots}
     version: ${about.?valkey_version.or(about.?redis_version)}
+    # Without a link its offset may be one of another history.
     position: "${leads ? f.?master_repl_offset : linked ? f.?slave_repl_offset : optional.none()}"
     follows: ["${f.?master_host}", "${watches.map(line, line.find('address=[^,]*').substring(8))}"]
     replicas:
     - for-each: {line: '${server.text.findAll(r"(?m)^slave\d+:ip=[^,]*")}'}
       names: ["${line.split('ip=')[1]}"]
-    votes: ${size(watches) > 0}
-    can-lose: >-
-      ${size(watches) != 1 || size(counts) != 3 ? optional.none() :
-      optional.of([candidates, counts[0] - counts[2], counts[0] - (counts[1] + 1) / 2 - 1].min())}
+    members:
+    - for-each: {node: "${nodes}"}
+      names: ["${node[0]}", "${node[1].find('^[^@]+')}"]
+      healthy: ${!node[2].matches('fail|noaddr')}
+    votes: ${size(watches) > 0 || me != null}
+    can-lose: "${size(margins) == 0 ? optional.none() : optional.of(margins.min())}"
     symptoms:
       syncing: "${!loading ? '' : f.loading == '1' ? 'it is loading its data' : 'it is receiving a full copy'}"
       quota-full: "${leads && full ? 'OOM: it has reached maxmemory, ' + f.maxmemory_human + ', and can evict nothing' : ''}"
       writes-refused: ${refusal}
+      not-a-member: "${is_alone ? 'it knows no other member, and has no slots' : ''}"
+      no-quorum: "${is_cut_off ? 'it reaches too few primaries' : ''}"
+      member-down: "${sentinel.outcome in ['not-running', 'down', 'timeout'] ? 'its Sentinel does not answer' : ''}"
       wrong-leader: "${size(down) > 0 ? 'its Sentinel names ' + down[0] + ', which is down' : ''}"
       no-failover: >-
         ${sentinel.text.contains('NOQUORUM') ? 'NOQUORUM: its Sentinel reaches too few others' :
-        size(counts) == 3 && candidates == 0 ? 'its Sentinel knows no healthy replica' :
-        has(sentinel.fields.sentinel_masters) && size(watches) == 0 ? 'its Sentinel monitors no primary' : ''}
+        usable != '' && candidates == 0 ? 'its Sentinel knows no healthy replica' :
+        s.?sentinel_masters.orValue('') == '0' ? 'its Sentinel monitors no primary' : ''}
   metrics:
     # Of redis_exporter. Its redis_up is 1 also while the server loads its data or refuses writes.
     variables:

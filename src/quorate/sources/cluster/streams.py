@@ -22,7 +22,7 @@ from quorate.model.status.calls import Connect, Exec, Request
 from quorate.sources.cluster.connection import UNAUTHORIZED, ApiConnection, ClusterError, status_message
 
 PROTOCOL = "v4.channel.k8s.io"
-STDOUT, STDERR, RESULT = 1, 2, 3
+STDIN, STDOUT, STDERR, RESULT = 0, 1, 2, 3
 DATA, ERROR = 0, 1
 MAX_BYTES = 4 << 20
 NOT_RUNNING = (
@@ -48,7 +48,10 @@ def send(connection: ApiConnection, namespace: str, pod: str, request: Request, 
         if isinstance(request, Exec):
             words = [("command", word) for word in request.command]
             query = [("container", request.container), ("stdout", "true"), ("stderr", "true"), *words]
+            query += [("stdin", "true")] if request.stdin else []
             with closing(_Stream(connection, f"{path}/exec", query, deadline)) as stream:
+                if request.stdin:
+                    stream.write(STDIN, request.stdin.encode())
                 return _output(stream)
         with closing(_Stream(connection, f"{path}/portforward", [("ports", str(request.port))], deadline)) as stream:
             return _exchange(_Tunnel(stream), request)

@@ -1,0 +1,36 @@
+manifest: redis-replication.yaml
+images:
+- redis:7.0.15
+namespace: redis-replication-c58dcc
+application: redis-master
+replicas:
+  redis-master: 1
+  redis-replicas: 2
+pods:
+  redis-master-0:
+    ip: 10.244.2.33
+    ready: true
+  redis-replicas-0:
+    ip: 10.244.1.25
+    ready: true
+  redis-replicas-1:
+    ip: 10.244.2.34
+    ready: true
+status:
+  writable: true
+  problems:
+    syncing:
+    - redis-replicas-0
+  in_sync:
+  - redis-master-0
+  - redis-replicas-1
+replies:
+  redis-master-0:
+    server:
+    - text: "PONG\nredis_version:7.0.15\r\nused_memory:2225760\r\nmaxmemory:0\r\nmaxmemory_human:0B\r\nmaxmemory_policy:noeviction\r\nmem_not_counted_for_evict:0\r\nloading:0\r\nslave_expires_tracked_keys:0\r\nrole:master\r\nslave0:ip=10.244.2.34,port=6380,state=online,offset=102,lag=1\r\nslave1:ip=10.244.1.25,port=6380,state=online,offset=0,lag=1\r\nmaster_failover_state:no-failover\r\nmaster_replid:c4a5768de40b0a2f9a1dec2fbe68d4332f75c54b\r\nmaster_replid2:0000000000000000000000000000000000000000\r\nmaster_repl_offset:102\r\ncluster_enabled:0\r\ndb0:keys=5001,expires=0,avg_ttl=0\r\n"
+  redis-replicas-0:
+    server:
+    - text: "LOADING Redis is loading the dataset in memory\nredis_version:7.0.15\r\nused_memory:1252288\r\nmaxmemory:0\r\nmaxmemory_human:0B\r\nmaxmemory_policy:noeviction\r\nmem_not_counted_for_evict:0\r\nloading:1\r\nslave_expires_tracked_keys:0\r\nrole:slave\r\nmaster_host:redis-master-0.redis-headless\r\nmaster_port:6380\r\nmaster_link_status:down\r\nmaster_last_io_seconds_ago:-1\r\nmaster_sync_in_progress:1\r\nslave_read_repl_offset:1\r\nslave_repl_offset:1\r\nmaster_sync_total_bytes:0\r\nmaster_sync_read_bytes:158005\r\nmaster_sync_left_bytes:-158005\r\nmaster_sync_perc:0.00\r\nmaster_sync_last_io_seconds_ago:3\r\nmaster_link_down_since_seconds:-1\r\nslave_priority:100\r\nslave_read_only:1\r\nmaster_failover_state:no-failover\r\nmaster_replid:365ccf45bb19fcc1b8f61673b022600bdfc5e519\r\nmaster_replid2:c4a5768de40b0a2f9a1dec2fbe68d4332f75c54b\r\nmaster_repl_offset:136\r\ncluster_enabled:0\r\ndb0:keys=124,expires=0,avg_ttl=0\r\n"
+  redis-replicas-1:
+    server:
+    - text: "PONG\nredis_version:7.0.15\r\nused_memory:1089304\r\nmaxmemory:0\r\nmaxmemory_human:0B\r\nmaxmemory_policy:noeviction\r\nmem_not_counted_for_evict:0\r\nloading:0\r\nslave_expires_tracked_keys:0\r\nrole:slave\r\nmaster_host:redis-master-0.redis-headless\r\nmaster_port:6380\r\nmaster_link_status:up\r\nmaster_last_io_seconds_ago:2\r\nmaster_sync_in_progress:0\r\nslave_read_repl_offset:102\r\nslave_repl_offset:102\r\nslave_priority:100\r\nslave_read_only:1\r\nmaster_failover_state:no-failover\r\nmaster_replid:c4a5768de40b0a2f9a1dec2fbe68d4332f75c54b\r\nmaster_replid2:0000000000000000000000000000000000000000\r\nmaster_repl_offset:102\r\ncluster_enabled:0\r\ndb0:keys=1,expires=0,avg_ttl=0\r\n"
