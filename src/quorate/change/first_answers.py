@@ -51,8 +51,10 @@ def ask_first(
     is_bound   whether the user demands answers, or they have answered earlier in this change: then there is no fallback
     template   see GroupReader.read
     """
+    if view.obj is None:
+        return NOT_ASKED
     reason = "the members are not queried (--no-exec)"
-    if queries and view.obj is not None:
+    if queries:
         group = groups.read(view, queries=True, template=template)
         assert group.status is not None
         # A member that is too slow can be queried: that is a problem of the group, and no reason to do without its answers.
