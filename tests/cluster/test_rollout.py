@@ -20,7 +20,7 @@ from quorate.change.switchover import LiveGroup, switch_over
 from quorate.sources.cluster.writer import live_writer
 from quorate.sources.members import Members
 
-HEALTHY = {"writable": True, "problems": {}, "can_lose": 1, "in_sync": lambda names: len(names) == 3}
+HEALTHY = {"writable": True, "problems": {}, "can_lose": bool, "in_sync": lambda names: len(names) == 3}
 
 
 def quorate(system: System, *words: str) -> tuple[int, str]:

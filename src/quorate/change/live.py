@@ -201,13 +201,11 @@ class LiveChange:
         return self.end("done", result.summary, tuple(dict.fromkeys((*result.notes, *notes))))
 
     def notes_on_crash(self, stop: Stop) -> Iterator[str]:
-        """Yield the diagnosis and the last lines of a container that has crashed, as far as they can be read."""
+        """Yield the last lines of a container that has crashed; without any, its diagnosis."""
         if stop.crashed is None:
             return
         (pod, container), namespace = stop.crashed, self.view.namespace
         self.cluster.begin()
-        if causes := causes_of(self.cluster, ObjectRef("Pod", namespace, pod)):
-            yield causes
         for previous in (True, False):
             with suppress(ClusterError, RequestError):
                 # Each line begins with a timestamp. The kubelet's own excuses have none.
@@ -215,6 +213,8 @@ class LiveChange:
                 if lines := [line.partition(" ")[2] for line in log[-LOG_LINES:]]:
                     yield "\n".join((f"the last lines of container {container} in {pod}:", *lines))
                     return
+        if causes := causes_of(self.cluster, ObjectRef("Pod", namespace, pod)):
+            yield causes
 
     def _run_quietly(self, act: Callable[[], Done | Stop], view: SetView, *, may_restart: bool) -> Done | Stop:
         if self.silencer is None:
