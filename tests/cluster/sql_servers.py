@@ -1,0 +1,79 @@
+"""What the tests of PostgreSQL, MySQL and their kin do to a running server."""
+
+import os
+from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import contextmanager
+from dataclasses import dataclass
+
+from tests.cluster.cluster import eventually
+from tests.cluster.systems import System
+from tests.recorded_members import summary
+
+
+@dataclass
+class Servers:
+    """The servers of a system. `client` is a shell command that runs the statements on its stdin as an administrator."""
+
+    system: System
+    client: str
+
+    def sql(self, pod: str, statements: str) -> str:
+        return self.system.kubectl("exec", "-i", pod, "--", "sh", "-c", self.client, stdin=statements).strip()
+
+    @contextmanager
+    def session(self, pod: str, first: str = "", repeated: str = "") -> Iterator[None]:
+        """Keep a client connected meanwhile. It sends the statement `first`, and `repeated` up to 50 times a second."""
+        flag = f"/tmp/session-{os.urandom(4).hex()}"
+        script = f'{{ echo "$1"; while [ -e {flag} ]; do echo "$2"; sleep 0.02; done; }} | ({self.client}) >/dev/null'
+        self.system.exec(pod, "touch", flag)
+        with ThreadPoolExecutor(1) as pool:
+            ended = pool.submit(self.system.exec, pod, "sh", "-c", script, "-", first, repeated)
+            try:
+                yield
+            finally:
+                self.system.exec(pod, "rm", flag)
+            ended.result()
+
+    def assert_healthy_under_load(self, pod: str, table: str) -> None:
+        """Ask 20 times while a client writes. The replicas are always a little behind, which is no problem."""
+        before = int(self.sql(pod, f"SELECT count(*) FROM {table};"))
+        with self.session(pod, repeated=f"INSERT INTO {table} (n) VALUES (1);"):
+            for _ in range(20):
+                group = self.system.status()
+                found = summary(group)
+                assert (found["problems"], group.unknowns, found["writable"]) == ({}, (), True), self.system.replies
+                assert len(found["in_sync"]) == len(group.members), self.system.replies
+        assert int(self.sql(pod, f"SELECT count(*) FROM {table};")) > before + 100
+
+    def processes(self, pod: str) -> dict[int, str]:
+        """Return the command of each process in a container, also of zombies, without the one that lists them."""
+        rows = (row.split(None, 1) for row in self.system.exec(pod, "busybox", "ps", "-o", "pid,args").splitlines()[1:])
+        return {int(pid): command for pid, command in rows if "busybox ps" not in command}
+
+    def assert_no_client_is_left(self, pod: str) -> None:
+        def left() -> list[str]:
+            own = ("quorate", "LIMIT=", "psql", "[local]", "sleep", "--connect-timeout", "-IS")
+            return [c for c in self.processes(pod).values() if c.startswith("[") or any(word in c for word in own)]
+
+        eventually(lambda: not left(), 30)
+
+    @contextmanager
+    def stopped(self, pod: str, command: str) -> Iterator[None]:
+        """Send SIGSTOP to the processes that have this in their command, and SIGCONT afterwards. Not for PID 1."""
+        pids = [str(pid) for pid, own in self.processes(pod).items() if command in own]
+        self.system.exec(pod, "busybox", "kill", "-STOP", *pids)
+        try:
+            yield
+        finally:
+            self.system.exec(pod, "busybox", "kill", "-CONT", *pids)
+
+    @contextmanager
+    def gone(self, *pods: str) -> Iterator[None]:
+        """Kill these servers, and let them start again afterwards."""
+        for pod in pods:
+            self.system.exec(pod, "touch", "/data/hold")
+            self.system.kill(pod)
+        yield
+        for pod in pods:
+            eventually(lambda pod=pod: self.system.exec(pod, "rm", "/data/hold") == "")
