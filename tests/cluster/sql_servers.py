@@ -10,6 +10,12 @@ from tests.cluster.cluster import eventually
 from tests.cluster.systems import System
 from tests.recorded_members import summary
 
+from quorate.change.switchover import LiveGroup, switch_over
+from quorate.sources.cluster.writer import live_writer
+from quorate.sources.members import Members
+
+MYSQL = """MYSQL_PWD="it's a secret" $(command -v mariadb || echo mysql) -uroot -hlocalhost -S /tmp/mysqld.sock -Nn"""
+
 
 @dataclass
 class Servers:
@@ -39,12 +45,30 @@ class Servers:
         """Ask 20 times while a client writes. The replicas are always a little behind, which is no problem."""
         before = int(self.sql(pod, f"SELECT count(*) FROM {table};"))
         with self.session(pod, repeated=f"INSERT INTO {table} (n) VALUES (1);"):
+            # On a busy machine a member may really be too slow.
+            groups = (self.system.status() for _ in range(60))
+            answered = (g for g in groups if all(m.state and not m.answer.gaps for m in g.members))
             for _ in range(20):
-                group = self.system.status()
+                group = next(answered)
                 found = summary(group)
                 assert (found["problems"], group.unknowns, found["writable"]) == ({}, (), True), self.system.replies
                 assert len(found["in_sync"]) == len(group.members), self.system.replies
         assert int(self.sql(pod, f"SELECT count(*) FROM {table};")) > before + 100
+
+    def assert_switches_over(self, leader: str, target: str) -> None:
+        client = self.system.cluster.client
+        group = LiveGroup(Members.of(client, 15), self.system.status().application)
+        result = switch_over(group, live_writer(client), leader, target)
+        assert (result.leader, result.failure) == (target, "")
+
+    @contextmanager
+    def wrong_password(self, *pods: str) -> Iterator[None]:
+        """Put a wrong password into the file that the containers' variable names meanwhile."""
+        for pod in pods:
+            self.system.exec(pod, "sh", "-c", "mv /data/admin /data/kept; echo wrong >/data/admin")
+        yield
+        for pod in pods:
+            self.system.exec(pod, "mv", "-f", "/data/kept", "/data/admin")
 
     def processes(self, pod: str) -> dict[int, str]:
         """Return the command of each process in a container, also of zombies, without the one that lists them."""

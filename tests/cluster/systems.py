@@ -145,11 +145,15 @@ class System:
         file.write_text(yaml.dump(recording, Dumper=_Dumper, sort_keys=False, width=1000))
 
     @contextmanager
-    def frozen(self, *pods: str, container: str = "") -> Iterator[None]:
-        """Stop the processes of a container meanwhile, as a hang would; programs can still be started in it. It needs the lab."""
+    def frozen(self, *pods: str, container: str = "", program: str = "") -> Iterator[None]:
+        """Stop the processes of a container meanwhile, as a hang would; programs can still be started in it. It needs the lab.
+
+        `program`: only the processes of this name.
+        """
         stopped = [self._processes(pod, container) for pod in pods]
+        stop = f'for pid; do grep -q "^{program}" /proc/$pid/comm && kill -STOP $pid; done; true'
         for node, pids in stopped:
-            self.cluster.node(node, "run", "sh", "-c", 'kill -STOP "$@" || true', "-", *pids)
+            self.cluster.node(node, "run", "sh", "-c", stop, "-", *pids)
         try:
             yield
         finally:

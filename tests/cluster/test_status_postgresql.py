@@ -90,15 +90,11 @@ def test_read_only_primary(db):
 
 
 def test_wrong_password_and_ordinary_user(db):
-    def set_password(text):
+    with db.wrong_password(*ALL):
+        db.system.expect("wrong-password", writable=None, problems={}, outcomes=dict.fromkeys(ALL, "denied"))
         for pod in ALL:
-            db.system.exec(pod, "sh", "-c", f"rm /data/admin; {text} >/data/admin")
-
-    set_password("echo wrong")
-    db.system.expect("wrong-password", writable=None, problems={}, outcomes=dict.fromkeys(ALL, "denied"))
-    set_password("true")
-    db.system.expect("ordinary-user", writable=True, problems={}, outcomes={}, gaps=ALL, in_sync=[PRIMARY])
-    set_password("cat /secret/postgres")
+            db.system.exec(pod, "rm", "/data/admin")
+        db.system.expect("ordinary-user", writable=True, problems={}, outcomes={}, gaps=ALL, in_sync=[PRIMARY])
 
 
 def test_frozen_primary_keeps_no_process_and_does_not_crash(db):

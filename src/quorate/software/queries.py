@@ -93,6 +93,8 @@ class MemberState(Section):
     """It considers itself the leader of the group, or of its shard."""
     writable: bool | None = None
     """A write that is sent to it would be accepted, also if it forwards the write to the leader."""
+    shares_writes: bool = True
+    """Such a write reaches the other members. One to a replica that is merely not read-only does not."""
     joined: bool | None = None
     """It takes part in the group: it leads, or has its data and a working link to the leader."""
     id: str = ""
@@ -109,6 +111,8 @@ class MemberState(Section):
     """The leader's term, epoch or timeline."""
     position: int | None = None
     """How far it has written or applied the log, in the `unit`. The lag is the leader's position minus this."""
+    log: tuple[tuple[int, int], ...] = ()
+    """If positions are offsets in its own log files: the first and last position of each file. What lies between is no lag."""
     lag: int | None = None
     """Its lag in the `unit`, for software without positions that can be compared."""
     version: str = ""

@@ -77,6 +77,7 @@ def run(text: str, self: Any = None) -> Any:
         ("[1, 2].transformList(i, v, i + v)", None, [1, 3]),
         ("{'a': 'b'}.transformMapEntry(k, v, {v: k})", None, {"b": "a"}),
         ("self.?name.orValue('none')", {}, "none"),
+        ("int(self.free.?n.orValue(0))", {"free": {"n": "7"}}, 7),
         ("self.?name.hasValue()", {"name": "a"}, True),
         ("self.map[?'a'].or(optional.of('z')).value()", {"map": {}}, "z"),
         ("optional.of(1).optMap(x, x + 1).value()", None, 2),

@@ -85,7 +85,7 @@ def lazy(name: str, parts: list[CheckedExpr], at: int, member: bool) -> CheckedE
         inner = types[0].params[0] if types[0].kind == "optional" else DYN
         expected = optional_of(inner) if name == "or" else inner
         if fits(expected, types[1], {}):
-            result = expected if inner.kind not in ("dyn", "param") else types[1]
+            result = types[1] if types[0].kind == "dyn" or inner.kind == "param" else expected
             return CheckedExpr(result, _alternative(runs[0], runs[1], name == "orValue"), at)
     return None
 

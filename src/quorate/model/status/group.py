@@ -153,23 +153,36 @@ class MemberStatus:
         listed = self.leader and self.listed_by(self.leader)
         return listed.position if listed else None
 
+    @cached_property
+    def _reference(self) -> "MemberStatus | None":
+        """The member that it has to keep up with: the leader or, where all write, the most advanced one that lists it."""
+        if self.group.leaders or (self.group.application.rules.has_leader and not self.writable):
+            return self.leader
+        others = (m for m in self.group.members if m.state and m.state.position is not None and self.listed_by(m))
+        return max(others, key=lambda m: m.position or 0, default=None)
+
     @property
     def lag(self) -> int | None:
         """In the group's `unit`; None for a leader, and if it is unknown."""
-        if self.leader and self.leader.position is not None and self.position is not None and self._is_comparable:
-            return max(0, self.leader.position - self.position)
+        ahead = self._reference and self._reference.state
+        if ahead and ahead.position is not None and self.position is not None and self._is_comparable:
+            log = ahead.log or [(0, ahead.position)]
+            return sum(max(0, end - max(start, self.position)) for start, end in log)
         return self.state.lag if self.state else None
 
     @property
     def _is_comparable(self) -> bool:
-        """Positions in different histories say nothing about each other."""
-        own, other = (m.state.cluster if m and m.state else "" for m in (self, self.leader))
-        return not (own and other) or own == other
+        """Positions in different histories, or in the files of different servers, say nothing about each other."""
+        if not (self.state and self._reference and (ahead := self._reference.state)):
+            return True
+        if ahead.log and not self._reference.is_called(self.state.follows):
+            return False
+        return not (self.state.cluster and ahead.cluster) or self.state.cluster == ahead.cluster
 
     @cached_property
     def is_behind(self) -> bool:
         """Whether it lacks writes that the leader had when it was first asked. Under load the lag itself is never 0."""
-        if self.leader and self.position is not None and (first := self.leader.answers[0].state):
+        if self._reference and self.position is not None and (first := self._reference.answers[0].state):
             return first.position is not None and self.position < first.position and bool(self.lag)
         return all(answer.state and answer.state.lag for answer in self.answers)
 
@@ -239,7 +252,9 @@ class GroupStatus:
         if self._states and not self._shards and not self.application.software.storage.holds_data:
             return None
         unknown = any(m.is_unknown for m in self.members)
-        shards = [{m.writable for m in shard} for shard in self._shards.values()] or [{False}]
+        shards = [{self._states[m].shares_writes and m.writable for m in shard} for shard in self._shards.values()] or [
+            {False}
+        ]
         if all(True in shard for shard in shards):
             return True
         return None if unknown or all(shard != {False} for shard in shards) else False
@@ -390,6 +405,12 @@ class GroupStatus:
             return
         lister, peers = self._roster
         entries = {member: member.among(peers) for member in self.members}
+        writers = {m: state for m, state in self._states.items() if state.writable and state.members}
+        apart = [m for m, state in writers.items() if entries[m] is None and not lister.among(state.members)]
+        if apart and lister in writers and not self.leaders:
+            sides = (join_words([m.name for m in side]) for side in ([m for m in writers if m not in apart], apart))
+            yield Problem("split-brain", tuple(m.name for m in writers), " accept writes apart from ".join(sides))
+            return
         for member, state in self._states.items():
             if entries[member] is None and member is not lister and state.holds_data and not state.symptoms:
                 yield Problem("not-a-member", (member.name,), f"{lister.name} does not list it")

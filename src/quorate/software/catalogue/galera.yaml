@@ -53,3 +53,50 @@ measured:
   stopped: [0.07, 0.34]
   killed: [5.9, 10.4]
   hung: [5.5, 6.5]
+status:
+  like: mysql
+  queries:
+    sql:
+    - script: |
+        ask() {
+          sql "SET wsrep_sync_wait = 0;
+          SHOW GLOBAL VARIABLES WHERE variable_name IN ('version', 'read_only', 'wsrep_reject_queries');
+          SHOW GLOBAL STATUS WHERE variable_name
+            RLIKE '^wsrep_(ready|cluster_|local_state|local_index|last_committed|gcomm_uuid|incoming_addresses|flow_control_active)';
+          SELECT node_uuid, node_name FROM mysql.wsrep_cluster_members"
+        }
+        # Under load, flow control is often active for a moment. It only counts if nothing is committed meanwhile.
+        answer=$(ask)
+        case $answer in *"wsrep_flow_control_active: true"*) sleep 1; [ "$(ask)" = "$answer" ] && echo "paused: true" ;; esac
+        [ -z "$answer" ] || printf '%s\n' "$answer"
+  state:
+    variables:
+      hidden: false
+      # Without the table, which fails while it rejects queries, the addresses tell the members apart, unless they are "AUTO".
+      addresses: ${s.?wsrep_incoming_addresses.orValue('').split(',')}
+      table: ${sql.records.filter(r, has(r.node_uuid)).map(r, [r.?node_name.orValue(''), r.node_uuid])}
+      primary: ${s.wsrep_cluster_status == 'Primary'}
+      synced: ${s.wsrep_local_state == '4'}
+      rejects: ${s.?wsrep_reject_queries.orValue('NONE') != 'NONE'}
+    role: ${s.wsrep_local_state_comment.find('^[^:]*').lowerAscii()}
+    leads: false
+    shares-writes: true
+    writable: ${primary && s.wsrep_ready == 'ON' && !read_only && !rejects && !has(s.paused)}
+    joined: ${primary && synced}
+    id: ${s.?wsrep_gcomm_uuid}
+    names: ["${addresses[?int(primary ? s.wsrep_local_index : -1)]}"]
+    cluster: "${primary ? s.wsrep_cluster_state_uuid : ''}"
+    position: "${primary ? s.wsrep_last_committed : ''}"
+    # The list has only the members that are in the primary component now.
+    members:
+    - for-each: {names: "${!primary ? [] : table != [] ? table : addresses.map(a, [a])}"}
+      names: ${names}
+      healthy: true
+    symptoms:
+      no-quorum: "${primary ? '' : 'wsrep_cluster_status is ' + s.wsrep_cluster_status}"
+      syncing: "${primary && !synced ? 'it is ' + s.wsrep_local_state_comment : ''}"
+      writes-refused: >-
+        ${rejects ? 'wsrep_reject_queries is ' + s.wsrep_reject_queries : read_only ? 'read_only is on'
+          : has(s.paused) ? 'flow control has paused all commits for over a second' : ''}
+  unit: transactions
+  tried: [MariaDB 11.8.9 with Galera 26.4.23]

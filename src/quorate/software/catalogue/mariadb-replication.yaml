@@ -22,3 +22,5 @@ health:
     checks: member
   ready-as-replica: true
 source: read in mariadb-operator 26.6.0, which promotes a replica when the primary's pod is not ready; the times are estimates
+status:
+  like: mysql

@@ -15,3 +15,5 @@ members:
 storage:
   second-server: refuses
 source: general knowledge
+status:
+  like: mysql

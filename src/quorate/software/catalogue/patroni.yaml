@@ -96,7 +96,7 @@ status:
     leads: ${!s.standby || relays}
     names: ["${a.?patroni.name}"]
     promotable: ${!has(s.delay) && !excluded}
-    can_lose: "${trouble != '' && api.outcome == 'answered' ? dyn(0) : dyn('')}"
+    can-lose: "${trouble != '' && api.outcome == 'answered' ? dyn(0) : dyn('')}"
     symptoms:
       no-failover: ${trouble}
   metrics:

@@ -168,4 +168,4 @@ status:
     down: Connection refused|failed. No such file or directory|the database system is (?:starting up|shutting down|in recovery mode|not (?:yet )?accepting)
     timeout: timeout expired|due to statement timeout
   unit: bytes
-  tried: [PostgreSQL 15.18]
+  tried: [PostgreSQL 18.6]

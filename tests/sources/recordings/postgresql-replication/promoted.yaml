@@ -1,0 +1,68 @@
+manifest: postgresql-replication.yaml
+images:
+- postgres:18.6
+namespace: postgresql-replication-886d3b
+application: db-primary
+replicas:
+  db-primary: 1
+  db-read: 2
+pods:
+  db-primary-0:
+    ip: 10.244.1.17
+    ready: true
+  db-read-0:
+    ip: 10.244.2.23
+    ready: true
+  db-read-1:
+    ip: 10.244.1.18
+    ready: true
+status:
+  writable: true
+  problems:
+    split-brain:
+    - db-primary-0
+    - db-read-0
+replies:
+  db-primary-0:
+    sql:
+    - text: |
+        {"version":"18.6","system":"7723690501824016397","user":"postgres","privileged":true,"standby":false,"read_only":false,"timeline":1,"position":101119912,"received":101111984,"senders":[{"name":"standby","address":"10.244.1.18","state":"streaming","sync":"async","position":101119912}],"waiting":0}
+      stderr: |2+
+
+    - text: |
+        {"version":"18.6","system":"7723690501824016397","user":"postgres","privileged":true,"standby":false,"read_only":false,"timeline":1,"position":101119912,"received":101111984,"senders":[{"name":"standby","address":"10.244.1.18","state":"streaming","sync":"async","position":101119912}],"waiting":0}
+      stderr: |2+
+
+    - text: |
+        {"version":"18.6","system":"7723690501824016397","user":"postgres","privileged":true,"standby":false,"read_only":false,"timeline":1,"position":101119912,"received":101111984,"senders":[{"name":"standby","address":"10.244.1.18","state":"streaming","sync":"async","position":101119912}],"waiting":0}
+      stderr: |2+
+
+  db-read-0:
+    sql:
+    - text: |
+        {"version":"18.6","system":"7723690501824016397","user":"postgres","privileged":true,"standby":false,"read_only":false,"timeline":2,"position":101120056,"received":101119912,"waiting":0}
+      stderr: |2+
+
+    - text: |
+        {"version":"18.6","system":"7723690501824016397","user":"postgres","privileged":true,"standby":false,"read_only":false,"timeline":2,"position":101120056,"received":101119912,"waiting":0}
+      stderr: |2+
+
+    - text: |
+        {"version":"18.6","system":"7723690501824016397","user":"postgres","privileged":true,"standby":false,"read_only":false,"timeline":2,"position":101120232,"received":101119912,"waiting":0}
+      stderr: |2+
+
+  db-read-1:
+    sql:
+    - text: |
+        {"version":"18.6","system":"7723690501824016397","user":"postgres","privileged":true,"standby":true,"read_only":false,"position":101119912,"received":101119912,"paused":false,"receiver":{"status":"streaming","host":"db-primary","timeline":1},"waiting":0}
+      stderr: |2+
+
+    - text: |
+        {"version":"18.6","system":"7723690501824016397","user":"postgres","privileged":true,"standby":true,"read_only":false,"position":101119912,"received":101119912,"paused":false,"receiver":{"status":"streaming","host":"db-primary","timeline":1},"waiting":0}
+      stderr: |2+
+
+    - text: |
+        {"version":"18.6","system":"7723690501824016397","user":"postgres","privileged":true,"standby":true,"read_only":false,"position":101119912,"received":101119912,"paused":false,"receiver":{"status":"streaming","host":"db-primary","timeline":1},"waiting":0}
+      stderr: |2+
+
+...
