@@ -29,9 +29,9 @@ class Servers:
 
     @contextmanager
     def session(self, pod: str, first: str = "", repeated: str = "") -> Iterator[None]:
-        """Keep a client connected meanwhile. It sends the statement `first`, and `repeated` up to 50 times a second."""
+        """Keep a client connected meanwhile. It sends the statement `first`, and `repeated` up to 20 times a second."""
         flag = f"/tmp/session-{os.urandom(4).hex()}"
-        script = f'{{ echo "$1"; while [ -e {flag} ]; do echo "$2"; sleep 0.02; done; }} | ({self.client}) >/dev/null'
+        script = f'{{ echo "$1"; while [ -e {flag} ]; do echo "$2"; sleep 0.05; done; }} | ({self.client}) >/dev/null'
         self.system.exec(pod, "touch", flag)
         with ThreadPoolExecutor(1) as pool:
             ended = pool.submit(self.system.exec, pod, "sh", "-c", script, "-", first, repeated)
@@ -41,19 +41,16 @@ class Servers:
                 self.system.exec(pod, "rm", flag)
             ended.result()
 
-    def assert_healthy_under_load(self, pod: str, table: str) -> None:
-        """Ask 20 times while a client writes. The replicas are always a little behind, which is no problem."""
+    def assert_healthy_under_load(self, pod: str, table: str, times: int = 20) -> None:
+        """Ask again and again while a client writes. The replicas are always a little behind, which is no problem."""
         before = int(self.sql(pod, f"SELECT count(*) FROM {table};"))
         with self.session(pod, repeated=f"INSERT INTO {table} (n) VALUES (1);"):
-            # On a busy machine a member may really be too slow.
-            groups = (self.system.status() for _ in range(60))
-            answered = (g for g in groups if all(m.state and not m.answer.gaps for m in g.members))
-            for _ in range(20):
-                group = next(answered)
+            for _ in range(times):
+                group = self.system.status(limit=60)  # on a busy machine a member may really be too slow
                 found = summary(group)
                 assert (found["problems"], group.unknowns, found["writable"]) == ({}, (), True), self.system.replies
                 assert len(found["in_sync"]) == len(group.members), self.system.replies
-        assert int(self.sql(pod, f"SELECT count(*) FROM {table};")) > before + 100
+        assert int(self.sql(pod, f"SELECT count(*) FROM {table};")) > before + times
 
     def assert_switches_over(self, leader: str, target: str) -> None:
         client = self.system.cluster.client

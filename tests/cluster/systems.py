@@ -80,11 +80,13 @@ class System:
         self.kubectl("replace", "-f", "-", stdin=json.dumps(obj))
         self.kubectl("delete", "pods", "--all")
 
-    def status(self) -> GroupStatus:
+    def status(self, limit: float | None = None) -> GroupStatus:
         evidence = read(self.cluster.client, map(ListRequest, RESOURCES), self.namespace)
         found = next(a for a in namespace_in(evidence, self.namespace).applications if self.name in ("", a.name))
         self.replies = {}
-        return GroupStatus(found, _Recording(Members.of(self.cluster.client).send, replies=self.replies).ask([found]))
+        return GroupStatus(
+            found, _Recording(Members.of(self.cluster.client).send, limit, replies=self.replies).ask([found])
+        )
 
     def wait(self, seconds: float = 240, **wanted: Any) -> GroupStatus:
         """Return the first status whose `summary` has these values. A function in place of a value has to accept it."""

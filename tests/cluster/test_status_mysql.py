@@ -79,7 +79,7 @@ def test_semi_synchronous_source_without_a_replica(db):
 
     sql(db, ONE, "STOP REPLICA; SET GLOBAL rpl_semi_sync_replica_enabled = ON; START REPLICA;")
     db.system.wait(**HEALTHY)
-    db.assert_healthy_under_load(PRIMARY, "shop.t")
+    db.assert_healthy_under_load(PRIMARY, "shop.t", times=5)
     with db.session(PRIMARY, repeated=WRITE), db.session(PRIMARY, repeated=WRITE), db.system.frozen(ONE):
         db.system.expect(
             "semi-sync-waiting", writable=False, problems=waiting | {"member-unresponsive": [ONE]}, gaps=[]

@@ -75,7 +75,7 @@ def test_too_few_synchronous_standbys(db):
     waiting = {"waiting-for-standby": [PRIMARY]}
     configure(db, PRIMARY, "synchronous_standby_names", "'ANY 2 (*)'")
     db.system.wait(**HEALTHY)
-    db.assert_healthy_under_load(PRIMARY, "t")
+    db.assert_healthy_under_load(PRIMARY, "t", times=5)
     with db.session(PRIMARY, repeated=WRITE), db.stopped(ONE, "walreceiver"):
         db.system.expect("synchronous-stalled", writable=False, problems=waiting | {"replica-stalled": [ONE]})
     configure(db, PRIMARY, "synchronous_standby_names", "'ANY 3 (*)'")

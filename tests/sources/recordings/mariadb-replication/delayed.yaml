@@ -1,19 +1,19 @@
 manifest: mariadb-replication.yaml
 images:
 - mariadb:11.8.9
-namespace: mariadb-replication-8fae86
+namespace: mariadb-replication-d8c474
 application: db
 replicas:
   db: 3
 pods:
   db-0:
-    ip: 10.244.2.36
+    ip: 10.244.2.50
     ready: true
   db-1:
-    ip: 10.244.3.46
+    ip: 10.244.1.43
     ready: true
   db-2:
-    ip: 10.244.1.28
+    ip: 10.244.3.66
     ready: true
 status:
   leaders:
@@ -48,7 +48,7 @@ replies:
         Log_name: binlog.000001
         File_size: 851
         Log_name: binlog.000002
-        File_size: 118209
+        File_size: 536289
         Log_name: binlog.000003
         File_size: 781
         complete: 1
@@ -80,29 +80,29 @@ replies:
         Until_Condition: None
         Until_Log_Pos: 0
         Source_SSL_Allowed: Yes
-        Seconds_Behind_Source: 0
+        Seconds_Behind_Source: 1
         Source_SSL_Verify_Server_Cert: Yes
         Last_IO_Errno: 0
         Last_SQL_Errno: 0
         Source_Server_Id: 10
         Using_Gtid: Slave_Pos
-        Gtid_IO_Pos: 0-10-591
+        Gtid_IO_Pos: 0-10-2671
         Parallel_Mode: optimistic
         SQL_Delay: 3600
-        SQL_Remaining_Delay: 3600
+        SQL_Remaining_Delay: 3599
         Replica_SQL_Running_State: Waiting until MASTER_DELAY seconds after master executed event
         Replica_DDL_Groups: 2
         Replica_Non_Transactional_Groups: 0
-        Replica_Transactional_Groups: 588
+        Replica_Transactional_Groups: 2668
         Retried_transactions: 0
         Max_relay_log_size: 1073741824
-        Executed_log_entries: 2391
+        Executed_log_entries: 10711
         Replica_received_heartbeats: 0
         Replica_heartbeat_period: 30.000
-        Gtid_Slave_Pos: 0-10-590
-        Source_last_event_time: 2026-12-26 19:11:49
-        Replica_last_event_time: 2026-12-26 19:11:45
-        Source_Slave_time_diff: 4
+        Gtid_Slave_Pos: 0-10-2670
+        Source_last_event_time: 2026-12-26 19:22:40
+        Replica_last_event_time: 2026-12-26 19:22:32
+        Source_Slave_time_diff: 8
         dumps: 0
         waiting: 0
         Rpl_semi_sync_source_clients: 0
@@ -146,22 +146,22 @@ replies:
         Last_SQL_Errno: 0
         Source_Server_Id: 10
         Using_Gtid: Slave_Pos
-        Gtid_IO_Pos: 0-10-591
+        Gtid_IO_Pos: 0-10-2671
         Parallel_Mode: optimistic
         SQL_Delay: 0
         SQL_Remaining_Delay: NULL
         Replica_SQL_Running_State: Slave has read all relay log; waiting for more updates
         Replica_DDL_Groups: 2
         Replica_Non_Transactional_Groups: 0
-        Replica_Transactional_Groups: 589
+        Replica_Transactional_Groups: 2669
         Retried_transactions: 0
         Max_relay_log_size: 1073741824
-        Executed_log_entries: 2387
+        Executed_log_entries: 10707
         Replica_received_heartbeats: 0
         Replica_heartbeat_period: 30.000
-        Gtid_Slave_Pos: 0-10-591
-        Source_last_event_time: 2026-12-26 19:11:49
-        Replica_last_event_time: 2026-12-26 19:11:49
+        Gtid_Slave_Pos: 0-10-2671
+        Source_last_event_time: 2026-12-26 19:22:40
+        Replica_last_event_time: 2026-12-26 19:22:40
         Source_Slave_time_diff: 0
         dumps: 0
         waiting: 0

@@ -1,19 +1,19 @@
 manifest: mariadb-replication.yaml
 images:
 - mariadb:11.8.9
-namespace: mariadb-replication-8fae86
+namespace: mariadb-replication-d8c474
 application: db
 replicas:
   db: 3
 pods:
   db-0:
-    ip: 10.244.2.36
+    ip: 10.244.2.50
     ready: true
   db-1:
-    ip: 10.244.3.46
+    ip: 10.244.1.43
     ready: true
   db-2:
-    ip: 10.244.1.28
+    ip: 10.244.3.66
     ready: true
 status:
   software: mysql-replication
@@ -46,7 +46,7 @@ replies:
         Log_name: binlog.000001
         File_size: 851
         Log_name: binlog.000002
-        File_size: 339
+        File_size: 379
         complete: 1
   db-1:
     sql:
@@ -63,16 +63,16 @@ replies:
         Source_Port: 3306
         Connect_Retry: 2
         Source_Log_File: binlog.000002
-        Read_Source_Log_Pos: 339
+        Read_Source_Log_Pos: 379
         Relay_Log_File: db-1-relay-bin.000004
-        Relay_Log_Pos: 635
+        Relay_Log_Pos: 675
         Relay_Source_Log_File: binlog.000002
         Replica_IO_Running: Yes
         Replica_SQL_Running: Yes
         Last_Errno: 0
         Skip_Counter: 0
-        Exec_Source_Log_Pos: 339
-        Relay_Log_Space: 987
+        Exec_Source_Log_Pos: 379
+        Relay_Log_Space: 1027
         Until_Condition: None
         Until_Log_Pos: 0
         Source_SSL_Allowed: Yes
@@ -92,12 +92,12 @@ replies:
         Replica_Transactional_Groups: 1
         Retried_transactions: 0
         Max_relay_log_size: 1073741824
-        Executed_log_entries: 24
+        Executed_log_entries: 25
         Replica_received_heartbeats: 0
         Replica_heartbeat_period: 30.000
         Gtid_Slave_Pos: 0-10-3
-        Source_last_event_time: 2026-12-26 19:11:20
-        Replica_last_event_time: 2026-12-26 19:11:20
+        Source_last_event_time: 2026-12-26 19:17:13
+        Replica_last_event_time: 2026-12-26 19:17:13
         Source_Slave_time_diff: 0
         dumps: 0
         waiting: 0
@@ -123,16 +123,16 @@ replies:
         Source_Port: 3306
         Connect_Retry: 2
         Source_Log_File: binlog.000002
-        Read_Source_Log_Pos: 339
+        Read_Source_Log_Pos: 379
         Relay_Log_File: db-2-relay-bin.000004
-        Relay_Log_Pos: 635
+        Relay_Log_Pos: 675
         Relay_Source_Log_File: binlog.000002
         Replica_IO_Running: Yes
         Replica_SQL_Running: Yes
         Last_Errno: 0
         Skip_Counter: 0
-        Exec_Source_Log_Pos: 339
-        Relay_Log_Space: 987
+        Exec_Source_Log_Pos: 379
+        Relay_Log_Space: 1027
         Until_Condition: None
         Until_Log_Pos: 0
         Source_SSL_Allowed: Yes
@@ -152,12 +152,12 @@ replies:
         Replica_Transactional_Groups: 1
         Retried_transactions: 0
         Max_relay_log_size: 1073741824
-        Executed_log_entries: 24
+        Executed_log_entries: 25
         Replica_received_heartbeats: 0
         Replica_heartbeat_period: 30.000
         Gtid_Slave_Pos: 0-10-3
-        Source_last_event_time: 2026-12-26 19:11:20
-        Replica_last_event_time: 2026-12-26 19:11:20
+        Source_last_event_time: 2026-12-26 19:17:13
+        Replica_last_event_time: 2026-12-26 19:17:13
         Source_Slave_time_diff: 0
         dumps: 0
         waiting: 0

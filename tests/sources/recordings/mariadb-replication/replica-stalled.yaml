@@ -1,19 +1,19 @@
 manifest: mariadb-replication.yaml
 images:
 - mariadb:11.8.9
-namespace: mariadb-replication-8fae86
+namespace: mariadb-replication-d8c474
 application: db
 replicas:
   db: 3
 pods:
   db-0:
-    ip: 10.244.2.36
+    ip: 10.244.2.50
     ready: true
   db-1:
-    ip: 10.244.3.46
+    ip: 10.244.1.43
     ready: true
   db-2:
-    ip: 10.244.1.28
+    ip: 10.244.3.66
     ready: true
 status:
   writable: true
@@ -40,7 +40,7 @@ replies:
         Log_name: binlog.000001
         File_size: 851
         Log_name: binlog.000002
-        File_size: 118209
+        File_size: 536289
         Log_name: binlog.000003
         File_size: 540
         complete: 1
@@ -59,7 +59,7 @@ replies:
         Log_name: binlog.000001
         File_size: 851
         Log_name: binlog.000002
-        File_size: 118209
+        File_size: 536289
         Log_name: binlog.000003
         File_size: 580
         complete: 1
@@ -78,7 +78,7 @@ replies:
         Log_name: binlog.000001
         File_size: 851
         Log_name: binlog.000002
-        File_size: 118209
+        File_size: 536289
         Log_name: binlog.000003
         File_size: 580
         complete: 1
@@ -99,72 +99,14 @@ replies:
         Source_Log_File: binlog.000003
         Read_Source_Log_Pos: 540
         Relay_Log_File: db-1-relay-bin.000004
-        Relay_Log_Pos: 118260
+        Relay_Log_Pos: 536340
         Relay_Source_Log_File: binlog.000002
         Replica_IO_Running: Yes
         Replica_SQL_Running: Yes
         Last_Errno: 0
         Skip_Counter: 0
-        Exec_Source_Log_Pos: 117964
-        Relay_Log_Space: 120053
-        Until_Condition: None
-        Until_Log_Pos: 0
-        Source_SSL_Allowed: Yes
-        Seconds_Behind_Source: 0
-        Source_SSL_Verify_Server_Cert: Yes
-        Last_IO_Errno: 0
-        Last_SQL_Errno: 0
-        Source_Server_Id: 10
-        Using_Gtid: Slave_Pos
-        Gtid_IO_Pos: 0-10-590
-        Parallel_Mode: optimistic
-        SQL_Delay: 0
-        SQL_Remaining_Delay: NULL
-        Replica_SQL_Running_State: Waiting for table metadata lock
-        Replica_DDL_Groups: 2
-        Replica_Non_Transactional_Groups: 0
-        Replica_Transactional_Groups: 587
-        Retried_transactions: 0
-        Max_relay_log_size: 1073741824
-        Executed_log_entries: 2367
-        Replica_received_heartbeats: 0
-        Replica_heartbeat_period: 30.000
-        Gtid_Slave_Pos: 0-10-588
-        Source_last_event_time: 2026-12-26 19:11:45
-        Replica_last_event_time: 2026-12-26 19:11:41
-        Source_Slave_time_diff: 4
-        dumps: 0
-        waiting: 0
-        Rpl_semi_sync_source_clients: 0
-        Rpl_semi_sync_source_status: OFF
-        rpl_semi_sync_source_enabled: OFF
-        rpl_semi_sync_source_timeout: 10000
-        Log_name: binlog.000001
-        File_size: 325
-        complete: 1
-    - text: |
-        version: 11.8.9-MariaDB-0+deb13u1 from Debian-log
-        server_id: 11
-        read_only: 0
-        skip_networking: 0
-        user: root@localhost
-        Replica_SQL_State: Waiting for table metadata lock
-        Replica_IO_State: Waiting for master to send event
-        Source_Host: db-0.db
-        Source_User: copy
-        Source_Port: 3306
-        Connect_Retry: 2
-        Source_Log_File: binlog.000003
-        Read_Source_Log_Pos: 580
-        Relay_Log_File: db-1-relay-bin.000004
-        Relay_Log_Pos: 118260
-        Relay_Source_Log_File: binlog.000002
-        Replica_IO_Running: Yes
-        Replica_SQL_Running: Yes
-        Last_Errno: 0
-        Skip_Counter: 0
-        Exec_Source_Log_Pos: 117964
-        Relay_Log_Space: 120093
+        Exec_Source_Log_Pos: 536044
+        Relay_Log_Space: 538133
         Until_Condition: None
         Until_Log_Pos: 0
         Source_SSL_Allowed: Yes
@@ -174,23 +116,23 @@ replies:
         Last_SQL_Errno: 0
         Source_Server_Id: 10
         Using_Gtid: Slave_Pos
-        Gtid_IO_Pos: 0-10-590
+        Gtid_IO_Pos: 0-10-2670
         Parallel_Mode: optimistic
         SQL_Delay: 0
         SQL_Remaining_Delay: NULL
         Replica_SQL_Running_State: Waiting for table metadata lock
         Replica_DDL_Groups: 2
         Replica_Non_Transactional_Groups: 0
-        Replica_Transactional_Groups: 587
+        Replica_Transactional_Groups: 2667
         Retried_transactions: 0
         Max_relay_log_size: 1073741824
-        Executed_log_entries: 2367
+        Executed_log_entries: 10687
         Replica_received_heartbeats: 0
         Replica_heartbeat_period: 30.000
-        Gtid_Slave_Pos: 0-10-588
-        Source_last_event_time: 2026-12-26 19:11:45
-        Replica_last_event_time: 2026-12-26 19:11:41
-        Source_Slave_time_diff: 4
+        Gtid_Slave_Pos: 0-10-2668
+        Source_last_event_time: 2026-12-26 19:22:32
+        Replica_last_event_time: 2026-12-26 19:22:29
+        Source_Slave_time_diff: 3
         dumps: 0
         waiting: 0
         Rpl_semi_sync_source_clients: 0
@@ -215,14 +157,14 @@ replies:
         Source_Log_File: binlog.000003
         Read_Source_Log_Pos: 580
         Relay_Log_File: db-1-relay-bin.000004
-        Relay_Log_Pos: 118260
+        Relay_Log_Pos: 536340
         Relay_Source_Log_File: binlog.000002
         Replica_IO_Running: Yes
         Replica_SQL_Running: Yes
         Last_Errno: 0
         Skip_Counter: 0
-        Exec_Source_Log_Pos: 117964
-        Relay_Log_Space: 120093
+        Exec_Source_Log_Pos: 536044
+        Relay_Log_Space: 538173
         Until_Condition: None
         Until_Log_Pos: 0
         Source_SSL_Allowed: Yes
@@ -232,23 +174,81 @@ replies:
         Last_SQL_Errno: 0
         Source_Server_Id: 10
         Using_Gtid: Slave_Pos
-        Gtid_IO_Pos: 0-10-590
+        Gtid_IO_Pos: 0-10-2670
         Parallel_Mode: optimistic
         SQL_Delay: 0
         SQL_Remaining_Delay: NULL
         Replica_SQL_Running_State: Waiting for table metadata lock
         Replica_DDL_Groups: 2
         Replica_Non_Transactional_Groups: 0
-        Replica_Transactional_Groups: 587
+        Replica_Transactional_Groups: 2667
         Retried_transactions: 0
         Max_relay_log_size: 1073741824
-        Executed_log_entries: 2367
+        Executed_log_entries: 10687
         Replica_received_heartbeats: 0
         Replica_heartbeat_period: 30.000
-        Gtid_Slave_Pos: 0-10-588
-        Source_last_event_time: 2026-12-26 19:11:45
-        Replica_last_event_time: 2026-12-26 19:11:41
-        Source_Slave_time_diff: 4
+        Gtid_Slave_Pos: 0-10-2668
+        Source_last_event_time: 2026-12-26 19:22:32
+        Replica_last_event_time: 2026-12-26 19:22:29
+        Source_Slave_time_diff: 3
+        dumps: 0
+        waiting: 0
+        Rpl_semi_sync_source_clients: 0
+        Rpl_semi_sync_source_status: OFF
+        rpl_semi_sync_source_enabled: OFF
+        rpl_semi_sync_source_timeout: 10000
+        Log_name: binlog.000001
+        File_size: 325
+        complete: 1
+    - text: |
+        version: 11.8.9-MariaDB-0+deb13u1 from Debian-log
+        server_id: 11
+        read_only: 0
+        skip_networking: 0
+        user: root@localhost
+        Replica_SQL_State: Waiting for table metadata lock
+        Replica_IO_State: Waiting for master to send event
+        Source_Host: db-0.db
+        Source_User: copy
+        Source_Port: 3306
+        Connect_Retry: 2
+        Source_Log_File: binlog.000003
+        Read_Source_Log_Pos: 580
+        Relay_Log_File: db-1-relay-bin.000004
+        Relay_Log_Pos: 536340
+        Relay_Source_Log_File: binlog.000002
+        Replica_IO_Running: Yes
+        Replica_SQL_Running: Yes
+        Last_Errno: 0
+        Skip_Counter: 0
+        Exec_Source_Log_Pos: 536044
+        Relay_Log_Space: 538173
+        Until_Condition: None
+        Until_Log_Pos: 0
+        Source_SSL_Allowed: Yes
+        Seconds_Behind_Source: 6
+        Source_SSL_Verify_Server_Cert: Yes
+        Last_IO_Errno: 0
+        Last_SQL_Errno: 0
+        Source_Server_Id: 10
+        Using_Gtid: Slave_Pos
+        Gtid_IO_Pos: 0-10-2670
+        Parallel_Mode: optimistic
+        SQL_Delay: 0
+        SQL_Remaining_Delay: NULL
+        Replica_SQL_Running_State: Waiting for table metadata lock
+        Replica_DDL_Groups: 2
+        Replica_Non_Transactional_Groups: 0
+        Replica_Transactional_Groups: 2667
+        Retried_transactions: 0
+        Max_relay_log_size: 1073741824
+        Executed_log_entries: 10687
+        Replica_received_heartbeats: 0
+        Replica_heartbeat_period: 30.000
+        Gtid_Slave_Pos: 0-10-2668
+        Source_last_event_time: 2026-12-26 19:22:32
+        Replica_last_event_time: 2026-12-26 19:22:29
+        Source_Slave_time_diff: 3
         dumps: 0
         waiting: 0
         Rpl_semi_sync_source_clients: 0
@@ -273,16 +273,16 @@ replies:
         Source_Port: 3306
         Connect_Retry: 2
         Source_Log_File: binlog.000003
-        Read_Source_Log_Pos: 540
+        Read_Source_Log_Pos: 580
         Relay_Log_File: db-2-relay-bin.000006
-        Relay_Log_Pos: 836
+        Relay_Log_Pos: 876
         Relay_Source_Log_File: binlog.000003
         Replica_IO_Running: Yes
         Replica_SQL_Running: Yes
         Last_Errno: 0
         Skip_Counter: 0
-        Exec_Source_Log_Pos: 540
-        Relay_Log_Space: 1188
+        Exec_Source_Log_Pos: 580
+        Relay_Log_Space: 1228
         Until_Condition: None
         Until_Log_Pos: 0
         Source_SSL_Allowed: Yes
@@ -292,22 +292,22 @@ replies:
         Last_SQL_Errno: 0
         Source_Server_Id: 10
         Using_Gtid: Slave_Pos
-        Gtid_IO_Pos: 0-10-590
+        Gtid_IO_Pos: 0-10-2670
         Parallel_Mode: optimistic
         SQL_Delay: 0
         SQL_Remaining_Delay: NULL
         Replica_SQL_Running_State: Slave has read all relay log; waiting for more updates
         Replica_DDL_Groups: 2
         Replica_Non_Transactional_Groups: 0
-        Replica_Transactional_Groups: 588
+        Replica_Transactional_Groups: 2668
         Retried_transactions: 0
         Max_relay_log_size: 1073741824
-        Executed_log_entries: 2382
+        Executed_log_entries: 10703
         Replica_received_heartbeats: 0
         Replica_heartbeat_period: 30.000
-        Gtid_Slave_Pos: 0-10-590
-        Source_last_event_time: 2026-12-26 19:11:45
-        Replica_last_event_time: 2026-12-26 19:11:45
+        Gtid_Slave_Pos: 0-10-2670
+        Source_last_event_time: 2026-12-26 19:22:32
+        Replica_last_event_time: 2026-12-26 19:22:32
         Source_Slave_time_diff: 0
         dumps: 0
         waiting: 0
@@ -350,22 +350,22 @@ replies:
         Last_SQL_Errno: 0
         Source_Server_Id: 10
         Using_Gtid: Slave_Pos
-        Gtid_IO_Pos: 0-10-590
+        Gtid_IO_Pos: 0-10-2670
         Parallel_Mode: optimistic
         SQL_Delay: 0
         SQL_Remaining_Delay: NULL
         Replica_SQL_Running_State: Slave has read all relay log; waiting for more updates
         Replica_DDL_Groups: 2
         Replica_Non_Transactional_Groups: 0
-        Replica_Transactional_Groups: 588
+        Replica_Transactional_Groups: 2668
         Retried_transactions: 0
         Max_relay_log_size: 1073741824
-        Executed_log_entries: 2383
+        Executed_log_entries: 10703
         Replica_received_heartbeats: 0
         Replica_heartbeat_period: 30.000
-        Gtid_Slave_Pos: 0-10-590
-        Source_last_event_time: 2026-12-26 19:11:45
-        Replica_last_event_time: 2026-12-26 19:11:45
+        Gtid_Slave_Pos: 0-10-2670
+        Source_last_event_time: 2026-12-26 19:22:32
+        Replica_last_event_time: 2026-12-26 19:22:32
         Source_Slave_time_diff: 0
         dumps: 0
         waiting: 0
@@ -408,22 +408,22 @@ replies:
         Last_SQL_Errno: 0
         Source_Server_Id: 10
         Using_Gtid: Slave_Pos
-        Gtid_IO_Pos: 0-10-590
+        Gtid_IO_Pos: 0-10-2670
         Parallel_Mode: optimistic
         SQL_Delay: 0
         SQL_Remaining_Delay: NULL
         Replica_SQL_Running_State: Slave has read all relay log; waiting for more updates
         Replica_DDL_Groups: 2
         Replica_Non_Transactional_Groups: 0
-        Replica_Transactional_Groups: 588
+        Replica_Transactional_Groups: 2668
         Retried_transactions: 0
         Max_relay_log_size: 1073741824
-        Executed_log_entries: 2383
+        Executed_log_entries: 10703
         Replica_received_heartbeats: 0
         Replica_heartbeat_period: 30.000
-        Gtid_Slave_Pos: 0-10-590
-        Source_last_event_time: 2026-12-26 19:11:45
-        Replica_last_event_time: 2026-12-26 19:11:45
+        Gtid_Slave_Pos: 0-10-2670
+        Source_last_event_time: 2026-12-26 19:22:32
+        Replica_last_event_time: 2026-12-26 19:22:32
         Source_Slave_time_diff: 0
         dumps: 0
         waiting: 0
