@@ -4,21 +4,30 @@ Each member is taken at its word about itself only. Lag is the leader's position
 report themselves are often 0 while they are behind.
 """
 
-import re
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable
+from collections.abc import Iterator
+from collections.abc import Mapping
+from collections.abc import Sequence
 from dataclasses import dataclass
 from functools import cached_property
-from typing import Literal
-
 from quorate.kube import Obj
-from quorate.kube.objects import name_of, status_of
+from quorate.kube.objects import name_of
+from quorate.kube.objects import status_of
 from quorate.model.application import Application
-from quorate.model.replication import Member, majority
-from quorate.model.status.answers import DOWN, Answer, Answers, Source
+from quorate.model.replication import Member
+from quorate.model.replication import majority
+from quorate.model.status.answers import Answer
+from quorate.model.status.answers import Answers
+from quorate.model.status.answers import DOWN
+from quorate.model.status.answers import Source
 from quorate.model.status.calls import status_section
 from quorate.model.wording import join_words
-from quorate.software.queries import MemberState, Peer, Symptom
+from quorate.software.queries import MemberState
+from quorate.software.queries import Peer
+from quorate.software.queries import Symptom
+from typing import Literal
+import re
 
 ProblemId = Literal[
     Symptom,
@@ -251,10 +260,11 @@ class GroupStatus:
         """Whether the group accepts writes, in each of its shards. Monitors alone, such as Sentinels, have no answer."""
         if self._states and not self._shards and not self.application.software.storage.holds_data:
             return None
-        unknown = any(m.is_unknown for m in self.members)
-        shards = [{self._states[m].shares_writes and m.writable for m in shard} for shard in self._shards.values()] or [
-            {False}
-        ]
+        # A member that has not answered may be the leader, unless that is known.
+        is_led = len(self.leaders) == len(self._shards) == 1 and self.is_replicated
+        unknown = not is_led and any(m.is_unknown for m in self.members)
+        takes = {m: state.shares_writes and m.writable for m, state in self._states.items()}
+        shards = [{takes[m] for m in shard} for shard in self._shards.values()] or [{False}]
         if all(True in shard for shard in shards):
             return True
         return None if unknown or all(shard != {False} for shard in shards) else False
@@ -407,7 +417,7 @@ class GroupStatus:
         entries = {member: member.among(peers) for member in self.members}
         writers = {m: state for m, state in self._states.items() if state.writable and state.members}
         apart = [m for m, state in writers.items() if entries[m] is None and not lister.among(state.members)]
-        if apart and lister in writers and not self.leaders:
+        if apart and lister in writers and not self.leaders and self.application.holds_data:
             sides = (join_words([m.name for m in side]) for side in ([m for m in writers if m not in apart], apart))
             yield Problem("split-brain", tuple(m.name for m in writers), " accept writes apart from ".join(sides))
             return
