@@ -19,13 +19,14 @@ from quorate.software.templates import render
 TIMED_OUT = "quorate: timed out"
 LIMITED = (
     'limited() { { "$@" <&3 3<&- & } 3<&0; _p=$!; _n=0; while kill -0 $_p 2>/dev/null; do '
-    f"[ $((_n += 1)) -le $((LIMIT * 20 + 4)) ] || {{ kill -9 $_p; echo '{TIMED_OUT}' >&2; break; }}; "
+    f"[ $((_n += 1)) -le $((LIMIT * 20 + 4)) ] || {{ kill -9 $_p; wait $_p; echo '{TIMED_OUT}' >&2; return 1; }}; "
     "sleep 0.0$((_n <= 5 ? 1 : 5)); done; wait $_p; }"
 )
 """A process outlives its exec stream, so a client that waits for a frozen server has to be ended in the container.
 
 This is not `timeout`, whose BusyBox version leaves an orphan. A server that is PID 1 inherits orphans: some never reap them, and
-some take their end for the crash of a child of their own.
+some take their end for the crash of a child of their own. So the client is reaped before the message, which kills the shell if the
+stream is closed.
 """
 FLAG = r"""(?<![\w-])--([\w.-]+)(?:(?:=|[ \t]+(?!-))["']?([^\s"']*))?"""
 PATH = r"""(?<![^\s"'=])(?:/[\w.-]+)+\.\w+(?![^\s"';])"""

@@ -4,30 +4,21 @@ Each member is taken at its word about itself only. Lag is the leader's position
 report themselves are often 0 while they are behind.
 """
 
+import re
 from collections import defaultdict
-from collections.abc import Iterable
-from collections.abc import Iterator
-from collections.abc import Mapping
-from collections.abc import Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from functools import cached_property
+from typing import Literal
+
 from quorate.kube import Obj
-from quorate.kube.objects import name_of
-from quorate.kube.objects import status_of
+from quorate.kube.objects import name_of, status_of
 from quorate.model.application import Application
-from quorate.model.replication import Member
-from quorate.model.replication import majority
-from quorate.model.status.answers import Answer
-from quorate.model.status.answers import Answers
-from quorate.model.status.answers import DOWN
-from quorate.model.status.answers import Source
+from quorate.model.replication import Member, majority
+from quorate.model.status.answers import DOWN, Answer, Answers, Source
 from quorate.model.status.calls import status_section
 from quorate.model.wording import join_words
-from quorate.software.queries import MemberState
-from quorate.software.queries import Peer
-from quorate.software.queries import Symptom
-from typing import Literal
-import re
+from quorate.software.queries import MemberState, Peer, Symptom
 
 ProblemId = Literal[
     Symptom,
