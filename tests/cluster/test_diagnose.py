@@ -8,6 +8,8 @@ from tests.cluster.systems import running
 
 from quorate.cli.main import main
 
+ALL = "3 of 3 members answered"
+
 
 @pytest.mark.lab
 def test_a_ready_replica_without_a_link(cluster, tmp_path, capsys):
@@ -23,15 +25,18 @@ def test_a_ready_replica_without_a_link(cluster, tmp_path, capsys):
     with running(cluster, "redis-sentinel") as redis:
         cluster.wait_for_rollout(redis.namespace)
         group = redis.wait(problems={}, can_lose=1)
-        eventually(
-            lambda: ((found := diagnose()[1])["verdict"], found["members"]) == ("healthy", "3 of 3 members answered")
-        )
+        eventually(lambda: ((found := diagnose()[1])["verdict"], found["members"]) == ("healthy", ALL))
 
         replica = next(member.name for member in group.members if member not in group.leaders)
         redis.exec(replica, "redis-cli", "config", "set", "masteruser", "nobody", "masterauth", "wrong")
         redis.exec(replica, "redis-cli", "client", "kill", "type", "master")
         redis.wait(problems=lambda found: replica in found.get("replication-stopped", ()))
-        code, found = diagnose("--save", tmp_path)
+
+        def saved():
+            code, found = diagnose("--save", tmp_path)
+            return (code, found) if found["members"] == ALL else None  # on a busy machine a query can be late
+
+        code, found = eventually(saved)
         assert (code, found["impact"]["ready"], found["findings"][0]["check"]) == (1, 3, "replication-stopped")
         assert f"Pod/{replica}" in found["findings"][0]["assessment"]["objects"]
 

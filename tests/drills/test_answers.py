@@ -1,11 +1,16 @@
 """The simulated members answer from their models, in this process and over HTTP."""
 
+import re
+from functools import cache
 from pathlib import Path
 
 import pytest
-from tests.recorded_members import WORKLOADS, summary
+from tests.recorded_members import RECORDINGS, WORKLOADS, load, replay, summary
 
+from quorate.drills.deploy import create_manifest, in_creation_order
+from quorate.drills.preparation import prepare
 from quorate.inputs.apply import apply
+from quorate.inputs.given import Input
 from quorate.inputs.simulation import simulated_members
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.model.discovery import namespace_in
@@ -24,8 +29,8 @@ def deployed(manifest: Path = WORKLOADS / "etcd.yaml"):
     return world
 
 
-def status(world, members=None):
-    application = namespace_in(evidence_of_world(world), "default").applications[0]
+def status(world, members=None, name="etcd"):
+    application = next(a for a in namespace_in(evidence_of_world(world), "default").applications if a.name == name)
     return GroupStatus(application, (members or simulated_members(world)).ask([application]))
 
 
@@ -96,3 +101,47 @@ def test_a_served_cluster_answers_through_the_same_interface():
         application = namespace_in(evidence_of_world(cluster._world), "default").applications[0]
         group = GroupStatus(application, members.ask([application]))
     assert (group.sources, group.can_lose, group.problems) == (("simulation",), 1, ())
+
+
+# -- the same as real programs
+
+STATES = r"healthy|(?:leader|primary)-gone|no-quorum"
+RECORDED = sorted(f"{f.parent.name}/{f.stem}" for f in RECORDINGS.glob("*/*.yaml") if re.fullmatch(STATES, f.stem))
+
+
+@cache
+def _running(manifest):
+    """With the nodes and Secrets that the manifest needs."""
+    prepared = prepare(Input.of([WORKLOADS / manifest]).read().documents)
+    world = prepared.factory(prepared.manifests)
+    for one in in_creation_order(prepared.manifests):
+        create_manifest(world, one)
+    world.run_for(10 * MINUTE)
+    return world
+
+
+def verdict(group):
+    """Return what does not depend on which member wins an election, or on the software's names for roles."""
+    found = summary(group)
+    problems = {id: len(pods) if id.startswith("member-") else None for id, pods in found["problems"].items()}
+    leaders = None if group.application.software.leadership == "shared" else len(found["leaders"])
+    return {"leaders": leaders, "writable": found["writable"], "can_lose": found["can_lose"]} | problems
+
+
+@pytest.mark.parametrize("name", RECORDED)
+def test_the_status_is_that_of_the_real_program(name):
+    recording = load(name)
+    evidence, application = replay(recording)
+    real = GroupStatus(application, evidence.answers)
+    faults = {"not-running": "pod-crashing", "down": "pod-crashing", "timeout": "pod-hanging"}
+    away = {m.name: faults[m.answer.outcome] for m in real.members if m.answer.outcome in faults}
+    world = _running(recording["manifest"]).fork()
+    status(world, simulated_members(world, [("default", pod) for pod in [*away][:1]]), application.name)
+    for pod, fault in away.items():
+        world.inject(fault, pod=pod)
+    is_cut = name.endswith("no-quorum") and not away
+    for node in {pod["spec"]["nodeName"] for pod in world.reader.list("pods", "default")} if is_cut else ():
+        world.inject("node-partitioned", node=node)
+    world.run_for(2 * MINUTE * bool(away or is_cut))
+    simulated = verdict(status(world, name=application.name))
+    assert simulated == verdict(real), (simulated, verdict(real))

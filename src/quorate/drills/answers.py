@@ -169,6 +169,7 @@ class _Member:
         application, member, group = self.application, self.application.members[self.name], self.group
         is_stale = group.still_leads(self.place)
         leads, joined = is_stale or group.leads(self.place), group.has_joined(self.place)
+        leads = leads or (self.spec.is_single and self.spec.holds_data and joined)
         mates = [m for m in (_Member(application, name) for name in application.member_pods()) if m.group is group]
         leader = [name_of(m.pod) for m in mates if group.leads(m.place)]
         others = (
@@ -197,7 +198,7 @@ class _Member:
     def _role(self, leads: bool) -> str:
         if self.application.members[self.name].arbiter:
             return "arbiter"
-        if not self.group.rules.has_leader:
+        if not (leads or self.group.rules.has_leader):
             return "member"
         roles = ("follower", "leader") if self._is_consensus else ("replica", "primary")
         return roles[leads]
@@ -218,8 +219,7 @@ class _Member:
     def _symptoms(self) -> Iterator[tuple[Symptom, str]]:
         application, group = self.application, self.group
         if self.name in application.needing_intervention():
-            can_be_sealed = "sealed" in str(status_section(self.spec.software).state)
-            waits: Symptom = "sealed" if can_be_sealed and self.spec.restart_is_manual else "not-a-member"
+            waits: Symptom = "sealed" if self._can_report("sealed") and self.spec.restart_is_manual else "not-a-member"
             yield (
                 "no-quorum" if application.model.needs_bootstrap else waits,
                 f"it waits for a manual step: {application.manual_step}",
@@ -236,3 +236,9 @@ class _Member:
             yield "waiting-for-standby", "too few replicas can acknowledge a write"
         elif group.is_catching_up(self.place):
             yield "syncing", "it receives the writes that it has missed"
+        elif self._can_report("under-replicated") and not all(map(application.serves, application.members)):
+            yield "under-replicated", "a member that has replicas is away"
+
+    def _can_report(self, symptom: Symptom) -> bool:
+        """Whether the catalogue reads it from the answers of the real software."""
+        return symptom in str(status_section(self.spec.software).state)

@@ -97,6 +97,7 @@ member-unresponsive:
   do: Check its log, its CPU throttling, and the latency of its volume. Restart it only if quorate status shows that the others accept writes
   risk: it may be busy with a recovery, which a restart begins again
   follows: member
+  weight: 0.8 # a busy node can also make one query late
   explains: *without-it
 member-missing:
   cause: scaled-below-members
