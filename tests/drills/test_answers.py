@@ -2,7 +2,6 @@
 
 import re
 from functools import cache
-from pathlib import Path
 
 import pytest
 from tests.recorded_members import RECORDINGS, WORKLOADS, load, replay, summary
@@ -22,9 +21,9 @@ from quorate.sources.simulated import evidence_of_world
 from quorate.testing import Cluster
 
 
-def deployed(manifest: Path = WORKLOADS / "etcd.yaml"):
+def deployed():
     world = create_world(1, WorldConfig(heartbeats=False))
-    apply(world, [manifest])
+    apply(world, [WORKLOADS / "etcd.yaml"])
     world.run_for(MINUTE)
     return world
 
@@ -77,6 +76,40 @@ def test_a_new_member_gets_a_model_and_the_leader_stays():
     world.client().patch("statefulsets.apps", "default", "etcd", {"spec": {"replicas": 5}})
     world.run_for(MINUTE)
     assert seen(world, "leaders", "can_lose") == (["etcd-2"], 2)
+
+
+def test_a_switchover_needs_a_target_that_has_caught_up():
+    world = deployed()
+    members = simulated_members(world, [("default", "etcd-0")])
+    group = status(world, members)
+    world.inject("pod-hanging", pod="etcd-1")
+    world.run_for(SECOND)
+
+    def switch_to(pod):
+        return members.act(group.application.software, "act", group.leaders[0].pod, {"target": {"pod": pod}})
+
+    assert (switch_to("etcd-1"), seen(world, "leaders")) == ("etcd-1 cannot become the leader now", (["etcd-0"],))
+    assert (switch_to("etcd-2"), seen(world, "leaders", "writable")) == ("", (["etcd-2"], True))
+
+
+def test_a_restarted_member_waits_for_its_manual_step():
+    world = _running("vault.yaml").fork()
+    assert status(world, name="vault").problems == ()
+    world.inject("pod-killed", pod="vault-1")
+    world.run_for(MINUTE)
+    found = summary(status(world, name="vault"))
+    assert (found["problems"], found["writable"], found["can_lose"]) == ({"sealed": ["vault-1"]}, True, 0)
+
+
+def test_a_partition_ends_with_its_fault():
+    world = deployed()
+    status(world)
+    world.inject("node-partitioned", node=world.get("pods", "default", "etcd-0")["spec"]["nodeName"], duration=MINUTE)
+    world.run_for(50 * SECOND)
+    assert seen(world, "writable", "problems") == (True, {"no-quorum": ["etcd-0"]})
+    world.run_for(MINUTE)
+    assert seen(world, "can_lose", "problems") == (1, {})
+    assert len(status(world).application.up) == 3
 
 
 def test_a_fork_goes_on_in_the_same_way():

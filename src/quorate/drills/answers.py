@@ -187,6 +187,7 @@ class _Member:
             lag=None if leads or member.arbiter else group.lag_of(self.place),
             holds_data=not member.arbiter,
             votes=member.votes,
+            members=None if self.spec.holds_data else tuple(Peer(names=(name_of(m.pod),)) for m in mates),
             replicas=tuple(others) if leads and not is_stale else None,
             symptoms=symptoms,
         )

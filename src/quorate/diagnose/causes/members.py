@@ -51,7 +51,8 @@ def _detect(id: ProblemId, entry: Entry, case: Case) -> Hypothesis | None:
         return None
     is_of_member = set(pods) <= away.keys() or not group.leaders
     follows = bool(away) and (entry.follows == "group" or (entry.follows != "" and is_of_member))
-    assessment = Assessment(*(f"Pod/{pod}" for pod in pods), case)
+    # A problem of the whole group can follow from any member, not only from those that report it.
+    assessment = Assessment(*(f"Pod/{pod}" for pod in pods if entry.follows != "group"), case)
     for number, problem in enumerate(problems):
         weight = 0 if number else CONSEQUENCE if follows else entry.weight  # they are not independent
         assessment.supports(weight, problem.text, "the answers of the members")
