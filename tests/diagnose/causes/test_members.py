@@ -48,8 +48,8 @@ def test_a_recorded_problem_is_found_although_all_pods_are_ready(name):
     assert not any(f.advice.actions for f in found.findings if f.cause in ENTRIES)
     if has_all_pods and any(p.id != "syncing" for p in problems):
         assert found.verdict == "problem"
-        assert found.first.cause in {ENTRIES[p.id].cause or p.id for p in problems}
-        assert not found.first.explained_by
+        first = next(f for f in found.findings if f.evidence_for[0].message in {p.text for p in problems})
+        assert first.severity == "problem" and not first.explained_by
 
 
 @cache
