@@ -134,6 +134,14 @@ def test_a_broken_member_goes_first() -> None:
     assert group.story == ["db-0"]
 
 
+def test_each_shard_has_a_switchover() -> None:
+    group = Group((), "redis:7.2", 6, ("redis-server", "--cluster-enabled", "yes"))
+    leaders = {f"db-{i}" for i in group.read().leaders.ordinals}
+    assert isinstance(group.run(update("redis:7.4", plan=PLAN)), Done)
+    assert len(leaders) == 3 and leaders.isdisjoint(group.story[:3])
+    assert [step.split()[0] for step in group.story[3::2]] == group.story[4::2] == sorted(leaders, reverse=True)
+
+
 def test_a_resize_hands_over_too() -> None:
     group = Group(["db-2"], "patroni:4.0")
     begin = partial(resize.begin, sizes={}, fields={}, added=[WAL], queries=True)
