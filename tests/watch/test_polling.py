@@ -1,17 +1,25 @@
 """When members are asked, and how gently."""
 
 import threading
+import time
 from dataclasses import replace
 from typing import Any
+from unittest.mock import Mock
 
 import pytest
 from msgspec import structs
+from tests.model.status.test_fallbacks import scraped
 from tests.recorded_members import load, replay
 
 from quorate.model.status.answers import Reply
 from quorate.model.status.calls import status_section
+from quorate.model.status.group import GroupStatus
+from quorate.sources.alerts import InputError
+from quorate.sources.prometheus import Prometheus
+from quorate.system.http_client import NoResponseError
 from quorate.watch import polling
-from quorate.watch.polling import GAP, GRACE, GentleMembers, Schedule
+from quorate.watch.monitor import Step
+from quorate.watch.polling import GAP, GRACE, GentleMembers, Poller, PollOptions, Schedule
 
 
 def application(uid: str = "", recording: str = "etcd/healthy") -> Any:
@@ -114,3 +122,18 @@ def test_polls_that_hang_do_not_hold_up_the_others() -> None:
     schedule = Schedule(30)
     schedule.set("ns", {(f"ns/{n}",): ETCD for n in range(100)}, 0)
     assert [len(schedule.start(tick / 10)) for tick in range(51)] == [2] * 50 + [0]
+
+
+@pytest.mark.parametrize("error", [None, NoResponseError("no response"), InputError("wrong credentials")])
+def test_prometheus_stands_in_and_its_failure_is_a_warning(error: Any, monkeypatch: pytest.MonkeyPatch) -> None:
+    recording, evidence, etcd = scraped("etcd.healthy")
+    monkeypatch.setattr(Prometheus, "matrix", Mock(return_value=recording["series"], side_effect=error))
+    poller = Poller(PollOptions(prometheus="http://prometheus"), Mock(), lambda _: evidence, pytest.fail)
+    poller.update(Step([Mock(id=f"{etcd.namespace}/etcd")]))
+    poller.start()
+    while poller.is_behind():
+        time.sleep(0.01)
+    poller.stop()
+    ((_, poll),) = poller.results()
+    sources = GroupStatus(poll.application, poll.answers).sources
+    assert (sources, poller.warning) == (((), str(error)) if error else (("prometheus",), ""))

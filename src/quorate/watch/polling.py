@@ -13,6 +13,7 @@ from dataclasses import dataclass, field, replace
 from math import inf
 from typing import Any
 
+from quorate.errors import QuorateError
 from quorate.kube import Obj
 from quorate.kube.claims import CLAIMS
 from quorate.kube.objects import labels_of, name_of
@@ -309,7 +310,11 @@ class Poller:
             with self._cluster_lock, suppress(ClusterError, RequestError):  # Labels may still tell.
                 self._cluster.begin()
                 lists[operated[1]] = self._cluster.list(operated[1], application.namespace)
-        found = completed(Evidence.of_lists(lists, 0, answers=answers), [application], self._options.prometheus)
+        evidence = Evidence.of_lists(lists, 0, answers=answers)
+        try:
+            found = completed(evidence, [application], self._options.prometheus)
+        except QuorateError as error:
+            found = completed(replace(evidence, remarks=(str(error),)), [application])
         if metrics_query([application]):
             self.warning = "; ".join(found.remarks)
         return found.answers

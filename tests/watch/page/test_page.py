@@ -104,6 +104,7 @@ def test_a_ready_group_that_is_split_or_unknown_is_not_available(tab: Tab) -> No
     with served(ScriptedOverview([unknown, workload("other")])) as server:
         visit(tab, server.login_url)
         until(tab, "h1", "The status of statefulset/db in prod is unknown")
+        assert texts(tab, ".verdict p") == ["2 workloads: 1 unknown, 1 healthy"]
 
 
 def test_a_fault_is_shown_and_its_remedy_is_copied_by_keyboard(tab: Tab, tmp_path: Path) -> None:

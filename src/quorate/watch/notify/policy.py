@@ -385,7 +385,9 @@ def _is_confirmed(page: Thread, situation: Situation, audible: Sequence[FiringAl
 def _advance_page(page: Thread, situation: Situation, is_silenced: bool, now: Instant) -> Step:
     last = page.report
     if last is None:
-        waits = situation.is_diagnosing and not situation.cause and not has_lasted(page.opened_at, DIAGNOSIS_WAIT, now)
+        # What the members report has a cause, but only its diagnosis has a fix.
+        has_fix = situation.cause and situation.finding and situation.finding.fix.title
+        waits = situation.is_diagnosing and not has_fix and not has_lasted(page.opened_at, DIAGNOSIS_WAIT, now)
         return (page, []) if waits else _send("firing", page, situation, now)
     if has_lasted(page.quiet_since, _recovery(page), now) and not situation.is_down:
         return _send("resolved", replace(page, ended_at=now), situation, now)

@@ -60,7 +60,8 @@ function verdictOf(workloads) {
   }
   if (worst.state === "unknown") {
     const more = alike.length > 1 ? ` and ${alike.length - 1} more` : "";
-    return { level: "unknown", text: `The status of ${nameOf(worst.id)}${more} is unknown`, reason: worst.replication.unknowns[0] };
+    const text = `The status of ${nameOf(worst.id)}${more} is unknown`;
+    return { level: "unknown", isCurrent: true, text, reason: worst.replication.unknowns[0] };
   }
   const running = workloads.filter((workload) => workload.state !== "stopped");
   const waiting = running.filter((workload) => !serves(workload));
@@ -134,7 +135,7 @@ function tokenForm() {
 export function verdictView() {
   const verdict = state.past ? verdictOf(state.past.workloads) : liveVerdict();
   const workloads = state.past?.workloads ?? state.workloads;
-  const unknown = verdict.level === "unknown";
+  const unknown = verdict.level === "unknown" && !verdict.isCurrent;
   // While the connection is lost the cluster's clock is unknown, and so is the age.
   const time = unknown && state.connection !== "live" ? verdict.at != null && [" since ", clock(verdict.at)] : state.cluster && since(verdict.at, shownTime());
   return h("div", { class: `verdict ${verdict.level}` },
