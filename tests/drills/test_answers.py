@@ -166,10 +166,11 @@ def test_the_status_is_that_of_the_real_program(name):
     recording = load(name)
     evidence, application = replay(recording)
     real = GroupStatus(application, evidence.answers)
-    faults = {"not-running": "pod-crashing", "down": "pod-crashing", "timeout": "pod-hanging"}
-    away = {m.name: faults[m.answer.outcome] for m in real.members if m.answer.outcome in faults}
+    faults = {"member-down": "pod-crashing", "member-unresponsive": "pod-hanging"}
+    away = {pod: faults[problem.id] for problem in real.problems if problem.id in faults for pod in problem.pods}
+    leaders = [*away, *(member.name for member in real.leaders if not name.endswith("-gone"))]
     world = _running(recording["manifest"]).fork()
-    status(world, simulated_members(world, [("default", pod) for pod in [*away][:1]]), application.name)
+    status(world, simulated_members(world, [("default", pod) for pod in leaders]), application.name)
     for pod, fault in away.items():
         world.inject(fault, pod=pod)
     is_cut = name.endswith("no-quorum") and not away

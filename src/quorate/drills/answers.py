@@ -52,8 +52,8 @@ class PassiveApplication(SimulatedApplication):
         states = {n: self._running_state(name, pods[name]) if name in pods else up for name, n in self._numbers.items()}
         self.model.observe(now - 2 * SETTLED, {n: replace(state, segment="") for n, state in states.items()})
         self.model.advance(now - SETTLED)
-        known = [name for name, pod in pods.items() if name_of(pod) in leaders] or self.spec.leaders
-        for name in known:
+        members = {name_of(pod): name for name, pod in pods.items()}
+        for name in [members[pod] for pod in leaders if pod in members] or self.spec.leaders:
             self.model.hand_over(self._numbers[name])
         self.model.observe(now - SETTLED, self._member_states(pods))
         self.model.advance(now)

@@ -128,6 +128,7 @@ replica-stalled:
   do: Check whether its replay is paused, delayed on purpose or blocked by a query, and whether its volume is full
   risk: the replica has old data, so do not promote it; the primary may keep its log for it until its own volume is full
   follows: member
+  explains: [waiting-for-standby, under-replicated]
 under-replicated:
   title: Data is under-replicated
   description: A part of the data has fewer replicas in sync than it should have.
