@@ -194,5 +194,6 @@ zookeeper alone: |
   2026-12-24 09:12:01,101 [myid:] - WARN  [main:QuorumPeerMain@139] - Either no config or no quorum defined in config, running in standalone mode
   2026-12-24 09:12:02,101 [myid:] - INFO  [main:ContextHandler@916] - Started
 etcd that starts: |
+  2026-12-24 09:12:00.101000 W | pkg/flags: unrecognized environment variable ETCD_CLIENT_PORT=tcp://10.96.146.121:2379
   2026-12-24 09:12:01.101000 E | rafthttp: failed to find member 11bff47b8baf3ee9 in cluster c14c235c147937a
   2026-12-24 09:12:02.101000 I | embed: ready to serve client requests

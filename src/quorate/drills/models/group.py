@@ -150,9 +150,10 @@ class Group(Replicas):
 
     def hand_over(self, ordinal: int) -> bool:
         """Switch over to a member that has caught up, without losing a write. Return whether it leads now."""
-        peer = self._peers[ordinal]
-        if self.leader is not None and self.rules.leadership == "elected" and any(p is peer for p in self._synced()):
-            peer.index = self.commit
+        synced, target = self._synced(), self._peers[ordinal]
+        if self.leader is not None and self.rules.leadership == "elected" and any(p is target for p in synced):
+            for peer in synced:  # writes pause until they have all
+                peer.index = self.commit
             self._fail_over(ordinal)
         return self.leads(ordinal)
 

@@ -47,12 +47,18 @@ phrases:
   pattern: 'apply request took too long'
   routine: true
   examples: 'apply request took too long'
+- kind: invalid-setting
+  pattern: 'error verifying flags'
+  examples: 'etcdmain: error verifying flags, --election-timeout[1000ms] should be at least as 5 times as --heartbeat-interval[5000ms]'
 - kind: full
   pattern: 'alarm:? ?NOSPACE|alarm raised.*NOSPACE'
   examples: 'alarm:NOSPACE'
 - kind: invalid-setting
   pattern: 'URL IP and DNS lookup mismatch|--initial-cluster (?:has|must include|must) '
   examples: 'error setting up initial cluster: --initial-cluster has etcd-0=http://10.0.0.1:2380 but missing from --initial-advertise-peer-urls'
+- kind: invalid-setting
+  pattern: 'error verifying flags'
+  examples: 'etcdmain: error verifying flags, --election-timeout[1000ms] should be at least as 5 times as --heartbeat-interval[5000ms]'
 - kind: full
   pattern: 'alarm (?:raised|NOSPACE)|"alarm":"NOSPACE"|NOSPACE alarm'
   over: 'alarm disarmed|disarm'

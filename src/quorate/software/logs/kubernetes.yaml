@@ -47,7 +47,7 @@ phrases:
   risk: 'without --cascade=orphan all its pods end'
   examples: "StatefulSet.apps \"db\" is invalid: spec: Forbidden: updates to statefulset spec for fields other than 'replicas', 'template', 'updateStrategy' and 'minReadySeconds' are forbidden"
 - kind: invalid-setting
-  pattern: '(?::|(?:invalid|parse|parsing|convert|port|int\w*|number|string)\b.{0,60}[''"=: ])(?P<value>tcp://(?P<host>[\d.]+):(?P<port>\d+))'
+  pattern: '(?::|(?:invalid|parse|parsing|convert|(?<!_)port|int\w*|number|string)\b.{0,60}[''"=: ])(?P<value>tcp://(?P<host>[\d.]+):(?P<port>\d+))'
   meaning: 'it reads its port from a variable that Kubernetes sets for each Service of the namespace: NAME_PORT=tcp://ADDRESS:PORT'
   advice: 'Set enableServiceLinks: false in the spec of the pods, set that variable yourself, or give the Service another name'
   examples: ['daemon: listen URL "ldap://ldap-0:tcp://10.96.3.4:389" parse error=5', 'strconv.Atoi: parsing "tcp://10.96.3.4:8080": invalid syntax', 'ValueError: invalid literal for int() with base 10: "tcp://10.96.3.4:6379"', 'java.lang.NumberFormatException: For input string: "tcp://10.96.3.4:9092"']
