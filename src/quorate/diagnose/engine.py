@@ -8,7 +8,7 @@ from quorate.diagnose.case import Case
 from quorate.diagnose.detection import findings_of
 from quorate.diagnose.diagnosis import Diagnosis, Verdict
 from quorate.diagnose.hypothesis import MIN_PROBLEM_CONFIDENCE, EvidenceItem, Hypothesis
-from quorate.diagnose.members import asked
+from quorate.diagnose.members import coverage_of
 from quorate.diagnose.playbook import Playbook, choose_playbook
 from quorate.diagnose.playbook_run import run_playbook
 from quorate.diagnose.rollouts import recent_update, update_that_began_it
@@ -73,7 +73,7 @@ def diagnose_case(case: Case, book: Playbook | None = None, books: Sequence[Play
         unread=(*(u.text() for u in case.evidence.unread), *(_missing_resources(case) if verdict != "healthy" else ())),
         unexamined=tuple(unexamined),
         remarks=case.evidence.remarks,
-        members=asked(case),
+        members=coverage_of(case),
         next_steps=tuple(map(without_unknown_names, next_steps(case))) if _is_open(case, verdict) else (),
     )
     return _with_shown_names(diagnosis, case.evidence)

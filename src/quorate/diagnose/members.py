@@ -43,7 +43,7 @@ def members_away(case: Case) -> dict[str, Workload]:
     }
 
 
-def asked(case: Case) -> str:
+def coverage_of(case: Case) -> str:
     """Return whether its members were asked, and what is not known of them; "" if its software has no queries."""
     if (group := group_of(case)) is None:
         application = case.application if case.has_pods and case.desired else None

@@ -112,10 +112,10 @@ class Members:
             answer = simulator(pod, f"switchover {variables['target']['pod']}" if step == "act" else "status")
             return "" if answer.state else answer.detail or answer.failure
         reply = self.run(software, action.calls, pod, variables) or Reply("not-asked")
-        said = sanitize(" ".join(f"{reply.text} {reply.stderr}".split()))
+        message = sanitize(" ".join(f"{reply.text} {reply.stderr}".split()))
         if reply.outcome != "answered":
-            return Answer(reply.outcome, detail=said).failure
-        return "" if re.search(action.accepted, f"{reply.text}\n{reply.stderr}") else said or "it printed nothing"
+            return Answer(reply.outcome, detail=message).failure
+        return "" if re.search(action.accepted, f"{reply.text}\n{reply.stderr}") else message or "it printed nothing"
 
     def _round(self, pods: Sequence[tuple[Software, Obj]]) -> Iterable[Answer]:
         if simulator := self.simulator():

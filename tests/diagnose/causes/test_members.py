@@ -42,9 +42,9 @@ def test_a_recorded_problem_is_found_although_all_pods_are_ready(name):
     if not problems:  # a manifest of the lab may have a mistake of its own
         assert found.findings == diagnose(replace(evidence, answers={}), application.workloads[0].obj).findings
     assert not problems or found.verdict != "healthy"
-    said = {item.message for finding in found.findings for item in finding.evidence_for}
+    given = {item.message for finding in found.findings for item in finding.evidence_for}
     has_all_pods = len(application.pods) == len(application.members)
-    assert {p.text for p in problems if has_all_pods or p.id != "member-down"} <= said
+    assert {p.text for p in problems if has_all_pods or p.id != "member-down"} <= given
     assert not any(f.advice.actions for f in found.findings if f.cause in ENTRIES)
     if has_all_pods and any(p.id != "syncing" for p in problems):
         assert found.verdict == "problem"
@@ -69,9 +69,9 @@ def answers(world):
     return simulated_members(world).ask(namespace_in(evidence_of_world(world), "default").applications)
 
 
-def diagnosed(world, said=None, of=("statefulsets.apps", None)):
-    said = answers(world) if said is None else said
-    evidence = replace(evidence_of_world(world), answers=said)
+def diagnosed(world, given=None, of=("statefulsets.apps", None)):
+    given = answers(world) if given is None else given
+    evidence = replace(evidence_of_world(world), answers=given)
     return diagnose(
         evidence, next(o for o in evidence.list(of[0], "default") if of[1] in (None, o["metadata"]["name"]))
     )
@@ -80,7 +80,7 @@ def diagnosed(world, said=None, of=("statefulsets.apps", None)):
 def test_healthy_says_whether_the_members_were_asked():
     world = running()
     forbidden = {key: [Answer("forbidden", detail="no role")] for key in answers(world)}
-    found = [diagnosed(world, said) for said in (None, {}, forbidden)]
+    found = [diagnosed(world, given) for given in (None, {}, forbidden)]
     assert [(one.verdict, one.members) for one in found] == [
         ("healthy", "3 of 3 simulated members answered"),
         ("healthy", "the members were not asked"),
@@ -92,9 +92,9 @@ def test_healthy_says_whether_the_members_were_asked():
 def test_what_a_ready_member_reports_is_the_cause(symptom):
     world = running()
     state = MemberState(role="follower", joined=False, symptoms={symptom: "its own words"})
-    said = answers(world)
-    pod = next(key for key, own in said.items() if not own[-1].state.leads)
-    found = diagnosed(world, {**said, pod: [Answer(state=state)]})
+    given = answers(world)
+    pod = next(key for key, own in given.items() if not own[-1].state.leads)
+    found = diagnosed(world, {**given, pod: [Answer(state=state)]})
     assert found.verdict == ("progressing" if symptom == "syncing" else "problem")
     assert found.findings[0].cause == (ENTRIES[symptom].cause or symptom)
     assert found.findings[0].evidence_for[0].message.endswith("its own words")
@@ -134,7 +134,7 @@ def test_a_rollout_is_no_problem_while_writes_go_on():
 
 def test_a_pod_is_not_blamed_for_another_member():
     world = running()
-    said = {**answers(world), ("default", "etcd-1"): [Answer("timeout")]}
-    verdicts = {pod: diagnosed(world, said, ("pods", pod)).first for pod in ("etcd-0", "etcd-1")}
+    given = {**answers(world), ("default", "etcd-1"): [Answer("timeout")]}
+    verdicts = {pod: diagnosed(world, given, ("pods", pod)).first for pod in ("etcd-0", "etcd-1")}
     assert verdicts["etcd-1"].cause == "member-unresponsive"
     assert verdicts["etcd-0"] is None or verdicts["etcd-0"].cause != "member-unresponsive"

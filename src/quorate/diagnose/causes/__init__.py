@@ -83,27 +83,27 @@ def load() -> tuple[Cause, ...]:
     modules = [import_module(f"{__name__}.{module.name}") for module in iter_modules(__path__)]
     causes = {value for module in modules for value in vars(module).values() if isinstance(value, Cause)}
     by_id = {one.id: one for one in causes}
-    for told in import_module(f"{__name__}.members").CAUSES:
-        by_id[told.id] = _combined(by_id[told.id], told) if told.id in by_id else told
+    for answered in import_module(f"{__name__}.members").CAUSES:
+        by_id[answered.id] = _combined(by_id[answered.id], answered) if answered.id in by_id else answered
     return tuple(one for _, one in sorted(by_id.items()))
 
 
-def _combined(inferred: Cause, told: Cause) -> Cause:
+def _combined(inferred: Cause, answered: Cause) -> Cause:
     """Return a cause that both logs and the answers of members can show. The advice from a log is the more specific."""
 
     @wraps(inferred.function)
     def detect(case: Case) -> Hypothesis | None:
-        found, said = inferred.function(case), told.function(case)
-        if found is None or said is None or found.caused_by is not None or found.severity != "problem":
-            return said or found
+        found, shown = inferred.function(case), answered.function(case)
+        if found is None or shown is None or found.caused_by is not None or found.severity != "problem":
+            return shown or found
         return replace(
             found,
-            confidence=max(found.confidence, said.confidence),
-            evidence_for=(*said.evidence_for, *found.evidence_for),
-            objects=tuple(dict.fromkeys((*found.objects, *said.objects))),
+            confidence=max(found.confidence, shown.confidence),
+            evidence_for=(*shown.evidence_for, *found.evidence_for),
+            objects=tuple(dict.fromkeys((*found.objects, *shown.objects))),
         )
 
-    return replace(inferred, explains=inferred.explains | told.explains, function=detect)
+    return replace(inferred, explains=inferred.explains | answered.explains, function=detect)
 
 
 @lru_cache(maxsize=1)

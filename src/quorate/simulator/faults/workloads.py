@@ -75,7 +75,10 @@ def pod_hanging(world: World, *, pod: str, namespace: str) -> AnnotatedPods:
     undo=restore_pods,
 )
 def pod_killed(world: World, *, pod: str, namespace: str) -> AnnotatedPods:
-    """The containers of a pod are killed once, as by the OOM killer. The kubelet restarts them in place."""
+    """The containers of a pod are killed once, as by the OOM killer.
+
+    The kubelet restarts them in place, whether or not the fault has ended.
+    """
     return annotate_pods(world, namespace, pod, {KILLED_AT: micro_time_text(world.now)})
 
 

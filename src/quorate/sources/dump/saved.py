@@ -31,7 +31,7 @@ class Log(msgspec.Struct, frozen=True):
     lines: list[str]
 
 
-class Asked(msgspec.Struct, frozen=True):
+class MemberAnswers(msgspec.Struct, frozen=True):
     """The answers of a member, oldest first."""
 
     namespace: str
@@ -55,7 +55,7 @@ class Saved(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     unread: list[UnreadResource]
     remarks: list[str]
     signs: list[Sign]
-    members: list[Asked]
+    members: list[MemberAnswers]
     logs: list[Log]
 
     def fields(self) -> dict[str, Any]:
@@ -92,7 +92,7 @@ def save(evidence: Evidence, folder: Path) -> None:
         unread=[*evidence.unread],
         remarks=[*evidence.remarks],
         signs=[*evidence.signs],
-        members=[Asked(*key, [*answers]) for key, answers in evidence.answers.items()],
+        members=[MemberAnswers(*key, [*answers]) for key, answers in evidence.answers.items()],
         # A secret can span several lines.
         logs=[Log(*key, sanitize("\n".join(lines)).splitlines()) for key, lines in logs.items()],
     )
