@@ -3,10 +3,10 @@
 import pytest
 from tests.recorded_members import RECORDINGS, load, replay, summary
 
-from quorate.model.status.answers import Answer
+from quorate.model.status.answers import Answer, Reply
 from quorate.model.status.group import GroupStatus
 from quorate.software.queries import MemberState
-from quorate.sources.members import seconds_behind
+from quorate.sources.members import Members, seconds_behind
 
 RECORDED = sorted(f"{file.parent.name}/{file.stem}" for file in RECORDINGS.glob("*/*.yaml"))
 
@@ -28,3 +28,12 @@ def test_seconds_behind_is_a_lower_bound(positions: list[int | None], seconds: f
     replica = [Answer(state=MemberState(role="follower", position=position)) for position in positions]
     answers = {(application.namespace, "etcd-0"): leader, (application.namespace, "etcd-1"): replica}
     assert [*map(seconds_behind, GroupStatus(application, answers).members)] == [None, seconds, None]
+
+
+@pytest.mark.parametrize(("secure", "outcome"), [("cut", "cut"), ("down", "down")])
+def test_a_member_is_not_down_if_one_of_its_ports_hangs_up(secure, outcome):
+    _, application = replay(load("zookeeper/healthy"))
+    answers = Members(lambda _namespace, _pod, request, _limit: Reply(secure if request.tls else "down")).ask(
+        [application]
+    )
+    assert {own[-1].outcome for own in answers.values()} == {outcome}

@@ -93,7 +93,9 @@ class Members:
                 hung_up = reply.outcome == "cut" and isinstance(request, Connect)
                 if not (reply.lacks_tool or hung_up or reply.outcome in ("down", "forbidden")):
                     return reply
-                failed = reply if hung_up and failed and failed.outcome == "down" else failed or reply  # it runs
+                # A port that hangs up shows that the server runs, and an attempt with TLS says why it failed.
+                if failed is None or (hung_up and failed.outcome in ("down", "cut")):
+                    failed = reply
         except TemplateError as error:
             return Reply("unreadable", stderr=f"the query for {software.name} is invalid: {error}")
         return failed

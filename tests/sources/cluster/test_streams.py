@@ -86,6 +86,11 @@ def test_http_through_a_port_forward(length, outcome):
     )
 
 
+def test_plain_text_to_a_tls_port_of_go_counts_as_hanging_up():
+    refusal = b"\0HTTP/1.0 400 Bad Request\r\n\r\nClient sent an HTTP request to an HTTPS server.\n"
+    assert reply_to(Connect("db", 8222, path="/varz"), b"\0" + PORT, refusal).outcome == "cut"
+
+
 def test_a_redirect_is_not_followed():
     seen = []
 

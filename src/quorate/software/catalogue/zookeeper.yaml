@@ -51,16 +51,17 @@ health:
     probe: {tcpSocket: {port: 2181}}
 status:
   # ZooKeeper always answers srvr, and conf only if 4lw.commands.whitelist has it. Neither needs a login.
+  # On a TLS port, four bytes without the newline would wait for the rest of a header.
   queries:
     srvr:
-    - {container: strimzi, port: 12181, send: srvr} # its port 2181 demands a client certificate
+    - {container: strimzi, port: 12181, send: "srvr\n"} # its port 2181 demands a client certificate
     - port: &port ${ports.?client.or(ports[?'tcp-client']).or(env.?ZOO_PORT_NUMBER).or(env.?ZOOKEEPER_CLIENT_PORT).orValue(2181)}
-      send: srvr
-    - {port: &secure "${ports[?'client-tls'].or(ports.?client).orValue(2281)}", tls: true, send: srvr}
+      send: "srvr\n"
+    - {port: &secure "${ports[?'client-tls'].or(ports.?client).orValue(2281)}", tls: true, send: "srvr\n"}
     conf:
-    - {container: strimzi, port: 12181, send: conf}
-    - {port: *port, send: conf}
-    - {port: *secure, tls: true, send: conf}
+    - {container: strimzi, port: 12181, send: "conf\n"}
+    - {port: *port, send: "conf\n"}
+    - {port: *secure, tls: true, send: "conf\n"}
   state:
     variables:
       role: "${srvr.text.contains('not currently serving requests') ? 'looking' : srvr.fields.Mode}"

@@ -27,6 +27,7 @@ DATA, ERROR = 0, 1
 MAX_BYTES = 4 << 20
 NOT_RUNNING = (
     r"container not found|not running|stopped (?:container|state)|CONTAINER_EXITED|task .* not found|pods .* not found"
+    r"|pod not found|pod does not exist|does not have a host assigned"
 )
 """What the API server, the kubelet and the runtimes say if the container has ended since the pod was read."""
 

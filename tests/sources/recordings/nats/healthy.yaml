@@ -1,19 +1,19 @@
 manifest: nats.yaml
 images:
 - nats:2.15.1
-namespace: nats-b4cede
+namespace: nats-556115
 application: nats
 replicas:
   nats: 3
 pods:
   nats-0:
-    ip: 10.244.2.26
+    ip: 10.244.2.64
     ready: true
   nats-1:
-    ip: 10.244.1.21
+    ip: 10.244.3.83
     ready: true
   nats-2:
-    ip: 10.244.3.33
+    ip: 10.244.1.52
     ready: true
 status:
   software: nats
@@ -43,11 +43,11 @@ replies:
           "ha_assets": 2,
           "api": {
             "level": 5,
-            "total": 1,
+            "total": 0,
             "errors": 0
           },
-          "server_id": "NB5LXKHEBDN6DK63C7OVD6A7OWVVOGX3UVJLHHK32JOJVE7SVTICLRCX",
-          "now": "2026-12-26T19:06:06.084696088Z",
+          "server_id": "NDCB4GYFEBXVI6YZ4BTKQNGOJ5HMWXM7UQGTQVERZABKZYWVVPEIAZWQ",
+          "now": "2026-12-26T19:25:51.830367806Z",
           "config": {
             "max_memory": 1048576,
             "max_storage": 1048576,
@@ -71,13 +71,13 @@ replies:
               {
                 "name": "nats-1",
                 "current": true,
-                "active": 571123942,
+                "active": 720785572,
                 "peer": "yrzKKRBu"
               },
               {
                 "name": "nats-2",
                 "current": true,
-                "active": 585678122,
+                "active": 656302505,
                 "peer": "cnrtt3eg"
               }
             ],
@@ -104,31 +104,30 @@ replies:
               "ha_assets": 0,
               "api": {
                 "level": 0,
-                "total": 1,
+                "total": 0,
                 "errors": 0
               },
               "stream_detail": [
                 {
                   "name": "orders",
-                  "created": "2026-12-26T19:06:03.396953264Z",
+                  "created": "2026-12-26T19:25:51.100402194Z",
                   "cluster": {
                     "name": "nats",
-                    "raft_group": "S-R3F-hSorQncV",
-                    "leader": "nats-0",
-                    "leader_since": "2026-12-26T19:06:05.421739935Z",
+                    "raft_group": "S-R3F-1idAzkYg",
+                    "leader": "nats-1",
                     "system_account": true,
                     "traffic_account": "$SYS",
                     "replicas": [
                       {
                         "name": "nats-1",
                         "current": true,
-                        "active": 633341210,
+                        "active": 446788163,
                         "peer": "yrzKKRBu"
                       },
                       {
                         "name": "nats-2",
-                        "current": true,
-                        "active": 315254482,
+                        "current": false,
+                        "active": 0,
                         "peer": "cnrtt3eg"
                       }
                     ]
@@ -152,7 +151,7 @@ replies:
     varz:
     - text: |-
         {
-          "server_id": "NB5LXKHEBDN6DK63C7OVD6A7OWVVOGX3UVJLHHK32JOJVE7SVTICLRCX",
+          "server_id": "NDCB4GYFEBXVI6YZ4BTKQNGOJ5HMWXM7UQGTQVERZABKZYWVVPEIAZWQ",
           "server_name": "nats-0",
           "version": "2.15.1",
           "proto": 1,
@@ -161,9 +160,9 @@ replies:
           "port": 4222,
           "auth_required": true,
           "connect_urls": [
-            "10.244.2.26:4222",
-            "10.244.1.21:4222",
-            "10.244.3.33:4222"
+            "10.244.2.64:4222",
+            "10.244.1.52:4222",
+            "10.244.3.83:4222"
           ],
           "max_connections": 65536,
           "ping_interval": 120000000000,
@@ -211,7 +210,7 @@ replies:
               "ha_assets": 2,
               "api": {
                 "level": 5,
-                "total": 1,
+                "total": 0,
                 "errors": 0
               }
             },
@@ -223,13 +222,13 @@ replies:
                 {
                   "name": "nats-1",
                   "current": true,
-                  "active": 967038639,
+                  "active": 652416543,
                   "peer": "yrzKKRBu"
                 },
                 {
                   "name": "nats-2",
                   "current": true,
-                  "active": 981592819,
+                  "active": 587933476,
                   "peer": "cnrtt3eg"
                 }
               ],
@@ -250,36 +249,36 @@ replies:
           },
           "tls_timeout": 2,
           "write_deadline": 10000000000,
-          "start": "2026-12-26T19:05:40.267281671Z",
-          "now": "2026-12-26T19:06:06.480603524Z",
-          "uptime": "26s",
-          "mem": 23699456,
+          "start": "2026-12-26T19:25:34.698276638Z",
+          "now": "2026-12-26T19:25:51.76153739Z",
+          "uptime": "17s",
+          "mem": 23900160,
           "cores": 2,
           "gomaxprocs": 2,
           "cpu": 3,
           "connections": 0,
           "total_connections": 1,
-          "routes": 6,
+          "routes": 8,
           "remotes": 2,
           "leafnodes": 0,
-          "in_msgs": 58,
-          "in_bytes": 21303,
+          "in_msgs": 45,
+          "in_bytes": 25708,
           "in_client_msgs": 1,
           "in_client_bytes": 61,
-          "out_msgs": 60,
-          "out_bytes": 22765,
+          "out_msgs": 46,
+          "out_bytes": 24700,
           "out_client_msgs": 1,
-          "out_client_bytes": 1140,
+          "out_client_bytes": 1141,
           "slow_consumers": 0,
           "stale_connections": 0,
           "stalled_clients": 0,
           "subscriptions": 222,
           "http_req_stats": {
-            "/healthz": 10,
-            "/jsz": 7,
-            "/varz": 7
+            "/healthz": 7,
+            "/jsz": 5,
+            "/varz": 6
           },
-          "config_load_time": "2026-12-26T19:05:40.267281671Z",
+          "config_load_time": "2026-12-26T19:25:34.698276638Z",
           "config_digest": "sha256:bcecdcae870aff7c2b85ab11514d412bcc8ac4ad23cb887895ea358555f28191",
           "feature_flags": {
             "js_ack_fc_v2": false,
@@ -323,11 +322,11 @@ replies:
           "ha_assets": 2,
           "api": {
             "level": 5,
-            "total": 0,
+            "total": 1,
             "errors": 0
           },
-          "server_id": "NCF3DHTJ4G7ZABIUOZHMRFOMY7FC7UPMIKAZL352NKJBFXZUBEJQRTXI",
-          "now": "2026-12-26T19:06:06.907157883Z",
+          "server_id": "NDL4GPEJO7QPSBK2YQFX7G7W4CIOIF3VQ2BWTLSYJEF2GOUARF2O6YVN",
+          "now": "2026-12-26T19:25:51.959777639Z",
           "config": {
             "max_memory": 1048576,
             "max_storage": 1048576,
@@ -351,7 +350,7 @@ replies:
               {
                 "name": "nats-0",
                 "current": true,
-                "active": 352132099,
+                "active": 856876520,
                 "peer": "S1Nunr6R"
               },
               {
@@ -384,30 +383,31 @@ replies:
               "ha_assets": 0,
               "api": {
                 "level": 0,
-                "total": 0,
+                "total": 1,
                 "errors": 0
               },
               "stream_detail": [
                 {
                   "name": "orders",
-                  "created": "2026-12-26T19:06:03.396953264Z",
+                  "created": "2026-12-26T19:25:51.100402194Z",
                   "cluster": {
                     "name": "nats",
-                    "raft_group": "S-R3F-hSorQncV",
-                    "leader": "nats-0",
+                    "raft_group": "S-R3F-1idAzkYg",
+                    "leader": "nats-1",
+                    "leader_since": "2026-12-26T19:25:51.368121023Z",
                     "system_account": true,
                     "traffic_account": "$SYS",
                     "replicas": [
                       {
                         "name": "nats-0",
                         "current": true,
-                        "active": 661088151,
+                        "active": 562872464,
                         "peer": "S1Nunr6R"
                       },
                       {
                         "name": "nats-2",
-                        "current": false,
-                        "active": 0,
+                        "current": true,
+                        "active": 394929242,
                         "peer": "cnrtt3eg"
                       }
                     ]
@@ -431,7 +431,7 @@ replies:
     varz:
     - text: |-
         {
-          "server_id": "NCF3DHTJ4G7ZABIUOZHMRFOMY7FC7UPMIKAZL352NKJBFXZUBEJQRTXI",
+          "server_id": "NDL4GPEJO7QPSBK2YQFX7G7W4CIOIF3VQ2BWTLSYJEF2GOUARF2O6YVN",
           "server_name": "nats-1",
           "version": "2.15.1",
           "proto": 1,
@@ -440,9 +440,9 @@ replies:
           "port": 4222,
           "auth_required": true,
           "connect_urls": [
-            "10.244.1.21:4222",
-            "10.244.2.26:4222",
-            "10.244.3.33:4222"
+            "10.244.3.83:4222",
+            "10.244.2.64:4222",
+            "10.244.1.52:4222"
           ],
           "max_connections": 65536,
           "ping_interval": 120000000000,
@@ -490,7 +490,7 @@ replies:
               "ha_assets": 2,
               "api": {
                 "level": 5,
-                "total": 0,
+                "total": 1,
                 "errors": 0
               }
             },
@@ -502,7 +502,7 @@ replies:
                 {
                   "name": "nats-0",
                   "current": true,
-                  "active": 223647626,
+                  "active": 884122305,
                   "peer": "S1Nunr6R"
                 },
                 {
@@ -529,24 +529,24 @@ replies:
           },
           "tls_timeout": 2,
           "write_deadline": 10000000000,
-          "start": "2026-12-26T19:05:43.618027679Z",
-          "now": "2026-12-26T19:06:06.678447454Z",
-          "uptime": "23s",
-          "mem": 23248896,
+          "start": "2026-12-26T19:25:34.710937469Z",
+          "now": "2026-12-26T19:25:51.986994622Z",
+          "uptime": "17s",
+          "mem": 23658496,
           "cores": 2,
           "gomaxprocs": 2,
-          "cpu": 1,
+          "cpu": 4,
           "connections": 0,
           "total_connections": 0,
           "routes": 8,
           "remotes": 2,
           "leafnodes": 0,
-          "in_msgs": 38,
-          "in_bytes": 20481,
+          "in_msgs": 35,
+          "in_bytes": 23762,
           "in_client_msgs": 0,
           "in_client_bytes": 0,
-          "out_msgs": 37,
-          "out_bytes": 21770,
+          "out_msgs": 35,
+          "out_bytes": 25507,
           "out_client_msgs": 0,
           "out_client_bytes": 0,
           "slow_consumers": 0,
@@ -554,11 +554,11 @@ replies:
           "stalled_clients": 0,
           "subscriptions": 222,
           "http_req_stats": {
-            "/healthz": 9,
-            "/jsz": 5,
+            "/healthz": 8,
+            "/jsz": 6,
             "/varz": 6
           },
-          "config_load_time": "2026-12-26T19:05:43.618027679Z",
+          "config_load_time": "2026-12-26T19:25:34.710937469Z",
           "config_digest": "sha256:9943d3ccdeb02dd8e1b8a097a3f82478bab155fe5dd30deaffccc74423a48a8f",
           "feature_flags": {
             "js_ack_fc_v2": false,
@@ -605,8 +605,8 @@ replies:
             "total": 0,
             "errors": 0
           },
-          "server_id": "NC4HLSYXWJM32QCBSZH5ASN3LYSQRQ54P3FRKB3W7C7J3AB6WQ5NTEEQ",
-          "now": "2026-12-26T19:06:06.628844342Z",
+          "server_id": "NAT2ZX4F6ZZBS4FGCXRQQ5ZLH4E3ST5DAIABRXME3ZJGCUAGMPY3XUXE",
+          "now": "2026-12-26T19:25:52.035349664Z",
           "config": {
             "max_memory": 1048576,
             "max_storage": 1048576,
@@ -630,7 +630,7 @@ replies:
               {
                 "name": "nats-0",
                 "current": true,
-                "active": 99077970,
+                "active": 921608226,
                 "peer": "S1Nunr6R"
               },
               {
@@ -646,8 +646,8 @@ replies:
             "pending_requests": 0,
             "pending_infos": 0,
             "snapshot": {
-              "pending_entries": 1,
-              "pending_size": 1030,
+              "pending_entries": 2,
+              "pending_size": 1116,
               "last_time": "0001-01-01T00:00:00Z"
             }
           },
@@ -669,24 +669,24 @@ replies:
               "stream_detail": [
                 {
                   "name": "orders",
-                  "created": "2026-12-26T19:06:03.396953264Z",
+                  "created": "2026-12-26T19:25:51.100402194Z",
                   "cluster": {
                     "name": "nats",
-                    "raft_group": "S-R3F-hSorQncV",
-                    "leader": "nats-0",
+                    "raft_group": "S-R3F-1idAzkYg",
+                    "leader": "nats-1",
                     "system_account": true,
                     "traffic_account": "$SYS",
                     "replicas": [
                       {
                         "name": "nats-0",
-                        "current": true,
-                        "active": 297798768,
+                        "current": false,
+                        "active": 0,
                         "peer": "S1Nunr6R"
                       },
                       {
                         "name": "nats-1",
-                        "current": false,
-                        "active": 0,
+                        "current": true,
+                        "active": 475063429,
                         "peer": "yrzKKRBu"
                       }
                     ]
@@ -710,7 +710,7 @@ replies:
     varz:
     - text: |-
         {
-          "server_id": "NC4HLSYXWJM32QCBSZH5ASN3LYSQRQ54P3FRKB3W7C7J3AB6WQ5NTEEQ",
+          "server_id": "NAT2ZX4F6ZZBS4FGCXRQQ5ZLH4E3ST5DAIABRXME3ZJGCUAGMPY3XUXE",
           "server_name": "nats-2",
           "version": "2.15.1",
           "proto": 1,
@@ -719,9 +719,9 @@ replies:
           "port": 4222,
           "auth_required": true,
           "connect_urls": [
-            "10.244.3.33:4222",
-            "10.244.1.21:4222",
-            "10.244.2.26:4222"
+            "10.244.1.52:4222",
+            "10.244.2.64:4222",
+            "10.244.3.83:4222"
           ],
           "max_connections": 65536,
           "ping_interval": 120000000000,
@@ -781,7 +781,7 @@ replies:
                 {
                   "name": "nats-0",
                   "current": true,
-                  "active": 90133510,
+                  "active": 868425140,
                   "peer": "S1Nunr6R"
                 },
                 {
@@ -797,8 +797,8 @@ replies:
               "pending_requests": 0,
               "pending_infos": 0,
               "snapshot": {
-                "pending_entries": 1,
-                "pending_size": 1030,
+                "pending_entries": 2,
+                "pending_size": 1116,
                 "last_time": "0001-01-01T00:00:00Z"
               }
             },
@@ -808,36 +808,36 @@ replies:
           },
           "tls_timeout": 2,
           "write_deadline": 10000000000,
-          "start": "2026-12-26T19:05:45.239157465Z",
-          "now": "2026-12-26T19:06:06.631299662Z",
-          "uptime": "21s",
-          "mem": 23339008,
+          "start": "2026-12-26T19:25:35.479293231Z",
+          "now": "2026-12-26T19:25:51.981992599Z",
+          "uptime": "16s",
+          "mem": 23703552,
           "cores": 2,
           "gomaxprocs": 2,
-          "cpu": 1,
+          "cpu": 3,
           "connections": 0,
           "total_connections": 0,
-          "routes": 6,
+          "routes": 8,
           "remotes": 2,
           "leafnodes": 0,
-          "in_msgs": 35,
-          "in_bytes": 18722,
+          "in_msgs": 32,
+          "in_bytes": 23787,
           "in_client_msgs": 0,
           "in_client_bytes": 0,
-          "out_msgs": 34,
-          "out_bytes": 17014,
+          "out_msgs": 31,
+          "out_bytes": 24130,
           "out_client_msgs": 0,
           "out_client_bytes": 0,
           "slow_consumers": 0,
           "stale_connections": 0,
           "stalled_clients": 0,
-          "subscriptions": 221,
+          "subscriptions": 222,
           "http_req_stats": {
-            "/healthz": 8,
-            "/jsz": 6,
+            "/healthz": 7,
+            "/jsz": 5,
             "/varz": 6
           },
-          "config_load_time": "2026-12-26T19:05:45.239157465Z",
+          "config_load_time": "2026-12-26T19:25:35.479293231Z",
           "config_digest": "sha256:9e929db974f61e7fcc53cd83ec8e872f57637d57afbd0916377efa8ebe37200f",
           "feature_flags": {
             "js_ack_fc_v2": false,

@@ -1,319 +1,35 @@
 manifest: nats.yaml
 images:
 - nats:2.15.1
-namespace: nats-b4cede
+namespace: nats-556115
 application: nats
 replicas:
   nats: 3
 pods:
   nats-0:
-    ip: 10.244.2.26
+    ip: 10.244.2.64
     ready: true
   nats-1:
-    ip: 10.244.1.21
+    ip: 10.244.3.83
     ready: true
   nats-2:
-    ip: 10.244.3.33
+    ip: 10.244.1.52
     ready: true
 status:
   leaders:
-  - nats-1
+  - nats-0
   writable: true
   can_lose: 0
   problems:
     member-unresponsive:
-    - nats-2
+    - nats-1
     under-replicated:
     - nats-0
   in_sync:
   - nats-0
-  - nats-1
+  - nats-2
 replies:
   nats-0:
-    healthz:
-    - text: '{"status":"ok"}'
-      status: 200
-    jsz:
-    - text: |-
-        {
-          "memory": 0,
-          "storage": 41,
-          "reserved_memory": 0,
-          "reserved_storage": 0,
-          "accounts": 1,
-          "ha_assets": 2,
-          "api": {
-            "level": 5,
-            "total": 1,
-            "errors": 0
-          },
-          "server_id": "NB5LXKHEBDN6DK63C7OVD6A7OWVVOGX3UVJLHHK32JOJVE7SVTICLRCX",
-          "now": "2026-12-26T19:06:52.554608153Z",
-          "config": {
-            "max_memory": 1048576,
-            "max_storage": 1048576,
-            "store_dir": "/data/jetstream",
-            "sync_interval": 120000000000,
-            "compress_ok": true,
-            "strict": true
-          },
-          "limits": {
-            "default_max_consumers": 1000
-          },
-          "streams": 1,
-          "consumers": 0,
-          "messages": 1,
-          "bytes": 41,
-          "meta_cluster": {
-            "name": "nats",
-            "leader": "nats-1",
-            "peer": "yrzKKRBu",
-            "replicas": [
-              {
-                "name": "nats-1",
-                "current": true,
-                "active": 30733305,
-                "peer": "yrzKKRBu"
-              },
-              {
-                "name": "nats-2",
-                "current": false,
-                "active": 0,
-                "peer": "cnrtt3eg"
-              }
-            ],
-            "cluster_size": 3,
-            "quorum_needed": 2,
-            "pending": 0,
-            "pending_requests": 0,
-            "pending_infos": 0,
-            "snapshot": {
-              "pending_entries": 1,
-              "pending_size": 112,
-              "last_time": "2026-12-26T19:06:40.411587421Z",
-              "last_duration": 565751
-            }
-          },
-          "account_details": [
-            {
-              "name": "$G",
-              "id": "$G",
-              "memory": 0,
-              "storage": 123,
-              "reserved_memory": 18446744073709551615,
-              "reserved_storage": 18446744073709551615,
-              "accounts": 0,
-              "ha_assets": 0,
-              "api": {
-                "level": 0,
-                "total": 1,
-                "errors": 0
-              },
-              "stream_detail": [
-                {
-                  "name": "orders",
-                  "created": "2026-12-26T19:06:03.396953264Z",
-                  "cluster": {
-                    "name": "nats",
-                    "raft_group": "S-R3F-hSorQncV",
-                    "leader": "nats-0",
-                    "leader_since": "2026-12-26T19:06:48.572544905Z",
-                    "system_account": true,
-                    "traffic_account": "$SYS",
-                    "replicas": [
-                      {
-                        "name": "nats-1",
-                        "current": true,
-                        "active": 943955307,
-                        "peer": "yrzKKRBu"
-                      },
-                      {
-                        "name": "nats-2",
-                        "current": false,
-                        "active": 0,
-                        "lag": 5,
-                        "peer": "cnrtt3eg"
-                      }
-                    ]
-                  },
-                  "state": {
-                    "messages": 1,
-                    "bytes": 41,
-                    "first_seq": 1,
-                    "first_ts": "2026-12-26T19:06:12.383142893Z",
-                    "last_seq": 1,
-                    "last_ts": "2026-12-26T19:06:12.383142893Z",
-                    "num_subjects": 1,
-                    "consumer_count": 0
-                  }
-                }
-              ]
-            }
-          ],
-          "total": 1
-        }
-      status: 200
-    varz:
-    - text: |-
-        {
-          "server_id": "NB5LXKHEBDN6DK63C7OVD6A7OWVVOGX3UVJLHHK32JOJVE7SVTICLRCX",
-          "server_name": "nats-0",
-          "version": "2.15.1",
-          "proto": 1,
-          "go": "go1.27.2",
-          "host": "0.0.0.0",
-          "port": 4222,
-          "auth_required": true,
-          "connect_urls": [
-            "10.244.2.26:4222",
-            "10.244.1.21:4222",
-            "10.244.3.33:4222"
-          ],
-          "max_connections": 65536,
-          "ping_interval": 120000000000,
-          "ping_max": 2,
-          "http_host": "0.0.0.0",
-          "http_port": 8222,
-          "http_base_path": "",
-          "https_port": 0,
-          "auth_timeout": 2,
-          "max_control_line": 4096,
-          "max_payload": 1048576,
-          "max_pending": 67108864,
-          "cluster": {
-            "name": "nats",
-            "addr": "0.0.0.0",
-            "cluster_port": 6222,
-            "auth_timeout": 2,
-            "urls": [
-              "nats-0.nats:6222",
-              "nats-1.nats:6222",
-              "nats-2.nats:6222"
-            ],
-            "tls_timeout": 2,
-            "pool_size": 3
-          },
-          "gateway": {},
-          "leaf": {},
-          "mqtt": {},
-          "websocket": {},
-          "jetstream": {
-            "config": {
-              "max_memory": 1048576,
-              "max_storage": 1048576,
-              "store_dir": "/data/jetstream",
-              "sync_interval": 120000000000,
-              "compress_ok": true,
-              "strict": true
-            },
-            "stats": {
-              "memory": 0,
-              "storage": 41,
-              "reserved_memory": 0,
-              "reserved_storage": 0,
-              "accounts": 1,
-              "ha_assets": 2,
-              "api": {
-                "level": 5,
-                "total": 1,
-                "errors": 0
-              }
-            },
-            "meta": {
-              "name": "nats",
-              "leader": "nats-1",
-              "peer": "yrzKKRBu",
-              "replicas": [
-                {
-                  "name": "nats-1",
-                  "current": true,
-                  "active": 124762082,
-                  "peer": "yrzKKRBu"
-                },
-                {
-                  "name": "nats-2",
-                  "current": false,
-                  "active": 0,
-                  "peer": "cnrtt3eg"
-                }
-              ],
-              "cluster_size": 3,
-              "quorum_needed": 2,
-              "pending": 0,
-              "pending_requests": 0,
-              "pending_infos": 0,
-              "snapshot": {
-                "pending_entries": 1,
-                "pending_size": 112,
-                "last_time": "2026-12-26T19:06:40.411587421Z",
-                "last_duration": 565751
-              }
-            },
-            "limits": {
-              "default_max_consumers": 1000
-            }
-          },
-          "tls_timeout": 2,
-          "write_deadline": 10000000000,
-          "start": "2026-12-26T19:05:40.267281671Z",
-          "now": "2026-12-26T19:06:52.648567357Z",
-          "uptime": "1m12s",
-          "mem": 24625152,
-          "cores": 2,
-          "gomaxprocs": 2,
-          "cpu": 0,
-          "connections": 0,
-          "total_connections": 2,
-          "routes": 8,
-          "remotes": 2,
-          "leafnodes": 0,
-          "in_msgs": 244,
-          "in_bytes": 47659,
-          "in_client_msgs": 2,
-          "in_client_bytes": 66,
-          "out_msgs": 275,
-          "out_bytes": 56702,
-          "out_client_msgs": 2,
-          "out_client_bytes": 1167,
-          "slow_consumers": 0,
-          "stale_connections": 0,
-          "stalled_clients": 0,
-          "subscriptions": 240,
-          "http_req_stats": {
-            "/healthz": 26,
-            "/jsz": 18,
-            "/varz": 18
-          },
-          "config_load_time": "2026-12-26T19:05:40.267281671Z",
-          "config_digest": "sha256:bcecdcae870aff7c2b85ab11514d412bcc8ac4ad23cb887895ea358555f28191",
-          "feature_flags": {
-            "js_ack_fc_v2": false,
-            "js_api_reply_v2": false,
-            "js_raft_delete_range": true,
-            "js_snapshot_sources": false
-          },
-          "system_account": "$SYS",
-          "slow_consumer_stats": {
-            "clients": 0,
-            "routes": 0,
-            "gateways": 0,
-            "leafs": 0
-          },
-          "stale_connection_stats": {
-            "clients": 0,
-            "routes": 0,
-            "gateways": 0,
-            "leafs": 0
-          },
-          "disk_io_wait_stats": {
-            "waiters": 0,
-            "waits": 0,
-            "wait_time": 0,
-            "max_wait_time": 0
-          }
-        }
-      status: 200
-  nats-1:
     healthz:
     - text: '{"status":"ok"}'
       status: 200
@@ -331,8 +47,8 @@ replies:
             "total": 0,
             "errors": 0
           },
-          "server_id": "NCF3DHTJ4G7ZABIUOZHMRFOMY7FC7UPMIKAZL352NKJBFXZUBEJQRTXI",
-          "now": "2026-12-26T19:06:52.6419651Z",
+          "server_id": "NDCB4GYFEBXVI6YZ4BTKQNGOJ5HMWXM7UQGTQVERZABKZYWVVPEIAZWQ",
+          "now": "2026-12-26T19:26:26.2494542Z",
           "config": {
             "max_memory": 1048576,
             "max_storage": 1048576,
@@ -350,20 +66,20 @@ replies:
           "bytes": 41,
           "meta_cluster": {
             "name": "nats",
-            "leader": "nats-1",
-            "peer": "yrzKKRBu",
+            "leader": "nats-0",
+            "peer": "S1Nunr6R",
             "replicas": [
               {
-                "name": "nats-0",
-                "current": true,
-                "active": 89027931,
-                "peer": "S1Nunr6R"
-              },
-              {
-                "name": "nats-2",
+                "name": "nats-1",
                 "current": false,
                 "active": 0,
                 "lag": 6,
+                "peer": "yrzKKRBu"
+              },
+              {
+                "name": "nats-2",
+                "current": true,
+                "active": 879852977,
                 "peer": "cnrtt3eg"
               }
             ],
@@ -375,8 +91,8 @@ replies:
             "snapshot": {
               "pending_entries": 0,
               "pending_size": 0,
-              "last_time": "2026-12-26T19:06:51.608760792Z",
-              "last_duration": 79609
+              "last_time": "2026-12-26T19:26:18.37892527Z",
+              "last_duration": 13870103
             }
           },
           "account_details": [
@@ -397,24 +113,25 @@ replies:
               "stream_detail": [
                 {
                   "name": "orders",
-                  "created": "2026-12-26T19:06:03.396953264Z",
+                  "created": "2026-12-26T19:25:51.100402194Z",
                   "cluster": {
                     "name": "nats",
-                    "raft_group": "S-R3F-hSorQncV",
+                    "raft_group": "S-R3F-1idAzkYg",
                     "leader": "nats-0",
+                    "leader_since": "2026-12-26T19:25:59.55260348Z",
                     "system_account": true,
                     "traffic_account": "$SYS",
                     "replicas": [
                       {
-                        "name": "nats-0",
-                        "current": true,
-                        "active": 59335032,
-                        "peer": "S1Nunr6R"
+                        "name": "nats-1",
+                        "current": false,
+                        "active": 15699402224,
+                        "peer": "yrzKKRBu"
                       },
                       {
                         "name": "nats-2",
-                        "current": false,
-                        "active": 0,
+                        "current": true,
+                        "active": 701196451,
                         "peer": "cnrtt3eg"
                       }
                     ]
@@ -423,9 +140,9 @@ replies:
                     "messages": 1,
                     "bytes": 41,
                     "first_seq": 1,
-                    "first_ts": "2026-12-26T19:06:12.383142893Z",
+                    "first_ts": "2026-12-26T19:26:05.297228033Z",
                     "last_seq": 1,
-                    "last_ts": "2026-12-26T19:06:12.383142893Z",
+                    "last_ts": "2026-12-26T19:26:05.297228033Z",
                     "num_subjects": 1,
                     "consumer_count": 0
                   }
@@ -439,8 +156,8 @@ replies:
     varz:
     - text: |-
         {
-          "server_id": "NCF3DHTJ4G7ZABIUOZHMRFOMY7FC7UPMIKAZL352NKJBFXZUBEJQRTXI",
-          "server_name": "nats-1",
+          "server_id": "NDCB4GYFEBXVI6YZ4BTKQNGOJ5HMWXM7UQGTQVERZABKZYWVVPEIAZWQ",
+          "server_name": "nats-0",
           "version": "2.15.1",
           "proto": 1,
           "go": "go1.27.2",
@@ -448,9 +165,9 @@ replies:
           "port": 4222,
           "auth_required": true,
           "connect_urls": [
-            "10.244.1.21:4222",
-            "10.244.2.26:4222",
-            "10.244.3.33:4222"
+            "10.244.2.64:4222",
+            "10.244.1.52:4222",
+            "10.244.3.83:4222"
           ],
           "max_connections": 65536,
           "ping_interval": 120000000000,
@@ -504,20 +221,20 @@ replies:
             },
             "meta": {
               "name": "nats",
-              "leader": "nats-1",
-              "peer": "yrzKKRBu",
+              "leader": "nats-0",
+              "peer": "S1Nunr6R",
               "replicas": [
                 {
-                  "name": "nats-0",
-                  "current": true,
-                  "active": 156196852,
-                  "peer": "S1Nunr6R"
-                },
-                {
-                  "name": "nats-2",
+                  "name": "nats-1",
                   "current": false,
                   "active": 0,
                   "lag": 6,
+                  "peer": "yrzKKRBu"
+                },
+                {
+                  "name": "nats-2",
+                  "current": true,
+                  "active": 838983871,
                   "peer": "cnrtt3eg"
                 }
               ],
@@ -529,8 +246,8 @@ replies:
               "snapshot": {
                 "pending_entries": 0,
                 "pending_size": 0,
-                "last_time": "2026-12-26T19:06:51.608760792Z",
-                "last_duration": 79609
+                "last_time": "2026-12-26T19:26:18.37892527Z",
+                "last_duration": 13870103
               }
             },
             "limits": {
@@ -539,37 +256,37 @@ replies:
           },
           "tls_timeout": 2,
           "write_deadline": 10000000000,
-          "start": "2026-12-26T19:05:43.618027679Z",
-          "now": "2026-12-26T19:06:52.709112879Z",
-          "uptime": "1m9s",
-          "mem": 24301568,
+          "start": "2026-12-26T19:25:34.698276638Z",
+          "now": "2026-12-26T19:26:26.209044687Z",
+          "uptime": "51s",
+          "mem": 24526848,
           "cores": 2,
           "gomaxprocs": 2,
-          "cpu": 1,
+          "cpu": 0,
           "connections": 0,
-          "total_connections": 0,
+          "total_connections": 3,
           "routes": 8,
           "remotes": 2,
           "leafnodes": 0,
-          "in_msgs": 195,
-          "in_bytes": 47858,
-          "in_client_msgs": 0,
-          "in_client_bytes": 0,
-          "out_msgs": 166,
-          "out_bytes": 50147,
-          "out_client_msgs": 0,
-          "out_client_bytes": 0,
+          "in_msgs": 172,
+          "in_bytes": 44113,
+          "in_client_msgs": 3,
+          "in_client_bytes": 71,
+          "out_msgs": 228,
+          "out_bytes": 49525,
+          "out_client_msgs": 2,
+          "out_client_bytes": 1168,
           "slow_consumers": 0,
           "stale_connections": 0,
           "stalled_clients": 0,
-          "subscriptions": 240,
+          "subscriptions": 236,
           "http_req_stats": {
-            "/healthz": 22,
-            "/jsz": 17,
-            "/varz": 17
+            "/healthz": 19,
+            "/jsz": 12,
+            "/varz": 13
           },
-          "config_load_time": "2026-12-26T19:05:43.618027679Z",
-          "config_digest": "sha256:9943d3ccdeb02dd8e1b8a097a3f82478bab155fe5dd30deaffccc74423a48a8f",
+          "config_load_time": "2026-12-26T19:25:34.698276638Z",
+          "config_digest": "sha256:bcecdcae870aff7c2b85ab11514d412bcc8ac4ad23cb887895ea358555f28191",
           "feature_flags": {
             "js_ack_fc_v2": false,
             "js_api_reply_v2": false,
@@ -597,10 +314,290 @@ replies:
           }
         }
       status: 200
-  nats-2:
+  nats-1:
     healthz:
     - outcome: timeout
     jsz:
     - outcome: timeout
     varz:
     - outcome: timeout
+  nats-2:
+    healthz:
+    - text: '{"status":"ok"}'
+      status: 200
+    jsz:
+    - text: |-
+        {
+          "memory": 0,
+          "storage": 41,
+          "reserved_memory": 0,
+          "reserved_storage": 0,
+          "accounts": 1,
+          "ha_assets": 2,
+          "api": {
+            "level": 5,
+            "total": 0,
+            "errors": 0
+          },
+          "server_id": "NAT2ZX4F6ZZBS4FGCXRQQ5ZLH4E3ST5DAIABRXME3ZJGCUAGMPY3XUXE",
+          "now": "2026-12-26T19:26:26.286347069Z",
+          "config": {
+            "max_memory": 1048576,
+            "max_storage": 1048576,
+            "store_dir": "/data/jetstream",
+            "sync_interval": 120000000000,
+            "compress_ok": true,
+            "strict": true
+          },
+          "limits": {
+            "default_max_consumers": 1000
+          },
+          "streams": 1,
+          "consumers": 0,
+          "messages": 1,
+          "bytes": 41,
+          "meta_cluster": {
+            "name": "nats",
+            "leader": "nats-0",
+            "peer": "S1Nunr6R",
+            "replicas": [
+              {
+                "name": "nats-0",
+                "current": true,
+                "active": 916360753,
+                "peer": "S1Nunr6R"
+              },
+              {
+                "name": "nats-1",
+                "current": false,
+                "active": 0,
+                "peer": "yrzKKRBu"
+              }
+            ],
+            "cluster_size": 3,
+            "quorum_needed": 2,
+            "pending": 0,
+            "pending_requests": 0,
+            "pending_infos": 0,
+            "snapshot": {
+              "pending_entries": 4,
+              "pending_size": 1340,
+              "last_time": "0001-01-01T00:00:00Z"
+            }
+          },
+          "account_details": [
+            {
+              "name": "$G",
+              "id": "$G",
+              "memory": 0,
+              "storage": 123,
+              "reserved_memory": 18446744073709551615,
+              "reserved_storage": 18446744073709551615,
+              "accounts": 0,
+              "ha_assets": 0,
+              "api": {
+                "level": 0,
+                "total": 1,
+                "errors": 0
+              },
+              "stream_detail": [
+                {
+                  "name": "orders",
+                  "created": "2026-12-26T19:25:51.100402194Z",
+                  "cluster": {
+                    "name": "nats",
+                    "raft_group": "S-R3F-1idAzkYg",
+                    "leader": "nats-0",
+                    "system_account": true,
+                    "traffic_account": "$SYS",
+                    "replicas": [
+                      {
+                        "name": "nats-0",
+                        "current": true,
+                        "active": 737827130,
+                        "peer": "S1Nunr6R"
+                      },
+                      {
+                        "name": "nats-1",
+                        "current": false,
+                        "active": 0,
+                        "peer": "yrzKKRBu"
+                      }
+                    ]
+                  },
+                  "state": {
+                    "messages": 1,
+                    "bytes": 41,
+                    "first_seq": 1,
+                    "first_ts": "2026-12-26T19:26:05.297228033Z",
+                    "last_seq": 1,
+                    "last_ts": "2026-12-26T19:26:05.297228033Z",
+                    "num_subjects": 1,
+                    "consumer_count": 0
+                  }
+                }
+              ]
+            }
+          ],
+          "total": 1
+        }
+      status: 200
+    varz:
+    - text: |-
+        {
+          "server_id": "NAT2ZX4F6ZZBS4FGCXRQQ5ZLH4E3ST5DAIABRXME3ZJGCUAGMPY3XUXE",
+          "server_name": "nats-2",
+          "version": "2.15.1",
+          "proto": 1,
+          "go": "go1.27.2",
+          "host": "0.0.0.0",
+          "port": 4222,
+          "auth_required": true,
+          "connect_urls": [
+            "10.244.1.52:4222",
+            "10.244.2.64:4222",
+            "10.244.3.83:4222"
+          ],
+          "max_connections": 65536,
+          "ping_interval": 120000000000,
+          "ping_max": 2,
+          "http_host": "0.0.0.0",
+          "http_port": 8222,
+          "http_base_path": "",
+          "https_port": 0,
+          "auth_timeout": 2,
+          "max_control_line": 4096,
+          "max_payload": 1048576,
+          "max_pending": 67108864,
+          "cluster": {
+            "name": "nats",
+            "addr": "0.0.0.0",
+            "cluster_port": 6222,
+            "auth_timeout": 2,
+            "urls": [
+              "nats-0.nats:6222",
+              "nats-1.nats:6222",
+              "nats-2.nats:6222"
+            ],
+            "tls_timeout": 2,
+            "pool_size": 3
+          },
+          "gateway": {},
+          "leaf": {},
+          "mqtt": {},
+          "websocket": {},
+          "jetstream": {
+            "config": {
+              "max_memory": 1048576,
+              "max_storage": 1048576,
+              "store_dir": "/data/jetstream",
+              "sync_interval": 120000000000,
+              "compress_ok": true,
+              "strict": true
+            },
+            "stats": {
+              "memory": 0,
+              "storage": 41,
+              "reserved_memory": 0,
+              "reserved_storage": 0,
+              "accounts": 1,
+              "ha_assets": 2,
+              "api": {
+                "level": 5,
+                "total": 0,
+                "errors": 0
+              }
+            },
+            "meta": {
+              "name": "nats",
+              "leader": "nats-0",
+              "peer": "S1Nunr6R",
+              "replicas": [
+                {
+                  "name": "nats-0",
+                  "current": true,
+                  "active": 896261459,
+                  "peer": "S1Nunr6R"
+                },
+                {
+                  "name": "nats-1",
+                  "current": false,
+                  "active": 0,
+                  "peer": "yrzKKRBu"
+                }
+              ],
+              "cluster_size": 3,
+              "quorum_needed": 2,
+              "pending": 0,
+              "pending_requests": 0,
+              "pending_infos": 0,
+              "snapshot": {
+                "pending_entries": 4,
+                "pending_size": 1340,
+                "last_time": "0001-01-01T00:00:00Z"
+              }
+            },
+            "limits": {
+              "default_max_consumers": 1000
+            }
+          },
+          "tls_timeout": 2,
+          "write_deadline": 10000000000,
+          "start": "2026-12-26T19:25:35.479293231Z",
+          "now": "2026-12-26T19:26:26.266234935Z",
+          "uptime": "50s",
+          "mem": 24338432,
+          "cores": 2,
+          "gomaxprocs": 2,
+          "cpu": 1,
+          "connections": 0,
+          "total_connections": 0,
+          "routes": 8,
+          "remotes": 2,
+          "leafnodes": 0,
+          "in_msgs": 136,
+          "in_bytes": 41248,
+          "in_client_msgs": 0,
+          "in_client_bytes": 0,
+          "out_msgs": 151,
+          "out_bytes": 48156,
+          "out_client_msgs": 0,
+          "out_client_bytes": 0,
+          "slow_consumers": 0,
+          "stale_connections": 0,
+          "stalled_clients": 0,
+          "subscriptions": 236,
+          "http_req_stats": {
+            "/healthz": 18,
+            "/jsz": 12,
+            "/varz": 13
+          },
+          "config_load_time": "2026-12-26T19:25:35.479293231Z",
+          "config_digest": "sha256:9e929db974f61e7fcc53cd83ec8e872f57637d57afbd0916377efa8ebe37200f",
+          "feature_flags": {
+            "js_ack_fc_v2": false,
+            "js_api_reply_v2": false,
+            "js_raft_delete_range": true,
+            "js_snapshot_sources": false
+          },
+          "system_account": "$SYS",
+          "slow_consumer_stats": {
+            "clients": 0,
+            "routes": 0,
+            "gateways": 0,
+            "leafs": 0
+          },
+          "stale_connection_stats": {
+            "clients": 0,
+            "routes": 0,
+            "gateways": 0,
+            "leafs": 0
+          },
+          "disk_io_wait_stats": {
+            "waiters": 0,
+            "waits": 0,
+            "wait_time": 0,
+            "max_wait_time": 0
+          }
+        }
+      status: 200

@@ -1,19 +1,19 @@
 manifest: nats.yaml
 images:
 - nats:2.15.1
-namespace: nats-b4cede
+namespace: nats-556115
 application: nats
 replicas:
   nats: 3
 pods:
   nats-0:
-    ip: 10.244.2.26
+    ip: 10.244.2.64
     ready: true
   nats-1:
-    ip: 10.244.1.21
+    ip: 10.244.3.83
     ready: true
   nats-2:
-    ip: 10.244.3.33
+    ip: 10.244.1.52
     ready: true
 status:
   leaders: []
@@ -27,299 +27,8 @@ status:
 replies:
   nats-0:
     healthz:
-    - text: '{"status":"unavailable","error":"JetStream has not established contact with a meta leader"}'
+    - text: '{"status":"unavailable","error":"JetStream stream ''$G \u003e orders'' is not current: group node unhealthy"}'
       status: 503
-    jsz:
-    - text: |-
-        {
-          "memory": 0,
-          "storage": 41,
-          "reserved_memory": 0,
-          "reserved_storage": 0,
-          "accounts": 1,
-          "ha_assets": 2,
-          "api": {
-            "level": 5,
-            "total": 1,
-            "errors": 0
-          },
-          "server_id": "NB5LXKHEBDN6DK63C7OVD6A7OWVVOGX3UVJLHHK32JOJVE7SVTICLRCX",
-          "now": "2026-12-26T19:07:10.195284892Z",
-          "config": {
-            "max_memory": 1048576,
-            "max_storage": 1048576,
-            "store_dir": "/data/jetstream",
-            "sync_interval": 120000000000,
-            "compress_ok": true,
-            "strict": true
-          },
-          "limits": {
-            "default_max_consumers": 1000
-          },
-          "streams": 1,
-          "consumers": 0,
-          "messages": 1,
-          "bytes": 41,
-          "meta_cluster": {
-            "name": "nats",
-            "replicas": [
-              {
-                "name": "nats-0",
-                "current": true,
-                "active": 1155446309,
-                "peer": "S1Nunr6R"
-              },
-              {
-                "name": "nats-1",
-                "current": false,
-                "active": 0,
-                "peer": "yrzKKRBu"
-              },
-              {
-                "name": "nats-2",
-                "current": false,
-                "active": 0,
-                "peer": "cnrtt3eg"
-              }
-            ],
-            "cluster_size": 3,
-            "quorum_needed": 2,
-            "pending": 0,
-            "pending_requests": 0,
-            "pending_infos": 0,
-            "snapshot": {
-              "pending_entries": 1,
-              "pending_size": 112,
-              "last_time": "2026-12-26T19:06:40.411587421Z",
-              "last_duration": 565751
-            }
-          },
-          "account_details": [
-            {
-              "name": "$G",
-              "id": "$G",
-              "memory": 0,
-              "storage": 123,
-              "reserved_memory": 18446744073709551615,
-              "reserved_storage": 18446744073709551615,
-              "accounts": 0,
-              "ha_assets": 0,
-              "api": {
-                "level": 0,
-                "total": 1,
-                "errors": 0
-              },
-              "stream_detail": [
-                {
-                  "name": "orders",
-                  "created": "2026-12-26T19:06:03.396953264Z",
-                  "cluster": {
-                    "name": "nats",
-                    "raft_group": "S-R3F-hSorQncV",
-                    "leader": "nats-0",
-                    "leader_since": "2026-12-26T19:06:48.572544905Z",
-                    "system_account": true,
-                    "traffic_account": "$SYS",
-                    "replicas": [
-                      {
-                        "name": "nats-1",
-                        "current": true,
-                        "active": 9626500030,
-                        "peer": "yrzKKRBu"
-                      },
-                      {
-                        "name": "nats-2",
-                        "current": true,
-                        "active": 9563929507,
-                        "peer": "cnrtt3eg"
-                      }
-                    ]
-                  },
-                  "state": {
-                    "messages": 1,
-                    "bytes": 41,
-                    "first_seq": 1,
-                    "first_ts": "2026-12-26T19:06:12.383142893Z",
-                    "last_seq": 1,
-                    "last_ts": "2026-12-26T19:06:12.383142893Z",
-                    "num_subjects": 1,
-                    "consumer_count": 0
-                  }
-                }
-              ]
-            }
-          ],
-          "total": 1
-        }
-      status: 200
-    varz:
-    - text: |-
-        {
-          "server_id": "NB5LXKHEBDN6DK63C7OVD6A7OWVVOGX3UVJLHHK32JOJVE7SVTICLRCX",
-          "server_name": "nats-0",
-          "version": "2.15.1",
-          "proto": 1,
-          "go": "go1.27.2",
-          "host": "0.0.0.0",
-          "port": 4222,
-          "auth_required": true,
-          "connect_urls": [
-            "10.244.2.26:4222",
-            "10.244.1.21:4222",
-            "10.244.3.33:4222"
-          ],
-          "max_connections": 65536,
-          "ping_interval": 120000000000,
-          "ping_max": 2,
-          "http_host": "0.0.0.0",
-          "http_port": 8222,
-          "http_base_path": "",
-          "https_port": 0,
-          "auth_timeout": 2,
-          "max_control_line": 4096,
-          "max_payload": 1048576,
-          "max_pending": 67108864,
-          "cluster": {
-            "name": "nats",
-            "addr": "0.0.0.0",
-            "cluster_port": 6222,
-            "auth_timeout": 2,
-            "urls": [
-              "nats-0.nats:6222",
-              "nats-1.nats:6222",
-              "nats-2.nats:6222"
-            ],
-            "tls_timeout": 2,
-            "pool_size": 3
-          },
-          "gateway": {},
-          "leaf": {},
-          "mqtt": {},
-          "websocket": {},
-          "jetstream": {
-            "config": {
-              "max_memory": 1048576,
-              "max_storage": 1048576,
-              "store_dir": "/data/jetstream",
-              "sync_interval": 120000000000,
-              "compress_ok": true,
-              "strict": true
-            },
-            "stats": {
-              "memory": 0,
-              "storage": 41,
-              "reserved_memory": 0,
-              "reserved_storage": 0,
-              "accounts": 1,
-              "ha_assets": 2,
-              "api": {
-                "level": 5,
-                "total": 1,
-                "errors": 0
-              }
-            },
-            "meta": {
-              "name": "nats",
-              "replicas": [
-                {
-                  "name": "nats-0",
-                  "current": true,
-                  "active": 1219078671,
-                  "peer": "S1Nunr6R"
-                },
-                {
-                  "name": "nats-1",
-                  "current": false,
-                  "active": 0,
-                  "peer": "yrzKKRBu"
-                },
-                {
-                  "name": "nats-2",
-                  "current": false,
-                  "active": 0,
-                  "peer": "cnrtt3eg"
-                }
-              ],
-              "cluster_size": 3,
-              "quorum_needed": 2,
-              "pending": 0,
-              "pending_requests": 0,
-              "pending_infos": 0,
-              "snapshot": {
-                "pending_entries": 1,
-                "pending_size": 112,
-                "last_time": "2026-12-26T19:06:40.411587421Z",
-                "last_duration": 565751
-              }
-            },
-            "limits": {
-              "default_max_consumers": 1000
-            }
-          },
-          "tls_timeout": 2,
-          "write_deadline": 10000000000,
-          "start": "2026-12-26T19:05:40.267281671Z",
-          "now": "2026-12-26T19:07:10.258896914Z",
-          "uptime": "1m29s",
-          "mem": 24887296,
-          "cores": 2,
-          "gomaxprocs": 2,
-          "cpu": 1,
-          "connections": 0,
-          "total_connections": 2,
-          "routes": 8,
-          "remotes": 2,
-          "leafnodes": 0,
-          "in_msgs": 288,
-          "in_bytes": 55608,
-          "in_client_msgs": 2,
-          "in_client_bytes": 66,
-          "out_msgs": 349,
-          "out_bytes": 67994,
-          "out_client_msgs": 2,
-          "out_client_bytes": 1167,
-          "slow_consumers": 0,
-          "stale_connections": 0,
-          "stalled_clients": 0,
-          "subscriptions": 222,
-          "http_req_stats": {
-            "/healthz": 31,
-            "/jsz": 22,
-            "/varz": 22
-          },
-          "config_load_time": "2026-12-26T19:05:40.267281671Z",
-          "config_digest": "sha256:bcecdcae870aff7c2b85ab11514d412bcc8ac4ad23cb887895ea358555f28191",
-          "feature_flags": {
-            "js_ack_fc_v2": false,
-            "js_api_reply_v2": false,
-            "js_raft_delete_range": true,
-            "js_snapshot_sources": false
-          },
-          "system_account": "$SYS",
-          "slow_consumer_stats": {
-            "clients": 0,
-            "routes": 0,
-            "gateways": 0,
-            "leafs": 0
-          },
-          "stale_connection_stats": {
-            "clients": 0,
-            "routes": 0,
-            "gateways": 0,
-            "leafs": 0
-          },
-          "disk_io_wait_stats": {
-            "waiters": 0,
-            "waits": 0,
-            "wait_time": 0,
-            "max_wait_time": 0
-          }
-        }
-      status: 200
-  nats-1:
-    healthz:
-    - text: '{"status":"ok"}'
-      status: 200
     jsz:
     - text: |-
         {
@@ -334,8 +43,8 @@ replies:
             "total": 0,
             "errors": 0
           },
-          "server_id": "NCF3DHTJ4G7ZABIUOZHMRFOMY7FC7UPMIKAZL352NKJBFXZUBEJQRTXI",
-          "now": "2026-12-26T19:07:10.08061179Z",
+          "server_id": "NDCB4GYFEBXVI6YZ4BTKQNGOJ5HMWXM7UQGTQVERZABKZYWVVPEIAZWQ",
+          "now": "2026-12-26T19:26:40.40211761Z",
           "config": {
             "max_memory": 1048576,
             "max_storage": 1048576,
@@ -353,19 +62,19 @@ replies:
           "bytes": 41,
           "meta_cluster": {
             "name": "nats",
-            "leader": "nats-1",
-            "peer": "yrzKKRBu",
+            "leader": "nats-0",
+            "peer": "S1Nunr6R",
             "replicas": [
               {
-                "name": "nats-0",
+                "name": "nats-1",
                 "current": true,
-                "active": 9559966825,
-                "peer": "S1Nunr6R"
+                "active": 9022596620,
+                "peer": "yrzKKRBu"
               },
               {
                 "name": "nats-2",
                 "current": true,
-                "active": 8539879200,
+                "active": 8028536138,
                 "peer": "cnrtt3eg"
               }
             ],
@@ -377,8 +86,8 @@ replies:
             "snapshot": {
               "pending_entries": 0,
               "pending_size": 0,
-              "last_time": "2026-12-26T19:06:51.608760792Z",
-              "last_duration": 79609
+              "last_time": "2026-12-26T19:26:18.37892527Z",
+              "last_duration": 13870103
             }
           },
           "account_details": [
@@ -399,23 +108,18 @@ replies:
               "stream_detail": [
                 {
                   "name": "orders",
-                  "created": "2026-12-26T19:06:03.396953264Z",
+                  "created": "2026-12-26T19:25:51.100402194Z",
                   "cluster": {
                     "name": "nats",
-                    "raft_group": "S-R3F-hSorQncV",
+                    "raft_group": "S-R3F-1idAzkYg",
+                    "leader": "nats-1",
                     "system_account": true,
                     "traffic_account": "$SYS",
                     "replicas": [
                       {
-                        "name": "nats-0",
-                        "current": false,
-                        "active": 0,
-                        "peer": "S1Nunr6R"
-                      },
-                      {
                         "name": "nats-1",
-                        "current": true,
-                        "active": 3307499286,
+                        "current": false,
+                        "active": 6161368975,
                         "peer": "yrzKKRBu"
                       },
                       {
@@ -430,9 +134,9 @@ replies:
                     "messages": 1,
                     "bytes": 41,
                     "first_seq": 1,
-                    "first_ts": "2026-12-26T19:06:12.383142893Z",
+                    "first_ts": "2026-12-26T19:26:05.297228033Z",
                     "last_seq": 1,
-                    "last_ts": "2026-12-26T19:06:12.383142893Z",
+                    "last_ts": "2026-12-26T19:26:05.297228033Z",
                     "num_subjects": 1,
                     "consumer_count": 0
                   }
@@ -446,8 +150,8 @@ replies:
     varz:
     - text: |-
         {
-          "server_id": "NCF3DHTJ4G7ZABIUOZHMRFOMY7FC7UPMIKAZL352NKJBFXZUBEJQRTXI",
-          "server_name": "nats-1",
+          "server_id": "NDCB4GYFEBXVI6YZ4BTKQNGOJ5HMWXM7UQGTQVERZABKZYWVVPEIAZWQ",
+          "server_name": "nats-0",
           "version": "2.15.1",
           "proto": 1,
           "go": "go1.27.2",
@@ -455,9 +159,9 @@ replies:
           "port": 4222,
           "auth_required": true,
           "connect_urls": [
-            "10.244.1.21:4222",
-            "10.244.2.26:4222",
-            "10.244.3.33:4222"
+            "10.244.2.64:4222",
+            "10.244.1.52:4222",
+            "10.244.3.83:4222"
           ],
           "max_connections": 65536,
           "ping_interval": 120000000000,
@@ -511,19 +215,19 @@ replies:
             },
             "meta": {
               "name": "nats",
-              "leader": "nats-1",
-              "peer": "yrzKKRBu",
+              "leader": "nats-0",
+              "peer": "S1Nunr6R",
               "replicas": [
                 {
-                  "name": "nats-0",
+                  "name": "nats-1",
                   "current": true,
-                  "active": 9533511325,
-                  "peer": "S1Nunr6R"
+                  "active": 9034689660,
+                  "peer": "yrzKKRBu"
                 },
                 {
                   "name": "nats-2",
                   "current": true,
-                  "active": 8513423700,
+                  "active": 8040629178,
                   "peer": "cnrtt3eg"
                 }
               ],
@@ -535,8 +239,8 @@ replies:
               "snapshot": {
                 "pending_entries": 0,
                 "pending_size": 0,
-                "last_time": "2026-12-26T19:06:51.608760792Z",
-                "last_duration": 79609
+                "last_time": "2026-12-26T19:26:18.37892527Z",
+                "last_duration": 13870103
               }
             },
             "limits": {
@@ -545,10 +249,301 @@ replies:
           },
           "tls_timeout": 2,
           "write_deadline": 10000000000,
-          "start": "2026-12-26T19:05:43.618027679Z",
-          "now": "2026-12-26T19:07:10.054134477Z",
-          "uptime": "1m26s",
-          "mem": 24432640,
+          "start": "2026-12-26T19:25:34.698276638Z",
+          "now": "2026-12-26T19:26:40.414221927Z",
+          "uptime": "1m5s",
+          "mem": 24526848,
+          "cores": 2,
+          "gomaxprocs": 2,
+          "cpu": 0,
+          "connections": 0,
+          "total_connections": 3,
+          "routes": 8,
+          "remotes": 2,
+          "leafnodes": 0,
+          "in_msgs": 238,
+          "in_bytes": 52211,
+          "in_client_msgs": 3,
+          "in_client_bytes": 71,
+          "out_msgs": 297,
+          "out_bytes": 61272,
+          "out_client_msgs": 2,
+          "out_client_bytes": 1168,
+          "slow_consumers": 0,
+          "stale_connections": 0,
+          "stalled_clients": 0,
+          "subscriptions": 222,
+          "http_req_stats": {
+            "/healthz": 25,
+            "/jsz": 18,
+            "/varz": 18
+          },
+          "config_load_time": "2026-12-26T19:25:34.698276638Z",
+          "config_digest": "sha256:bcecdcae870aff7c2b85ab11514d412bcc8ac4ad23cb887895ea358555f28191",
+          "feature_flags": {
+            "js_ack_fc_v2": false,
+            "js_api_reply_v2": false,
+            "js_raft_delete_range": true,
+            "js_snapshot_sources": false
+          },
+          "system_account": "$SYS",
+          "slow_consumer_stats": {
+            "clients": 0,
+            "routes": 0,
+            "gateways": 0,
+            "leafs": 0
+          },
+          "stale_connection_stats": {
+            "clients": 0,
+            "routes": 0,
+            "gateways": 0,
+            "leafs": 0
+          },
+          "disk_io_wait_stats": {
+            "waiters": 0,
+            "waits": 0,
+            "wait_time": 0,
+            "max_wait_time": 0
+          }
+        }
+      status: 200
+  nats-1:
+    healthz:
+    - text: '{"status":"unavailable","error":"JetStream has not established contact with a meta leader"}'
+      status: 503
+    jsz:
+    - text: |-
+        {
+          "memory": 0,
+          "storage": 41,
+          "reserved_memory": 0,
+          "reserved_storage": 0,
+          "accounts": 1,
+          "ha_assets": 2,
+          "api": {
+            "level": 5,
+            "total": 1,
+            "errors": 0
+          },
+          "server_id": "NDL4GPEJO7QPSBK2YQFX7G7W4CIOIF3VQ2BWTLSYJEF2GOUARF2O6YVN",
+          "now": "2026-12-26T19:26:40.468332502Z",
+          "config": {
+            "max_memory": 1048576,
+            "max_storage": 1048576,
+            "store_dir": "/data/jetstream",
+            "sync_interval": 120000000000,
+            "compress_ok": true,
+            "strict": true
+          },
+          "limits": {
+            "default_max_consumers": 1000
+          },
+          "streams": 1,
+          "consumers": 0,
+          "messages": 1,
+          "bytes": 41,
+          "meta_cluster": {
+            "name": "nats",
+            "replicas": [
+              {
+                "name": "nats-0",
+                "current": false,
+                "active": 0,
+                "peer": "S1Nunr6R"
+              },
+              {
+                "name": "nats-1",
+                "current": true,
+                "active": 2105023586,
+                "peer": "yrzKKRBu"
+              },
+              {
+                "name": "nats-2",
+                "current": false,
+                "active": 0,
+                "peer": "cnrtt3eg"
+              }
+            ],
+            "cluster_size": 3,
+            "quorum_needed": 2,
+            "pending": 0,
+            "pending_requests": 0,
+            "pending_infos": 0,
+            "snapshot": {
+              "pending_entries": 0,
+              "pending_size": 0,
+              "last_time": "2026-12-26T19:26:34.800550638Z",
+              "last_duration": 43244
+            }
+          },
+          "account_details": [
+            {
+              "name": "$G",
+              "id": "$G",
+              "memory": 0,
+              "storage": 123,
+              "reserved_memory": 18446744073709551615,
+              "reserved_storage": 18446744073709551615,
+              "accounts": 0,
+              "ha_assets": 0,
+              "api": {
+                "level": 0,
+                "total": 1,
+                "errors": 0
+              },
+              "stream_detail": [
+                {
+                  "name": "orders",
+                  "created": "2026-12-26T19:25:51.100402194Z",
+                  "cluster": {
+                    "name": "nats",
+                    "raft_group": "S-R3F-1idAzkYg",
+                    "leader": "nats-1",
+                    "leader_since": "2026-12-26T19:26:31.242575542Z",
+                    "system_account": true,
+                    "traffic_account": "$SYS",
+                    "replicas": [
+                      {
+                        "name": "nats-0",
+                        "current": true,
+                        "active": 8224863828,
+                        "peer": "S1Nunr6R"
+                      },
+                      {
+                        "name": "nats-2",
+                        "current": true,
+                        "active": 8229894909,
+                        "peer": "cnrtt3eg"
+                      }
+                    ]
+                  },
+                  "state": {
+                    "messages": 1,
+                    "bytes": 41,
+                    "first_seq": 1,
+                    "first_ts": "2026-12-26T19:26:05.297228033Z",
+                    "last_seq": 1,
+                    "last_ts": "2026-12-26T19:26:05.297228033Z",
+                    "num_subjects": 1,
+                    "consumer_count": 0
+                  }
+                }
+              ]
+            }
+          ],
+          "total": 1
+        }
+      status: 200
+    varz:
+    - text: |-
+        {
+          "server_id": "NDL4GPEJO7QPSBK2YQFX7G7W4CIOIF3VQ2BWTLSYJEF2GOUARF2O6YVN",
+          "server_name": "nats-1",
+          "version": "2.15.1",
+          "proto": 1,
+          "go": "go1.27.2",
+          "host": "0.0.0.0",
+          "port": 4222,
+          "auth_required": true,
+          "connect_urls": [
+            "10.244.3.83:4222",
+            "10.244.2.64:4222",
+            "10.244.1.52:4222"
+          ],
+          "max_connections": 65536,
+          "ping_interval": 120000000000,
+          "ping_max": 2,
+          "http_host": "0.0.0.0",
+          "http_port": 8222,
+          "http_base_path": "",
+          "https_port": 0,
+          "auth_timeout": 2,
+          "max_control_line": 4096,
+          "max_payload": 1048576,
+          "max_pending": 67108864,
+          "cluster": {
+            "name": "nats",
+            "addr": "0.0.0.0",
+            "cluster_port": 6222,
+            "auth_timeout": 2,
+            "urls": [
+              "nats-0.nats:6222",
+              "nats-1.nats:6222",
+              "nats-2.nats:6222"
+            ],
+            "tls_timeout": 2,
+            "pool_size": 3
+          },
+          "gateway": {},
+          "leaf": {},
+          "mqtt": {},
+          "websocket": {},
+          "jetstream": {
+            "config": {
+              "max_memory": 1048576,
+              "max_storage": 1048576,
+              "store_dir": "/data/jetstream",
+              "sync_interval": 120000000000,
+              "compress_ok": true,
+              "strict": true
+            },
+            "stats": {
+              "memory": 0,
+              "storage": 41,
+              "reserved_memory": 0,
+              "reserved_storage": 0,
+              "accounts": 1,
+              "ha_assets": 2,
+              "api": {
+                "level": 5,
+                "total": 1,
+                "errors": 0
+              }
+            },
+            "meta": {
+              "name": "nats",
+              "replicas": [
+                {
+                  "name": "nats-0",
+                  "current": false,
+                  "active": 0,
+                  "peer": "S1Nunr6R"
+                },
+                {
+                  "name": "nats-1",
+                  "current": true,
+                  "active": 2205074006,
+                  "peer": "yrzKKRBu"
+                },
+                {
+                  "name": "nats-2",
+                  "current": false,
+                  "active": 0,
+                  "peer": "cnrtt3eg"
+                }
+              ],
+              "cluster_size": 3,
+              "quorum_needed": 2,
+              "pending": 0,
+              "pending_requests": 0,
+              "pending_infos": 0,
+              "snapshot": {
+                "pending_entries": 0,
+                "pending_size": 0,
+                "last_time": "2026-12-26T19:26:34.800550638Z",
+                "last_duration": 43244
+              }
+            },
+            "limits": {
+              "default_max_consumers": 1000
+            }
+          },
+          "tls_timeout": 2,
+          "write_deadline": 10000000000,
+          "start": "2026-12-26T19:25:34.710937469Z",
+          "now": "2026-12-26T19:26:40.577086473Z",
+          "uptime": "1m5s",
+          "mem": 24473600,
           "cores": 2,
           "gomaxprocs": 2,
           "cpu": 0,
@@ -557,12 +552,12 @@ replies:
           "routes": 8,
           "remotes": 2,
           "leafnodes": 0,
-          "in_msgs": 240,
-          "in_bytes": 55746,
+          "in_msgs": 213,
+          "in_bytes": 53529,
           "in_client_msgs": 0,
           "in_client_bytes": 0,
-          "out_msgs": 239,
-          "out_bytes": 61946,
+          "out_msgs": 192,
+          "out_bytes": 47946,
           "out_client_msgs": 0,
           "out_client_bytes": 0,
           "slow_consumers": 0,
@@ -570,11 +565,11 @@ replies:
           "stalled_clients": 0,
           "subscriptions": 222,
           "http_req_stats": {
-            "/healthz": 27,
-            "/jsz": 20,
-            "/varz": 21
+            "/healthz": 22,
+            "/jsz": 18,
+            "/varz": 18
           },
-          "config_load_time": "2026-12-26T19:05:43.618027679Z",
+          "config_load_time": "2026-12-26T19:25:34.710937469Z",
           "config_digest": "sha256:9943d3ccdeb02dd8e1b8a097a3f82478bab155fe5dd30deaffccc74423a48a8f",
           "feature_flags": {
             "js_ack_fc_v2": false,
@@ -621,8 +616,8 @@ replies:
             "total": 0,
             "errors": 0
           },
-          "server_id": "NC4HLSYXWJM32QCBSZH5ASN3LYSQRQ54P3FRKB3W7C7J3AB6WQ5NTEEQ",
-          "now": "2026-12-26T19:07:10.465567112Z",
+          "server_id": "NAT2ZX4F6ZZBS4FGCXRQQ5ZLH4E3ST5DAIABRXME3ZJGCUAGMPY3XUXE",
+          "now": "2026-12-26T19:26:40.549006172Z",
           "config": {
             "max_memory": 1048576,
             "max_storage": 1048576,
@@ -656,7 +651,7 @@ replies:
               {
                 "name": "nats-2",
                 "current": true,
-                "active": 2814568600,
+                "active": 2019603499,
                 "peer": "cnrtt3eg"
               }
             ],
@@ -666,10 +661,10 @@ replies:
             "pending_requests": 0,
             "pending_infos": 0,
             "snapshot": {
-              "pending_entries": 1,
-              "pending_size": 112,
-              "last_time": "2026-12-26T19:06:38.685236301Z",
-              "last_duration": 371149519
+              "pending_entries": 0,
+              "pending_size": 0,
+              "last_time": "2026-12-26T19:26:35.619357504Z",
+              "last_duration": 773480
             }
           },
           "account_details": [
@@ -690,10 +685,10 @@ replies:
               "stream_detail": [
                 {
                   "name": "orders",
-                  "created": "2026-12-26T19:06:03.396953264Z",
+                  "created": "2026-12-26T19:25:51.100402194Z",
                   "cluster": {
                     "name": "nats",
-                    "raft_group": "S-R3F-hSorQncV",
+                    "raft_group": "S-R3F-1idAzkYg",
                     "system_account": true,
                     "traffic_account": "$SYS",
                     "replicas": [
@@ -712,7 +707,7 @@ replies:
                       {
                         "name": "nats-2",
                         "current": true,
-                        "active": 2428553623,
+                        "active": 1360844341,
                         "peer": "cnrtt3eg"
                       }
                     ]
@@ -721,9 +716,9 @@ replies:
                     "messages": 1,
                     "bytes": 41,
                     "first_seq": 1,
-                    "first_ts": "2026-12-26T19:06:12.383142893Z",
+                    "first_ts": "2026-12-26T19:26:05.297228033Z",
                     "last_seq": 1,
-                    "last_ts": "2026-12-26T19:06:12.383142893Z",
+                    "last_ts": "2026-12-26T19:26:05.297228033Z",
                     "num_subjects": 1,
                     "consumer_count": 0
                   }
@@ -737,7 +732,7 @@ replies:
     varz:
     - text: |-
         {
-          "server_id": "NC4HLSYXWJM32QCBSZH5ASN3LYSQRQ54P3FRKB3W7C7J3AB6WQ5NTEEQ",
+          "server_id": "NAT2ZX4F6ZZBS4FGCXRQQ5ZLH4E3ST5DAIABRXME3ZJGCUAGMPY3XUXE",
           "server_name": "nats-2",
           "version": "2.15.1",
           "proto": 1,
@@ -746,9 +741,9 @@ replies:
           "port": 4222,
           "auth_required": true,
           "connect_urls": [
-            "10.244.3.33:4222",
-            "10.244.1.21:4222",
-            "10.244.2.26:4222"
+            "10.244.1.52:4222",
+            "10.244.2.64:4222",
+            "10.244.3.83:4222"
           ],
           "max_connections": 65536,
           "ping_interval": 120000000000,
@@ -818,7 +813,7 @@ replies:
                 {
                   "name": "nats-2",
                   "current": true,
-                  "active": 2831139769,
+                  "active": 1943523288,
                   "peer": "cnrtt3eg"
                 }
               ],
@@ -828,10 +823,10 @@ replies:
               "pending_requests": 0,
               "pending_infos": 0,
               "snapshot": {
-                "pending_entries": 1,
-                "pending_size": 112,
-                "last_time": "2026-12-26T19:06:38.685236301Z",
-                "last_duration": 371149519
+                "pending_entries": 0,
+                "pending_size": 0,
+                "last_time": "2026-12-26T19:26:35.619357504Z",
+                "last_duration": 773480
               }
             },
             "limits": {
@@ -840,10 +835,10 @@ replies:
           },
           "tls_timeout": 2,
           "write_deadline": 10000000000,
-          "start": "2026-12-26T19:05:45.239157465Z",
-          "now": "2026-12-26T19:07:10.482117791Z",
-          "uptime": "1m25s",
-          "mem": 24530944,
+          "start": "2026-12-26T19:25:35.479293231Z",
+          "now": "2026-12-26T19:26:40.472910458Z",
+          "uptime": "1m4s",
+          "mem": 24731648,
           "cores": 2,
           "gomaxprocs": 2,
           "cpu": 0,
@@ -852,12 +847,12 @@ replies:
           "routes": 8,
           "remotes": 2,
           "leafnodes": 0,
-          "in_msgs": 227,
-          "in_bytes": 55287,
+          "in_msgs": 161,
+          "in_bytes": 48641,
           "in_client_msgs": 0,
           "in_client_bytes": 0,
-          "out_msgs": 250,
-          "out_bytes": 53925,
+          "out_msgs": 194,
+          "out_bytes": 53735,
           "out_client_msgs": 0,
           "out_client_bytes": 0,
           "slow_consumers": 0,
@@ -865,11 +860,11 @@ replies:
           "stalled_clients": 0,
           "subscriptions": 222,
           "http_req_stats": {
-            "/healthz": 28,
-            "/jsz": 21,
-            "/varz": 21
+            "/healthz": 23,
+            "/jsz": 17,
+            "/varz": 18
           },
-          "config_load_time": "2026-12-26T19:05:45.239157465Z",
+          "config_load_time": "2026-12-26T19:25:35.479293231Z",
           "config_digest": "sha256:9e929db974f61e7fcc53cd83ec8e872f57637d57afbd0916377efa8ebe37200f",
           "feature_flags": {
             "js_ack_fc_v2": false,

@@ -1,19 +1,19 @@
 manifest: nats.yaml
 images:
 - nats:2.15.1
-namespace: nats-b4cede
+namespace: nats-556115
 application: nats
 replicas:
   nats: 3
 pods:
   nats-0:
-    ip: 10.244.2.26
+    ip: 10.244.2.64
     ready: true
   nats-1:
-    ip: 10.244.1.21
+    ip: 10.244.3.83
     ready: true
   nats-2:
-    ip: 10.244.3.33
+    ip: 10.244.1.52
     ready: true
 status:
   writable: true
@@ -39,11 +39,11 @@ replies:
           "ha_assets": 2,
           "api": {
             "level": 5,
-            "total": 1,
+            "total": 0,
             "errors": 0
           },
-          "server_id": "NB5LXKHEBDN6DK63C7OVD6A7OWVVOGX3UVJLHHK32JOJVE7SVTICLRCX",
-          "now": "2026-12-26T19:06:29.346208814Z",
+          "server_id": "NDCB4GYFEBXVI6YZ4BTKQNGOJ5HMWXM7UQGTQVERZABKZYWVVPEIAZWQ",
+          "now": "2026-12-26T19:26:05.85145027Z",
           "config": {
             "max_memory": 1048576,
             "max_storage": 1048576,
@@ -67,13 +67,13 @@ replies:
               {
                 "name": "nats-1",
                 "current": false,
-                "active": 17258415352,
+                "active": 11720394759,
                 "peer": "yrzKKRBu"
               },
               {
                 "name": "nats-2",
                 "current": true,
-                "active": 833065431,
+                "active": 723021487,
                 "peer": "cnrtt3eg"
               }
             ],
@@ -100,18 +100,18 @@ replies:
               "ha_assets": 0,
               "api": {
                 "level": 0,
-                "total": 1,
+                "total": 0,
                 "errors": 0
               },
               "stream_detail": [
                 {
                   "name": "orders",
-                  "created": "2026-12-26T19:06:03.396953264Z",
+                  "created": "2026-12-26T19:25:51.100402194Z",
                   "cluster": {
                     "name": "nats",
-                    "raft_group": "S-R3F-hSorQncV",
+                    "raft_group": "S-R3F-1idAzkYg",
                     "leader": "nats-0",
-                    "leader_since": "2026-12-26T19:06:24.95360334Z",
+                    "leader_since": "2026-12-26T19:25:59.55260348Z",
                     "system_account": true,
                     "traffic_account": "$SYS",
                     "replicas": [
@@ -125,7 +125,7 @@ replies:
                       {
                         "name": "nats-2",
                         "current": true,
-                        "active": 480478786,
+                        "active": 538051794,
                         "peer": "cnrtt3eg"
                       }
                     ]
@@ -134,9 +134,9 @@ replies:
                     "messages": 1,
                     "bytes": 41,
                     "first_seq": 1,
-                    "first_ts": "2026-12-26T19:06:12.383142893Z",
+                    "first_ts": "2026-12-26T19:26:05.297228033Z",
                     "last_seq": 1,
-                    "last_ts": "2026-12-26T19:06:12.383142893Z",
+                    "last_ts": "2026-12-26T19:26:05.297228033Z",
                     "num_subjects": 1,
                     "consumer_count": 0
                   }
@@ -150,7 +150,7 @@ replies:
     varz:
     - text: |-
         {
-          "server_id": "NB5LXKHEBDN6DK63C7OVD6A7OWVVOGX3UVJLHHK32JOJVE7SVTICLRCX",
+          "server_id": "NDCB4GYFEBXVI6YZ4BTKQNGOJ5HMWXM7UQGTQVERZABKZYWVVPEIAZWQ",
           "server_name": "nats-0",
           "version": "2.15.1",
           "proto": 1,
@@ -159,9 +159,9 @@ replies:
           "port": 4222,
           "auth_required": true,
           "connect_urls": [
-            "10.244.2.26:4222",
-            "10.244.1.21:4222",
-            "10.244.3.33:4222"
+            "10.244.2.64:4222",
+            "10.244.1.52:4222",
+            "10.244.3.83:4222"
           ],
           "max_connections": 65536,
           "ping_interval": 120000000000,
@@ -209,7 +209,7 @@ replies:
               "ha_assets": 2,
               "api": {
                 "level": 5,
-                "total": 1,
+                "total": 0,
                 "errors": 0
               }
             },
@@ -221,13 +221,13 @@ replies:
                 {
                   "name": "nats-1",
                   "current": false,
-                  "active": 17254435044,
+                  "active": 11608332960,
                   "peer": "yrzKKRBu"
                 },
                 {
                   "name": "nats-2",
                   "current": true,
-                  "active": 829085123,
+                  "active": 610959688,
                   "peer": "cnrtt3eg"
                 }
               ],
@@ -248,36 +248,36 @@ replies:
           },
           "tls_timeout": 2,
           "write_deadline": 10000000000,
-          "start": "2026-12-26T19:05:40.267281671Z",
-          "now": "2026-12-26T19:06:29.342196759Z",
-          "uptime": "49s",
-          "mem": 24354816,
+          "start": "2026-12-26T19:25:34.698276638Z",
+          "now": "2026-12-26T19:26:05.739369913Z",
+          "uptime": "31s",
+          "mem": 24219648,
           "cores": 2,
           "gomaxprocs": 2,
-          "cpu": 0.5,
+          "cpu": 1,
           "connections": 0,
-          "total_connections": 2,
+          "total_connections": 3,
           "routes": 8,
           "remotes": 2,
           "leafnodes": 0,
-          "in_msgs": 128,
-          "in_bytes": 29385,
-          "in_client_msgs": 2,
-          "in_client_bytes": 66,
-          "out_msgs": 175,
-          "out_bytes": 36622,
+          "in_msgs": 79,
+          "in_bytes": 28667,
+          "in_client_msgs": 3,
+          "in_client_bytes": 71,
+          "out_msgs": 103,
+          "out_bytes": 31513,
           "out_client_msgs": 2,
-          "out_client_bytes": 1167,
+          "out_client_bytes": 1168,
           "slow_consumers": 0,
           "stale_connections": 0,
           "stalled_clients": 0,
-          "subscriptions": 222,
+          "subscriptions": 226,
           "http_req_stats": {
-            "/healthz": 16,
-            "/jsz": 11,
-            "/varz": 12
+            "/healthz": 11,
+            "/jsz": 7,
+            "/varz": 8
           },
-          "config_load_time": "2026-12-26T19:05:40.267281671Z",
+          "config_load_time": "2026-12-26T19:25:34.698276638Z",
           "config_digest": "sha256:bcecdcae870aff7c2b85ab11514d412bcc8ac4ad23cb887895ea358555f28191",
           "feature_flags": {
             "js_ack_fc_v2": false,
@@ -321,11 +321,11 @@ replies:
           "ha_assets": 2,
           "api": {
             "level": 5,
-            "total": 0,
+            "total": 1,
             "errors": 0
           },
-          "server_id": "NCF3DHTJ4G7ZABIUOZHMRFOMY7FC7UPMIKAZL352NKJBFXZUBEJQRTXI",
-          "now": "2026-12-26T19:06:29.240950741Z",
+          "server_id": "NDL4GPEJO7QPSBK2YQFX7G7W4CIOIF3VQ2BWTLSYJEF2GOUARF2O6YVN",
+          "now": "2026-12-26T19:26:05.794061707Z",
           "config": {
             "max_memory": 1048576,
             "max_storage": 1048576,
@@ -353,7 +353,7 @@ replies:
               {
                 "name": "nats-1",
                 "current": true,
-                "active": 0,
+                "active": 6672094259,
                 "peer": "yrzKKRBu"
               },
               {
@@ -386,35 +386,31 @@ replies:
               "ha_assets": 0,
               "api": {
                 "level": 0,
-                "total": 0,
+                "total": 1,
                 "errors": 0
               },
               "stream_detail": [
                 {
                   "name": "orders",
-                  "created": "2026-12-26T19:06:03.396953264Z",
+                  "created": "2026-12-26T19:25:51.100402194Z",
                   "cluster": {
                     "name": "nats",
-                    "raft_group": "S-R3F-hSorQncV",
+                    "raft_group": "S-R3F-1idAzkYg",
+                    "leader": "nats-1",
+                    "leader_since": "2026-12-26T19:25:51.368121023Z",
                     "system_account": true,
                     "traffic_account": "$SYS",
                     "replicas": [
                       {
                         "name": "nats-0",
                         "current": false,
-                        "active": 0,
+                        "active": 11407773873,
                         "peer": "S1Nunr6R"
-                      },
-                      {
-                        "name": "nats-1",
-                        "current": true,
-                        "active": 5164142866,
-                        "peer": "yrzKKRBu"
                       },
                       {
                         "name": "nats-2",
                         "current": false,
-                        "active": 0,
+                        "active": 11387728569,
                         "peer": "cnrtt3eg"
                       }
                     ]
@@ -438,7 +434,7 @@ replies:
     varz:
     - text: |-
         {
-          "server_id": "NCF3DHTJ4G7ZABIUOZHMRFOMY7FC7UPMIKAZL352NKJBFXZUBEJQRTXI",
+          "server_id": "NDL4GPEJO7QPSBK2YQFX7G7W4CIOIF3VQ2BWTLSYJEF2GOUARF2O6YVN",
           "server_name": "nats-1",
           "version": "2.15.1",
           "proto": 1,
@@ -447,9 +443,9 @@ replies:
           "port": 4222,
           "auth_required": true,
           "connect_urls": [
-            "10.244.1.21:4222",
-            "10.244.2.26:4222",
-            "10.244.3.33:4222"
+            "10.244.3.83:4222",
+            "10.244.2.64:4222",
+            "10.244.1.52:4222"
           ],
           "max_connections": 65536,
           "ping_interval": 120000000000,
@@ -497,7 +493,7 @@ replies:
               "ha_assets": 2,
               "api": {
                 "level": 5,
-                "total": 0,
+                "total": 1,
                 "errors": 0
               }
             },
@@ -513,7 +509,7 @@ replies:
                 {
                   "name": "nats-1",
                   "current": true,
-                  "active": 0,
+                  "active": 6734213511,
                   "peer": "yrzKKRBu"
                 },
                 {
@@ -540,10 +536,10 @@ replies:
           },
           "tls_timeout": 2,
           "write_deadline": 10000000000,
-          "start": "2026-12-26T19:05:43.618027679Z",
-          "now": "2026-12-26T19:06:29.337270454Z",
-          "uptime": "45s",
-          "mem": 23777280,
+          "start": "2026-12-26T19:25:34.710937469Z",
+          "now": "2026-12-26T19:26:05.859129733Z",
+          "uptime": "31s",
+          "mem": 24051712,
           "cores": 2,
           "gomaxprocs": 2,
           "cpu": 0,
@@ -552,12 +548,12 @@ replies:
           "routes": 8,
           "remotes": 2,
           "leafnodes": 0,
-          "in_msgs": 49,
-          "in_bytes": 22978,
+          "in_msgs": 43,
+          "in_bytes": 23998,
           "in_client_msgs": 0,
           "in_client_bytes": 0,
-          "out_msgs": 59,
-          "out_bytes": 34558,
+          "out_msgs": 69,
+          "out_bytes": 30897,
           "out_client_msgs": 0,
           "out_client_bytes": 0,
           "slow_consumers": 0,
@@ -565,11 +561,11 @@ replies:
           "stalled_clients": 0,
           "subscriptions": 222,
           "http_req_stats": {
-            "/healthz": 13,
-            "/jsz": 11,
-            "/varz": 11
+            "/healthz": 10,
+            "/jsz": 8,
+            "/varz": 8
           },
-          "config_load_time": "2026-12-26T19:05:43.618027679Z",
+          "config_load_time": "2026-12-26T19:25:34.710937469Z",
           "config_digest": "sha256:9943d3ccdeb02dd8e1b8a097a3f82478bab155fe5dd30deaffccc74423a48a8f",
           "feature_flags": {
             "js_ack_fc_v2": false,
@@ -616,8 +612,8 @@ replies:
             "total": 0,
             "errors": 0
           },
-          "server_id": "NC4HLSYXWJM32QCBSZH5ASN3LYSQRQ54P3FRKB3W7C7J3AB6WQ5NTEEQ",
-          "now": "2026-12-26T19:06:29.490062463Z",
+          "server_id": "NAT2ZX4F6ZZBS4FGCXRQQ5ZLH4E3ST5DAIABRXME3ZJGCUAGMPY3XUXE",
+          "now": "2026-12-26T19:26:05.83278684Z",
           "config": {
             "max_memory": 1048576,
             "max_storage": 1048576,
@@ -641,7 +637,7 @@ replies:
               {
                 "name": "nats-0",
                 "current": true,
-                "active": 977157665,
+                "active": 717208714,
                 "peer": "S1Nunr6R"
               },
               {
@@ -657,8 +653,8 @@ replies:
             "pending_requests": 0,
             "pending_infos": 0,
             "snapshot": {
-              "pending_entries": 1,
-              "pending_size": 1030,
+              "pending_entries": 2,
+              "pending_size": 1116,
               "last_time": "0001-01-01T00:00:00Z"
             }
           },
@@ -674,16 +670,16 @@ replies:
               "ha_assets": 0,
               "api": {
                 "level": 0,
-                "total": 1,
+                "total": 0,
                 "errors": 0
               },
               "stream_detail": [
                 {
                   "name": "orders",
-                  "created": "2026-12-26T19:06:03.396953264Z",
+                  "created": "2026-12-26T19:25:51.100402194Z",
                   "cluster": {
                     "name": "nats",
-                    "raft_group": "S-R3F-hSorQncV",
+                    "raft_group": "S-R3F-1idAzkYg",
                     "leader": "nats-0",
                     "system_account": true,
                     "traffic_account": "$SYS",
@@ -691,7 +687,7 @@ replies:
                       {
                         "name": "nats-0",
                         "current": true,
-                        "active": 634265454,
+                        "active": 526186132,
                         "peer": "S1Nunr6R"
                       },
                       {
@@ -706,9 +702,9 @@ replies:
                     "messages": 1,
                     "bytes": 41,
                     "first_seq": 1,
-                    "first_ts": "2026-12-26T19:06:12.383142893Z",
+                    "first_ts": "2026-12-26T19:26:05.297228033Z",
                     "last_seq": 1,
-                    "last_ts": "2026-12-26T19:06:12.383142893Z",
+                    "last_ts": "2026-12-26T19:26:05.297228033Z",
                     "num_subjects": 1,
                     "consumer_count": 0
                   }
@@ -722,7 +718,7 @@ replies:
     varz:
     - text: |-
         {
-          "server_id": "NC4HLSYXWJM32QCBSZH5ASN3LYSQRQ54P3FRKB3W7C7J3AB6WQ5NTEEQ",
+          "server_id": "NAT2ZX4F6ZZBS4FGCXRQQ5ZLH4E3ST5DAIABRXME3ZJGCUAGMPY3XUXE",
           "server_name": "nats-2",
           "version": "2.15.1",
           "proto": 1,
@@ -731,9 +727,9 @@ replies:
           "port": 4222,
           "auth_required": true,
           "connect_urls": [
-            "10.244.3.33:4222",
-            "10.244.1.21:4222",
-            "10.244.2.26:4222"
+            "10.244.1.52:4222",
+            "10.244.2.64:4222",
+            "10.244.3.83:4222"
           ],
           "max_connections": 65536,
           "ping_interval": 120000000000,
@@ -793,7 +789,7 @@ replies:
                 {
                   "name": "nats-0",
                   "current": true,
-                  "active": 953122999,
+                  "active": 774141274,
                   "peer": "S1Nunr6R"
                 },
                 {
@@ -809,8 +805,8 @@ replies:
               "pending_requests": 0,
               "pending_infos": 0,
               "snapshot": {
-                "pending_entries": 1,
-                "pending_size": 1030,
+                "pending_entries": 2,
+                "pending_size": 1116,
                 "last_time": "0001-01-01T00:00:00Z"
               }
             },
@@ -820,10 +816,10 @@ replies:
           },
           "tls_timeout": 2,
           "write_deadline": 10000000000,
-          "start": "2026-12-26T19:05:45.239157465Z",
-          "now": "2026-12-26T19:06:29.465988799Z",
-          "uptime": "44s",
-          "mem": 24125440,
+          "start": "2026-12-26T19:25:35.479293231Z",
+          "now": "2026-12-26T19:26:05.890247025Z",
+          "uptime": "30s",
+          "mem": 24338432,
           "cores": 2,
           "gomaxprocs": 2,
           "cpu": 1,
@@ -832,24 +828,24 @@ replies:
           "routes": 8,
           "remotes": 2,
           "leafnodes": 0,
-          "in_msgs": 94,
-          "in_bytes": 29764,
+          "in_msgs": 61,
+          "in_bytes": 27297,
           "in_client_msgs": 0,
           "in_client_bytes": 0,
-          "out_msgs": 105,
-          "out_bytes": 27407,
+          "out_msgs": 64,
+          "out_bytes": 29117,
           "out_client_msgs": 0,
           "out_client_bytes": 0,
           "slow_consumers": 0,
           "stale_connections": 0,
           "stalled_clients": 0,
-          "subscriptions": 222,
+          "subscriptions": 226,
           "http_req_stats": {
-            "/healthz": 15,
-            "/jsz": 10,
-            "/varz": 11
+            "/healthz": 12,
+            "/jsz": 8,
+            "/varz": 8
           },
-          "config_load_time": "2026-12-26T19:05:45.239157465Z",
+          "config_load_time": "2026-12-26T19:25:35.479293231Z",
           "config_digest": "sha256:9e929db974f61e7fcc53cd83ec8e872f57637d57afbd0916377efa8ebe37200f",
           "feature_flags": {
             "js_ack_fc_v2": false,

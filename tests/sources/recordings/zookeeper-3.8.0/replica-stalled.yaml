@@ -1,0 +1,137 @@
+manifest: zookeeper.yaml
+images:
+- zookeeper:3.8.0
+namespace: zookeeper-893fee
+application: zk
+replicas:
+  zk: 3
+pods:
+  zk-0:
+    ip: 10.244.2.80
+    ready: true
+  zk-1:
+    ip: 10.244.2.81
+    ready: true
+  zk-2:
+    ip: 10.244.2.82
+    ready: true
+status:
+  writable: true
+  can_lose: 0
+  problems:
+    replica-stalled:
+    - zk-0
+  lagging:
+  - zk-0
+replies:
+  zk-0:
+    conf:
+    - text: "clientPort=2181\nsecureClientPort=-1\ndataDir=/data/version-2\ndataDirSize=67109504\ndataLogDir=/data/version-2\ndataLogSize=67109504\ntickTime=2000\nmaxClientCnxns=60\nminSessionTimeout=4000\nmaxSessionTimeout=40000\nclientPortListenBacklog=-1\nserverId=1\ninitLimit=20\nsyncLimit=15\nelectionAlg=3\nelectionPort=3888\nquorumPort=2888\npeerType=0\nmembership: \nserver.1=zk-0.zk:2888:3888:participant;0.0.0.0:2181\nserver.2=zk-1.zk:2888:3888:participant;0.0.0.0:2181\nserver.3=zk-2.zk:2888:3888:participant;0.0.0.0:2181\nversion=100000000"
+    - text: "clientPort=2181\nsecureClientPort=-1\ndataDir=/data/version-2\ndataDirSize=67109504\ndataLogDir=/data/version-2\ndataLogSize=67109504\ntickTime=2000\nmaxClientCnxns=60\nminSessionTimeout=4000\nmaxSessionTimeout=40000\nclientPortListenBacklog=-1\nserverId=1\ninitLimit=20\nsyncLimit=15\nelectionAlg=3\nelectionPort=3888\nquorumPort=2888\npeerType=0\nmembership: \nserver.1=zk-0.zk:2888:3888:participant;0.0.0.0:2181\nserver.2=zk-1.zk:2888:3888:participant;0.0.0.0:2181\nserver.3=zk-2.zk:2888:3888:participant;0.0.0.0:2181\nversion=100000000"
+    - text: "clientPort=2181\nsecureClientPort=-1\ndataDir=/data/version-2\ndataDirSize=67109504\ndataLogDir=/data/version-2\ndataLogSize=67109504\ntickTime=2000\nmaxClientCnxns=60\nminSessionTimeout=4000\nmaxSessionTimeout=40000\nclientPortListenBacklog=-1\nserverId=1\ninitLimit=20\nsyncLimit=15\nelectionAlg=3\nelectionPort=3888\nquorumPort=2888\npeerType=0\nmembership: \nserver.1=zk-0.zk:2888:3888:participant;0.0.0.0:2181\nserver.2=zk-1.zk:2888:3888:participant;0.0.0.0:2181\nserver.3=zk-2.zk:2888:3888:participant;0.0.0.0:2181\nversion=100000000"
+    srvr:
+    - text: |
+        Zookeeper version: 3.8.0-${mvngit.commit.id}, built on 2024-12-29 17:54 UTC
+        Latency min/avg/max: 0/0.0/0
+        Received: 19
+        Sent: 18
+        Connections: 1
+        Outstanding: 0
+        Zxid: 0x100000001
+        Mode: follower
+        Node count: 5
+    - text: |
+        Zookeeper version: 3.8.0-${mvngit.commit.id}, built on 2024-12-29 17:54 UTC
+        Latency min/avg/max: 0/0.0/0
+        Received: 22
+        Sent: 21
+        Connections: 1
+        Outstanding: 0
+        Zxid: 0x100000001
+        Mode: follower
+        Node count: 5
+    - text: |
+        Zookeeper version: 3.8.0-${mvngit.commit.id}, built on 2024-12-29 17:54 UTC
+        Latency min/avg/max: 0/0.0/0
+        Received: 24
+        Sent: 23
+        Connections: 1
+        Outstanding: 0
+        Zxid: 0x100000001
+        Mode: follower
+        Node count: 5
+  zk-1:
+    conf:
+    - text: "clientPort=2181\nsecureClientPort=-1\ndataDir=/data/version-2\ndataDirSize=67109504\ndataLogDir=/data/version-2\ndataLogSize=67109504\ntickTime=2000\nmaxClientCnxns=60\nminSessionTimeout=4000\nmaxSessionTimeout=40000\nclientPortListenBacklog=-1\nserverId=2\ninitLimit=20\nsyncLimit=15\nelectionAlg=3\nelectionPort=3888\nquorumPort=2888\npeerType=0\nmembership: \nserver.1=zk-0.zk:2888:3888:participant;0.0.0.0:2181\nserver.2=zk-1.zk:2888:3888:participant;0.0.0.0:2181\nserver.3=zk-2.zk:2888:3888:participant;0.0.0.0:2181\nversion=100000000"
+    - text: "clientPort=2181\nsecureClientPort=-1\ndataDir=/data/version-2\ndataDirSize=67109504\ndataLogDir=/data/version-2\ndataLogSize=67109504\ntickTime=2000\nmaxClientCnxns=60\nminSessionTimeout=4000\nmaxSessionTimeout=40000\nclientPortListenBacklog=-1\nserverId=2\ninitLimit=20\nsyncLimit=15\nelectionAlg=3\nelectionPort=3888\nquorumPort=2888\npeerType=0\nmembership: \nserver.1=zk-0.zk:2888:3888:participant;0.0.0.0:2181\nserver.2=zk-1.zk:2888:3888:participant;0.0.0.0:2181\nserver.3=zk-2.zk:2888:3888:participant;0.0.0.0:2181\nversion=100000000"
+    - text: "clientPort=2181\nsecureClientPort=-1\ndataDir=/data/version-2\ndataDirSize=67109504\ndataLogDir=/data/version-2\ndataLogSize=67109504\ntickTime=2000\nmaxClientCnxns=60\nminSessionTimeout=4000\nmaxSessionTimeout=40000\nclientPortListenBacklog=-1\nserverId=2\ninitLimit=20\nsyncLimit=15\nelectionAlg=3\nelectionPort=3888\nquorumPort=2888\npeerType=0\nmembership: \nserver.1=zk-0.zk:2888:3888:participant;0.0.0.0:2181\nserver.2=zk-1.zk:2888:3888:participant;0.0.0.0:2181\nserver.3=zk-2.zk:2888:3888:participant;0.0.0.0:2181\nversion=100000000"
+    srvr:
+    - text: |
+        Zookeeper version: 3.8.0-${mvngit.commit.id}, built on 2024-12-29 17:54 UTC
+        Latency min/avg/max: 3/38.0/73
+        Received: 24
+        Sent: 23
+        Connections: 1
+        Outstanding: 0
+        Zxid: 0x100000002
+        Mode: leader
+        Node count: 5
+        Proposal sizes last/min/max: 48/48/48
+    - text: |
+        Zookeeper version: 3.8.0-${mvngit.commit.id}, built on 2024-12-29 17:54 UTC
+        Latency min/avg/max: 3/38.0/73
+        Received: 26
+        Sent: 25
+        Connections: 1
+        Outstanding: 0
+        Zxid: 0x100000002
+        Mode: leader
+        Node count: 5
+        Proposal sizes last/min/max: 48/48/48
+    - text: |
+        Zookeeper version: 3.8.0-${mvngit.commit.id}, built on 2024-12-29 17:54 UTC
+        Latency min/avg/max: 3/38.0/73
+        Received: 27
+        Sent: 26
+        Connections: 1
+        Outstanding: 0
+        Zxid: 0x100000002
+        Mode: leader
+        Node count: 5
+        Proposal sizes last/min/max: 48/48/48
+  zk-2:
+    conf:
+    - text: "clientPort=2181\nsecureClientPort=-1\ndataDir=/data/version-2\ndataDirSize=67110134\ndataLogDir=/data/version-2\ndataLogSize=67110134\ntickTime=2000\nmaxClientCnxns=60\nminSessionTimeout=4000\nmaxSessionTimeout=40000\nclientPortListenBacklog=-1\nserverId=3\ninitLimit=20\nsyncLimit=15\nelectionAlg=3\nelectionPort=3888\nquorumPort=2888\npeerType=0\nmembership: \nserver.1=zk-0.zk:2888:3888:participant;0.0.0.0:2181\nserver.2=zk-1.zk:2888:3888:participant;0.0.0.0:2181\nserver.3=zk-2.zk:2888:3888:participant;0.0.0.0:2181\nversion=100000000"
+    - text: "clientPort=2181\nsecureClientPort=-1\ndataDir=/data/version-2\ndataDirSize=67110134\ndataLogDir=/data/version-2\ndataLogSize=67110134\ntickTime=2000\nmaxClientCnxns=60\nminSessionTimeout=4000\nmaxSessionTimeout=40000\nclientPortListenBacklog=-1\nserverId=3\ninitLimit=20\nsyncLimit=15\nelectionAlg=3\nelectionPort=3888\nquorumPort=2888\npeerType=0\nmembership: \nserver.1=zk-0.zk:2888:3888:participant;0.0.0.0:2181\nserver.2=zk-1.zk:2888:3888:participant;0.0.0.0:2181\nserver.3=zk-2.zk:2888:3888:participant;0.0.0.0:2181\nversion=100000000"
+    - text: "clientPort=2181\nsecureClientPort=-1\ndataDir=/data/version-2\ndataDirSize=67110134\ndataLogDir=/data/version-2\ndataLogSize=67110134\ntickTime=2000\nmaxClientCnxns=60\nminSessionTimeout=4000\nmaxSessionTimeout=40000\nclientPortListenBacklog=-1\nserverId=3\ninitLimit=20\nsyncLimit=15\nelectionAlg=3\nelectionPort=3888\nquorumPort=2888\npeerType=0\nmembership: \nserver.1=zk-0.zk:2888:3888:participant;0.0.0.0:2181\nserver.2=zk-1.zk:2888:3888:participant;0.0.0.0:2181\nserver.3=zk-2.zk:2888:3888:participant;0.0.0.0:2181\nversion=100000000"
+    srvr:
+    - text: |
+        Zookeeper version: 3.8.0-${mvngit.commit.id}, built on 2024-12-29 17:54 UTC
+        Latency min/avg/max: 0/0.0/0
+        Received: 8
+        Sent: 6
+        Connections: 2
+        Outstanding: 0
+        Zxid: 0x100000002
+        Mode: follower
+        Node count: 5
+    - text: |
+        Zookeeper version: 3.8.0-${mvngit.commit.id}, built on 2024-12-29 17:54 UTC
+        Latency min/avg/max: 0/0.0/0
+        Received: 9
+        Sent: 8
+        Connections: 1
+        Outstanding: 0
+        Zxid: 0x100000002
+        Mode: follower
+        Node count: 5
+    - text: |
+        Zookeeper version: 3.8.0-${mvngit.commit.id}, built on 2024-12-29 17:54 UTC
+        Latency min/avg/max: 0/0.0/0
+        Received: 12
+        Sent: 10
+        Connections: 2
+        Outstanding: 0
+        Zxid: 0x100000002
+        Mode: follower
+        Node count: 5
