@@ -26,8 +26,11 @@ from quorate.sources.prometheus import Prometheus
 from quorate.system.http_client import NoResponseError
 
 pytestmark = [pytest.mark.lab, pytest.mark.skipif(program("prometheus") is None, reason="needs Prometheus")]
-MYSQL = 'export MYSQLD_EXPORTER_PASSWORD="$(cat /data/admin)"; exec prometheus-mysqld-exporter --mysqld.username=root'
-MYSQL = f"until [ -S /tmp/mysqld.sock ]; do sleep 1; done; {MYSQL} --mysqld.address=unix:///tmp/mysqld.sock"
+MYSQL = """
+until [ -s /data/admin ]; do sleep 1; done
+printf '[client]\\nuser=root\\nsocket=/tmp/mysqld.sock\\npassword="%s"\\n' "$(cat /data/admin)" >/tmp/exporter.cnf
+exec prometheus-mysqld-exporter --config.my-cnf=/tmp/exporter.cnf
+"""
 PSQL = 'PGPASSWORD="$(cat /secret/postgres)" psql -h /tmp -U postgres -c'
 
 

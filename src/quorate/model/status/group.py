@@ -188,7 +188,7 @@ class MemberStatus:
 
     @property
     def is_stalled(self) -> bool:
-        if not (self.state and self.state.joined and self.is_behind and len(self.answers) >= ROUNDS):
+        if not (self.state and self.state.joined is not False and self.is_behind and len(self.answers) >= ROUNDS):
             return False
         if self.state.position is not None:
             return len({answer.state and answer.state.position for answer in self.answers}) == 1

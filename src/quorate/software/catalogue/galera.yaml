@@ -98,5 +98,17 @@ status:
       writes-refused: >-
         ${rejects ? 'wsrep_reject_queries is ' + s.wsrep_reject_queries : read_only ? 'read_only is on'
           : has(s.paused) ? 'flow control has paused all commits for over a second' : ''}
+  metrics:
+    variables:
+      primary: ${value.mysql_global_status_wsrep_cluster_status == 1}
+      synced: ${primary && value.mysql_global_status_wsrep_local_state == 4}
+    role: "${synced ? 'synced' : 'not synced'}"
+    leads: false
+    joined: ${synced}
+    writable: ${primary && open && value.mysql_global_status_wsrep_ready == 1}
+    position: "${primary ? value.mysql_global_status_wsrep_last_committed : ''}"
+    symptoms:
+      no-quorum: "${primary ? '' : 'it is not in the primary component'}"
+      syncing: "${primary && !synced ? 'it is not synced' : ''}"
   unit: transactions
   tried: [MariaDB 11.8.9 with Galera 26.4.23]

@@ -147,6 +147,21 @@ status:
           : blocked ? 'commits have waited over a second for a semi-synchronous replica' : ''}
       under-replicated: "${semi_sync == 'OFF' ? 'semi-synchronous replication has fallen back to asynchronous' : ''}"
     unknown: "${hidden ? 'user %s cannot see the state of replication: %s'.format([s.user, sql.text.find('(?m)^ERROR .*')]) : ''}"
+  metrics:
+    # Of mysqld_exporter. Its lag in seconds vanishes when replication stops, and is 0 while the source hangs.
+    variables:
+      follows: ${has(value.mysql_slave_status_slave_io_running)}
+      open: ${value.mysql_global_variables_read_only == 0}
+      stopped: ${follows && value.mysql_slave_status_slave_io_running * value.mysql_slave_status_slave_sql_running == 0}
+    role: "${follows ? 'replica' : open ? 'primary' : 'server'}"
+    leads: ${open && !follows}
+    joined: "${follows ? !stopped : open}"
+    writable: ${open}
+    follows: ["${series.?mysql_slave_status_slave_io_running[0].master_host}"]
+    version: ${series.mysql_version_info[0].version.split('-')[0]}
+    unknown: "${follows ? 'its metrics have no position to compare with that of the primary' : ''}"
+    symptoms:
+      replication-stopped: "${stopped ? 'its I/O thread or its SQL thread is not running' : ''}"
   errors:
     denied: '^ERROR (?:1045|1698|1130|1862|3118|4151) \('
     timeout: '^ERROR (?:2013|2002|2003) .*(?:error: 110|\(110\))|^ERROR (?:1969|3024) '
