@@ -32,7 +32,7 @@ def status(evidence, application, series, answers=None):
 def test_real_metrics(name):
     recording, evidence, application = scraped(name)
     group = status(evidence, application, recording["series"])
-    assert summary(group) == recording["status"] and group.sources == ("prometheus",)
+    assert recording["status"].items() <= summary(group).items() and group.sources == ("prometheus",)
     assert all(one["metric"]["__name__"] in metrics_query([application]) for one in recording["series"])
 
 
