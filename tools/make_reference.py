@@ -171,11 +171,12 @@ def software_row(one: entry.Software) -> tuple[str, ...]:
 
 
 def status_rows() -> Iterator[tuple[str, ...]]:
-    """What an entry takes from another was not tried with it."""
     for _, one in sorted(entry.catalogue().items()):
         if (section := status_section(one)).queries:
-            has = ("yes" if part else "no" for part in (section.switchover, section.metrics))
-            yield text(one.name), section.unit, *has, text(", ".join(one.status.tried)) or "not tried"
+            has = ("yes" if part else "no" for part in (section.switchover, section.metrics.get("role")))
+            base = entry.catalogue().get(one.status.like)
+            tried = ", ".join(one.status.tried) or (f"see {base.name}, whose queries it uses" if base else "not tried")
+            yield text(one.name), section.unit, *has, text(tried)
 
 
 def software() -> Blocks:

@@ -146,7 +146,11 @@ def record(system: System, case: Case, state: str, group: GroupStatus, series: l
     if not os.environ.get("QUORATE_RECORD"):
         return
     version = case.exporter and system.exec(
-        group.members[0].name, f"prometheus-{case.program.replace('_', '-')}", "--version", container="exporter"
+        group.members[0].name,
+        "sh",
+        "-c",
+        f"prometheus-{case.program.replace('_', '-')} --version 2>&1",
+        container="exporter",
     )
     recording = {
         "manifest": f"{system.manifest}.yaml",

@@ -73,6 +73,8 @@ status:
       not-a-member: "${inside || hidden ? '' : 'its state in the group is ' + phase}"
       syncing: "${phase == 'RECOVERING' ? 'its state in the group is RECOVERING' : ''}"
       writes-refused: "${s.uuid in primaries && read_only ? 'read_only is on' : ''}"
+  metrics:
+    role: "" # none: the default metrics do not show the group
   unit: transactions
   switchover:
     # It waits for the running transactions, and the target applies all of them before it accepts writes.

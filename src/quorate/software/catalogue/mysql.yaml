@@ -150,14 +150,17 @@ status:
   metrics:
     # Of mysqld_exporter. Its lag in seconds vanishes when replication stops, and is 0 while the source hangs.
     variables:
-      follows: ${has(value.mysql_slave_status_slave_io_running)}
+      # The names are those of the server's columns, which MySQL 8.4 has changed.
+      io: ${series.?mysql_slave_status_slave_io_running.or(series.?mysql_slave_status_replica_io_running).orValue([])}
+      applies: ${value.?mysql_slave_status_slave_sql_running.or(value.?mysql_slave_status_replica_sql_running).orValue(0) == 1}
+      follows: ${io != []}
       open: ${value.mysql_global_variables_read_only == 0}
-      stopped: ${follows && value.mysql_slave_status_slave_io_running * value.mysql_slave_status_slave_sql_running == 0}
+      stopped: ${follows && (io[0].value == 0 || !applies)}
     role: "${follows ? 'replica' : open ? 'primary' : 'server'}"
     leads: ${open && !follows}
     joined: "${follows ? !stopped : open}"
     writable: ${open}
-    follows: ["${series.?mysql_slave_status_slave_io_running[0].master_host}"]
+    follows: ["${io[?0].master_host}"]
     version: ${series.mysql_version_info[0].version.split('-')[0]}
     unknown: "${follows ? 'its metrics have no position to compare with that of the primary' : ''}"
     symptoms:

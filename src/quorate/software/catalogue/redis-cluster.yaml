@@ -59,6 +59,8 @@ measured:
   switchover: [0.19, 0.29]
 status:
   like: redis
+  metrics:
+    role: "" # none: the metrics do not say which shard a member has
   switchover:
     # The primary pauses its clients by itself, until the replica has all writes.
     act:

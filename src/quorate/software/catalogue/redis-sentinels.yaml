@@ -21,3 +21,5 @@ status:
     server: []
     sentinel:
     - {script: ask_sentinel "$1", args: ["${settings}"], stdin-flag: requirepass}
+  metrics:
+    role: "" # none: these are the metrics of servers
