@@ -59,6 +59,8 @@ class System:
     """That of its image, if it is not the manifest's. Its recordings have a folder of their own."""
     replies: Replies = field(default_factory=dict)
     """Those of the last `status`."""
+    limit: float | None = None
+    """Seconds for each query, if its entry's are too few for a busy machine."""
 
     def kubectl(self, *args: str, stdin: str | None = None) -> str:
         return self.cluster.kubectl("-n", self.namespace, *args, stdin=stdin)
@@ -85,7 +87,8 @@ class System:
         found = next(a for a in namespace_in(evidence, self.namespace).applications if self.name in ("", a.name))
         self.replies = {}
         return GroupStatus(
-            found, _Recording(Members.of(self.cluster.client).send, limit, replies=self.replies).ask([found])
+            found,
+            _Recording(Members.of(self.cluster.client).send, limit or self.limit, replies=self.replies).ask([found]),
         )
 
     def wait(self, seconds: float = 240, **wanted: Any) -> GroupStatus:

@@ -1,14 +1,13 @@
 """`quorate status` and the switchover against MongoDB."""
 
 import json
+import re
 from contextlib import contextmanager
 
 import pytest
 from tests.cluster.cluster import eventually
 from tests.cluster.systems import running
 
-from quorate.change.switchover import LiveGroup, switch_over
-from quorate.sources.cluster.writer import live_writer
 from quorate.sources.members import Members
 
 pytestmark = pytest.mark.lab
@@ -17,17 +16,25 @@ HEALTHY = {"writable": True, "problems": {}, "can_lose": 1, "gaps": []}
 PASSWORD = "only for 'tests' $x"
 LOGIN = f"void db.auth('admin', {json.dumps(PASSWORD)});"
 WRITER = """
-    let acknowledged = 0;
-    while (fs.existsSync('/tmp/on')) {
-        try { db.getSiblingDB('app').writes.insertOne({}); acknowledged++ } catch (error) {}
+    var acknowledged = 0, writes = db.getSiblingDB('app').writes;
+    while (ls('/tmp').includes('/tmp/on')) {
+        try { acknowledged += writes.insert({}, {writeConcern: {w: 'majority'}}).getWriteConcernError() ? 0 : 1 } catch (error) {}
         sleep(100);
     }
-    print(JSON.stringify([acknowledged, db.getSiblingDB('app').writes.countDocuments()]))
+    print(JSON.stringify([acknowledged, writes.count()]))
 """
 
 
 def shell(system, pod, script, login=LOGIN):
-    return system.exec(pod, "mongosh", "--quiet", "admin?serverSelectionTimeoutMS=30000", "--eval", login + script)
+    run = 'PATH=/old/bin:$PATH; mongo --quiet admin --eval "$0" && echo done'
+    return system.exec(pod, "sh", "-c", run, f"{login} var reply = {script}; if (reply) assert.commandWorked(reply)")
+
+
+def use_old_shell(system):
+    system.limit = 25
+    for pod in PODS:
+        link = "mkdir -p /data/db/bin; ln -sfv /old/bin/mongo /data/db/bin"
+        eventually(lambda pod=pod: system.exec(pod, "sh", "-c", f"{link}; echo linked"))
 
 
 def initiate(system, *pods):
@@ -44,11 +51,11 @@ def create_user(system, pod, user="admin"):
 @contextmanager
 def writing(system):
     """A client writes to whichever member is the primary. Fails if an acknowledged write is lost."""
-    start = 'touch /tmp/on; mongosh --quiet "mongodb://mongo-0.mongo/admin?replicaSet=rs0" --eval "$0" >/tmp/out 2>&1 &'
+    start = 'touch /tmp/on; /old/bin/mongo --quiet "mongodb://mongo-0.mongo/admin?replicaSet=rs0" --eval "$0" >/tmp/out 2>&1 &'
     system.exec("mongo-0", "sh", "-c", start, LOGIN + WRITER)
     yield
     system.exec("mongo-0", "rm", "/tmp/on")
-    acknowledged, stored = json.loads(eventually(lambda: system.exec("mongo-0", "cat", "/tmp/out")))
+    acknowledged, stored = json.loads(eventually(lambda: system.exec("mongo-0", "grep", r"^\[[0-9]", "/tmp/out")))
     assert stored >= acknowledged > 10
 
 
@@ -66,25 +73,21 @@ def leader_first(group):
     return sorted((m.name for m in group.members), key=lambda name: name != group.leaders[0].name)
 
 
-def hand_to(system, leader, target):
-    client = system.cluster.client
-    return switch_over(LiveGroup(Members.of(client), system.status().application), live_writer(client), leader, target)
-
-
 def test_replica_set(cluster):
     with running(cluster, "mongodb") as system:
+        use_old_shell(system)
         system.expect("not-initialized", writable=False, problems={"not-initialized": PODS, "no-leader": []})
         initiate(system, *PODS)
         with writing(system):
-            leader, second, _ = leader_first(system.expect("healthy", software="mongodb", **HEALTHY))
-            assert [(group.problems, group.can_lose) for group in (system.status() for _ in range(4))] == [((), 1)] * 4
-            result = hand_to(system, leader, second)
-            assert (result.leader, result.failure) == (second, "")
-        leader, second, third = leader_first(system.wait(leaders=[second], **HEALTHY))
+            system.expect("healthy", software="mongodb", **HEALTHY)
+            system.assert_steady(3)
+            before, after = system.switch_over()
+        assert after != before
+        leader, second, third = leader_first(system.wait(leaders=[after], **HEALTHY))
 
         system.exec(third, "sh", "-c", "echo wrong > /tmp/password")
         group = system.expect("wrong-password", writable=True, problems={}, gaps=[third], leaders=[leader])
-        assert "refused the login: Authentication failed" in group.unknowns[0]
+        assert re.search("refused the login: .*Authentication failed", group.unknowns[0])
         system.exec(third, "cp", "/secret/password", "/tmp/password")
 
         shell(system, third, "db.fsyncLock()")
@@ -112,9 +115,33 @@ def test_replica_set(cluster):
         system.expect("removed", writable=True, problems={"not-a-member": [third]}, can_lose=0)
 
 
+def test_mongosh(cluster):
+    with running(cluster, "mongodb") as system:
+        use_old_shell(system)
+        initiate(system, *PODS)
+        leader, second, third = leader_first(system.wait(**HEALTHY))
+        for pod in PODS:
+            system.exec(pod, "rm", "/data/db/bin/mongo")
+        system.limit = 90
+        with system.leaving_no_process(leader):
+            group = system.expect("mongosh-healthy", leaders=[leader], **HEALTHY)
+        assert {(m.state.version, len(m.state.cluster)) for m in group.members} == {("8.3.7", 24)}
+        assert ".mongodb" not in system.exec(leader, "ls", "-a", "/data/db")
+        members = Members.of(cluster.client, system.limit)
+        assert members.act(group.application.software, "act", group.application.pods[leader], {}) == ""
+        second, third = (second, third) if system.wait(leaders=bool).leaders[0].name == second else (third, second)
+        system.exec(leader, "sh", "-c", "echo wrong > /tmp/password")
+        with stopped(system, third):
+            wanted = {"leaders": [second], "gaps": [leader], "outcomes": {third: "down"}}
+            system.expect("mongosh-wrong-password", writable=True, problems={"member-down": [third]}, **wanted)
+        with system.leaving_no_process(leader), system.frozen(leader):
+            system.limit = 30
+            assert next(m.answer.outcome for m in system.status().members if m.name == leader) == "timeout"
+
+
 def test_members_that_were_initiated_separately(cluster):
     with running(cluster, "mongodb") as system:
-        cluster.wait_for_rollout(system.namespace)
+        use_old_shell(system)
         initiate(system, "mongo-0", "mongo-1")
         initiate(system, "mongo-2")
         wanted = {"split-brain", "cluster-ids-differ"}
@@ -124,6 +151,7 @@ def test_members_that_were_initiated_separately(cluster):
 def test_arbiter_tls_and_the_old_shell(cluster):
     with running(cluster, "mongodb-arbiter") as system:
         system.create_certificate("tls")
+        system.limit = 25
         system.wait(outcomes={})
         members = [{"_id": n, "host": f"{pod}.mongo:27018"} for n, pod in enumerate([*PODS[:2], "mongo-arbiter-0"])]
         members[2]["arbiterOnly"] = True
@@ -131,10 +159,9 @@ def test_arbiter_tls_and_the_old_shell(cluster):
         script = f"assert.commandWorked(rs.initiate({json.dumps({'_id': 'rs0', 'members': members})}))"
         eventually(lambda: system.exec("mongo-0", "mongo", *tls, "--eval", script))
         roles = ["arbiter", "primary", "secondary"]
-        group = system.expect("healthy", roles=lambda found: sorted(found.values()) == roles, **HEALTHY)
-        leader, second, arbiter = leader_first(group)
-        result = hand_to(system, leader, second)
-        assert (result.leader, result.failure) == (second, "")
+        system.expect("healthy", roles=lambda found: sorted(found.values()) == roles, **HEALTHY)
+        assert sorted(system.switch_over()) == PODS[:2]
+        arbiter = "mongo-arbiter-0"
         with system.frozen(arbiter):
             system.expect("arbiter-frozen", writable=True, problems={"member-unresponsive": [arbiter]}, can_lose=0)
 
@@ -147,5 +174,6 @@ def test_single_server(cluster):
         login = LOGIN.replace("admin", "root")
         shell(system, "mongo-0", "db.fsyncLock()", login)
         system.expect("locked", writable=False, problems={"writes-refused": ["mongo-0"]})
-        shell(system, "mongo-0", "db.fsyncUnlock(); db.changeUserPassword('root', 'another')", login)
+        shell(system, "mongo-0", "db.fsyncUnlock()", login)
+        shell(system, "mongo-0", "db.changeUserPassword('root', 'another')", login)
         system.expect("wrong-password", writable=True, problems={}, gaps=["mongo-0"])

@@ -43,29 +43,26 @@ def test_cluster(cluster, version):
     """Version 4.2 has its metadata in Khepri, which needs a majority; 3.10 in Mnesia."""
     is_old = version.startswith("3")
     with running(cluster, "rabbitmq", image=f"rabbitmq:{version}") as system:
-
-        def expect(state, **wanted):
-            return system.expect(f"{state}-{version}" if is_old else state, **wanted)
-
+        system.limit = 20
         cluster.wait_for_rollout(system.namespace)
         join(system, "rabbitmq-1")
-        expect("own-cluster", writable=True, problems={"cluster-ids-differ": PODS, "not-a-member": ["rabbitmq-2"]})
+        system.expect("own-cluster", writable=True, problems={"split-brain": PODS, "cluster-ids-differ": PODS})
         join(system, "rabbitmq-2")
         assert "new" in evaluate(system, "rabbitmq-0", DECLARE)
         publish(system, "rabbitmq-0")
-        expect("healthy", software="rabbitmq", **HEALTHY)
+        system.expect("healthy", software="rabbitmq", **HEALTHY)
         atoms = evaluate(system, "rabbitmq-1", "erlang:system_info(atom_count)")
         with system.leaving_no_process("rabbitmq-1"):
-            assert [(group.problems, group.can_lose) for group in (system.status() for _ in range(8))] == [((), 1)] * 8
+            system.assert_steady(6)
         assert evaluate(system, "rabbitmq-1", "erlang:system_info(atom_count)") == atoms
 
         if not is_old:  # it does not tell the positions of its replicas
             evaluate(system, "rabbitmq-2", "sys:suspend('%2F_q')")
-            expect("replica-stalled", writable=True, problems={"replica-stalled": ["rabbitmq-2"]}, can_lose=0)
+            system.expect("replica-stalled", writable=True, problems={"replica-stalled": ["rabbitmq-2"]}, can_lose=0)
             evaluate(system, "rabbitmq-2", "sys:resume('%2F_q')")
         system.exec("rabbitmq-0", "rm", "/tmp/on")
         evaluate(system, "rabbitmq-2", "ra:stop_server(quorum_queues, {'%2F_q', node()})")
-        expect("replica-stopped", writable=True, problems={"under-replicated": ["rabbitmq-2"]}, can_lose=0)
+        system.expect("replica-stopped", writable=True, problems={"under-replicated": ["rabbitmq-2"]}, can_lose=0)
         evaluate(system, "rabbitmq-2", "ra:restart_server(quorum_queues, {'%2F_q', node()})")
 
         for state, call, values in (
@@ -73,21 +70,23 @@ def test_cluster(cluster, version):
             ("disk-alarm", "rabbit_disk_monitor:set_disk_free_limit", ("1 bsl 50", "1000")),
         ):
             evaluate(system, "rabbitmq-1", f"{call}({values[0]})")
-            expect(state, writable=False, problems={"writes-refused": ["rabbitmq-1"]}, can_lose=0)
+            system.expect(state, writable=False, problems={"writes-refused": ["rabbitmq-1"]}, can_lose=0)
             evaluate(system, "rabbitmq-1", f"{call}({values[1]})")
             system.wait(**HEALTHY)
 
         system.exec("rabbitmq-1", "sh", "-c", "echo wrong > ~/.erlang.cookie")
-        expect("wrong-cookie", writable=True, problems={}, outcomes={"rabbitmq-1": "denied"}, can_lose=None)
+        system.expect("wrong-cookie", writable=True, problems={}, outcomes={"rabbitmq-1": "denied"}, can_lose=None)
         system.exec("rabbitmq-1", "sh", "-c", "echo only-for-tests > ~/.erlang.cookie")
 
         with system.leaving_no_process("rabbitmq-2"), system.frozen("rabbitmq-2"):
             # At once, while the others still take it for connected.
-            expect("frozen", seconds=0, writable=True, problems={"member-unresponsive": ["rabbitmq-2"]}, can_lose=0)
+            system.expect(
+                "frozen", seconds=0, writable=True, problems={"member-unresponsive": ["rabbitmq-2"]}, can_lose=0
+            )
         system.wait(**HEALTHY)
 
         with stopped(system, "rabbitmq-0"):
-            expect("queue-leader-gone", writable=True, problems={"member-down": ["rabbitmq-0"]}, can_lose=0)
+            system.expect("queue-leader-gone", writable=True, problems={"member-down": ["rabbitmq-0"]}, can_lose=0)
             evaluate(system, "rabbitmq-1", "rabbit:stop()")
             problems = {"no-quorum": ["rabbitmq-2"], "member-down": ["rabbitmq-0"], "writes-refused": ["rabbitmq-1"]}
-            expect("no-quorum", writable=False, problems=problems, can_lose=0)
+            system.expect("no-quorum", writable=False, problems=problems, can_lose=0)

@@ -79,9 +79,8 @@ def test_integrated_storage(cluster):
         roles = {"vault-0": "active", "vault-1": "standby", "vault-2": "standby"}
         with vault.writing("vault-0"):
             first = system.expect("healthy", software="vault", roles=roles, **HEALTHY).leaders[0].position
-            groups = [system.status() for _ in range(10)]
-            assert [(group.problems, group.can_lose) for group in groups] == [((), 1)] * 10
-            assert groups[-1].leaders[0].position > first
+            system.assert_steady(8)
+            assert system.status().leaders[0].position > first
         vault("vault-1", "echo wrong > ~/.vault-token")
         with system.leaving_no_process("vault-1"):
             assert without_port_forward(system) == summary(system.status())

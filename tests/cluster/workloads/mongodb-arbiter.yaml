@@ -60,7 +60,7 @@ spec:
       containers:
       - name: mongod
         image: mongo:4.2.15
-        command: [sh, -c, 'install -m 400 /secret/key /tmp/key; exec mongod -f /config/mongod.conf']
+        command: [sh, -c, 'cp /secret/key /tmp/key; chmod 600 /tmp/key; exec mongod -f /config/mongod.conf']
         volumeMounts:
         - {name: data, mountPath: /data/db}
         - {name: secret, mountPath: /secret}
@@ -100,7 +100,7 @@ spec:
       containers:
       - name: mongod
         image: mongo:4.2.15
-        command: [sh, -c, 'install -m 400 /secret/key /tmp/key; exec mongod -f /config/mongod.conf']
+        command: [sh, -c, 'cp /secret/key /tmp/key; chmod 600 /tmp/key; exec mongod -f /config/mongod.conf']
         volumeMounts:
         - {name: data, mountPath: /data/db}
         - {name: secret, mountPath: /secret}

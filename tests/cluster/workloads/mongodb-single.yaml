@@ -1,4 +1,4 @@
-# One server, with its password given as by Bitnami's chart. A test creates the user.
+# One server of version 4.2, with its password given as by Bitnami's chart. A test creates the user.
 apiVersion: v1
 kind: Secret
 metadata:
@@ -24,7 +24,7 @@ spec:
       enableServiceLinks: false
       containers:
       - name: mongod
-        image: mongo:8.3.7
+        image: mongo:4.2.15
         args: [--auth, --wiredTigerCacheSizeGB=0.25]
         env:
         - name: MONGODB_ROOT_PASSWORD

@@ -34,6 +34,13 @@ spec:
     spec:
       nodeSelector: {kubernetes.io/hostname: node3}
       enableServiceLinks: false
+      # mongosh needs seconds of processor time for each start. A test may link the old shell into /data/db/bin instead.
+      initContainers:
+      - name: old-shell
+        image: mongo:4.2.15
+        command: [sh, -c, 'mkdir -p /old/bin /old/lib; cp /opt/conda/bin/mongo /old/bin; cp -a /opt/conda/lib/*.so* /old/lib']
+        volumeMounts:
+        - {name: old, mountPath: /old}
       containers:
       - name: mongod
         image: mongo:8.3.7
@@ -41,11 +48,13 @@ spec:
         - sh
         - -c
         - |
-          install -m 400 /secret/key /tmp/key; cp /secret/password /tmp/password
+          cp /secret/key /tmp/key; chmod 600 /tmp/key; cp /secret/password /tmp/password
           while [ -e /data/db/stopped ]; do sleep 1; done
           exec mongod --replSet rs0 --bind_ip_all --keyFile /tmp/key --wiredTigerCacheSizeGB 0.25 --oplogSize 50 --quiet \
-            --setParameter diagnosticDataCollectionEnabled=false --setParameter shutdownTimeoutMillisForSignaledShutdown=1000
+            --setParameter diagnosticDataCollectionEnabled=false --setParameter shutdownTimeoutMillisForSignaledShutdown=1000 \
+            --setParameter buildInfoAuthMode=allowedPreAuth # the old shell asks for it before its login
         env:
+        - {name: PATH, value: "/data/db/bin:/usr/local/bin:/opt/conda/bin:/usr/bin"}
         - {name: MONGO_INITDB_ROOT_USERNAME, value: admin}
         - {name: MONGO_INITDB_ROOT_PASSWORD_FILE, value: /tmp/password}
         ports:
@@ -55,7 +64,9 @@ spec:
         volumeMounts:
         - {name: data, mountPath: /data/db}
         - {name: secret, mountPath: /secret}
+        - {name: old, mountPath: /old}
       volumes:
+      - {name: old, emptyDir: {}}
       - name: secret
         secret: {secretName: mongo}
   volumeClaimTemplates:

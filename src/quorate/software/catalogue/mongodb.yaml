@@ -63,43 +63,54 @@ source: documented (MongoDB manual 8.3); a planned stop is from general knowledg
 status:
   prelude: |
     # The options of the running server, from its arguments and its file: start scripts and operators put them in either.
+    unset options config port key tls certificate
     for p in /proc/[0-9]*; do
       { read -r name <$p/comm && [ "$name" = mongod ] && options=$(tr '\0' ' ' <$p/cmdline) && break; } 2>/dev/null
     done
-    option() { printf ' %s\n' "$options" | sed -nE "s/^[^#]*[ {,\"](--)?($1)\"?[=: ]+\"?([^ \",}]+).*/\3/p" | head -n "${2:-1}"; }
-    options="$options
-    $(cat "$(option 'config|-f')" 2>/dev/null)"
-    port=$(option port)
-    case $(option 'tlsMode|sslMode|mode' 9) in *require*)
-      certificate=$(option 'tlsCertificateKeyFile|sslPEMKeyFile|certificateKeyFile|PEMKeyFile')
-      tls="--tls --tlsAllowInvalidCertificates ${certificate:+--tlsCertificateKeyFile=$certificate}"
-    esac
-    value() { printenv "$1" | grep . || cat "$(printenv "$1_FILE")" 2>/dev/null || cat "/etc/users-secret/$1" 2>/dev/null; }
-    account() { [ -n "$Q_PASSWORD" ] || { Q_USER=$(value "$1"); Q_PASSWORD=$(value "$2"); }; }
+    read_options() {
+      set -f
+      for word in $(printf '%s\n' "$options" | sed 's/#.*//; s/[=:,"{}]/ /g'); do
+        case ${name#--} in
+          config|-f) config=$word ;;
+          port) port=$word ;;
+          keyFile) key=$word ;;
+          tlsMode|sslMode|mode) case $word in require*) tls='--tls --tlsAllowInvalidCertificates' ;; esac ;;
+          tlsCertificateKeyFile|sslPEMKeyFile|certificateKeyFile|PEMKeyFile) certificate=--tlsCertificateKeyFile=$word ;;
+        esac
+        name=$word
+      done
+    }
+    read_options
+    [ ! -r "$config" ] || { options="$(cat "$config")
+      $options"; read_options; }
+    value() {
+      eval "found=\$$1 file=\${$1_FILE:-/etc/users-secret/$1}"
+      [ -n "$found" ] || [ ! -r "$file" ] || found=$(cat "$file")
+    }
+    account() { [ -n "$Q_PASSWORD" ] || { value "$1"; Q_USER=$found; value "$2"; Q_PASSWORD=$found; }; }
     account MONGO_INITDB_ROOT_USERNAME MONGO_INITDB_ROOT_PASSWORD # the official image
     account MONGODB_INITDB_ROOT_USERNAME MONGODB_INITDB_ROOT_PASSWORD # mongodb-community-server
     account MONGODB_ROOT_USER MONGODB_ROOT_PASSWORD # Bitnami
     account MONGODB_INITIAL_PRIMARY_ROOT_USER MONGODB_INITIAL_PRIMARY_ROOT_PASSWORD
     account MONGODB_CLUSTER_ADMIN_USER MONGODB_CLUSTER_ADMIN_PASSWORD # Percona
     # The Community Operator gives the container only the key of the members.
-    [ -n "$Q_PASSWORD" ] || { Q_USER=__system; Q_PASSWORD=$(cat "$(option keyFile)" 2>/dev/null | tr -d ' \t\r\n'); }
+    [ -n "$Q_PASSWORD" ] || [ ! -r "$key" ] || { Q_USER=__system; Q_PASSWORD=$(tr -d ' \t\r\n' <"$key"); }
     # Without a home mongosh writes no log file for each call. The official image has its home on the data volume.
     export Q_USER="${Q_USER:-root}" Q_PASSWORD HOME=/dev/null MONGOSH_FORCE_DISABLE_TELEMETRY_FOR_TESTING=1
-    # The old shell, where there is one, starts much faster.
+    # The old shell, where there is one, starts much faster. It cannot read its environment.
     evaluate() {
-      limited "$(command -v mongo || echo mongosh)" --quiet --norc $tls \
+      printf '%s\n%s' "$Q_USER" "$Q_PASSWORD" | limited "$(command -v mongo || echo mongosh)" --quiet --norc ${tls:+$tls $certificate} \
         "mongodb://127.0.0.1:${port:-27017}/admin?directConnection=true&serverSelectionTimeoutMS=${LIMIT}000" --eval '
-        function env(name) { return typeof process == "object" ? process.env[name] : _getEnv(name) }
+        var [user, password] = typeof process == "object" ? [process.env.Q_USER, process.env.Q_PASSWORD] : cat("/dev/stdin").split("\n");
         function send(command) { try { return db.runCommand(command) } catch (e) { return {code: e.code, errmsg: e.message} } }
-        var loggedIn = false, refusal = "";
+        var login, told;
         function run(command) {
-          var reply = send(command), user = env("Q_USER");
-          if (reply.code == 13 && !loggedIn && env("Q_PASSWORD")) {
-            loggedIn = true;
-            try { db.getSiblingDB(user == "__system" ? "local" : "admin").auth(user, env("Q_PASSWORD")) } catch (e) { print(e.message) }
+          var reply = send(command);
+          if (reply.code == 13 && login === undefined && password) {
+            try { login = db.getSiblingDB(user == "__system" ? "local" : "admin").auth(user, password) } catch (e) { login = 0; print(e.message) }
             reply = send(command);
           }
-          if (reply.code == 13 && !refusal) print(refusal = reply.errmsg);
+          if (reply.code == 13 && login !== 0 && !told) print(told = reply.errmsg);
           return reply;
         }'"$1"
     }
@@ -121,7 +132,7 @@ status:
             arbiters: hello.arbiters, passive: hello.passive || hello.hidden,
             delay: Number(hello.secondaryDelaySecs || hello.slaveDelay || 0),
             now: seconds(hello.localTime), written: seconds(last.lastWriteDate), committed: seconds(last.majorityWriteDate),
-            term: status.term && Number(status.term), id: config.settings && config.settings.replicaSetId,
+            term: status.term && Number(status.term), id: (String((config.settings || {}).replicaSetId).match(/[0-9a-f]{24}/) || [])[0],
             state: (status.members || []).filter(m => m.self).map(m => m.stateStr)[0],
             members: config.members && config.members.map(m => ({host: m.host, votes: Number(m.votes)})),
             version: send({buildInfo: 1}).version, lock: lock}))'
@@ -172,10 +183,12 @@ status:
   unit: seconds
   limit: 15
   switchover:
+    # The primary holds writes back until a secondary has them all. replSetStepUp could choose the target, but while clients write
+    # it often loses its election.
+    picks-target: true
     act:
-      at: target
       calls:
       - script: |
-          evaluate 'var reply = run({replSetStepUp: 1}); print(reply.ok ? "stepped up" : reply.errmsg)'
-      accepted: stepped up
+          evaluate 'var reply = run({replSetStepDown: 30, secondaryCatchUpPeriodSecs: 5}); print(reply.ok ? "stepped down" : reply.errmsg)'
+      accepted: stepped down
   tried: [MongoDB 8.3.7 with mongosh 2.12.0, MongoDB 4.2.15]

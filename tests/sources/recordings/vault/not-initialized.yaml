@@ -1,19 +1,19 @@
 manifest: vault.yaml
 images:
 - hashicorp/vault:2.0.1
-namespace: vault-bcf291
+namespace: vault-dce288
 application: vault
 replicas:
   vault: 3
 pods:
   vault-0:
-    ip: 10.244.3.26
+    ip: 10.244.3.117
     ready: false
   vault-1:
-    ip: 10.244.3.27
+    ip: 10.244.3.118
     ready: false
   vault-2:
-    ip: 10.244.3.28
+    ip: 10.244.3.119
     ready: false
 status:
   writable: false
@@ -27,7 +27,7 @@ replies:
   vault-0:
     health:
     - text: |
-        {"initialized":false,"sealed":true,"standby":true,"performance_standby":false,"replication_performance_mode":"unknown","replication_dr_mode":"unknown","server_time_utc":1798311843,"version":"2.0.1","enterprise":false,"echo_duration_ms":0,"clock_skew_ms":0,"replication_primary_canary_age_ms":0,"removed_from_cluster":false}
+        {"initialized":false,"sealed":true,"standby":true,"performance_standby":false,"replication_performance_mode":"unknown","replication_dr_mode":"unknown","server_time_utc":1798313913,"version":"2.0.1","enterprise":false,"echo_duration_ms":0,"clock_skew_ms":0,"replication_primary_canary_age_ms":0,"removed_from_cluster":false}
       status: 501
     leader:
     - text: |
@@ -36,7 +36,7 @@ replies:
   vault-1:
     health:
     - text: |
-        {"initialized":false,"sealed":true,"standby":true,"performance_standby":false,"replication_performance_mode":"unknown","replication_dr_mode":"unknown","server_time_utc":1798311843,"version":"2.0.1","enterprise":false,"echo_duration_ms":0,"clock_skew_ms":0,"replication_primary_canary_age_ms":0,"removed_from_cluster":false}
+        {"initialized":false,"sealed":true,"standby":true,"performance_standby":false,"replication_performance_mode":"unknown","replication_dr_mode":"unknown","server_time_utc":1798313913,"version":"2.0.1","enterprise":false,"echo_duration_ms":0,"clock_skew_ms":0,"replication_primary_canary_age_ms":0,"removed_from_cluster":false}
       status: 501
     leader:
     - text: |
@@ -45,7 +45,7 @@ replies:
   vault-2:
     health:
     - text: |
-        {"initialized":false,"sealed":true,"standby":true,"performance_standby":false,"replication_performance_mode":"unknown","replication_dr_mode":"unknown","server_time_utc":1798311843,"version":"2.0.1","enterprise":false,"echo_duration_ms":0,"clock_skew_ms":0,"replication_primary_canary_age_ms":0,"removed_from_cluster":false}
+        {"initialized":false,"sealed":true,"standby":true,"performance_standby":false,"replication_performance_mode":"unknown","replication_dr_mode":"unknown","server_time_utc":1798313913,"version":"2.0.1","enterprise":false,"echo_duration_ms":0,"clock_skew_ms":0,"replication_primary_canary_age_ms":0,"removed_from_cluster":false}
       status: 501
     leader:
     - text: |

@@ -1,19 +1,19 @@
 manifest: vault.yaml
 images:
 - hashicorp/vault:2.0.1
-namespace: vault-bcf291
+namespace: vault-dce288
 application: vault
 replicas:
   vault: 3
 pods:
   vault-0:
-    ip: 10.244.3.26
+    ip: 10.244.3.117
     ready: true
   vault-1:
-    ip: 10.244.3.27
+    ip: 10.244.3.118
     ready: true
   vault-2:
-    ip: 10.244.3.28
+    ip: 10.244.3.119
     ready: true
 status:
   writable: true
@@ -25,63 +25,63 @@ replies:
   vault-0:
     health:
     - text: |
-        {"initialized":true,"sealed":false,"standby":false,"performance_standby":false,"replication_performance_mode":"disabled","replication_dr_mode":"disabled","server_time_utc":1798311884,"version":"2.0.1","enterprise":false,"cluster_name":"vault-cluster-03435d4b","cluster_id":"3c7e2fa8-cc29-f521-656a-cf90bd3636ef","echo_duration_ms":0,"clock_skew_ms":0,"replication_primary_canary_age_ms":0,"removed_from_cluster":false}
+        {"initialized":true,"sealed":false,"standby":false,"performance_standby":false,"replication_performance_mode":"disabled","replication_dr_mode":"disabled","server_time_utc":1798313965,"version":"2.0.1","enterprise":false,"cluster_name":"vault-cluster-f5813653","cluster_id":"47cedd23-bae8-8e42-c5eb-74f03f287ef7","echo_duration_ms":0,"clock_skew_ms":0,"replication_primary_canary_age_ms":0,"removed_from_cluster":false}
       status: 200
     - text: |
-        {"initialized":true,"sealed":false,"standby":false,"performance_standby":false,"replication_performance_mode":"disabled","replication_dr_mode":"disabled","server_time_utc":1798311885,"version":"2.0.1","enterprise":false,"cluster_name":"vault-cluster-03435d4b","cluster_id":"3c7e2fa8-cc29-f521-656a-cf90bd3636ef","echo_duration_ms":0,"clock_skew_ms":0,"replication_primary_canary_age_ms":0,"removed_from_cluster":false}
+        {"initialized":true,"sealed":false,"standby":false,"performance_standby":false,"replication_performance_mode":"disabled","replication_dr_mode":"disabled","server_time_utc":1798313967,"version":"2.0.1","enterprise":false,"cluster_name":"vault-cluster-f5813653","cluster_id":"47cedd23-bae8-8e42-c5eb-74f03f287ef7","echo_duration_ms":0,"clock_skew_ms":0,"replication_primary_canary_age_ms":0,"removed_from_cluster":false}
       status: 200
     - text: |
-        {"initialized":true,"sealed":false,"standby":false,"performance_standby":false,"replication_performance_mode":"disabled","replication_dr_mode":"disabled","server_time_utc":1798311887,"version":"2.0.1","enterprise":false,"cluster_name":"vault-cluster-03435d4b","cluster_id":"3c7e2fa8-cc29-f521-656a-cf90bd3636ef","echo_duration_ms":0,"clock_skew_ms":0,"replication_primary_canary_age_ms":0,"removed_from_cluster":false}
+        {"initialized":true,"sealed":false,"standby":false,"performance_standby":false,"replication_performance_mode":"disabled","replication_dr_mode":"disabled","server_time_utc":1798313969,"version":"2.0.1","enterprise":false,"cluster_name":"vault-cluster-f5813653","cluster_id":"47cedd23-bae8-8e42-c5eb-74f03f287ef7","echo_duration_ms":0,"clock_skew_ms":0,"replication_primary_canary_age_ms":0,"removed_from_cluster":false}
       status: 200
     leader:
     - text: |
-        {"ha_enabled":true,"is_self":true,"active_time":"2026-12-26T19:04:14.417442806Z","leader_address":"http://10.244.3.26:8200","leader_cluster_address":"https://vault-0.vault-internal:8201","performance_standby":false,"performance_standby_last_remote_wal":0,"raft_committed_index":120,"raft_applied_index":120}
+        {"ha_enabled":true,"is_self":true,"active_time":"2026-12-26T19:38:45.023611827Z","leader_address":"http://10.244.3.117:8200","leader_cluster_address":"https://vault-0.vault-internal:8201","performance_standby":false,"performance_standby_last_remote_wal":0,"raft_committed_index":78,"raft_applied_index":78}
       status: 200
     - text: |
-        {"ha_enabled":true,"is_self":true,"active_time":"2026-12-26T19:04:14.417442806Z","leader_address":"http://10.244.3.26:8200","leader_cluster_address":"https://vault-0.vault-internal:8201","performance_standby":false,"performance_standby_last_remote_wal":0,"raft_committed_index":120,"raft_applied_index":120}
+        {"ha_enabled":true,"is_self":true,"active_time":"2026-12-26T19:38:45.023611827Z","leader_address":"http://10.244.3.117:8200","leader_cluster_address":"https://vault-0.vault-internal:8201","performance_standby":false,"performance_standby_last_remote_wal":0,"raft_committed_index":78,"raft_applied_index":78}
       status: 200
     - text: |
-        {"ha_enabled":true,"is_self":true,"active_time":"2026-12-26T19:04:14.417442806Z","leader_address":"http://10.244.3.26:8200","leader_cluster_address":"https://vault-0.vault-internal:8201","performance_standby":false,"performance_standby_last_remote_wal":0,"raft_committed_index":120,"raft_applied_index":120}
+        {"ha_enabled":true,"is_self":true,"active_time":"2026-12-26T19:38:45.023611827Z","leader_address":"http://10.244.3.117:8200","leader_cluster_address":"https://vault-0.vault-internal:8201","performance_standby":false,"performance_standby_last_remote_wal":0,"raft_committed_index":78,"raft_applied_index":78}
       status: 200
   vault-1:
     health:
     - text: |
-        {"initialized":true,"sealed":false,"standby":true,"performance_standby":false,"replication_performance_mode":"disabled","replication_dr_mode":"disabled","server_time_utc":1798311884,"version":"2.0.1","enterprise":false,"cluster_name":"vault-cluster-03435d4b","cluster_id":"3c7e2fa8-cc29-f521-656a-cf90bd3636ef","echo_duration_ms":13,"clock_skew_ms":-5,"replication_primary_canary_age_ms":0,"removed_from_cluster":false,"ha_connection_healthy":true,"last_request_forwarding_heartbeat_ms":4610}
+        {"initialized":true,"sealed":false,"standby":true,"performance_standby":false,"replication_performance_mode":"disabled","replication_dr_mode":"disabled","server_time_utc":1798313966,"version":"2.0.1","enterprise":false,"cluster_name":"vault-cluster-f5813653","cluster_id":"47cedd23-bae8-8e42-c5eb-74f03f287ef7","echo_duration_ms":25,"clock_skew_ms":-11,"replication_primary_canary_age_ms":0,"removed_from_cluster":false,"ha_connection_healthy":true,"last_request_forwarding_heartbeat_ms":4732}
       status: 429
     - text: |
-        {"initialized":true,"sealed":false,"standby":true,"performance_standby":false,"replication_performance_mode":"disabled","replication_dr_mode":"disabled","server_time_utc":1798311885,"version":"2.0.1","enterprise":false,"cluster_name":"vault-cluster-03435d4b","cluster_id":"3c7e2fa8-cc29-f521-656a-cf90bd3636ef","echo_duration_ms":13,"clock_skew_ms":-5,"replication_primary_canary_age_ms":0,"removed_from_cluster":false,"ha_connection_healthy":true,"last_request_forwarding_heartbeat_ms":4985}
+        {"initialized":true,"sealed":false,"standby":true,"performance_standby":false,"replication_performance_mode":"disabled","replication_dr_mode":"disabled","server_time_utc":1798313967,"version":"2.0.1","enterprise":false,"cluster_name":"vault-cluster-f5813653","cluster_id":"47cedd23-bae8-8e42-c5eb-74f03f287ef7","echo_duration_ms":3,"clock_skew_ms":-1,"replication_primary_canary_age_ms":0,"removed_from_cluster":false,"ha_connection_healthy":true,"last_request_forwarding_heartbeat_ms":983}
       status: 429
     - text: |
-        {"initialized":true,"sealed":false,"standby":true,"performance_standby":false,"replication_performance_mode":"disabled","replication_dr_mode":"disabled","server_time_utc":1798311887,"version":"2.0.1","enterprise":false,"cluster_name":"vault-cluster-03435d4b","cluster_id":"3c7e2fa8-cc29-f521-656a-cf90bd3636ef","echo_duration_ms":5,"clock_skew_ms":0,"replication_primary_canary_age_ms":0,"removed_from_cluster":false,"ha_connection_healthy":true,"last_request_forwarding_heartbeat_ms":2096}
+        {"initialized":true,"sealed":false,"standby":true,"performance_standby":false,"replication_performance_mode":"disabled","replication_dr_mode":"disabled","server_time_utc":1798313969,"version":"2.0.1","enterprise":false,"cluster_name":"vault-cluster-f5813653","cluster_id":"47cedd23-bae8-8e42-c5eb-74f03f287ef7","echo_duration_ms":3,"clock_skew_ms":-1,"replication_primary_canary_age_ms":0,"removed_from_cluster":false,"ha_connection_healthy":true,"last_request_forwarding_heartbeat_ms":3259}
       status: 429
     leader:
     - text: |
-        {"ha_enabled":true,"is_self":false,"active_time":"0001-01-01T00:00:00Z","leader_address":"http://10.244.3.26:8200","leader_cluster_address":"https://vault-0.vault-internal:8201","performance_standby":false,"performance_standby_last_remote_wal":0,"raft_committed_index":120,"raft_applied_index":120}
+        {"ha_enabled":true,"is_self":false,"active_time":"0001-01-01T00:00:00Z","leader_address":"http://10.244.3.117:8200","leader_cluster_address":"https://vault-0.vault-internal:8201","performance_standby":false,"performance_standby_last_remote_wal":0,"raft_committed_index":78,"raft_applied_index":78}
       status: 200
     - text: |
-        {"ha_enabled":true,"is_self":false,"active_time":"0001-01-01T00:00:00Z","leader_address":"http://10.244.3.26:8200","leader_cluster_address":"https://vault-0.vault-internal:8201","performance_standby":false,"performance_standby_last_remote_wal":0,"raft_committed_index":120,"raft_applied_index":120}
+        {"ha_enabled":true,"is_self":false,"active_time":"0001-01-01T00:00:00Z","leader_address":"http://10.244.3.117:8200","leader_cluster_address":"https://vault-0.vault-internal:8201","performance_standby":false,"performance_standby_last_remote_wal":0,"raft_committed_index":78,"raft_applied_index":78}
       status: 200
     - text: |
-        {"ha_enabled":true,"is_self":false,"active_time":"0001-01-01T00:00:00Z","leader_address":"http://10.244.3.26:8200","leader_cluster_address":"https://vault-0.vault-internal:8201","performance_standby":false,"performance_standby_last_remote_wal":0,"raft_committed_index":120,"raft_applied_index":120}
+        {"ha_enabled":true,"is_self":false,"active_time":"0001-01-01T00:00:00Z","leader_address":"http://10.244.3.117:8200","leader_cluster_address":"https://vault-0.vault-internal:8201","performance_standby":false,"performance_standby_last_remote_wal":0,"raft_committed_index":78,"raft_applied_index":78}
       status: 200
   vault-2:
     health:
     - text: |
-        {"initialized":true,"sealed":false,"standby":true,"performance_standby":false,"replication_performance_mode":"disabled","replication_dr_mode":"disabled","server_time_utc":1798311884,"version":"2.0.1","enterprise":false,"cluster_name":"vault-cluster-03435d4b","cluster_id":"3c7e2fa8-cc29-f521-656a-cf90bd3636ef","echo_duration_ms":245,"clock_skew_ms":-41,"replication_primary_canary_age_ms":0,"removed_from_cluster":false,"ha_connection_healthy":true,"last_request_forwarding_heartbeat_ms":2390}
+        {"initialized":true,"sealed":false,"standby":true,"performance_standby":false,"replication_performance_mode":"disabled","replication_dr_mode":"disabled","server_time_utc":1798313966,"version":"2.0.1","enterprise":false,"cluster_name":"vault-cluster-f5813653","cluster_id":"47cedd23-bae8-8e42-c5eb-74f03f287ef7","echo_duration_ms":19,"clock_skew_ms":-18,"replication_primary_canary_age_ms":0,"removed_from_cluster":false,"ha_connection_healthy":true,"last_request_forwarding_heartbeat_ms":1893}
       status: 429
     - text: |
-        {"initialized":true,"sealed":false,"standby":true,"performance_standby":false,"replication_performance_mode":"disabled","replication_dr_mode":"disabled","server_time_utc":1798311885,"version":"2.0.1","enterprise":false,"cluster_name":"vault-cluster-03435d4b","cluster_id":"3c7e2fa8-cc29-f521-656a-cf90bd3636ef","echo_duration_ms":245,"clock_skew_ms":-41,"replication_primary_canary_age_ms":0,"removed_from_cluster":false,"ha_connection_healthy":true,"last_request_forwarding_heartbeat_ms":2766}
+        {"initialized":true,"sealed":false,"standby":true,"performance_standby":false,"replication_performance_mode":"disabled","replication_dr_mode":"disabled","server_time_utc":1798313967,"version":"2.0.1","enterprise":false,"cluster_name":"vault-cluster-f5813653","cluster_id":"47cedd23-bae8-8e42-c5eb-74f03f287ef7","echo_duration_ms":19,"clock_skew_ms":-18,"replication_primary_canary_age_ms":0,"removed_from_cluster":false,"ha_connection_healthy":true,"last_request_forwarding_heartbeat_ms":2786}
       status: 429
     - text: |
-        {"initialized":true,"sealed":false,"standby":true,"performance_standby":false,"replication_performance_mode":"disabled","replication_dr_mode":"disabled","server_time_utc":1798311887,"version":"2.0.1","enterprise":false,"cluster_name":"vault-cluster-03435d4b","cluster_id":"3c7e2fa8-cc29-f521-656a-cf90bd3636ef","echo_duration_ms":6,"clock_skew_ms":-5,"replication_primary_canary_age_ms":0,"removed_from_cluster":false,"ha_connection_healthy":true,"last_request_forwarding_heartbeat_ms":127}
+        {"initialized":true,"sealed":false,"standby":true,"performance_standby":false,"replication_performance_mode":"disabled","replication_dr_mode":"disabled","server_time_utc":1798313969,"version":"2.0.1","enterprise":false,"cluster_name":"vault-cluster-f5813653","cluster_id":"47cedd23-bae8-8e42-c5eb-74f03f287ef7","echo_duration_ms":623,"clock_skew_ms":-434,"replication_primary_canary_age_ms":0,"removed_from_cluster":false,"ha_connection_healthy":true,"last_request_forwarding_heartbeat_ms":58}
       status: 429
     leader:
     - text: |
-        {"ha_enabled":true,"is_self":false,"active_time":"0001-01-01T00:00:00Z","leader_address":"http://10.244.3.26:8200","leader_cluster_address":"https://vault-0.vault-internal:8201","performance_standby":false,"performance_standby_last_remote_wal":0,"raft_committed_index":119,"raft_applied_index":119}
+        {"ha_enabled":true,"is_self":false,"active_time":"0001-01-01T00:00:00Z","leader_address":"http://10.244.3.117:8200","leader_cluster_address":"https://vault-0.vault-internal:8201","performance_standby":false,"performance_standby_last_remote_wal":0,"raft_committed_index":77,"raft_applied_index":77}
       status: 200
     - text: |
-        {"ha_enabled":true,"is_self":false,"active_time":"0001-01-01T00:00:00Z","leader_address":"http://10.244.3.26:8200","leader_cluster_address":"https://vault-0.vault-internal:8201","performance_standby":false,"performance_standby_last_remote_wal":0,"raft_committed_index":119,"raft_applied_index":119}
+        {"ha_enabled":true,"is_self":false,"active_time":"0001-01-01T00:00:00Z","leader_address":"http://10.244.3.117:8200","leader_cluster_address":"https://vault-0.vault-internal:8201","performance_standby":false,"performance_standby_last_remote_wal":0,"raft_committed_index":77,"raft_applied_index":77}
       status: 200
     - text: |
-        {"ha_enabled":true,"is_self":false,"active_time":"0001-01-01T00:00:00Z","leader_address":"http://10.244.3.26:8200","leader_cluster_address":"https://vault-0.vault-internal:8201","performance_standby":false,"performance_standby_last_remote_wal":0,"raft_committed_index":119,"raft_applied_index":119}
+        {"ha_enabled":true,"is_self":false,"active_time":"0001-01-01T00:00:00Z","leader_address":"http://10.244.3.117:8200","leader_cluster_address":"https://vault-0.vault-internal:8201","performance_standby":false,"performance_standby_last_remote_wal":0,"raft_committed_index":77,"raft_applied_index":77}
       status: 200
