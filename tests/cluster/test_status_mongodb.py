@@ -32,9 +32,9 @@ def shell(system, pod, script, login=LOGIN):
 
 def use_old_shell(system):
     system.limit = 25
+    link = "mkdir -p /data/db/bin && ln -sf /old/bin/mongo /data/db/bin && echo linked"
     for pod in PODS:
-        link = "mkdir -p /data/db/bin; ln -sfv /old/bin/mongo /data/db/bin"
-        eventually(lambda pod=pod: system.exec(pod, "sh", "-c", f"{link}; echo linked"))
+        eventually(lambda pod=pod: system.exec(pod, "sh", "-c", link))
 
 
 def initiate(system, *pods):

@@ -63,7 +63,7 @@ class Vault:
 
 def without_port_forward(system):
     send = Members.of(system.cluster.client).send
-    members = Members(lambda *call: Reply("forbidden") if isinstance(call[2], Connect) else send(*call), limit=30)
+    members = Members(lambda *call: Reply("forbidden") if isinstance(call[2], Connect) else send(*call), limit=90)
     application = system.status().application
     return summary(GroupStatus(application, members.ask([application])))
 
@@ -91,11 +91,13 @@ def test_integrated_storage(cluster):
             system.expect("replica-stalled", writable=True, problems={"replica-stalled": ["vault-2"]}, can_lose=0)
         leader = system.wait(**HEALTHY).leaders[0].name
 
+        system.limit = 30  # if the port is closed the client is tried, which is a large program
         with vault.stopped(leader):
             system.expect("leader-gone", writable=True, problems={"member-down": [leader]}, can_lose=0)
         group = system.expect("sealed", writable=True, problems={"sealed": [leader]}, can_lose=0, gaps=[])
         assert without_port_forward(system)["roles"] == summary(group)["roles"]
         vault.unseal(leader)
+        system.limit = 10
 
         for state, is_left in (("no-quorum-was-active", True), ("no-quorum-was-standby", False)):
             left = next(m.name for m in system.wait(**HEALTHY).members if m.state.leads == is_left)

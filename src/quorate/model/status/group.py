@@ -158,6 +158,8 @@ class MemberStatus:
         """The member that it has to keep up with: the leader or, where all write, the most advanced one that lists it."""
         if self.group.leaders or (self.group.application.rules.has_leader and not self.writable):
             return self.leader
+        if self.state and self.state.lag is not None:  # its position shows only whether it advances
+            return None
         others = (m for m in self.group.members if m.state and m.state.position is not None and self.listed_by(m))
         return max(others, key=lambda m: m.position or 0, default=None)
 

@@ -102,7 +102,11 @@ status:
       printf '%s\n%s' "$Q_USER" "$Q_PASSWORD" | limited "$(command -v mongo || echo mongosh)" --quiet --norc ${tls:+$tls $certificate} \
         "mongodb://127.0.0.1:${port:-27017}/admin?directConnection=true&serverSelectionTimeoutMS=${LIMIT}000" --eval '
         var [user, password] = typeof process == "object" ? [process.env.Q_USER, process.env.Q_PASSWORD] : cat("/dev/stdin").split("\n");
-        function send(command) { try { return db.runCommand(command) } catch (e) { return {code: e.code, errmsg: e.message} } }
+        function send(command) {
+          // In mongosh the error of a call that follows `return` is not caught.
+          try { var reply = db.runCommand(command) } catch (e) { reply = {code: e.code, errmsg: e.message} }
+          return reply;
+        }
         var login, told;
         function run(command) {
           var reply = send(command);

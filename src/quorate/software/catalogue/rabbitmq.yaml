@@ -114,7 +114,11 @@ status:
         # It knows neither TLS between nodes nor a cookie in a variable; rabbitmqctl does.
         PATH=$PATH:$(dirname "$(readlink -f "$(command -v erl)")")
         echo "$question" | limited erl_call -address "127.0.0.1:${RABBITMQ_DIST_PORT:-25672}" -R -e -fetch_stdout
-        case $? in 0|137) ;; *) limited rabbitmqctl eval "$question" ;; esac
+        case $? in 0|137) exit ;; esac
+        cat /proc/[0-9]*/cmdline 2>/dev/null | tr '\0' ' ' | grep -q 's rabbit [b]oot' || { echo 'no server is running'; exit; }
+        # The VM of rabbitmqctl outlives its start script, so it has to end by itself.
+        export ERL_AFLAGS="-eval timer:apply_after(${LIMIT}000,erlang,halt,[]) $ERL_AFLAGS"
+        limited rabbitmqctl eval "$question"
   state:
     variables:
       s: ${own.json[0]}
@@ -151,7 +155,7 @@ status:
       under-replicated: "${raft.stopped > 0 ? 'replicas of quorum queues that are not running on it: ' + string(raft.stopped) : ''}"
   errors:
     denied: Erlang distribution failed|Invalid challenge
-    down: node '.*' not running at all|unable to connect to epmd
+    down: no server is running|node '.*' not running at all|unable to connect to epmd
   unit: entries
   limit: 10
-  tried: [RabbitMQ 4.2.5, RabbitMQ 3.10.8]
+  tried: [RabbitMQ 4.2.5]

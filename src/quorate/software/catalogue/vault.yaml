@@ -37,7 +37,7 @@ health:
 source: documented (Vault, Integrated Storage); the upper limits are from general knowledge
 status:
   # These paths need no token. Without one Vault does not list its members, and does not step down: there is no switchover.
-  prelude: bao=$(command -v bao || echo vault)
+  prelude: bao=$(command -v bao || echo vault); export VAULT_MAX_RETRIES=0
   queries:
     health:
     - &tls

@@ -1,13 +1,13 @@
 manifest: vault-single.yaml
 images:
 - hashicorp/vault:2.0.1
-namespace: vault-single-1027c9
+namespace: vault-single-ab1596
 application: vault
 replicas:
   vault: 1
 pods:
   vault-0:
-    ip: 10.244.3.35
+    ip: 10.244.3.126
     ready: true
 status:
   writable: false
@@ -18,7 +18,7 @@ replies:
   vault-0:
     health:
     - text: |
-        {"initialized":false,"sealed":true,"standby":true,"performance_standby":false,"replication_performance_mode":"unknown","replication_dr_mode":"unknown","server_time_utc":1798312009,"version":"2.0.1","enterprise":false,"echo_duration_ms":0,"clock_skew_ms":0,"replication_primary_canary_age_ms":0}
+        {"initialized":false,"sealed":true,"standby":true,"performance_standby":false,"replication_performance_mode":"unknown","replication_dr_mode":"unknown","server_time_utc":1798314170,"version":"2.0.1","enterprise":false,"echo_duration_ms":0,"clock_skew_ms":0,"replication_primary_canary_age_ms":0}
       status: 501
     leader:
     - text: |
