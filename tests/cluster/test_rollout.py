@@ -1,7 +1,7 @@
 """`quorate rollout` beside `kubectl rollout restart`, while a client writes. Run it with -s to see the figures.
 
 Both restart the same three members with the same manifests, one after the other. Before each, the leader is not member 0, and all pods are
-older than the DNS cache's 30 s.
+older than the DNS cache's 30 s. Run it on an idle machine: a write that waits for the processor counts as a pause.
 """
 
 import json
