@@ -1,8 +1,11 @@
 """The requests that a query makes of a pod."""
 
+import os
 import subprocess
 
-from quorate.model.status.calls import TIMED_OUT, Connect, Exec, requests_for
+import pytest
+
+from quorate.model.status.calls import TIMED_OUT, Connect, Exec, requests_for, status_section
 from quorate.software.entry import catalogue
 from quorate.software.queries import Call
 
@@ -44,3 +47,74 @@ def test_a_limited_client_keeps_its_input_and_output():
 def test_a_limited_client_that_hangs_is_ended_and_the_script_goes_on():
     done = run("limited sleep 600; echo next", limit=1)
     assert (TIMED_OUT in done.stderr, done.stdout) == (True, "next\n")
+
+
+def first_request(software, query, **container):
+    pod = {
+        "metadata": {"name": "db-0"},
+        "spec": {"containers": [{"name": "db", **container}]},
+        "status": {"podIP": "10.0.0.7"},
+    }
+    entry = catalogue()[software]
+    return next(requests_for(entry, status_section(entry).queries[query], pod, 5))
+
+
+def variables(**values):
+    return [{"name": name, "value": value} for name, value in values.items()]
+
+
+KUBEADM = [
+    "--listen-client-urls=https://10.0.0.7:2379,https://127.0.0.1:2379",
+    *("--cert-file=/server.crt", "--key-file=/server.key", "--trusted-ca-file=/ca.crt"),
+    *("--peer-cert-file=/peer.crt", "--peer-key-file=/peer.key"),
+]
+
+
+@pytest.mark.parametrize(
+    ("args", "env", "wanted"),
+    [
+        ([], {}, ["--endpoints=http://127.0.0.1:2379"]),
+        ([], {"ETCD_LISTEN_CLIENT_URLS": "http://$(POD_IP):4001"}, ["--endpoints=http://10.0.0.7:4001"]),
+        ([*KUBEADM, "--peer-trusted-ca-file=/ca.crt"], {}, ["--endpoints=https://127.0.0.1:2379", "--cert=/peer.crt"]),
+        (
+            [*KUBEADM, "--peer-trusted-ca-file=/other.crt"],
+            {},
+            ["--endpoints=https://127.0.0.1:2379", "--cert=/server.crt"],
+        ),
+        (KUBEADM, {"ETCDCTL_CERT": "/client.crt"}, ["--endpoints=https://127.0.0.1:2379"]),
+    ],
+)
+def test_etcd_is_asked_at_its_own_address_with_a_certificate_that_it_trusts(args, env, wanted):
+    command = first_request("etcd", "own", args=args, env=variables(**env)).command
+    assert [word for word in command if word.startswith(("--endpoints", "--cert"))] == wanted
+
+
+@pytest.mark.parametrize(
+    ("query", "args", "env"),
+    [
+        ("server", ["--requirepass", "open-sesame"], {}),
+        ("server", ["--requirepass", "$(SECRET)"], {"SECRET": "open-sesame", "REDIS_PASSWORD": "unused"}),
+        ("server", ["{folder}/redis.conf"], {}),
+        ("server", [], {"VALKEY_PASSWORD_FILE": "{folder}/password"}),
+        ("server", [], {"AUTH": "open-sesame"}),
+        ("sentinel", [], {"SENTINELAUTH": "open-sesame", "REDIS_PASSWORD": "of-the-server"}),
+        ("sentinel", [], {"REDIS_PASSWORD": "open-sesame"}),
+    ],
+)
+def test_the_password_of_redis_is_found_and_is_in_no_argument(tmp_path_factory, query, args, env):
+    folder = tmp_path_factory.mktemp("redis")
+    (folder / "password").write_text("open-sesame\n")
+    (folder / "redis.conf").write_text(f"# requirepass foobared\ninclude {folder}/more.conf\n")
+    (folder / "more.conf").write_text('  requirepass\t"open-sesame" ')
+    (folder / "valkey-cli").write_text('#!/bin/sh\necho "SENT $REDISCLI_AUTH with $*"\n')
+    (folder / "valkey-cli").chmod(0o755)
+    args, env = (
+        [arg.format(folder=folder) for arg in args],
+        {name: value.format(folder=folder) for name, value in env.items()},
+    )
+
+    request = first_request("redis", query, name=query, args=args, env=variables(**env))
+    env["PATH"] = f"{folder}:{os.defpath}"
+    said = subprocess.run(request.command, input=request.stdin, env=env, capture_output=True, text=True).stdout
+    assert said.startswith("SENT open-sesame with")
+    assert (said.count("open-sesame"), "open-sesame" in repr(request)) == (1, False)

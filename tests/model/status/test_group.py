@@ -134,3 +134,16 @@ def test_a_follower_that_has_not_noticed_that_its_leader_is_gone_accepts_no_writ
 def test_a_group_without_a_leader_has_no_quorum_if_too_few_are_left_to_vote(group, other, problem):
     status = group(Answer("down"), Answer(other), follower(joined=False, writable=False))
     assert [found.id for found in status.problems if not found.pods] == [problem]
+
+
+def test_a_replica_is_in_the_shard_of_the_leader_that_it_follows_while_data_moves(group):
+    status = group(leader(shard="1-9"), leader(shard="10-19"), follower(shard="0-9", writable=False))
+    assert (status.members[2].leader, status.writable) == (status.members[0], True)
+
+
+def test_a_member_that_is_down_may_be_any_peer_that_has_no_pod(group):
+    def problems(*listed):
+        return summary(group(leader(members=listed), follower(), Answer("down")))["problems"]
+
+    assert "not-a-member" in problems(*LISTED[:2])
+    assert "not-a-member" not in problems(*LISTED[:2], Peer(names=("581022782a0b2f8e",)))

@@ -385,7 +385,8 @@ class GroupStatus:
         for member, state in self._states.items():
             leader = member if state.leads else member.leader
             followed = (m for m in self.members if any(m.is_called([name]) for name in state.follows))
-            # A replica may also replicate from another replica, which then lists it.
+            # A replica may also replicate from another replica, which then lists it, if it can be asked.
+            followed = (m for m in followed if not m.is_unknown or m.answer.outcome == "timeout")
             wrong = [m.name for m in followed if m is not leader and not (m.state and member.among(m.state.replicas))]
             if leader and wrong:
                 yield Problem(

@@ -88,6 +88,7 @@ status:
     options: >-
       ${(['--endpoints=' + endpoint, '--dial-timeout=%ds'.format([limit]), '--command-timeout=%ds'.format([limit])] + tls)
       .filter(option, !('ETCDCTL_' + option.find(r'\w[\w-]*').upperAscii().replace('-', '_') in env))}
+    shell_options: "${options + (has(env.ETCDCTL_ENDPOINTS) ? ['--endpoints=' + endpoint] : [])}"
     needs_shell: ${env.exists(name, name.matches('^ETCDCTL_ENDPOINTS$|ROOT_PASSWORD'))}
   prelude: |
     unset ETCDCTL_ENDPOINTS
@@ -103,7 +104,7 @@ status:
           *:[\[{]* | *:Leadership*) echo "$said" ;;
           *) echo "$said" >&2 ;;
         esac
-      args: [endpoint, status, -w, json, "${options}", "${has(env.ETCDCTL_ENDPOINTS) ? ['--endpoints=' + endpoint] : []}"]
+      args: [endpoint, status, -w, json, "${shell_options}"]
     - run: [etcdctl, endpoint, status, -w, json, "${options}"]
     list:
     # Unlike `member list`, this answers without a quorum, without a login, and on a learner.
@@ -112,7 +113,7 @@ status:
       path: /members
     - when: ${needs_shell}
       script: *ask
-      args: [member, list, -w, json, "${options}", "${has(env.ETCDCTL_ENDPOINTS) ? ['--endpoints=' + endpoint] : []}"]
+      args: [member, list, -w, json, "${shell_options}"]
     - run: [etcdctl, member, list, -w, json, "${options}"]
   state:
     variables:
@@ -170,7 +171,7 @@ status:
       calls:
       - when: ${needs_shell}
         script: *ask
-        args: [move-leader, "${target.id}", "${options}", "${has(env.ETCDCTL_ENDPOINTS) ? ['--endpoints=' + endpoint] : []}"]
+        args: [move-leader, "${target.id}", "${shell_options}"]
       - run: [etcdctl, move-leader, "${target.id}", "${options}"]
       accepted: Leadership transferred
     limit: 15
