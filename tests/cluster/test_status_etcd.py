@@ -29,13 +29,14 @@ def fill(etcd: System) -> None:
     etcd.expect("quota-full", writable=False, problems={"quota-full": ALL}, can_lose=0)
 
 
-def check_failures(etcd: System, *etcdctl: str) -> None:
+def check_failures(etcd: System, scheme: str = "http", *tls: str) -> None:
     etcd.expect("healthy", **HEALTHY, leaders=lambda found: len(found) == 1)
 
     leader, _, follower = roles(etcd)
     # Heartbeats are small enough to arrive, so it keeps its leader.
     with etcd.isolated(follower, size=1000):
-        etcd.exec(leader, *etcdctl, "put", "large", "x" * 5000)
+        ip = etcd.kubectl("get", "pod", leader, "-o", "jsonpath={.status.podIP}")
+        etcd.exec(leader, "etcdctl", f"--endpoints={scheme}://{ip}:2379", *tls, "put", "large", "x" * 5000)
         etcd.expect("stalled", writable=True, problems={"replica-stalled": [follower]}, lagging=[follower], can_lose=0)
 
     leader, *_ = roles(etcd)
@@ -52,7 +53,7 @@ def check_failures(etcd: System, *etcdctl: str) -> None:
 
 def test_etcd_3_4(cluster):
     with running(cluster, "etcd") as etcd:
-        check_failures(etcd, "etcdctl")
+        check_failures(etcd)
 
         roles(etcd)
         with writing(cluster, etcd.namespace, "etcd") as writes:
@@ -60,7 +61,7 @@ def test_etcd_3_4(cluster):
             old, new = etcd.switch_over()
         assert (old != new, writes.lost) == (True, [])
 
-        # No password can be wrong: this version tells its status to anybody.
+        # No password can be wrong: this version tells its status to anybody, as does 3.5.16.
         etcd.exec(new, "etcdctl", "user", "add", "root:open-sesame")
         etcd.exec(new, "etcdctl", "auth", "enable")
         etcd.expect("users", **HEALTHY)
@@ -119,8 +120,8 @@ def test_membership(cluster):
 def test_etcd_3_5_with_tls(cluster):
     with running(cluster, "etcd-tls") as etcd:
         etcd.create_certificate("tls", "*.peers")
-        certificate = ("--cert=/tls/tls.crt", "--key=/tls/tls.key", "--cacert=/tls/tls.crt")
-        check_failures(etcd, "etcdctl", "--endpoints=https://etcd-0.peers:2379", *certificate)
+        certificate = ("--cert=/tls/tls.crt", "--key=/tls/tls.key", "--insecure-skip-tls-verify")
+        check_failures(etcd, "https", *certificate)
         assert len(set(etcd.switch_over())) == 2
 
 

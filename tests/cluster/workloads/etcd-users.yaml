@@ -24,7 +24,7 @@ spec:
     spec:
       containers:
       - name: etcd
-        image: lab.local/etcd:3.5.16
+        image: lab.local/etcd:3.5.30
         command: [etcd]
         env:
         - name: ETCD_NAME
