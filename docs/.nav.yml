@@ -13,6 +13,7 @@ nav:
           - guides/rehearse.md
       - On call:
           - guides/status.md
+          - guides/status-of-etcd-and-redis.md
           - guides/diagnose.md
           - guides/watch.md
           - guides/notifications.md

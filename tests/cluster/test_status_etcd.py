@@ -29,15 +29,17 @@ def fill(etcd: System) -> None:
     etcd.expect("quota-full", writable=False, problems={"quota-full": ALL}, can_lose=0)
 
 
-def check_failures(etcd: System, scheme: str = "http", *tls: str) -> None:
-    etcd.expect("healthy", **HEALTHY, leaders=lambda found: len(found) == 1)
-
+def check_stalled(etcd: System) -> None:
+    """Only heartbeats are small enough to arrive, so the follower keeps its leader. A TLS handshake would not arrive."""
     leader, _, follower = roles(etcd)
-    # Heartbeats are small enough to arrive, so it keeps its leader.
     with etcd.isolated(follower, size=1000):
-        ip = etcd.kubectl("get", "pod", leader, "-o", "jsonpath={.status.podIP}")
-        etcd.exec(leader, "etcdctl", f"--endpoints={scheme}://{ip}:2379", *tls, "put", "large", "x" * 5000)
+        unset = ("env", "-u", "ETCDCTL_ENDPOINTS") if etcd.manifest == "etcd-users" else ()
+        etcd.exec(leader, *unset, "etcdctl", "put", "large", "x" * 5000)
         etcd.expect("stalled", writable=True, problems={"replica-stalled": [follower]}, lagging=[follower], can_lose=0)
+
+
+def check_failures(etcd: System) -> None:
+    etcd.expect("healthy", **HEALTHY, leaders=lambda found: len(found) == 1)
 
     leader, *_ = roles(etcd)
     with etcd.frozen(leader):
@@ -54,6 +56,7 @@ def check_failures(etcd: System, scheme: str = "http", *tls: str) -> None:
 def test_etcd_3_4(cluster):
     with running(cluster, "etcd") as etcd:
         check_failures(etcd)
+        check_stalled(etcd)
 
         roles(etcd)
         with writing(cluster, etcd.namespace, "etcd") as writes:
@@ -95,9 +98,10 @@ def test_membership(cluster):
         )
 
         change("promote", group.members[2].state.id)
-        roles(etcd)
+        # The DNS remembers for a while that the names did not exist. Each CoreDNS pod has its own cache.
+        eventually(lambda: all(etcd.exec("etcd-0", "etcdctl", "endpoint", "health") for _ in range(3)))
         fill(etcd)
-        etcd.exec("etcd-0", "etcdctl", "alarm", "disarm")
+        eventually(lambda: etcd.exec("etcd-0", "etcdctl", "alarm", "disarm"))
 
         change("add", "etcd-3", "--peer-urls=http://etcd-3.etcd:2380")
         etcd.expect("listed-without-pod", writable=True, problems={"member-missing": []}, can_lose=0)
@@ -120,17 +124,19 @@ def test_membership(cluster):
 def test_etcd_3_5_with_tls(cluster):
     with running(cluster, "etcd-tls") as etcd:
         etcd.create_certificate("tls", "*.peers")
-        certificate = ("--cert=/tls/tls.crt", "--key=/tls/tls.key", "--insecure-skip-tls-verify")
-        check_failures(etcd, "https", *certificate)
+        check_failures(etcd)
         assert len(set(etcd.switch_over())) == 2
 
 
 def test_etcd_3_5_with_users(cluster):
     with running(cluster, "etcd-users") as etcd:
-        roles(etcd)
+        # The DNS remembers for a while that the names did not exist. Each CoreDNS pod has its own cache.
+        eventually(lambda: all(etcd.exec("etcd-0", "etcdctl", "endpoint", "health") for _ in range(3)))
         fill(etcd)
-        etcd.exec("etcd-0", "etcdctl", "alarm", "disarm")
+        eventually(lambda: etcd.exec("etcd-0", "etcdctl", "alarm", "disarm"))
 
+        roles(etcd)
+        check_stalled(etcd)
         roles(etcd)
         etcd.exec("etcd-0", "sh", "-c", "etcdctl user add root:open-sesame && etcdctl auth enable")
         etcd.expect("healthy", **HEALTHY)

@@ -106,6 +106,11 @@ status:
         esac
       args: [endpoint, status, -w, json, "${shell_options}"]
     - run: [etcdctl, endpoint, status, -w, json, "${options}"]
+    health:
+    # Newer versions tell their status only after a login, which hangs without a quorum.
+    - when: ${env.exists(name, name.matches('ROOT_PASSWORD|^ETCDCTL_USER$')) && loopback.startsWith('http:')}
+      port: ${port.substring(1)}
+      path: /health
     list:
     # Unlike `member list`, this answers without a quorum, without a login, and on a learner.
     - when: ${given['listen-peer-urls'].matches(r'^http://(0\.0\.0\.0|\[::\]):\d+$')}
@@ -119,9 +124,9 @@ status:
     variables:
       # Without a shell, ETCDCTL_ENDPOINTS stays in force, and may name other members.
       s: >-
-        ${own.json[0].filter(one, one.Endpoint.matches(
+        ${size(own.json) == 0 && health.text.contains('NO LEADER') ? dyn({}) : own.json[0].filter(one, one.Endpoint.matches(
         r'^(\w+://)?(127\.0\.0\.1|localhost|\[::1\]|0\.0\.0\.0|\[?%s\]?|%s)[.:]'.format([pod.ip, pod.name])))[0].Status}
-      leads: ${s.?leader.orValue(0) == s.header.member_id}
+      leads: ${has(s.leader) && s.leader == s.header.member_id}
       learns: ${s.?isLearner.orValue(false)}
       alarms: ${s.?errors.orValue([]).join(' ')}
       listed: "${size(list.json) == 0 ? [] : type(list.json[0]) == type([]) ? list.json[0] : list.json[0].?members.orValue([])}"
@@ -130,12 +135,12 @@ status:
     joined: ${has(s.leader)}
     writable: ${has(s.leader) && !learns && alarms == ''}
     votes: ${!learns}
-    id: ${'%x'.format([s.header.member_id])}
-    cluster: ${'%x'.format([s.header.cluster_id])}
+    id: ${s.?header.optMap(header, '%x'.format([header.member_id]))}
+    cluster: ${s.?header.optMap(header, '%x'.format([header.cluster_id]))}
     follows: ["${s.?leader.optMap(id, '%x'.format([id]))}"]
     term: ${s.?raftTerm}
     position: ${s.?raftAppliedIndex}
-    version: ${s.version}
+    version: ${s.?version}
     members:
     - for-each: {m: "${listed}"}
       names: ["${m.?name}", "${'%x'.format([has(m.ID) ? m.ID : m.id])}", "${m.peerURLs}"]
@@ -175,4 +180,4 @@ status:
       - run: [etcdctl, move-leader, "${target.id}", "${options}"]
       accepted: Leadership transferred
     limit: 15
-  tried: [etcd 3.4.23]
+  tried: [etcd 3.4.23, etcd 3.5.16, etcd 3.5.30]

@@ -46,6 +46,7 @@ measured:
   switchover: [0.2, 4.6]
 status:
   like: redis
+  tried: [Redis 7.0.15]
   metrics:
     unknown: its metrics do not show whether the Sentinels can fail over
   switchover:

@@ -17,6 +17,7 @@ storage:
 source: general knowledge
 status:
   like: redis
+  tried: [Valkey 8.1.1]
   queries:
     server: []
     sentinel:

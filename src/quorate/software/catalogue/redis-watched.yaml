@@ -41,3 +41,4 @@ storage:
 source: measured as for Redis with Sentinel
 status:
   like: redis-sentinel
+  tried: [Valkey 8.1.1]

@@ -1,0 +1,50 @@
+manifest: etcd-users.yaml
+images:
+- lab.local/etcd:3.5.30
+namespace: etcd-users-38c246
+application: etcd
+replicas:
+  etcd: 3
+pods:
+  etcd-0:
+    ip: 10.244.1.82
+    ready: true
+  etcd-1:
+    ip: 10.244.3.124
+    ready: true
+  etcd-2:
+    ip: 10.244.2.110
+    ready: true
+status:
+  writable: false
+  can_lose: 0
+  problems:
+    quota-full:
+    - etcd-0
+    - etcd-1
+    - etcd-2
+replies:
+  etcd-0:
+    list:
+    - text: |
+        [{"id":241177982890757123,"peerURLs":["http://etcd-2.peers:2380"],"name":"etcd-2","clientURLs":["http://etcd-2.peers:2379"]},{"id":5220811071629142775,"peerURLs":["http://etcd-1.peers:2380"],"name":"etcd-1","clientURLs":["http://etcd-1.peers:2379"]},{"id":8001592229008436398,"peerURLs":["http://etcd-0.peers:2380"],"name":"etcd-0","clientURLs":["http://etcd-0.peers:2379"]}]
+      status: 200
+    own:
+    - text: |
+        [{"Endpoint":"http://127.0.0.1:2379","Status":{"header":{"cluster_id":7601668083920990112,"member_id":8001592229008436398,"revision":1,"raft_term":2},"version":"3.5.30","dbSize":20480,"leader":241177982890757123,"raftIndex":25,"raftTerm":2,"raftAppliedIndex":25,"errors":["memberID:8001592229008436398 alarm:NOSPACE "],"dbSizeInUse":16384}}]
+  etcd-1:
+    list:
+    - text: |
+        [{"id":241177982890757123,"peerURLs":["http://etcd-2.peers:2380"],"name":"etcd-2","clientURLs":["http://etcd-2.peers:2379"]},{"id":5220811071629142775,"peerURLs":["http://etcd-1.peers:2380"],"name":"etcd-1","clientURLs":["http://etcd-1.peers:2379"]},{"id":8001592229008436398,"peerURLs":["http://etcd-0.peers:2380"],"name":"etcd-0","clientURLs":["http://etcd-0.peers:2379"]}]
+      status: 200
+    own:
+    - text: |
+        [{"Endpoint":"http://127.0.0.1:2379","Status":{"header":{"cluster_id":7601668083920990112,"member_id":5220811071629142775,"revision":1,"raft_term":2},"version":"3.5.30","dbSize":20480,"leader":241177982890757123,"raftIndex":25,"raftTerm":2,"raftAppliedIndex":25,"errors":["memberID:8001592229008436398 alarm:NOSPACE "],"dbSizeInUse":16384}}]
+  etcd-2:
+    list:
+    - text: |
+        [{"id":241177982890757123,"peerURLs":["http://etcd-2.peers:2380"],"name":"etcd-2","clientURLs":["http://etcd-2.peers:2379"]},{"id":5220811071629142775,"peerURLs":["http://etcd-1.peers:2380"],"name":"etcd-1","clientURLs":["http://etcd-1.peers:2379"]},{"id":8001592229008436398,"peerURLs":["http://etcd-0.peers:2380"],"name":"etcd-0","clientURLs":["http://etcd-0.peers:2379"]}]
+      status: 200
+    own:
+    - text: |
+        [{"Endpoint":"http://127.0.0.1:2379","Status":{"header":{"cluster_id":7601668083920990112,"member_id":241177982890757123,"revision":1,"raft_term":2},"version":"3.5.30","dbSize":20480,"leader":241177982890757123,"raftIndex":25,"raftTerm":2,"raftAppliedIndex":25,"errors":["memberID:8001592229008436398 alarm:NOSPACE "],"dbSizeInUse":16384}}]
