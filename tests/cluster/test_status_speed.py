@@ -1,8 +1,9 @@
 """How long `quorate status` takes for 30 members. It prints figures, which mean something only on a quiet machine.
 
-make test-cluster TESTS=tests/cluster/test_status_speed.py ARGS=-s
+make test-cluster TESTS=tests/cluster/test_status_speed.py ARGS=-s [RUNS=3]
 """
 
+import os
 import subprocess
 import sys
 import time
@@ -10,12 +11,12 @@ from collections.abc import Sequence
 from statistics import median
 
 import pytest
-from tests.cluster.cluster import WORKLOADS, Cluster, eventually
+from tests.cluster.cluster import WORKLOADS, Cluster, CommandError, eventually
 from tests.cluster.systems import System
 
 from quorate.model.status.calls import requests_for, status_section
 
-GROUPS, RUNS = 10, 3
+GROUPS, RUNS = 10, int(os.environ.get("RUNS", 3))
 
 
 def seconds(commands: Sequence[Sequence[str]], code: int = 0, says: str = "") -> float:
@@ -23,7 +24,8 @@ def seconds(commands: Sequence[Sequence[str]], code: int = 0, says: str = "") ->
     begun = time.monotonic()
     for command in commands:
         done = subprocess.run(command, capture_output=True, text=True)
-        assert done.returncode == code and says in done.stdout, done.stdout + done.stderr
+        if done.returncode != code or says not in done.stdout:
+            raise CommandError(done.stdout + done.stderr)
     return time.monotonic() - begun
 
 
@@ -37,7 +39,8 @@ def test_status_of_30_members(cluster: Cluster, namespace: str, monkeypatch: pyt
     cluster.kubectl("-n", namespace, "apply", "-f", "-", stdin=groups)
     cluster.wait_for_rollout(namespace)
     status = [sys.executable, "-m", "quorate", "status", "-n", namespace]
-    eventually(lambda: subprocess.run(status, capture_output=True).returncode == 0)
+    patient = [*status, "--timeout=60s"]  # on a busy machine it is then slow, not wrong
+    eventually(lambda: seconds([patient]), 120)
 
     system = System(cluster, namespace, "redis-group")
     group = system.status()
@@ -51,7 +54,7 @@ def test_status_of_30_members(cluster: Cluster, namespace: str, monkeypatch: pyt
     least = [[*prefix, "redis-cli", "info"] for prefix in execs]
 
     # In turns, so that a change in the machine's load hits all alike.
-    runs = [(seconds([status]), seconds(same), seconds(least, says="role:")) for _ in range(RUNS)]
+    runs = [(seconds([patient]), seconds(same), seconds(least, says="role:")) for _ in range(RUNS)]
     ours, one_by_one, by_hand = map(median, zip(*runs, strict=True))
     with system.frozen("cache0-1"):
         frozen = median(seconds([status], code=1, says="member unresponsive") for _ in range(RUNS))
