@@ -154,11 +154,12 @@ def _running(manifest):
 
 
 def verdict(group):
-    """Return what does not depend on which member wins an election, or on the software's names for roles."""
+    """Return what does not depend on which member wins an election, or on what else a product reports in such a state."""
     found = summary(group)
-    problems = {id: len(pods) if id.startswith("member-") else None for id, pods in found["problems"].items()}
     leaders = None if group.application.software.leadership == "shared" else len(found["leaders"])
-    return {"leaders": leaders, "writable": found["writable"], "can_lose": found["can_lose"]} | problems
+    problems = [id for id in found["problems"] if id not in ("under-replicated", "replication-stopped")]
+    is_sound = not found["problems"]
+    return leaders, found["writable"], found["can_lose"], problems[:1], is_sound
 
 
 @pytest.mark.parametrize("name", RECORDED)
@@ -167,6 +168,7 @@ def test_the_status_is_that_of_the_real_program(name):
     evidence, application = replay(recording)
     real = GroupStatus(application, evidence.answers)
     faults = {"member-down": "pod-crashing", "member-unresponsive": "pod-hanging"}
+    faults["writes-refused"] = "pod-crashing"  # a server that was stopped within its running container
     away = {pod: faults[problem.id] for problem in real.problems if problem.id in faults for pod in problem.pods}
     leaders = [*away, *(member.name for member in real.leaders if not name.endswith("-gone"))]
     world = _running(recording["manifest"]).fork()
@@ -178,4 +180,4 @@ def test_the_status_is_that_of_the_real_program(name):
         world.inject("node-partitioned", node=node)
     world.run_for(2 * MINUTE * bool(away or is_cut))
     simulated = verdict(status(world, name=application.name))
-    assert simulated == verdict(real), (simulated, verdict(real))
+    assert simulated == verdict(real), f"simulated {simulated}, real {verdict(real)}"

@@ -220,7 +220,8 @@ class _Member:
     def _symptoms(self) -> Iterator[tuple[Symptom, str]]:
         application, group = self.application, self.group
         if self.name in application.needing_intervention():
-            waits: Symptom = "sealed" if self._can_report("sealed") and self.spec.restart_is_manual else "not-a-member"
+            can_be_sealed = "sealed" in str(status_section(self.spec.software).state)
+            waits: Symptom = "sealed" if can_be_sealed and self.spec.restart_is_manual else "not-a-member"
             yield (
                 "no-quorum" if application.model.needs_bootstrap else waits,
                 f"it waits for a manual step: {application.manual_step}",
@@ -237,9 +238,3 @@ class _Member:
             yield "waiting-for-standby", "too few replicas can acknowledge a write"
         elif group.is_catching_up(self.place):
             yield "syncing", "it receives the writes that it has missed"
-        elif self._can_report("under-replicated") and not all(map(application.serves, application.members)):
-            yield "under-replicated", "a member that has replicas is away"
-
-    def _can_report(self, symptom: Symptom) -> bool:
-        """Whether the catalogue reads it from the answers of the real software."""
-        return symptom in str(status_section(self.spec.software).state)
