@@ -14,7 +14,7 @@ retention: 24h
 
 # Query the members for their role and lag, and alert on split brain, refused writes and stopped replication.
 # WARNING: this grants pods/exec and pods/portforward. That equals full access to the databases, and to the Secrets and
-# ServiceAccounts of every pod in these namespaces. Whoever can control Quorate's pod, or read its token, has that access.
+# ServiceAccounts of every pod in these namespaces. Any user who can control Quorate's pod, or read its token, has that access.
 exec:
   enabled: false
   # Where the right is granted, with a Role in each. Required, unless watchNamespace or allNamespaces is set.

@@ -128,8 +128,8 @@ def test_the_members_are_asked_for_their_lag() -> None:
     with Cluster(tls=False) as served:
         served.apply(Path(__file__).parents[2] / "examples" / "etcd.yaml")
         served.wait_for("statefulset/etcd", "rollout", within="10m")
-        asked, unasked = (json.loads(run(served, "-o", "json", *more).stdout) for more in ((), ("--no-exec",)))
-    assert [value["value"] for value in asked["indicators"][2]["values"]] == [0, 0]
+        queried, unasked = (json.loads(run(served, "-o", "json", *more).stdout) for more in ((), ("--no-exec",)))
+    assert [value["value"] for value in queried["indicators"][2]["values"]] == [0, 0]
     assert (unasked["indicators"][2]["result"], unasked["indicators"][2]["gaps"][0]) == (
         "unknown",
         "etcd-0 was not queried",

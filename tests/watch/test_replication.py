@@ -40,7 +40,7 @@ def follower(**fields: Any) -> MemberState:
 NO_LEADER = (follower(writable=False, joined=False),) * 3
 FULL = tuple(structs.replace(one, writable=False, symptoms={"quota-full": "NOSPACE"}) for one in HEALTHY)
 STOPPED = (LEADER, FOLLOWER, follower(joined=False))
-Said = tuple[MemberState | Answer | list[MemberState], ...]
+States = tuple[MemberState | Answer | list[MemberState], ...]
 
 
 class Watched:
@@ -63,7 +63,7 @@ class Watched:
         self.incidents |= outcome.incidents
         return self.workload
 
-    def says(self, said: Said, duration: int = 30 * SECOND) -> Workload:
+    def poll(self, states: States, duration: int = 30 * SECOND) -> Workload:
         def answers(one: Any) -> list[Answer]:
             return (
                 [one]
@@ -73,7 +73,7 @@ class Watched:
 
         for _ in range(duration // (30 * SECOND)):
             self.now += 30 * SECOND
-            poll = Poll(APPLICATION, {(NAMESPACE, f"etcd-{n}"): answers(one) for n, one in enumerate(said)})
+            poll = Poll(APPLICATION, {(NAMESPACE, f"etcd-{n}"): answers(one) for n, one in enumerate(states)})
             self.monitor.take_poll([ID], poll)
             self.step()
         return self.workload
@@ -94,7 +94,7 @@ class Watched:
 @pytest.fixture
 def w() -> Watched:
     watched = Watched()
-    assert watched.says(HEALTHY).state == "healthy"
+    assert watched.poll(HEALTHY).state == "healthy"
     return watched
 
 
@@ -112,7 +112,7 @@ def test_recorded_answers_give_roles_and_lag() -> None:
 
 
 @pytest.mark.parametrize(
-    ("said", "alert", "reason"),
+    ("states", "alert", "reason"),
     [
         (SPLIT, "SplitBrain", "split brain"),
         ((LEADER, FOLLOWER, follower(cluster="b")), "SplitBrain", "members of different clusters"),
@@ -127,39 +127,39 @@ def test_recorded_answers_give_roles_and_lag() -> None:
     ],
 )
 def test_an_outage_of_ready_pods_pages_once_and_spends_error_budget(
-    w: Watched, said: Said, alert: str, reason: str
+    w: Watched, states: States, alert: str, reason: str
 ) -> None:
-    first = w.says(said)
+    first = w.poll(states)
     assert (first.state, first.error_budget.outage, first.problem.title) == ("degraded", 0, reason)
-    workload = w.says(said, 5 * MINUTE)
+    workload = w.poll(states, 5 * MINUTE)
     assert (workload.state, workload.ready, alerts(workload)) == ("down", 3, {alert})
     assert (workload.error_budget.outage, w.metric("group_available")) == (5 * MINUTE, [0])
     assert f"is down (3 of 3 ready, but {reason})" in w.sent[0]["title"]
     assert w.sent[0]["diagnosis"]["finding"]["fix"]["commands"] == [f"quorate status statefulset/etcd -n {NAMESPACE}"]
-    assert w.says(HEALTHY, 40 * MINUTE).state == "healthy"
+    assert w.poll(HEALTHY, 40 * MINUTE).state == "healthy"
     assert w.messages == [("page", "firing"), ("page", "resolved")]
 
 
 def test_only_a_problem_that_lasts_is_diagnosed_with_the_answers(w: Watched) -> None:
-    w.says(SPLIT, MINUTE)
+    w.poll(SPLIT, MINUTE)
     assert w.monitor.answers() == {}
-    w.says(SPLIT)
+    w.poll(SPLIT)
     request = DiagnosisRequest(((Target("StatefulSet", "etcd", NAMESPACE), None),), answers=w.monitor.answers())
     w.monitor.take_diagnosis(ID, diagnose_evidence(replace(EVIDENCE, answers={}, now=w.now), request).diagnoses[0])
     problem = w.step().problem
     assert problem.check == "split-brain" and problem.fix.title
-    assert (w.says(HEALTHY).state, w.monitor.answers()) == ("healthy", {})
+    assert (w.poll(HEALTHY).state, w.monitor.answers()) == ("healthy", {})
 
 
 def test_failovers_and_a_replica_that_catches_up_send_nothing(w: Watched) -> None:
     for _ in range(3):
-        w.says(NO_LEADER, MINUTE)
-        w.says(SPLIT, MINUTE)
-        w.says((FOLLOWER, FOLLOWER, LEADER))
-        w.says(STOPPED, 3 * MINUTE)
-        w.says(HEALTHY)
+        w.poll(NO_LEADER, MINUTE)
+        w.poll(SPLIT, MINUTE)
+        w.poll((FOLLOWER, FOLLOWER, LEADER))
+        w.poll(STOPPED, 3 * MINUTE)
+        w.poll(HEALTHY)
     for behind in range(40, 60):
-        workload = w.says((LEADER, FOLLOWER, [follower(position=behind + n) for n in range(3)]))
+        workload = w.poll((LEADER, FOLLOWER, [follower(position=behind + n) for n in range(3)]))
     assert (workload.state, workload.members[2].role.lag, workload.members[2].role.in_sync) == ("healthy", 39, False)
     assert (w.sent, workload.error_budget.outage) == ([], 0)
     assert w.metric("group_leader_changes_total", planned="false") == [6]
@@ -169,63 +169,63 @@ def test_failovers_and_a_replica_that_catches_up_send_nothing(w: Watched) -> Non
 def test_a_rollout_counts_as_planned_and_its_replicas_do_not_add_up(w: Watched) -> None:
     record = {"namespace": NAMESPACE, "labels": {monitor.RECORD_LABEL: "rollout"}}
     w.step([("configmaps", None, {"metadata": {**record, "name": f"{monitor.RECORD_PREFIX}etcd"}})])
-    w.says(STOPPED, 4 * MINUTE)
-    w.says((LEADER, STOPPED[2], FOLLOWER), 4 * MINUTE)
-    workload = w.says((STOPPED[2], FOLLOWER, LEADER), 4 * MINUTE)
+    w.poll(STOPPED, 4 * MINUTE)
+    w.poll((LEADER, STOPPED[2], FOLLOWER), 4 * MINUTE)
+    workload = w.poll((STOPPED[2], FOLLOWER, LEADER), 4 * MINUTE)
     assert (workload.state, workload.alerts, w.sent) == ("changing", (), [])
     assert w.metric("group_leader_changes_total") == [0, 1]
 
 
 def test_slow_members_beside_a_replica_without_a_link_are_no_outage(w: Watched) -> None:
-    workload = w.says((TIMEOUT, TIMEOUT, NO_LEADER[0]), 5 * MINUTE)
+    workload = w.poll((TIMEOUT, TIMEOUT, NO_LEADER[0]), 5 * MINUTE)
     assert (workload.state, workload.replication.writable, w.sent) == ("degraded", None, [])
 
 
 def test_a_group_that_is_read_only_by_design_is_not_down(w: Watched) -> None:
-    workload = w.says((follower(writable=False),) * 3, 10 * MINUTE)
+    workload = w.poll((follower(writable=False),) * 3, 10 * MINUTE)
     assert (workload.state, workload.replication.writable, w.sent) == ("healthy", False, [])
 
 
-@pytest.mark.parametrize("said", [STOPPED, (LEADER, FOLLOWER, follower(position=7))])
-def test_stopped_replication_is_a_ticket(w: Watched, said: Said) -> None:
-    assert alerts(w.says(said, 5 * MINUTE)) == set()
-    workload = w.says(said, 3 * MINUTE)
+@pytest.mark.parametrize("states", [STOPPED, (LEADER, FOLLOWER, follower(position=7))])
+def test_stopped_replication_is_a_ticket(w: Watched, states: States) -> None:
+    assert alerts(w.poll(states, 5 * MINUTE)) == set()
+    workload = w.poll(states, 3 * MINUTE)
     assert (workload.state, alerts(workload), workload.error_budget.outage) == ("problem", {"ReplicationStopped"}, 0)
     assert w.messages == [("ticket", "firing")] and "etcd-2" in w.sent[0]["alerts"][0]["summary"]
 
 
 @pytest.mark.parametrize(
-    ("said", "alert"), [(SPLIT, "SplitBrain"), (FULL, "WritesRefused"), (STOPPED, "ReplicationStopped")]
+    ("states", "alert"), [(SPLIT, "SplitBrain"), (FULL, "WritesRefused"), (STOPPED, "ReplicationStopped")]
 )
-def test_an_alert_does_not_resolve_because_nobody_answers(w: Watched, said: Said, alert: str) -> None:
-    w.says(said, 8 * MINUTE)
-    workload = w.says((DENIED,) * 3, 20 * MINUTE)
+def test_an_alert_does_not_resolve_because_nobody_answers(w: Watched, states: States, alert: str) -> None:
+    w.poll(states, 8 * MINUTE)
+    workload = w.poll((DENIED,) * 3, 20 * MINUTE)
     assert alerts(workload) == {alert, "StatusUnknown"} and "cannot confirm" in workload.problem.message
     assert [status for _, status in w.messages] == ["firing"]
     assert w.metric("group_problem") == w.metric("group_available") == w.metric("group_writable") == []
-    assert alerts(w.says(HEALTHY)) == set()
+    assert alerts(w.poll(HEALTHY)) == set()
 
 
-@pytest.mark.parametrize("said", [SPLIT, (DENIED,) * 3])
-def test_nor_does_it_resolve_or_page_again_when_the_watcher_restarts(w: Watched, said: Said) -> None:
-    w.says(SPLIT, 8 * MINUTE)
+@pytest.mark.parametrize("states", [SPLIT, (DENIED,) * 3])
+def test_nor_does_it_resolve_or_page_again_when_the_watcher_restarts(w: Watched, states: States) -> None:
+    w.poll(SPLIT, 8 * MINUTE)
     again = Watched(w.incidents, w.now)
-    again.says(said, 30 * MINUTE)
+    again.poll(states, 30 * MINUTE)
     assert [(one["title"], one["changes"]) for one in again.sent] == []
-    again.says(HEALTHY, 40 * MINUTE)
+    again.poll(HEALTHY, 40 * MINUTE)
     assert ("page", "resolved") in again.messages
 
 
 def test_a_member_that_never_answered_does_not_keep_an_alert_firing(w: Watched) -> None:
-    w.says((LEADER, DENIED, LEADER), 3 * MINUTE)
-    workload = w.says((LEADER, DENIED, FOLLOWER))
+    w.poll((LEADER, DENIED, LEADER), 3 * MINUTE)
+    workload = w.poll((LEADER, DENIED, FOLLOWER))
     assert (workload.state, alerts(workload)) == ("unknown", set())
     assert (w.metric("group_problem"), w.metric("group_problem", problem="split-brain")) == ([0], [0])
 
 
 def test_one_sighting_is_forgotten_and_lasting_failure_to_ask_is_a_ticket(w: Watched) -> None:
-    w.says(SPLIT)
-    workload = w.says((DENIED,) * 3, 20 * MINUTE)
+    w.poll(SPLIT)
+    workload = w.poll((DENIED,) * 3, 20 * MINUTE)
     assert (workload.state, alerts(workload), w.messages) == ("unknown", {"StatusUnknown"}, [("ticket", "firing")])
     assert "etcd-0, etcd-1, etcd-2: refused the login: wrong password" in w.lines
 

@@ -31,7 +31,7 @@ ROLES = frozenset(
     {
         *("leader", "primary", "master", "source", "active", "controller"),
         *("follower", "replica", "secondary", "standby", "sync standby", "standby leader"),
-        *("candidate", "learner", "observer", "arbiter", "sentinel", "broker", "member", "standalone"),
+        *("candidate", "learner", "observer", "arbiter", "broker", "member", "standalone"),
     }
 )
 """Any other is "other": a role is a member's text, and each value of a label makes a series."""

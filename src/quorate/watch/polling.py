@@ -36,12 +36,12 @@ from quorate.watch.groups import DEPLOYMENTS, SETS, workloads_of_pod
 from quorate.watch.monitor import Step
 from quorate.watch.replication import Poll, incarnation, is_suspect
 
-FIRST_BACKOFF, LONGEST_BACKOFF = 300.0, 3600.0
+FIRST_BACKOFF, MAX_BACKOFF = 300.0, 3600.0
 """Before a query that was refused is sent again. Failed logins can lock an account."""
 
 
 @dataclass(slots=True)
-class _Asked:
+class _Queried:
     """A pod. `refused` has, by query, what to reply instead of sending it, until when, and the last pause."""
 
     lock: threading.Lock = field(default_factory=threading.Lock)
@@ -54,7 +54,7 @@ class GentleMembers(Members):
     """For one application, and one `poll` at a time. A pod gets one request at a time, and none that it has lately refused."""
 
     clock: Callable[[], float] = time.monotonic
-    _pods: dict[str, _Asked] = field(default_factory=dict)
+    _pods: dict[str, _Queried] = field(default_factory=dict)
     """By UID: a new pod may have a new password."""
 
     def poll(self, application: Application) -> Poll:
@@ -62,28 +62,28 @@ class GentleMembers(Members):
         for uid in self._pods.keys() - names:
             del self._pods[uid]
         for uid in names:
-            self._pods.setdefault(uid, _Asked()).seconds = None
+            self._pods.setdefault(uid, _Queried()).seconds = None
         answers = self.ask([application])
-        durations = {names[uid]: asked.seconds for uid, asked in self._pods.items() if asked.seconds is not None}
+        durations = {names[uid]: queried.seconds for uid, queried in self._pods.items() if queried.seconds is not None}
         return Poll(application, answers, durations=durations)
 
     def run(
         self, software: Software, query: Query, pod: Obj, variables: Mapping[str, Any] | None = None
     ) -> Reply | None:
-        asked = self._pods[pod["metadata"]["uid"]]
-        with asked.lock:
+        queried = self._pods[pod["metadata"]["uid"]]
+        with queried.lock:
             began = self.clock()
-            refusal, until, pause = asked.refused.get(query, (None, began, 0))
+            refusal, until, pause = queried.refused.get(query, (None, began, 0))
             if began < until:
                 return refusal
             reply = super().run(software, query, pod, variables)
-            asked.seconds = max(asked.seconds or 0, self.clock() - began)
+            queried.seconds = max(queried.seconds or 0, self.clock() - began)
             failure = reply and failure_of(status_section(software), reply)
             if failure and failure.outcome in ("denied", "forbidden"):
-                pause = min(2 * pause or FIRST_BACKOFF, LONGEST_BACKOFF)
-                asked.refused[query] = Reply(failure.outcome, stderr=failure.detail), self.clock() + pause, pause
+                pause = min(2 * pause or FIRST_BACKOFF, MAX_BACKOFF)
+                queried.refused[query] = Reply(failure.outcome, stderr=failure.detail), self.clock() + pause, pause
             elif not failure:
-                asked.refused.pop(query, None)
+                queried.refused.pop(query, None)
             return reply
 
 

@@ -149,11 +149,11 @@ class GroupTracker:
     def update(self, pod_named: Callable[[str], Obj | None], now: Instant, *, must_serve: bool, planned: bool) -> None:
         """`pod_named` returns a pod as it is now. `must_serve`: it has started, and enough of its pods are ready."""
         answers, self._ready = dict(self._poll.answers), set()
-        for asked in self._poll.application.pods.values():
-            key, pod = (self._poll.application.namespace, name_of(asked)), pod_named(name_of(asked))
+        for polled in self._poll.application.pods.values():
+            key, pod = (self._poll.application.namespace, name_of(polled)), pod_named(name_of(polled))
             if pod is None:
                 answers[key] = (Answer("not-running", detail="it has no pod"),)
-            elif incarnation(pod) != incarnation(asked):
+            elif incarnation(pod) != incarnation(polled):
                 answers[key] = (Answer("not-asked", detail="it has restarted since"),)
             self._ready |= {key[1]} if pod is not None and is_ready(pod) else set()
         if self._is_new or answers != self._answers:
@@ -188,13 +188,13 @@ class GroupTracker:
         """Yield ((alert, pod), title, text), the most serious first."""
         status = self.status
         for problem in status.problems:
-            told = TITLES[problem.id], problem.text
+            texts = TITLES[problem.id], problem.text
             if problem.id in PROBLEMS[SPLIT]:
-                yield (SPLIT, ""), *told
+                yield (SPLIT, ""), *texts
             elif problem.id in PROBLEMS[STOPPED]:
-                yield from (((STOPPED, pod), *told) for pod in problem.pods)
+                yield from (((STOPPED, pod), *texts) for pod in problem.pods)
             elif writable(status) is False and (problem.id in PROBLEMS[REFUSED] or not status.sources):
-                yield (REFUSED, ""), *told
+                yield (REFUSED, ""), *texts
         for member in status.members if self._poll.is_queried else ():
             if member.name in self._ready and (reason := _failure(member)):
                 yield (UNKNOWN, member.name), "status unknown", f"{member.name} {reason}"
