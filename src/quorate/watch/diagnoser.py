@@ -300,6 +300,8 @@ class Diagnoser:
         )
         try:
             found = diagnose_cluster(client, request, at_once=AT_ONCE * len(targets)).diagnoses
+            if any(namespace == request.namespace for namespace, _ in self._answers().keys() ^ request.answers.keys()):
+                return []  # A fix that was found without them may do harm in a split brain. The next diagnosis has them.
         except ClusterError:
             return []  # The page says that the cluster does not respond.
         except Exception as error:

@@ -54,7 +54,8 @@ function alertLine(alert) {
 /** The diagnosis, fix and alerts of a workload. `heading` is the tag of its headings. */
 export function findings(workload, heading) {
   const { problem, alerts, planned, replication } = workload;
-  const others = [...new Set([...(problem?.others ?? []), ...(replication?.problems ?? [])])].filter((text) => text !== problem?.headline);
+  const shown = [problem?.headline, ...(problem?.evidence ?? [])];
+  const others = [...new Set([...(problem?.others ?? []), ...(replication?.problems ?? [])])].filter((text) => !shown.includes(text));
   const part = (title, ...content) => h("div", { key: title, class: "part" }, h(heading, null, title), h("div", null, content));
   const remedy = (problem?.remedy ? "Fix" : "Next steps") + (state.past ? " at that time" : "");
   return [
