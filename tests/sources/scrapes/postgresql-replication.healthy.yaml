@@ -1,12 +1,12 @@
 manifest: postgresql-replication.yaml
-program: postgres_exporter
-namespace: test-025bde
+program: postgres_exporter 0.17.1
+namespace: test-71a8d9
 application: db-primary
 replicas: {db-primary: 1, db-read: 2}
 pods:
-  db-primary-0: {ip: 10.244.1.80, ready: true}
-  db-read-0: {ip: 10.244.1.81, ready: true}
-  db-read-1: {ip: 10.244.2.109, ready: true}
+  db-primary-0: {ip: 10.244.2.140, ready: true}
+  db-read-0: {ip: 10.244.1.100, ready: true}
+  db-read-1: {ip: 10.244.2.141, ready: true}
 status:
   software: postgresql-replication
   leaders: [db-primary-0]
@@ -19,68 +19,68 @@ status:
   in_sync: [db-primary-0]
   lagging: []
 series:
-- metric: {__name__: pg_replication_is_replica, instance: '10.244.1.80:9187', job: members, namespace: test-025bde, pod: db-primary-0}
+- metric: {__name__: pg_replication_is_replica, instance: '10.244.1.100:9187', job: members, namespace: test-71a8d9, pod: db-read-0}
   values:
-  - [1798314102.076, 0.0]
-  - [1798314105.081, 0.0]
-  - [1798314108.08, 0.0]
-- metric: {__name__: pg_replication_is_replica, instance: '10.244.1.81:9187', job: members, namespace: test-025bde, pod: db-read-0}
+  - [1798314556.037, 1.0]
+  - [1798314559.04, 1.0]
+  - [1798314562.037, 1.0]
+- metric: {__name__: pg_replication_is_replica, instance: '10.244.2.140:9187', job: members, namespace: test-71a8d9, pod: db-primary-0}
   values:
-  - [1798314101.606, 1.0]
-  - [1798314104.606, 1.0]
-  - [1798314107.606, 1.0]
-- metric: {__name__: pg_replication_is_replica, instance: '10.244.2.109:9187', job: members, namespace: test-025bde, pod: db-read-1}
+  - [1798314555.609, 0.0]
+  - [1798314558.609, 0.0]
+  - [1798314561.609, 0.0]
+- metric: {__name__: pg_replication_is_replica, instance: '10.244.2.141:9187', job: members, namespace: test-71a8d9, pod: db-read-1}
   values:
-  - [1798314103.625, 1.0]
-  - [1798314106.625, 1.0]
-  - [1798314109.625, 1.0]
-- metric: {__name__: pg_stat_replication_pg_current_wal_lsn_bytes, application_name: standby, client_addr: 10.244.1.81, instance: '10.244.1.80:9187', job: members, namespace: test-025bde, pod: db-primary-0, server: 'localhost:5432', slot_name: '129', state: streaming}
+  - [1798314554.237, 1.0]
+  - [1798314557.237, 1.0]
+  - [1798314560.24, 1.0]
+- metric: {__name__: pg_stat_replication_pg_current_wal_lsn_bytes, application_name: standby, client_addr: 10.244.1.100, instance: '10.244.2.140:9187', job: members, namespace: test-71a8d9, pod: db-primary-0, server: 'localhost:5432', slot_name: '124', state: streaming}
   values:
-  - [1798314102.076, 83886176.0]
-  - [1798314105.081, 83886176.0]
-  - [1798314108.08, 83886176.0]
-- metric: {__name__: pg_stat_replication_pg_current_wal_lsn_bytes, application_name: standby, client_addr: 10.244.2.109, instance: '10.244.1.80:9187', job: members, namespace: test-025bde, pod: db-primary-0, server: 'localhost:5432', slot_name: '128', state: streaming}
+  - [1798314555.609, 83886176.0]
+  - [1798314558.609, 83886176.0]
+  - [1798314561.609, 83886176.0]
+- metric: {__name__: pg_stat_replication_pg_current_wal_lsn_bytes, application_name: standby, client_addr: 10.244.2.141, instance: '10.244.2.140:9187', job: members, namespace: test-71a8d9, pod: db-primary-0, server: 'localhost:5432', slot_name: '121', state: streaming}
   values:
-  - [1798314102.076, 83886176.0]
-  - [1798314105.081, 83886176.0]
-  - [1798314108.08, 83886176.0]
-- metric: {__name__: pg_stat_replication_pg_wal_lsn_diff, application_name: standby, client_addr: 10.244.1.81, instance: '10.244.1.80:9187', job: members, namespace: test-025bde, pod: db-primary-0, server: 'localhost:5432', slot_name: '129', state: streaming}
+  - [1798314555.609, 83886176.0]
+  - [1798314558.609, 83886176.0]
+  - [1798314561.609, 83886176.0]
+- metric: {__name__: pg_stat_replication_pg_wal_lsn_diff, application_name: standby, client_addr: 10.244.1.100, instance: '10.244.2.140:9187', job: members, namespace: test-71a8d9, pod: db-primary-0, server: 'localhost:5432', slot_name: '124', state: streaming}
   values:
-  - [1798314102.076, 0.0]
-  - [1798314105.081, 0.0]
-  - [1798314108.08, 0.0]
-- metric: {__name__: pg_stat_replication_pg_wal_lsn_diff, application_name: standby, client_addr: 10.244.2.109, instance: '10.244.1.80:9187', job: members, namespace: test-025bde, pod: db-primary-0, server: 'localhost:5432', slot_name: '128', state: streaming}
+  - [1798314555.609, 0.0]
+  - [1798314558.609, 0.0]
+  - [1798314561.609, 0.0]
+- metric: {__name__: pg_stat_replication_pg_wal_lsn_diff, application_name: standby, client_addr: 10.244.2.141, instance: '10.244.2.140:9187', job: members, namespace: test-71a8d9, pod: db-primary-0, server: 'localhost:5432', slot_name: '121', state: streaming}
   values:
-  - [1798314102.076, 0.0]
-  - [1798314105.081, 0.0]
-  - [1798314108.08, 0.0]
-- metric: {__name__: pg_static, instance: '10.244.1.80:9187', job: members, namespace: test-025bde, pod: db-primary-0, server: 'localhost:5432', short_version: 18.6.0, version: 'PostgreSQL 18.6 on x86_64-conda-linux-gnu, compiled by x86_64-conda-linux-gnu-cc (conda-forge gcc 15.3.0-7) 15.3.0, 64-bit'}
+  - [1798314555.609, 0.0]
+  - [1798314558.609, 0.0]
+  - [1798314561.609, 0.0]
+- metric: {__name__: pg_static, instance: '10.244.1.100:9187', job: members, namespace: test-71a8d9, pod: db-read-0, server: 'localhost:5432', short_version: 18.6.0, version: 'PostgreSQL 18.6 on x86_64-conda-linux-gnu, compiled by x86_64-conda-linux-gnu-cc (conda-forge gcc 15.3.0-7) 15.3.0, 64-bit'}
   values:
-  - [1798314102.076, 1.0]
-  - [1798314105.081, 1.0]
-  - [1798314108.08, 1.0]
-- metric: {__name__: pg_static, instance: '10.244.1.81:9187', job: members, namespace: test-025bde, pod: db-read-0, server: 'localhost:5432', short_version: 18.6.0, version: 'PostgreSQL 18.6 on x86_64-conda-linux-gnu, compiled by x86_64-conda-linux-gnu-cc (conda-forge gcc 15.3.0-7) 15.3.0, 64-bit'}
+  - [1798314556.037, 1.0]
+  - [1798314559.04, 1.0]
+  - [1798314562.037, 1.0]
+- metric: {__name__: pg_static, instance: '10.244.2.140:9187', job: members, namespace: test-71a8d9, pod: db-primary-0, server: 'localhost:5432', short_version: 18.6.0, version: 'PostgreSQL 18.6 on x86_64-conda-linux-gnu, compiled by x86_64-conda-linux-gnu-cc (conda-forge gcc 15.3.0-7) 15.3.0, 64-bit'}
   values:
-  - [1798314101.606, 1.0]
-  - [1798314104.606, 1.0]
-  - [1798314107.606, 1.0]
-- metric: {__name__: pg_static, instance: '10.244.2.109:9187', job: members, namespace: test-025bde, pod: db-read-1, server: 'localhost:5432', short_version: 18.6.0, version: 'PostgreSQL 18.6 on x86_64-conda-linux-gnu, compiled by x86_64-conda-linux-gnu-cc (conda-forge gcc 15.3.0-7) 15.3.0, 64-bit'}
+  - [1798314555.609, 1.0]
+  - [1798314558.609, 1.0]
+  - [1798314561.609, 1.0]
+- metric: {__name__: pg_static, instance: '10.244.2.141:9187', job: members, namespace: test-71a8d9, pod: db-read-1, server: 'localhost:5432', short_version: 18.6.0, version: 'PostgreSQL 18.6 on x86_64-conda-linux-gnu, compiled by x86_64-conda-linux-gnu-cc (conda-forge gcc 15.3.0-7) 15.3.0, 64-bit'}
   values:
-  - [1798314103.625, 1.0]
-  - [1798314106.625, 1.0]
-  - [1798314109.625, 1.0]
-- metric: {__name__: up, instance: '10.244.1.80:9187', job: members, namespace: test-025bde, pod: db-primary-0}
+  - [1798314554.237, 1.0]
+  - [1798314557.237, 1.0]
+  - [1798314560.24, 1.0]
+- metric: {__name__: up, instance: '10.244.1.100:9187', job: members, namespace: test-71a8d9, pod: db-read-0}
   values:
-  - [1798314102.076, 1.0]
-  - [1798314105.081, 1.0]
-  - [1798314108.08, 1.0]
-- metric: {__name__: up, instance: '10.244.1.81:9187', job: members, namespace: test-025bde, pod: db-read-0}
+  - [1798314556.037, 1.0]
+  - [1798314559.04, 1.0]
+  - [1798314562.037, 1.0]
+- metric: {__name__: up, instance: '10.244.2.140:9187', job: members, namespace: test-71a8d9, pod: db-primary-0}
   values:
-  - [1798314101.606, 1.0]
-  - [1798314104.606, 1.0]
-  - [1798314107.606, 1.0]
-- metric: {__name__: up, instance: '10.244.2.109:9187', job: members, namespace: test-025bde, pod: db-read-1}
+  - [1798314555.609, 1.0]
+  - [1798314558.609, 1.0]
+  - [1798314561.609, 1.0]
+- metric: {__name__: up, instance: '10.244.2.141:9187', job: members, namespace: test-71a8d9, pod: db-read-1}
   values:
-  - [1798314103.625, 1.0]
-  - [1798314106.625, 1.0]
-  - [1798314109.625, 1.0]
+  - [1798314554.237, 1.0]
+  - [1798314557.237, 1.0]
+  - [1798314560.24, 1.0]
