@@ -14,6 +14,7 @@ nav:
       - On call:
           - guides/status.md
           - guides/status-of-etcd-and-redis.md
+          - guides/status-of-sql-databases.md
           - guides/diagnose.md
           - guides/watch.md
           - guides/notifications.md

@@ -69,7 +69,7 @@ def test_member_gone(db):
 def test_no_quorum(db):
     with db.system.frozen(ONE, TWO):
         problems = {"no-quorum": [FIRST], "member-unresponsive": [ONE, TWO]}
-        db.system.expect("no-quorum", writable=False, problems=problems, can_lose=0)
+        db.system.expect("no-quorum", writable=None, problems=problems, in_sync=[])  # the two may have a quorum
         db.assert_no_client_is_left(ONE)
 
 

@@ -118,3 +118,27 @@ def test_the_password_of_redis_is_found_and_is_in_no_argument(tmp_path_factory, 
     said = subprocess.run(request.command, input=request.stdin, env=env, capture_output=True, text=True).stdout
     assert said.startswith("SENT open-sesame with")
     assert (said.count("open-sesame"), "open-sesame" in repr(request)) == (1, False)
+
+
+@pytest.mark.parametrize(
+    ("software", "env", "login"),
+    [
+        ("postgresql", {}, "postgres:"),
+        ("postgresql", {"POSTGRES_USER": "shop", "POSTGRES_PASSWORD": "a $b'", "PGUSER": "other"}, "shop:a $b'"),
+        ("postgresql", {"POSTGRES_USER": "shop", "POSTGRES_POSTGRES_PASSWORD_FILE": "file"}, "postgres:in a file"),
+        ("patroni", {"PGUSER_SUPERUSER": "admin", "PGPASSWORD_SUPERUSER": "spilo"}, "admin:spilo"),
+        ("stolon", {"STKEEPER_PG_SU_USERNAME": "stolon", "STKEEPER_PG_SU_PASSWORDFILE": "file"}, "stolon:in a file"),
+        ("mysql", {"MYSQL_ROOT_PASSWORD": "a $b'", "MYSQL_USER": "shop"}, "root:a $b'"),
+        ("galera", {"MARIADB_ROOT_USER": "admin", "MARIADB_ROOT_PASSWORD_FILE": "file"}, "admin:in a file"),
+    ],
+)
+def test_sql_clients_get_the_login_of_the_image_in_their_environment(tmp_path, software, env, login):
+    (tmp_path / "file").write_text("in a file")
+    for name, told in {"psql": "$PGUSER:$PGPASSWORD", "mariadb": "${1#--user=}:$MYSQL_PWD"}.items():
+        (tmp_path / name).write_text(f'#!/bin/sh\necho "{told}" >login; echo "$@" >arguments\n')
+        (tmp_path / name).chmod(0o755)
+    entry = catalogue()[software]
+    (request,) = requests_for(entry, status_section(entry).queries["sql"], POD, 60)
+    subprocess.run(request.command, cwd=tmp_path, env={"PATH": f"{tmp_path}:{os.defpath}", **env}, capture_output=True)
+    assert (tmp_path / "login").read_text() == f"{login}\n"
+    assert (login.partition(":")[2] or "PASSWORD") not in (tmp_path / "arguments").read_text()

@@ -147,3 +147,14 @@ def test_a_member_that_is_down_may_be_any_peer_that_has_no_pod(group):
 
     assert "not-a-member" in problems(*LISTED[:2])
     assert "not-a-member" not in problems(*LISTED[:2], Peer(names=("581022782a0b2f8e",)))
+
+
+def test_a_member_that_may_not_lead_is_no_successor(group):
+    assert group(leader(), follower(promotable=False), follower()).can_lose == 1
+    assert group(leader(), follower(promotable=False), follower(promotable=False)).can_lose == 0
+
+
+def test_offsets_in_log_files_are_compared_across_files_but_not_across_servers(group):
+    source = leader(position=1020, log=((0, 50), (1000, 1020)))
+    status = group(source, follower(position=40), follower(position=40, follows=("etcd-1",)))
+    assert [member.lag for member in status.members] == [None, 30, None]

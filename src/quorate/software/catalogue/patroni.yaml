@@ -95,8 +95,7 @@ status:
     role: "${relays ? 'standby leader' : !s.standby ? 'primary' : has(s.delay) ? 'delayed replica' : 'replica'}"
     leads: ${!s.standby || relays}
     names: ["${a.?patroni.name}"]
-    promotable: ${!has(s.delay) && !excluded}
-    can-lose: "${trouble != '' && api.outcome == 'answered' ? dyn(0) : dyn('')}"
+    promotable: ${!has(s.delay) && !excluded && trouble == ''}
     symptoms:
       no-failover: ${trouble}
   metrics:

@@ -1,19 +1,19 @@
 manifest: mariadb-replication.yaml
 images:
 - mariadb:11.8.9
-namespace: mariadb-replication-d8c474
+namespace: mariadb-replication-5f9ed3
 application: db
 replicas:
   db: 3
 pods:
   db-0:
-    ip: 10.244.2.50
+    ip: 10.244.1.73
     ready: true
   db-1:
-    ip: 10.244.1.43
+    ip: 10.244.2.102
     ready: true
   db-2:
-    ip: 10.244.3.66
+    ip: 10.244.3.116
     ready: true
 status:
   writable: false
@@ -36,11 +36,7 @@ replies:
         rpl_semi_sync_source_enabled: ON
         rpl_semi_sync_source_timeout: 3600000
         Log_name: binlog.000001
-        File_size: 851
-        Log_name: binlog.000002
-        File_size: 536289
-        Log_name: binlog.000003
-        File_size: 955
+        File_size: 606
         complete: 1
   db-1:
     sql:
@@ -56,17 +52,17 @@ replies:
         Source_User: copy
         Source_Port: 3306
         Connect_Retry: 2
-        Source_Log_File: binlog.000003
-        Read_Source_Log_Pos: 955
+        Source_Log_File: binlog.000001
+        Read_Source_Log_Pos: 606
         Relay_Log_File: db-1-relay-bin.000002
-        Relay_Log_Pos: 1050
-        Relay_Source_Log_File: binlog.000003
+        Relay_Log_Pos: 902
+        Relay_Source_Log_File: binlog.000001
         Replica_IO_Running: Yes
         Replica_SQL_Running: Yes
         Last_Errno: 0
         Skip_Counter: 0
-        Exec_Source_Log_Pos: 955
-        Relay_Log_Space: 1358
+        Exec_Source_Log_Pos: 606
+        Relay_Log_Space: 1210
         Until_Condition: None
         Until_Log_Pos: 0
         Source_SSL_Allowed: Yes
@@ -76,22 +72,22 @@ replies:
         Last_SQL_Errno: 0
         Source_Server_Id: 10
         Using_Gtid: Slave_Pos
-        Gtid_IO_Pos: 0-10-2672
+        Gtid_IO_Pos: 0-10-2
         Parallel_Mode: optimistic
         SQL_Delay: 0
         SQL_Remaining_Delay: NULL
         Replica_SQL_Running_State: Slave has read all relay log; waiting for more updates
         Replica_DDL_Groups: 2
         Replica_Non_Transactional_Groups: 0
-        Replica_Transactional_Groups: 2671
+        Replica_Transactional_Groups: 0
         Retried_transactions: 0
         Max_relay_log_size: 1073741824
-        Executed_log_entries: 10729
+        Executed_log_entries: 11
         Replica_received_heartbeats: 0
         Replica_heartbeat_period: 30.000
-        Gtid_Slave_Pos: 0-11-2673
-        Source_last_event_time: 2026-12-26 19:22:44
-        Replica_last_event_time: 2026-12-26 19:22:44
+        Gtid_Slave_Pos: 0-10-2
+        Source_last_event_time: 2026-12-26 19:38:05
+        Replica_last_event_time: 2026-12-26 19:38:05
         Source_Slave_time_diff: 0
         dumps: 0
         waiting: 0
@@ -100,7 +96,7 @@ replies:
         rpl_semi_sync_source_enabled: OFF
         rpl_semi_sync_source_timeout: 10000
         Log_name: binlog.000001
-        File_size: 672
+        File_size: 325
         complete: 1
   db-2:
     sql:
@@ -116,17 +112,17 @@ replies:
         Source_User: copy
         Source_Port: 3306
         Connect_Retry: 2
-        Source_Log_File: binlog.000003
-        Read_Source_Log_Pos: 955
-        Relay_Log_File: db-2-relay-bin.000006
-        Relay_Log_Pos: 1251
-        Relay_Source_Log_File: binlog.000003
+        Source_Log_File: binlog.000001
+        Read_Source_Log_Pos: 606
+        Relay_Log_File: db-2-relay-bin.000002
+        Relay_Log_Pos: 902
+        Relay_Source_Log_File: binlog.000001
         Replica_IO_Running: Yes
         Replica_SQL_Running: Yes
         Last_Errno: 0
         Skip_Counter: 0
-        Exec_Source_Log_Pos: 955
-        Relay_Log_Space: 1603
+        Exec_Source_Log_Pos: 606
+        Relay_Log_Space: 1210
         Until_Condition: None
         Until_Log_Pos: 0
         Source_SSL_Allowed: Yes
@@ -136,22 +132,22 @@ replies:
         Last_SQL_Errno: 0
         Source_Server_Id: 10
         Using_Gtid: Slave_Pos
-        Gtid_IO_Pos: 0-10-2672
+        Gtid_IO_Pos: 0-10-2
         Parallel_Mode: optimistic
         SQL_Delay: 0
         SQL_Remaining_Delay: NULL
         Replica_SQL_Running_State: Slave has read all relay log; waiting for more updates
         Replica_DDL_Groups: 2
         Replica_Non_Transactional_Groups: 0
-        Replica_Transactional_Groups: 2670
+        Replica_Transactional_Groups: 0
         Retried_transactions: 0
         Max_relay_log_size: 1073741824
-        Executed_log_entries: 10710
+        Executed_log_entries: 11
         Replica_received_heartbeats: 0
         Replica_heartbeat_period: 30.000
-        Gtid_Slave_Pos: 0-10-2672
-        Source_last_event_time: 2026-12-26 19:22:44
-        Replica_last_event_time: 2026-12-26 19:22:44
+        Gtid_Slave_Pos: 0-10-2
+        Source_last_event_time: 2026-12-26 19:38:05
+        Replica_last_event_time: 2026-12-26 19:38:05
         Source_Slave_time_diff: 0
         dumps: 0
         waiting: 0
