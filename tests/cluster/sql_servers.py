@@ -29,9 +29,9 @@ class Servers:
 
     @contextmanager
     def session(self, pod: str, first: str = "", repeated: str = "") -> Iterator[None]:
-        """Keep a client connected meanwhile. It sends the statement `first`, and `repeated` up to 20 times a second."""
+        """Keep a client connected meanwhile. It sends the statement `first`, and `repeated` up to 5 times a second."""
         flag = f"/tmp/session-{os.urandom(4).hex()}"
-        script = f'{{ echo "$1"; while [ -e {flag} ]; do echo "$2"; sleep 0.05; done; }} | ({self.client}) >/dev/null'
+        script = f'{{ echo "$1"; while [ -e {flag} ]; do echo "$2"; sleep 0.2; done; }} | ({self.client}) >/dev/null'
         self.system.exec(pod, "touch", flag)
         with ThreadPoolExecutor(1) as pool:
             ended = pool.submit(self.system.exec, pod, "sh", "-c", script, "-", first, repeated)

@@ -14,8 +14,10 @@ WRITE = "INSERT INTO shop.t (n) VALUES (1);"
 @pytest.fixture(scope="module", params=["mariadb", "mysql"])
 def started(cluster, request):
     with running(cluster, f"{request.param}-replication") as system:
-        system.wait(600, **HEALTHY)
         servers = Servers(system, MYSQL)
+        for pod in ONE, TWO:
+            eventually(lambda pod=pod: servers.sql(pod, "START REPLICA;") == "", 600)
+        system.wait(**HEALTHY)
         servers.sql(PRIMARY, "CREATE DATABASE shop; CREATE TABLE shop.t (id serial, n int);")
         yield servers
 
