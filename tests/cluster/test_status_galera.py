@@ -77,5 +77,5 @@ def test_bootstrapped_twice(db):
     """Both components keep the UUID of the cluster, so only their lists of members show it."""
     with db.system.isolated(TWO):
         db.system.expect("partitioned", writable=True, problems={"no-quorum": [TWO]}, can_lose=0)
-        db.sql(TWO, "SET GLOBAL wsrep_provider_options = 'pc.bootstrap=YES';")
+        db.sql(TWO, "SET GLOBAL wsrep_provider_pc_bootstrap = 1;")  # MariaDB 11.8 refuses wsrep_provider_options
         db.system.expect("bootstrapped-twice", writable=True, problems={"split-brain": ALL}, in_sync=[])

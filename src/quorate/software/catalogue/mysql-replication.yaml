@@ -17,3 +17,4 @@ storage:
 source: general knowledge
 status:
   like: mysql
+  tried: [MariaDB 11.8.9, MySQL 8.4.2]

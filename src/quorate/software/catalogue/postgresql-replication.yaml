@@ -21,3 +21,4 @@ health:
 source: measured with PostgreSQL 15.18 (no automatic failover)
 status:
   like: postgresql
+  tried: [PostgreSQL 18.6]
