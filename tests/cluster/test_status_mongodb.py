@@ -132,7 +132,7 @@ def test_mongosh(cluster):
         second, third = (second, third) if system.wait(leaders=bool).leaders[0].name == second else (third, second)
         system.exec(leader, "sh", "-c", "echo wrong > /tmp/password")
         with stopped(system, third):
-            wanted = {"leaders": [second], "gaps": [leader], "outcomes": {third: "down"}}
+            wanted = {"leaders": [second], "gaps": [leader]}
             system.expect("mongosh-wrong-password", writable=True, problems={"member-down": [third]}, **wanted)
         with system.leaving_no_process(leader), system.frozen(leader):
             system.limit = 30

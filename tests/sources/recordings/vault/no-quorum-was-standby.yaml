@@ -1,19 +1,19 @@
 manifest: vault.yaml
 images:
 - hashicorp/vault:2.0.1
-namespace: vault-dce288
+namespace: vault-a10be5
 application: vault
 replicas:
   vault: 3
 pods:
   vault-0:
-    ip: 10.244.3.117
+    ip: 10.244.3.165
     ready: true
   vault-1:
-    ip: 10.244.3.118
+    ip: 10.244.3.163
     ready: true
   vault-2:
-    ip: 10.244.3.119
+    ip: 10.244.3.164
     ready: false
 status:
   leaders: []
@@ -28,11 +28,11 @@ replies:
   vault-0:
     health:
     - text: |
-        {"initialized":true,"sealed":false,"standby":true,"performance_standby":false,"replication_performance_mode":"disabled","replication_dr_mode":"disabled","server_time_utc":1798314140,"version":"2.0.1","enterprise":false,"cluster_name":"vault-cluster-f5813653","cluster_id":"47cedd23-bae8-8e42-c5eb-74f03f287ef7","echo_duration_ms":2008,"clock_skew_ms":0,"replication_primary_canary_age_ms":0,"removed_from_cluster":false,"ha_connection_healthy":false,"last_request_forwarding_heartbeat_ms":12576}
+        {"initialized":true,"sealed":false,"standby":true,"performance_standby":false,"replication_performance_mode":"disabled","replication_dr_mode":"disabled","server_time_utc":1798314990,"version":"2.0.1","enterprise":false,"cluster_name":"vault-cluster-ba351d19","cluster_id":"56f74764-74d2-1412-8f00-e04cf8146014","echo_duration_ms":2004,"clock_skew_ms":0,"replication_primary_canary_age_ms":0,"removed_from_cluster":false,"ha_connection_healthy":false,"last_request_forwarding_heartbeat_ms":14085}
       status: 474
     leader:
     - text: |
-        {"ha_enabled":true,"is_self":false,"active_time":"0001-01-01T00:00:00Z","leader_address":"http://10.244.3.118:8200","leader_cluster_address":"https://vault-1.vault-internal:8201","performance_standby":false,"performance_standby_last_remote_wal":0,"raft_committed_index":88,"raft_applied_index":88}
+        {"ha_enabled":true,"is_self":false,"active_time":"0001-01-01T00:00:00Z","leader_address":"http://10.244.3.163:8200","leader_cluster_address":"https://vault-1.vault-internal:8201","performance_standby":false,"performance_standby_last_remote_wal":0,"raft_committed_index":100,"raft_applied_index":100}
       status: 200
   vault-1:
     health:

@@ -1,19 +1,19 @@
 manifest: vault.yaml
 images:
 - hashicorp/vault:2.0.1
-namespace: vault-dce288
+namespace: vault-a10be5
 application: vault
 replicas:
   vault: 3
 pods:
   vault-0:
-    ip: 10.244.3.117
+    ip: 10.244.3.165
     ready: false
   vault-1:
-    ip: 10.244.3.118
+    ip: 10.244.3.163
     ready: false
   vault-2:
-    ip: 10.244.3.119
+    ip: 10.244.3.164
     ready: false
 status:
   writable: false
@@ -27,7 +27,7 @@ replies:
   vault-0:
     health:
     - text: |
-        {"initialized":false,"sealed":true,"standby":true,"performance_standby":false,"replication_performance_mode":"unknown","replication_dr_mode":"unknown","server_time_utc":1798313913,"version":"2.0.1","enterprise":false,"echo_duration_ms":0,"clock_skew_ms":0,"replication_primary_canary_age_ms":0,"removed_from_cluster":false}
+        {"initialized":false,"sealed":true,"standby":true,"performance_standby":false,"replication_performance_mode":"unknown","replication_dr_mode":"unknown","server_time_utc":1798314811,"version":"2.0.1","enterprise":false,"echo_duration_ms":0,"clock_skew_ms":0,"replication_primary_canary_age_ms":0,"removed_from_cluster":false}
       status: 501
     leader:
     - text: |
@@ -35,17 +35,21 @@ replies:
       status: 503
   vault-1:
     health:
-    - text: |
-        {"initialized":false,"sealed":true,"standby":true,"performance_standby":false,"replication_performance_mode":"unknown","replication_dr_mode":"unknown","server_time_utc":1798313913,"version":"2.0.1","enterprise":false,"echo_duration_ms":0,"clock_skew_ms":0,"replication_primary_canary_age_ms":0,"removed_from_cluster":false}
-      status: 501
+    - text: |+
+        {"initialized":false,"sealed":true,"standby":true,"performance_standby":false,"replication_performance_mode":"unknown","replication_dr_mode":"unknown","server_time_utc":1798314815,"version":"2.0.1","enterprise":false,"echo_duration_ms":0,"clock_skew_ms":0,"replication_primary_canary_age_ms":0,"removed_from_cluster":false}
+
     leader:
-    - text: |
-        {"errors":["Vault is sealed"]}
-      status: 503
+    - stderr: |
+        Error reading: sys/leader: Error making API request.
+
+        URL: GET http://127.0.0.1:8200/v1/sys/leader
+        Code: 503. Errors:
+
+        * Vault is sealed
   vault-2:
     health:
     - text: |
-        {"initialized":false,"sealed":true,"standby":true,"performance_standby":false,"replication_performance_mode":"unknown","replication_dr_mode":"unknown","server_time_utc":1798313913,"version":"2.0.1","enterprise":false,"echo_duration_ms":0,"clock_skew_ms":0,"replication_primary_canary_age_ms":0,"removed_from_cluster":false}
+        {"initialized":false,"sealed":true,"standby":true,"performance_standby":false,"replication_performance_mode":"unknown","replication_dr_mode":"unknown","server_time_utc":1798314811,"version":"2.0.1","enterprise":false,"echo_duration_ms":0,"clock_skew_ms":0,"replication_primary_canary_age_ms":0,"removed_from_cluster":false}
       status: 501
     leader:
     - text: |

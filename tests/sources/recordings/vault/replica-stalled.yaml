@@ -1,19 +1,19 @@
 manifest: vault.yaml
 images:
 - hashicorp/vault:2.0.1
-namespace: vault-dce288
+namespace: vault-a10be5
 application: vault
 replicas:
   vault: 3
 pods:
   vault-0:
-    ip: 10.244.3.117
+    ip: 10.244.3.165
     ready: true
   vault-1:
-    ip: 10.244.3.118
+    ip: 10.244.3.163
     ready: true
   vault-2:
-    ip: 10.244.3.119
+    ip: 10.244.3.164
     ready: true
 status:
   writable: true
@@ -25,63 +25,63 @@ replies:
   vault-0:
     health:
     - text: |
-        {"initialized":true,"sealed":false,"standby":false,"performance_standby":false,"replication_performance_mode":"disabled","replication_dr_mode":"disabled","server_time_utc":1798313965,"version":"2.0.1","enterprise":false,"cluster_name":"vault-cluster-f5813653","cluster_id":"47cedd23-bae8-8e42-c5eb-74f03f287ef7","echo_duration_ms":0,"clock_skew_ms":0,"replication_primary_canary_age_ms":0,"removed_from_cluster":false}
+        {"initialized":true,"sealed":false,"standby":false,"performance_standby":false,"replication_performance_mode":"disabled","replication_dr_mode":"disabled","server_time_utc":1798314899,"version":"2.0.1","enterprise":false,"cluster_name":"vault-cluster-ba351d19","cluster_id":"56f74764-74d2-1412-8f00-e04cf8146014","echo_duration_ms":0,"clock_skew_ms":0,"replication_primary_canary_age_ms":0,"removed_from_cluster":false}
       status: 200
     - text: |
-        {"initialized":true,"sealed":false,"standby":false,"performance_standby":false,"replication_performance_mode":"disabled","replication_dr_mode":"disabled","server_time_utc":1798313967,"version":"2.0.1","enterprise":false,"cluster_name":"vault-cluster-f5813653","cluster_id":"47cedd23-bae8-8e42-c5eb-74f03f287ef7","echo_duration_ms":0,"clock_skew_ms":0,"replication_primary_canary_age_ms":0,"removed_from_cluster":false}
+        {"initialized":true,"sealed":false,"standby":false,"performance_standby":false,"replication_performance_mode":"disabled","replication_dr_mode":"disabled","server_time_utc":1798314899,"version":"2.0.1","enterprise":false,"cluster_name":"vault-cluster-ba351d19","cluster_id":"56f74764-74d2-1412-8f00-e04cf8146014","echo_duration_ms":0,"clock_skew_ms":0,"replication_primary_canary_age_ms":0,"removed_from_cluster":false}
       status: 200
     - text: |
-        {"initialized":true,"sealed":false,"standby":false,"performance_standby":false,"replication_performance_mode":"disabled","replication_dr_mode":"disabled","server_time_utc":1798313969,"version":"2.0.1","enterprise":false,"cluster_name":"vault-cluster-f5813653","cluster_id":"47cedd23-bae8-8e42-c5eb-74f03f287ef7","echo_duration_ms":0,"clock_skew_ms":0,"replication_primary_canary_age_ms":0,"removed_from_cluster":false}
+        {"initialized":true,"sealed":false,"standby":false,"performance_standby":false,"replication_performance_mode":"disabled","replication_dr_mode":"disabled","server_time_utc":1798314902,"version":"2.0.1","enterprise":false,"cluster_name":"vault-cluster-ba351d19","cluster_id":"56f74764-74d2-1412-8f00-e04cf8146014","echo_duration_ms":0,"clock_skew_ms":0,"replication_primary_canary_age_ms":0,"removed_from_cluster":false}
       status: 200
     leader:
     - text: |
-        {"ha_enabled":true,"is_self":true,"active_time":"2026-12-26T19:38:45.023611827Z","leader_address":"http://10.244.3.117:8200","leader_cluster_address":"https://vault-0.vault-internal:8201","performance_standby":false,"performance_standby_last_remote_wal":0,"raft_committed_index":78,"raft_applied_index":78}
+        {"ha_enabled":true,"is_self":true,"active_time":"2026-12-26T19:53:53.666597955Z","leader_address":"http://10.244.3.165:8200","leader_cluster_address":"https://vault-0.vault-internal:8201","performance_standby":false,"performance_standby_last_remote_wal":0,"raft_committed_index":90,"raft_applied_index":90}
       status: 200
     - text: |
-        {"ha_enabled":true,"is_self":true,"active_time":"2026-12-26T19:38:45.023611827Z","leader_address":"http://10.244.3.117:8200","leader_cluster_address":"https://vault-0.vault-internal:8201","performance_standby":false,"performance_standby_last_remote_wal":0,"raft_committed_index":78,"raft_applied_index":78}
+        {"ha_enabled":true,"is_self":true,"active_time":"2026-12-26T19:53:53.666597955Z","leader_address":"http://10.244.3.165:8200","leader_cluster_address":"https://vault-0.vault-internal:8201","performance_standby":false,"performance_standby_last_remote_wal":0,"raft_committed_index":90,"raft_applied_index":90}
       status: 200
     - text: |
-        {"ha_enabled":true,"is_self":true,"active_time":"2026-12-26T19:38:45.023611827Z","leader_address":"http://10.244.3.117:8200","leader_cluster_address":"https://vault-0.vault-internal:8201","performance_standby":false,"performance_standby_last_remote_wal":0,"raft_committed_index":78,"raft_applied_index":78}
+        {"ha_enabled":true,"is_self":true,"active_time":"2026-12-26T19:53:53.666597955Z","leader_address":"http://10.244.3.165:8200","leader_cluster_address":"https://vault-0.vault-internal:8201","performance_standby":false,"performance_standby_last_remote_wal":0,"raft_committed_index":90,"raft_applied_index":90}
       status: 200
   vault-1:
     health:
     - text: |
-        {"initialized":true,"sealed":false,"standby":true,"performance_standby":false,"replication_performance_mode":"disabled","replication_dr_mode":"disabled","server_time_utc":1798313966,"version":"2.0.1","enterprise":false,"cluster_name":"vault-cluster-f5813653","cluster_id":"47cedd23-bae8-8e42-c5eb-74f03f287ef7","echo_duration_ms":25,"clock_skew_ms":-11,"replication_primary_canary_age_ms":0,"removed_from_cluster":false,"ha_connection_healthy":true,"last_request_forwarding_heartbeat_ms":4732}
+        {"initialized":true,"sealed":false,"standby":true,"performance_standby":false,"replication_performance_mode":"disabled","replication_dr_mode":"disabled","server_time_utc":1798314899,"version":"2.0.1","enterprise":false,"cluster_name":"vault-cluster-ba351d19","cluster_id":"56f74764-74d2-1412-8f00-e04cf8146014","echo_duration_ms":1151,"clock_skew_ms":-789,"replication_primary_canary_age_ms":0,"removed_from_cluster":false,"ha_connection_healthy":true,"last_request_forwarding_heartbeat_ms":3676}
       status: 429
     - text: |
-        {"initialized":true,"sealed":false,"standby":true,"performance_standby":false,"replication_performance_mode":"disabled","replication_dr_mode":"disabled","server_time_utc":1798313967,"version":"2.0.1","enterprise":false,"cluster_name":"vault-cluster-f5813653","cluster_id":"47cedd23-bae8-8e42-c5eb-74f03f287ef7","echo_duration_ms":3,"clock_skew_ms":-1,"replication_primary_canary_age_ms":0,"removed_from_cluster":false,"ha_connection_healthy":true,"last_request_forwarding_heartbeat_ms":983}
+        {"initialized":true,"sealed":false,"standby":true,"performance_standby":false,"replication_performance_mode":"disabled","replication_dr_mode":"disabled","server_time_utc":1798314900,"version":"2.0.1","enterprise":false,"cluster_name":"vault-cluster-ba351d19","cluster_id":"56f74764-74d2-1412-8f00-e04cf8146014","echo_duration_ms":8,"clock_skew_ms":-7,"replication_primary_canary_age_ms":0,"removed_from_cluster":false,"ha_connection_healthy":true,"last_request_forwarding_heartbeat_ms":805}
       status: 429
     - text: |
-        {"initialized":true,"sealed":false,"standby":true,"performance_standby":false,"replication_performance_mode":"disabled","replication_dr_mode":"disabled","server_time_utc":1798313969,"version":"2.0.1","enterprise":false,"cluster_name":"vault-cluster-f5813653","cluster_id":"47cedd23-bae8-8e42-c5eb-74f03f287ef7","echo_duration_ms":3,"clock_skew_ms":-1,"replication_primary_canary_age_ms":0,"removed_from_cluster":false,"ha_connection_healthy":true,"last_request_forwarding_heartbeat_ms":3259}
+        {"initialized":true,"sealed":false,"standby":true,"performance_standby":false,"replication_performance_mode":"disabled","replication_dr_mode":"disabled","server_time_utc":1798314902,"version":"2.0.1","enterprise":false,"cluster_name":"vault-cluster-ba351d19","cluster_id":"56f74764-74d2-1412-8f00-e04cf8146014","echo_duration_ms":8,"clock_skew_ms":-7,"replication_primary_canary_age_ms":0,"removed_from_cluster":false,"ha_connection_healthy":true,"last_request_forwarding_heartbeat_ms":3612}
       status: 429
     leader:
     - text: |
-        {"ha_enabled":true,"is_self":false,"active_time":"0001-01-01T00:00:00Z","leader_address":"http://10.244.3.117:8200","leader_cluster_address":"https://vault-0.vault-internal:8201","performance_standby":false,"performance_standby_last_remote_wal":0,"raft_committed_index":78,"raft_applied_index":78}
+        {"ha_enabled":true,"is_self":false,"active_time":"0001-01-01T00:00:00Z","leader_address":"http://10.244.3.165:8200","leader_cluster_address":"https://vault-0.vault-internal:8201","performance_standby":false,"performance_standby_last_remote_wal":0,"raft_committed_index":90,"raft_applied_index":90}
       status: 200
     - text: |
-        {"ha_enabled":true,"is_self":false,"active_time":"0001-01-01T00:00:00Z","leader_address":"http://10.244.3.117:8200","leader_cluster_address":"https://vault-0.vault-internal:8201","performance_standby":false,"performance_standby_last_remote_wal":0,"raft_committed_index":78,"raft_applied_index":78}
+        {"ha_enabled":true,"is_self":false,"active_time":"0001-01-01T00:00:00Z","leader_address":"http://10.244.3.165:8200","leader_cluster_address":"https://vault-0.vault-internal:8201","performance_standby":false,"performance_standby_last_remote_wal":0,"raft_committed_index":90,"raft_applied_index":90}
       status: 200
     - text: |
-        {"ha_enabled":true,"is_self":false,"active_time":"0001-01-01T00:00:00Z","leader_address":"http://10.244.3.117:8200","leader_cluster_address":"https://vault-0.vault-internal:8201","performance_standby":false,"performance_standby_last_remote_wal":0,"raft_committed_index":78,"raft_applied_index":78}
+        {"ha_enabled":true,"is_self":false,"active_time":"0001-01-01T00:00:00Z","leader_address":"http://10.244.3.165:8200","leader_cluster_address":"https://vault-0.vault-internal:8201","performance_standby":false,"performance_standby_last_remote_wal":0,"raft_committed_index":90,"raft_applied_index":90}
       status: 200
   vault-2:
     health:
     - text: |
-        {"initialized":true,"sealed":false,"standby":true,"performance_standby":false,"replication_performance_mode":"disabled","replication_dr_mode":"disabled","server_time_utc":1798313966,"version":"2.0.1","enterprise":false,"cluster_name":"vault-cluster-f5813653","cluster_id":"47cedd23-bae8-8e42-c5eb-74f03f287ef7","echo_duration_ms":19,"clock_skew_ms":-18,"replication_primary_canary_age_ms":0,"removed_from_cluster":false,"ha_connection_healthy":true,"last_request_forwarding_heartbeat_ms":1893}
+        {"initialized":true,"sealed":false,"standby":true,"performance_standby":false,"replication_performance_mode":"disabled","replication_dr_mode":"disabled","server_time_utc":1798314899,"version":"2.0.1","enterprise":false,"cluster_name":"vault-cluster-ba351d19","cluster_id":"56f74764-74d2-1412-8f00-e04cf8146014","echo_duration_ms":7,"clock_skew_ms":-5,"replication_primary_canary_age_ms":0,"removed_from_cluster":false,"ha_connection_healthy":true,"last_request_forwarding_heartbeat_ms":323}
       status: 429
     - text: |
-        {"initialized":true,"sealed":false,"standby":true,"performance_standby":false,"replication_performance_mode":"disabled","replication_dr_mode":"disabled","server_time_utc":1798313967,"version":"2.0.1","enterprise":false,"cluster_name":"vault-cluster-f5813653","cluster_id":"47cedd23-bae8-8e42-c5eb-74f03f287ef7","echo_duration_ms":19,"clock_skew_ms":-18,"replication_primary_canary_age_ms":0,"removed_from_cluster":false,"ha_connection_healthy":true,"last_request_forwarding_heartbeat_ms":2786}
+        {"initialized":true,"sealed":false,"standby":true,"performance_standby":false,"replication_performance_mode":"disabled","replication_dr_mode":"disabled","server_time_utc":1798314900,"version":"2.0.1","enterprise":false,"cluster_name":"vault-cluster-ba351d19","cluster_id":"56f74764-74d2-1412-8f00-e04cf8146014","echo_duration_ms":7,"clock_skew_ms":-5,"replication_primary_canary_age_ms":0,"removed_from_cluster":false,"ha_connection_healthy":true,"last_request_forwarding_heartbeat_ms":1127}
       status: 429
     - text: |
-        {"initialized":true,"sealed":false,"standby":true,"performance_standby":false,"replication_performance_mode":"disabled","replication_dr_mode":"disabled","server_time_utc":1798313969,"version":"2.0.1","enterprise":false,"cluster_name":"vault-cluster-f5813653","cluster_id":"47cedd23-bae8-8e42-c5eb-74f03f287ef7","echo_duration_ms":623,"clock_skew_ms":-434,"replication_primary_canary_age_ms":0,"removed_from_cluster":false,"ha_connection_healthy":true,"last_request_forwarding_heartbeat_ms":58}
+        {"initialized":true,"sealed":false,"standby":true,"performance_standby":false,"replication_performance_mode":"disabled","replication_dr_mode":"disabled","server_time_utc":1798314902,"version":"2.0.1","enterprise":false,"cluster_name":"vault-cluster-ba351d19","cluster_id":"56f74764-74d2-1412-8f00-e04cf8146014","echo_duration_ms":7,"clock_skew_ms":-5,"replication_primary_canary_age_ms":0,"removed_from_cluster":false,"ha_connection_healthy":true,"last_request_forwarding_heartbeat_ms":4060}
       status: 429
     leader:
     - text: |
-        {"ha_enabled":true,"is_self":false,"active_time":"0001-01-01T00:00:00Z","leader_address":"http://10.244.3.117:8200","leader_cluster_address":"https://vault-0.vault-internal:8201","performance_standby":false,"performance_standby_last_remote_wal":0,"raft_committed_index":77,"raft_applied_index":77}
+        {"ha_enabled":true,"is_self":false,"active_time":"0001-01-01T00:00:00Z","leader_address":"http://10.244.3.165:8200","leader_cluster_address":"https://vault-0.vault-internal:8201","performance_standby":false,"performance_standby_last_remote_wal":0,"raft_committed_index":89,"raft_applied_index":89}
       status: 200
     - text: |
-        {"ha_enabled":true,"is_self":false,"active_time":"0001-01-01T00:00:00Z","leader_address":"http://10.244.3.117:8200","leader_cluster_address":"https://vault-0.vault-internal:8201","performance_standby":false,"performance_standby_last_remote_wal":0,"raft_committed_index":77,"raft_applied_index":77}
+        {"ha_enabled":true,"is_self":false,"active_time":"0001-01-01T00:00:00Z","leader_address":"http://10.244.3.165:8200","leader_cluster_address":"https://vault-0.vault-internal:8201","performance_standby":false,"performance_standby_last_remote_wal":0,"raft_committed_index":89,"raft_applied_index":89}
       status: 200
     - text: |
-        {"ha_enabled":true,"is_self":false,"active_time":"0001-01-01T00:00:00Z","leader_address":"http://10.244.3.117:8200","leader_cluster_address":"https://vault-0.vault-internal:8201","performance_standby":false,"performance_standby_last_remote_wal":0,"raft_committed_index":77,"raft_applied_index":77}
+        {"ha_enabled":true,"is_self":false,"active_time":"0001-01-01T00:00:00Z","leader_address":"http://10.244.3.165:8200","leader_cluster_address":"https://vault-0.vault-internal:8201","performance_standby":false,"performance_standby_last_remote_wal":0,"raft_committed_index":89,"raft_applied_index":89}
       status: 200

@@ -1,0 +1,21 @@
+manifest: mongodb-single.yaml
+images:
+- mongo:4.2.15
+namespace: mongodb-single-0f9451
+application: mongo
+replicas:
+  mongo: 1
+pods:
+  mongo-0:
+    ip: 10.244.3.188
+    ready: true
+status:
+  writable: false
+  problems:
+    writes-refused:
+    - mongo-0
+replies:
+  mongo-0:
+    own:
+    - text: |
+        {"primary":true,"delay":0,"now":1798315067,"version":"4.2.15","lock":true}
