@@ -14,7 +14,7 @@ DECLARE = """rabbit_amqqueue:declare(rabbit_misc:r(<<"/">>, queue, <<"q">>), tru
 
 
 def evaluate(system, pod, expression):
-    """Costs a hundredth of `rabbitmqctl eval`."""
+    """Like `rabbitmqctl eval`, without starting an Erlang VM."""
     script = 'echo "$0." | "$(dirname "$(readlink -f "$(which erl)")")/erl_call" -address 25672 -R -e'
     return system.exec(pod, "sh", "-c", script, expression)
 
@@ -50,7 +50,8 @@ def test_cluster(cluster, version):
         join(system, "rabbitmq-2")
         assert "new" in evaluate(system, "rabbitmq-0", DECLARE)
         publish(system, "rabbitmq-0")
-        system.expect("healthy", software="rabbitmq", **HEALTHY)
+        group = system.expect("healthy", software="rabbitmq", **HEALTHY)
+        assert {member.lag is None for member in group.members} == {is_old}
         atoms = evaluate(system, "rabbitmq-1", "erlang:system_info(atom_count)")
         with system.leaving_no_process("rabbitmq-1"):
             system.assert_steady(6)

@@ -11,3 +11,4 @@ storage:
 source: general knowledge
 status:
   like: mongodb
+  tried: [MongoDB 4.2.15]

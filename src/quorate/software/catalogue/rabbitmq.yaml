@@ -108,6 +108,7 @@ status:
               metadata => length([1 || {true, Spare, _, _, _} <- Raft, Spare < 0]),
               spare => lists:min([length(Members) | [Spare || {_, Spare, _, _, _} <- Raft]]),
               stopped => length([1 || {_, _, true, _, _} <- Raft]),
+              measured => erlang:function_exported(ra, key_metrics, 1),
               lag => lists:sum([Lag || {_, _, _, _, Lag} <- Raft]),
               applied => lists:sum([Applied || {_, _, _, Applied, Lag} <- Raft, Lag > 0])} end}))]).'
         # erl_call starts no Erlang VM, and the node reuses the name that it gives it (-R), so no atoms pile up.
@@ -139,7 +140,7 @@ status:
     votes: ${s.running}
     id: ${s.node}
     cluster: ${s.?cluster}
-    lag: ${s.?raft.lag}
+    lag: "${s.?raft.measured.orValue(true) ? s.?raft.lag : optional.none()}"
     position: "${raft.lag > 0 ? optional.of(raft.applied) : optional.none()}"
     version: ${s.version}
     can-lose: ${s.?raft.spare}
@@ -158,4 +159,4 @@ status:
     down: no server is running|node '.*' not running at all|unable to connect to epmd
   unit: entries
   limit: 10
-  tried: [RabbitMQ 4.2.5]
+  tried: [RabbitMQ 4.2.5, RabbitMQ 3.10.8 (no lag)]

@@ -20,3 +20,4 @@ health:
 source: general knowledge
 status:
   like: vault
+  tried: [Vault 2.0.1]

@@ -34,3 +34,4 @@ health:
 source: general knowledge (Consul as storage)
 status:
   like: vault
+  tried: [Vault 2.0.1]

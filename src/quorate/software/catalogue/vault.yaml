@@ -78,4 +78,4 @@ status:
   errors:
     down: connection refused
   unit: entries
-  tried: [Vault 2.0.1]
+  tried: [Vault 2.0.1 (OpenBao was not tried)]

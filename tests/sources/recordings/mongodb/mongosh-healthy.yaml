@@ -1,19 +1,19 @@
 manifest: mongodb.yaml
 images:
 - mongo:8.3.7
-namespace: mongodb-c58473
+namespace: mongodb-3cc986
 application: mongo
 replicas:
   mongo: 3
 pods:
   mongo-0:
-    ip: 10.244.3.128
+    ip: 10.244.3.190
     ready: true
   mongo-1:
-    ip: 10.244.3.130
+    ip: 10.244.3.191
     ready: true
   mongo-2:
-    ip: 10.244.3.129
+    ip: 10.244.3.192
     ready: true
 status:
   leaders:
@@ -27,14 +27,14 @@ replies:
     own:
     - text: |
         Warning: Could not access file: ENOTDIR: not a directory, mkdir '/dev/null/.mongodb/mongosh'
-        {"primary":true,"secondary":false,"set":"rs0","me":"mongo-0.mongo:27017","follows":"mongo-0.mongo:27017","delay":0,"now":1798314570,"written":1798314567,"committed":1798314567,"term":1,"id":"6b3018ecac4bcb601af5e401","state":"PRIMARY","members":[{"host":"mongo-0.mongo:27017","votes":1},{"host":"mongo-1.mongo:27017","votes":1},{"host":"mongo-2.mongo:27017","votes":1}],"version":"8.3.7"}
+        {"primary":true,"secondary":false,"set":"rs0","me":"mongo-0.mongo:27017","follows":"mongo-0.mongo:27017","delay":0,"now":1798315154,"written":1798315148,"committed":1798315148,"term":1,"id":"6b301c6b23d9d2ed921a7688","state":"PRIMARY","members":[{"host":"mongo-0.mongo:27017","votes":1},{"host":"mongo-1.mongo:27017","votes":1},{"host":"mongo-2.mongo:27017","votes":1}],"version":"8.3.7"}
   mongo-1:
     own:
     - text: |
         Warning: Could not access file: ENOTDIR: not a directory, mkdir '/dev/null/.mongodb/mongosh'
-        {"primary":false,"secondary":true,"set":"rs0","me":"mongo-1.mongo:27017","follows":"mongo-0.mongo:27017","delay":0,"now":1798314572,"written":1798314567,"committed":1798314567,"term":1,"id":"6b3018ecac4bcb601af5e401","state":"SECONDARY","members":[{"host":"mongo-0.mongo:27017","votes":1},{"host":"mongo-1.mongo:27017","votes":1},{"host":"mongo-2.mongo:27017","votes":1}],"version":"8.3.7"}
+        {"primary":false,"secondary":true,"set":"rs0","me":"mongo-1.mongo:27017","follows":"mongo-0.mongo:27017","delay":0,"now":1798315153,"written":1798315148,"committed":1798315148,"term":1,"id":"6b301c6b23d9d2ed921a7688","state":"SECONDARY","members":[{"host":"mongo-0.mongo:27017","votes":1},{"host":"mongo-1.mongo:27017","votes":1},{"host":"mongo-2.mongo:27017","votes":1}],"version":"8.3.7"}
   mongo-2:
     own:
     - text: |
         Warning: Could not access file: ENOTDIR: not a directory, mkdir '/dev/null/.mongodb/mongosh'
-        {"primary":false,"secondary":true,"set":"rs0","me":"mongo-2.mongo:27017","follows":"mongo-0.mongo:27017","delay":0,"now":1798314580,"written":1798314577,"committed":1798314577,"term":1,"id":"6b3018ecac4bcb601af5e401","state":"SECONDARY","members":[{"host":"mongo-0.mongo:27017","votes":1},{"host":"mongo-1.mongo:27017","votes":1},{"host":"mongo-2.mongo:27017","votes":1}],"version":"8.3.7"}
+        {"primary":false,"secondary":true,"set":"rs0","me":"mongo-2.mongo:27017","follows":"mongo-0.mongo:27017","delay":0,"now":1798315154,"written":1798315148,"committed":1798315148,"term":1,"id":"6b301c6b23d9d2ed921a7688","state":"SECONDARY","members":[{"host":"mongo-0.mongo:27017","votes":1},{"host":"mongo-1.mongo:27017","votes":1},{"host":"mongo-2.mongo:27017","votes":1}],"version":"8.3.7"}
