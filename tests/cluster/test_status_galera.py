@@ -63,6 +63,7 @@ def test_wrong_password(db):
 def test_member_gone(db):
     """There is no leader. The member that started the cluster is its nearest kin."""
     with db.gone(FIRST):
+        eventually(lambda: db.sql(ONE, "SHOW STATUS LIKE 'wsrep_cluster_size';").endswith("2"))
         db.system.expect("leader-gone", writable=True, problems={"member-down": [FIRST]}, can_lose=0)
 
 

@@ -11,9 +11,10 @@ HEALTHY = {"writable": True, "problems": {}, "leaders": [PRIMARY], "in_sync": AL
 WRITE = "INSERT INTO shop.t (n) VALUES (1);"
 
 
-@pytest.fixture(scope="module", params=["mariadb", "mysql"])
+@pytest.fixture(scope="module", params=["mariadb", "mariadb:10.11.19", "mysql"])
 def started(cluster, request):
-    with running(cluster, f"{request.param}-replication") as system:
+    name, _, version = request.param.partition(":")
+    with running(cluster, f"{name}-replication", image=request.param if version else "") as system:
         servers = Servers(system, MYSQL)
         for pod in ONE, TWO:
             eventually(lambda pod=pod: servers.sql(pod, "START REPLICA;") == "", 600)

@@ -28,7 +28,7 @@ Symptom = Literal[
     "member-down",
 ]
 """What a member can report about itself or its group."""
-VARIABLES = ("pod", "env", "flags", "paths", "ports", "limit", "leader", "target", "value", "series")
+VARIABLES = ("pod", "https", "env", "flags", "paths", "ports", "limit", "leader", "target", "value", "series")
 """Those of all templates in the section, besides the names of its queries."""
 
 
@@ -37,7 +37,8 @@ class Call(Section):
 
     Its templates have the variables `pod` (`name`, `namespace`, `ip`), `env` and `flags` (those of the container by name, flags
     without their dashes; the value is empty if it is secret or not in the pod's spec), `paths` (the files that its command names),
-    `ports` (by name), `limit` (seconds) and the `variables` of the section.
+    `ports` (by name), `https` (one of its probes uses it),
+    `limit` (seconds) and the `variables` of the section.
     """
 
     container: Regex = ""

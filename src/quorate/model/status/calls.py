@@ -28,6 +28,7 @@ This is not `timeout`, whose BusyBox version leaves an orphan. A server that is 
 some take their end for the crash of a child of their own. So the client is reaped before the message, which kills the shell if the
 stream is closed.
 """
+PROBES = ("startupProbe", "readinessProbe", "livenessProbe")
 FLAG = r"""(?<![\w-])--([\w.-]+)(?:(?:=|[ \t]+(?!-))["']?([^\s"']*))?"""
 PATH = r"""(?<![^\s"'=])(?:/[\w.-]+)+\.\w+(?![^\s"';])"""
 
@@ -128,7 +129,7 @@ def _command(container: Obj) -> str:
     return " ".join(map(str, (*(container.get("command") or ()), *(container.get("args") or ()))))
 
 
-def _settings(container: Obj) -> dict[str, dict[str, Any]]:
+def _settings(container: Obj) -> dict[str, Any]:
     """Secrets are left out, so that no template can put one into a request: the API server logs its arguments."""
     env = {v["name"]: str(v.get("value") or "") for v in container.get("env") or ()}
     env = {name: "" if is_secret(name, value) else value for name, value in env.items()}
@@ -137,5 +138,6 @@ def _settings(container: Obj) -> dict[str, dict[str, Any]]:
         "env": env,
         "flags": {name: "" if is_secret(name, value) else value for name, value in re.findall(FLAG, expanded)},
         "paths": re.findall(PATH, redact(expanded)),
+        "https": any(((container.get(name) or {}).get("httpGet") or {}).get("scheme") == "HTTPS" for name in PROBES),
         "ports": {port["name"]: port["containerPort"] for port in container.get("ports") or () if port.get("name")},
     }

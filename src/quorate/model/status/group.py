@@ -419,8 +419,10 @@ class GroupStatus:
             if entries[member] is None and member is not lister and state.holds_data and not state.symptoms:
                 yield Problem("not-a-member", (member.name,), f"{lister.name} does not list it")
         strangers = [peer for peer in peers if peer not in entries.values() and not peer.healthy]
+        # Some software lists only the living, and adds a member again when it starts.
+        is_complete = all(peer in entries.values() for peer in peers) and not all(peer.healthy for peer in peers)
         for member in self.members:
-            if member.is_down and entries[member] is None and all(peer in entries.values() for peer in peers):
+            if member.is_down and entries[member] is None and is_complete:
                 yield Problem("not-a-member", (member.name,), f"{lister.name} does not list it")
         # A member that has not said its ID may be any of them.
         if len(strangers) > sum(entries[m] is None and m.state is None for m in self.members):

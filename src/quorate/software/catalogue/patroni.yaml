@@ -54,7 +54,10 @@ status:
   queries:
     # Not /cluster or patronictl list: they ask the DCS, and show what the members wrote there up to a loop_wait ago.
     api:
-    - {port: &port "${env.?APIPORT.orValue(env.?PATRONI_RESTAPI_LISTEN.orValue('').findAll('[0-9]+$')[?0].orValue('8008'))}", path: /patroni}
+    # Plain text to a port with TLS puts a traceback into Patroni's log.
+    - when: ${!https && !env.exists(name, name.matches('RESTAPI_CERT'))}
+      port: &port "${env.?APIPORT.orValue(env.?PATRONI_RESTAPI_LISTEN.orValue('').findAll('[0-9]+$')[?0].orValue('8008'))}"
+      path: /patroni
     - {port: *port, path: /patroni, tls: true}
     # Without the right to port-forward, or if it listens on the pod's address only.
     - args: ["${pod.ip}", *port]
@@ -130,4 +133,4 @@ status:
           done 2>/dev/null
           limited patronictl ${PATRONICTL_CONFIG_FILE:+-c "$PATRONICTL_CONFIG_FILE"} switchover --candidate "$1" --force </dev/null
       accepted: Successfully switched over|[Ss]witched over to
-  tried: [Patroni 3.0.2]
+  tried: [Patroni 3.0.2 with PostgreSQL 15, Patroni 4.0.7 with PostgreSQL 17]

@@ -1,19 +1,19 @@
 manifest: galera.yaml
 images:
 - mariadb:11.8.9
-namespace: galera-a9db7b
+namespace: galera-26c6ca
 application: db
 replicas:
   db: 3
 pods:
   db-0:
-    ip: 10.244.2.156
+    ip: 10.244.2.172
     ready: true
   db-1:
-    ip: 10.244.1.116
+    ip: 10.244.1.133
     ready: true
   db-2:
-    ip: 10.244.3.162
+    ip: 10.244.3.193
     ready: false
 status:
   writable: true
@@ -24,10 +24,10 @@ status:
 replies:
   db-0:
     sql:
-    - text: "read_only: OFF\nversion: 11.8.9-MariaDB-0+deb13u1 from Debian\nwsrep_reject_queries: NONE\nwsrep_local_state_uuid: dc76ca31-0165-11f2-b08a-57cba43fbced\nwsrep_last_committed: 6\nwsrep_flow_control_active: false\nwsrep_local_state: 4\nwsrep_local_state_comment: Synced\nwsrep_incoming_addresses: 10.244.2.156:0,10.244.1.116:0,10.244.3.162:0\nwsrep_cluster_weight: 3\nwsrep_gcomm_uuid: dc1053f1-0165-11f2-b0e3-aa1d8a418ea5\nwsrep_cluster_capabilities: \nwsrep_cluster_conf_id: 4\nwsrep_cluster_size: 3\nwsrep_cluster_state_uuid: dc76ca31-0165-11f2-b08a-57cba43fbced\nwsrep_cluster_status: Primary\nwsrep_local_index: 0\nwsrep_ready: ON\nnode_uuid: dc1053f1-0165-11f2-b0e3-aa1d8a418ea5\nnode_name: db-0\nnode_uuid: e43c672f-0165-11f2-8721-6a401789426f\nnode_name: db-1\nnode_uuid: fb548c3d-0165-11f2-8f2f-02b708bb69bc\nnode_name: db-2\ncomplete: 1\n"
+    - text: "read_only: OFF\nversion: 11.8.9-MariaDB-0+deb13u1 from Debian\nwsrep_reject_queries: NONE\nwsrep_local_state_uuid: e51c7af8-0166-11f2-857b-efaff3b99609\nwsrep_last_committed: 6\nwsrep_flow_control_active: false\nwsrep_local_state: 4\nwsrep_local_state_comment: Synced\nwsrep_incoming_addresses: 10.244.2.172:0,10.244.1.133:0\nwsrep_cluster_weight: 2\nwsrep_gcomm_uuid: e516efcd-0166-11f2-bdb0-ef5123bc28ac\nwsrep_cluster_capabilities: \nwsrep_cluster_conf_id: 4\nwsrep_cluster_size: 2\nwsrep_cluster_state_uuid: e51c7af8-0166-11f2-857b-efaff3b99609\nwsrep_cluster_status: Primary\nwsrep_local_index: 0\nwsrep_ready: ON\nnode_uuid: e516efcd-0166-11f2-bdb0-ef5123bc28ac\nnode_name: db-0\nnode_uuid: e75f9666-0166-11f2-b41b-8623a45c3840\nnode_name: db-1\ncomplete: 1\n"
   db-1:
     sql:
-    - text: "read_only: OFF\nversion: 11.8.9-MariaDB-0+deb13u1 from Debian\nwsrep_reject_queries: NONE\nwsrep_local_state_uuid: dc76ca31-0165-11f2-b08a-57cba43fbced\nwsrep_last_committed: 6\nwsrep_flow_control_active: false\nwsrep_local_state: 4\nwsrep_local_state_comment: Synced\nwsrep_incoming_addresses: 10.244.2.156:0,10.244.1.116:0,10.244.3.162:0\nwsrep_cluster_weight: 3\nwsrep_gcomm_uuid: e43c672f-0165-11f2-8721-6a401789426f\nwsrep_cluster_capabilities: \nwsrep_cluster_conf_id: 4\nwsrep_cluster_size: 3\nwsrep_cluster_state_uuid: dc76ca31-0165-11f2-b08a-57cba43fbced\nwsrep_cluster_status: Primary\nwsrep_local_index: 1\nwsrep_ready: ON\nnode_uuid: dc1053f1-0165-11f2-b0e3-aa1d8a418ea5\nnode_name: db-0\nnode_uuid: e43c672f-0165-11f2-8721-6a401789426f\nnode_name: db-1\nnode_uuid: fb548c3d-0165-11f2-8f2f-02b708bb69bc\nnode_name: db-2\ncomplete: 1\n"
+    - text: "read_only: OFF\nversion: 11.8.9-MariaDB-0+deb13u1 from Debian\nwsrep_reject_queries: NONE\nwsrep_local_state_uuid: e51c7af8-0166-11f2-857b-efaff3b99609\nwsrep_last_committed: 6\nwsrep_flow_control_active: false\nwsrep_local_state: 4\nwsrep_local_state_comment: Synced\nwsrep_incoming_addresses: 10.244.2.172:0,10.244.1.133:0\nwsrep_cluster_weight: 2\nwsrep_gcomm_uuid: e75f9666-0166-11f2-b41b-8623a45c3840\nwsrep_cluster_capabilities: \nwsrep_cluster_conf_id: 4\nwsrep_cluster_size: 2\nwsrep_cluster_state_uuid: e51c7af8-0166-11f2-857b-efaff3b99609\nwsrep_cluster_status: Primary\nwsrep_local_index: 1\nwsrep_ready: ON\nnode_uuid: e516efcd-0166-11f2-bdb0-ef5123bc28ac\nnode_name: db-0\nnode_uuid: e75f9666-0166-11f2-b41b-8623a45c3840\nnode_name: db-1\ncomplete: 1\n"
   db-2:
     sql:
-    - text: "read_only: OFF\nversion: 11.8.9-MariaDB-0+deb13u1 from Debian\nwsrep_reject_queries: NONE\nwsrep_local_state_uuid: dc76ca31-0165-11f2-b08a-57cba43fbced\nwsrep_last_committed: 6\nwsrep_flow_control_active: false\nwsrep_local_state: 0\nwsrep_local_state_comment: Initialized\nwsrep_incoming_addresses: 10.244.3.162:0\nwsrep_cluster_weight: 0\nwsrep_gcomm_uuid: fb548c3d-0165-11f2-8f2f-02b708bb69bc\nwsrep_cluster_capabilities: \nwsrep_cluster_conf_id: -1\nwsrep_cluster_size: 1\nwsrep_cluster_state_uuid: dc76ca31-0165-11f2-b08a-57cba43fbced\nwsrep_cluster_status: non-Primary\nwsrep_local_index: 0\nwsrep_ready: OFF\nnode_uuid: dc1053f1-0165-11f2-b0e3-aa1d8a418ea5\nnode_name: db-0\nnode_uuid: e43c672f-0165-11f2-8721-6a401789426f\nnode_name: db-1\nnode_uuid: fb548c3d-0165-11f2-8f2f-02b708bb69bc\nnode_name: db-2\ncomplete: 1\n"
+    - text: "read_only: OFF\nversion: 11.8.9-MariaDB-0+deb13u1 from Debian\nwsrep_reject_queries: NONE\nwsrep_local_state_uuid: e51c7af8-0166-11f2-857b-efaff3b99609\nwsrep_last_committed: 5\nwsrep_flow_control_active: false\nwsrep_local_state: 0\nwsrep_local_state_comment: Initialized\nwsrep_incoming_addresses: 10.244.3.193:0\nwsrep_cluster_weight: 0\nwsrep_gcomm_uuid: eebeb478-0166-11f2-bc21-3bc25f91faea\nwsrep_cluster_capabilities: \nwsrep_cluster_conf_id: -1\nwsrep_cluster_size: 1\nwsrep_cluster_state_uuid: e51c7af8-0166-11f2-857b-efaff3b99609\nwsrep_cluster_status: non-Primary\nwsrep_local_index: 0\nwsrep_ready: OFF\nnode_uuid: e516efcd-0166-11f2-bdb0-ef5123bc28ac\nnode_name: db-0\nnode_uuid: e75f9666-0166-11f2-b41b-8623a45c3840\nnode_name: db-1\nnode_uuid: eebeb478-0166-11f2-bc21-3bc25f91faea\nnode_name: db-2\ncomplete: 1\n"

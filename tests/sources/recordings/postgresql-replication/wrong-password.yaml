@@ -1,20 +1,20 @@
 manifest: postgresql-replication.yaml
 images:
 - postgres:18.6
-namespace: postgresql-replication-886d3b
+namespace: postgresql-replication-a5787a
 application: db-primary
 replicas:
   db-primary: 1
   db-read: 2
 pods:
   db-primary-0:
-    ip: 10.244.1.17
+    ip: 10.244.2.173
     ready: true
   db-read-0:
-    ip: 10.244.2.23
+    ip: 10.244.2.174
     ready: true
   db-read-1:
-    ip: 10.244.1.18
+    ip: 10.244.1.134
     ready: true
 status:
   writable: null

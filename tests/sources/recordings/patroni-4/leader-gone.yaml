@@ -1,0 +1,49 @@
+manifest: patroni-4.yaml
+images:
+- lab.local/patroni:4.0.7
+namespace: patroni-4-4328bd
+application: pg
+replicas:
+  pg: 3
+pods:
+  pg-0:
+    ip: 10.244.2.168
+    ready: true
+  pg-1:
+    ip: 10.244.1.128
+    ready: false
+  pg-2:
+    ip: 10.244.3.179
+    ready: true
+status:
+  writable: true
+  can_lose: 1
+  problems:
+    member-unresponsive:
+    - pg-1
+replies:
+  pg-0:
+    api:
+    - text: '{"state": "running", "postmaster_start_time": "2026-12-26 19:58:36.499241+00:00", "role": "replica", "server_version": 170012, "xlog": {"received_location": 84494832, "replayed_location": 84494832, "replayed_timestamp": "2026-12-26 19:59:42.550931+00:00", "paused": false}, "sync_standby": true, "timeline": 3, "replication_state": "streaming", "dcs_last_seen": 1798315184, "database_system_identifier": "7723703754333970455", "patroni": {"version": "4.0.7", "scope": "pg", "name": "pg-0"}}'
+      status: 200
+    sql:
+    - text: |
+        {"version":"17.12","system":"7723703754333970455","user":"postgres","privileged":true,"standby":true,"read_only":false,"position":84494832,"received":84494832,"paused":false,"receiver":{"status":"streaming","host":"10.244.3.179","timeline":3},"waiting":0}
+      stderr: |2+
+
+  pg-1:
+    api:
+    - outcome: timeout
+    sql:
+    - stderr: |
+        psql: error: connection to server on socket "/tmp/.s.PGSQL.5432" failed: timeout expired
+  pg-2:
+    api:
+    - text: '{"state": "running", "postmaster_start_time": "2026-12-26 19:55:51.138258+00:00", "role": "primary", "server_version": 170012, "xlog": {"location": 84494832}, "timeline": 3, "replication": [{"usename": "standby", "application_name": "pg-0", "client_addr": "10.244.2.168", "state": "streaming", "sync_state": "sync", "sync_priority": 1}], "dcs_last_seen": 1798315188, "database_system_identifier": "7723703754333970455", "patroni": {"version": "4.0.7", "scope": "pg", "name": "pg-2"}}'
+      status: 200
+    sql:
+    - text: |
+        {"version":"17.12","system":"7723703754333970455","user":"postgres","privileged":true,"standby":false,"read_only":false,"timeline":3,"position":84494832,"received":84494264,"senders":[{"name":"pg-0","address":"10.244.2.168","state":"streaming","sync":"sync","position":84494832}],"synchronous":"\"pg-0\"","waiting":0}
+      stderr: |2+
+
+...
