@@ -34,7 +34,7 @@ def _settled(image: str, replicas: int, command: tuple[str, ...]) -> bytes:
     return world_with_set(template=template, replicas=replicas).to_bytes()
 
 
-def says(**fields: Any) -> Falsify:
+def reports(**fields: Any) -> Falsify:
     return lambda answer: replace(answer, state=replace(answer.state, **fields)) if answer.state else answer
 
 

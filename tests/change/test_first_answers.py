@@ -4,7 +4,7 @@ from typing import Any
 
 import pytest
 from tests.change.cluster import view
-from tests.change.group import Group, fails, says
+from tests.change.group import Group, fails, reports
 
 from quorate.change.first_answers import ask_first, check_group
 from quorate.change.machine import RefusedError
@@ -38,9 +38,9 @@ def test_the_plan_says_what_the_change_relies_on(group: Any, options: Any, queri
 
 
 def test_a_problem_refuses_a_change_unless_a_restart_may_repair_it() -> None:
-    for false in ({"db-0": says(joined=False)}, {"db-0": says(lag=5), "db-2": says(lag=5)}):
+    for false in ({"db-0": reports(joined=False)}, {"db-0": reports(lag=5), "db-2": reports(lag=5)}):
         group = Group(false=false)
         check_group(view(group.world), group.read())
-    group = Group(false={"db-0": says(leads=True)})
+    group = Group(false={"db-0": reports(leads=True)})
     with pytest.raises(RefusedError, match="split brain"):
         check_group(view(group.world), group.read())

@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 from tests.change.cluster import KilledError, send, view
-from tests.change.group import NEW, OLD, Group, fails, says
+from tests.change.group import NEW, OLD, Group, fails, reports
 from tests.change.test_leadership import add, raising, strategy, with_budget
 from tests.change.test_resize import WAL
 from tests.change.test_rollout import copy_of, images, update
@@ -21,7 +21,7 @@ from quorate.kube.clock import SECOND
 
 PLAN = Plan(dwell=0, deadline=20, queries=True)
 UPDATE = update(NEW, plan=PLAN)
-IDLE = says(joined=False)
+IDLE = reports(joined=False)
 
 
 def roll(group: Group, **fields: Any) -> Any:
@@ -62,10 +62,10 @@ def test_the_leader_may_change_meanwhile() -> None:
 @pytest.mark.parametrize(
     ("pod", "false", "waited"),
     [
-        ("db-2", says(lag=9), "until db-2 has rejoined and caught up: db-2 is 9 entries behind"),
+        ("db-2", reports(lag=9), "until db-2 has rejoined and caught up: db-2 is 9 entries behind"),
         ("db-2", fails("denied"), "until db-2 has rejoined and caught up: db-2 refused the login"),
         ("db-1", fails("forbidden"), "until the group can do without"),
-        ("db-0", says(leads=True), "split brain"),
+        ("db-0", reports(leads=True), "split brain"),
     ],
 )
 def test_nothing_follows_an_update_while_something_is_wrong_or_unknown(pod: str, false: Any, waited: str) -> None:
@@ -164,14 +164,14 @@ def verdict(group: Group, pod: str, seen: Any = None, **fields: Any) -> str:
         ("db-0", {"db-0": fails("denied")}, {}, "db-0 refused the login"),
         ("db-1", {"db-1": fails("timeout")}, {}, "db-1 did not answer in time, and may be the leader"),
         ("db-0", {"db-2": IDLE}, {}, "replication stopped (db-2)"),
-        ("db-0", {"db-2": says(unknown="no privilege")}, {}, "db-2: no privilege"),
+        ("db-0", {"db-2": reports(unknown="no privilege")}, {}, "db-2: no privilege"),
         ("db-0", {"db-0": IDLE, "db-2": IDLE}, {"pending": ["db-0", "db-2"]}, "go"),
         ("db-0", {"db-0": IDLE, "db-2": IDLE}, {"pending": ["db-0"]}, "replication stopped"),
-        ("db-0", {"db-2": says(follows=("db-0",))}, {}, "follows the wrong leader (db-2)"),
-        ("db-0", {"db-1": says(can_lose=0)}, {}, "it cannot lose a member"),
-        ("db-1", {"db-1": says(symptoms={"quota-full": ""})}, {}, "quota full (db-1)"),
+        ("db-0", {"db-2": reports(follows=("db-0",))}, {}, "follows the wrong leader (db-2)"),
+        ("db-0", {"db-1": reports(can_lose=0)}, {}, "it cannot lose a member"),
+        ("db-1", {"db-1": reports(symptoms={"quota-full": ""})}, {}, "quota full (db-1)"),
         ("db-1", {}, {"pending": ["db-0", "db-1"]}, "to db-2"),
-        ("db-1", {"db-0": says(promotable=False)}, {}, "to db-2"),
+        ("db-1", {"db-0": reports(promotable=False)}, {}, "to db-2"),
     ],
 )
 def test_who_may_go(pod: str, false: Any, fields: Any, wanted: str) -> None:

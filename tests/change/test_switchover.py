@@ -5,7 +5,7 @@ from typing import Any
 
 import pytest
 from msgspec.structs import replace
-from tests.change.group import Group, fails, says
+from tests.change.group import Group, fails, reports
 from tests.recorded_members import load, replay
 
 from quorate.change import switchover
@@ -38,10 +38,10 @@ def test_it_pauses_acts_and_resumes(group: Group) -> None:
     [
         ("db-2", fails("down"), "db-2 refuses connections"),
         ("db-2", fails("cut"), "db-2 lost the connection while answering"),
-        ("db-2", says(lag=7), "db-2 is 7 entries behind"),
-        ("db-2", says(promotable=False), "db-2 may not become the leader"),
-        ("db-0", says(leads=True), "db-2 is not a replica of db-1"),
-        ("db-1", says(leads=False), "db-1 does not say that it leads"),
+        ("db-2", reports(lag=7), "db-2 is 7 entries behind"),
+        ("db-2", reports(promotable=False), "db-2 may not become the leader"),
+        ("db-0", reports(leads=True), "db-2 is not a replica of db-1"),
+        ("db-1", reports(leads=False), "db-1 does not say that it leads"),
     ],
 )
 def test_nothing_is_run_unless_the_target_can_take_over(group: Group, pod: str, false: Any, reason: str) -> None:
@@ -52,7 +52,7 @@ def test_nothing_is_run_unless_the_target_can_take_over(group: Group, pod: str, 
 def test_all_replicas_must_have_caught_up_if_the_software_chooses(
     group: Group, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    group.false["db-0"] = says(lag=7)
+    group.false["db-0"] = reports(lag=7)
     monkeypatch.setattr(switchover, "section_of", lambda _: replace(SECTION, picks_target=True))
     assert switch(group).failure == "db-0 is 7 entries behind"
 
@@ -61,12 +61,12 @@ def test_all_replicas_must_have_caught_up_if_the_software_chooses(
     ("pause", "reason"),
     [
         (lambda _: "ERR", "writes could not be paused: db-1: ERR"),
-        (lambda g: g.false.update({"db-2": says(lag=1)}), "while writes were paused, db-2 is 1 entries behind"),
+        (lambda g: g.false.update({"db-2": reports(lag=1)}), "while writes were paused, db-2 is 1 entries behind"),
         (lambda g: g.world.run_for(2 * SECOND), "the members answer too slowly"),
     ],
 )
 def test_it_does_not_act_after_a_bad_pause(group: Group, pause: Callable[[Group], Any], reason: str) -> None:
-    group.on["pause"] = lambda _: said if isinstance(said := pause(group), str) else ""
+    group.on["pause"] = lambda _: output if isinstance(output := pause(group), str) else ""
     assert switch(group).failure.startswith(reason)
     assert group.steps == ["pause", "resume"]
 
@@ -82,17 +82,17 @@ def test_another_member_may_win(group: Group) -> None:
 
 
 @pytest.mark.parametrize(
-    ("works", "false", "said", "failure"),
+    ("works", "false", "output", "failure"),
     [
         (False, {}, "", "db-1 still leads"),
         (False, {"db-2": fails("down")}, "deadline exceeded", "db-1 still leads (db-1: deadline exceeded)"),
-        (True, {"db-1": says(leads=True)}, "", "db-1 and db-2 each claim to lead"),
+        (True, {"db-1": reports(leads=True)}, "", "db-1 and db-2 each act as the leader"),
         (True, {"db-1": fails("timeout")}, "", "db-1 did not answer in time"),
         (True, {"db-2": fails("down")}, "", "no member leads"),
     ],
 )
-def test_ok_does_not_decide(group: Group, works: bool, false: Any, said: str, failure: str) -> None:
-    group.on["act"] = lambda do: group.false.update(false) or (works and do()) or said
+def test_ok_does_not_decide(group: Group, works: bool, false: Any, output: str, failure: str) -> None:
+    group.on["act"] = lambda do: group.false.update(false) or (works and do()) or output
     assert (switch(group), group.steps) == (Result(failure=failure), ALL)
 
 
@@ -106,7 +106,7 @@ def test_after_ctrl_c_writes_stay_paused_until_the_switchover_has_ended(group: G
 
     def act(_: Any) -> str:
         group.world.loop.call_later(SECOND, group.false.clear)
-        group.false["db-1"] = says(leads=True)
+        group.false["db-1"] = reports(leads=True)
         group.lead("db-2")
         raise KeyboardInterrupt
 

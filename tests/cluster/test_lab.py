@@ -48,14 +48,14 @@ def test_names_resolve_through_the_coredns_pods_and_are_cached(cluster: Cluster,
 
     start_pod(cluster, namespace, "busybox:1.35")
     pods = ("-n", "kube-system", "get", "pods", "-l", "k8s-app=kube-dns", "-o", "jsonpath={.items[*].status.podIP}")
-    asked, not_asked = cluster.kubectl(*pods).split()
+    cached, uncached = cluster.kubectl(*pods).split()
 
     old = create_service()
-    eventually(lambda: old in resolve(asked))
+    eventually(lambda: old in resolve(cached))
     cluster.kubectl("-n", namespace, "delete", "service", "db")
     new = create_service()
-    eventually(lambda: new in resolve(not_asked))
-    assert old in resolve(asked)
+    eventually(lambda: new in resolve(uncached))
+    assert old in resolve(cached)
 
-    eventually(lambda: new in resolve(asked))
+    eventually(lambda: new in resolve(cached))
     assert new in resolve()

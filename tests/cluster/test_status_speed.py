@@ -19,12 +19,12 @@ from quorate.model.status.calls import requests_for, status_section
 GROUPS, RUNS = 10, int(os.environ.get("RUNS", 3))
 
 
-def seconds(commands: Sequence[Sequence[str]], code: int = 0, says: str = "") -> float:
+def seconds(commands: Sequence[Sequence[str]], code: int = 0, prints: str = "") -> float:
     """Return the time of whole commands, one after the other. It counts only if they have done their work."""
     begun = time.monotonic()
     for command in commands:
         done = subprocess.run(command, capture_output=True, text=True)
-        if done.returncode != code or says not in done.stdout:
+        if done.returncode != code or prints not in done.stdout:
             raise CommandError(done.stdout + done.stderr)
     return time.monotonic() - begun
 
@@ -46,18 +46,20 @@ def test_status_of_30_members(cluster: Cluster, namespace: str, monkeypatch: pyt
     group = system.status()
     software = group.application.software
     section = status_section(software)
-    ways = (requests_for(software, query, group.members[0].pod, section.limit) for query in section.queries.values())
-    queries = [first for each in ways if (first := next(each, None))]
+    requests = (
+        requests_for(software, query, group.members[0].pod, section.limit) for query in section.queries.values()
+    )
+    queries = [first for each in requests if (first := next(each, None))]
     pods = cluster.kubectl("-n", namespace, "get", "pods", "-o", "name").split()
     execs = [["kubectl", "-n", namespace, "exec", pod, "--"] for pod in pods]
     same = [[*prefix, *query.command] for prefix in execs for query in queries]
     least = [[*prefix, "redis-cli", "info"] for prefix in execs]
 
     # In turns, so that a change in the machine's load hits all alike.
-    runs = [(seconds([patient]), seconds(same), seconds(least, says="role:")) for _ in range(RUNS)]
+    runs = [(seconds([patient]), seconds(same), seconds(least, prints="role:")) for _ in range(RUNS)]
     ours, one_by_one, by_hand = map(median, zip(*runs, strict=True))
     with system.frozen("cache0-1"):
-        frozen = median(seconds([status], code=1, says="member unresponsive") for _ in range(RUNS))
+        frozen = median(seconds([status], code=1, prints="member unresponsive") for _ in range(RUNS))
 
     print(f"\n{len(pods)} members, medians of {RUNS} runs")
     print(f"quorate status                        {ours:5.1f} s")

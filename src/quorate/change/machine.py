@@ -30,7 +30,7 @@ class Wait:
 
     at_least   how long it is known to take
     awaited    the write by another client that ends it; a simulation sends it itself
-    detail     how it stands now. Unlike `until` it may change without starting the time anew
+    detail     how it stands now. Unlike `until` it may change without starting the time again
     """
 
     until: str

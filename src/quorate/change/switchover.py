@@ -119,12 +119,12 @@ def commands_of(leader: MemberStatus, target: MemberStatus) -> str:
         if section is None or (action := getattr(section, step)) is None:
             continue
         member = leader if action.at == "leader" else target
-        ways = (
+        requests = (
             (c, r)
             for c in action.calls
             for r in requests_for(software, (c,), member.pod or {}, section.limit, variables)
         )
-        call, request = next(ways, (None, None))
+        call, request = next(requests, (None, None))
         if call is None or request is None:
             return ""
         lines.append(f"# in container {request.container} of {member.name}")
@@ -215,7 +215,7 @@ class _Attempt:
         if old is None or (old.state is None and not old.is_down):
             state = why_not_in_sync(old) if old else f"{self.leader.name} is gone"
         elif len(leaders) > 1:
-            state = f"{' and '.join(leaders)} each claim to lead"
+            state = f"{' and '.join(leaders)} each act as the leader"
         elif leaders and leaders != [old.name]:
             return Result(leaders[0])
         else:

@@ -242,7 +242,10 @@ def blast_radius_of(case: Case) -> BlastRadius:
     # Of a group whose size is not known, only this is: no members serve, if all that exist were seen.
     is_known = not may_be_more or (not case.ready and case.was_read("pods"))
     quorum = case.needed if case.is_ready_known and is_known else None
-    if quorum is not None and case.ready >= quorum and problems_of(case):
+    problems = problems_of(case)
+    down = {pod for problem in problems for pod in problem.pods}
+    shows_in_readiness = all(p.id == "member-down" for p in problems) and len(down) <= case.desired - case.ready
+    if quorum is not None and case.ready >= quorum and problems and not shows_in_readiness:
         quorum = None  # Ready pods are no proof of it.
     return BlastRadius(
         ready=serving,

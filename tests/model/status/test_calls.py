@@ -115,9 +115,9 @@ def test_the_password_of_redis_is_found_and_is_in_no_argument(tmp_path_factory, 
 
     request = first_request("redis", query, name=query, args=args, env=variables(**env))
     env["PATH"] = f"{folder}:{os.defpath}"
-    said = subprocess.run(request.command, input=request.stdin, env=env, capture_output=True, text=True).stdout
-    assert said.startswith("SENT open-sesame with")
-    assert (said.count("open-sesame"), "open-sesame" in repr(request)) == (1, False)
+    output = subprocess.run(request.command, input=request.stdin, env=env, capture_output=True, text=True).stdout
+    assert output.startswith("SENT open-sesame with")
+    assert (output.count("open-sesame"), "open-sesame" in repr(request)) == (1, False)
 
 
 @pytest.mark.parametrize(
@@ -134,8 +134,8 @@ def test_the_password_of_redis_is_found_and_is_in_no_argument(tmp_path_factory, 
 )
 def test_sql_clients_get_the_login_of_the_image_in_their_environment(tmp_path, software, env, login):
     (tmp_path / "file").write_text("in a file")
-    for name, told in {"psql": "$PGUSER:$PGPASSWORD", "mariadb": "${1#--user=}:$MYSQL_PWD"}.items():
-        (tmp_path / name).write_text(f'#!/bin/sh\necho "{told}" >login; echo "$@" >arguments\n')
+    for name, login in {"psql": "$PGUSER:$PGPASSWORD", "mariadb": "${1#--user=}:$MYSQL_PWD"}.items():
+        (tmp_path / name).write_text(f'#!/bin/sh\necho "{login}" >login; echo "$@" >arguments\n')
         (tmp_path / name).chmod(0o755)
     entry = catalogue()[software]
     (request,) = requests_for(entry, status_section(entry).queries["sql"], POD, 60)

@@ -98,8 +98,8 @@ def answer_from(status: Status, pod: Obj, replies: Mapping[str, Reply]) -> Answe
     try:
         state = state_from(status.state, {**variables, "pod": pod_variable(pod)})
     except (TemplateError, msgspec.ValidationError, RecursionError) as error:
-        said = _line(next((r.stderr or r.text for r in replies.values() if r.stderr or r.text), "")) or "nothing"
-        return next(iter(failures.values()), Answer("unreadable", detail=f"{said} ({_line(str(error))})"))
+        output = _line(next((r.stderr or r.text for r in replies.values() if r.stderr or r.text), "")) or "nothing"
+        return next(iter(failures.values()), Answer("unreadable", detail=f"{output} ({_line(str(error))})"))
     return Answer(state=state, gaps=tuple(f"{name}: {failure.failure}" for name, failure in failures.items()))
 
 
@@ -119,10 +119,10 @@ def failure_of(status: Status, reply: Reply) -> Answer | None:
     """Return why a query has failed; None if it has not."""
     if reply.lacks_tool:
         return Answer("missing-tool", detail=_line(reply.stderr, MISSING_TOOL))
-    said = f"{reply.stderr}\n{reply.text}"
+    output = f"{reply.stderr}\n{reply.text}"
     for outcome, pattern in status.errors.items():
-        if re.search(pattern, said, re.MULTILINE):
-            return Answer(outcome, detail=_line(said, pattern))
+        if re.search(pattern, output, re.MULTILINE):
+            return Answer(outcome, detail=_line(output, pattern))
     if TIMED_OUT in reply.stderr:
         return Answer("timeout")
     return None if reply.outcome == "answered" else Answer(reply.outcome, detail=_line(reply.stderr))

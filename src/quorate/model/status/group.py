@@ -375,7 +375,9 @@ class GroupStatus:
         for shard in self._shards.values():
             if len(leaders := [m for m in shard if m in self.leaders]) > 1:
                 claims = (_claim(m.name, self._states[m]) for m in leaders)
-                yield Problem("split-brain", tuple(m.name for m in leaders), f"{join_words(claims)} each claim to lead")
+                yield Problem(
+                    "split-brain", tuple(m.name for m in leaders), f"{join_words(claims)} each act as the leader"
+                )
         # A replica with a working link has a leader, even if that is in another cluster.
         linked = (m for m, state in self._states.items() if state.holds_data and state.joined is not False)
         is_led = self.leaders or any(m.lost_leader is None or m.lost_leader.is_unknown for m in linked)
