@@ -1,6 +1,7 @@
 """`quorate status` against etcd."""
 
 import json
+import re
 
 import pytest
 from tests.cluster.cluster import CommandError, eventually
@@ -20,6 +21,18 @@ def roles(etcd: System) -> list[str]:
 
 def member_id(etcd: System, pod: str) -> str:
     return next(member.state.id for member in etcd.wait(**HEALTHY).members if member.name == pod)
+
+
+def is_changed(etcd: System, *words: str) -> bool:
+    """Change the members. An earlier attempt may have worked although it timed out."""
+    try:
+        etcd.exec("etcd-0", "etcdctl", "member", *words)
+    except CommandError as error:
+        if not re.search(
+            "can only promote a learner member$|already exists|member not found", str(error), re.MULTILINE
+        ):
+            raise
+    return True
 
 
 def fill(etcd: System) -> None:
@@ -74,7 +87,7 @@ def test_membership(cluster):
     with running(cluster, "etcd") as etcd:
 
         def change(*words: str) -> None:
-            eventually(lambda: etcd.exec("etcd-0", "etcdctl", "member", *words))  # refused just after a start
+            eventually(lambda: is_changed(etcd, *words))  # it is refused just after a start
 
         def start_anew(*flags: str) -> None:
             """Start etcd-2 without its data."""

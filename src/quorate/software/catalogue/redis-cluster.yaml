@@ -61,7 +61,7 @@ status:
   like: redis
   metrics:
     role: "" # none: the metrics do not say which shard a member has
-  tried: [Redis 7.0.15]
+  tried: [Redis 7.0.15, Valkey 8.1.1]
   switchover:
     # The primary pauses its clients by itself, until the replica has all writes.
     act:

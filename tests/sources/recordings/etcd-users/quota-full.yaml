@@ -1,19 +1,19 @@
 manifest: etcd-users.yaml
 images:
 - lab.local/etcd:3.5.30
-namespace: etcd-users-38c246
+namespace: etcd-users-f8dda7
 application: etcd
 replicas:
   etcd: 3
 pods:
   etcd-0:
-    ip: 10.244.1.82
+    ip: 10.244.2.157
     ready: true
   etcd-1:
-    ip: 10.244.3.124
+    ip: 10.244.3.161
     ready: true
   etcd-2:
-    ip: 10.244.2.110
+    ip: 10.244.1.117
     ready: true
 status:
   writable: false
@@ -25,26 +25,38 @@ status:
     - etcd-2
 replies:
   etcd-0:
+    health:
+    - text: |
+        {"health":"false","reason":"ALARM NOSPACE"}
+      status: 503
     list:
     - text: |
         [{"id":241177982890757123,"peerURLs":["http://etcd-2.peers:2380"],"name":"etcd-2","clientURLs":["http://etcd-2.peers:2379"]},{"id":5220811071629142775,"peerURLs":["http://etcd-1.peers:2380"],"name":"etcd-1","clientURLs":["http://etcd-1.peers:2379"]},{"id":8001592229008436398,"peerURLs":["http://etcd-0.peers:2380"],"name":"etcd-0","clientURLs":["http://etcd-0.peers:2379"]}]
       status: 200
     own:
     - text: |
-        [{"Endpoint":"http://127.0.0.1:2379","Status":{"header":{"cluster_id":7601668083920990112,"member_id":8001592229008436398,"revision":1,"raft_term":2},"version":"3.5.30","dbSize":20480,"leader":241177982890757123,"raftIndex":25,"raftTerm":2,"raftAppliedIndex":25,"errors":["memberID:8001592229008436398 alarm:NOSPACE "],"dbSizeInUse":16384}}]
+        [{"Endpoint":"http://127.0.0.1:2379","Status":{"header":{"cluster_id":7601668083920990112,"member_id":8001592229008436398,"revision":1,"raft_term":2},"version":"3.5.30","dbSize":20480,"leader":8001592229008436398,"raftIndex":21,"raftTerm":2,"raftAppliedIndex":21,"errors":["memberID:5220811071629142775 alarm:NOSPACE "],"dbSizeInUse":16384}}]
   etcd-1:
+    health:
+    - text: |
+        {"health":"false","reason":"ALARM NOSPACE"}
+      status: 503
     list:
     - text: |
         [{"id":241177982890757123,"peerURLs":["http://etcd-2.peers:2380"],"name":"etcd-2","clientURLs":["http://etcd-2.peers:2379"]},{"id":5220811071629142775,"peerURLs":["http://etcd-1.peers:2380"],"name":"etcd-1","clientURLs":["http://etcd-1.peers:2379"]},{"id":8001592229008436398,"peerURLs":["http://etcd-0.peers:2380"],"name":"etcd-0","clientURLs":["http://etcd-0.peers:2379"]}]
       status: 200
     own:
     - text: |
-        [{"Endpoint":"http://127.0.0.1:2379","Status":{"header":{"cluster_id":7601668083920990112,"member_id":5220811071629142775,"revision":1,"raft_term":2},"version":"3.5.30","dbSize":20480,"leader":241177982890757123,"raftIndex":25,"raftTerm":2,"raftAppliedIndex":25,"errors":["memberID:8001592229008436398 alarm:NOSPACE "],"dbSizeInUse":16384}}]
+        [{"Endpoint":"http://127.0.0.1:2379","Status":{"header":{"cluster_id":7601668083920990112,"member_id":5220811071629142775,"revision":1,"raft_term":2},"version":"3.5.30","dbSize":20480,"leader":8001592229008436398,"raftIndex":21,"raftTerm":2,"raftAppliedIndex":21,"errors":["memberID:5220811071629142775 alarm:NOSPACE "],"dbSizeInUse":16384}}]
   etcd-2:
+    health:
+    - text: |
+        {"health":"false","reason":"ALARM NOSPACE"}
+      status: 503
     list:
     - text: |
         [{"id":241177982890757123,"peerURLs":["http://etcd-2.peers:2380"],"name":"etcd-2","clientURLs":["http://etcd-2.peers:2379"]},{"id":5220811071629142775,"peerURLs":["http://etcd-1.peers:2380"],"name":"etcd-1","clientURLs":["http://etcd-1.peers:2379"]},{"id":8001592229008436398,"peerURLs":["http://etcd-0.peers:2380"],"name":"etcd-0","clientURLs":["http://etcd-0.peers:2379"]}]
       status: 200
     own:
     - text: |
-        [{"Endpoint":"http://127.0.0.1:2379","Status":{"header":{"cluster_id":7601668083920990112,"member_id":241177982890757123,"revision":1,"raft_term":2},"version":"3.5.30","dbSize":20480,"leader":241177982890757123,"raftIndex":25,"raftTerm":2,"raftAppliedIndex":25,"errors":["memberID:8001592229008436398 alarm:NOSPACE "],"dbSizeInUse":16384}}]
+        [{"Endpoint":"http://127.0.0.1:2379","Status":{"header":{"cluster_id":7601668083920990112,"member_id":241177982890757123,"revision":1,"raft_term":2},"version":"3.5.30","dbSize":24576,"leader":8001592229008436398,"raftIndex":21,"raftTerm":2,"raftAppliedIndex":21,"errors":["memberID:5220811071629142775 alarm:NOSPACE "],"dbSizeInUse":16384}}]

@@ -1,0 +1,46 @@
+manifest: etcd-tls.yaml
+images:
+- missing.invalid/image:1
+- quay.io/coreos/etcd:v3.5.16
+namespace: etcd-tls-0e78a5
+application: etcd
+replicas:
+  etcd: 3
+pods:
+  etcd-0:
+    ip: 10.244.2.170
+    ready: true
+  etcd-1:
+    ip: 10.244.3.184
+    ready: true
+  etcd-2:
+    ip: 10.244.1.130
+    ready: true
+status:
+  writable: true
+  can_lose: 0
+  problems:
+    member-down:
+    - etcd-0
+replies:
+  etcd-0:
+    list:
+    - outcome: not-running
+      stderr: container not found ("etcd")
+    own:
+    - outcome: not-running
+      stderr: container not found ("etcd")
+  etcd-1:
+    list:
+    - text: |
+        {"header":{"cluster_id":13123926920093357402,"member_id":4672857512278867430,"raft_term":4},"members":[{"ID":4672857512278867430,"name":"etcd-1","peerURLs":["https://etcd-1.peers:2380"],"clientURLs":["https://etcd-1.peers:2379"]},{"ID":17594601731790430120,"name":"etcd-0","peerURLs":["https://etcd-0.peers:2380"],"clientURLs":["https://etcd-0.peers:2379"]},{"ID":17829135000352057952,"name":"etcd-2","peerURLs":["https://etcd-2.peers:2380"],"clientURLs":["https://etcd-2.peers:2379"]}]}
+    own:
+    - text: |
+        [{"Endpoint":"https://10.244.3.184:2379","Status":{"header":{"cluster_id":13123926920093357402,"member_id":4672857512278867430,"revision":1,"raft_term":4},"version":"3.5.16","dbSize":20480,"leader":4672857512278867430,"raftIndex":10,"raftTerm":4,"raftAppliedIndex":10,"dbSizeInUse":16384}}]
+  etcd-2:
+    list:
+    - text: |
+        {"header":{"cluster_id":13123926920093357402,"member_id":17829135000352057952,"raft_term":4},"members":[{"ID":4672857512278867430,"name":"etcd-1","peerURLs":["https://etcd-1.peers:2380"],"clientURLs":["https://etcd-1.peers:2379"]},{"ID":17594601731790430120,"name":"etcd-0","peerURLs":["https://etcd-0.peers:2380"],"clientURLs":["https://etcd-0.peers:2379"]},{"ID":17829135000352057952,"name":"etcd-2","peerURLs":["https://etcd-2.peers:2380"],"clientURLs":["https://etcd-2.peers:2379"]}]}
+    own:
+    - text: |
+        [{"Endpoint":"https://10.244.1.130:2379","Status":{"header":{"cluster_id":13123926920093357402,"member_id":17829135000352057952,"revision":1,"raft_term":4},"version":"3.5.16","dbSize":20480,"leader":4672857512278867430,"raftIndex":10,"raftTerm":4,"raftAppliedIndex":10,"dbSizeInUse":16384}}]
