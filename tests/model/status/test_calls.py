@@ -134,8 +134,8 @@ def test_the_password_of_redis_is_found_and_is_in_no_argument(tmp_path_factory, 
 )
 def test_sql_clients_get_the_login_of_the_image_in_their_environment(tmp_path, software, env, login):
     (tmp_path / "file").write_text("in a file")
-    for name, login in {"psql": "$PGUSER:$PGPASSWORD", "mariadb": "${1#--user=}:$MYSQL_PWD"}.items():
-        (tmp_path / name).write_text(f'#!/bin/sh\necho "{login}" >login; echo "$@" >arguments\n')
+    for name, words in {"psql": "$PGUSER:$PGPASSWORD", "mariadb": "${1#--user=}:$MYSQL_PWD"}.items():
+        (tmp_path / name).write_text(f'#!/bin/sh\necho "{words}" >login; echo "$@" >arguments\n')
         (tmp_path / name).chmod(0o755)
     entry = catalogue()[software]
     (request,) = requests_for(entry, status_section(entry).queries["sql"], POD, 60)
