@@ -1,40 +1,40 @@
 manifest: mongodb.yaml
 images:
 - mongo:8.3.7
-namespace: mongodb-205218
+namespace: mongodb-d7f6ed
 application: mongo
 replicas:
   mongo: 3
 pods:
   mongo-0:
-    ip: 10.244.3.102
-    ready: false
+    ip: 10.244.3.199
+    ready: true
   mongo-1:
-    ip: 10.244.3.101
+    ip: 10.244.3.198
     ready: true
   mongo-2:
-    ip: 10.244.3.103
-    ready: true
+    ip: 10.244.3.200
+    ready: false
 status:
   writable: true
   can_lose: 0
   problems:
     member-down:
-    - mongo-0
+    - mongo-2
 replies:
   mongo-0:
     own:
     - text: |
-        2026-12-26T19:34:05.280+0000 E  QUERY    [js] Error: couldn't connect to server 127.0.0.1:27017, connection attempt failed: SocketException: Error connecting to 127.0.0.1:27017 :: caused by :: Connection refused :
-        connect@src/mongo/shell/mongo.js:353:17
-        @(connect):3:6
-        2026-12-26T19:34:05.306+0000 F  -        [main] exception: connect failed
-        2026-12-26T19:34:05.306+0000 E  -        [main] exiting with code 1
+        {"primary":true,"secondary":false,"set":"rs0","me":"mongo-0.mongo:27017","follows":"mongo-0.mongo:27017","delay":0,"now":1798315501,"written":1798315498,"committed":1798315498,"term":4,"id":"6b301d43e82707d3502643ca","state":"PRIMARY","members":[{"host":"mongo-0.mongo:27017","votes":1},{"host":"mongo-1.mongo:27017","votes":1},{"host":"mongo-2.mongo:27017","votes":1}],"version":"8.3.7"}
   mongo-1:
     own:
     - text: |
-        {"primary":true,"secondary":false,"set":"rs0","me":"mongo-1.mongo:27017","follows":"mongo-1.mongo:27017","delay":0,"now":1798313645,"written":1798313636,"committed":1798313636,"term":4,"id":"6b3015fdfbbca6e91b02e9f4","state":"PRIMARY","members":[{"host":"mongo-0.mongo:27017","votes":1},{"host":"mongo-1.mongo:27017","votes":1},{"host":"mongo-2.mongo:27017","votes":1}],"version":"8.3.7"}
+        {"primary":false,"secondary":true,"set":"rs0","me":"mongo-1.mongo:27017","follows":"mongo-0.mongo:27017","delay":0,"now":1798315501,"written":1798315498,"committed":1798315498,"term":4,"id":"6b301d43e82707d3502643ca","state":"SECONDARY","members":[{"host":"mongo-0.mongo:27017","votes":1},{"host":"mongo-1.mongo:27017","votes":1},{"host":"mongo-2.mongo:27017","votes":1}],"version":"8.3.7"}
   mongo-2:
     own:
     - text: |
-        {"primary":false,"secondary":true,"set":"rs0","me":"mongo-2.mongo:27017","follows":"mongo-1.mongo:27017","delay":0,"now":1798313645,"written":1798313636,"committed":1798313636,"term":4,"id":"6b3015fdfbbca6e91b02e9f4","state":"SECONDARY","members":[{"host":"mongo-0.mongo:27017","votes":1},{"host":"mongo-1.mongo:27017","votes":1},{"host":"mongo-2.mongo:27017","votes":1}],"version":"8.3.7"}
+        2026-12-26T20:05:01.208+0000 E  QUERY    [js] Error: couldn't connect to server 127.0.0.1:27017, connection attempt failed: SocketException: Error connecting to 127.0.0.1:27017 :: caused by :: Connection refused :
+        connect@src/mongo/shell/mongo.js:353:17
+        @(connect):3:6
+        2026-12-26T20:05:01.210+0000 F  -        [main] exception: connect failed
+        2026-12-26T20:05:01.210+0000 E  -        [main] exiting with code 1

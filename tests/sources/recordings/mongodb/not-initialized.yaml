@@ -1,19 +1,19 @@
 manifest: mongodb.yaml
 images:
 - mongo:8.3.7
-namespace: mongodb-205218
+namespace: mongodb-d7f6ed
 application: mongo
 replicas:
   mongo: 3
 pods:
   mongo-0:
-    ip: 10.244.3.102
+    ip: 10.244.3.199
     ready: false
   mongo-1:
-    ip: 10.244.3.101
+    ip: 10.244.3.198
     ready: false
   mongo-2:
-    ip: 10.244.3.103
+    ip: 10.244.3.200
     ready: false
 status:
   writable: false
@@ -27,12 +27,12 @@ replies:
   mongo-0:
     own:
     - text: |
-        {"primary":false,"secondary":false,"unconfigured":true,"code":94,"delay":0,"now":1798313468,"version":"8.3.7"}
+        {"primary":false,"secondary":false,"unconfigured":true,"code":94,"delay":0,"now":1798315329,"version":"8.3.7"}
   mongo-1:
     own:
     - text: |
-        {"primary":false,"secondary":false,"unconfigured":true,"code":94,"delay":0,"now":1798313468,"version":"8.3.7"}
+        {"primary":false,"secondary":false,"unconfigured":true,"code":94,"delay":0,"now":1798315330,"version":"8.3.7"}
   mongo-2:
     own:
     - text: |
-        {"primary":false,"secondary":false,"unconfigured":true,"code":94,"delay":0,"now":1798313468,"version":"8.3.7"}
+        {"primary":false,"secondary":false,"unconfigured":true,"code":94,"delay":0,"now":1798315329,"version":"8.3.7"}

@@ -1,19 +1,19 @@
 manifest: mongodb.yaml
 images:
 - mongo:8.3.7
-namespace: mongodb-205218
+namespace: mongodb-d7f6ed
 application: mongo
 replicas:
   mongo: 3
 pods:
   mongo-0:
-    ip: 10.244.3.102
+    ip: 10.244.3.199
     ready: true
   mongo-1:
-    ip: 10.244.3.101
+    ip: 10.244.3.198
     ready: true
   mongo-2:
-    ip: 10.244.3.103
+    ip: 10.244.3.200
     ready: true
 status:
   leaders:
@@ -26,13 +26,13 @@ replies:
   mongo-0:
     own:
     - text: |
-        {"primary":false,"secondary":true,"set":"rs0","me":"mongo-0.mongo:27017","follows":"mongo-1.mongo:27017","delay":0,"now":1798313503,"written":1798313498,"committed":1798313498,"term":2,"id":"6b3015fdfbbca6e91b02e9f4","state":"SECONDARY","members":[{"host":"mongo-0.mongo:27017","votes":1},{"host":"mongo-1.mongo:27017","votes":1},{"host":"mongo-2.mongo:27017","votes":1}],"version":"8.3.7"}
+        {"primary":false,"secondary":true,"set":"rs0","me":"mongo-0.mongo:27017","follows":"mongo-1.mongo:27017","delay":0,"now":1798315380,"written":1798315368,"committed":1798315368,"term":2,"id":"6b301d43e82707d3502643ca","state":"SECONDARY","members":[{"host":"mongo-0.mongo:27017","votes":1},{"host":"mongo-1.mongo:27017","votes":1},{"host":"mongo-2.mongo:27017","votes":1}],"version":"8.3.7"}
   mongo-1:
     own:
     - text: |
-        {"primary":true,"secondary":false,"set":"rs0","me":"mongo-1.mongo:27017","follows":"mongo-1.mongo:27017","delay":0,"now":1798313503,"written":1798313498,"committed":1798313498,"term":2,"id":"6b3015fdfbbca6e91b02e9f4","state":"PRIMARY","members":[{"host":"mongo-0.mongo:27017","votes":1},{"host":"mongo-1.mongo:27017","votes":1},{"host":"mongo-2.mongo:27017","votes":1}],"version":"8.3.7"}
+        {"primary":true,"secondary":false,"set":"rs0","me":"mongo-1.mongo:27017","follows":"mongo-1.mongo:27017","delay":0,"now":1798315379,"written":1798315368,"committed":1798315368,"term":2,"id":"6b301d43e82707d3502643ca","state":"PRIMARY","members":[{"host":"mongo-0.mongo:27017","votes":1},{"host":"mongo-1.mongo:27017","votes":1},{"host":"mongo-2.mongo:27017","votes":1}],"version":"8.3.7"}
   mongo-2:
     own:
     - text: |
         Error: Authentication failed.
-        {"primary":false,"secondary":true,"set":"rs0","code":13,"me":"mongo-2.mongo:27017","follows":"mongo-1.mongo:27017","delay":0,"now":1798313503,"written":1798313498,"committed":1798313498,"version":"8.3.7"}
+        {"primary":false,"secondary":true,"set":"rs0","code":13,"me":"mongo-2.mongo:27017","follows":"mongo-1.mongo:27017","delay":0,"now":1798315379,"written":1798315368,"committed":1798315368,"version":"8.3.7"}

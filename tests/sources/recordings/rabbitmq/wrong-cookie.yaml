@@ -1,19 +1,19 @@
 manifest: rabbitmq.yaml
 images:
 - rabbitmq:4.2.5
-namespace: rabbitmq-42384a
+namespace: rabbitmq-122c05
 application: rabbitmq
 replicas:
   rabbitmq: 3
 pods:
   rabbitmq-0:
-    ip: 10.244.3.110
+    ip: 10.244.3.195
     ready: true
   rabbitmq-1:
-    ip: 10.244.3.111
+    ip: 10.244.3.197
     ready: true
   rabbitmq-2:
-    ip: 10.244.3.112
+    ip: 10.244.3.196
     ready: true
 status:
   writable: true
@@ -25,15 +25,15 @@ replies:
   rabbitmq-0:
     own:
     - text: |-
-        {"node":"rabbit@rabbitmq-0.rabbitmq-nodes.rabbitmq-42384a.svc.cluster.local","running":true,"version":"4.2.5","alarms":[],"members":["rabbit@rabbitmq-0.rabbitmq-nodes.rabbitmq-42384a.svc.cluster.local","rabbit@rabbitmq-1.rabbitmq-nodes.rabbitmq-42384a.svc.cluster.local","rabbit@rabbitmq-2.rabbitmq-nodes.rabbitmq-42384a.svc.cluster.local"],"drained":false,"partitions":[],"cluster":"rabbitmq-cluster-id-nLPdLWRSxnC_EeBTq39EQw","raft":{"stopped":0,"metadata":0,"applied":0,"queues":1,"minority":0,"spare":1,"lag":0}}
+        {"node":"rabbit@rabbitmq-0.rabbitmq-nodes.rabbitmq-122c05.svc.cluster.local","running":true,"version":"4.2.5","alarms":[],"members":["rabbit@rabbitmq-0.rabbitmq-nodes.rabbitmq-122c05.svc.cluster.local","rabbit@rabbitmq-1.rabbitmq-nodes.rabbitmq-122c05.svc.cluster.local","rabbit@rabbitmq-2.rabbitmq-nodes.rabbitmq-122c05.svc.cluster.local"],"drained":false,"partitions":[],"cluster":"rabbitmq-cluster-id-U3D9cAO6Dj5uAKorrC1uVQ","raft":{"stopped":0,"metadata":0,"applied":0,"queues":1,"minority":0,"spare":1,"measured":true,"lag":0}}
         {ok, ok}
   rabbitmq-1:
     own:
-    - stderr: "erl_call: failed to connect to node with address \"127.0.0.1:25672\"\nwarning: the VM is running with native name encoding of latin1 which may cause Elixir to malfunction as it expects utf8. Please ensure your locale is set to UTF-8 (which can be verified by running \"locale\" in your shell) or set the ELIXIR_ERL_OPTIONS=\"+fnu\" environment variable\nError: unable to perform an operation on node 'rabbit@rabbitmq-1.rabbitmq-nodes.rabbitmq-42384a.svc.cluster.local'. Please see diagnostics information and suggestions below.\n\nMost common reasons for this are:\n\n * Target node is unreachable (e.g. due to hostname resolution, TCP connection or firewall issues)\n * CLI tool fails to authenticate with the server (e.g. due to CLI tool's Erlang cookie not matching that of the server)\n * Target node is not running\n\nIn addition to the diagnostics info below:\n\n * See the CLI, clustering and networking guides on https://rabbitmq.com/documentation.html to learn more\n * Consult\
-        \ server logs on node rabbit@rabbitmq-1.rabbitmq-nodes.rabbitmq-42384a.svc.cluster.local\n * If target node is configured to use long node names, don't forget to use --longnames with CLI tools\n\nDIAGNOSTICS\n===========\n\nattempted to contact: ['rabbit@rabbitmq-1.rabbitmq-nodes.rabbitmq-42384a.svc.cluster.local']\n\nrabbit@rabbitmq-1.rabbitmq-nodes.rabbitmq-42384a.svc.cluster.local:\n  * connected to epmd (port 4369) on rabbitmq-1.rabbitmq-nodes.rabbitmq-42384a.svc.cluster.local\n  * epmd reports node 'rabbit' uses port 25672 for inter-node and CLI tool traffic \n  * TCP connection succeeded but Erlang distribution failed \n  * suggestion: check if the Erlang cookie is identical for all server nodes and CLI tools\n  * suggestion: check if all server nodes and CLI tools use consistent hostnames when addressing each other\n  * suggestion: check if inter-node connections may be configured to use TLS. If so, all nodes and CLI tools must do that\n   * suggestion: see the CLI, clustering\
-        \ and networking guides on https://rabbitmq.com/documentation.html to learn more\n\n\nCurrent node details:\n * node name: 'rabbitmqcli-604-rabbit@rabbitmq-1.rabbitmq-nodes.rabbitmq-42384a.svc.cluster.local'\n * effective user's home directory: /var/lib/rabbitmq\n * Erlang cookie hash: K9opmNmw7hl9oUKgRH9nJQ==\n\n"
+    - stderr: "erl_call: failed to connect to node with address \"127.0.0.1:25672\"\nwarning: the VM is running with native name encoding of latin1 which may cause Elixir to malfunction as it expects utf8. Please ensure your locale is set to UTF-8 (which can be verified by running \"locale\" in your shell) or set the ELIXIR_ERL_OPTIONS=\"+fnu\" environment variable\nError: unable to perform an operation on node 'rabbit@rabbitmq-1.rabbitmq-nodes.rabbitmq-122c05.svc.cluster.local'. Please see diagnostics information and suggestions below.\n\nMost common reasons for this are:\n\n * Target node is unreachable (e.g. due to hostname resolution, TCP connection or firewall issues)\n * CLI tool fails to authenticate with the server (e.g. due to CLI tool's Erlang cookie not matching that of the server)\n * Target node is not running\n\nIn addition to the diagnostics info below:\n\n * See the CLI, clustering and networking guides on https://rabbitmq.com/documentation.html to learn more\n * Consult\
+        \ server logs on node rabbit@rabbitmq-1.rabbitmq-nodes.rabbitmq-122c05.svc.cluster.local\n * If target node is configured to use long node names, don't forget to use --longnames with CLI tools\n\nDIAGNOSTICS\n===========\n\nattempted to contact: ['rabbit@rabbitmq-1.rabbitmq-nodes.rabbitmq-122c05.svc.cluster.local']\n\nrabbit@rabbitmq-1.rabbitmq-nodes.rabbitmq-122c05.svc.cluster.local:\n  * connected to epmd (port 4369) on rabbitmq-1.rabbitmq-nodes.rabbitmq-122c05.svc.cluster.local\n  * epmd reports node 'rabbit' uses port 25672 for inter-node and CLI tool traffic \n  * TCP connection succeeded but Erlang distribution failed \n  * suggestion: check if the Erlang cookie is identical for all server nodes and CLI tools\n  * suggestion: check if all server nodes and CLI tools use consistent hostnames when addressing each other\n  * suggestion: check if inter-node connections may be configured to use TLS. If so, all nodes and CLI tools must do that\n   * suggestion: see the CLI, clustering\
+        \ and networking guides on https://rabbitmq.com/documentation.html to learn more\n\n\nCurrent node details:\n * node name: 'rabbitmqcli-822-rabbit@rabbitmq-1.rabbitmq-nodes.rabbitmq-122c05.svc.cluster.local'\n * effective user's home directory: /var/lib/rabbitmq\n * Erlang cookie hash: K9opmNmw7hl9oUKgRH9nJQ==\n\n"
   rabbitmq-2:
     own:
     - text: |-
-        {"node":"rabbit@rabbitmq-2.rabbitmq-nodes.rabbitmq-42384a.svc.cluster.local","running":true,"version":"4.2.5","alarms":[],"members":["rabbit@rabbitmq-0.rabbitmq-nodes.rabbitmq-42384a.svc.cluster.local","rabbit@rabbitmq-1.rabbitmq-nodes.rabbitmq-42384a.svc.cluster.local","rabbit@rabbitmq-2.rabbitmq-nodes.rabbitmq-42384a.svc.cluster.local"],"drained":false,"partitions":[],"cluster":"rabbitmq-cluster-id-nLPdLWRSxnC_EeBTq39EQw","raft":{"stopped":0,"metadata":0,"applied":0,"queues":1,"minority":0,"spare":1,"lag":0}}
+        {"node":"rabbit@rabbitmq-2.rabbitmq-nodes.rabbitmq-122c05.svc.cluster.local","running":true,"version":"4.2.5","alarms":[],"members":["rabbit@rabbitmq-0.rabbitmq-nodes.rabbitmq-122c05.svc.cluster.local","rabbit@rabbitmq-1.rabbitmq-nodes.rabbitmq-122c05.svc.cluster.local","rabbit@rabbitmq-2.rabbitmq-nodes.rabbitmq-122c05.svc.cluster.local"],"drained":false,"partitions":[],"cluster":"rabbitmq-cluster-id-U3D9cAO6Dj5uAKorrC1uVQ","raft":{"stopped":0,"metadata":0,"applied":0,"queues":1,"minority":0,"spare":1,"measured":true,"lag":0}}
         {ok, ok}
