@@ -1,13 +1,15 @@
 """What a plan says about the members, and when their answers refuse a change."""
 
+from dataclasses import replace
 from typing import Any
 
 import pytest
 from tests.change.cluster import view
 from tests.change.group import Group, fails, reports
 
-from quorate.change.first_answers import ask_first, check_group
+from quorate.change.first_answers import MemberOptions, Recorded, ask_first, check_group
 from quorate.change.machine import RefusedError
+from quorate.errors import UsageError
 
 DENIED = dict.fromkeys(("db-0", "db-1", "db-2"), fails("denied"))
 
@@ -16,23 +18,29 @@ DENIED = dict.fromkeys(("db-0", "db-1", "db-2"), fails("denied"))
     ("group", "options", "queries", "note"),
     [
         ({}, {}, True, "# in container db of db-1\netcdctl move-leader ID-OF-db-0"),
-        ({}, {"switchover": False}, True, "db-1 is restarted without a switchover"),
-        ({}, {"queries": False}, False, "the members are not queried (--no-exec)"),
+        ({}, {"no_switchover": True}, True, "db-1 is restarted without a switchover"),
+        ({}, {"exec": False}, False, "the members are not queried (--no-exec)"),
         ({"false": DENIED}, {}, False, "the members cannot be queried (db-0 refused the login)"),
         ({"false": dict.fromkeys(DENIED, fails("timeout"))}, {}, True, "member unresponsive (db-0, db-1, db-2)"),
-        ({"false": DENIED}, {"is_bound": True}, True, "db-0, db-1, db-2: refused the login"),
+        ({"false": DENIED}, {"exec": True}, True, "db-0, db-1, db-2: refused the login"),
         (
             {"image": "postgres:17", "command": ("postgres", "-c", "primary_conninfo=host=db-0")},
             {},
             True,
             "without a switchover, so writes fail until there is a leader again: quorate knows",
         ),
+        (
+            {"false": dict.fromkeys(DENIED, reports(promotable=False))},
+            {},
+            True,
+            "without a switchover, so writes fail until there is a leader again: no replica may become the leader",
+        ),
     ],
-    ids=range(7),
+    ids=range(8),
 )
 def test_the_plan_says_what_the_change_relies_on(group: Any, options: Any, queries: bool, note: str) -> None:
     made = Group(**group)
-    first = ask_first(made.reader, view(made.world), **{"queries": True, "switchover": True, **options})
+    first = ask_first(made.reader, view(made.world), MemberOptions(**options))
     assert first.fields["queries"] == queries
     assert note in "\n".join(first.notes)
 
@@ -44,3 +52,41 @@ def test_a_problem_refuses_a_change_unless_a_restart_may_repair_it() -> None:
     group = Group(false={"db-0": reports(leads=True)})
     with pytest.raises(RefusedError, match="split brain"):
         check_group(view(group.world), group.read())
+
+
+def test_a_change_in_progress_keeps_its_source_of_answers() -> None:
+    group = Group(false=DENIED)
+    seen, default = view(group.world), MemberOptions()
+    assert ask_first(group.reader, seen, default, Recorded(True, False)).fields == {
+        "queries": True,
+        "switchover": False,
+    }
+    assert "--exec queries them" in ask_first(group.reader, seen, default, Recorded(False, True)).notes[0]
+    assert not ask_first(group.reader, replace(seen, obj=None), default, Recorded(True, True)).fields
+
+
+def test_a_statefulset_without_replicas_is_not_queried() -> None:
+    group = Group()
+    group.world.client().patch("statefulsets.apps", "shop", "db", {"spec": {"replicas": 0}})
+    assert not ask_first(group.reader, view(group.world), MemberOptions()).fields
+
+
+@pytest.mark.parametrize(
+    ("false", "way_on"),
+    [
+        (reports(can_lose=0), "add --ignore-problem no-failure-tolerance$"),
+        (reports(can_lose=0, symptoms={"no-failover": ""}), "no-failover --ignore-problem no-failure-tolerance$"),
+        (reports(symptoms={"no-failover": "", "under-replicated": ""}), "add --no-exec$"),
+    ],
+    ids=range(3),
+)
+def test_a_refusal_names_the_option_that_gives_up_least(false: Any, way_on: str) -> None:
+    group = Group(false={"db-1": false})
+    with pytest.raises(RefusedError, match=way_on):
+        check_group(view(group.world), group.read())
+
+
+def test_a_problem_that_costs_data_cannot_be_ignored() -> None:
+    group = Group()
+    with pytest.raises(UsageError, match="expected one of quota-full"):
+        ask_first(group.reader, view(group.world), MemberOptions(ignore_problem=["split-brain"]))

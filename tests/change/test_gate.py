@@ -18,6 +18,7 @@ from quorate.change.machine import Done, Stop, SwitchOver
 from quorate.change.rollout import Plan
 from quorate.change.trial import rehearse_change
 from quorate.kube.clock import SECOND
+from quorate.sources.cluster.connection import RequestError
 
 PLAN = Plan(dwell=0, deadline=20, queries=True)
 UPDATE = update(NEW, plan=PLAN)
@@ -127,8 +128,48 @@ def test_an_abort_replaces_a_member_that_the_new_revision_has_broken(false: Any)
     assert images(group.world) == [OLD] * 3
 
 
-def test_a_broken_member_goes_first() -> None:
-    group = Group(false={"db-0": IDLE})
+def test_an_update_that_cures_the_leader_keeps_its_switchover() -> None:
+    group = Group(false={"db-1": reports(writable=False, can_lose=0, symptoms={"quota-full": ""})})
+    group.after["update db-1"] = group.false.clear
+    assert isinstance(roll(group, ignored=["quota-full", "no-failure-tolerance"]), Done)
+    assert group.story == ["db-2", "db-0", "db-1 > db-0", "db-1"]
+
+
+def test_a_long_wait_says_the_way_on_before_it_times_out() -> None:
+    group = Group(false={"db-1": reports(can_lose=0)})
+    assert isinstance(roll(group, deadline=70), Stop)
+    assert group.events[-1].text.endswith("add --ignore-problem no-failure-tolerance")
+
+
+def test_an_answer_does_not_outlast_an_outage_of_the_api_server(monkeypatch: pytest.MonkeyPatch) -> None:
+    group = Group()
+    ask = group.simulated.ask
+
+    def fail(_: Any) -> None:
+        monkeypatch.undo()
+        group.world.run_for(90 * SECOND)
+        group.false["db-0"] = fails("timeout")
+        raise RequestError("no response")
+
+    def answer(_: Any, applications: Any) -> Any:
+        monkeypatch.setattr(group.writer, "read", fail)
+        return ask(applications)
+
+    monkeypatch.setattr(type(group.members), "ask", answer)
+    roll(group)
+    assert "db-2" not in group.story
+
+
+def test_ctrl_c_tells_how_the_switchover_has_ended() -> None:
+    group = Group(on={"act": lambda do: do() or raising(KeyboardInterrupt())()})
+    with pytest.raises(KeyboardInterrupt, match="db-0 has taken over"):
+        roll(group)
+    assert images(group.world) == [NEW, OLD, NEW]
+
+
+@pytest.mark.parametrize("false", [IDLE, reports(unknown="no privilege")], ids=["idle", "partly known"])
+def test_a_broken_member_goes_first(false: Any) -> None:
+    group = Group(false={"db-0": false})
     group.after["update db-0"] = group.false.clear
     assert roll(group, stop_at=1).wanted
     assert group.story == ["db-0"]
@@ -176,6 +217,18 @@ def verdict(group: Group, pod: str, seen: Any = None, **fields: Any) -> str:
 )
 def test_who_may_go(pod: str, false: Any, fields: Any, wanted: str) -> None:
     assert verdict(Group(false=false), pod, **fields).startswith(wanted)
+
+
+def test_a_member_that_is_not_ready_still_votes() -> None:
+    group = Group(false={"db-0": reports(lag=5), "db-2": fails("down")})
+    seen = group.read()
+    member = seen.status.members[0]
+    member.pod = {**member.pod, "status": {"conditions": [{"type": "Ready", "status": "False"}]}}
+    assert verdict(group, "db-0", seen).startswith("member down (db-2)")
+
+
+def test_a_single_server_that_hangs_is_restarted() -> None:
+    assert verdict(Group(["db-0"], replicas=1, false={"db-0": fails("timeout")}), "db-0") == "go"
 
 
 def test_a_group_without_redundancy_is_not_waited_for() -> None:

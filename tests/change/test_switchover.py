@@ -1,15 +1,16 @@
-"""The frame of a switchover: only the members' answers decide, and writes are always resumed."""
+"""The frame of a switchover: only the members' answers decide, and writes are resumed unless they could be lost."""
 
 from collections.abc import Callable
 from typing import Any
 
 import pytest
+import yaml
 from msgspec.structs import replace
 from tests.change.group import Group, fails, reports
 from tests.recorded_members import load, replay
 
 from quorate.change import switchover
-from quorate.change.switchover import LiveGroup, Result, commands_of, member_of, switch_over
+from quorate.change.switchover import LiveGroup, Result, commands_of, member_of, successors, switch_over
 from quorate.kube.clock import SECOND
 from quorate.model.status.group import GroupStatus
 from quorate.software.queries import Action, Switchover
@@ -86,14 +87,22 @@ def test_another_member_may_win(group: Group) -> None:
     [
         (False, {}, "", "db-1 still leads"),
         (False, {"db-2": fails("down")}, "deadline exceeded", "db-1 still leads (db-1: deadline exceeded)"),
-        (True, {"db-1": reports(leads=True)}, "", "db-1 and db-2 each act as the leader"),
-        (True, {"db-1": fails("timeout")}, "", "db-1 did not answer in time"),
         (True, {"db-2": fails("down")}, "", "no member leads"),
     ],
 )
 def test_ok_does_not_decide(group: Group, works: bool, false: Any, output: str, failure: str) -> None:
     group.on["act"] = lambda do: group.false.update(false) or (works and do()) or output
     assert (switch(group), group.steps) == (Result(failure=failure), ALL)
+
+
+@pytest.mark.parametrize(
+    ("false", "failure"),
+    [(reports(leads=True), "db-1 and db-2 each act as the leader"), (fails("timeout"), "db-1 did not answer in time")],
+)
+def test_writes_stay_paused_while_the_old_leader_may_lead_too(group: Group, false: Any, failure: str) -> None:
+    group.on["act"] = lambda do: group.false.update({"db-1": false}) or do()
+    assert switch(group).failure.startswith(f"{failure}. Writes may stay paused")
+    assert group.steps == ["pause", "act"]
 
 
 def test_the_state_after_the_resume_counts(group: Group) -> None:
@@ -124,3 +133,10 @@ def test_the_commands_have_the_id_of_the_real_target() -> None:
     assert f"# in container etcd of {leader.name}\netcdctl move-leader {target.state.id} " in commands_of(
         leader, target
     )
+
+
+def test_a_redis_replica_with_priority_0_is_no_successor() -> None:
+    recording = yaml.safe_dump(load("redis-sentinel/healthy"), width=10**6)
+    evidence, application = replay(yaml.safe_load(recording.replace("slave_priority:100", "slave_priority:0")))
+    status = GroupStatus(application, evidence.answers)
+    assert (successors(status.leaders[0]), status.can_lose) == ([], 0)

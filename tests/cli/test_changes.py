@@ -463,3 +463,7 @@ def test_the_plan_has_the_switchover_and_its_command(capsys: pytest.CaptureFixtu
         assert (code, out.count("switch over from")) == (0, 1) and "etcdctl move-leader" in out
         code, out = run("--image", "etcd:v3.6.6", "--dry-run", "--no-switchover")
         assert "switch over from" not in out and "is restarted without a switchover" in out
+        assert run("--image", "etcd:v3.6.6", "--dry-run", "--ignore-problem", "quota-full")[0] == 0
+        cluster.kubectl("scale", "sts/db", "--replicas=0")
+        cluster.advance("2m")
+        assert run("--image", "etcd:v3.6.6", "--yes")[0] == 0

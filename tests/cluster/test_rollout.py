@@ -16,7 +16,8 @@ from tests.cluster.systems import System
 from tests.cluster.writes import writing
 
 from quorate.change.gate import DNS_SECONDS
-from quorate.change.switchover import LiveGroup, switch_over
+from quorate.change.switchover import LiveGroup, section_of, switch_over
+from quorate.model.status.calls import requests_for
 from quorate.sources.cluster.writer import live_writer
 from quorate.sources.members import Members
 
@@ -110,3 +111,26 @@ def test_a_crash_looping_update_stops_at_once_and_is_aborted(cluster: Cluster, n
     assert not writes.lost
     assert manifest_of(system)["spec"] == before["spec"]
     system.wait(0, **HEALTHY)
+
+
+def test_a_client_that_fails_half_way_leaves_redis_and_sentinel_intact(cluster: Cluster, namespace: str) -> None:
+    cluster.apply(namespace, WORKLOADS / "redis-sentinel.yaml")
+    cluster.wait_for_rollout(namespace)
+    system = System(cluster, namespace, "redis-sentinel", "redis")
+    [leader] = system.wait(**HEALTHY).leaders
+    section = section_of(leader.group)
+    request = next(requests_for(leader.group.application.software, section.act.calls, leader.pod, section.limit))
+
+    def switch_over_with(fault: str) -> str:
+        """The script prefers valkey-cli, which here is redis-cli with a fault."""
+        client = f'#!/bin/sh\ncase "$*" in {fault} ;; esac\nexec redis-cli "$@"'
+        install = 'echo "$0" >/tmp/valkey-cli; chmod +x /tmp/valkey-cli; PATH=/tmp:$PATH exec "$@"'
+        return system.exec(leader.name, "sh", "-c", install, client, *request.command, container="redis").strip()
+
+    no_answer_once = "*get-master-addr*) [ -e /tmp/once ] || { touch /tmp/once; exit 1; }"
+    assert switch_over_with(no_answer_once) == "Sentinel does not name its primary"
+    system.wait(**HEALTHY, leaders=[leader.name])
+
+    cut_after_one_command = '*"-p 26379") head -1 | redis-cli "$@"; exit'
+    assert switch_over_with(cut_after_one_command).startswith("switched to")
+    assert "INFO-PERIOD\n10000\n" in system.exec(leader.name, "redis-cli", "-p", "26379", "sentinel", "debug")

@@ -5,17 +5,28 @@ from dataclasses import dataclass
 
 from quorate.change.group_view import GroupView
 from quorate.change.machine import Stop, SwitchOver, Wait
-from quorate.change.switchover import candidates, member_of, obstacle, section_of, why_not_in_sync
+from quorate.change.switchover import candidates, member_of, obstacle, section_of, successors, why_not_in_sync
 from quorate.change.view import SetView
 from quorate.kube.clock import SECOND, Duration
 from quorate.kube.pod import available_at, is_ready
 from quorate.model.command import quorate
-from quorate.model.status.group import GroupStatus, MemberStatus
+from quorate.model.status.group import MemberStatus
 
 DNS_SECONDS = 35
 """Until a pod has been ready for so long, peers and clients may get the address of its predecessor. CoreDNS caches for 30 s."""
 CAUSED_BY_REPLICAS = ("no-failover", "under-replicated", "waiting-for-standby")
 """What the others report while a replica takes no part."""
+NO_TOLERANCE = "no-failure-tolerance"
+IGNORABLE = ("quota-full", "writes-refused", "no-failover", "member-missing", NO_TOLERANCE)
+"""For --ignore-problem. They may last for ever, or until the change is complete, while all members have all data."""
+
+
+@dataclass(frozen=True, slots=True)
+class Objection:
+    """Why a member must not be restarted now. `id` is that of the problem, if it is one."""
+
+    text: str
+    id: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -26,6 +37,7 @@ class Gate:
     switchover   whether a leader hands over before its restart
     pending      the names of the pods that have yet to be restarted
     rolls_back   whether those have a revision that the user wants gone, which may be the reason why they give no answer
+    ignored      the ids of the problems that the user accepts
     """
 
     view: SetView
@@ -34,6 +46,7 @@ class Gate:
     switchover: bool = True
     pending: Collection[str] = ()
     rolls_back: bool = False
+    ignored: Collection[str] = ()
 
     def before_restart(self, name: str) -> SwitchOver | Wait | Stop | None:
         """Return what must happen before this pod is restarted; None if it may go now."""
@@ -41,41 +54,67 @@ class Gate:
         member = status and member_of(status, name)
         if not (status and member) or _is_out(member):
             return None
-        if reason := next(self.objections(member), ""):
-            return self._wait(f"until the group can do without {name}", reason)
+        if objections := self.objections(member):
+            return self._wait(f"until the group can do without {name}", *objections)
         if waiting := next(self._until_reachable(member), None):
             return waiting
         if member in status.leaders:
             return self._hand_over(member) if self.switchover and can_switch_over(member) else None
         for service, ips in self.group.routes.items():
             if member.is_called(ips) and status.leaders and not any(m.is_called(ips) for m in status.leaders):
-                return self._wait(f"until service/{service} points to the leader", f"it still points to {name}")
+                stale = Objection(f"it still points to {name}")
+                return self._wait(f"until service/{service} points to the leader", stale)
         return None
 
     def until_caught_up(self, names: Iterable[str]) -> Wait | None:
         """Return the wait until these pods have rejoined their group; None if they have."""
         members = (m for m in self.group.status.members if m.name in names) if self.group.status else ()
         for member in members:
-            own = (problem.text for problem in member.group.problems if member.name in problem.pods)
-            if reason := _doubt(member) or next(own, ""):
-                return self._wait(f"until {member.name} has rejoined and caught up", reason)
+            own = (Objection(p.text, p.id) for p in member.group.problems if member.name in p.pods)
+            if objections := self._not_ignored((*_doubts([member]), *own)):
+                return self._wait(f"until {member.name} has rejoined and caught up", *objections)
         return None
 
-    def objections(self, member: MemberStatus) -> Iterator[str]:
-        """Yield why the group cannot do without a member. Its own faults are no reason: a restart may repair them."""
+    def goes_first(self, name: str) -> bool:
+        """Whether a pod has a fault, which keeps all others from being restarted, and may be restarted itself."""
+        if not (member := self.group.status and member_of(self.group.status, name)):
+            return False
+        has_problem = any(name in p.pods and p.id not in self.ignored for p in member.group.problems)
+        has_fault = has_problem or member.is_unknown or member.is_partly_known
+        return has_fault and (_is_out(member) or not self.objections(member))
+
+    def objections(self, member: MemberStatus) -> list[Objection]:
+        """Return why the group cannot do without a member. Its own faults are no reason: a restart may repair them."""
+        return self._not_ignored(self._objections(member))
+
+    def way_on(self, objections: Iterable[Objection]) -> str:
+        """Return what the user can do about these, with the option that gives up the fewest checks."""
+        see = f"see {quorate('status', self.view.ref.argument, n=self.view.namespace)}"
+        ids = dict.fromkeys((*self.ignored, *(objection.id for objection in objections)))
+        if not set(ids) <= set(IGNORABLE):
+            return f"{see}; to rely on readiness alone, without a switchover, add --no-exec"
+        options = " ".join(f"--ignore-problem {id}" for id in ids)
+        return f"{see}; to go on although writes may fail during each restart, add {options}"
+
+    def _not_ignored(self, objections: Iterable[Objection]) -> list[Objection]:
+        return [objection for objection in objections if objection.id not in self.ignored]
+
+    def _objections(self, member: MemberStatus) -> Iterator[Objection]:
         status, application = member.group, member.group.application
         excused = self._excused(member)
         for problem in status.problems:
             is_own = problem.pods and set(problem.pods) <= ({member.name} if problem.id == "wrong-leader" else excused)
             if not (is_own and excused) and not (problem.id in CAUSED_BY_REPLICAS and _is_idle(member)):
-                yield problem.text
-        yield from filter(None, (_doubt(m) for m in status.members if m.name not in excused))
-        if member.state is None and application.rules.has_leader and not (status.leaders and status.writable):
-            yield f"{why_not_in_sync(member)}, and may be the leader"
+                yield Objection(problem.text, problem.id)
+        yield from _doubts(m for m in status.members if m.name not in excused)
+        may_lead = member.state is None and application.rules.has_leader and not (status.leaders and status.writable)
+        if may_lead and len(status.members) > 1:
+            yield Objection(f"{why_not_in_sync(member)}, and may be the leader")
         # Where every restart is an outage, as with two members of etcd, there is nothing to wait for.
         is_redundant = application.has_failover and application.are_enough_without([member.member.name])
         if is_redundant and member.in_sync and not status.can_lose:
-            yield "it cannot lose a member" if status.can_lose == 0 else "it is not known whether it can lose a member"
+            known = "it cannot" if status.can_lose == 0 else "it is not known whether it can"
+            yield Objection(f"{known} lose a member", NO_TOLERANCE)
 
     def _excused(self, member: MemberStatus) -> set[str]:
         """Return the members whose faults do not matter for the restart of this one."""
@@ -102,16 +141,15 @@ class Gate:
             listed = member.listed_by(leader)
             return not (listed and listed.synchronous), member.name in self.pending
 
-        target = min((m for m in candidates(leader) if m.state and m.state.promotable), key=rank, default=None)
+        target = min(successors(leader), key=rank, default=None)
         if target is None:
             return Stop(f"no replica may take over from {leader.name}. To restart it anyway, add --no-switchover")
         if reason := obstacle(leader.group, leader.name, target.name):
-            return self._wait(f"until {target.name} can take over from {leader.name}", reason)
+            return self._wait(f"until {target.name} can take over from {leader.name}", Objection(reason))
         return SwitchOver(leader.group.application, leader.name, target.name)
 
-    def _wait(self, until: str, reason: str) -> Wait:
-        status = quorate("status", self.view.ref.argument, n=self.view.namespace)
-        return Wait(until, self.within, f"see {status}; to rely on readiness alone, add --no-exec", detail=reason)
+    def _wait(self, until: str, *objections: Objection) -> Wait:
+        return Wait(until, self.within, self.way_on(objections), detail=objections[0].text)
 
 
 def can_switch_over(leader: MemberStatus) -> bool:
@@ -119,24 +157,21 @@ def can_switch_over(leader: MemberStatus) -> bool:
     return bool(leader.group.application.has_failover and section_of(leader.group) and candidates(leader))
 
 
-def broken_members(status: GroupStatus | None) -> set[str]:
-    """Return the names of the members that a problem is about. They go first, as no other may go while they are broken."""
-    return {pod for problem in status.problems for pod in problem.pods} if status else set()
-
-
 def _is_out(member: MemberStatus) -> bool:
-    """Whether it serves nobody, so that its restart takes nothing from the group."""
+    """Whether it serves nobody, so that its restart takes nothing from the group. One that has joined votes, ready or not."""
     is_unready = member.pod is not None and not is_ready(member.pod)
-    return member.is_down or (is_unready and not member.in_sync and member not in member.group.leaders)
+    takes_part = member.state is not None and (member.state.joined is not False or member.state.leads)
+    return member.is_down or (is_unready and not takes_part)
 
 
 def _is_idle(member: MemberStatus) -> bool:
     return member.state is not None and member.state.joined is False and not member.state.leads
 
 
-def _doubt(member: MemberStatus) -> str:
-    """Return why a member is not known to be in sync; "" if it is."""
-    if member.state is None or (member.group.is_replicated and not member.in_sync):
-        return why_not_in_sync(member)
-    unknown = [*(f"query {gap}" for gap in member.answer.gaps), member.state.unknown][0]
-    return unknown and f"{member.name}: {unknown}"
+def _doubts(members: Iterable[MemberStatus]) -> Iterator[Objection]:
+    """Yield why members are not known to be in sync."""
+    for member in members:
+        if member.state is None or (member.group.is_replicated and not member.in_sync):
+            yield Objection(why_not_in_sync(member))
+        elif unknown := [*(f"query {gap}" for gap in member.answer.gaps), member.state.unknown][0]:
+            yield Objection(f"{member.name}: {unknown}")

@@ -6,7 +6,7 @@ from functools import cached_property, partial
 from typing import Any, NoReturn
 
 from quorate.change import resize, rollout
-from quorate.change.first_answers import FirstAnswers, ask_first
+from quorate.change.first_answers import FirstAnswers, MemberOptions, Recorded, ask_first
 from quorate.change.group_view import GroupReader, GroupView
 from quorate.change.guards import notes_on_nodes
 from quorate.change.machine import Ask, Begin, Check, Do, Done, Machine, Stop, SwitchOver, Wait, WhichNodes
@@ -24,6 +24,7 @@ from quorate.kube.stateful_sets import ordinals
 from quorate.kube.times import human_duration
 from quorate.model.command import Command, get
 from quorate.model.fix import ObjectRef
+from quorate.model.redaction import sanitize
 from quorate.model.target import TargetError
 from quorate.report.output import progress
 from quorate.sources.cluster.connection import ClusterError, RequestError
@@ -33,8 +34,6 @@ from quorate.sources.silences import Silencer, silenced, tail_after_restarts
 from quorate.system.signals import interrupted_by_signals
 
 MACHINES = {m.kind: m for m in (resize.MACHINE, rollout.MACHINE)}
-Recorded = tuple[bool, bool, Obj | None]
-"""Of a change in progress: whether it queries the members, whether it switches over, and the pod template before it."""
 LOG_LINES = 5
 
 
@@ -73,20 +72,11 @@ class LiveChange:
             return GroupReader(self.writer, simulated_members(self.writer.world))
         return GroupReader(self.writer, Members.of(self.cluster))
 
-    def ask_first(self, queries: bool | None, switchover: bool, recorded: Recorded | None = None) -> FirstAnswers:
-        """Query the members before the plan. `queries` is --exec, None by default. A change in progress goes on as `recorded`."""
-        was_queried, switches, template = recorded or (None, True, None)
-        wanted = next(choice for choice in (queries, was_queried, True) if choice is not None)
+    def ask_first(self, options: MemberOptions, recorded: Recorded | None = None) -> FirstAnswers:
+        """Query the members before the plan. A change in progress goes on as `recorded`."""
         with progress() as report:
             report("querying the members")
-            return ask_first(
-                self.groups,
-                self.view,
-                queries=wanted,
-                switchover=switchover and switches,
-                is_bound=bool(queries or was_queried),
-                template=template,
-            )
+            return ask_first(self.groups, self.view, options, recorded)
 
     def next_step(self, queries: bool | None = None) -> Do | Wait | Check | SwitchOver | WhichNodes | Stop | Done:
         """Return what the change in progress would do now. With `queries` False no member is queried for that."""
@@ -210,7 +200,7 @@ class LiveChange:
             with suppress(ClusterError, RequestError):
                 # Each line begins with a timestamp. The kubelet's own excuses have none.
                 log = [line for line in self.cluster.log(namespace, pod, container, previous) if line[:4].isdecimal()]
-                if lines := [line.partition(" ")[2] for line in log[-LOG_LINES:]]:
+                if lines := [sanitize(line.partition(" ")[2]) for line in log[-LOG_LINES:]]:
                     yield "\n".join((f"the last lines of container {container} in {pod}:", *lines))
                     return
         if causes := causes_of(self.cluster, ObjectRef("Pod", namespace, pod)):

@@ -6,7 +6,7 @@ from functools import partial
 
 from quorate.change import guards
 from quorate.change import resize as machine
-from quorate.change.first_answers import NOT_ASKED, check_group
+from quorate.change.first_answers import FirstAnswers, MemberOptions, check_group
 from quorate.change.live import LiveChange
 from quorate.change.machine import Do, RefusedError, Stop, SwitchOver, Wait, WhichNodes
 from quorate.change.resize import check_drains, with_changes
@@ -14,7 +14,7 @@ from quorate.errors import UsageError
 
 
 @dataclass(frozen=True)
-class ResizeOptions:
+class ResizeOptions(MemberOptions):
     """The options of the command.
 
     storage   sizes, each with or without "TEMPLATE=" before it
@@ -28,8 +28,6 @@ class ResizeOptions:
     claims_only: bool = False
     committed: bool = False
     ignore_cordons: bool = False
-    exec: bool | None = None
-    no_switchover: bool = False
     yes: bool = False
     dry_run: bool = False
 
@@ -59,8 +57,8 @@ def run_resize(change: LiveChange, verb: str, options: ResizeOptions) -> int:
             return change.end("unneeded", f"{view.ref.argument} already has these values: nothing to change")
         if not claims_only and not options.ignore_cordons:
             check_drains(view, change.writer.list_if_allowed("nodes", ""))
-        first = change.ask_first(options.exec, not options.no_switchover) if added else NOT_ASKED
-        check_group(view, first.group)
+        first = change.ask_first(options) if added else FirstAnswers()
+        check_group(view, first.group, options.ignore_problem)
     except RefusedError as error:
         return change.end("refused", str(error))
     notes = (
@@ -91,8 +89,8 @@ def _act(change: LiveChange, verb: str, options: ResizeOptions) -> int:
         return change.start(machine.abort, (), yes=options.yes, dry_run=options.dry_run)
     if verb == "resume":
         recorded = machine.settings_of(view)
-        first = change.ask_first(options.exec, not options.no_switchover, recorded) if recorded else NOT_ASKED
-        settings = (first.fields if recorded else {}) | ({"drains": False} if options.ignore_cordons else {})
+        first = change.ask_first(options, recorded) if recorded else FirstAnswers()
+        settings = {**first.fields, **({"drains": False} if options.ignore_cordons else {})}
         begin, notes = (
             partial(machine.go_on, **settings) if settings else None,
             first.notes_for(dry_run=options.dry_run),
@@ -107,8 +105,8 @@ def _act(change: LiveChange, verb: str, options: ResizeOptions) -> int:
             lines.append(f"next step: {summary}")
         case SwitchOver(leader=leader, target=target):
             lines.append(f"next step: switch over from {leader} to {target}")
-        case Wait(text=until, hint=hint):
-            lines.append(f"waiting {until}{hint and f': {hint}'}")
+        case Wait(with_hint=until):
+            lines.append(f"waiting {until}")
         case Stop(reason=reason):
             state, lines = "stopped", [*lines, reason]
     if view.is_missing:

@@ -8,7 +8,7 @@ from typing import Any
 
 from quorate.change import guards
 from quorate.change import rollout as machine
-from quorate.change.first_answers import check_group
+from quorate.change.first_answers import MemberOptions, Recorded, check_group
 from quorate.change.leadership import NO_LEADER, notes_on_leader
 from quorate.change.live import LiveChange
 from quorate.change.machine import RefusedError, Stop, SwitchOver, Wait
@@ -30,7 +30,7 @@ from quorate.sources.prometheus import Prometheus
 
 
 @dataclass(frozen=True)
-class RolloutOptions:
+class RolloutOptions(MemberOptions):
     """The options of the command. `min_ready` (--min-ready) and `deadline` (--timeout) are in microseconds."""
 
     image: Sequence[str] = ()
@@ -43,8 +43,6 @@ class RolloutOptions:
     prometheus: str | None = None
     check_command: str = ""
     leader: str | None = None
-    exec: bool | None = None
-    no_switchover: bool = False
     ignore_pdbs: bool = False
     committed: bool = False
     yes: bool = False
@@ -84,8 +82,8 @@ def run_rollout(change: LiveChange, verb: str, options: RolloutOptions) -> int:
             guards.check_committed(view, obj, new["spec"], how)
         if template == obj["spec"]["template"]:
             return change.end("unneeded", f"{view.ref.argument} already has this template: nothing to change")
-        first = change.ask_first(options.exec, not options.no_switchover)
-        check_group(view, first.group)
+        first = change.ask_first(options)
+        check_group(view, first.group, options.ignore_problem)
     except RefusedError as error:
         return change.end("refused", str(error))
     fields |= first.fields
@@ -98,7 +96,7 @@ def run_rollout(change: LiveChange, verb: str, options: RolloutOptions) -> int:
         *guards.notes_on_versions(obj, template),
         *guards.notes_on_owner(obj),
     )
-    begin = partial(machine.begin, template=template, plan=plan)
+    begin = partial(machine.begin, template=template, plan=plan, down=view.down)
     return change.start(
         begin, notes, yes=options.yes, dry_run=options.dry_run, judge=judge, new=[new], group=first.group
     )
@@ -132,7 +130,7 @@ def _act(change: LiveChange, verb: str, judge: Judge, options: RolloutOptions) -
             "paused", f"{view.ref.argument} is paused: {machine.describe(view)}", (), change.next_commands
         )
     plan, old = change_of(view).settings, change_of(view).old
-    first = change.ask_first(options.exec, not options.no_switchover, (plan.queries, plan.switchover, old))
+    first = change.ask_first(options, Recorded(plan.queries, plan.switchover, old))
     fields |= first.fields
     begin = partial(machine.abort if verb == "abort" else machine.promote, **fields)
     notes = machine.notes_on_abort(view) if verb == "abort" or is_aborted else ()
@@ -162,7 +160,7 @@ def _status(change: LiveChange, queries: bool | None) -> int:
         state = "paused" if decision.wanted else "stopped"
         lines.append(decision.reason)
     if isinstance(decision, Wait) and decision.detail:
-        lines.append(f"waiting {decision.text}")
+        lines.append(f"waiting {decision.with_hint}")
     if isinstance(decision, SwitchOver):
         lines.append(f"next step: switch over from {decision.leader} to {decision.target}")
     for name in view.unready(view.members):

@@ -45,6 +45,10 @@ class Wait:
         """E.g. "until db-2 has rejoined and caught up: db-2 is 4 MiB behind"."""
         return f"{self.until}: {self.detail}" if self.detail else self.until
 
+    @property
+    def with_hint(self) -> str:
+        return f"{self.text}{'; ' if self.detail else ': '}{self.hint}" if self.hint else self.text
+
 
 @dataclass(frozen=True, slots=True)
 class Stop:

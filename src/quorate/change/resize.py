@@ -10,6 +10,7 @@ from functools import partial
 from typing import Any
 
 from quorate.change import record
+from quorate.change.first_answers import Recorded
 from quorate.change.gate import Gate
 from quorate.change.group_view import GroupView
 from quorate.change.machine import (
@@ -233,7 +234,8 @@ def give_volumes(view: SetView, obj: Obj, change: "Change") -> Decision | None:
     restart, pending = Do.delete(f"restart {name} with its new volume", lowest), [view.members[i] for i in lacking]
 
     def gated(group: GroupView) -> Do | Wait | SwitchOver | Stop:
-        return Gate(view, group, 10 * MINUTE, change.switchover, pending).before_restart(name) or restart
+        gate = Gate(view, group, 10 * MINUTE, change.switchover, pending, ignored=change.ignored)
+        return gate.before_restart(name) or restart
 
     return Ask(gated, queries=True) if change.queries else restart
 
@@ -261,6 +263,7 @@ class Change:
     drains         whether the StatefulSet is only deleted while no drain can evict a pod
     queries        whether the members are queried before a pod is restarted
     switchover     whether a leader hands over before its restart
+    ignored        the ids of the problems that do not hold a restart back
     """
 
     sizes: dict[str, str]
@@ -277,6 +280,7 @@ class Change:
     drains: bool = True
     queries: bool = False
     switchover: bool = True
+    ignored: Sequence[str] = ()
 
     @property
     def wanted(self) -> Obj:
@@ -289,7 +293,7 @@ def begin(
     fields: Obj,
     claims_only: bool = False,
     added: Sequence[Obj] = (),
-    **settings: bool,
+    **settings: Any,
 ) -> Do:
     """Return the first write. guards.py has checked the view before. `settings`: further fields of the Change."""
     assert view.obj is not None
@@ -323,13 +327,13 @@ def abort(view: SetView) -> Do:
     return record.update(view, "record that the change is aborted", {**asdict(change), "aborting": True})
 
 
-def settings_of(view: SetView) -> tuple[bool, bool, None] | None:
+def settings_of(view: SetView) -> Recorded | None:
     """Return `queries` and `switchover` of the change in progress, if it has pods to restart. Raises DamagedRecordError."""
     change = _change(view)
-    return (change.queries, change.switchover, None) if change.added and not view.is_missing else None
+    return Recorded(change.queries, change.switchover) if change.added and not view.is_missing else None
 
 
-def go_on(view: SetView, **settings: bool) -> Do:
+def go_on(view: SetView, **settings: Any) -> Do:
     """Return the write after which the change continues with these fields of the Change. Raises DamagedRecordError."""
     return record.update(view, "record how the change continues", asdict(_change(view)) | settings)
 

@@ -6,14 +6,15 @@ The partition is raised before the template changes, so the controller restarts 
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import asdict, dataclass, replace
 from functools import partial
+from typing import Any
 
 from quorate.change import record
 from quorate.change.crashes import crash_of
-from quorate.change.gate import Gate, broken_members
+from quorate.change.gate import Gate
 from quorate.change.group_view import GroupView
 from quorate.change.leadership import NO_LEADER, goes_last
 from quorate.change.machine import Ask, Check, Decision, Do, Done, Machine, Stop, SwitchOver, Wait, until_all
-from quorate.change.view import SetView, revision_of
+from quorate.change.view import SetView, revision_of, why_down
 from quorate.kube import Obj
 from quorate.kube.budgets import refusal
 from quorate.kube.clock import HOUR, SECOND
@@ -49,6 +50,7 @@ class Plan:
     budgets    whether a pod is restarted only if its PodDisruptionBudgets allow it
     queries    whether the members are queried. Then a missing answer holds the rollout back
     switchover whether a leader hands over before its restart
+    ignored    the ids of the problems that do not hold a restart back
     """
 
     batch: int = 1
@@ -60,6 +62,7 @@ class Plan:
     budgets: bool = True
     queries: bool = False
     switchover: bool = True
+    ignored: Sequence[str] = ()
 
 
 @dataclass(frozen=True, slots=True)
@@ -73,6 +76,7 @@ class Change:
     judged     the uids of the updated pods that were verified
     aborting   whether the user wants the old template back
     reached    the ordinals whose turn has come, recorded whenever a leader is skipped: the partition cannot express that
+    down       the ordinals of the pods that were down before. An abort does not expect the old template to repair them
     """
 
     old: Obj
@@ -83,6 +87,7 @@ class Change:
     judged: Sequence[str] = ()
     aborting: bool = False
     reached: Sequence[int] = ()
+    down: Sequence[int] = ()
 
     @property
     def settings(self) -> Plan:
@@ -153,7 +158,7 @@ def min_ready_wait(view: SetView, change: Change, ordinal: int, min_ready: int) 
 
 def gate_of(view: SetView, change: Change, group: GroupView, pending: Iterable[int] = ()) -> Gate:
     plan, names = change.settings, [pod_name(view.name, i) for i in pending]
-    return Gate(view, group, plan.deadline * SECOND, plan.switchover, names, change.aborting)
+    return Gate(view, group, plan.deadline * SECOND, plan.switchover, names, change.aborting, plan.ignored)
 
 
 def when_caught_up(view: SetView, change: Change, members: Iterable[int], step: Do | Check) -> Do | Check | Ask:
@@ -182,18 +187,18 @@ def update_next(
     One at a time, as StatefulSets with the policy Parallel, or with maxUnavailable, would update several at once.
     """
     assert view.obj is not None
-    plan, broken = change.settings, broken_members(group.status)
+    plan, updated = change.settings, updated_members(view, change)
     last = goes_last(view, group, plan.leader)
     is_leaderless = group.had_leader and not (last or group.status or plan.leader)
     if is_leaderless and len(old) > 1 and not view.unready(old):
         # During an election a restart takes a vote away, and may hit the member that is about to win.
         hint = f"to continue in ordinal order, add --leader {NO_LEADER}"
         return hold(view) or Wait(f"until {view.ref.argument} has a leader again", plan.deadline * SECOND, hint)
-    following = min(old, key=lambda i: (i in last, view.members[i] not in broken, i not in change.reached, -i))
-    name, updated = pod_name(view.name, following), updated_members(view, change)
+    gate, names = gate_of(view, change, group, (i for i in view.members if i not in updated)), view.members
+    following = min(old, key=lambda i: (i in last, not gate.goes_first(names[i]), i not in change.reached, -i))
+    name = names[following]
     if reason := next(view.dying_claims([following]), ""):
         return Stop(reason)
-    gate = gate_of(view, change, group, (i for i in view.members if i not in updated))
     step: Do | Wait | Check | SwitchOver | Stop | None = gate.before_restart(name)
     if isinstance(step, SwitchOver):
         # Only a verified pod may lead, even in the middle of a batch.
@@ -300,14 +305,15 @@ def go_back(view: SetView, obj: Obj, change: Change) -> Decision:
         )
     if is_unobserved(obj):
         return Wait(f"until the controller has observed the latest generation of {label}")
-    recreated = [i for i in view.created_since_record if i not in updated]
+    expected = [i for i in ordinals(obj) if i not in change.down]
+    recreated = [i for i in view.created_since_record if i in expected and i not in updated]
     crashes = (crash_of(view, i) for i in recreated if view.unready([i]))
     # A broken pod of the new revision may be the reason, so that is replaced first.
     if not view.unready(updated) and (crash := next(filter(None, crashes), None)):
         return crash
     if updated:
         return _take_back(view, obj, change, updated)
-    if unready := view.unready(ordinals(obj)):
+    if unready := view.unready(expected) or [view.members[i] for i in view.away(ordinals(obj))]:
         return Wait(until_all(unready, "ready"), plan.deadline * SECOND, view.diagnose_hint())
     if is_new:
         if plan.committed:
@@ -315,7 +321,8 @@ def go_back(view: SetView, obj: Obj, change: Change) -> Decision:
         return patch(view, f"restore the old template of {label}", template=change.old)
     if status.get("updateRevision") != change.revision:
         return Wait(f"until {label} has its old revision")
-    return when_caught_up(view, change, recreated, finish(view, obj, change, Done(f"{label} is rolled back")))
+    notes = tuple(f"{name} is not ready, as before the rollout" for name in view.unready(ordinals(obj)))
+    return when_caught_up(view, change, recreated, finish(view, obj, change, Done(f"{label} is rolled back", notes)))
 
 
 def _take_back(view: SetView, obj: Obj, change: Change, updated: list[int]) -> Decision:
@@ -323,9 +330,14 @@ def _take_back(view: SetView, obj: Obj, change: Change, updated: list[int]) -> D
     plan = change.settings
 
     def step(group: GroupView) -> Do | Wait | SwitchOver | Stop:
-        last, broken = goes_last(view, group, plan.leader), broken_members(group.status)
-        ordinal = min(updated, key=lambda i: (is_ready(view.pods[i]), i in last, view.members[i] not in broken, -i))
-        name, gate = view.members[ordinal], gate_of(view, change, group, updated)
+        last, gate = goes_last(view, group, plan.leader), gate_of(view, change, group, updated)
+
+        def rank(i: int) -> tuple[int, ...]:
+            """No pod can follow one that is down again with the old template."""
+            return is_ready(view.pods[i]), i in change.down, i in last, not gate.goes_first(view.members[i]), -i
+
+        ordinal = min(updated, key=rank)
+        name = view.members[ordinal]
         delete = Do.delete(f"delete {name} to recreate it with the old revision", view.pods[ordinal])
         return _until_others_are_ready(view, obj, change, ordinal) or gate.before_restart(name) or delete
 
@@ -353,18 +365,22 @@ def _until_reverted(view: SetView, change: Change) -> Wait:
     return until_committed(view, "old", change.old, "revert the commit")
 
 
-def begin(view: SetView, template: Obj, plan: Plan) -> Do:
-    """Return the first write. guards.py has checked the view before."""
+def begin(view: SetView, template: Obj, plan: Plan, down: Collection[int] = ()) -> Do:
+    """Return the first write. guards.py has checked the view before.
+
+    down   the pods that were down when the plan was made. One that crash-loops may be running again by now
+    """
     assert view.obj is not None
     spec, status = view.obj["spec"], status_of(view.obj)
     fields = asdict(plan)
     change = Change(
         spec["template"], template, spec.get("updateStrategy") or {}, str(status.get("updateRevision") or ""), fields
     )
-    return record.create(view, "rollout", asdict(replace(change, reached=view.down)))
+    down = sorted({*down, *view.down})
+    return record.create(view, "rollout", asdict(replace(change, reached=down, down=down)))
 
 
-def abort(view: SetView, /, **fields: int | str) -> Do:
+def abort(view: SetView, /, **fields: Any) -> Do:
     """Return the write after which the same machine brings the old template back. `fields`: new values for the Plan."""
     change = _planned(change_of(view), fields)
     return record.update(view, "record that the rollout is aborted", asdict(replace(change, aborting=True)))
@@ -377,7 +393,7 @@ def pause(view: SetView) -> Do:
     return record.update(view, "record the pause", asdict(_planned(change, {"stop_at": updated})))
 
 
-def promote(view: SetView, /, **fields: int | str) -> Do:
+def promote(view: SetView, /, **fields: Any) -> Do:
     """Return the write after which the rollout continues without further pauses. `fields`: new values for the Plan."""
     change = _planned(change_of(view), {**fields, "stop_at": -1})
     return record.update(view, "record that the rollout continues", asdict(change))
@@ -533,7 +549,8 @@ def _not_yet_good(view: SetView, change: Change, ordinal: int, min_ready: int, *
         return crash
     if not is_new or view.unready([ordinal]):
         until = f"until {pod_name(view.name, ordinal)} is ready with the new revision"
-        return Wait(until, change.settings.deadline * SECOND, view.diagnose_hint(ordinal))
+        detail = why_down(pod) if pod and is_new else ""
+        return Wait(until, change.settings.deadline * SECOND, view.diagnose_hint(ordinal), detail=detail)
     return min_ready_wait(view, change, ordinal, min_ready)
 
 
@@ -567,7 +584,7 @@ def _kept(view: SetView, change: Change, members: range) -> tuple[str, ...]:
     return (f"{names} keep the old revision because the StatefulSet has partition {change.kept}",)
 
 
-def _planned(change: Change, fields: Mapping[str, int | str]) -> Change:
+def _planned(change: Change, fields: Mapping[str, Any]) -> Change:
     return replace(change, plan={**change.plan, **fields})
 
 

@@ -34,6 +34,8 @@ ANSWER_TTL: Duration = 5 * SECOND
 """How long what the group has answered is valid: for the few writes that replace one pod."""
 DETAIL_INTERVAL: Duration = 15 * SECOND
 """The least time between two reports of the same wait."""
+HINT_AFTER: Duration = MINUTE
+"""When a wait for a known fault also says what can be done about it."""
 MAX_REPEATS = 3
 """How often the same write is sent, if another client reverts it. The same holds for switchovers."""
 RETRY_TIMEOUT: Duration = 2 * MINUTE
@@ -156,7 +158,7 @@ class _Run:
     shown: tuple[str, Instant] = ("", 0)
     """The last wait that was reported, and when."""
     failing_since: Instant | None = None
-    is_interrupted: bool = False
+    interrupt: KeyboardInterrupt | None = None
 
     @property
     def is_missing(self) -> bool:
@@ -171,11 +173,12 @@ class _Run:
                     self.writer.wait(POLL_INTERVAL)
                 if (result := self._step()) is not None:
                     return result
-            except KeyboardInterrupt:
-                if self.is_interrupted:
+            except KeyboardInterrupt as interrupt:
+                if self.interrupt:
                     raise
-                self.is_interrupted = True
+                self.interrupt = interrupt
             except RequestError as error:
+                self.answer.forget()  # The retries may take minutes.
                 if self._gives_up(error):
                     return Stop(str(error))
                 has_failed = True
@@ -183,8 +186,8 @@ class _Run:
     def _step(self) -> Done | Stop | None:
         """Read once, and write or wait."""
         self.view = self.read()
-        if self.is_interrupted and not self.is_missing:
-            raise KeyboardInterrupt
+        if self.interrupt and not self.is_missing:
+            raise self.interrupt
         if isinstance(self.view, SetView):
             if reason := self.records.reason_to_leave(self.view):
                 return Stop(reason)
@@ -213,7 +216,7 @@ class _Run:
         until = f"until {step.target} has taken over from {leader}"
         if self.waiting is None or self.waiting[0] != until:
             self._report(Event(self.writer.now, "waiting", until, self.view))
-        if self.is_interrupted:
+        if self.interrupt:
             return None
         self.answer.forget()
         result = switch_over(LiveGroup(members, step.application), self.writer, leader, step.target)
@@ -241,14 +244,15 @@ class _Run:
     def _wait(self, wait: Wait) -> Stop | None:
         if self.waiting is not None:
             self.waited[self.waiting[0]] += self.writer.now - self.waiting[1]
-        has_news = wait.text != self.shown[0] and self.writer.now - self.shown[1] >= DETAIL_INTERVAL
+        waited = self.waited[wait.until]
+        text = wait.with_hint if wait.detail and waited >= HINT_AFTER else wait.text
+        has_news = text != self.shown[0] and self.writer.now - self.shown[1] >= DETAIL_INTERVAL
         if self.waiting is None or self.waiting[0] != wait.until or has_news:
-            self.shown = wait.text, self.writer.now
-            self._report(Event(self.writer.now, "waiting", wait.text, self.view))
+            self.shown = text, self.writer.now
+            self._report(Event(self.writer.now, "waiting", text, self.view))
         self.waiting = wait.until, self.writer.now
-        if self.waited[wait.until] >= wait.within:
-            hint = f"{'; ' if wait.detail else ': '}{wait.hint}" if wait.hint else ""
-            return Stop(f"timed out after {human_duration(self.waited[wait.until])} waiting {wait.text}{hint}")
+        if waited >= wait.within:
+            return Stop(f"timed out after {human_duration(waited)} waiting {wait.with_hint}")
         self.writer.wait(POLL_INTERVAL_WHILE_MISSING if self.is_missing else POLL_INTERVAL)
         return None
 
@@ -269,7 +273,7 @@ class _Run:
         try:
             self.show(event)
         except (OSError, SystemExit, KeyboardInterrupt):  # also when the terminal has gone
-            self.is_interrupted = True
+            self.interrupt = KeyboardInterrupt()
 
 
 def _unexpected(do: Do, counts: Counter[str], planned: Collection[str] | None) -> str:

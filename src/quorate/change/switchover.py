@@ -66,6 +66,11 @@ def candidates(leader: MemberStatus) -> list[MemberStatus]:
     return [m for m in followers if m.state is None or m.state.holds_data]
 
 
+def successors(leader: MemberStatus) -> list[MemberStatus]:
+    """Return the candidates but those that say that they may not lead."""
+    return [m for m in candidates(leader) if m.state is None or m.state.promotable]
+
+
 def obstacle(status: GroupStatus, leader: str, target: str) -> str:
     """Return why the leadership must not move between these pods now; "" if it may."""
     old, section = member_of(status, leader), section_of(status)
@@ -73,10 +78,9 @@ def obstacle(status: GroupStatus, leader: str, target: str) -> str:
         return f"{status.application.software.name} has no switchover"
     if old is None or old not in status.leaders:
         return f"{leader} does not say that it leads"
-    possible = candidates(old)
-    if member_of(status, target) not in possible:
+    if member_of(status, target) not in candidates(old):
         return f"{target} is not a replica of {leader}"
-    promotable = [m for m in possible if m.state is None or m.state.promotable]
+    promotable = successors(old)
     if member_of(status, target) not in promotable:
         return f"{target} may not become the leader"
     needed = (m for m in promotable if section.picks_target or m.name == target)
@@ -141,8 +145,7 @@ def commands_of(leader: MemberStatus, target: MemberStatus) -> str:
 def switch_over(group: LiveGroup, clock: Clock, leader: str, target: str) -> Result:
     """Let `target` take over from `leader`; both are names of pods.
 
-    After Ctrl-C it still waits for the result, and then raises KeyboardInterrupt: if writes were resumed in the middle of a
-    switchover, the old leader would acknowledge writes that are then lost. A second Ctrl-C resumes them at once.
+    After Ctrl-C it still waits for the result, and then raises KeyboardInterrupt with it. A second Ctrl-C ends the wait.
     """
     status = group.status()
     if reason := obstacle(status, leader, target):
@@ -153,7 +156,7 @@ def switch_over(group: LiveGroup, clock: Clock, leader: str, target: str) -> Res
     try:
         result = attempt.run()
     finally:
-        unresumed = attempt.perform("resume")
+        unresumed = attempt.resume()
     # The last state must be one without the pause.
     result = attempt.result() if section.resume and attempt.has_acted else result
     if result.failure and unresumed:
@@ -171,17 +174,26 @@ class _Attempt:
     deadline: Instant
     has_acted: bool = False
     refusal: str = ""
+    is_settled: bool = True
+    """False while the old leader may acknowledge writes that a new one never gets."""
 
     def run(self) -> Result:
         if self.section.pause and (reason := self._pause()):
             return Result(failure=reason)
         try:
-            self.has_acted = True
+            self.has_acted, self.is_settled = True, False
             self.refusal = self.perform("act")
             return self._await()
         except KeyboardInterrupt:
-            self._await()
-            raise
+            result = self._await()
+            said = f"{result.leader} has taken over" if result.leader else f"it has failed: {result.failure}"
+            raise KeyboardInterrupt(f"A switchover had begun, and {said}") from None
+
+    def resume(self) -> str:
+        """Return why writes may stay paused; "" if they do not."""
+        if self.section.resume and not self.is_settled:
+            return f"{self.leader.name} could acknowledge writes that are then lost"
+        return self.perform("resume")
 
     def _pause(self) -> str:
         """Stop the writes, and return why the switchover must not go on. Only now can a replica have all of them."""
@@ -212,7 +224,9 @@ class _Attempt:
         status, shard = self.group.status(), self.leader.state and self.leader.state.shard
         old = member_of(status, self.leader.name)
         leaders = [m.name for m in status.leaders if m.state and m.state.shard == shard]
-        if old is None or (old.state is None and not old.is_down):
+        is_unknown = old is None or old.is_unknown
+        self.is_settled = not is_unknown and len(leaders) <= 1
+        if old is None or is_unknown:
             state = why_not_in_sync(old) if old else f"{self.leader.name} is gone"
         elif len(leaders) > 1:
             state = f"{' and '.join(leaders)} each act as the leader"

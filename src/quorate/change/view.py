@@ -1,5 +1,6 @@
 """The state on which a change decides: a StatefulSet, its pods and its PVCs."""
 
+import re
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 
@@ -86,7 +87,7 @@ class SetView:
     def down(self) -> list[int]:
         """The desired pods with a container that crashes or cannot start. One that runs may be recovering its data."""
         return [
-            i for i in self.members if i in self.pods and not is_terminating(self.pods[i]) and _is_down(self.pods[i])
+            i for i in self.members if i in self.pods and not is_terminating(self.pods[i]) and why_down(self.pods[i])
         ]
 
     @property
@@ -164,9 +165,18 @@ def open_rollout(view: SetView) -> str:
     return f"{current} -> {new}" if current and new and current != new else ""
 
 
-def _is_down(pod: Obj) -> bool:
-    reasons = (field_at(status, "state", "waiting").get("reason") or "" for status in container_statuses(pod))
-    return any(reason.endswith(("BackOff", "Error")) for reason in reasons)
+def all_statuses(pod: Obj) -> list[Obj]:
+    """Return those of its init containers, sidecars and containers."""
+    return [*(status_of(pod).get("initContainerStatuses") or ()), *container_statuses(pod)]
+
+
+def why_down(pod: Obj) -> str:
+    """Return e.g. "container db: ImagePullBackOff"; "" unless a container has crashed or cannot start."""
+    for status in all_statuses(pod):
+        waiting, ended = (field_at(status, "state", state) for state in ("waiting", "terminated"))
+        if ended.get("exitCode") or re.search("BackOff|Err|Invalid", waiting.get("reason") or ""):
+            return f"container {status['name']}: {(waiting or ended).get('reason') or 'Error'}"
+    return ""
 
 
 def _may_belong(pod: Obj, obj: Obj | None, set_name: str) -> bool:

@@ -11,7 +11,7 @@ from click.shell_completion import CompletionItem
 
 from quorate.cli.inputs import input_options
 from quorate.cli.options import check_consent, output_option
-from quorate.cli.parsing import Decorator, Group, combined, flag, refuse_if, valued_options
+from quorate.cli.parsing import Decorator, Group, combined, flag, refuse_if, repeatable, valued_options
 from quorate.errors import UsageError
 from quorate.inputs.given import Input
 from quorate.model.command import quorate
@@ -23,7 +23,9 @@ exec_option = click.option(
     help="Query the members through pods/exec and port-forwards; by default, if that works.",
 )
 member_options = combined(
-    exec_option, flag("--no-switchover", help="Restart the leader without moving the leadership first.")
+    exec_option,
+    flag("--no-switchover", help="Restart the leader without moving the leadership first."),
+    repeatable("--ignore-problem", metavar="ID", help="Restart pods despite this problem of the group (repeatable)."),
 )
 
 

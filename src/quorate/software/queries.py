@@ -155,7 +155,7 @@ class Switchover(Section):
     pause: Action | None = None
     """Stops writes, where the software would go on acknowledging them. The pause must also end by itself."""
     resume: Action | None = None
-    """Runs last, whatever has happened."""
+    """Runs last, also after a failure, unless the old leader may still lead beside a new one."""
     picks_target: bool = False
     """The software chooses the new leader, so every candidate must be caught up."""
     limit: int = 30

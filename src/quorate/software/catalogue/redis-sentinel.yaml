@@ -64,6 +64,9 @@ status:
           position() { sed -nE 's/^master_repl(id|_offset):([0-9a-f]*).*/\2/p'; }
           # Prints the name under which the Sentinel takes this server for a healthy primary.
           watched_as() { sentinel sentinel masters | sed -n "/^name$/{n;h;}; /^runid$/{n;/^${id:-none}$/{n;n;/^master$/{x;p;};};}"; }
+          # Prints the host and port of the primary; nothing if Sentinel gives an error or no answer.
+          primary() { sentinel sentinel get-master-addr-by-name "$group" | sed -n '1h; 2{/^[0-9][0-9]*$/{H;x;p;};}'; }
+          info_period() { sentinel sentinel debug | sed -n '/^INFO-PERIOD$/{n;p;}'; }
           # Sentinel may choose any replica that it takes for healthy, so each must have the writes.
           all_have() {
             for replica in $replicas; do
@@ -78,15 +81,20 @@ status:
             [ -z "$group" ] || break
           done
           [ -n "$group" ] || fail "no Sentinel that can be reached takes this server for a healthy primary"
-          old=$(sentinel sentinel get-master-addr-by-name "$group")
+          old=$(primary)
+          [ -n "$old" ] || fail "Sentinel does not name its primary"
           replicas=$(sentinel sentinel slaves "$group" | sed -n '/^ip$/{n;h;}; /^port$/{n;H;}; /^flags$/{n;/^slave$/{x;s/\n/,/p;};}')
           [ -n "$replicas" ] || fail "Sentinel knows no healthy replica"
           set -- $(ask info replication | position)
           all_have "$1" 0 || fail "$replica cannot be reached, or does not replicate from this server"
           # Sentinel notices a promotion one second after its previous INFO. If that was half a second ago, the pause is half as long.
-          period=$(sentinel sentinel debug | sed -n '/^INFO-PERIOD$/{n;p;}')
+          # Sentinel keeps the setting until it restarts, so a period of 50 is from a run that was killed. The default is 10000.
+          period=$(info_period | sed 's/^50$/10000/')
           if [ -n "$period" ]; then
-            { echo sentinel debug info-period 50; sleep 0.3; echo sentinel debug info-period "$period"; } | sentinel >/dev/null
+            restore="sentinel debug info-period $period"
+            { echo sentinel debug info-period 50; sleep 0.3; echo $restore; } | sentinel >/dev/null
+            [ "$(info_period)" = "$period" ] || [ "$(sentinel $restore)" = OK ] ||
+              fail "the Sentinel at ${at:-localhost} may be left with a short INFO period; send it: $restore"
             sleep 0.5
           fi
           end=$(($(date +%s) + 10))
@@ -106,7 +114,7 @@ status:
           fi
           # From here on it stays paused until it is a replica. Sentinel would let it acknowledge writes for ten more seconds.
           end=$((end + 10))
-          until new=$(sentinel sentinel get-master-addr-by-name "$group"); [ "${new:-$old}" != "$old" ]; do
+          until new=$(primary); [ "${new:-$old}" != "$old" ]; do
             [ "$(date +%s)" -lt $end ] || fail "Sentinel has named no new primary; the pause of writes ends after 30 s"
             sleep 0.02
           done

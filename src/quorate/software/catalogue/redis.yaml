@@ -203,6 +203,8 @@ status:
     - for-each: {node: "${nodes}"}
       names: ["${node[0]}", "${node[1].find('^[^@]+')}"]
       healthy: ${!node[2].matches('fail|noaddr')}
+    # Sentinel never promotes a replica with the priority 0. Cluster ignores it.
+    promotable: ${me != null || f.?slave_priority.orValue('') != '0'}
     votes: ${size(watches) > 0 || me != null}
     can-lose: "${size(margins) == 0 ? optional.none() : optional.of(margins.min())}"
     symptoms:
