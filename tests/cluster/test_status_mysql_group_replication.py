@@ -51,9 +51,10 @@ def test_switchover(db):
 
 
 def test_primary_gone(db):
-    with db.gone(ONE):
-        db.system.expect("leader-gone", writable=True, problems={"member-down": [ONE]}, can_lose=0)
-    eventually(lambda: db.sql(ONE, JOIN) == "")
+    leader = db.system.wait(**HEALTHY).leaders[0].name
+    with db.gone(leader):
+        db.system.expect("leader-gone", writable=True, problems={"member-down": [leader]}, can_lose=0)
+    eventually(lambda: db.sql(leader, JOIN) == "")
 
 
 def test_primary_without_a_quorum(db):

@@ -17,4 +17,4 @@ storage:
 source: general knowledge
 status:
   like: mysql
-  tried: [MariaDB 11.8.9, MySQL 8.4.2]
+  tried: [MariaDB 10.11.19, MariaDB 11.8.9, MySQL 8.4.2]

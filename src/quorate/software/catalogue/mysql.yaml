@@ -170,4 +170,4 @@ status:
     timeout: '^ERROR (?:2013|2002|2003) .*(?:error: 110|\(110\))|^ERROR (?:1969|3024) '
     down: '^ERROR 200[23] '
   unit: bytes
-  tried: [MariaDB 11.8.9, MySQL 8.4.2]
+  tried: [MariaDB 10.11.19, MariaDB 11.8.9, MySQL 8.4.2]

@@ -1,19 +1,19 @@
 manifest: galera.yaml
 images:
 - mariadb:11.8.9
-namespace: galera-f19747
+namespace: galera-cd4e85
 application: db
 replicas:
   db: 3
 pods:
   db-0:
-    ip: 10.244.2.69
-    ready: true
+    ip: 10.244.2.179
+    ready: false
   db-1:
-    ip: 10.244.1.58
+    ip: 10.244.1.139
     ready: true
   db-2:
-    ip: 10.244.3.91
+    ip: 10.244.3.204
     ready: true
 status:
   writable: true
@@ -24,11 +24,11 @@ status:
 replies:
   db-0:
     sql:
-    - outcome: not-running
-      stderr: 'Internal error occurred: error executing command in container: failed to exec in container: failed to start exec "7f76480af8db88b6dc8e3373d7e915f56586cea8e080075ca43daa69647ece80": OCI runtime exec failed: exec failed: cannot exec in a stopped container: unknown'
+    - stderr: |
+        ERROR 2002 (HY000): Can't connect to local server through socket '/run/mysqld/mysqld.sock' (2)
   db-1:
     sql:
-    - text: "read_only: OFF\nversion: 11.8.9-MariaDB-0+deb13u1 from Debian\nwsrep_reject_queries: NONE\nwsrep_local_state_uuid: 5d56bb36-0162-11f2-97bb-5b1de723b579\nwsrep_last_committed: 1240\nwsrep_flow_control_active: false\nwsrep_local_state: 4\nwsrep_local_state_comment: Synced\nwsrep_incoming_addresses: 10.244.2.69:0,10.244.1.58:0,10.244.3.91:0\nwsrep_cluster_weight: 3\nwsrep_gcomm_uuid: 6a196e79-0162-11f2-8668-9a67dd289f77\nwsrep_cluster_capabilities: \nwsrep_cluster_conf_id: 3\nwsrep_cluster_size: 3\nwsrep_cluster_state_uuid: 5d56bb36-0162-11f2-97bb-5b1de723b579\nwsrep_cluster_status: Primary\nwsrep_local_index: 1\nwsrep_ready: ON\nnode_uuid: 5d1bd706-0162-11f2-85ba-cab7f2e53331\nnode_name: db-0\nnode_uuid: 6a196e79-0162-11f2-8668-9a67dd289f77\nnode_name: db-1\nnode_uuid: 7316a90c-0162-11f2-be76-423ac6183c85\nnode_name: db-2\ncomplete: 1\n"
+    - text: "read_only: OFF\nversion: 11.8.9-MariaDB-0+deb13u1 from Debian\nwsrep_reject_queries: NONE\nwsrep_local_state_uuid: 7f0ddd1e-0167-11f2-beee-bbcac4cdaef9\nwsrep_last_committed: 6\nwsrep_flow_control_active: false\nwsrep_local_state: 4\nwsrep_local_state_comment: Synced\nwsrep_incoming_addresses: 10.244.1.139:0,10.244.3.204:0\nwsrep_cluster_weight: 2\nwsrep_gcomm_uuid: 80b613b8-0167-11f2-96fc-23c474c4d002\nwsrep_cluster_capabilities: \nwsrep_cluster_conf_id: 4\nwsrep_cluster_size: 2\nwsrep_cluster_state_uuid: 7f0ddd1e-0167-11f2-beee-bbcac4cdaef9\nwsrep_cluster_status: Primary\nwsrep_local_index: 0\nwsrep_ready: ON\nnode_uuid: 80b613b8-0167-11f2-96fc-23c474c4d002\nnode_name: db-1\nnode_uuid: 85d77da8-0167-11f2-b3c6-ce6058cea98e\nnode_name: db-2\ncomplete: 1\n"
   db-2:
     sql:
-    - text: "read_only: OFF\nversion: 11.8.9-MariaDB-0+deb13u1 from Debian\nwsrep_reject_queries: NONE\nwsrep_local_state_uuid: 5d56bb36-0162-11f2-97bb-5b1de723b579\nwsrep_last_committed: 1240\nwsrep_flow_control_active: false\nwsrep_local_state: 4\nwsrep_local_state_comment: Synced\nwsrep_incoming_addresses: 10.244.2.69:0,10.244.1.58:0,10.244.3.91:0\nwsrep_cluster_weight: 3\nwsrep_gcomm_uuid: 7316a90c-0162-11f2-be76-423ac6183c85\nwsrep_cluster_capabilities: \nwsrep_cluster_conf_id: 3\nwsrep_cluster_size: 3\nwsrep_cluster_state_uuid: 5d56bb36-0162-11f2-97bb-5b1de723b579\nwsrep_cluster_status: Primary\nwsrep_local_index: 2\nwsrep_ready: ON\nnode_uuid: 5d1bd706-0162-11f2-85ba-cab7f2e53331\nnode_name: db-0\nnode_uuid: 6a196e79-0162-11f2-8668-9a67dd289f77\nnode_name: db-1\nnode_uuid: 7316a90c-0162-11f2-be76-423ac6183c85\nnode_name: db-2\ncomplete: 1\n"
+    - text: "read_only: OFF\nversion: 11.8.9-MariaDB-0+deb13u1 from Debian\nwsrep_reject_queries: NONE\nwsrep_local_state_uuid: 7f0ddd1e-0167-11f2-beee-bbcac4cdaef9\nwsrep_last_committed: 6\nwsrep_flow_control_active: false\nwsrep_local_state: 4\nwsrep_local_state_comment: Synced\nwsrep_incoming_addresses: 10.244.1.139:0,10.244.3.204:0\nwsrep_cluster_weight: 2\nwsrep_gcomm_uuid: 85d77da8-0167-11f2-b3c6-ce6058cea98e\nwsrep_cluster_capabilities: \nwsrep_cluster_conf_id: 4\nwsrep_cluster_size: 2\nwsrep_cluster_state_uuid: 7f0ddd1e-0167-11f2-beee-bbcac4cdaef9\nwsrep_cluster_status: Primary\nwsrep_local_index: 1\nwsrep_ready: ON\nnode_uuid: 80b613b8-0167-11f2-96fc-23c474c4d002\nnode_name: db-1\nnode_uuid: 85d77da8-0167-11f2-b3c6-ce6058cea98e\nnode_name: db-2\ncomplete: 1\n"

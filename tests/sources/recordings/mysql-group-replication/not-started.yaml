@@ -1,19 +1,19 @@
 manifest: mysql-group-replication.yaml
 images:
 - mysql:8.4.2
-namespace: mysql-group-replication-952ff0
+namespace: mysql-group-replication-b824bc
 application: db
 replicas:
   db: 3
 pods:
   db-0:
-    ip: 10.244.2.169
+    ip: 10.244.2.181
     ready: true
   db-1:
-    ip: 10.244.3.180
+    ip: 10.244.1.141
     ready: true
   db-2:
-    ip: 10.244.1.129
+    ip: 10.244.3.210
     ready: true
 status:
   writable: false
@@ -28,7 +28,7 @@ replies:
     sql:
     - text: |
         version: 8.4.2
-        uuid: 5721811b-0166-11f2-bd9d-4e320aa1b8d3
+        uuid: fd82a614-0167-11f2-8f94-86f60e3ad54d
         read_only: 0
         name: 11111111-2222-3333-4444-555555555555
         single: 1
@@ -38,7 +38,7 @@ replies:
     sql:
     - text: |
         version: 8.4.2
-        uuid: 57af0328-0166-11f2-8853-f6ca7419f42d
+        uuid: fd7eb1bc-0167-11f2-8872-0691b072f993
         read_only: 0
         name: 11111111-2222-3333-4444-555555555555
         single: 1
@@ -48,7 +48,7 @@ replies:
     sql:
     - text: |
         version: 8.4.2
-        uuid: 57b1032d-0166-11f2-b805-4ea5ae40e399
+        uuid: fecb59d0-0167-11f2-b758-12d49c6d3c6e
         read_only: 0
         name: 11111111-2222-3333-4444-555555555555
         single: 1
