@@ -29,12 +29,7 @@ DENIED = dict.fromkeys(("db-0", "db-1", "db-2"), fails("denied"))
             True,
             "without a switchover, so writes fail until there is a leader again: quorate knows",
         ),
-        (
-            {"false": dict.fromkeys(DENIED, reports(promotable=False))},
-            {},
-            True,
-            "without a switchover, so writes fail until there is a leader again: no replica may become the leader",
-        ),
+        ({"false": dict.fromkeys(DENIED, reports(promotable=False))}, {}, True, "no replica may take over from db-1"),
     ],
     ids=range(8),
 )

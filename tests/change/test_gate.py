@@ -201,6 +201,8 @@ def verdict(group: Group, pod: str, seen: Any = None, **fields: Any) -> str:
     ("pod", "false", "fields", "wanted"),
     [
         ("db-0", {"db-0": fails("down"), "db-2": fails("down")}, {}, "go"),
+        ("db-1", {"db-1": fails("down")}, {}, "no leader"),
+        ("db-1", {"db-1": fails("down")}, {"rolls_back": True}, "go"),
         ("db-0", {"db-0": fails("timeout")}, {}, "go"),
         ("db-0", {"db-0": fails("denied")}, {}, "db-0 refused the login"),
         ("db-1", {"db-1": fails("timeout")}, {}, "db-1 did not answer in time, and may be the leader"),

@@ -135,7 +135,7 @@ def _note_on_switchover(leader: MemberStatus, *, is_wanted: bool) -> tuple[str, 
     if not (section and can_switch_over(leader)):
         return f"{without}: quorate knows none for {software.name}", True
     if (target := min(successors(leader), key=lambda member: member.state is None, default=None)) is None:
-        return f"{without}: no replica may become the leader", False
+        return f"no replica may take over from {leader.name}: without --no-switchover the change stops before it", True
     if not (commands := commands_of(leader, target)):
         return f"{without}: the commands that quorate knows for {software.name} do not fit its pod", False
     to = f"a replica that {software.name} chooses" if section.picks_target else f"a replica such as {target.name}"

@@ -10,7 +10,7 @@ from quorate.change.view import SetView
 from quorate.kube.clock import SECOND, Duration
 from quorate.kube.pod import available_at, is_ready
 from quorate.model.command import quorate
-from quorate.model.status.group import MemberStatus
+from quorate.model.status.group import GroupStatus, MemberStatus
 
 DNS_SECONDS = 35
 """Until a pod has been ready for so long, peers and clients may get the address of its predecessor. CoreDNS caches for 30 s."""
@@ -52,7 +52,7 @@ class Gate:
         """Return what must happen before this pod is restarted; None if it may go now."""
         status = self.group.status
         member = status and member_of(status, name)
-        if not (status and member) or _is_out(member):
+        if not (status and member) or self._is_out(member):
             return None
         if objections := self.objections(member):
             return self._wait(f"until the group can do without {name}", *objections)
@@ -81,7 +81,7 @@ class Gate:
             return False
         has_problem = any(name in p.pods and p.id not in self.ignored for p in member.group.problems)
         has_fault = has_problem or member.is_unknown or member.is_partly_known
-        return has_fault and (_is_out(member) or not self.objections(member))
+        return has_fault and (self._is_out(member) or not self.objections(member))
 
     def objections(self, member: MemberStatus) -> list[Objection]:
         """Return why the group cannot do without a member. Its own faults are no reason: a restart may repair them."""
@@ -96,6 +96,13 @@ class Gate:
         options = " ".join(f"--ignore-problem {id}" for id in ids)
         return f"{see}; to go on although writes may fail during each restart, add {options}"
 
+    def _is_out(self, member: MemberStatus) -> bool:
+        """Whether it serves nobody, so that its restart takes nothing from the group."""
+        if member.pod is not None and is_ready(member.pod):
+            # If no other leads, it may be a leader that recovers from a crash, or is in the middle of a switchover.
+            return member.is_down and (self.rolls_back or not _lacks_leader(member.group))
+        return member.state is None or _is_idle(member)  # One that has joined votes, ready or not.
+
     def _not_ignored(self, objections: Iterable[Objection]) -> list[Objection]:
         return [objection for objection in objections if objection.id not in self.ignored]
 
@@ -107,8 +114,7 @@ class Gate:
             if not (is_own and excused) and not (problem.id in CAUSED_BY_REPLICAS and _is_idle(member)):
                 yield Objection(problem.text, problem.id)
         yield from _doubts(m for m in status.members if m.name not in excused)
-        may_lead = member.state is None and application.rules.has_leader and not (status.leaders and status.writable)
-        if may_lead and len(status.members) > 1:
+        if member.state is None and _lacks_leader(status):
             yield Objection(f"{why_not_in_sync(member)}, and may be the leader")
         # Where every restart is an outage, as with two members of etcd, there is nothing to wait for.
         is_redundant = application.has_failover and application.are_enough_without([member.member.name])
@@ -157,11 +163,8 @@ def can_switch_over(leader: MemberStatus) -> bool:
     return bool(leader.group.application.has_failover and section_of(leader.group) and candidates(leader))
 
 
-def _is_out(member: MemberStatus) -> bool:
-    """Whether it serves nobody, so that its restart takes nothing from the group. One that has joined votes, ready or not."""
-    is_unready = member.pod is not None and not is_ready(member.pod)
-    takes_part = member.state is not None and (member.state.joined is not False or member.state.leads)
-    return member.is_down or (is_unready and not takes_part)
+def _lacks_leader(status: GroupStatus) -> bool:
+    return status.application.rules.has_leader and len(status.members) > 1 and not (status.leaders and status.writable)
 
 
 def _is_idle(member: MemberStatus) -> bool:
