@@ -5,7 +5,7 @@ import io
 import pytest
 
 from quorate.report import output
-from quorate.report.document import Paragraph
+from quorate.report.document import Paragraph, Span
 from quorate.report.formats import error_formats
 
 UNSAFE, SAFE = "a\x1b]0;title\x07 [red]password=b", "a [red]password=***"
@@ -46,3 +46,9 @@ def test_warnings_that_end_alike(capsys: pytest.CaptureFixture[str], verbose: bo
     output.warn_of_some([*(f"Secret {name}: it is assumed to exist" for name in range(13)), "other"], verbose)
     lines = capsys.readouterr().err.splitlines()
     assert (len(lines), lines[-1]) == (count, f"warning: {last}")
+
+
+def test_a_screen_says_how_many_lines_do_not_fit() -> None:
+    lines = [[Span(str(number))] for number in range(5)]
+    assert output.fitted(lines, 5) == lines
+    assert [line[0].text for line in output.fitted(lines, 3)] == ["0", "1", "... 3 more lines. Ctrl-C prints all."]

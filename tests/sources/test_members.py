@@ -33,7 +33,15 @@ def test_seconds_behind_is_a_lower_bound(positions: list[int | None], seconds: f
 @pytest.mark.parametrize(("secure", "outcome"), [("cut", "cut"), ("down", "down")])
 def test_a_member_is_not_down_if_one_of_its_ports_hangs_up(secure, outcome):
     _, application = replay(load("zookeeper/healthy"))
+    application.pods[application.members[0].name]["status"]["conditions"] = []
     answers = Members(lambda _namespace, _pod, request, _limit: Reply(secure if request.tls else "down")).ask(
         [application]
     )
     assert {own[-1].outcome for own in answers.values()} == {outcome}
+
+
+def test_members_that_all_pass_their_probes_are_not_down_because_the_query_is_refused():
+    _, application = replay(load("zookeeper/healthy"))
+    status = GroupStatus(application, Members(lambda *_: Reply("down")).ask([application]))
+    assert (status.problems, status.writable) == ((), None)
+    assert "it may listen on another port" in status.unknowns[0]

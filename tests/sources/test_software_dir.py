@@ -42,6 +42,13 @@ def test_the_built_in_entries_pass_as_a_user_s() -> None:
             f"failover: {{switchover-hook: {{script: {'a' * 300}}}}}",
             ":3: failover.switchover-hook.script: no such file",
         ),
+        ("status: {like: x}", ":3: status.like: leads in a circle"),
+        ("status: {limit: 0}", ":3: status.limit: write seconds, from 1"),
+        ("status: {queries: {own: [{run: [ask]}]}}", ":3: status.state: write the role"),
+        ("status: {queries: {pod: [{run: [ask]}]}}", ":3: status.queries.pod: is the name of a variable"),
+        ("status:\n  state:\n    lead: true", ":5: status.state.lead: unknown field (did you mean leads?)"),
+        ("status:\n  state:\n    symptoms: {seald: a}", ":5: status.state.symptoms.seald: unknown field"),
+        ("status:\n  like: etcd\n  state: {role: '${owm.text}'}", ":5: status.state.role: not CEL"),
         ("source: a: b", ":3: not YAML"),
         ("name: again", ":3: name is written twice"),
     ],
@@ -51,6 +58,11 @@ def test_a_mistake_has_its_file_and_line(tmp_path: Path, text: str, message: str
     with pytest.raises(ConfigError) as error:
         software_dir.read([tmp_path])
     assert str(error.value).startswith(f"{tmp_path / 'x.yaml'}{message}")
+
+
+def test_a_status_may_use_the_queries_and_variables_of_that_which_it_is_like(tmp_path: Path) -> None:
+    (tmp_path / "x.yaml").write_text(HEAD + "status: {like: etcd, state: {unknown: '${own.stderr + alarms}'}}")
+    assert software_dir.read([tmp_path])[0].status.like == "etcd"
 
 
 def test_a_folder_without_entries_is_a_mistake(tmp_path: Path) -> None:

@@ -3,6 +3,7 @@
 import pytest
 from tests.status.reports import evidence_of, report_of, running
 
+from quorate.model.evidence import UnreadResource
 from quorate.model.measurements import VolumeStats
 from quorate.model.status.answers import Answer
 from quorate.software.queries import MemberState
@@ -57,3 +58,12 @@ def test_a_volume_is_full_by_its_bytes_or_its_inodes():
 def test_a_group_whose_members_all_hang_is_down_although_they_are_ready():
     hanging = {key: [Answer("timeout")] for key in answers()}
     assert report_of(evidence_of(running("db", "etcd:3"), answers=hanging)).workloads[0].verdict == "down"
+
+
+def test_servers_that_each_lead_are_not_healthy_while_their_config_maps_cannot_be_read():
+    objects = running("db", "redis:7")
+    objects[0]["spec"]["template"]["spec"]["volumes"] = [{"name": "settings", "configMap": {"name": "db"}}]
+    assert report_of(evidence_of(objects, answers=answers(0, 1, 2))).exit_code == 0
+    unread = (UnreadResource("configmaps", "prod", "forbidden"),)
+    report = report_of(evidence_of(objects, answers=answers(0, 1, 2), unread=unread))
+    assert (report.exit_code, [*report.unknowns.values()]) == (2, [["db"]])

@@ -151,6 +151,13 @@ def progress() -> Iterator[Callable[[str], None]]:
         yield update
 
 
+def fitted(lines: Sequence[terminal.Line], height: int) -> Sequence[terminal.Line]:
+    """Return as many lines as a terminal has rows. The last one says how many are left out."""
+    if len(lines) <= height:
+        return lines
+    return [*lines[: height - 1], [Span(f"... {len(lines) - height + 1} more lines. Ctrl-C prints all.", "warning")]]
+
+
 @contextmanager
 def refreshed() -> Iterator[Callable[[Document], None]]:
     """Yield a function that fills the terminal with as much of a document as fits. At the end the last one is printed whole."""
@@ -161,7 +168,7 @@ def refreshed() -> Iterator[Callable[[Document], None]]:
     def update(document: Document) -> None:
         nonlocal last
         last = document
-        live.update(_rich_text(terminal.lines(document, _width(err=False))), refresh=True)
+        live.update(_rich_text(fitted(terminal.lines(document, _width(err=False)), live.console.height)), refresh=True)
 
     try:
         with Live("Reading ...", console=_console(), screen=True, auto_refresh=False) as live:

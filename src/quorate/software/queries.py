@@ -11,6 +11,8 @@ from quorate.kube.config import Section
 
 Regex = Annotated[str, Meta(description="a regular expression for the output")]
 Template = Annotated[str, Meta(description="a text, with CEL in ${...}")]
+Seconds = Annotated[int, Meta(ge=1, le=3600, description="seconds, from 1 to 3600")]
+Number = Annotated[int, Meta(ge=-(2**63), le=2**63 - 1)]
 Symptom = Literal[
     "no-quorum",
     "replication-stopped",
@@ -76,7 +78,7 @@ class Peer(Section):
 
     names: tuple[str, ...]
     """Its ID, name, addresses or URLs. The first is shown."""
-    position: int | None = None
+    position: Number | None = None
     """How far it has applied the leader's log."""
     healthy: bool | None = None
     """Only if the software really checks that: many list dead members as started."""
@@ -108,13 +110,13 @@ class MemberState(Section):
     """The part of the data that it has, if each part has a leader of its own."""
     follows: tuple[str, ...] = ()
     """The ID, name or address of each member that it takes for its leader: a server and the Sentinel beside it may disagree."""
-    term: int | None = None
+    term: Number | None = None
     """The leader's term, epoch or timeline."""
-    position: int | None = None
+    position: Number | None = None
     """How far it has written or applied the log, in the `unit`. The lag is the leader's position minus this."""
-    log: tuple[tuple[int, int], ...] = ()
+    log: tuple[tuple[Number, Number], ...] = ()
     """If positions are offsets in its own log files: the first and last position of each file. What lies between is no lag."""
-    lag: int | None = None
+    lag: Number | None = None
     """Its lag in the `unit`, for software without positions that can be compared."""
     version: str = ""
     holds_data: bool = True
@@ -122,7 +124,7 @@ class MemberState(Section):
     """It can vote on a failover now."""
     promotable: bool = True
     """It may become the leader. A delayed replica may not, nor one that the configuration excludes."""
-    can_lose: int | None = None
+    can_lose: Number | None = None
     """The failure tolerance, if the software knows of a limit that counting the members does not show."""
     members: tuple[Peer, ...] | None = None
     """All members of the group, itself included."""
@@ -158,7 +160,7 @@ class Switchover(Section):
     """Runs last, also after a failure, unless the old leader may still lead beside a new one."""
     picks_target: bool = False
     """The software chooses the new leader, so every candidate must be caught up."""
-    limit: int = 30
+    limit: Seconds = 30
     """Seconds until the new leader must have taken over."""
 
 
@@ -185,7 +187,7 @@ class Status(Section):
     """In the output, if the login is `denied`, the server is `down`, or the client ran into a `timeout`."""
     unit: str = ""
     """Of positions and lag, in the plural: `bytes`, `entries`, `transactions`, `seconds`."""
-    limit: int = 5
+    limit: Seconds = 5
     """Seconds that a query may take."""
     switchover: Switchover | None = None
     tried: tuple[str, ...] = ()

@@ -92,7 +92,10 @@ def _evaluate(source: str, variables: Variables) -> Any:
 
     try:
         value = compiled(source, frozenset(variables)).run(dict(variables))
-    except (CelError, TypeError) as error:  # the latter: a value is not of the type that `orValue` suggests
+    except TemplateError:
+        raise
+    except (CelError, TypeError, ValueError, ArithmeticError, AttributeError, LookupError) as error:
+        # Variables are not checked: one may not be of the type that `orValue` suggests, or be a number that CEL does not have.
         raise TemplateError(f"{error}, in {' '.join(source.split())}") from None
     return value.value if isinstance(value, Optional) else value
 

@@ -12,11 +12,11 @@ import msgspec
 
 from quorate.kube import Obj
 from quorate.kube.objects import name_of, namespace_of
-from quorate.kube.pod import container_statuses, phase, sidecar_statuses
+from quorate.kube.pod import container_statuses, is_ready, phase, sidecar_statuses
 from quorate.model.application import Application
 from quorate.model.redaction import sanitize, sanitize_data
 from quorate.model.status.answers import Answer, Answers, Outcome, Reply, answer_from
-from quorate.model.status.calls import Connect, Request, requests_for, status_section
+from quorate.model.status.calls import Connect, Request, container_of, requests_for, status_section
 from quorate.model.status.group import GroupStatus, MemberStatus
 from quorate.software.entry import Software
 from quorate.software.queries import Action, Query
@@ -31,6 +31,7 @@ Simulator = Callable[[Obj, str], Answer]
 """(pod, question) -> what the model of a simulated cluster answers for it."""
 PAUSES = (0.3, 2.0)
 """Seconds before the further rounds. The first is enough for a replica that keeps up; the second outlasts a periodic flush."""
+LISTENS_ELSEWHERE = "it passes its readiness probe, but refuses the query: it may listen on another port or address"
 
 
 @dataclass(frozen=True)
@@ -77,6 +78,9 @@ class Members:
             if pause is None or not (pods := [one for one in pods if _key(one[1]) in again]):
                 break
             self.sleep(pause)
+        for application in (one for one in applications if _listens_elsewhere(one, answers)):
+            for key in map(_key, application.pods.values()):
+                answers[key] = [Answer("not-asked", detail=f"{LISTENS_ELSEWHERE} ({answers[key][-1].detail})")]
         return dict(answers)
 
     def run(
@@ -143,6 +147,17 @@ def ask_simulator(get: Callable[[str, dict[str, str]], tuple[int, bytes]], pod: 
         return Answer("unreachable", detail=sanitize(str(error)))
     outcomes: dict[int, Outcome] = {403: "forbidden", 404: "not-running"}
     return Answer(outcomes.get(code, "unreachable"), detail=sanitize(status_message(body).split("is forbidden: ")[-1]))
+
+
+def _listens_elsewhere(application: Application, answers: Answers) -> bool:
+    """Whether all members refuse connections although they pass their probes. Then the query is more likely wrong than they are."""
+
+    def is_in_doubt(pod: Obj) -> bool:
+        answer = answers[_key(pod)][-1]
+        is_refused = answer.outcome == "down" and answer.source == "members"
+        return is_refused and is_ready(pod) and "readinessProbe" in (container_of(application.software, pod) or {})
+
+    return all(map(is_in_doubt, application.pods.values()))
 
 
 def _not_asked(software: Software) -> Answer:

@@ -13,11 +13,13 @@ from msgspec import Struct, structs
 
 from quorate.errors import ConfigError
 from quorate.kube.config import Field, document
+from quorate.model.status.calls import status_section
 from quorate.software import entry, operator_entry
 from quorate.software.entry import Entry, Software
 from quorate.software.operator_entry import Operator, check_expressions, whole_documents
-from quorate.software.queries import VARIABLES, Call, Regex
+from quorate.software.queries import VARIABLES, Call, MemberState, Regex, Status, Symptom
 from quorate.software.recognition import SettingError, number_of
+from quorate.software.templates import DIRECTIVES
 from quorate.system.parallel import around_tasks
 
 OPERATORS = "operators"
@@ -40,7 +42,12 @@ def read(folders: Iterable[Path]) -> tuple[Software, ...]:
     """Return their entries. A file replaces that of its name in an earlier folder. Raises ConfigError, with file and line."""
     files = {file.stem: file for folder in folders for file in _files(folder)}
     ids = {*entry.catalogue(), *files}
-    return tuple(_software(file, ids) for file in files.values())
+    tops = {file: document(_content(file), str(file)) for file in files.values()}
+    found = tuple(_software(file, top, ids) for file, top in tops.items())
+    entries = entry.catalogue() | {one.id: one for one in found}
+    for one, top in zip(found, tops.values(), strict=True):
+        _check_status(top["status"], status_section(one, entries))
+    return found
 
 
 def read_operators(folders: Iterable[Path]) -> tuple[Operator, ...]:
@@ -72,12 +79,10 @@ def _content(file: Path) -> bytes:
         raise ConfigError(f"{file}: {error.strerror}") from None
 
 
-def _software(file: Path, ids: Collection[str]) -> Software:
-    top = document(_content(file), str(file))
+def _software(file: Path, top: Field, ids: Collection[str]) -> Software:
     found = top.read(Entry)
     for field, kind in _fields(top, Entry):
         _check(field, kind, found.settings, ids)
-    check_expressions(_templates(top["status"]), (*VARIABLES, *found.status.queries))
     script = ""
     if name := found.failover.switchover_hook.script:
         paths = [path for folder in (file.with_name("hooks"), entry.HOOKS) if os.path.isfile(path := folder / name)]
@@ -87,6 +92,24 @@ def _software(file: Path, ids: Collection[str]) -> Software:
             )
         script = _content(paths[0]).decode("utf-8", "replace")
     return entry.software_of(file.stem, found, script)
+
+
+def _check_status(written: Field, whole: Status) -> None:
+    """Raise ConfigError for what would otherwise show only when a member is asked. `whole` includes what it is `like`."""
+    if whole.like:
+        raise written["like"].error("leads in a circle: name an entry that has queries of its own")
+    if "pod" in whole.queries:
+        raise written["queries"]["pod"].error("is the name of a variable: choose another")
+    if whole.queries and "role" not in whole.state:
+        raise written["state"].error("write the role")
+    for state in (written["state"], written["metrics"]):
+        if state.is_set:
+            state["variables"].read(dict | None)
+            state.only(*(field.encode_name for field in structs.fields(MemberState)), *DIRECTIVES)
+        if isinstance(state["symptoms"].value, dict):
+            state["symptoms"].only(*get_args(Symptom), *DIRECTIVES)
+    declared = (name for state in (whole.state, whole.metrics) for name in state.get("variables") or ())
+    check_expressions(_templates(written), (*VARIABLES, *whole.queries, *whole.variables, *declared))
 
 
 def _templates(section: Field) -> Field:

@@ -1,12 +1,13 @@
 """The status of what the user has selected: once, or again and again."""
 
 from collections.abc import Iterator
-from time import sleep
+from time import monotonic, sleep
 
 from quorate.errors import QuorateError, UsageError
 from quorate.inputs.given import Input
 from quorate.status.reading import read
 from quorate.status.report import StatusReport
+from quorate.system.memory import collect_now
 
 
 def status_of_input(given: Input, limit: float | None = None) -> StatusReport:
@@ -23,10 +24,12 @@ def follow(given: Input, every: float, limit: float | None = None) -> Iterator[S
 
     After a later error it yields the last status again, marked as outdated.
     """
-    report = status_of_input(given, limit)
+    report, collect_at = status_of_input(given, limit), monotonic() + 60
     while True:
         yield report
         sleep(every)
+        if monotonic() > collect_at:  # a group and its members refer to each other, and to all that was read
+            collect_at = monotonic() + collect_now()
         try:
             report = status_of_input(given, limit)
         except QuorateError as error:

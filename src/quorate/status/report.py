@@ -18,12 +18,14 @@ from quorate.model.fix import ObjectRef
 from quorate.model.not_judged import NotJudged
 from quorate.model.status.answers import DOWN, OUTCOMES
 from quorate.model.status.calls import Exec, Request
+from quorate.model.status.group import ELSEWHERE
 from quorate.model.wording import some
 from quorate.status.reading import Reading
 from quorate.status.workloads import TROUBLE, VERDICTS, PlacedMember, WorkloadStatus
 
 ROLE = "quorate-status"
 OWN_QUERIES = "Write queries for it, and pass their folder with --software-dir: see docs/guides/status.md."
+CONFIG_MAPS = "Allow list on configmaps."
 ADVICE = {
     "forbidden": "Queries need get and create on pods/exec and pods/portforward. These let you run any command in the pods.",
     "denied": "Queries use the credentials that the container has. Check that its password is current; -v shows the query.",
@@ -125,6 +127,8 @@ class StatusReport:
                     own[unknown].append(self.name(workload, member.name))
             for unknown, names in own.items():
                 found[unknown] += [self.name(workload)] if len(names) == len(workload.members) else names
+            for peer in workload.group.elsewhere if workload.group else ():
+                found[Unknown(ELSEWHERE, "Run quorate status there too.")].append(peer.names[0])
             if workload.workload.problem:
                 found[Unknown(workload.workload.problem)].append(self.name(workload))
         if self._unlisted:
@@ -133,15 +137,18 @@ class StatusReport:
 
     def _unknowns_of(self, workload: WorkloadStatus, member: PlacedMember) -> Iterator[Unknown]:
         answer, namespace = member.status.answer, workload.ref.namespace
-        yield from (Unknown(f"query {gap}") for gap in answer.gaps)
-        if answer.state and answer.state.unknown:
-            yield Unknown(answer.state.unknown)
+        yield from map(Unknown, member.status.gaps)
+        if workload.may_be_a_group:
+            yield Unknown(
+                "the servers do not know each other, and only their ConfigMaps say whether they should", CONFIG_MAPS
+            )
         if answer.outcome == "forbidden":
             yield Unknown(OUTCOMES["forbidden"], ADVICE["forbidden"], _grant(namespace, answer.detail))
         elif answer.outcome == "not-asked" and not workload.has_queries:
             yield Unknown("no queries for this software, so only readiness is known", OWN_QUERIES)
         elif answer.outcome == "not-asked" and not self.given.query_members and self.given.is_live:
-            yield Unknown("not queried", "Add --exec to query the members, or --prometheus URL.")
+            other = ". Prometheus has no recent metrics of them." if self.given.prometheus else ", or --prometheus URL."
+            yield Unknown("not queried", f"Add --exec to query the members{other}")
         elif answer.outcome == "not-asked" and self.given.dump_paths:
             yield Unknown("the dump has no answers of the members", "quorate diagnose --save DIR saves them.")
         elif answer.outcome not in ("answered", "timeout", *DOWN):

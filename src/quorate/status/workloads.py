@@ -18,6 +18,7 @@ from quorate.kube.pod import claim_names, condition, is_ready, node_of
 from quorate.model.evidence import Evidence
 from quorate.model.measurements import VolumeStats
 from quorate.model.operator_status import complaints
+from quorate.model.replication import depends_on_config_maps
 from quorate.model.status.calls import status_section
 from quorate.model.status.fallbacks import operator_resource
 from quorate.model.status.group import TITLES, GroupStatus, MemberStatus
@@ -121,7 +122,17 @@ class WorkloadStatus:
             return "down" if self._is_down(self.group) else "degraded"
         if not (self.has_queries or self.group.application.holds_data):
             return "ready" if self.workload.pods_read else "unknown"
-        return "unknown" if self.group.unknowns else "healthy"
+        return "unknown" if self.group.unknowns or self.may_be_a_group else "healthy"
+
+    @property
+    def may_be_a_group(self) -> bool:
+        """Whether only unread ConfigMaps can tell single servers from a group in which each member has made itself the leader."""
+        is_unread = bool(self._evidence.why_unread("configmaps"))
+        return (
+            is_unread
+            and bool(self.group and not self.group.is_replicated)
+            and depends_on_config_maps(self.workload.obj)
+        )
 
     def _is_down(self, group: GroupStatus) -> bool:
         """Readiness decides only if the members do not: a quorum is more than a count of ready pods."""

@@ -1,6 +1,7 @@
 """Settings of Python's garbage collector for a simulated cluster: many long-lived objects and hardly any cycles."""
 
 import gc
+import time
 from collections.abc import Iterator
 from contextlib import contextmanager
 
@@ -8,6 +9,16 @@ from contextlib import contextmanager
 def collect_seldom() -> None:
     """Collect rarely. A full collection visits the whole simulated cluster, so its cost per pod grows with the number of pods."""
     gc.set_threshold(50_000, 20, 100)
+
+
+def collect_now() -> float:
+    """Free all cycles, and return the seconds until that is worth its cost again. For a process that runs for weeks.
+
+    After `collect_seldom`, Python looks at objects that were in use during two collections only once in 100 million allocations.
+    """
+    began = time.thread_time()
+    gc.collect()
+    return max(60.0, 500 * (time.thread_time() - began))
 
 
 @contextmanager

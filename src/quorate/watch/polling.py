@@ -31,6 +31,7 @@ from quorate.software.queries import Query
 from quorate.sources.cluster.connection import ClusterError, RequestError
 from quorate.sources.fallbacks import completed
 from quorate.sources.members import Members
+from quorate.system.memory import collect_now
 from quorate.watch.diagnoser import CachedClient
 from quorate.watch.groups import DEPLOYMENTS, SETS, workloads_of_pod
 from quorate.watch.monitor import Step
@@ -247,8 +248,10 @@ class Poller:
         return is_allowed and bool(status_section(application.software).queries)
 
     def _run(self) -> None:
+        collect_at = time.monotonic() + GRACE
         while not self._stop.wait(TICK):
-            now = time.monotonic()
+            if (now := time.monotonic()) > collect_at:  # a group and its members refer to each other
+                collect_at = now + collect_now()
             with self._lock:
                 self._searched = {namespace: at for namespace, at in self._searched.items() if now < at}
                 namespaces = self._changed - self._searched.keys()

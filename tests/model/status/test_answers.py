@@ -1,8 +1,9 @@
 """From replies to an answer."""
 
 import pytest
+from msgspec import structs
 
-from quorate.model.status.answers import Reply, answer_from
+from quorate.model.status.answers import MAX_TEXT, Reply, answer_from
 from quorate.model.status.calls import TIMED_OUT
 from quorate.software.queries import Status
 
@@ -55,3 +56,23 @@ def test_a_failed_query_is_named_although_another_gives_a_state():
 def test_what_a_member_says_is_masked_and_safe_to_print():
     assert answer(own=Reply(text="role: \x1b[31mprimary")).state.role == "primary"
     assert "harmless" not in answer(own=Reply(stderr="no entry with password=harmless")).detail
+
+
+def test_a_text_of_a_state_is_one_short_line():
+    status = Status(queries={"own": ()}, state={"role": "${own.text}"})
+    role = answer_from(status, POD, {"own": Reply(text="replica\ndb-1\tprimary" + "!" * 9999)}).state.role
+    assert (role[:21], len(role)) == ("replica db-1 primary!", MAX_TEXT)
+
+
+@pytest.mark.parametrize(("field", "value"), [("position", "9" * 30), ("position", "NaN"), ("version", '"\\ud800"')])
+def test_a_value_that_cannot_be_computed_with_is_unreadable(field, value):
+    state = {"role": "primary", field: "${field == 'version' ? own.json[0][0].find('.') : own.json[0][0]}"}
+    status = Status(queries={"own": ()}, state={"variables": {"field": field}, **state})
+    assert answer_from(status, POD, {"own": Reply(text=f"[{value}]")}).outcome == "unreadable"
+
+
+@pytest.mark.parametrize("piece", [" ", "\n{", "exec: ", "node '"])
+def test_a_long_output_takes_linear_time(piece):
+    """In quadratic time each would take minutes."""
+    status, text = structs.replace(STATUS, errors={"down": "node '.*' is down"}), "a" + piece * 300_000
+    assert answer_from(status, POD, {"own": Reply(text=text), "peers": Reply(stderr=text)}).outcome == "unreadable"

@@ -5,7 +5,7 @@ import subprocess
 
 import pytest
 
-from quorate.model.status.calls import TIMED_OUT, Connect, Exec, requests_for, status_section
+from quorate.model.status.calls import TIMED_OUT, Connect, Exec, container_of, requests_for, status_section
 from quorate.software.entry import catalogue
 from quorate.software.queries import Call
 
@@ -40,6 +40,19 @@ def test_no_template_can_put_a_password_into_a_request():
     assert requests(Call(run=("ask", "${env.ROOT_PASSWORD}", "${flags.password}"))) == [Exec("db", ("ask", "", ""))]
 
 
+def test_no_template_gets_a_password_in_a_url_or_one_that_looks_like_a_variable():
+    server = {"name": "db", "args": ["--password", "$ESAME"], "env": variables(URL="db://shop:sesame@db-0/shop")}
+    pod = {"metadata": {"name": "db-0"}, "spec": {"containers": [server]}}
+    (request,) = requests_for(catalogue()["etcd"], [Call(run=("ask", "${env.URL}", "${flags.password}"))], pod, 5)
+    assert request.command == ("ask", "", "")
+
+
+def test_the_default_container_is_the_server_if_no_image_shows_it():
+    containers = [{"name": "mesh", "image": "example.org/a"}, {"name": "db", "image": "example.org/b"}]
+    metadata = {"name": "db-0", "annotations": {"kubectl.kubernetes.io/default-container": "db"}}
+    assert container_of(catalogue()["etcd"], {"metadata": metadata, "spec": {"containers": containers}})["name"] == "db"
+
+
 def test_a_limited_client_keeps_its_input_and_output():
     assert run("echo question | limited cat").stdout == "question\n"
 
@@ -47,6 +60,24 @@ def test_a_limited_client_keeps_its_input_and_output():
 def test_a_limited_client_that_hangs_is_ended_and_the_script_goes_on():
     done = run("limited sleep 600; echo next", limit=1)
     assert (TIMED_OUT in done.stderr, done.stdout) == (True, "next\n")
+
+
+@pytest.mark.parametrize(
+    ("args", "stdin"),
+    [
+        (["--requirepass", "open 'sesame'"], "open 'sesame'\n"),
+        (["--requirepass=$ESAME"], "$ESAME\n"),
+        (["--requirepass", "$(WORD)"], "sesame\n"),
+        (["--requirepass", "$(FROM_A_SECRET)"], ""),
+        (["sh", "-c", "redis-server --requirepass sesame"], "sesame\n"),
+        (["sh", "-c", "redis-server --requirepass $FROM_A_SECRET"], ""),
+    ],
+)
+def test_a_password_in_the_pod_s_spec_is_sent_whole_on_stdin(args, stdin):
+    request = first_request("redis", "server", args=args, env=variables(WORD="sesame"))
+    assert request.stdin == stdin
+    assert "esame" not in " ".join(request.command).lower()
+    assert ("password-in FROM_A_SECRET" in request.command[-1]) == (not stdin)
 
 
 def first_request(software, query, **container):

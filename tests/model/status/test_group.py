@@ -5,10 +5,11 @@ from msgspec import structs
 from tests.recorded_members import load, replay, summary
 
 from quorate.model.status.answers import Answer
-from quorate.model.status.group import GroupStatus
+from quorate.model.status.group import ELSEWHERE, GroupStatus
 from quorate.software.queries import MemberState, Peer
 
 NAMES = ("etcd-0", "etcd-1", "etcd-2")
+NAMESPACE = load("etcd/healthy")["namespace"]
 LISTED = tuple(Peer(names=(name,)) for name in NAMES)
 FOLLOWER = MemberState(
     role="follower", joined=True, writable=True, cluster="a", follows=("etcd-0",), position=10, members=LISTED
@@ -108,7 +109,10 @@ def test_the_list_of_members_is_compared_with_the_pods_in_both_directions(group)
     ("name", "is_own"),
     [
         ("etcd-1", True),
-        ("etcd-1.etcd.prod.svc:2380", True),
+        (f"etcd-1.etcd.{NAMESPACE}.svc:2380", True),
+        ("etcd-1.etcd.other.svc.cluster.local:2380", False),
+        ("etcd-1.example.org:2380", True),
+        ("fd00::1:6379", True),
         ("https://etcd-1.etcd:2380", True),
         ("node@etcd-1.etcd", True),
         ("fd00::1", True),
@@ -158,3 +162,31 @@ def test_offsets_in_log_files_are_compared_across_files_but_not_across_servers(g
     source = leader(position=1020, log=((0, 50), (1000, 1020)))
     status = group(source, follower(position=40), follower(position=40, follows=("etcd-1",)))
     assert [member.lag for member in status.members] == [None, 30, None]
+
+
+def test_a_member_in_another_cluster_is_unknown_and_not_missing(group):
+    def listing(address, **fields):
+        return group(leader(members=(*LISTED, Peer(names=("far", address), **fields))), follower(), follower())
+
+    status = listing("https://etcd-0.etcd.other.svc:2380")
+    assert (status.problems, status.can_lose, status.unknowns) == ((), None, (f"far: {ELSEWHERE}",))
+    for status in (
+        listing(f"etcd-3.etcd.{NAMESPACE}.svc"),
+        listing("10.0.0.9"),
+        listing("a.example.org", healthy=False),
+    ):
+        assert [problem.id for problem in status.problems] == ["member-missing"]
+
+
+def test_a_replica_without_a_link_is_a_problem_also_if_its_leader_is_elsewhere(group):
+    linked = follower(follows=("etcd-0.etcd.other.svc",), writable=False)
+    assert group(linked, linked, linked).problems == ()
+    assert summary(group(linked, linked, follower(follows=(), joined=False)))["problems"] == {
+        "replication-stopped": ["etcd-2"]
+    }
+
+
+def test_a_role_alone_does_not_show_that_a_member_has_joined(group):
+    assert group(leader(), follower(), follower(joined=None)).unknowns == (
+        "etcd-2: its answer does not show whether it has joined the group",
+    )

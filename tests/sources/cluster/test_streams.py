@@ -1,8 +1,10 @@
 """The framing of exec and port-forward, and failures that are hard to time on a real kubelet (tests/cluster/test_streams.py)."""
 
 import asyncio
+import socket
 import threading
-from contextlib import contextmanager
+import time
+from contextlib import contextmanager, suppress
 
 import pytest
 from aiohttp import web
@@ -10,7 +12,7 @@ from aiohttp import web
 from quorate.model.status.answers import Reply
 from quorate.model.status.calls import Connect, Exec
 from quorate.sources.cluster import streams
-from quorate.sources.cluster.connection import ApiConnection
+from quorate.sources.cluster.connection import UNAUTHORIZED, ApiConnection
 from quorate.sources.cluster.credentials import Credential, Credentials
 
 ASK = Exec("db", ("ask", "a b"))
@@ -73,8 +75,8 @@ def test_a_silent_member_ends_at_the_limit():
 
 
 def test_output_has_a_limit(monkeypatch):
-    monkeypatch.setattr(streams, "MAX_BYTES", 10)
-    assert reply_to(ASK, b"\1" + b"x" * 11).outcome == "unreadable"
+    monkeypatch.setattr(streams, "MAX_BYTES", 1000)
+    assert reply_to(ASK, b"\1" + b"x" * 1001).outcome == "unreadable"
 
 
 @pytest.mark.parametrize(("length", "outcome"), [(b"2", "answered"), (b"9", "cut")])
@@ -101,3 +103,53 @@ def test_a_redirect_is_not_followed():
     with serving(handler) as connection:
         assert streams.send(connection, "prod", "db-0", ASK, 5).outcome == "unreachable"
     assert len(seen) == 1
+
+
+@pytest.mark.parametrize(
+    "head", [b"Content-Length: %d\r\n\r\n" % 10**15, b"Transfer-Encoding: chunked\r\n\r\n%x\r\n" % 10**15]
+)
+def test_the_length_that_a_member_claims_is_not_allocated(head):
+    reply = reply_to(Connect("db", 8222, path="/"), b"\0" + PORT, b"\0HTTP/1.1 200 OK\r\n" + head + b"{}")
+    assert reply.outcome == "cut"
+
+
+def test_pings_do_not_prolong_the_limit():
+    async def handler(http):
+        socket = web.WebSocketResponse(protocols=[streams.PROTOCOL], heartbeat=0.05)
+        await socket.prepare(http)
+        await socket.receive()
+        return socket
+
+    with serving(handler) as connection:  # on a slow machine: still connecting, or too late for a ping
+        assert streams.send(connection, "prod", "db-0", ASK, 0.3).outcome in ("timeout", "unreachable", "cut")
+
+
+@pytest.mark.parametrize(("sent", "limit"), [(b"H", 0.2), (b"SSH-2.0\r\n", 60)])
+def test_a_handshake_that_drips_or_is_not_http_fails_and_its_socket_is_closed(sent, limit):
+    with socket.create_server(("127.0.0.1", 0)) as server:
+
+        def drip():
+            with server.accept()[0] as client, suppress(OSError):
+                while True:
+                    client.sendall(sent)
+                    time.sleep(0.01)
+
+        thread = threading.Thread(target=drip, daemon=True)
+        thread.start()
+        connection = ApiConnection(f"http://127.0.0.1:{server.getsockname()[1]}", Credentials(Credential))
+        assert streams.send(connection, "prod", "db-0", ASK, limit).outcome == "unreachable"
+        socket.create_connection(server.getsockname()).close()  # in case the time was over before it connected
+        thread.join()
+
+
+def test_an_expired_token_is_no_missing_permission_and_is_replaced():
+    seen, tokens = [], iter(("old", "new"))
+
+    async def handler(http):
+        seen.append(http.headers["Authorization"])
+        return web.Response(status=401)
+
+    with serving(handler) as served:
+        connection = ApiConnection(served.server, Credentials(lambda: Credential(next(tokens))))
+        replies = {streams.send(connection, "prod", "db-0", ASK, 60) for _ in range(2)}
+    assert (seen, replies) == (["old", "new"], {Reply("unreachable", stderr=UNAUTHORIZED)})

@@ -44,10 +44,15 @@ DOWN: frozenset[Outcome] = frozenset({"not-running", "down"})
 """The member certainly does not serve. After the other failures that is unknown."""
 Source = Literal["members", "operator", "labels", "lock", "prometheus", "simulation"]
 
-MISSING_TOOL = r"executable file not found|exec: .*no such file or directory|: (?:command )?not found$"
+MISSING_TOOL = r"executable file not found|exec: .{0,300}no such file or directory|: (?:command )?not found$"
 """What runc, crun and shells say."""
-FIELD = r"(?m)^[ \t]*([\w.][\w. /-]*?)[ \t]*[:=\t][ \t]*([^\r\n]*)"
-MAX_DETAIL = 200
+FIELD = r"(?m)^[ \t]*+([\w.][\w. /-]*+)(?:[ \t]*[:=]|\t)[ \t]*([^\r\n]*)"
+MAX_DETAIL, MAX_TEXT = 200, 500
+"""Characters in the reason for a failure, and in a text of a state."""
+MAX_SEARCHED = 4096
+"""Errors are looked for in so many characters at each end of an output, as an entry's patterns may take quadratic time."""
+MAX_NOT_JSON = 100
+"""Lines that only begin like JSON, such as "[warning]". Each costs a pass over the text."""
 
 
 class Reply(msgspec.Struct, frozen=True, omit_defaults=True):
@@ -60,7 +65,7 @@ class Reply(msgspec.Struct, frozen=True, omit_defaults=True):
 
     @property
     def lacks_tool(self) -> bool:
-        return not self.text.strip() and re.search(MISSING_TOOL, self.stderr, re.MULTILINE) is not None
+        return not self.text.strip() and re.search(MISSING_TOOL, _ends(self.stderr), re.MULTILINE) is not None
 
 
 class Answer(msgspec.Struct, frozen=True, omit_defaults=True):
@@ -106,20 +111,23 @@ def answer_from(status: Status, pod: Obj, replies: Mapping[str, Reply]) -> Answe
 def state_from(template: Mapping[str, Any], variables: Mapping[str, Any]) -> MemberState:
     """Return the value of a template, with its texts masked. Raises TemplateError, msgspec.ValidationError."""
     fields = render(template, variables) or {}
-    return msgspec.convert(sanitize_data(_without_empty(fields)), MemberState, strict=False)
+    return msgspec.convert(_tidied(sanitize_data(fields)), MemberState, strict=False)
 
 
-def _without_empty(value: Any) -> Any:
+def _tidied(value: Any) -> Any:
+    """Leave out empty texts, and make one short line of the others: they become cells, messages and labels of metrics."""
     if isinstance(value, dict):
-        return {key: _without_empty(item) for key, item in value.items() if item != ""}
-    return [_without_empty(item) for item in value if item != ""] if isinstance(value, list) else value
+        return {key: tidy for key, item in value.items() if (tidy := _tidied(item)) != ""}
+    if isinstance(value, list):
+        return [tidy for item in value if (tidy := _tidied(item)) != ""]
+    return " ".join(value.split())[:MAX_TEXT] if isinstance(value, str) else value
 
 
 def failure_of(status: Status, reply: Reply) -> Answer | None:
     """Return why a query has failed; None if it has not."""
     if reply.lacks_tool:
         return Answer("missing-tool", detail=_line(reply.stderr, MISSING_TOOL))
-    output = f"{reply.stderr}\n{reply.text}"
+    output = f"{_ends(reply.stderr)}\n{_ends(reply.text)}"
     for outcome, pattern in status.errors.items():
         if re.search(pattern, output, re.MULTILINE):
             return Answer(outcome, detail=_line(output, pattern))
@@ -128,9 +136,16 @@ def failure_of(status: Status, reply: Reply) -> Answer | None:
     return None if reply.outcome == "answered" else Answer(reply.outcome, detail=_line(reply.stderr))
 
 
+def _ends(text: str) -> str:
+    """Return the text without the middle of a long one. The end begins with a line: a secret is not recognised without its name."""
+    if len(text) <= 2 * MAX_SEARCHED:
+        return text
+    return "\n".join((text[:MAX_SEARCHED].rpartition(" ")[0], *text[-MAX_SEARCHED:].split("\n")[1:]))
+
+
 def _line(text: str, pattern: str = r"\S") -> str:
     """Return the last line that matches, as clients print their warnings first."""
-    line = next((line for line in reversed(text.splitlines()) if re.search(pattern, line)), "")
+    line = next((line for line in reversed(_ends(text).splitlines()) if re.search(pattern, line)), "")
     line = sanitize(line.strip())
     return line if len(line) <= MAX_DETAIL else f"{line[: MAX_DETAIL // 2]} ... {line[-MAX_DETAIL // 2 :]}"
 
@@ -138,7 +153,7 @@ def _line(text: str, pattern: str = r"\S") -> str:
 def _decoded(reply: Reply) -> dict[str, Any]:
     # A part of an answer could pass for a whole one: a list of members that ends early, say.
     text = reply.text if reply.outcome == "answered" and TIMED_OUT not in reply.stderr else ""
-    pairs = [(key, value.strip()) for key, value in re.findall(FIELD, text)]
+    pairs = [(key.rstrip(), value.strip()) for key, value in re.findall(FIELD, text)]
     records: list[dict[str, str]] = []
     for key, value in pairs:
         if not records or key in records[-1]:
@@ -150,11 +165,13 @@ def _decoded(reply: Reply) -> dict[str, Any]:
 
 def _documents(text: str) -> Iterator[Any]:
     """Yield the JSON objects and lists that begin a line."""
-    decoder, end = json.JSONDecoder(), 0
+    decoder, end, failures = json.JSONDecoder(), 0, 0
     for start in re.finditer(r"(?m)^[{\[]", text):
         if start.start() >= end:
             try:
                 document, end = decoder.raw_decode(text, start.start())
             except (ValueError, RecursionError):
+                if (failures := failures + 1) > MAX_NOT_JSON:
+                    return
                 continue
             yield document

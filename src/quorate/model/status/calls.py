@@ -8,7 +8,7 @@ from typing import Any
 from msgspec import structs
 
 from quorate.kube import Obj
-from quorate.kube.objects import name_of, namespace_of, status_of
+from quorate.kube.objects import annotations_of, name_of, namespace_of, status_of
 from quorate.kube.pod import sidecars_of
 from quorate.model.redaction import is_secret, redact
 from quorate.software.configuration import accompanies, image_name, names_server
@@ -57,12 +57,15 @@ class Connect:
 Request = Exec | Connect
 
 
-def status_section(software: Software) -> Status:
-    """Return the section `status` of an entry, completed by that which it is `like`. Without `queries` it cannot be asked."""
-    section, default, seen = software.status, Status(), {software.id}
-    while section.like in catalogue() and section.like not in seen:
+def status_section(software: Software, entries: Mapping[str, Software] | None = None) -> Status:
+    """Return the section `status` of an entry, completed by that which it is `like`. Without `queries` it cannot be asked.
+
+    `like` stays set if it leads in a circle. `entries`: by default the catalogue.
+    """
+    section, default, seen, entries = software.status, Status(), {software.id}, entries or catalogue()
+    while section.like in entries and section.like not in seen:
         seen.add(section.like)
-        base = catalogue()[section.like].status
+        base = entries[section.like].status
         written = {name: value for name, value in structs.asdict(section).items() if value != getattr(default, name)}
         section = Status(**_merged(structs.asdict(base), written | {"like": base.like}))
     return section
@@ -84,15 +87,15 @@ def requests_for(
 ) -> Iterator[Request]:
     """Yield the ways of a query that fit the pod, in order. `limit`: seconds for the whole request. Raises TemplateError."""
     # The client gives up first, so that its own message arrives.
-    seconds = max(1, int(limit) - 1)
+    seconds, section = max(1, int(limit) - 1), status_section(software)
     for call in query:
-        if (container := _container(software, call.container, pod)) is None:
+        if (container := container_of(software, pod, call.container)) is None:
             continue
         known = {"pod": pod_variable(pod), "limit": seconds, **_settings(container), **(variables or {})}
-        for name, template in status_section(software).variables.items():
+        for name, template in section.variables.items():
             known[name] = render(template, known)
         if not call.when or render(call.when, known):
-            yield _request(call, container, status_section(software).prelude, known)
+            yield _request(call, container, section.prelude, known)
 
 
 def _request(call: Call, container: Obj, prelude: str, variables: Mapping[str, Any]) -> Request:
@@ -102,21 +105,22 @@ def _request(call: Call, container: Obj, prelude: str, variables: Mapping[str, A
         return Exec(name, words)
     if call.script:
         script = "\n".join((f"LIMIT={variables['limit']}", LIMITED, prelude, call.script))
-        secret = dict(re.findall(FLAG, _command(container))).get(call.stdin_flag, "")
-        stdin = f"{secret}\n" if secret and not secret.startswith("$") else ""
-        return Exec(name, ("sh", "-c", script, "quorate", *words), stdin)
+        secret = _password(container, call.stdin_flag)
+        return Exec(name, ("sh", "-c", script, "quorate", *words), secret and f"{secret}\n")
     port = str(render(call.port, variables))
     path = str(render(call.path, variables))
     return Connect(name, int(port) if port.isdecimal() else 0, call.tls, path, call.send, call.until)
 
 
-def _container(software: Software, pattern: str, pod: Obj) -> Obj | None:
+def container_of(software: Software, pod: Obj, pattern: str = "") -> Obj | None:
+    """Return the container that is most likely the server's, of those that match. See `Call.container`."""
     containers = [*(pod["spec"].get("containers") or ()), *sidecars_of(pod["spec"])]
+    default = annotations_of(pod).get("kubectl.kubernetes.io/default-container")
 
-    def rank(container: Obj) -> tuple[bool, bool]:
+    def rank(container: Obj) -> tuple[bool, bool, bool]:
         image = image_name(container)
         names = (name for sign in software.recognise for name in sign.images)
-        return not any(names_server(image, name) for name in names), accompanies(image)
+        return not any(names_server(image, name) for name in names), accompanies(image), container["name"] != default
 
     def text(container: Obj) -> str:
         ports = (str(port.get("containerPort")) for port in container.get("ports") or ())
@@ -125,19 +129,44 @@ def _container(software: Software, pattern: str, pod: Obj) -> Obj | None:
     return next((c for c in sorted(containers, key=rank) if re.search(pattern, text(c))), None)
 
 
-def _command(container: Obj) -> str:
-    return " ".join(map(str, (*(container.get("command") or ()), *(container.get("args") or ()))))
+def _arguments(container: Obj) -> list[str]:
+    return [*map(str, (*(container.get("command") or ()), *(container.get("args") or ())))]
 
 
-def _settings(container: Obj) -> dict[str, Any]:
+def _env(container: Obj) -> dict[str, str]:
+    return {variable["name"]: str(variable.get("value") or "") for variable in container.get("env") or ()}
+
+
+def _expanded(text: str, env: Mapping[str, str]) -> str:
+    return re.sub(r"\$[({](\w+)[)}]", lambda found: env.get(found[1]) or found[0], text)
+
+
+def _password(container: Obj, flag: str) -> str:
+    """Return the value of a flag; "" if only the running container knows it."""
+    words = [_expanded(word, _env(container)) for word in _arguments(container)]
+    for word, following in zip(words, [*words[1:], ""], strict=False):
+        name, sign, value = word.partition("=")
+        if flag and name == f"--{flag}":  # no shell reads an argument of its own, so it may contain anything
+            value = value if sign else following
+            return "" if re.search(r"\$[({]\w+[)}]", value) else value
+    value = dict(re.findall(FLAG, " ".join(words))).get(flag, "")
+    return "" if value.startswith("$") else value
+
+
+def _settings(container: Obj) -> dict[str, dict[str, Any]]:
     """Secrets are left out, so that no template can put one into a request: the API server logs its arguments."""
-    env = {v["name"]: str(v.get("value") or "") for v in container.get("env") or ()}
-    env = {name: "" if is_secret(name, value) else value for name, value in env.items()}
-    expanded = re.sub(r"\$[({](\w+)[)}]", lambda found: env.get(found[1]) or found[0], _command(container))
+
+    def public(name: str, value: str) -> str:
+        is_in_url = "@" in value and redact(value) != value
+        # A password may begin with a dollar sign, like a reference to one.
+        is_literal = value.startswith("$") and is_secret(name, "a value") and bool(_password(container, name))
+        return "" if is_secret(name, value) or is_in_url or is_literal else value
+
+    env = {name: public(name, value) for name, value in _env(container).items()}
+    expanded = _expanded(" ".join(_arguments(container)), env)
     return {
         "env": env,
-        "flags": {name: "" if is_secret(name, value) else value for name, value in re.findall(FLAG, expanded)},
+        "flags": {name: public(name, value) for name, value in re.findall(FLAG, expanded)},
         "paths": re.findall(PATH, redact(expanded)),
-        "https": any(((container.get(name) or {}).get("httpGet") or {}).get("scheme") == "HTTPS" for name in PROBES),
         "ports": {port["name"]: port["containerPort"] for port in container.get("ports") or () if port.get("name")},
     }

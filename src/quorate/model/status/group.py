@@ -52,6 +52,7 @@ TITLES: Mapping[ProblemId, str] = {
     "syncing": "syncing",
 }
 """The most serious first."""
+ELSEWHERE = "is a member outside this namespace, and was not queried"
 ROUNDS = 3
 """A replica is stalled if it is behind, and has the same position in so many answers."""
 
@@ -92,8 +93,17 @@ class MemberStatus:
         return self.state is None and not self.is_down
 
     @property
+    def gaps(self) -> tuple[str, ...]:
+        """What its answer lacks, although it has a state."""
+        if self.state is None:
+            return ()
+        gaps = (*(f"query {gap}" for gap in self.answer.gaps), *filter(None, [self.state.unknown]))
+        is_vague = self.state.joined is None and self.answer.outcome == "answered" and self.group.is_replicated
+        return gaps or ("its answer does not show whether it has joined the group",) * is_vague
+
+    @property
     def is_partly_known(self) -> bool:
-        return self.state is not None and bool(self.answer.gaps or self.state.unknown)
+        return bool(self.gaps)
 
     @property
     def writable(self) -> bool | None:
@@ -118,7 +128,7 @@ class MemberStatus:
 
     def is_called(self, names: Iterable[str]) -> bool:
         """Whether one of these IDs, addresses or URLs is its own."""
-        return any(not self.names.isdisjoint(_spellings(name)) for name in names)
+        return any(not self.names.isdisjoint(_spellings(name, self.group.application.namespace)) for name in names)
 
     def among(self, peers: Sequence[Peer] | None) -> Peer | None:
         """Return its entry in a list of members. Its ID decides, as a replaced member has the name of the one before."""
@@ -212,11 +222,25 @@ class MemberStatus:
 _OUT_OF_SYNC = ("wrong-leader", "not-a-member", "replication-stopped", "syncing", "split-brain", "cluster-ids-differ")
 
 
-def _spellings(name: str) -> set[str]:
-    """Return an ID as it is, and of "rabbit@db-1.db:25672" or "https://db-1.db:2380" also the host and its first label."""
+def _host(name: str) -> str:
+    """Return the host in "rabbit@db-1.db:25672" or "https://db-1.db:2380"."""
     host = re.sub(r"^(?:\w+://|[^@:]*@)", "", name)
-    host = found[1] or found[2] or "" if (found := re.match(r"\[(.*)\]|([^:/]*)(?::\d|/|$)", host)) else host
-    return {name, host, host if re.fullmatch(r"[\d.]+", host) else host.partition(".")[0]}
+    if found := re.fullmatch(r"([\da-f]*:[\da-f]*:[\da-f:]*):\d{4,5}", host):  # some write IPv6 without brackets
+        return found[1]
+    return found[1] or found[2] or "" if (found := re.match(r"\[(.*)\]|([^:/]*)(?::\d|/|$)", host)) else host
+
+
+def _spellings(name: str, namespace: str) -> set[str]:
+    """Return an ID as it is, and of an address also the host and its first label, unless that is a pod of another namespace."""
+    host = _host(name)
+    is_foreign = (found := re.search(r"\.([^.]+)\.svc(?:\.|$)", host)) and found[1] != namespace
+    return {name, host, host if is_foreign or re.fullmatch(r"[\d.]+", host) else host.partition(".")[0]}
+
+
+def _is_elsewhere(peer: Peer, namespace: str) -> bool:
+    """Whether it has a full DNS name that is not one of this namespace."""
+    domains = (_host(name).split(".")[1:] for name in peer.names)
+    return any(len(labels) > 1 and namespace not in labels and not labels[-1].isdecimal() for labels in domains)
 
 
 class GroupStatus:
@@ -285,6 +309,8 @@ class GroupStatus:
         """How many more members, whichever they are, it can lose and still accept writes without manual intervention."""
         # Without data there is nothing to fail over: each member serves as well as any other.
         are_alike = self.is_replicated and not self.application.holds_data
+        if self.elsewhere:
+            return None
         if self.writable is False or not (self.application.has_failover or are_alike):
             return 0 if self._states or self.writable is False else None
         # A member that does not answer in time is of no use in a failover. Other failures are ours, not the member's.
@@ -325,6 +351,14 @@ class GroupStatus:
         listing = [(m, state.members) for m, state in self._states.items() if state.members is not None]
         return max(listing, key=lambda one: (one[0] in self.leaders, len(one[1])), default=None)
 
+    @cached_property
+    def elsewhere(self) -> tuple[Peer, ...]:
+        """The listed members in other namespaces or clusters, of which it is unknown whether they run."""
+        peers = self._roster[1] if self._roster else ()
+        own = [member.among(peers) for member in self.members]
+        others = (peer for peer in peers if peer.healthy is None and peer not in own)
+        return tuple(peer for peer in others if _is_elsewhere(peer, self.application.namespace))
+
     # -- what is wrong
 
     @cached_property
@@ -334,6 +368,9 @@ class GroupStatus:
         if self.is_replicated:
             found += [*self._of_identity(), *self._of_leadership(), *self._of_membership()]
         found += self._of_replication({pod for problem in found for pod in problem.pods})
+        if not found:  # their leader is in another cluster, or they were taken for single servers
+            unlinked = tuple(m.name for m, state in self._states.items() if state.joined is False)
+            found += [Problem("replication-stopped", unlinked, "it has no working link to a leader")] * bool(unlinked)
         pods: dict[tuple[ProblemId, str], list[str]] = defaultdict(list)
         for problem in found:
             pods[problem.id, problem.detail] += problem.pods
@@ -345,12 +382,12 @@ class GroupStatus:
         """What could not be found out, a sentence for each reason. A group with any is not known to be healthy."""
         pods = defaultdict(list)
         for member in self.members:
-            for gap in member.answer.gaps:
-                pods[f"query {gap}"].append(member.name)
-            if member.state and member.state.unknown:
-                pods[member.state.unknown].append(member.name)
+            for gap in member.gaps:
+                pods[gap].append(member.name)
             if member.answer.outcome not in ("answered", "timeout", *DOWN):
                 pods[member.answer.failure].append(member.name)
+        for peer in self.elsewhere:
+            pods[ELSEWHERE].append(peer.names[0])
         return tuple(f"{', '.join(names)}: {reason}" for reason, names in pods.items())
 
     def _of_members(self) -> Iterator[Problem]:
@@ -402,6 +439,7 @@ class GroupStatus:
         if self.application.software.failover.votes != "majority" or any("no-quorum" in s.symptoms for s in states):
             return None
         left = sum(m.state.votes if m.state else m.is_unknown and m.answer.outcome != "timeout" for m in self.members)
+        left += sum(peer.votes for peer in self.elsewhere)
         if not 0 < left < self._votes_needed:
             return None
         return Problem("no-quorum", (), f"an election needs {self._votes_needed} votes, and has {left}")
@@ -420,7 +458,7 @@ class GroupStatus:
         for member, state in self._states.items():
             if entries[member] is None and member is not lister and state.holds_data and not state.symptoms:
                 yield Problem("not-a-member", (member.name,), f"{lister.name} does not list it")
-        strangers = [peer for peer in peers if peer not in entries.values() and not peer.healthy]
+        strangers = [peer for peer in peers if peer not in (*entries.values(), *self.elsewhere) and not peer.healthy]
         # Some software lists only the living, and adds a member again when it starts.
         is_complete = all(peer in entries.values() for peer in peers) and not all(peer.healthy for peer in peers)
         for member in self.members:

@@ -14,7 +14,7 @@ import orjson
 from quorate.errors import QuorateError
 from quorate.kube.clock import SECOND, Instant
 from quorate.model.evidence import FORBIDDEN, NOT_SERVED
-from quorate.sources.cluster.credentials import Credentials
+from quorate.sources.cluster.credentials import Credential, Credentials
 from quorate.system.http_client import USER_AGENT, open_socket, pool_manager
 from quorate.system.wall_clock import wall_microseconds
 
@@ -151,10 +151,10 @@ class ApiConnection:
         self.is_simulated = "X-Quorate-Simulated" in response.headers
         return response
 
-    def open_socket(self, timeout: float) -> "tuple[socket.socket, list[str]]":
-        """Return a new connection for a request that is upgraded, and that request's header lines. It is safe to call from threads.
+    def open_socket(self, timeout: float) -> "tuple[socket.socket, list[str], Credential]":
+        """Return a new connection for a request that is upgraded, that request's header lines, and the credential in them.
 
-        Raises ClusterError, TimeoutError.
+        It is safe to call from threads. Raises ClusterError, TimeoutError.
         """
         url = urlsplit(self.server)
         with self._lock:
@@ -170,7 +170,11 @@ class ApiConnection:
             raise
         except (OSError, ValueError) as error:
             raise ClusterError(f"{self.server}: {describe_failure(error)}") from None
-        return opened, [f"{name}: {value}" for name, value in headers if value]
+        return opened, [f"{name}: {value}" for name, value in headers if value], credential
+
+    def reject(self, credential: Credential) -> None:
+        """Obtain another one for the next request: the server has answered 401."""
+        self._credentials.reject(credential)
 
     def _new_pool(self, certificate: tuple[bytes, bytes] | None) -> "urllib3.PoolManager":
         context = tls_context(**self._tls, certificate=certificate) if self.server.startswith("https") else None

@@ -6,10 +6,11 @@ Each message begins with the number of its channel. (Kubernetes: k8s.io/kubelet/
 import http.client
 import io
 import re
+import socket
 import ssl
 import time
 from collections.abc import Iterator, Sequence
-from contextlib import closing
+from contextlib import ExitStack, contextmanager
 from typing import Any
 from urllib.parse import quote, urlencode
 
@@ -26,7 +27,7 @@ STDIN, STDOUT, STDERR, RESULT = 0, 1, 2, 3
 DATA, ERROR = 0, 1
 MAX_BYTES = 4 << 20
 NOT_RUNNING = (
-    r"container not found|not running|stopped (?:container|state)|CONTAINER_EXITED|task .* not found|pods .* not found"
+    r"container not found|not running|stopped (?:container|state)|CONTAINER_EXITED|(?:task|pods) \S{1,300} not found"
     r"|pod not found|pod does not exist|does not have a host assigned"
 )
 """What the API server, the kubelet and the runtimes say if the container has ended since the pod was read."""
@@ -50,46 +51,54 @@ def send(connection: ApiConnection, namespace: str, pod: str, request: Request, 
             words = [("command", word) for word in request.command]
             query = [("container", request.container), ("stdout", "true"), ("stderr", "true"), *words]
             query += [("stdin", "true")] if request.stdin else []
-            with closing(_Stream(connection, f"{path}/exec", query, deadline)) as stream:
+            with _open(connection, f"{path}/exec", query, deadline) as stream:
                 if request.stdin:
                     stream.write(STDIN, request.stdin.encode())
                 return _output(stream)
-        with closing(_Stream(connection, f"{path}/portforward", [("ports", str(request.port))], deadline)) as stream:
+        with _open(connection, f"{path}/portforward", [("ports", str(request.port))], deadline) as stream:
             return _exchange(_Tunnel(stream), request)
     except _StreamError as error:
         return Reply(error.outcome, stderr=str(error))
 
 
+class _LimitedSocket:
+    """As much of a socket as a WebSocket needs. Reading raises TimeoutError after the deadline, and _StreamError after MAX_BYTES.
+
+    The timeout of a socket holds for each read, so a server that sends pings, or a byte now and then, would never reach it.
+    """
+
+    def __init__(self, opened: socket.socket, deadline: float) -> None:
+        self._opened, self._deadline, self._bytes, self._unread = opened, deadline, 0, io.BytesIO()
+        self.send, self.close, self.gettimeout = opened.send, opened.close, opened.gettimeout
+
+    def recv(self, size: int) -> bytes:
+        if data := self._unread.read(size):
+            return data
+        self._opened.settimeout(_seconds_until(self._deadline))
+        data = self._opened.recv(65536)
+        self._bytes += len(data)
+        if self._bytes > MAX_BYTES:
+            raise _StreamError("unreadable", f"it is longer than {MAX_BYTES >> 20} MiB")
+        self._unread = io.BytesIO(data)
+        return self._unread.read(size)
+
+
+def _seconds_until(deadline: float) -> float:
+    if (left := deadline - time.monotonic()) <= 0:
+        raise TimeoutError
+    return left
+
+
 class _Stream:
     """An open WebSocket. All methods raise _StreamError."""
 
-    def __init__(self, connection: ApiConnection, path: str, query: Sequence[tuple[str, str]], deadline: float) -> None:
-        self._deadline, self._bytes = deadline, 0
-        self._socket = websocket.WebSocket(skip_utf8_validation=True)
-        url = f"ws{connection.server.removeprefix('http')}{path}?{urlencode(query)}"
-        try:
-            opened, headers = connection.open_socket(self._seconds_left())
-            # The socket is not opened again for a redirect, so the credentials reach no other host.
-            self._socket.connect(
-                url, socket=opened, header=headers, subprotocols=[PROTOCOL], suppress_origin=True, redirect_limit=0
-            )
-        except websocket.WebSocketBadStatusException as error:
-            raise _refusal(error.status_code, error.resp_body or b"") from None
-        except (TimeoutError, websocket.WebSocketTimeoutException):
-            raise _StreamError("unreachable", "the API server or the kubelet did not respond in time") from None
-        except (ClusterError, OSError, ValueError, websocket.WebSocketException) as error:
-            raise _StreamError("unreachable", str(error)) from None
-
-    def _seconds_left(self) -> float:
-        if (left := self._deadline - time.monotonic()) <= 0:
-            raise _StreamError("timeout")
-        return left
+    def __init__(self, opened: websocket.WebSocket) -> None:
+        self._socket = opened
 
     def messages(self) -> Iterator[tuple[int, bytes]]:
         """Yield (channel, data) until the stream ends, for whatever reason."""
         while True:
             try:
-                self._socket.settimeout(self._seconds_left())
                 opcode, data = self._socket.recv_data()
             except (TimeoutError, websocket.WebSocketTimeoutException):
                 raise _StreamError("timeout") from None
@@ -97,9 +106,6 @@ class _Stream:
                 return
             if opcode == websocket.ABNF.OPCODE_CLOSE:
                 return
-            self._bytes += len(data)
-            if self._bytes > MAX_BYTES:
-                raise _StreamError("unreadable", f"it is longer than {MAX_BYTES >> 20} MiB")
             if len(data) > 1:
                 yield data[0], data[1:]
 
@@ -109,16 +115,37 @@ class _Stream:
         except (OSError, websocket.WebSocketException) as error:
             raise _StreamError("cut", str(error)) from None
 
-    def close(self) -> None:
-        self._socket.shutdown()
+
+@contextmanager
+def _open(connection: ApiConnection, path: str, query: Sequence[tuple[str, str]], deadline: float) -> Iterator[_Stream]:
+    """Raises _StreamError. Until the stream is open the member has not been asked, so a delay is not its timeout."""
+    url = f"ws{connection.server.removeprefix('http')}{path}?{urlencode(query)}"
+    stream = websocket.WebSocket(skip_utf8_validation=True)
+    with ExitStack() as stack:
+        try:
+            opened, headers, credential = connection.open_socket(_seconds_until(deadline))
+            limited = _LimitedSocket(stack.enter_context(opened), deadline)
+            # The socket is not opened again for a redirect, so the credentials reach no other host.
+            stream.connect(
+                url, socket=limited, header=headers, subprotocols=[PROTOCOL], suppress_origin=True, redirect_limit=0
+            )
+        except websocket.WebSocketBadStatusException as error:
+            if error.status_code == 401:
+                connection.reject(credential)
+            raise _refusal(error.status_code, error.resp_body or b"") from None
+        except (TimeoutError, websocket.WebSocketTimeoutException):
+            raise _StreamError("unreachable", "the API server or the kubelet did not respond in time") from None
+        except (ClusterError, OSError, ValueError, IndexError, websocket.WebSocketException) as error:
+            raise _StreamError("unreachable", str(error)) from None  # IndexError: the response is not HTTP
+        yield _Stream(stream)
 
 
 def _refusal(code: int, body: bytes) -> _StreamError:
     message = status_message(body) or body.decode("utf-8", "replace") or f"HTTP {code}"
-    if code in (401, 403):
-        return _StreamError(
-            "forbidden", UNAUTHORIZED if code == 401 else message.partition("is forbidden: ")[2] or message
-        )
+    if code == 401:  # not "forbidden": no role helps, and the next request has new credentials
+        return _StreamError("unreachable", UNAUTHORIZED)
+    if code == 403:
+        return _StreamError("forbidden", message.partition("is forbidden: ")[2] or message)
     return _StreamError("not-running" if re.search(NOT_RUNNING, message) else "unreachable", message)
 
 
@@ -198,7 +225,7 @@ def _exchange(tunnel: _Tunnel, request: Connect) -> Reply:
         while not (request.until and re.search(request.until.encode(), text)) and (data := tunnel.read(65536)):
             text += data
         return Reply("answered" if text else "cut", text.decode("utf-8", "replace"))
-    except (ssl.SSLError, http.client.HTTPException, OSError) as error:
+    except (http.client.HTTPException, OSError, ValueError) as error:
         return Reply("cut", stderr=f"{type(error).__name__}: {error}")
 
 
@@ -207,7 +234,9 @@ def _get(tunnel: _Tunnel, request: Connect) -> Reply:
     (tunnel.tls or tunnel).sendall(f"{line}\r\nHost: localhost:{request.port}\r\nConnection: close\r\n\r\n".encode())
     response = http.client.HTTPResponse(tunnel)  # type: ignore[arg-type]
     response.begin()
-    text = response.read().decode("utf-8", "replace")
+    text = response.read(MAX_BYTES).decode("utf-8", "replace")  # without a size it allocates what a header claims
+    if response.length:
+        return Reply("cut")
     if response.status == 400 and "HTTP request to an HTTPS server" in text:  # Go's way to hang up on plain text
         return Reply("cut", stderr=text)
     return Reply(text=text, status=response.status)
