@@ -51,7 +51,9 @@ def test_sixty_workloads_fit_a_screen_with_the_trouble_first():
 
 def test_the_guide_says_what_to_do_about_each_problem():
     guide = (Path(__file__).parents[2] / "docs/guides/status.md").read_text().partition("## Act on a problem")[2]
-    listed = {title for cell in re.findall(r"(?m)^\| (.*?) \|", guide) for title in cell.split(", ")}
+    listed = {
+        title for cell in re.findall(r"(?m)^\| (.*?) \|", guide.partition("\n## ")[0]) for title in cell.split(", ")
+    }
     assert listed - {"Problem", "---"} == {*TITLES.values(), *OWN_TITLES.values()}
 
 

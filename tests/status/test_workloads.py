@@ -1,6 +1,7 @@
 """The verdict of a workload."""
 
 import pytest
+from tests.recorded_members import load, replay
 from tests.status.reports import evidence_of, report_of, running
 
 from quorate.model.evidence import UnreadResource
@@ -67,3 +68,18 @@ def test_servers_that_each_lead_are_not_healthy_while_their_config_maps_cannot_b
     unread = (UnreadResource("configmaps", "prod", "forbidden"),)
     report = report_of(evidence_of(objects, answers=answers(0, 1, 2), unread=unread))
     assert (report.exit_code, [*report.unknowns.values()]) == (2, [["db"]])
+
+
+def test_a_ready_pod_beyond_the_replicas_may_be_a_second_leader():
+    objects = running("db", "etcd:3", 4)
+    objects[0]["spec"]["replicas"] = 3
+    report = report_of(evidence_of(objects, answers=answers(0)))
+    assert (report.exit_code, next(iter(report.unknowns)).reason[-17:]) == (2, "not queried: db-3")
+
+
+def test_a_group_whose_monitors_are_scaled_to_zero_cannot_lose_a_member():
+    recording = load("valkey-watched/healthy")
+    recording["replicas"]["sentinel"] = 0
+    recording["pods"] = {name: pod for name, pod in recording["pods"].items() if name.startswith("valkey")}
+    found = report_of(replay(recording)[0]).workloads[0]
+    assert (found.can_lose, found.issues[0].text) == (0, "no automatic failover: statefulset/sentinel has 0 replicas")

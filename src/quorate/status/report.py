@@ -18,14 +18,12 @@ from quorate.model.fix import ObjectRef
 from quorate.model.not_judged import NotJudged
 from quorate.model.status.answers import DOWN, OUTCOMES
 from quorate.model.status.calls import Exec, Request
-from quorate.model.status.group import ELSEWHERE
 from quorate.model.wording import some
 from quorate.status.reading import Reading
 from quorate.status.workloads import TROUBLE, VERDICTS, PlacedMember, WorkloadStatus
 
 ROLE = "quorate-status"
 OWN_QUERIES = "Write queries for it, and pass their folder with --software-dir: see docs/guides/status.md."
-CONFIG_MAPS = "Allow list on configmaps."
 ADVICE = {
     "forbidden": "Queries need get and create on pods/exec and pods/portforward. These let you run any command in the pods.",
     "denied": "Queries use the credentials that the container has. Check that its password is current; -v shows the query.",
@@ -127,10 +125,8 @@ class StatusReport:
                     own[unknown].append(self.name(workload, member.name))
             for unknown, names in own.items():
                 found[unknown] += [self.name(workload)] if len(names) == len(workload.members) else names
-            for peer in workload.group.elsewhere if workload.group else ():
-                found[Unknown(ELSEWHERE, "Run quorate status there too.")].append(peer.names[0])
-            if workload.workload.problem:
-                found[Unknown(workload.workload.problem)].append(self.name(workload))
+            for doubt in workload.doubts:
+                found[Unknown(doubt)].append(self.name(workload))
         if self._unlisted:
             found[Unknown(f"cannot be listed: {self._unlisted}")].append("Deployments")
         return dict(found)
@@ -138,10 +134,6 @@ class StatusReport:
     def _unknowns_of(self, workload: WorkloadStatus, member: PlacedMember) -> Iterator[Unknown]:
         answer, namespace = member.status.answer, workload.ref.namespace
         yield from map(Unknown, member.status.gaps)
-        if workload.may_be_a_group:
-            yield Unknown(
-                "the servers do not know each other, and only their ConfigMaps say whether they should", CONFIG_MAPS
-            )
         if answer.outcome == "forbidden":
             yield Unknown(OUTCOMES["forbidden"], ADVICE["forbidden"], _grant(namespace, answer.detail))
         elif answer.outcome == "not-asked" and not workload.has_queries:
@@ -231,7 +223,7 @@ class StatusReport:
             "sources": [*group.sources] if group else [],
             "leaders": workload.leaders,
             "writable": group and group.writable,
-            "canLose": group and group.can_lose,
+            "canLose": workload.can_lose,
             "disruptionsAllowed": workload.disruptions_allowed,
             "lagUnit": (group and group.unit) or None,
             "problems": [{"id": i.id, "pods": [*i.pods], "message": i.text} for i in workload.issues],

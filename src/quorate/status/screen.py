@@ -114,7 +114,7 @@ def _counted(report: StatusReport, workloads: Sequence[WorkloadStatus]) -> Itera
 def _is_at_risk(workload: WorkloadStatus) -> bool:
     """Whether it is meant to survive the loss of a member, and now would not."""
     group = workload.group
-    return group is not None and group.can_lose == 0 and bool(group.writable) and group.application.has_failover
+    return group is not None and workload.can_lose == 0 and bool(group.writable) and group.application.has_failover
 
 
 def _heading(workload: WorkloadStatus) -> Text:
@@ -146,8 +146,8 @@ def _facts(workload: WorkloadStatus) -> Iterator[Text]:
         facts.append(Span(f"{'leaders' if leaders[1:] else 'leader'} {join_words(leaders)}"))
     if group.writable is not None:
         facts.append(Span("accepts writes") if group.writable else Span("accepts no writes", "bad"))
-    if group.can_lose:
-        facts.append(Span(f"can lose {plural(group.can_lose, 'member')}"))
+    if workload.can_lose:
+        facts.append(Span(f"can lose {plural(workload.can_lose, 'member')}"))
     elif _is_at_risk(workload):
         facts.append(Span("cannot lose a member", "warning"))
     elif group.writable and not group.application.has_failover:
@@ -191,7 +191,7 @@ def _troubles(report: StatusReport, workloads: Sequence[WorkloadStatus]) -> Tabl
 
 def _overview(report: StatusReport, workloads: Sequence[WorkloadStatus]) -> Table:
     def cells(workload: WorkloadStatus) -> Cells:
-        can_lose = workload.group and workload.group.can_lose
+        can_lose = workload.can_lose
         tolerance = UNKNOWN if can_lose is None else Span(str(can_lose), "warning" if _is_at_risk(workload) else "")
         return {
             **_row(report, workload),

@@ -13,7 +13,7 @@ from quorate.kube import Obj
 from quorate.kube.budgets import is_healthy
 from quorate.kube.claims import requested_storage, storage_class_name
 from quorate.kube.names import ZONE
-from quorate.kube.objects import field_at, is_terminating, labels_of, status_of
+from quorate.kube.objects import field_at, is_terminating, labels_of, name_of, status_of
 from quorate.kube.pod import claim_names, condition, is_ready, node_of
 from quorate.model.evidence import Evidence
 from quorate.model.measurements import VolumeStats
@@ -21,7 +21,7 @@ from quorate.model.operator_status import complaints
 from quorate.model.replication import depends_on_config_maps
 from quorate.model.status.calls import status_section
 from quorate.model.status.fallbacks import operator_resource
-from quorate.model.status.group import TITLES, GroupStatus, MemberStatus
+from quorate.model.status.group import ELSEWHERE, TITLES, GroupStatus, MemberStatus
 from quorate.model.wording import some
 
 Verdict = Literal["split brain", "down", "degraded", "unknown", "healthy", "ready", "stopped"]
@@ -122,17 +122,37 @@ class WorkloadStatus:
             return "down" if self._is_down(self.group) else "degraded"
         if not (self.has_queries or self.group.application.holds_data):
             return "ready" if self.workload.pods_read else "unknown"
-        return "unknown" if self.group.unknowns or self.may_be_a_group else "healthy"
+        return "unknown" if self.group.unknowns or self.doubts else "healthy"
+
+    @cached_property
+    def doubts(self) -> tuple[str, ...]:
+        """Why the answers of its members may not be all there is to know."""
+        return tuple(self._doubts(self.group) if self.group else filter(None, [self.workload.problem]))
+
+    def _doubts(self, group: GroupStatus) -> Iterator[str]:
+        yield from (f"{peer.names[0]} {ELSEWHERE}" for peer in group.elsewhere)
+        if not (self.has_queries and group.sources):
+            return
+        members = {member.name for member in self.members}
+        ready = (name_of(pod) for peer in self.workload.peers for pod in peer.pods if is_healthy(pod))
+        if surplus := [name for name in ready if name not in members]:
+            yield f"it has more ready pods than replicas, as during an update or a scale-down; not queried: {some(surplus)}"
+        # The servers of a group in which each has made itself the leader answer like single ones.
+        is_unread = not group.is_replicated and self._evidence.why_unread("configmaps")
+        if is_unread and depends_on_config_maps(self.workload.obj):
+            yield "its servers do not know each other; without list on configmaps it is unknown whether they should"
 
     @property
-    def may_be_a_group(self) -> bool:
-        """Whether only unread ConfigMaps can tell single servers from a group in which each member has made itself the leader."""
-        is_unread = bool(self._evidence.why_unread("configmaps"))
-        return (
-            is_unread
-            and bool(self.group and not self.group.is_replicated)
-            and depends_on_config_maps(self.workload.obj)
-        )
+    def can_lose(self) -> int | None:
+        """That of its group, whose members do not know that their monitors are stopped."""
+        return 0 if self._stopped_monitors else self.group and self.group.can_lose
+
+    @cached_property
+    def _stopped_monitors(self) -> list[str]:
+        """The workloads that would decide on its failover, if all of them have 0 replicas."""
+        software = self.software.failover.watchers
+        monitors = [w for w in self.workload.scope.workloads if software and w.recognised.software.id == software]
+        return [] if any(w.replicas for w in monitors) else [w.ref.argument for w in monitors]
 
     def _is_down(self, group: GroupStatus) -> bool:
         """Readiness decides only if the members do not: a quorum is more than a count of ready pods."""
@@ -155,6 +175,7 @@ class WorkloadStatus:
             if member.why_not_ready or member.name not in explained:
                 unready[member.why_not_ready].append(member.name)
         of_pods = (Issue("not-ready", tuple(pods), reason) for reason, pods in unready.items())
+        own += (Issue("no-failover", (), f"{name} has 0 replicas") for name in self._stopped_monitors)
         return (*own, *of_pods, *self._of_volumes(), *self._of_operator(self.group))
 
     def _of_volumes(self) -> Iterator[Issue]:
