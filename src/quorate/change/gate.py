@@ -10,7 +10,7 @@ from quorate.change.view import SetView
 from quorate.kube.clock import SECOND, Duration
 from quorate.kube.pod import available_at, is_ready
 from quorate.model.command import quorate
-from quorate.model.status.group import ELSEWHERE, GroupStatus, MemberStatus
+from quorate.model.status.group import GroupStatus, MemberStatus
 
 DNS_SECONDS = 35
 """Until a pod has been ready for so long, peers and clients may get the address of its predecessor. CoreDNS caches for 30 s."""

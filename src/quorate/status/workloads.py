@@ -145,7 +145,7 @@ class WorkloadStatus:
     @property
     def can_lose(self) -> int | None:
         """That of its group, whose members do not know that their monitors are stopped."""
-        return 0 if self._stopped_monitors else self.group and self.group.can_lose
+        return None if self.group is None else 0 if self._stopped_monitors else self.group.can_lose
 
     @cached_property
     def _stopped_monitors(self) -> list[str]:

@@ -153,7 +153,7 @@ def _password(container: Obj, flag: str) -> str:
     return "" if value.startswith("$") else value
 
 
-def _settings(container: Obj) -> dict[str, dict[str, Any]]:
+def _settings(container: Obj) -> dict[str, Any]:
     """Secrets are left out, so that no template can put one into a request: the API server logs its arguments."""
 
     def public(name: str, value: str) -> str:
