@@ -18,11 +18,13 @@ from quorate.change.machine import Done, Stop, SwitchOver
 from quorate.change.rollout import Plan
 from quorate.change.trial import rehearse_change
 from quorate.kube.clock import SECOND
+from quorate.software.queries import Peer
 from quorate.sources.cluster.connection import RequestError
 
 PLAN = Plan(dwell=0, deadline=20, queries=True)
 UPDATE = update(NEW, plan=PLAN)
 IDLE = reports(joined=False)
+STRETCHED = tuple(Peer(names=(name,)) for name in ("db-0", "db-1", "db-2", "db-0.db.other.svc"))
 
 
 def roll(group: Group, **fields: Any) -> Any:
@@ -211,6 +213,7 @@ def verdict(group: Group, pod: str, seen: Any = None, **fields: Any) -> str:
         ("db-0", {"db-0": IDLE, "db-2": IDLE}, {"pending": ["db-0", "db-2"]}, "go"),
         ("db-0", {"db-0": IDLE, "db-2": IDLE}, {"pending": ["db-0"]}, "replication stopped"),
         ("db-0", {"db-2": reports(follows=("db-0",))}, {}, "follows the wrong leader (db-2)"),
+        ("db-0", {"db-1": reports(members=STRETCHED)}, {}, "db-0.db.other.svc is a member outside this namespace"),
         ("db-0", {"db-1": reports(can_lose=0)}, {}, "it cannot lose a member"),
         ("db-1", {"db-1": reports(symptoms={"quota-full": ""})}, {}, "quota full (db-1)"),
         ("db-1", {}, {"pending": ["db-0", "db-1"]}, "to db-2"),

@@ -10,7 +10,7 @@ from quorate.change.view import SetView
 from quorate.kube.clock import SECOND, Duration
 from quorate.kube.pod import available_at, is_ready
 from quorate.model.command import quorate
-from quorate.model.status.group import GroupStatus, MemberStatus
+from quorate.model.status.group import ELSEWHERE, GroupStatus, MemberStatus
 
 DNS_SECONDS = 35
 """Until a pod has been ready for so long, peers and clients may get the address of its predecessor. CoreDNS caches for 30 s."""
@@ -114,6 +114,7 @@ class Gate:
             if not (is_own and excused) and not (problem.id in CAUSED_BY_REPLICAS and _is_idle(member)):
                 yield Objection(problem.text, problem.id)
         yield from _doubts(m for m in status.members if m.name not in excused)
+        yield from (Objection(f"{peer.names[0]} {ELSEWHERE}") for peer in status.elsewhere)
         if member.state is None and _lacks_leader(status):
             yield Objection(f"{why_not_in_sync(member)}, and may be the leader")
         # Where every restart is an outage, as with two members of etcd, there is nothing to wait for.
