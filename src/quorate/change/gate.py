@@ -177,5 +177,5 @@ def _doubts(members: Iterable[MemberStatus]) -> Iterator[Objection]:
     for member in members:
         if member.state is None or (member.group.is_replicated and not member.in_sync):
             yield Objection(why_not_in_sync(member))
-        elif unknown := [*(f"query {gap}" for gap in member.answer.gaps), member.state.unknown][0]:
-            yield Objection(f"{member.name}: {unknown}")
+        elif member.gaps:
+            yield Objection(f"{member.name}: {member.gaps[0]}")
