@@ -2,6 +2,7 @@
 
 import json
 import re
+from contextlib import suppress
 
 import pytest
 from tests.cluster.cluster import CommandError, eventually
@@ -37,8 +38,13 @@ def is_changed(etcd: System, *words: str) -> bool:
 
 def fill(etcd: System) -> None:
     """Exceed a quota of 1 MB on etcd-2."""
-    with pytest.raises(CommandError, match="database space exceeded"):
-        etcd.kubectl("exec", "-i", "etcd-2", "--", "etcdctl", "put", "large", stdin="x" * 1_200_000)
+
+    def has_alarm() -> str:
+        with suppress(CommandError):
+            etcd.kubectl("exec", "-i", "etcd-2", "--", "etcdctl", "put", "large", stdin="x" * 1_200_000)
+        return etcd.exec("etcd-0", "etcdctl", "alarm", "list")
+
+    eventually(has_alarm)
     etcd.expect("quota-full", writable=False, problems={"quota-full": ALL}, can_lose=0)
 
 
@@ -111,8 +117,7 @@ def test_membership(cluster):
         )
 
         change("promote", group.members[2].state.id)
-        # The DNS remembers for a while that the names did not exist. Each CoreDNS pod has its own cache.
-        eventually(lambda: all(etcd.exec("etcd-0", "etcdctl", "endpoint", "health") for _ in range(3)))
+        roles(etcd)
         fill(etcd)
         eventually(lambda: etcd.exec("etcd-0", "etcdctl", "alarm", "disarm"))
 

@@ -1,19 +1,19 @@
 manifest: etcd.yaml
 images:
 - quay.io/coreos/etcd:v3.4.23
-namespace: etcd-0612aa
+namespace: etcd-629f21
 application: etcd
 replicas:
   etcd: 3
 pods:
   etcd-0:
-    ip: 10.244.2.171
+    ip: 10.244.2.182
     ready: true
   etcd-1:
-    ip: 10.244.3.189
+    ip: 10.244.1.142
     ready: true
   etcd-2:
-    ip: 10.244.1.131
+    ip: 10.244.3.211
     ready: true
 status:
   writable: true
@@ -31,7 +31,7 @@ replies:
       status: 200
     own:
     - text: |
-        [{"Endpoint":"http://127.0.0.1:2379","Status":{"header":{"cluster_id":4642052303160352923,"member_id":2765439707476096085,"revision":1,"raft_term":2},"version":"3.4.23","dbSize":20480,"leader":6345609774461824910,"raftIndex":26,"raftTerm":2,"raftAppliedIndex":26,"dbSizeInUse":16384}}]
+        [{"Endpoint":"http://127.0.0.1:2379","Status":{"header":{"cluster_id":4642052303160352923,"member_id":2765439707476096085,"revision":1,"raft_term":2},"version":"3.4.23","dbSize":20480,"leader":3244254935993515284,"raftIndex":12,"raftTerm":2,"raftAppliedIndex":12,"dbSizeInUse":16384}}]
   etcd-1:
     list:
     - text: |
@@ -39,7 +39,7 @@ replies:
       status: 200
     own:
     - text: |
-        [{"Endpoint":"http://127.0.0.1:2379","Status":{"header":{"cluster_id":4642052303160352923,"member_id":3244254935993515284,"revision":1,"raft_term":2},"version":"3.4.23","dbSize":20480,"leader":6345609774461824910,"raftIndex":26,"raftTerm":2,"raftAppliedIndex":26,"dbSizeInUse":16384}}]
+        [{"Endpoint":"http://127.0.0.1:2379","Status":{"header":{"cluster_id":4642052303160352923,"member_id":3244254935993515284,"revision":1,"raft_term":2},"version":"3.4.23","dbSize":20480,"leader":3244254935993515284,"raftIndex":12,"raftTerm":2,"raftAppliedIndex":12,"dbSizeInUse":16384}}]
   etcd-2:
     list:
     - outcome: not-running
