@@ -4,6 +4,7 @@ import pytest
 from tests.recorded_members import RECORDINGS, load, replay, summary
 
 from quorate.model.status.answers import Answer, Reply
+from quorate.model.status.calls import requests_for, status_section
 from quorate.model.status.group import GroupStatus
 from quorate.software.queries import MemberState
 from quorate.sources.members import Members, seconds_behind
@@ -45,3 +46,16 @@ def test_members_that_all_pass_their_probes_are_not_down_because_the_query_is_re
     status = GroupStatus(application, Members(lambda *_: Reply("down")).ask([application]))
     assert (status.problems, status.writable) == ((), None)
     assert "it may listen on another port" in status.unknowns[0]
+
+
+@pytest.mark.parametrize("name", [name for name in RECORDED if name.endswith("/healthy")])
+def test_the_queries_can_be_made_for_the_pods_that_were_recorded(name):
+    """A replay begins with the replies, so it would not notice a request whose template is invalid."""
+    recording = load(name)
+    application = replay(recording)[1]
+    for member in application.members:
+        software, pod = member.workload.recognised.software, application.pods[member.name]
+        fitting = {
+            name for name, query in status_section(software).queries.items() if [*requests_for(software, query, pod, 5)]
+        }
+        assert fitting == set(recording["replies"][member.name])

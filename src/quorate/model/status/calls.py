@@ -8,7 +8,7 @@ from typing import Any
 from msgspec import structs
 
 from quorate.kube import Obj
-from quorate.kube.objects import annotations_of, name_of, namespace_of, status_of
+from quorate.kube.objects import annotations_of, field_at, name_of, namespace_of, status_of
 from quorate.kube.pod import sidecars_of
 from quorate.model.redaction import is_secret, redact
 from quorate.software.configuration import accompanies, image_name, names_server
@@ -28,8 +28,8 @@ This is not `timeout`, whose BusyBox version leaves an orphan. A server that is 
 some take their end for the crash of a child of their own. So the client is reaped before the message, which kills the shell if the
 stream is closed.
 """
-PROBES = ("startupProbe", "readinessProbe", "livenessProbe")
 FLAG = r"""(?<![\w-])--([\w.-]+)(?:(?:=|[ \t]+(?!-))["']?([^\s"']*))?"""
+PROBES = ("startupProbe", "readinessProbe", "livenessProbe")
 PATH = r"""(?<![^\s"'=])(?:/[\w.-]+)+\.\w+(?![^\s"';])"""
 
 
@@ -167,6 +167,7 @@ def _settings(container: Obj) -> dict[str, Any]:
     return {
         "env": env,
         "flags": {name: public(name, value) for name, value in re.findall(FLAG, expanded)},
+        "https": any(field_at(container, probe, "httpGet").get("scheme") == "HTTPS" for probe in PROBES),
         "paths": re.findall(PATH, redact(expanded)),
         "ports": {port["name"]: port["containerPort"] for port in container.get("ports") or () if port.get("name")},
     }
