@@ -206,3 +206,17 @@ def test_cluster(cluster, program):
             redis.expect("no-quorum", writable=None, problems=lambda found: leaders[2] in found.get("no-quorum", ()))
 
         check_wrong_password(redis, send, replicas(redis, in_sync=pods)[1], can_lose=None)
+
+
+def test_without_a_password_a_port_forward_is_enough(cluster):
+    with running(cluster, "redis-group") as redis:
+        send = client(redis, "redis-cli")
+        redis.expect("healthy", **HEALTHY, leaders=["cache-0"], in_sync=["cache-0", "cache-1", "cache-2"])
+        assert redis.replies["cache-0"]["server"][0]["text"].startswith("+PONG")
+        with stalled(send, "cache-0", "cache-2"):
+            redis.expect("stalled", writable=True, problems={"replica-stalled": ["cache-2"]})
+        send("cache-0", "config set min-replicas-to-write 3")  # only the client's CONFIG GET shows the number
+        redis.expect("noreplicas", writable=False, problems={"writes-refused": ["cache-0"]})
+        send("cache-0", "config set min-replicas-to-write 0")
+        send("cache-1", "config set requirepass changed")
+        redis.expect("wrong-password", writable=True, problems={}, outcomes={"cache-1": "denied"})

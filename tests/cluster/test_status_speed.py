@@ -14,7 +14,7 @@ import pytest
 from tests.cluster.cluster import WORKLOADS, Cluster, CommandError, eventually
 from tests.cluster.systems import System
 
-from quorate.model.status.calls import requests_for, status_section
+from quorate.model.status.calls import Exec, requests_for, status_section
 
 GROUPS, RUNS = 10, int(os.environ.get("RUNS", 3))
 
@@ -30,10 +30,15 @@ def seconds(commands: Sequence[Sequence[str]], code: int = 0, prints: str = "") 
 
 
 @pytest.mark.lab
-def test_status_of_30_members(cluster: Cluster, namespace: str, monkeypatch: pytest.MonkeyPatch) -> None:
+@pytest.mark.parametrize("through", ["port-forward", "exec"])
+def test_status_of_30_members(cluster: Cluster, namespace: str, monkeypatch: pytest.MonkeyPatch, through: str) -> None:
+    """Redis with a password is asked through exec. In the lab, each exec runs on the processors that Quorate and kubectl use."""
     for name in ("GOGC", "GOMAXPROCS"):  # kubectl runs as it does for users
         monkeypatch.delenv(name)
     manifest = (WORKLOADS / "redis-group.yaml").read_text()
+    if through == "exec":
+        manifest = manifest.replace("--dir /tmp", "--requirepass $REDISCLI_AUTH --masterauth $REDISCLI_AUTH --dir /tmp")
+        manifest += "        env: [{name: REDISCLI_AUTH, value: harmless}]\n"
     cluster.need_images(manifest)
     groups = "---\n".join(manifest.replace("cache", f"cache{number}") for number in range(GROUPS))
     cluster.kubectl("-n", namespace, "apply", "-f", "-", stdin=groups)
@@ -49,7 +54,7 @@ def test_status_of_30_members(cluster: Cluster, namespace: str, monkeypatch: pyt
     requests = (
         requests_for(software, query, group.members[0].pod, section.limit) for query in section.queries.values()
     )
-    queries = [first for each in requests if (first := next(each, None))]
+    queries = [first for each in requests if (first := next((r for r in each if isinstance(r, Exec)), None))]
     pods = cluster.kubectl("-n", namespace, "get", "pods", "-o", "name").split()
     execs = [["kubectl", "-n", namespace, "exec", pod, "--"] for pod in pods]
     same = [[*prefix, *query.command] for prefix in execs for query in queries]
@@ -61,7 +66,7 @@ def test_status_of_30_members(cluster: Cluster, namespace: str, monkeypatch: pyt
     with system.frozen("cache0-1"):
         frozen = median(seconds([status], code=1, prints="member unresponsive") for _ in range(RUNS))
 
-    print(f"\n{len(pods)} members, medians of {RUNS} runs")
+    print(f"\n{len(pods)} members through {through}, medians of {RUNS} runs")
     print(f"quorate status                        {ours:5.1f} s")
     print(
         f"kubectl exec, the same {len(same)} queries     {one_by_one:5.1f} s, {one_by_one / ours:.1f} times as long; the target is 3"

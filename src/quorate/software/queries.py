@@ -66,6 +66,8 @@ class Call(Section):
     """A text to send."""
     until: Regex = ""
     """In the answer to `send` when it is complete. Default: it ends with the connection."""
+    unless: Regex = ""
+    """In the answer to `send` if it is of no use, e.g. without a login. Then the next way is tried."""
 
 
 Query = tuple[Call, ...]

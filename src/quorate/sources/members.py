@@ -94,6 +94,12 @@ class Members:
                 if reason := _why_not_running(pod, request.container):
                     return Reply("not-running", stderr=reason)
                 reply = self.send(namespace_of(pod), name_of(pod), request, deadline - time.monotonic())
+                if (
+                    isinstance(request, Connect)
+                    and request.unless
+                    and re.search(request.unless, reply.text, re.MULTILINE)
+                ):
+                    continue
                 hung_up = reply.outcome == "cut" and isinstance(request, Connect)
                 if not (reply.lacks_tool or hung_up or reply.outcome in ("down", "forbidden")):
                     return reply

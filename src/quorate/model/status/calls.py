@@ -52,6 +52,7 @@ class Connect:
     path: str = ""
     send: str = ""
     until: str = ""
+    unless: str = ""
 
 
 Request = Exec | Connect
@@ -109,7 +110,7 @@ def _request(call: Call, container: Obj, prelude: str, variables: Mapping[str, A
         return Exec(name, ("sh", "-c", script, "quorate", *words), secret and f"{secret}\n")
     port = str(render(call.port, variables))
     path = str(render(call.path, variables))
-    return Connect(name, int(port) if port.isdecimal() else 0, call.tls, path, call.send, call.until)
+    return Connect(name, int(port) if port.isdecimal() else 0, call.tls, path, call.send, call.until, call.unless)
 
 
 def container_of(software: Software, pod: Obj, pattern: str = "") -> Obj | None:

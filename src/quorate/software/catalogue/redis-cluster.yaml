@@ -59,6 +59,8 @@ measured:
   switchover: [0.19, 0.29]
 status:
   like: redis
+  variables:
+    is_open: ${false} # INFO is not enough
   metrics:
     role: "" # none: the metrics do not say which shard a member has
   tried: [Redis 7.0.15, Valkey 8.1.1]

@@ -46,6 +46,8 @@ measured:
   switchover: [0.2, 4.6]
 status:
   like: redis
+  variables:
+    is_open: ${false} # the others know a member by the name that it announces, which INFO lacks
   tried: [Redis 7.0.15]
   metrics:
     unknown: its metrics do not show whether the Sentinels can fail over

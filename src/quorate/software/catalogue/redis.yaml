@@ -57,6 +57,10 @@ status:
       ${(['#'] + paths.filter(path, path.endsWith('.conf')).map(path, 'include ' + path) +
       flags.filter(name, name.matches('^(port|tls-(port|.*-file)|.*-announce-ip)$') || name == 'requirepass' && flags[name].startsWith('$'))
       .map(name, (name == 'requirepass' ? 'password-in ' + flags[name].find(r'\w+') : name + ' ' + flags[name]))).join('\n')}
+    # Nothing suggests a login or TLS, so that trying without them will not fill its log.
+    is_open: >-
+      ${!(env.map(name, name) + flags.map(name, name)).exists(name, name.matches('(?i)pass(word)?(_file)?$|auth|tls|acl') &&
+      name != 'ALLOW_EMPTY_PASSWORD') && !settings.contains('include ')}
   prelude: |
     for CLI in valkey-cli keydb-cli redict-cli redis-cli; do command -v $CLI >/dev/null && break; done
     variable() { for name; do eval "value=\${$name:-}"; [ -z "$value" ] || return 0; done; return 1; }
@@ -140,6 +144,12 @@ status:
     read -r GIVEN
   queries:
     server:
+    # A port-forward starts no process in the pod, and needs no client. It serves unless the answer calls for further commands.
+    - when: ${is_open}
+      port: ${flags.?port.orValue('6379')}
+      send: "PING\r\nINFO\r\nQUIT\r\n"
+      until: \+OK\r\n$
+      unless: ^(?:-|min_slaves_good_slaves:|cluster_enabled:1|redis_mode:sentinel)
     - {container: '^(?!sentinel |.* 26379\b)', script: ask_server "$1", args: ["${settings}"], stdin-flag: requirepass}
     - {script: ask_server "$1", args: ["${settings}"], stdin-flag: requirepass}
     sentinel:
