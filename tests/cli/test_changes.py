@@ -199,7 +199,7 @@ def test_a_drill_fails_without_a_backup_and_restores_the_newest_one(cluster: Clu
     code, out, _ = run("claims", "restore-test", "--history", "-o", "json")
     assert [line["restoreTest"]["verdict"] for line in json.loads(out)["items"]] == ["restorable", "failed"]
     labels = 'namespace="shop",configmap="quorate-restore-drills",statefulset="db"'
-    with closing(Watcher(connect(cluster.kubeconfig), WatchOptions(NAMESPACE, once=True), print)) as watcher:
+    with closing(Watcher(connect(cluster.kubeconfig), WatchOptions(NAMESPACE), print)) as watcher:
         metrics = watcher.metrics().decode()
     assert f'quorate_restore_drill_seconds{{{labels},until="ready"}} {document["readySeconds"]}\n' in metrics
     assert f"quorate_restore_drill_size_bytes{{{labels}}} {2**30}\n" in metrics
