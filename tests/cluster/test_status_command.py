@@ -10,6 +10,26 @@ import yaml
 from tests.cluster.cluster import eventually
 from tests.cluster.systems import running
 
+FILLED = """
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: {name: db}
+spec:
+  selector: {matchLabels: {app: db}}
+  template:
+    metadata: {labels: {app: db}}
+    spec:
+      terminationGracePeriodSeconds: 0
+      containers:
+      - name: db
+        image: busybox:1.35
+        command: [sh, -c, dd if=/dev/zero of=/data/file bs=1M count=19; exec sleep 3600]
+        volumeMounts: [{name: data, mountPath: /data}]
+  volumeClaimTemplates:
+  - metadata: {name: data}
+    spec: {storageClassName: limited, accessModes: [ReadWriteOnce], resources: {requests: {storage: 20Mi}}}
+"""
+
 
 def status(*words):
     command = [sys.executable, "-m", "quorate", "status", "-o", "json", *words]
@@ -46,3 +66,12 @@ def test_status(cluster, tmp_path):
             report, found = status(*own, "--timeout=10s")
         assert (report["exitCode"], found["verdict"], found["leaders"]) == (1, "degraded", [leader])
         assert (found["problems"][0]["id"], found["problems"][0]["pods"]) == ("member-unresponsive", [replica])
+
+
+@pytest.mark.lab
+def test_the_use_of_a_volume_is_read_from_the_kubelet(cluster, namespace):
+    cluster.apply(namespace, FILLED)
+    cluster.wait_for_rollout(namespace)
+    found = eventually(lambda: (own := status("-n", namespace)[1])["members"][0]["volumes"][0]["used"] and own, 240)
+    assert 0.9 < found["members"][0]["volumes"][0]["used"] < 1
+    assert [problem["id"] for problem in found["problems"]] == ["volume-full"]
