@@ -1,6 +1,7 @@
 """`quorate status` from end to end: as an administrator, as a user without pods/exec, and with a frozen member."""
 
 import json
+import os
 import shlex
 import subprocess
 import sys
@@ -69,6 +70,7 @@ def test_status(cluster, tmp_path):
 
 
 @pytest.mark.lab
+@pytest.mark.skipif(os.environ.get("QUORATE_LAB_VOLUME_STATS") != "true", reason="needs QUORATE_LAB_VOLUME_STATS=true")
 def test_the_use_of_a_volume_is_read_from_the_kubelet(cluster, namespace):
     cluster.apply(namespace, FILLED)
     cluster.wait_for_rollout(namespace)

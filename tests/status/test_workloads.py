@@ -83,3 +83,12 @@ def test_a_group_whose_monitors_are_scaled_to_zero_cannot_lose_a_member():
     recording["pods"] = {name: pod for name, pod in recording["pods"].items() if name.startswith("valkey")}
     found = report_of(replay(recording)[0]).workloads[0]
     assert (found.can_lose, found.issues[0].text) == (0, "no automatic failover: statefulset/sentinel has 0 replicas")
+
+
+@pytest.mark.parametrize(("capacity", "shown"), [(1 << 30, "50% of 1Gi"), (200 << 30, "50% (shared)")])
+def test_the_use_of_a_node_s_disk_is_not_shown_as_that_of_the_pvc(capacity, shown):
+    metadata, spec = {"name": "data-db-0", "namespace": "prod"}, {"resources": {"requests": {"storage": "1Gi"}}}
+    claim = {"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": metadata, "spec": spec}
+    usage = {("prod", "data-db-0"): VolumeStats(capacity / 2, capacity / 2, capacity)}
+    report = report_of(evidence_of([*running("db", "etcd:3"), claim], volume_stats=usage))
+    assert shown in status_formats(report).render("text")

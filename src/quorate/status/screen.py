@@ -224,7 +224,8 @@ def _volume(volumes: Sequence[Volume], with_size: bool = False) -> Text:
     if volume.share is None:
         return volume.size if with_size and volume.size else NONE
     used = Span(f"{volume.share:.0%}", "bad" if volume.share >= FULL else "")
-    return (used, f" of {volume.size}") if with_size and volume.size else used
+    whole = " (shared)" if volume.is_shared else f" of {volume.size}"
+    return (used, whole) if with_size and volume.size else used
 
 
 def _backup(backup: BackupStatus) -> Span:

@@ -9,7 +9,7 @@ from typing import Literal, get_args
 from quorate.checks.backup_status import BackupStatus, newest_backup
 from quorate.checks.resources import CLAIMS, NODES
 from quorate.checks.scope import AuditedWorkload
-from quorate.kube import Obj
+from quorate.kube import Obj, quantity
 from quorate.kube.budgets import is_healthy
 from quorate.kube.claims import requested_storage, storage_class_name
 from quorate.kube.names import ZONE
@@ -72,6 +72,11 @@ class Volume:
     def share(self) -> float | None:
         """The part of its bytes or inodes that is used, whichever is larger."""
         return max(self.stats.share, self.stats.inode_share) if self.stats else None
+
+    @property
+    def is_shared(self) -> bool:
+        """Whether its file system is far larger than the PVC, as with a folder on a node. The `share` is that of all its users."""
+        return bool(self.stats and self.size and self.stats.capacity > 2 * quantity.value(self.size))
 
 
 class PlacedMember:
