@@ -138,5 +138,5 @@ def _note_on_switchover(leader: MemberStatus, *, is_wanted: bool) -> tuple[str, 
         return f"no replica may take over from {leader.name}: without --no-switchover the change stops before it", True
     if not (commands := commands_of(leader, target)):
         return f"{without}: the commands that quorate knows for {software.name} do not fit its pod", False
-    to = f"a replica that {software.name} chooses" if section.picks_target else f"a replica such as {target.name}"
+    to = f"a replica chosen by {software.name}" if section.picks_target else f"a replica such as {target.name}"
     return f"before a leader is restarted, {to} takes over. This runs:\n{commands}", True

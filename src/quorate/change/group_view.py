@@ -66,7 +66,7 @@ class GroupReader:
         names = {member.name for member in status.leaders if status.is_replicated}
         # No software runs in a simulation that would move labels and Endpoints to a new leader.
         is_simulated = "simulation" in status.sources
-        by = "in the simulation" if is_simulated else "as the members say"
+        by = "in the simulation" if is_simulated else "according to the members"
         leaders = Leaders(tuple(i for i, name in view.members.items() if name in names), by)
         routes = _routes(lists["services"], listed("endpoints")) if not is_simulated else ()
         return GroupView(leaders, status, dict(routes))

@@ -280,7 +280,7 @@ def notes_on_versions(obj: Obj, template: Obj) -> Iterator[str]:
                 "upgrade notes, and take a backup first"
             )
         if new > old and len(old) > 1 and (rule := Workload(obj).recognised.software.storage.minor_upgrade):
-            yield f"{new_image} is another release series than {old_image}: {rule}"
+            yield f"{new_image} is in a different release series from {old_image}: {rule}"
 
 
 def _version(image: str) -> tuple[int, ...]:

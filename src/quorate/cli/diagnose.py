@@ -155,7 +155,7 @@ def diagnose(
 ) -> int:
     """Find the cause of a problem, and what to do.
 
-    It changes nothing without --fix. It asks the members of databases how they are, as quorate status does.
+    It changes nothing without --fix. It queries the members of databases, as quorate status does.
     Manifests are applied to a simulated cluster and diagnosed there.
     """
     if list_all or explain is not None:

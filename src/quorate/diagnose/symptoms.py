@@ -131,7 +131,7 @@ def symptoms_of(case: Case) -> list[Symptom]:
 def _of_members(case: Case, others: list[Symptom]) -> list[Symptom]:
     """Return the most serious problem of its group, so that it is never healthy. That a pod is down is said only once."""
     problems = [p for p in problems_of(case) if not (others and p.id == "member-down")]
-    return [Symptom("members", f"its members show: {TITLES[p.id]}", "the answers of the members") for p in problems[:1]]
+    return [Symptom("members", TITLES[p.id], "the answers of the members") for p in problems[:1]]
 
 
 OF_OBJECTS = ("not-applied", "immutable", "budget", "retired-version")

@@ -152,7 +152,7 @@ class GroupTracker:
         for polled in self._poll.application.pods.values():
             key, pod = (self._poll.application.namespace, name_of(polled)), pod_named(name_of(polled))
             if pod is None:
-                answers[key] = (Answer("not-running", detail="it has no pod"),)
+                answers[key] = (Answer("not-running", detail="no pod"),)
             elif incarnation(pod) != incarnation(polled):
                 answers[key] = (Answer("not-asked", detail="it has restarted since"),)
             self._ready |= {key[1]} if pod is not None and is_ready(pod) else set()

@@ -124,4 +124,4 @@ def test_a_pod_that_does_not_run_is_down_without_a_query():
     objects = labelled(0)
     objects[1]["status"]["containerStatuses"][0]["state"] = {"waiting": {"reason": "CrashLoopBackOff"}}
     found = workload(objects)[1]
-    assert (found.leaders, found.issues[0].text) == ([], "member down (db-0): is not running: CrashLoopBackOff")
+    assert (found.leaders, found.issues[0].text) == ([], "member down (db-0): CrashLoopBackOff")

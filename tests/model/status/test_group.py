@@ -186,6 +186,22 @@ def test_a_replica_without_a_link_is_a_problem_also_if_its_leader_is_elsewhere(g
     }
 
 
+@pytest.mark.parametrize(
+    ("source", "more"), [("10.0.0.9", "; configured to follow 10.0.0.9"), ("etcd-0.etcd", ""), ("0", "")]
+)
+def test_a_replica_without_a_link_names_an_address_that_is_none_of_a_member(group, source, more):
+    (problem,) = group(leader(), follower(), follower(follows=(source,), joined=False)).problems
+    assert problem.text == f"replication stopped (etcd-2): no working link to etcd-0{more}"
+
+
+def test_a_leader_that_points_to_another_member_is_told_from_a_follower_that_does(group):
+    status = group(leader(follows=("etcd-1",)), follower(), follower(follows=("etcd-1",)))
+    assert [problem.text for problem in status.problems] == [
+        "follows the wrong leader (etcd-0): points to etcd-1, but acts as the leader itself",
+        "follows the wrong leader (etcd-2): points to etcd-1, but the leader is etcd-0",
+    ]
+
+
 def test_a_role_alone_does_not_show_that_a_member_has_joined(group):
     assert group(leader(), follower(), follower(joined=None)).unknowns == (
         "etcd-2: its answer does not show whether it has joined the group",

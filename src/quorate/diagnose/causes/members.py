@@ -64,7 +64,7 @@ def _detect(id: ProblemId, entry: Entry, case: Case) -> Hypothesis | None:
     writes = "; it accepts no writes" if group.writable is False else ""
     elsewhere = (ObjectRef.of(workload.obj) for name, workload in away.items() if name not in own)
     return assessment.finding(
-        f"the members of {case.label} show: {TITLES[id]}{about}{writes}",
+        f"{case.label}: {TITLES[id]}{about}{writes}",
         Fix(entry.do, steps, entry.risk),
         title=entry.title,
         # While writes go on, the pod that is away decides whether this is a problem or a rollout.

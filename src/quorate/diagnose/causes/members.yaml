@@ -78,7 +78,7 @@ partitioned:
   explains: [split-brain, no-quorum, no-leader, replication-stopped, under-replicated]
 wrong-leader:
   title: A member follows the wrong leader
-  description: A member takes another one for the leader than the one that leads.
+  description: A member points to another member that is not the leader.
   do: >-
     If a failover has just ended, wait and look again. Otherwise compare the positions of both, and check where its configuration gets
     the leader's address

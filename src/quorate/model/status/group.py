@@ -79,7 +79,7 @@ class MemberStatus:
         self.group, self.member, self.pod = group, member, pod
         self.name = name_of(pod) if pod else member.name
         is_gone = pod is None and member.workload.pods_read
-        default = Answer("not-running", detail="it has no pod") if is_gone else Answer("not-asked")
+        default = Answer("not-running", detail="no pod") if is_gone else Answer("not-asked")
         self.answers = answers.get((group.application.namespace, self.name)) or (default,)
         self.answer = self.answers[-1]
         self.state = self.answer.state
@@ -370,7 +370,7 @@ class GroupStatus:
         found += self._of_replication({pod for problem in found for pod in problem.pods})
         if not found:  # their leader is in another cluster, or they were taken for single servers
             unlinked = tuple(m.name for m, state in self._states.items() if state.joined is False)
-            found += [Problem("replication-stopped", unlinked, "it has no working link to a leader")] * bool(unlinked)
+            found += [Problem("replication-stopped", unlinked, "no working link to a leader")] * bool(unlinked)
         pods: dict[tuple[ProblemId, str], list[str]] = defaultdict(list)
         for problem in found:
             pods[problem.id, problem.detail] += problem.pods
@@ -393,9 +393,8 @@ class GroupStatus:
     def _of_members(self) -> Iterator[Problem]:
         for member in self.members:
             if member.is_down or member.answer.outcome == "timeout":
-                yield Problem(
-                    "member-down" if member.is_down else "member-unresponsive", (member.name,), member.answer.failure
-                )
+                why = (member.answer.outcome == "not-running" and member.answer.detail) or member.answer.failure
+                yield Problem("member-down" if member.is_down else "member-unresponsive", (member.name,), why)
         for member, state in self._states.items():
             yield from (Problem(symptom, (member.name,), words) for symptom, words in state.symptoms.items())
 
@@ -428,9 +427,8 @@ class GroupStatus:
             followed = (m for m in followed if not m.is_unknown or m.answer.outcome == "timeout")
             wrong = [m.name for m in followed if m is not leader and not (m.state and member.among(m.state.replicas))]
             if leader and wrong:
-                yield Problem(
-                    "wrong-leader", (member.name,), f"it takes {wrong[0]} for the leader, which is {leader.name}"
-                )
+                truth = "acts as the leader itself" if leader is member else f"the leader is {leader.name}"
+                yield Problem("wrong-leader", (member.name,), f"points to {wrong[0]}, but {truth}")
 
     @property
     def _lost_vote(self) -> Problem | None:
@@ -476,9 +474,11 @@ class GroupStatus:
             elif member.name not in explained and member.leader:
                 listed = member.listed_by(member.leader)
                 if state.joined is False or (listed and listed.healthy is False):
-                    yield Problem(
-                        "replication-stopped", (member.name,), f"it has no working link to {member.leader.name}"
-                    )
+                    detail = f"no working link to {member.leader.name}"
+                    for source in state.follows[:1]:  # an address, not an ID, that is none of a member
+                        if "." in source and not any(m.is_called([source]) for m in self.members):
+                            detail += f"; configured to follow {source}"
+                    yield Problem("replication-stopped", (member.name,), detail)
 
 
 def _claim(name: str, state: MemberState) -> str:
