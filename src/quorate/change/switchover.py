@@ -186,8 +186,8 @@ class _Attempt:
             return self._await()
         except KeyboardInterrupt:
             result = self._await()
-            said = f"{result.leader} has taken over" if result.leader else f"it has failed: {result.failure}"
-            raise KeyboardInterrupt(f"A switchover had begun, and {said}") from None
+            message = f"{result.leader} has taken over" if result.leader else f"it has failed: {result.failure}"
+            raise KeyboardInterrupt(f"A switchover had begun, and {message}") from None
 
     def resume(self) -> str:
         """Return why writes may stay paused; "" if they do not."""

@@ -233,8 +233,8 @@ def _host(name: str) -> str:
 def _spellings(name: str, namespace: str) -> set[str]:
     """Return an ID as it is, and of an address also the host and its first label, unless that is a pod of another namespace."""
     host = _host(name)
-    is_foreign = (found := re.search(r"\.([^.]+)\.svc(?:\.|$)", host)) and found[1] != namespace
-    return {name, host, host if is_foreign or re.fullmatch(r"[\d.]+", host) else host.partition(".")[0]}
+    is_remote = (found := re.search(r"\.([^.]+)\.svc(?:\.|$)", host)) and found[1] != namespace
+    return {name, host, host if is_remote or re.fullmatch(r"[\d.]+", host) else host.partition(".")[0]}
 
 
 def _is_elsewhere(peer: Peer, namespace: str) -> bool:
