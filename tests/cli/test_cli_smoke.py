@@ -93,7 +93,7 @@ def test_commands_in_a_simulated_cluster_and_the_exit_code_of_their_script(tmp_p
     script = f'quorate() {{ {shlex.join(forked_quorate())} "$@"; }}{IN_A_CLUSTER}'
     line = f"up --dns 0 --data-dir {tmp_path}/data -- sh -c {shlex.quote(script)}"
     printed = run(PROGRAM, line, 7, PYTHON=sys.executable, DEPLOY=DEPLOY, FOLDER=str(tmp_path))
-    assert "WatchReport" in printed and printed.count("--dry-run: nothing was changed") == 2
+    assert "StatusReport" in printed and printed.count("--dry-run: nothing was changed") == 2
 
 
 def test_patterns_of_go() -> None:

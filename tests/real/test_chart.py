@@ -1,6 +1,6 @@
 """The Helm chart on a real Kubernetes control plane, see control_plane.py."""
 
-import json
+from contextlib import closing
 from pathlib import Path
 from typing import Any
 
@@ -9,16 +9,15 @@ from tests.change.cluster import statefulset
 from tests.charts.rendered import CHART, HELM, VARIANTS, helm
 from tests.real.control_plane import TOKEN, control_plane, is_installed
 
-from quorate.cli.main import main
+from quorate.sources.cluster.connect import connect
+from quorate.watch.watching import Watcher, WatchOptions
 
 pytestmark = pytest.mark.skipif(not (is_installed() and HELM), reason="run tools/kubernetes.sh and tools/helm.sh")
 NAMESPACE = "/api/v1/namespaces/quorate"
 RESTRICTED = {f"pod-security.kubernetes.io/{mode}": "restricted" for mode in ("enforce", "warn")}
 
 
-def test_it_installs_and_upgrades_under_the_restricted_standard(
-    tmp_path: Path, capsys: pytest.CaptureFixture[str]
-) -> None:
+def test_it_installs_and_upgrades_under_the_restricted_standard(tmp_path: Path) -> None:
     kubeconfig = tmp_path / "kubeconfig"
 
     def install(values: dict[str, Any]) -> str:
@@ -41,10 +40,9 @@ def test_it_installs_and_upgrades_under_the_restricted_standard(
         assert server.send("POST", "/apis/apps/v1/namespaces/shop/statefulsets", statefulset(replicas=1))
         issued = server.send("POST", f"{NAMESPACE}/serviceaccounts/quorate/token", {"spec": {}})["status"]["token"]
         (tmp_path / "account").write_text(kubeconfig.read_text().replace(TOKEN, issued))
-        with pytest.raises(SystemExit):
-            main(["watch", "-A", "-o", "json", "--kubeconfig", str(tmp_path / "account")])
-        report = json.loads(capsys.readouterr().out)
-        assert report["warnings"] == [] and {w["name"] for w in report["workloads"]} == {"db", "quorate"}
+        with closing(Watcher(connect(tmp_path / "account"), WatchOptions(None), print)) as watcher:
+            assert {workload.name for workload in watcher.first_step(30).workloads} == {"db", "quorate"}
+            assert not watcher.status().warnings
 
         # There is no CRD for the ServiceMonitor.
         everything = VARIANTS["everything"] | {"token": {}, "serviceMonitor": {}, "watchNamespace": "shop"}
