@@ -40,8 +40,10 @@ def test_it_installs_and_upgrades_under_the_restricted_standard(tmp_path: Path) 
         assert server.send("POST", "/apis/apps/v1/namespaces/shop/statefulsets", statefulset(replicas=1))
         issued = server.send("POST", f"{NAMESPACE}/serviceaccounts/quorate/token", {"spec": {}})["status"]["token"]
         (tmp_path / "account").write_text(kubeconfig.read_text().replace(TOKEN, issued))
-        with closing(Watcher(connect(tmp_path / "account"), WatchOptions(None), print)) as watcher:
-            assert {workload.name for workload in watcher.first_step(30).workloads} == {"db", "quorate"}
+        with closing(
+            Watcher(connect(tmp_path / "account"), WatchOptions(data_dir=tmp_path / "watch"), print)
+        ) as watcher:
+            assert {workload.name for workload in watcher.first_step(30).changed} == {"db", "quorate"}
             assert not watcher.status().warnings
 
         # There is no CRD for the ServiceMonitor.
