@@ -48,6 +48,7 @@ def test_it_installs_and_upgrades_under_the_restricted_standard(tmp_path: Path) 
 
         # There is no CRD for the ServiceMonitor.
         everything = VARIANTS["everything"] | {"token": {}, "serviceMonitor": {}, "watchNamespace": "shop"}
+        everything["exec"] = everything["exec"] | {"namespaces": ["shop"]}
         assert "https://quorate.example.com" in install(everything)
         (pod,) = server.list(f"{NAMESPACE}/pods")
         assert [container["name"] for container in pod["spec"]["containers"]] == ["watch", "oauth2-proxy"]
