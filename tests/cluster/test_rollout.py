@@ -85,10 +85,8 @@ def test_it_loses_no_write_and_pauses_less_than_kubectl(
         took = time.monotonic() - began
         system.wait(**HEALTHY)
     print(f"{image or software}, led by {leader}, kubectl rollout restart in {took:.0f} s: {theirs}", flush=True)
-    is_shorter = ours.without_writes < 1 or ours.without_writes <= theirs.without_writes / 3
-    if software == "patroni" and not is_shorter:
-        pytest.xfail("Patroni's own switchover pauses writes for over 2 s, and a plain restart is sometimes as short")
-    assert is_shorter
+    # Patroni often misses this: its own switchover pauses writes for over 2 s, and a plain restart is sometimes as short.
+    assert ours.without_writes < 1 or ours.without_writes <= theirs.without_writes / 3
 
 
 def test_a_crash_looping_update_stops_at_once_and_is_aborted(cluster: Cluster, namespace: str, tmp_path: Path) -> None:
