@@ -9,6 +9,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from typing import Any
 
 from quorate.drills import unavailability
+from quorate.drills.conditions import UNKNOWN_CONDITIONS, ConditionName, Conditions
 from quorate.drills.members import (
     BAD,
     Members,
@@ -29,8 +30,9 @@ from quorate.kube import Obj
 from quorate.kube.budgets import is_healthy
 from quorate.kube.clock import SECOND, Duration, Instant
 from quorate.kube.errors import StatusError
-from quorate.kube.objects import has_condition, name_of, uid_of
+from quorate.kube.objects import annotations_of, has_condition, name_of, uid_of
 from quorate.kube.pod import is_ready, is_terminating, node_of
+from quorate.kube.times import duration_text
 from quorate.model.application import Application
 from quorate.model.replication import Member
 from quorate.model.wording import short_duration
@@ -39,6 +41,7 @@ from quorate.simulator.loop import TimerHandle
 from quorate.simulator.world import World
 
 READY = "sim.quorate.dev/ready"
+START_AFTER = "sim.quorate.dev/start-after"
 
 
 class SimulatedApplication(Members):
@@ -73,6 +76,8 @@ class SimulatedApplication(Members):
         self._holds_data = spec.holds_data
         self._states: dict[str, tuple[Obj, Obj | None, int, MemberState]] = {}
         """Member -> (pod, node, power cuts, the state that follows from them), until a PVC changes."""
+        self._conditions = UNKNOWN_CONDITIONS
+        self._mattered: set[ConditionName] = set()
         self._update_pending = False
         self._timer: TimerHandle | None = None
 
@@ -84,6 +89,37 @@ class SimulatedApplication(Members):
     def start(self) -> None:
         self.world.subscribe(self.on_change)
         self._update()
+
+    # -- conditions
+
+    def assume(self, conditions: Conditions) -> None:
+        """Run under these conditions from now on. A leader that cannot be handed over to is ignored."""
+        self._conditions = conditions
+        self._mattered.clear()
+        if conditions.leader in range(len(self.spec.members)) and not self.model.leads(conditions.leader):
+            self.hand_over(self.spec.members[conditions.leader].name)
+            self.world.run_for(SECOND)
+
+    @property
+    def mattered(self) -> frozenset[ConditionName]:
+        """The conditions that could have changed what has happened since `assume`."""
+        return frozenset(self._mattered)
+
+    def _on_new_pod(self, workload: Workload, pod: Obj) -> None:
+        if self.spec.has_failover:
+            self._mattered |= {"leader", "pod_start", "dns_cache"}
+        takes = self._conditions.pod_start
+        if takes is not None and START_AFTER not in annotations_of(workload.obj["spec"]["template"]):
+            self.world.loop.call_soon(self._annotate, pod, START_AFTER, duration_text(takes))
+
+    def _annotate(self, pod: Obj, annotation: str, value: str) -> bool:
+        """Tell the simulated kubelet how a pod behaves. Return whether the pod still exists."""
+        body = {"metadata": {"uid": uid_of(pod), "annotations": {annotation: value}}}
+        try:
+            self._client.patch("pods", pod["metadata"]["namespace"], name_of(pod), body)
+        except StatusError:
+            return False
+        return True
 
     # -- members
 
@@ -165,6 +201,8 @@ class SimulatedApplication(Members):
             workload = self.workload_of_pod(new)
             if workload is None:
                 return
+            if old is None:
+                self._on_new_pod(workload, new)
             name = self.member_of(new)
             if name is None:
                 pass  # an update has not made it a member yet
@@ -382,15 +420,9 @@ class SimulatedApplication(Members):
 
     def _report_ready(self, workload: Workload, pod: Obj, ready: bool) -> None:
         """Set the annotation from which the simulated kubelet takes the result of the readiness probe."""
-        name, uid = name_of(pod), uid_of(pod)
-        if self._reported_ready.get(uid) == ready or workload.probe_scope is None:
-            return
-        try:
-            body = {"metadata": {"uid": uid, "annotations": {READY: "true" if ready else "false"}}}
-            self._client.patch("pods", workload.namespace, name, body)
-            self._reported_ready[uid] = ready
-        except StatusError:
-            return  # the pod has been deleted
+        is_news = self._reported_ready.get(uid_of(pod)) != ready and workload.probe_scope is not None
+        if is_news and self._annotate(pod, READY, "true" if ready else "false"):
+            self._reported_ready[uid_of(pod)] = ready
 
 
 # On which other applications of the manifests an application depends, e.g. Kafka on its ZooKeeper.

@@ -4,6 +4,7 @@ from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Any, Protocol, TypeVar
 
+from quorate.drills.conditions import UNKNOWN_CONDITIONS, ConditionName, Conditions
 from quorate.drills.deploy import Deployed, DeployedWorld, deploy
 from quorate.drills.drill import Drill
 from quorate.drills.errors import RehearsalError
@@ -58,41 +59,48 @@ AFTERMATH: Duration = 5 * MINUTE
 UNRECOVERED_AFTERMATH: Duration = HOUR
 """How long metrics are sampled after a drill. If the workload has not recovered, alerts may still wait for their "for"."""
 
-DrillTask = tuple[Deployed, int, Drill, Recording]
-"""(the deployed cluster, index of the workload, drill, what to record). Plain data, as another process may run it."""
+DrillTask = tuple[Deployed, int, Drill, Recording, Conditions]
+"""(the deployed cluster, index of the workload, drill, what to record, conditions). Plain data, as another process may run it."""
 
 
 @dataclass(frozen=True, slots=True)
 class DrillResult:
-    """The outcome of a drill, and what was recorded of it."""
+    """The outcome of a drill, and what was recorded of it. `mattered`: the conditions that could have changed the outcome."""
 
     outcome: Outcome
     trace: tuple[dict[str, Any], ...] = ()
     timeline: Timeline | None = None
     samples: "Samples | None" = None
+    mattered: frozenset[ConditionName] = frozenset()
 
 
 def drill_tasks(
-    deployed: DeployedWorld, drills: Sequence[Drill], recording: Recording = NO_RECORDING
+    deployed: DeployedWorld,
+    drills: Sequence[Drill],
+    recording: Recording = NO_RECORDING,
+    conditions: Conditions = UNKNOWN_CONDITIONS,
 ) -> list[DrillTask]:
     """Return a task for every drill against every workload that it concerns."""
     return [
-        (deployed.checkpoint, i, drill, recording)
+        (deployed.checkpoint, i, drill, recording, conditions)
         for i, workload in enumerate(deployed.workloads)
         for drill in drills
         if drill.concerns(workload.title)
     ]
 
 
-def drill_task(deployed: DeployedWorld, workload: str, drill: Drill) -> DrillTask:
+def drill_task(
+    deployed: DeployedWorld, workload: str, drill: Drill, conditions: Conditions = UNKNOWN_CONDITIONS
+) -> DrillTask:
     """Return the task for one drill against the workload with this title."""
-    return deployed.checkpoint, [w.title for w in deployed.workloads].index(workload), drill, NO_RECORDING
+    return deployed.checkpoint, [w.title for w in deployed.workloads].index(workload), drill, NO_RECORDING, conditions
 
 
 def run_drill(task: DrillTask) -> DrillResult:
-    checkpoint, index, drill, recording = task
+    checkpoint, index, drill, recording, conditions = task
     world, applications = checkpoint.load()
     application = applications[index]
+    application.assume(conditions)
     trace = Trace(world) if recording.trace else None
     sampler = None
     if recording.scrape is not None:
@@ -121,10 +129,11 @@ def run_drill(task: DrillTask) -> DrillResult:
         trace.add_result(outcome, timeline, application.workload.namespace)
     labels = {"workload": application.spec.title, "drill": drill.name}
     lines = tuple({**labels, **line} for line in trace.lines) if trace is not None else ()
+    result = DrillResult(outcome, lines, timeline if recording.timeline else None, mattered=application.mattered)
     if sampler is None or log.skipped:
-        return DrillResult(outcome, lines, timeline if recording.timeline else None)
+        return result
     world.run_for(AFTERMATH if outcome.recovery is not None else UNRECOVERED_AFTERMATH)
-    return DrillResult(outcome, lines, timeline if recording.timeline else None, sampler.samples())
+    return replace(result, samples=sampler.samples())
 
 
 @dataclass(frozen=True, slots=True)

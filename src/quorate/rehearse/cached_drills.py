@@ -77,9 +77,9 @@ def run_drills(tasks: Sequence[DrillTask], mapper: Mapper) -> Iterator[DrillResu
 
 
 def _key(task: DrillTask) -> str | None:
-    world, index, drill, recording = task
+    world, index, drill, recording, conditions = task
     if isinstance(world, _Deployment) and world.key and recording == NO_RECORDING:
-        return content_key(world.key, index, drill)
+        return content_key(world.key, index, drill, conditions)
     return None
 
 

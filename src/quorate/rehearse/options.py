@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from quorate.drills.cluster import DEFAULT_CLUSTER, ClusterOptions
+from quorate.drills.conditions import UNKNOWN_CONDITIONS, Conditions
 from quorate.drills.trial import NO_RECORDING, Recording
 from quorate.model.workload import NO_JUDGEMENT, Judgement
 
@@ -17,6 +18,7 @@ class RehearsalOptions:
     drill_folders   folders with more drills and chaos experiments
     seeds           how many seeds are simulated, from `seed` on
     fixes           whether to search for fixes
+    conditions      those that are known
     """
 
     drills: Sequence[str] = ()
@@ -27,6 +29,7 @@ class RehearsalOptions:
     judgement: Judgement = NO_JUDGEMENT
     cluster: ClusterOptions = DEFAULT_CLUSTER
     recording: Recording = NO_RECORDING
+    conditions: Conditions = UNKNOWN_CONDITIONS
 
 
 DEFAULT_OPTIONS = RehearsalOptions()
