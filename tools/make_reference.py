@@ -166,8 +166,7 @@ def software_row(one: entry.Software) -> tuple[str, ...]:
     takes = one.failover.takes
     times = ("{:g}-{:g}".format(*found.seconds(takes[loss])) if loss in takes else "?" for loss in ("stopped", "hung"))
     waits = "; ".join(times) if takes else ""
-    source = re.match("measured|documented|general knowledge|", one.source)[0]
-    return code(one.id), text(one.name), one.leadership if one.known else "unknown", waits, source
+    return code(one.id), text(one.name), one.leadership if one.known else "unknown", waits, one.basis
 
 
 def status_rows() -> Iterator[tuple[str, ...]]:
@@ -190,7 +189,7 @@ def software() -> Blocks:
         "or [add your own](../guides/unknown-software.md)."
     )
     entries = (one for _, one in sorted(entry.catalogue().items()) if one.recognise)
-    yield table("Id | Software | Leader | Failover | Source", map(software_row, entries))
+    yield table("Id | Software | Leader | Failover | Model", map(software_row, entries))
     yield from (
         "## Status queries",
         "What [`quorate status`](../guides/status.md) can ask, and the programs it was tried with.",

@@ -20,6 +20,7 @@ T = TypeVar("T")
 R = TypeVar("R")
 
 Leadership = Literal["elected", "fixed", "shared", "separate"]
+Basis = Literal["measured", "documented", "assumed"]
 Loss = Literal["stopped", "killed", "hung"]
 ProbeScope = Literal["process", "joined", "member", "group", "leader"]
 CallFailure = Literal["refused", "unresolved", "timeout", "dns-timeout"]
@@ -418,6 +419,9 @@ class Entry(Section):
     """Settings with which that need not be assumed."""
     source: str = ""
     """Where the figures are from."""
+    basis: Basis = "assumed"
+    """What its timings rest on: `measured` with real servers, `documented` in its manual or source code, or `assumed`. Reports
+    print assumed timings as ranges, and these alone make no error."""
     measured: dict[Literal[Loss, "switchover"], tuple[float, float]] = field(default_factory=dict)
     """The shortest and the longest seconds of real trials, by the kind of loss, or `switchover`."""
 

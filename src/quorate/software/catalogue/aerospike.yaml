@@ -27,3 +27,4 @@ failover:
 members:
   grows: true
 source: documented, not measured (heartbeats, and clients that ask for the new map each second); without strong-consistency
+basis: documented

@@ -23,3 +23,4 @@ failover:
     killed: {of: grace-period, times: [1, 1.5]}
     hung: {of: grace-period, times: [1, 1.5]}
 source: documented, not measured (supervision-grace-period); the rest is from general knowledge
+basis: documented

@@ -38,3 +38,4 @@ health:
     probe: {tcpSocket: {port: 9042}}
     if-declared: true
 source: documented (Cassandra, architecture); writes at QUORUM and replication factor 3 are assumed, since both are set in the database and its clients
+basis: documented

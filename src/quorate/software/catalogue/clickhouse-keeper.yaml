@@ -20,3 +20,4 @@ health:
   - read: /ready
     checks: group
 source: documented (CoordinationSettings.h)
+basis: documented

@@ -24,3 +24,4 @@ health:
   - read: ready=1
     checks: member
 source: documented (v25.2, a few seconds, and less than 20 s after a network partition); 9 s and a planned stop are from general knowledge
+basis: documented

@@ -22,3 +22,4 @@ health:
   - read: status/leader|operator raft
     checks: group
 source: documented (Server Performance); a planned stop is from general knowledge
+basis: documented

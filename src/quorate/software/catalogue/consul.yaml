@@ -30,3 +30,4 @@ health:
     advice: Check whether a majority of the servers runs, and whether they find each other (ports 8300 and 8301)
     check: [consul, members]
 source: documented (Server Performance)
+basis: documented

@@ -22,3 +22,4 @@ failover:
     hung: {of: failover-timeout, plus: [0, 5]}
   resumes: true
 source: documented, not measured (auto-failover); only one member after another is failed over
+basis: documented

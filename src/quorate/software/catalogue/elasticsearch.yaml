@@ -64,3 +64,4 @@ health:
     probe: {tcpSocket: {port: 9200}}
     if-declared: true
 source: documented (Elasticsearch 8.17, fault detection); one replica is the default
+basis: documented

@@ -60,6 +60,7 @@ health:
   - image: etcd
     probe: {tcpSocket: {port: 2379}}
 source: measured with etcd 3.6.8
+basis: measured
 measured:
   stopped: [0.05, 0.27]
   killed: [1.0, 1.9]

@@ -49,6 +49,7 @@ health:
   - read: wsrep_(?:ready|cluster_status|local_state)|\bmysql\b.*\bselect\b|readiness-check
     checks: group
 source: measured with MariaDB 10.11.19, Galera 26.4.23
+basis: measured
 measured:
   stopped: [0.07, 0.34]
   killed: [5.9, 10.4]

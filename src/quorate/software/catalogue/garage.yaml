@@ -9,3 +9,4 @@ settings:
 replication:
   factor-setting: replication-factor
 source: documented, not measured (replication_factor; a write needs a majority of the replicas)
+basis: documented

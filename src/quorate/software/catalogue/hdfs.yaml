@@ -19,3 +19,4 @@ failover:
 members:
   grows: true
 source: documented, not measured (dfs.replication)
+basis: documented

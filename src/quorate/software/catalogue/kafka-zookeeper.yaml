@@ -34,3 +34,4 @@ members:
 storage:
   second-server: refuses
 source: documented (Kafka 2.5 to 3.9); a planned stop is from general knowledge
+basis: documented

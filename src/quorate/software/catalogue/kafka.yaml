@@ -66,3 +66,4 @@ health:
     probe: {tcpSocket: {port: 9092}}
     if-declared: true
 source: documented (Kafka 4.3); a planned stop is from general knowledge
+basis: documented

@@ -12,3 +12,4 @@ health:
   - read: /minio/health/cluster
     instead: /minio/health/ready
 source: documented (docs/distributed); with more than ten members, or parity of one's own, more of them must serve than a majority
+basis: documented

@@ -60,6 +60,7 @@ health:
       periodSeconds: 10
       timeoutSeconds: 10
 source: documented (MongoDB manual 8.3); a planned stop is from general knowledge
+basis: documented
 status:
   prelude: |
     # The options of the running server, from its arguments and its file: start scripts and operators put them in either.

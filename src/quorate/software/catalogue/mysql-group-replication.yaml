@@ -34,6 +34,7 @@ health:
   - read: replication_group_members
     checks: member
 source: documented (MySQL 8.4 manual, 20.5 and 20.7.7); a planned stop and the start are from general knowledge
+basis: documented
 status:
   like: mysql
   queries:

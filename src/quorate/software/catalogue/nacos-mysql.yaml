@@ -15,3 +15,4 @@ members:
 storage:
   holds-data: false
 source: documented (nacos-k8s); any member takes registrations
+basis: documented

@@ -18,3 +18,4 @@ storage:
   - image: '^docker\.io/nacos/nacos-server:'
     path: /home/nacos/data
 source: documented (application.properties)
+basis: documented

@@ -88,6 +88,7 @@ status:
     unknown: "${name != '' ? '' : 'it has no monitoring port (http_port), so the state of JetStream is unknown'}"
   tried: [NATS 2.9.10, NATS 2.15.1]
 source: measured with NATS 2.15.1, 3 stream replicas
+basis: measured
 measured:
   stopped: [0.05, 0.36]
   killed: [4.1, 8.2]

@@ -17,3 +17,4 @@ failover:
 members:
   groups-by: ^StatefulSet ([\w-]+?)-\d+ of
 source: documented (leader_failure_detection_window, 20s-23s); whether a planned stop takes as long is not known
+basis: documented

@@ -16,3 +16,4 @@ failover:
 members:
   groups-by: ^OVN_([NS]B)_\w*PORT=|\b([ns]b)[-_]ovsdb\b
 source: documented, not measured (ovsdb(7), clustered databases); a planned stop is from general knowledge
+basis: documented

@@ -14,3 +14,4 @@ failover:
 members:
   grows: true
 source: documented (Ozone architecture), not measured; three datanodes replicate each container with Raft
+basis: documented

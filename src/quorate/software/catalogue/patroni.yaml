@@ -45,6 +45,7 @@ health:
   - image: patroni|spilo
     probe: {httpGet: {path: /readiness, port: 8008}}
 source: measured with Patroni 4.1.5, PostgreSQL 15.18 and etcd
+basis: measured
 measured:
   stopped: [2.6, 2.9]
   killed: [21, 31]

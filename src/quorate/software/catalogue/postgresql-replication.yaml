@@ -19,6 +19,7 @@ health:
   - read: pg_isready|psql
     checks: member
 source: measured with PostgreSQL 15.18 (no automatic failover)
+basis: measured
 status:
   like: postgresql
   tried: [PostgreSQL 18.6]

@@ -30,5 +30,6 @@ health:
   - read: pg_isready|psql
     checks: member
 source: documented (repmgrd configuration); the promotion itself is from general knowledge
+basis: documented
 status:
   like: postgresql

@@ -14,5 +14,6 @@ members:
   start-takes: 5
   grows: true
 source: documented (Classic Queues); the start was measured with RabbitMQ 3.10.8
+basis: documented
 status:
   like: rabbitmq

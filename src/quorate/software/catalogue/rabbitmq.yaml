@@ -57,6 +57,7 @@ health:
 assumes: quorum queues; classic queues are on one member and unavailable without it (--assume replication-factor=1)
 known-if: (?:default_queue_type|x-queue-type)["']?\s*[=:]\s*["']?(?:quorum|rabbit_quorum_queue)|ha-mode
 source: measured with RabbitMQ 3.10.8; three replicas are documented
+basis: measured
 measured:
   stopped: [0.07, 0.13]
   killed: [0.15, 0.5]

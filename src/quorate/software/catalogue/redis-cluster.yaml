@@ -52,6 +52,7 @@ health:
   group-probes:
   - {read: 'cluster_state:ok'}
 source: measured with Redis 7.0.15; the snapshot after 300 s is documented
+basis: measured
 measured:
   stopped: [18, 22]
   killed: [17, 21]

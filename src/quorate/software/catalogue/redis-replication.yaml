@@ -23,6 +23,7 @@ health:
   - read: liveness\w*_(?:master|primary)\.sh
     checks: group
 source: start measured with Redis 7.0.15; the snapshot after 300 s is documented; that a liveness script of the replicas pings the primary is reported in helm/charts 18772
+basis: measured
 status:
   like: redis
   tried: [Redis 7.0.15]

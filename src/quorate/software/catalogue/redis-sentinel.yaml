@@ -39,6 +39,7 @@ storage:
   unsaved: 300
   saved-if: appendonly["']?[= ]+["']?yes|_AOF_ENABLED=yes
 source: measured with Redis 7.0.15; the snapshot after 300 s is documented
+basis: measured
 measured:
   stopped: [31.4, 31.7]
   killed: [30.4, 30.9]

@@ -39,6 +39,7 @@ storage:
   unsaved: 300
   saved-if: appendonly["']?[= ]+["']?yes|_AOF_ENABLED=yes
 source: measured as for Redis with Sentinel
+basis: measured
 status:
   like: redis-sentinel
   tried: [Valkey 8.1.1]

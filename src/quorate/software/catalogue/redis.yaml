@@ -50,6 +50,7 @@ health:
   - image: redis
     probe: {exec: {command: [sh, -c, "redis-cli ping | grep -qE 'PONG|NOAUTH'"]}}
 source: start measured with Redis 7.0.15; the snapshot after 300 s is documented
+basis: measured
 status:
   variables:
     # The container's arguments, as lines of a configuration file.

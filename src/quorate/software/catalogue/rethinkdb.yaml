@@ -15,3 +15,4 @@ failover:
     hung: [10, 15]
 assumes: tables with one replica, as RethinkDB creates them (--assume replication-factor=3 if they were reconfigured)
 source: documented, not measured (Failover; five missed heartbeats of 2 s); elections are from general knowledge
+basis: documented

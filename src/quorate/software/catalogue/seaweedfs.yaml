@@ -16,3 +16,4 @@ failover:
   votes: elsewhere
 assumes: unreplicated files, as the masters place them by default (--assume replication-factor=2 for the replication 001)
 source: documented, not measured (Replication)
+basis: documented

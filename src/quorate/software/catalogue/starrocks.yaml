@@ -16,3 +16,4 @@ failover:
 members:
   grows: true
 source: documented, not measured (three replicas of each tablet by default)
+basis: documented

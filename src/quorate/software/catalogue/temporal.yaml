@@ -8,3 +8,4 @@ replication:
 storage:
   holds-data: false
 source: documented (docs.temporal.io/server); all state is in its database
+basis: documented

@@ -16,3 +16,4 @@ failover:
 members:
   grows: true
 source: documented (the lease); the election after it is from general knowledge
+basis: documented

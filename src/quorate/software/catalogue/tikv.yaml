@@ -28,3 +28,4 @@ members:
   any-name: true
   grows: true
 source: documented (raftstore's configuration); every transaction needs a timestamp of PD
+basis: documented

@@ -35,6 +35,7 @@ health:
       service of the cloud can do so by itself (auto-unseal). Only a Vault that never had data is initialised, once
     check: [vault, status]
 source: documented (Vault, Integrated Storage); the upper limits are from general knowledge
+basis: documented
 status:
   # These paths need no token. Without one Vault does not list its members, and does not step down: there is no switchover.
   prelude: bao=$(command -v bao || echo vault); export VAULT_MAX_RETRIES=0

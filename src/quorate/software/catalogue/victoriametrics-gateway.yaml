@@ -9,3 +9,4 @@ replication:
 storage:
   holds-data: false
 source: documented (VictoriaLogs cluster); with -storageNode the same program keeps no data
+basis: documented

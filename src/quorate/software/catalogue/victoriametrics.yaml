@@ -19,3 +19,4 @@ replication:
 failover:
   votes: one
 source: documented (cluster version, replication); vminsert sends new data to the nodes that are there, and its replicationFactor is not read
+basis: documented

@@ -15,5 +15,6 @@ failover:
     killed: {of: election-timeout, times: [1, 2], plus: [0, 2]}
     hung: {of: election-timeout, times: [1, 2], plus: [0, 2]}
 source: documented (how_xenon_works.md, the usual configuration); the time to promote a replica is from general knowledge
+basis: documented
 status:
   like: mysql

@@ -10,3 +10,4 @@ failover:
     killed: [2, 4]
     hung: [2, 4]
 source: documented (Handling node failures, about 3 s)
+basis: documented

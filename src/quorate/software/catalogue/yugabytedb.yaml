@@ -21,3 +21,4 @@ members:
   any-name: true
   grows: true
 source: documented (Handling node failures, about 3 s)
+basis: documented

@@ -19,3 +19,4 @@ failover:
     killed: {of: election-timeout, times: [1, 2]}
     hung: {of: election-timeout, times: [1, 2]}
 source: documented, not measured (broker configuration); the elections are from general knowledge
+basis: documented

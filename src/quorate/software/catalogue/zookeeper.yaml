@@ -89,6 +89,7 @@ status:
   unit: transactions
   tried: [ZooKeeper 3.8.0, ZooKeeper 3.9.6]
 source: measured with ZooKeeper 3.8.0
+basis: measured
 measured:
   stopped: [0.8, 1.3]
   killed: [0.5, 0.8]
