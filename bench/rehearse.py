@@ -7,6 +7,7 @@ from pathlib import Path
 from statistics import median
 
 from quorate.drills.cluster import ZONES
+from quorate.drills.conditions import UNKNOWN_CONDITIONS
 from quorate.drills.deploy import deploy
 from quorate.drills.drill_file import drill_named
 from quorate.drills.preparation import WorldFactory
@@ -32,7 +33,7 @@ def one_drain() -> tuple[float, float]:
         world = WorldFactory(0, None, ZONES, requirements)(requirements.manifests)
         deployed = deploy(world, requirements.manifests)
         ready = time.perf_counter()
-        run_drill((deployed.checkpoint, 0, drill, NO_RECORDING))
+        run_drill((deployed.checkpoint, 0, drill, NO_RECORDING, UNKNOWN_CONDITIONS))
         deployments.append(ready - start)
         drains.append(time.perf_counter() - ready)
     return median(deployments), median(drains)

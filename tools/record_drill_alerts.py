@@ -15,6 +15,7 @@ import yaml
 from quorate.drills.alerts.evaluation import AlertRules, Inputs, alerts_in, as_simulated, engine_task, evaluable_rules
 from quorate.drills.alerts.rule import groups_of
 from quorate.drills.alerts.series import SCRAPE
+from quorate.drills.conditions import UNKNOWN_CONDITIONS
 from quorate.drills.deploy import deploy
 from quorate.drills.drill_file import drill_named
 from quorate.drills.preparation import prepare
@@ -61,7 +62,8 @@ def main() -> None:
     prepared = prepare([Manifest("etcd.yaml", obj) for obj in objects])
     deployed = deploy(replace(prepared.factory, observed=True)(prepared.manifests), prepared.manifests)
     results = {
-        drill.name: run_drill((deployed.checkpoint, 0, drill, Recording(scrape=rules.scrape))) for drill in drills
+        drill.name: run_drill((deployed.checkpoint, 0, drill, Recording(scrape=rules.scrape), UNKNOWN_CONDITIONS))
+        for drill in drills
     }
     recorded = {name: fired(rules, result.samples) for name, result in results.items() if result.samples}
     parts = [

@@ -5,6 +5,7 @@ from typing import Any
 
 import pytest
 
+from quorate.drills.conditions import UNKNOWN_CONDITIONS
 from quorate.drills.deploy import deploy
 from quorate.drills.drill_file import drill_named
 from quorate.drills.preparation import prepare
@@ -70,7 +71,13 @@ def result_of(etcd: Any, name: str, recording: Recording) -> DrillResult:
     factory = replace(prepared.factory, observed=recording.scrape is not None)
     assert drill is not None
     return run_drill(
-        (deploy(factory(prepared.manifests), prepared.manifests, Judgement()).checkpoint, 0, drill, recording)
+        (
+            deploy(factory(prepared.manifests), prepared.manifests, Judgement()).checkpoint,
+            0,
+            drill,
+            recording,
+            UNKNOWN_CONDITIONS,
+        )
     )
 
 

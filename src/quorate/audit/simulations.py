@@ -16,6 +16,7 @@ from quorate.checks.check import MALFORMED, MALFORMED_ERRORS
 from quorate.checks.scope import Scope
 from quorate.checks.trial import Simulation, Simulator, Trial, trial_objects
 from quorate.drills.alerts.alert import Alert
+from quorate.drills.conditions import UNKNOWN_CONDITIONS
 from quorate.drills.deploy import Deployed, DeployedWorld, create_manifest, deploy
 from quorate.drills.drill import Drill
 from quorate.drills.errors import RehearsalError
@@ -176,7 +177,9 @@ class WorldSimulator:
         index = _index_of(deployed, workload)
         key = _key(objects), index, repr(drill)
         if key not in self._outcomes:
-            self._outcomes[key] = run_drill((deployed.checkpoint, index, drill, NO_RECORDING)).outcome
+            self._outcomes[key] = run_drill(
+                (deployed.checkpoint, index, drill, NO_RECORDING, UNKNOWN_CONDITIONS)
+            ).outcome
         return self._outcomes[key]
 
     def measure(self, experiment: Callable[[Trial], T], kind: type[T], objects: Sequence[Obj], workload: str) -> T:
@@ -192,7 +195,13 @@ class WorldSimulator:
         self.used_promtool = True
         try:
             engine, rules, deployed = Promtool(), evaluable_rules(groups), self.deploy(objects)
-            task = deployed.checkpoint, _index_of(deployed, workload), drill, Recording(scrape=rules.scrape)
+            task = (
+                deployed.checkpoint,
+                _index_of(deployed, workload),
+                drill,
+                Recording(scrape=rules.scrape),
+                UNKNOWN_CONDITIONS,
+            )
             result = run_drill(task)
             if result.samples is None:
                 raise RehearsalError(f"the drill {drill.name} does not apply: {result.outcome.why}")

@@ -34,6 +34,7 @@ from quorate.checks.trial import (
     voters_of,
 )
 from quorate.drills.cluster import CPU, MEMORY
+from quorate.drills.conditions import UNKNOWN_CONDITIONS
 from quorate.drills.deploy import deploy
 from quorate.drills.drill import Drill, Step
 from quorate.drills.runner import DrillRunner
@@ -211,7 +212,7 @@ def outcome_at(trial: Trial, objects: Sequence[Obj], places: Places, drill: Dril
     manifests = tuple(Manifest(f"{o['kind']} {name_of(o)}", o) for o in prepared)
     deployed = deploy(world, manifests, is_placed=True)
     index = next(i for i, a in enumerate(deployed.workloads) if any(w.title == trial.workload for w in a.workloads))
-    return run_drill((deployed.checkpoint, index, drill, NO_RECORDING)).outcome
+    return run_drill((deployed.checkpoint, index, drill, NO_RECORDING, UNKNOWN_CONDITIONS)).outcome
 
 
 def _gated(obj: Obj) -> Obj:
