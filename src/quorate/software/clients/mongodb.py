@@ -12,7 +12,8 @@ class Client:
         password = target.secret("MONGO_INITDB_ROOT_PASSWORD", "MONGODB_INITDB_ROOT_PASSWORD", "MONGODB_ROOT_PASSWORD")
         user = target.secret("MONGO_INITDB_ROOT_USERNAME", "MONGODB_INITDB_ROOT_USERNAME", "MONGODB_ROOT_USER")
         login = {"username": user or "root", "password": password} if password else {}
-        limits = ("connectTimeoutMS", "socketTimeoutMS", "serverSelectionTimeoutMS") if target.timeout else ()
+        limits = ("connectTimeoutMS", "socketTimeoutMS", "serverSelectionTimeoutMS")
+        timeouts = dict.fromkeys(limits, 1000 * target.timeout) if target.timeout else {}
         self.direct = target.direct
         self.connection = MongoClient(
             list(target.hosts),
@@ -21,7 +22,7 @@ class Client:
             retryWrites=not target.direct,
             w="majority",
             **login,
-            **{limit: 1000 * target.timeout for limit in limits},
+            **timeouts,
         )
         self.writes = self.connection[target.name].writes
         try:
