@@ -71,6 +71,8 @@ spec:
   # With OrderedReady zookeeper-0 would wait for a quorum, and zookeeper-1 for zookeeper-0. It would also block the revert of a bad update
   # until the broken pod is deleted manually (kubernetes/kubernetes#67250).
   podManagementPolicy: Parallel
+  # A new pod is ready before the others can reach it: the DNS cache gives them its old address for up to 30 s.
+  minReadySeconds: 35
   selector:
     matchLabels: {app.kubernetes.io/name: zookeeper}
   template:
@@ -107,7 +109,8 @@ spec:
         command: [zkServer.sh, start-foreground, /config/zoo.cfg]
         env:
         # Half of the memory: the kernel's page cache and the JVM itself want the rest.
-        - {name: JVMFLAGS, value: -Xms512m -Xmx512m}
+        # The JVM would keep the address of a deleted pod for another 30 s, and a failed lookup for 10 s.
+        - {name: JVMFLAGS, value: -Xms512m -Xmx512m -Dsun.net.inetaddr.ttl=0 -Dsun.net.inetaddr.negative.ttl=0}
         ports:
         - {name: client, containerPort: 2181}
         - {name: follower, containerPort: 2888}
@@ -115,7 +118,7 @@ spec:
         # "srvr" names a mode only in a quorum; "ruok" is answered by a server that has lost its quorum as well.
         readinessProbe:
           exec:
-            command: [bash, -c, 'exec 3<>/dev/tcp/127.0.0.1/2181 && echo srvr >&3 && grep -q ^Mode: <&3']
+            command: [sh, -c, 'echo srvr | nc -w 2 127.0.0.1 2181 | grep -q Mode']
           periodSeconds: 5
           timeoutSeconds: 3
         # Liveness must not ask for the quorum, or the kubelet restarts the servers that wait for one.
