@@ -33,6 +33,8 @@ spec:
   replicas: 3
   # A member becomes ready only with a majority, so all members must start at the same time.
   podManagementPolicy: Parallel
+  # A new pod is ready before the others can reach it: the DNS cache gives them its old address for up to 30 s.
+  minReadySeconds: 35
   selector:
     matchLabels: {app.kubernetes.io/name: etcd}
   template:
@@ -61,10 +63,10 @@ spec:
         - --name=$(POD_NAME)
         - --data-dir=/var/lib/etcd/data
         - --listen-client-urls=http://0.0.0.0:2379
-        - --advertise-client-urls=http://$(POD_NAME).etcd:2379
+        - --advertise-client-urls=http://$(POD_NAME).etcd.$(POD_NAMESPACE).svc.cluster.local:2379
         - --listen-peer-urls=http://0.0.0.0:2380
-        - --initial-advertise-peer-urls=http://$(POD_NAME).etcd:2380
-        - --initial-cluster=etcd-0=http://etcd-0.etcd:2380,etcd-1=http://etcd-1.etcd:2380,etcd-2=http://etcd-2.etcd:2380
+        - --initial-advertise-peer-urls=http://$(POD_NAME).etcd.$(POD_NAMESPACE).svc.cluster.local:2380
+        - --initial-cluster=etcd-0=http://etcd-0.etcd.$(POD_NAMESPACE).svc.cluster.local:2380,etcd-1=http://etcd-1.etcd.$(POD_NAMESPACE).svc.cluster.local:2380,etcd-2=http://etcd-2.etcd.$(POD_NAMESPACE).svc.cluster.local:2380
         - --initial-cluster-token=etcd
         - --initial-cluster-state=new
         - --listen-metrics-urls=http://0.0.0.0:2381
@@ -73,6 +75,8 @@ spec:
         env:
         - name: POD_NAME
           valueFrom: {fieldRef: {fieldPath: metadata.name}}
+        - name: POD_NAMESPACE
+          valueFrom: {fieldRef: {fieldPath: metadata.namespace}}
         ports:
         - {name: client, containerPort: 2379}
         - {name: peer, containerPort: 2380}

@@ -79,7 +79,7 @@ ILL = {
     "etcd-no-budget": ({"node-drain"}, "budget"),
     "etcd-budget-too-tight": ({"node-drain"}, "budget"),
     "etcd-no-anti-affinity": ({"node-crash", "zone-loss"}, "spread"),
-    "etcd-no-readiness-probe": ({"node-drain", "rolling-update", "bad-update"}, "readiness"),
+    "etcd-no-readiness-probe": ({"node-drain", "bad-update"}, "readiness"),
     "etcd-one-zone": ({"zone-loss"}, "zones"),
 }
 

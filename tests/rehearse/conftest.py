@@ -53,6 +53,8 @@ class Etcd:
         return self
 
     def without_probe(self) -> "Etcd":
+        """Nothing holds an update back: no readiness probe, and no wait after it."""
+        del self.spec["minReadySeconds"]
         del self.container["readinessProbe"]
         return self
 
