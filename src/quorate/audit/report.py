@@ -633,7 +633,7 @@ def _details(finding: Finding, report: Report, format: str) -> Iterator[Block]:
     proof = finding.proof
     yield Paragraph(shown_place(finding.place), "dim")
     yield line("Problem" if format == "text" else f"Problem ({finding.check})", _message(finding, report.result))
-    yield line("Simulated" if isinstance(proof, Simulated) else proof.kind.capitalize(), proof.text)
+    yield line("Simulated" if isinstance(proof, Simulated) else proof.kind.capitalize(), finding.proof_text)
     if report.verbose or format == "markdown":
         yield from (Item(Span(fact, "dim")) for fact in evidence(finding))
     yield line(fix_label(finding), finding.fix.title)

@@ -72,4 +72,4 @@ def _show_harm(drill: str, observed: Observed, trial: Trial) -> Proof:
     if not outcome.lost_writes and not (drill and outcome.verdict == "fail"):
         return observed
     text = f"the drill {outcome.drill} {consequence(outcome, trial.application(trial.objects))}"
-    return Simulated(text, outcome.drill, outcome.verdict, detail=outcome.why)
+    return Simulated(text, outcome.drill, outcome.verdict, detail=outcome.reason, basis=outcome.basis)

@@ -25,10 +25,9 @@ from quorate.kube.objects import annotations_of, field_at, labels_of, name_of, u
 from quorate.kube.patch.json_patch import apply_merge_patch
 from quorate.kube.pod import is_ready
 from quorate.model.application import Application, Member
-from quorate.model.finding import Proof, Severity, Simulated, refuted
+from quorate.model.finding import Proof, Severity, Simulated, mildest, refuted
 from quorate.model.fix import Edit, ObjectRef, apply_actions, edit, edit_pod_spec
 from quorate.model.manifests import Manifest
-from quorate.model.wording import short_duration
 from quorate.model.workload import RESOURCES, SETTINGS, as_rehearsed, is_rehearsed, named_claims, namespace_of, title_of
 from quorate.simulator.dns.answer import BY_SERVICE, INDEXES, SERVICES, ZONE, answer, endpoints
 from quorate.simulator.nodes.simulated.containers import name_error
@@ -194,8 +193,10 @@ def again_with_others_fixed(
 def compared(
     text: str, before: Outcome, after: Outcome, fix_helps: bool = False, at_most: Severity = "error"
 ) -> Simulated:
-    """Return the proof by the outcomes of one drill, without and with a change."""
-    return Simulated(text, before.drill, *verdict_texts(before, after), before.why, fix_helps, at_most)
+    """Return the proof by the outcomes of one drill, without and with a change. Assumed timings alone prove no error."""
+    at_most = mildest(at_most, "warning" if before.is_doubtful else "error")
+    verdicts = verdict_texts(before, after)
+    return Simulated(text, before.drill, *verdicts, before.reason, fix_helps, at_most, basis=before.basis)
 
 
 def built_in_drill(name: str) -> Drill:
@@ -216,8 +217,12 @@ def supported_severity(outcome: Outcome, application: Application) -> Severity:
 
 
 def consequence(outcome: Outcome, application: Application) -> str:
-    """Return the harm of a drill as a predicate: "stops writes for 16s"."""
-    duration = short_duration(outcome.longest_outage)
+    """Return the harm of a drill as a predicate: "stops writes for 16s", perhaps "... if db-2 leads"."""
+    return f"{_harm(outcome, application)} {outcome.condition}".rstrip()
+
+
+def _harm(outcome: Outcome, application: Application) -> str:
+    duration = outcome.outage_text
     if outcome.lost_writes and (kept := application.recognised.keeps_only):
         return f"loses {kept}"
     if outcome.lost_writes:

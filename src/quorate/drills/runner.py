@@ -126,6 +126,7 @@ class DrillLog:
 
     timeouts           waits that reached their time limit
     manual_steps       interventions that the drill itself does not include
+    needed_step        what the software needs of a person after the drill's failure, so that the drill includes it
     refused_evictions  evictions that were refused at first
     notes              other facts for the report
     skipped            why the drill does not apply to this workload; "" if it ran
@@ -136,6 +137,7 @@ class DrillLog:
     refused_evictions: list[str] = field(default_factory=list)
     notes: list[str] = field(default_factory=list)
     skipped: str = ""
+    needed_step: str = ""
 
 
 class DrillRunner:

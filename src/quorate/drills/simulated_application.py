@@ -51,6 +51,7 @@ class SimulatedApplication(Members):
     serving_intervals   when all members existed, were ready and took part
     unavailabilities    the unavailable members at each change during an outage
     shared_data         when several servers wrote to one volume, without noticing each other
+    silence             when a member neither answered nor closed its connections: it hung, had no power or was cut off
     recorder            records the timeline; None: not requested
     stores              the applications on which it depends
     dependents          the applications that depend on it
@@ -65,6 +66,7 @@ class SimulatedApplication(Members):
         self.serving_intervals = Intervals()
         self.unavailabilities: list[Unavailability] = []
         self.shared_data = Intervals()
+        self.silence = Intervals()
         self.recorder: TimelineRecorder | None = None
         self.stores: list[SimulatedApplication] = []
         self.dependents: list[SimulatedApplication] = []
@@ -248,6 +250,7 @@ class SimulatedApplication(Members):
         all_pods = [*pods.values(), *[pod for _, pod in further]]
         self.shared_data.set(now, bool(self._deployments) and any(map(self._shares_data, all_pods)))
         self.serving_intervals.set(now, self.all_serving())
+        self.silence.set(now, any(s.segment if s.up else s.loss == "hung" for s in states.values()))
         self._record_unavailability(now, pods)
         if self.recorder is not None:
             self.recorder.record(now, self._situations(pods))

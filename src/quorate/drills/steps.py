@@ -195,7 +195,7 @@ def kill(run: DrillRunner, of: Members = "leader") -> None:
 def lose_volume(run: DrillRunner, of: Members = "leader") -> None:
     """Lose the volumes of these members: their PVCs and pods are deleted, and new ones start empty.
 
-    If the others do not admit an empty member by themselves, that manual step is included.
+    If the others do not admit an empty member by themselves, that manual step is included, and the drill is degraded.
     """
     workloads = run.application.spec.workloads
     if run.application.spec.has_volumes and not any(w.claim_templates or w.shared_claim for w in workloads):
@@ -220,7 +220,7 @@ def begin_empty(run: DrillRunner, names: Sequence[str]) -> None:
             _replace_claim(run, workload)
     if not run.application.model.admits_empty:
         run.application.model.admits_empty = True
-        run.log.notes.append(f"manual step: {run.application.spec.manual_step('lost disk')}")
+        run.log.needed_step = run.application.spec.manual_step("lost disk")
 
 
 def _replace_claim(run: DrillRunner, workload: Workload) -> None:

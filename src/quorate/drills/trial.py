@@ -8,10 +8,12 @@ from quorate.drills.conditions import UNKNOWN_CONDITIONS, ConditionName, Conditi
 from quorate.drills.deploy import Deployed, DeployedWorld, deploy
 from quorate.drills.drill import Drill
 from quorate.drills.errors import RehearsalError
+from quorate.drills.models.history import length
 from quorate.drills.runner import DrillRunner
-from quorate.drills.simulated_application import effects_on_dependents
+from quorate.drills.simulated_application import SimulatedApplication, effects_on_dependents
 from quorate.drills.timeline import Timeline
 from quorate.drills.trace import Trace
+from quorate.drills.variants import with_stated, worst_outcome
 from quorate.drills.verdict import Outcome, judge
 from quorate.kube.clock import HOUR, MINUTE, Duration
 from quorate.model.manifests import Manifest
@@ -60,7 +62,7 @@ UNRECOVERED_AFTERMATH: Duration = HOUR
 """How long metrics are sampled after a drill. If the workload has not recovered, alerts may still wait for their "for"."""
 
 DrillTask = tuple[Deployed, int, Drill, Recording, Conditions]
-"""(the deployed cluster, index of the workload, drill, what to record, conditions). Plain data, as another process may run it."""
+"""(the deployed cluster, index of the workload, drill, what to record, known conditions). Another process may run it."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -97,9 +99,28 @@ def drill_task(
 
 
 def run_drill(task: DrillTask) -> DrillResult:
-    checkpoint, index, drill, recording, conditions = task
+    """Return the worst result of the variants, with what was recorded of that one. Metrics are sampled without variants."""
+    checkpoint, index, drill, recording, known = task
     world, applications = checkpoint.load()
-    application = applications[index]
+    spec = applications[index].spec
+    known = with_stated(known, spec)
+    results = {known: _run_once(world, applications[index], drill, recording, known)}
+    if recording.scrape is not None or results[known].outcome.verdict == "skipped":
+        return results[known]
+
+    def run(conditions: Conditions) -> Outcome:
+        if conditions not in results:
+            world, applications = checkpoint.load()
+            results[conditions] = _run_once(world, applications[index], drill, recording, conditions)
+        return results[conditions].outcome
+
+    outcome = worst_outcome(run, known, results[known].mattered, spec)
+    return replace(results[outcome.conditions], outcome=outcome)
+
+
+def _run_once(
+    world: World, application: SimulatedApplication, drill: Drill, recording: Recording, conditions: Conditions
+) -> DrillResult:
     application.assume(conditions)
     trace = Trace(world) if recording.trace else None
     sampler = None
@@ -122,8 +143,10 @@ def run_drill(task: DrillTask) -> DrillResult:
         application.recovery_time(start, end),
         application.unavailabilities,
         shared_data=application.shared_data.total(start, end),
+        silence=max(map(length, application.silence.within(start, end)), default=0),
     )
-    outcome = replace(outcome, why="; ".join((outcome.why, *effects_on_dependents(application, end))))
+    why = "; ".join((outcome.why, *effects_on_dependents(application, end)))
+    outcome = replace(outcome, why=why, conditions=conditions)
     timeline = application.recorder.timeline(end, report.outages) if application.recorder is not None else None
     if trace is not None and timeline is not None:
         trace.add_result(outcome, timeline, application.workload.namespace)
@@ -138,10 +161,11 @@ def run_drill(task: DrillTask) -> DrillResult:
 
 @dataclass(frozen=True, slots=True)
 class Trial:
-    """Deploys manifests in a new simulated cluster. Fixes are evaluated with it."""
+    """Deploys manifests in a new simulated cluster. Fixes are evaluated with it, under the `conditions` that are known."""
 
     make_world: CreateWorld
     judgement: Judgement
+    conditions: Conditions = UNKNOWN_CONDITIONS
 
     def __call__(self, manifests: tuple[Manifest, ...]) -> DeployedWorld | None:
         """Return None if the manifests cannot be deployed."""

@@ -5,13 +5,16 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from typing import Literal
 
+from quorate.drills.conditions import UNKNOWN_CONDITIONS, Conditions
 from quorate.drills.drill import Drill
 from quorate.drills.models.history import GroupReport, length
 from quorate.drills.runner import DrillLog
-from quorate.drills.unavailability import Unavailability, describe, worst
+from quorate.drills.unavailability import CUT_OFF, DISK_FULL, HUNG, Unavailability, describe, worst
 from quorate.kube.clock import MINUTE, SECOND, Duration
 from quorate.model.application import Application, voters_needed, who_must_serve
-from quorate.model.wording import join_words, short_duration
+from quorate.model.wording import duration_range, join_words, short_duration
+from quorate.model.workload import FAILOVER, START
+from quorate.software.entry import Basis
 
 Verdict = Literal["pass", "degraded", "fail", "skipped"]
 WORST_FIRST = ("fail", "degraded", "pass", "skipped")
@@ -28,11 +31,14 @@ MAX_UNDECIDED: Duration = MINUTE
 """If no failover is possible for longer than this while writes continue, the reason says so."""
 MAX_NEWEST_LOST: Duration = MINUTE
 """If the newest writes of more time are lost, it is "fail"."""
+CLIENT_TIMEOUT: Duration = SECOND
+TCP_GIVES_UP: Duration = 15 * MINUTE
+"""Roughly how long Linux retransmits to a peer that does not answer, with the default tcp_retries2 of 15."""
 
 
 @dataclass(frozen=True, slots=True)
 class Outcome:
-    """One row of the report. Durations are in microseconds.
+    """One row of the report. Durations are in microseconds. Outages are those of the group, unless they say "client".
 
     workload        the title of the application
     availability    share of the drill's time in which it accepted writes, 0 to 1
@@ -45,6 +51,15 @@ class Outcome:
     lost_newest     number of the newest writes that were lost, since replication lag or nothing was on disk yet
     sets            titles of its StatefulSets
     no_replica_left    whether it has replicas to promote manually, but all members were down at once
+    client_outage   the longest outage of a client that connects again after CLIENT_TIMEOUT without an answer
+    untimed_client_outage   that of a client without a timeout: it stays with a member that has fallen silent
+    manual_step     what a person must do whatever the manifests say, if only that keeps the drill from passing
+    basis           what the timings of the software's model rest on
+    assumed         how much of the longest outage rests on assumed timings
+    is_doubtful     whether the verdict could be better with other values for these; then it is no "fail"
+    conditions      under which it was simulated
+    condition       those without which it would be better, in words: "if etcd-2 leads"; "" if all variants agree
+    best            the outcome of the best variant; None if all agree
     """
 
     workload: str
@@ -61,6 +76,38 @@ class Outcome:
     lost_newest: int = 0
     sets: tuple[str, ...] = ()
     no_replica_left: bool = False
+    client_outage: Duration = 0
+    untimed_client_outage: Duration = 0
+    manual_step: str = ""
+    basis: Basis = "assumed"
+    assumed: Duration = 0
+    is_doubtful: bool = False
+    conditions: Conditions = UNKNOWN_CONDITIONS
+    condition: str = ""
+    best: "Outcome | None" = None
+
+    @property
+    def outage_text(self) -> str:
+        """The longest outage: "17.5s", or a range if it rests on assumed timings."""
+        return duration_range(self.longest_outage, self.assumed)
+
+    @property
+    def reason(self) -> str:
+        """`why`, with its condition and the best result."""
+        if self.best is None:
+            return self.why
+        outage = f"{self.best.outage_text} outage" if self.best.longest_outage else "no outage"
+        loss = "no loss" if self.loses_writes and not self.best.loses_writes else ""
+        return f"{self.why} ({self.condition}; at best: {', '.join(filter(None, (self.best.verdict, outage, loss)))})"
+
+    @property
+    def loses_writes(self) -> bool:
+        return bool(self.lost_writes or self.lost_newest)
+
+    @property
+    def needs_fix(self) -> bool:
+        """Whether it does not pass, and other manifests might change that."""
+        return severity(self) > 0 and not self.manual_step
 
 
 def judge(
@@ -71,14 +118,27 @@ def judge(
     recovery: Duration | None,
     unavailabilities: list[Unavailability],
     shared_data: Duration = 0,
+    silence: Duration = 0,
 ) -> Outcome:
     """Judge a drill by lost writes first, then by steps that failed, then by the longest outage.
 
-    `shared_data`: for how long several servers wrote to one volume.
+    `shared_data`: for how long several servers wrote to one volume. `silence`: the longest time in which a member neither
+    answered nor closed its connections.
     """
     if not spec.holds_data:
         report = replace(report, lost_newest=0)
-    verdict, why = _verdict(spec, drill, log, report, unavailabilities)
+    assumed = _assumed_part(spec, report, unavailabilities)
+    duration = duration_range(report.longest_outage, assumed)
+    verdict, why = _verdict(spec, drill, log, report, unavailabilities, duration)
+    certain = replace(report, longest_outage=report.longest_outage - assumed)
+    is_doubtful = verdict != _verdict(spec, drill, log, certain, unavailabilities, duration)[0] and not (
+        shared_data or (drill.planned and spec.has_failover and not _are_enough(spec, unavailabilities))
+    )
+    if is_doubtful and verdict == "fail":
+        verdict, why = "degraded", f"{why}; it fails if the assumed timings hold"
+    manual_step = log.needed_step if verdict == "pass" and not shared_data else ""
+    if log.needed_step and verdict in ("pass", "degraded"):
+        verdict, why = "degraded", f"{why}; it heals only with a manual step: {log.needed_step}"
     if report.undecided >= MAX_UNDECIDED and verdict != "skipped" and not spec.stores:
         lasted = short_duration(report.undecided)
         why = f"{why}; for {lasted} no failover was possible: that needs {voters_needed(spec)}"
@@ -88,6 +148,7 @@ def judge(
         # It may have served with the others.
         report = replace(report, availability=1.0, outages=(), longest_outage=0, total_outage=0)
     facts = (*log.timeouts, *log.manual_steps, *log.refused_evictions, *log.notes)
+    facts += (f"manual step: {log.needed_step}",) if log.needed_step else ()
     return Outcome(
         spec.title,
         drill.name,
@@ -103,18 +164,44 @@ def judge(
         report.lost_newest,
         tuple(w.title for w in spec.workloads),
         spec.has_replicas_to_promote and _are_all_down(spec, unavailabilities),
+        client_outage=report.longest_outage + min(silence, CLIENT_TIMEOUT),
+        untimed_client_outage=max(report.longest_outage + min(silence, CLIENT_TIMEOUT), min(silence, TCP_GIVES_UP)),
+        manual_step=manual_step,
+        basis=spec.software.basis,
+        assumed=min(assumed, report.longest_outage),
+        is_doubtful=is_doubtful,
     )
 
 
+def _assumed_part(spec: Application, report: GroupReport, unavailabilities: list[Unavailability]) -> Duration:
+    """How much of the longest outage is a failover or a start whose duration is only assumed."""
+    if not report.outages or spec.software.basis != "assumed":
+        return 0
+    unavailability = worst(unavailabilities, *max(report.outages, key=length))
+    members = unavailability.members if unavailability is not None else ()
+    if spec.has_failover and spec.are_enough_without([m.name for m in members]):
+        part = max((high for _, high in spec.rules.failover.values()), default=0) * spec.assumes(FAILOVER)
+    else:
+        restarts = any(m.cause not in (HUNG, DISK_FULL, CUT_OFF) for m in members)
+        part = spec.start * (restarts and spec.assumes(START))
+    return min(part, report.longest_outage)
+
+
 def _verdict(
-    spec: Application, drill: Drill, log: DrillLog, report: GroupReport, unavailabilities: list[Unavailability]
+    spec: Application,
+    drill: Drill,
+    log: DrillLog,
+    report: GroupReport,
+    unavailabilities: list[Unavailability],
+    duration: str,
 ) -> tuple[Verdict, str]:
+    """`duration`: the longest outage as text."""
     if log.skipped:
         return "skipped", log.skipped
     outage = report.longest_outage
     max_outage = _max_outage(spec, drill, unavailabilities)
     unnoticed = MAX_UNPLANNED_OUTAGE if drill.restarts_all or spec.software.clients.without_it else MAX_FAILOVER_OUTAGE
-    outage_reason = _outage_reason(spec, report, unavailabilities) if outage > unnoticed else ""
+    outage_reason = _outage_reason(spec, report, unavailabilities, duration) if outage > unnoticed else ""
     newest_lost = _newest_lost(spec, report)
     if report.lost_writes:
         return "fail", _lost_writes(spec, report)
@@ -131,7 +218,7 @@ def _verdict(
         return "degraded", log.manual_steps[0]
     if outage_reason or newest_lost:
         return "degraded", _joined(outage_reason, newest_lost)
-    return "pass", "; ".join((_pass_reason(spec, drill, log, outage), *log.notes[:1]))
+    return "pass", "; ".join((_pass_reason(spec, drill, log, outage, duration), *log.notes[:1]))
 
 
 def _max_outage(spec: Application, drill: Drill, unavailabilities: list[Unavailability]) -> Duration:
@@ -144,10 +231,13 @@ def _max_outage(spec: Application, drill: Drill, unavailabilities: list[Unavaila
         # It may well serve with the members that are left.
         return MAX_UNPLANNED_OUTAGE if _are_all_down(spec, unavailabilities) else NO_LIMIT
     if drill.planned and spec.has_failover:
-        are_enough = all(spec.are_enough_without([m.name for m in u.members]) for u in unavailabilities)
-        failover = spec.unavoidable_outage if are_enough else 0
+        failover = spec.unavoidable_outage if _are_enough(spec, unavailabilities) else 0
         return min(max(MAX_FAILOVER_OUTAGE, failover), MAX_UNPLANNED_OUTAGE)
     return MAX_UNPLANNED_OUTAGE
+
+
+def _are_enough(spec: Application, unavailabilities: list[Unavailability]) -> bool:
+    return all(spec.are_enough_without([m.name for m in u.members]) for u in unavailabilities)
 
 
 def _are_all_down(spec: Application, unavailabilities: list[Unavailability]) -> bool:
@@ -199,13 +289,14 @@ def _newest_lost(spec: Application, report: GroupReport) -> str:
     return f"the newest writes were lost ({count}): {reason[report.newest_lost_by]}"
 
 
-def _outage_reason(spec: Application, report: GroupReport, unavailabilities: list[Unavailability]) -> str:
+def _outage_reason(
+    spec: Application, report: GroupReport, unavailabilities: list[Unavailability], duration: str
+) -> str:
     """Describe the longest outage: its length, the unavailable members and who must serve."""
     since, until = max(report.outages, key=length)
     unavailability = worst(unavailabilities, since, until)
     members = unavailability.members if unavailability is not None else ()
     down = f": {describe(members)}" if members else ""
-    duration = short_duration(report.longest_outage)
     if not spec.is_known:
         if len(members) == len(spec.members):
             return f"no member was running for {duration}{down}"
@@ -220,7 +311,7 @@ def _outage_reason(spec: Application, report: GroupReport, unavailabilities: lis
     stores = dict.fromkeys(s for u in unavailabilities if since <= u.at < until for s in u.stores)
     are_enough = spec.are_enough_without([m.name for m in members])
     if spec.rules.shards:
-        return _shards_outage(spec, report, are_enough, down)
+        return _shards_outage(spec, report, are_enough, down, duration)
     extent = " to part of the data" if _concerns_a_part(spec, len(members), are_enough) else ""
     if stores and are_enough:
         return f"no writes for {duration}: it depends on {join_words(stores)}, which rejected writes{down and f'; {down[2:]}'}"
@@ -252,9 +343,9 @@ def _end_of_outage(spec: Application, report: GroupReport) -> str:
     return "it restarted" if spec.rules.resumes and report.longest_outage < fastest else "failover"
 
 
-def _shards_outage(spec: Application, report: GroupReport, are_enough: bool, down: str) -> str:
+def _shards_outage(spec: Application, report: GroupReport, are_enough: bool, down: str, duration: str) -> str:
     """Return how many shards the longest outage concerned, and why the failover was late or impossible."""
-    shards, away, duration = spec.rules.shards, report.shards_away, short_duration(report.longest_outage)
+    shards, away = spec.rules.shards, report.shards_away
     extent = f" to {'one' if away == 1 else away} of {shards} shards" if away < shards else ""
     if not are_enough and away == shards and not spec.rules.partial_writes:
         return f"no writes for {duration}{down}; all shards stop when one has no member"
@@ -265,16 +356,16 @@ def _shards_outage(spec: Application, report: GroupReport, are_enough: bool, dow
     return f"no writes{extent} for {duration}, until {_end_of_outage(spec, report)}{down}"
 
 
-def _pass_reason(spec: Application, drill: Drill, log: DrillLog, outage: Duration) -> str:
+def _pass_reason(spec: Application, drill: Drill, log: DrillLog, outage: Duration, duration: str) -> str:
     if log.refused_evictions:
         return "the PDB delayed evictions until they were safe"
     if outage > MAX_FAILOVER_OUTAGE and spec.software.clients.without_it:
-        return f"other workloads ran without it for {short_duration(outage)}: {spec.software.clients.without_it}"
+        return f"other workloads ran without it for {duration}: {spec.software.clients.without_it}"
     if outage and drill.restarts_all:
         kept = ", with all data" if spec.is_known and spec.holds_data else ""
-        return f"recovered by itself after {short_duration(outage)}{kept}"
+        return f"recovered by itself after {duration}{kept}"
     if outage:
-        return f"{'failover' if spec.has_failover else 'restart'} in {short_duration(outage)}"
+        return f"{'failover' if spec.has_failover else 'restart'} in {duration}"
     if not spec.is_known:
         return "at most one member was down at a time"
     return "no outage"
@@ -322,7 +413,7 @@ def _replicas_text(outcome: Outcome) -> str:
 
 
 def _outage_text(outcome: Outcome) -> str:
-    return f"fail ({short_duration(outcome.longest_outage)})"
+    return f"fail ({outcome.outage_text})"
 
 
 def improvement(before: Outcomes, after: Outcomes) -> int:

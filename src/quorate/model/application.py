@@ -28,7 +28,7 @@ from quorate.model.replication import (
     shards_of,
 )
 from quorate.model.wording import join_words, short_duration
-from quorate.model.workload import FAILOVER, START, Workload
+from quorate.model.workload import COMMON_SETTINGS, FAILOVER, LEADER, START, Workload
 from quorate.software.entry import Software, settings_in
 from quorate.software.recognition import Recognised, SettingError, Value
 
@@ -296,6 +296,10 @@ class Application:
         opens = max(MIN_START, self.recognised.seconds(self.software.members.start_takes)[1])
         return round(opens * SECOND) if stated is None else stated
 
+    def assumes(self, setting: str) -> bool:
+        """Whether its timing FAILOVER or START is neither measured, documented nor stated by the user."""
+        return self.software.basis == "assumed" and self.workloads[0].stated_duration(setting) is None
+
     @property
     def needs_names(self) -> bool:
         """Whether the members know each other by names, but are pods of a Deployment, which have new ones each time."""
@@ -386,9 +390,11 @@ def applications_of(workloads: Sequence[Workload]) -> list[Application]:
     Raises SettingError if their judgement has a setting that none of them knows.
     """
     if given := {name for workload in workloads for name in workload.judgement.settings}:
-        known = {FAILOVER, START}.union(*(workload.own.settings for workload in workloads))
+        known = COMMON_SETTINGS.union(*(workload.own.settings for workload in workloads))
         if unknown := sorted(given - known):
             raise SettingError(f"no such setting: {', '.join(unknown)} (there are {', '.join(sorted(known))})")
+        if LEADER in given and all(workload.stated_leader is None for workload in workloads):
+            raise SettingError(f"{LEADER}={workloads[0].settings[LEADER]}: no pod has this ordinal")
     applications = [Application(group) for group in grouped(workloads)]
     for one in (a for a in applications if a.software.depends_on):
         needed = (a for a in applications if a.software.id in one.software.depends_on and a is not one)
@@ -514,6 +520,8 @@ def _failover(application: Application) -> str:
     killed, hung = (application.rules.failover.get(loss) for loss in ("killed", "hung"))
     if application.is_single or killed is None or not killed[1]:
         return ""
+    if application.assumes(FAILOVER) and killed[0] == killed[1]:
+        killed = killed[0] // 2, killed[0] * 2
     text = f"failover after {_range(killed)}"
     if hung is not None and hung[0] > 2 * killed[1]:
         text += f", {_range(hung)} if its node fails"

@@ -42,6 +42,7 @@ class Simulated:
         fix_helps: whether the fix was simulated, and has ended the harm or lessened it
         at_most: the worst severity that it supports
         is_harmless: whether the simulation has refuted the finding
+        basis: whether the model of the software is "measured", "documented" or "assumed"; "" if only Kubernetes was simulated
     """
 
     text: str
@@ -52,6 +53,7 @@ class Simulated:
     fix_helps: bool = False
     at_most: Severity = "error"
     is_harmless: bool = False
+    basis: str = ""
 
     @property
     def kind(self) -> str:
@@ -145,7 +147,13 @@ class Finding:
     @property
     def proof_line(self) -> str:
         """Its proof as text: "simulated: a drain stops writes for 32s"."""
-        return f"{'simulated' if isinstance(self.proof, Simulated) else self.proof.kind}: {self.proof.text}"
+        return f"{'simulated' if isinstance(self.proof, Simulated) else self.proof.kind}: {self.proof_text}"
+
+    @property
+    def proof_text(self) -> str:
+        """The text of its proof, with the basis of a model: "a drain stops writes for 32s (measured model)"."""
+        basis = self.proof.basis if isinstance(self.proof, Simulated) else ""
+        return f"{self.proof.text} ({basis} model)" if basis else self.proof.text
 
 
 def undecided(about: ObjectRef | str, reason: str, fix: Fix = NO_FIX, *, check: str = "") -> Finding:

@@ -13,6 +13,19 @@ def short_duration(duration: Duration) -> str:
     return text.removesuffix("0s") if text.endswith("m0s") else text
 
 
+def duration_range(duration: Duration, assumed: Duration, separator: str = " to ") -> str:
+    """Return "13s to 28s" for a duration of which a part is `assumed`: that part may be half or twice as long.
+
+    If it is less than a tenth, or none, return the plain duration.
+    """
+    assumed = min(assumed, duration)
+    if assumed * 10 <= duration:
+        return short_duration(duration)
+    step = SECOND if duration >= 2 * SECOND else SECOND // 10
+    low, high = (duration - assumed // 2) // step * step, -(-(duration + assumed) // step) * step
+    return f"{short_duration(low)}{separator}{short_duration(high)}"
+
+
 MAX_WORDS = 7
 """The most names that are listed individually."""
 

@@ -36,6 +36,10 @@ REHEARSED = "rehearsal.quorate.dev/rehearsed"
 
 FAILOVER, START = "failover", "start"
 """Settings of all software: the time without writes after a leader is killed or hangs, and a member's startup time."""
+DNS_CACHE, POD_START, LEADER = "dns-cache", "pod-start", "leader"
+"""Settings that pin a condition which drills would vary, see quorate.drills.conditions. The leader is given by its ordinal."""
+DURATIONS = frozenset({FAILOVER, START, DNS_CACHE, POD_START})
+COMMON_SETTINGS = DURATIONS | {LEADER}
 CHOSEN = "your choice"
 CONSENSUS, INTERCHANGEABLE = "consensus", "interchangeable"
 """The entries for unknown software with a stated quorum: several, or one."""
@@ -328,10 +332,16 @@ class Workload:
         return {**{name.strip(): value.strip() for name, _, value in pairs}, **self.judgement.settings}
 
     def stated_duration(self, setting: str) -> Duration | None:
-        """Return the user's value of FAILOVER or START; None if there is no valid one."""
+        """Return the user's value of one of DURATIONS; None if there is no valid one."""
         with suppress(KeyError, SettingError):
             return round(number_of(self.settings[setting], "s") * SECOND)
         return None
+
+    @property
+    def stated_leader(self) -> int | None:
+        """The position among its members of the one that the user says leads; None if it has no such ordinal."""
+        ordinals = [*map(str, self.ordinals)]
+        return ordinals.index(self.settings[LEADER]) if self.settings.get(LEADER) in ordinals else None
 
     def check(self) -> None:
         """Raise AnnotationError or SettingError if the annotations or the judgement have an invalid value."""
@@ -339,8 +349,10 @@ class Workload:
         if (chosen := self._chosen_software) and chosen not in catalogue():
             raise SettingError(f'software "{chosen}" is not known (there are {", ".join(sorted(catalogue()))})')
         self.own.with_settings(self.settings)
-        for name in sorted({FAILOVER, START} & self.settings.keys()):
+        for name in sorted(DURATIONS & self.settings.keys()):
             number_of(self.settings[name], "s", name)
+        if not self.settings.get(LEADER, "0").isdecimal():
+            raise SettingError(f'{LEADER}="{self.settings[LEADER]}": expected the ordinal of a pod, such as 0')
 
     @cached_property
     def problem(self) -> str:

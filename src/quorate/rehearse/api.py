@@ -6,6 +6,7 @@ from functools import partial
 from itertools import product
 
 from quorate.drills.cluster import DEFAULT_CLUSTER, ClusterOptions
+from quorate.drills.conditions import UNKNOWN_CONDITIONS, Conditions
 from quorate.drills.drill import Drill
 from quorate.drills.errors import RehearsalError
 from quorate.drills.preparation import PreparedManifests, prepare
@@ -129,6 +130,7 @@ def _rehearse(
         seeds=options.seeds,
         prove=options.fixes,
         recording=options.recording,
+        conditions=options.conditions,
     )
     with naming_cluster(given.named_cluster):
         result = Rehearser(run, options.judgement, options.cluster, on_progress)(environments, given)
@@ -153,6 +155,7 @@ def rehearse_manifests(
     seed: int,
     seeds: int = 1,
     judgement: Judgement = NO_JUDGEMENT,
+    conditions: Conditions = UNKNOWN_CONDITIONS,
     cluster: ClusterOptions = DEFAULT_CLUSTER,
     recording: Recording = NO_RECORDING,
     prove: bool = True,
@@ -169,11 +172,15 @@ def rehearse_manifests(
         return prepare(narrow(given), cluster)
 
     with workers(jobs) as mapper:
-        run = partial(rehearse_prepared, drills=drills, seed=seed, judgement=judgement, mapper=mapper)
+        run = partial(
+            rehearse_prepared, drills=drills, seed=seed, judgement=judgement, conditions=conditions, mapper=mapper
+        )
         first = prepared(manifests)
         report = run(first, recording=recording, prove=prove, on_progress=on_progress)
         if seeds > 1:
-            others = rehearse_seeds(first, drills, range(seed + 1, seed + seeds), judgement, mapper, on_progress)
+            others = rehearse_seeds(
+                first, drills, range(seed + 1, seed + seeds), judgement, conditions, mapper, on_progress
+            )
             report = replace(report, other_seeds=dict(others))
         if report.fix_evaluation is not None and any(m.chart is not None for m in manifests):
             on_progress("trying the fixes as values of the chart")

@@ -5,6 +5,7 @@ from dataclasses import dataclass, field, replace
 from functools import partial
 from typing import Any
 
+from quorate.drills.conditions import UNKNOWN_CONDITIONS, Conditions
 from quorate.drills.drill import Drill
 from quorate.drills.errors import RehearsalError
 from quorate.drills.nothing_to_rehearse import NothingToRehearseError, nothing_to_rehearse
@@ -67,9 +68,11 @@ class Report:
             check=outcome.drill,
             subject=subject,
             severity="error" if outcome.verdict == "fail" else "warning",
-            message=outcome.why,
+            message=outcome.reason,
             evidence=outcome.facts,
-            proof=Simulated(outcome.why, outcome.drill, outcome.verdict, after, fix_helps=bool(fixes)),
+            proof=Simulated(
+                outcome.reason, outcome.drill, outcome.verdict, after, fix_helps=bool(fixes), basis=outcome.basis
+            ),
             fix=fix,
             workload=subject,
             place=self.place_of(outcome.workload),
@@ -166,6 +169,7 @@ def rehearse_prepared(
     *,
     seed: int,
     judgement: Judgement = NO_JUDGEMENT,
+    conditions: Conditions = UNKNOWN_CONDITIONS,
     mapper: Mapper = map,
     recording: Recording = NO_RECORDING,
     prove: bool = True,
@@ -174,13 +178,13 @@ def rehearse_prepared(
     """Run the drills; with `prove`, also with the fixes. Raises RehearsalError if the manifests cannot be deployed."""
     manifests = prepared.manifests
     make_world = replace(prepared.factory, seed=seed, observed=recording.trace)
-    trial = Trial(make_world, judgement)
+    trial = Trial(make_world, judgement, conditions)
     on_progress("deploying the workload")
     try:
         deployed = deploy_once(trial, manifests)
     except NothingToRehearseError:
         raise NothingToRehearseError(nothing_to_rehearse(prepared.latest)) from None
-    tasks = drill_tasks(deployed, drills, recording)
+    tasks = drill_tasks(deployed, drills, recording, conditions)
     results: list[DrillResult] = []
     on_progress(f"0 of {len(tasks)} drills done")
     for result in run_drills(tasks, mapper):
@@ -209,22 +213,24 @@ def rehearse_seeds(
     drills: Sequence[Drill],
     seeds: range,
     judgement: Judgement,
+    conditions: Conditions,
     mapper: Mapper,
     on_progress: Callable[[str], None],
 ) -> Iterator[tuple[int, tuple[Outcome, ...] | str]]:
     """Yield the entries of `Report.other_seeds`. Each seed is one task for the workers."""
-    results = mapper(partial(_rehearse_seed, prepared, drills, judgement), seeds)
+    results = mapper(partial(_rehearse_seed, prepared, drills, judgement, conditions), seeds)
     for done, (seed, result) in enumerate(zip(seeds, results, strict=True), 2):
         on_progress(f"{done} of {len(seeds) + 1} seeds done")
         yield seed, result
 
 
 def _rehearse_seed(
-    prepared: PreparedManifests, drills: Sequence[Drill], judgement: Judgement, seed: int
+    prepared: PreparedManifests, drills: Sequence[Drill], judgement: Judgement, conditions: Conditions, seed: int
 ) -> tuple[Outcome, ...] | str:
     try:
         deployed = deploy_once(Trial(replace(prepared.factory, seed=seed), judgement), prepared.manifests)
-        return tuple(replace(result.outcome, facts=()) for result in run_drills(drill_tasks(deployed, drills), map))
+        tasks = drill_tasks(deployed, drills, conditions=conditions)
+        return tuple(replace(result.outcome, facts=()) for result in run_drills(tasks, map))
     except RehearsalError as error:
         return str(error)
     except Exception as error:  # one seed must not end the others

@@ -14,7 +14,6 @@ from quorate.drills.errors import RehearsalError
 from quorate.drills.nothing_to_rehearse import NothingToRehearseError, nothing_to_rehearse
 from quorate.inputs.given import Input
 from quorate.kube import Obj
-from quorate.model.application import FAILOVER, START
 from quorate.model.command import kubectl
 from quorate.model.discovery import judged_workload, not_judged_in, not_judged_workload
 from quorate.model.evidence import Evidence
@@ -22,7 +21,7 @@ from quorate.model.finding import Finding
 from quorate.model.fix import Fix, ObjectRef
 from quorate.model.manifests import Manifest
 from quorate.model.not_judged import NOT_DEPLOYED, REPORT_IT, NotJudged, merge_environments, unexpected
-from quorate.model.workload import NO_JUDGEMENT, Judgement
+from quorate.model.workload import COMMON_SETTINGS, NO_JUDGEMENT, Judgement
 from quorate.rehearse.applications import Group, groups_of, without_others
 from quorate.rehearse.engine import Part, Rehearsal, Report
 from quorate.rehearse.experiments import is_experiment
@@ -102,7 +101,7 @@ class Rehearser:
 
     def _settings(self, group: Group) -> dict[str, Any]:
         def is_known(name: str) -> bool:
-            return name in (FAILOVER, START) or any(not w.problem and name in w.own.settings for w in group.workloads)
+            return name in COMMON_SETTINGS or any(not w.problem and name in w.own.settings for w in group.workloads)
 
         return {
             name: value for name, value in self.judgement.settings.items() if self.judgement.software or is_known(name)

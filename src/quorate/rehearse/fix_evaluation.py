@@ -197,7 +197,7 @@ def _starts_that_fail(
 
 
 def _failing_groups(groups: Sequence[frozenset[str]], outcomes: Sequence[Outcome]) -> int:
-    return sum(any(o.workload in group and severity(o) for o in outcomes) for group in groups)
+    return sum(any(o.workload in group and o.needs_fix for o in outcomes) for group in groups)
 
 
 def _stores_first(groups: Sequence[frozenset[str]], stores: Mapping[str, Collection[str]]) -> list[frozenset[str]]:
@@ -241,11 +241,11 @@ class FixEvaluator:
         self._drills = {d.name: d for d in self.drills}
         self._worlds[frozenset()] = self.deployed
         self._tried.update(((frozenset(), case), outcome) for case, outcome in by_drill(self.outcomes).items())
-        failing = {title for outcome in self.outcomes if severity(outcome) for title in outcome.sets}
+        failing = {title for outcome in self.outcomes if outcome.needs_fix for title in outcome.sets}
         self._workloads = [
             title for m in self.manifests if is_rehearsed(m.obj) and (title := title_of(m.obj)) in failing
         ]
-        self._failing = [(o.workload, o.drill) for o in sorted(self.outcomes, key=_recovery) if severity(o)]
+        self._failing = [(o.workload, o.drill) for o in sorted(self.outcomes, key=_recovery) if o.needs_fix]
 
     def with_applied(self, fix_ids: FixIds, outcomes: Sequence[Outcome], sets: frozenset[str]) -> "FixEvaluator":
         """Return an evaluator of further fixes for the workloads of these outcomes, which are without any fix."""
@@ -253,7 +253,7 @@ class FixEvaluator:
         self._deploy([fix_ids])
         if fix_ids and (world := self._worlds[fix_ids]) is not None:
             manifests, deployed = self._with_fixes(fix_ids), world
-            after = self._try([fix_ids], [(o.workload, o.drill) for o in outcomes if severity(o)])[0]
+            after = self._try([fix_ids], [(o.workload, o.drill) for o in outcomes if o.needs_fix])[0]
             outcomes = [after.get((o.workload, o.drill), o) for o in outcomes]
         return FixEvaluator(
             self.trial, deployed, manifests, self.drills, tuple(outcomes), self.mapper, self.on_progress, sets
@@ -302,7 +302,7 @@ class FixEvaluator:
         needed = [ids for ids in keys if not self._tried.keys() >= set(keys[ids].values())]
         self._deploy(needed)
         tasks = {
-            key: drill_task(world, case[0], self._drills[case[1]])
+            key: drill_task(world, case[0], self._drills[case[1]], self.trial.conditions)
             for ids in needed
             if (world := self._worlds[ids]) is not None
             for case, key in keys[ids].items()

@@ -46,6 +46,7 @@ def proof_data(proof: Proof) -> Data:
         "before": simulated.before,
         "after": simulated.after,
         "detail": simulated.detail,
+        "model": simulated.basis or None,
     }
 
 

@@ -28,7 +28,7 @@ from quorate.kube.times import parse_time
 from quorate.model.application import Application, who_must_serve
 from quorate.model.finding import Finding, Simulated, refuted
 from quorate.model.fix import Create, Edit, Fix, ObjectRef, Patch, apply_actions, edit, new_object
-from quorate.model.wording import join_words, short_duration
+from quorate.model.wording import join_words
 
 # Simulate evictions and drains. An eviction is simulated with only labels, replicas and PDBs, so no other finding masks it.
 
@@ -178,14 +178,16 @@ def _lasting_outage(trial: Trial) -> Simulated | None:
     if before.recovery is not None or not before.longest_outage > MAX_UNPLANNED_OUTAGE >= after.longest_outage:
         return None
     text = "draining two nodes at once stops writes until manual intervention"
-    return Simulated(text, drill.name, "never recovers", "the drain waits", before.why, fix_helps=True)
+    return Simulated(
+        text, drill.name, "never recovers", "the drain waits", before.reason, fix_helps=True, basis=before.basis
+    )
 
 
 def _shorter_outage(drill: Drill, before: Outcome, after: Outcome) -> Simulated | None:
     """A slow failover fails the drill with any PDB. A good PDB limits the outage to that one failover."""
     if before.longest_outage < 1.5 * after.longest_outage or after.lost_writes or not after.longest_outage:
         return None
-    without, with_it = (short_duration(o.longest_outage) for o in (before, after))
+    without, with_it = (o.outage_text for o in (before, after))
     text = f"draining two nodes at once stops writes for {without} instead of {with_it}"
     return compared(text, before, after, fix_helps=True, at_most="warning")
 

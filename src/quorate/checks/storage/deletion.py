@@ -233,9 +233,10 @@ def _scale_down_up(trial: Trial) -> Simulated | None:
         drill.name,
         "lost",
         "kept",
-        before.why,
+        before.reason,
         fix_helps=True,
         at_most="error" if application.is_known else "warning",
+        basis=before.basis,
     )
 
 

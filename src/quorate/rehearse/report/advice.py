@@ -42,8 +42,12 @@ def _before_the_first_start(report: Report) -> Iterator[tuple[str, str]]:
 
 def _advice(report: Report) -> str:
     verdicts, evaluation = {o.verdict for o in report.outcomes}, report.fix_evaluation
-    if not verdicts & {"fail", "degraded"} and not (evaluation and evaluation.fixes):
-        return "Nothing to do: every drill passes." if "pass" in verdicts else "Nothing to do: no drill applies."
+    if not _failing(report) and not (evaluation and evaluation.fixes):
+        return (
+            "Nothing to do: no drill applies."
+            if verdicts <= {"skipped"}
+            else f"Nothing to do: {all_pass(report.outcomes)}."
+        )
     nameless = [a.title for a in report.workloads if a.needs_names]
     if nameless and not (evaluation and evaluation.fixes):
         return (
@@ -57,12 +61,18 @@ def _advice(report: Report) -> str:
             return "To do: change the architecture as described below; no smaller change improves a verdict."
         return "To do: read each drill's reason; no known fix improves a verdict."
     applied = _applied(evaluation.fixes, report)
-    remaining = "; ".join(_problems(evaluation.remaining, report))
+    remaining = "; ".join(_problems([o for o in evaluation.remaining if o.needs_fix], report))
     if not remaining:
-        return f"To do: apply {applied}. Then every drill passes."
+        return f"To do: apply {applied}. Then {all_pass(evaluation.remaining)}."
     is_other = any(REPLICATE in f.proposal.ids for f in evaluation.fixes)
     again = " Rehearse again with these values to see the fixes for them." if is_other else ""
     return f"To do: apply {applied}. These problems remain: {remaining}.{again}"
+
+
+def all_pass(outcomes: Sequence[Outcome], noun: str = "drill") -> str:
+    """Return that all pass, except those of the outcomes that no manifest can make pass."""
+    manual = [*dict.fromkeys(o.drill for o in outcomes if o.manual_step)]
+    return f"every {noun} passes" + (f", except for a manual step in {join_words(manual)}" if manual else "")
 
 
 def _applied(fixes: Sequence[EvaluatedFix], report: Report) -> str:
@@ -178,8 +188,8 @@ def _lost_node(report: Report) -> Iterator[str]:
 
 
 def _failing(report: Report) -> set[str]:
-    """Return the titles of the applications with a drill that does not pass."""
-    return {o.workload for o in report.outcomes if o.verdict in ("fail", "degraded")}
+    """Return the titles of the applications with a drill that needs a fix."""
+    return {o.workload for o in report.outcomes if o.needs_fix}
 
 
 def _no_ready_hook(application: Application) -> Iterator[str]:

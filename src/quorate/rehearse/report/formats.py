@@ -9,14 +9,15 @@ from quorate.drills.drill import Drill
 from quorate.drills.steps import definitions
 from quorate.drills.timeline import Timeline
 from quorate.drills.unavailability import join_words
-from quorate.drills.verdict import WORST_FIRST, Outcome
+from quorate.drills.verdict import CLIENT_TIMEOUT, WORST_FIRST, Outcome
 from quorate.kube.clock import SECOND, Duration
 from quorate.model.application import Application
 from quorate.model.command import quorate
 from quorate.model.fix import ObjectRef
 from quorate.model.kubectl import compact_yaml
 from quorate.model.operators.translation import is_made_by
-from quorate.model.wording import plural, short_duration
+from quorate.model.wording import duration_range, plural, short_duration
+from quorate.model.workload import START
 from quorate.rehearse.engine import Report
 from quorate.rehearse.fix_evaluation import EvaluatedFix, VerdictChange
 from quorate.rehearse.report.advice import drill_name, fixes_of, snippets, what_to_do
@@ -56,7 +57,7 @@ def report_data(report: Report) -> dict[str, Any]:
     evaluation = report.fix_evaluation
     return {
         "applications": [_application_data(application) for application in report.workloads],
-        "drills": [{**_drill(o), **outcome_data(o), "facts": list(o.facts)} for o in report.outcomes],
+        "drills": [_drill_data(o) for o in report.outcomes],
         "fixes": None if evaluation is None else [_fix(f) for f in evaluation.fixes],
         "remaining": None if evaluation is None else [_drill(o) for o in evaluation.remaining],
     }
@@ -71,11 +72,32 @@ def _application_data(application: Application) -> dict[str, Any]:
         "neededForWrites": application.needed_for_writes,
         "software": application.software.id,
         "judgedAs": application.judged_as,
+        "model": application.software.basis,
+        "modelSource": application.software.source,
+    }
+
+
+def _drill_data(outcome: Outcome) -> dict[str, Any]:
+    ran, best = outcome.verdict != "skipped", outcome.best
+    return {
+        **_drill(outcome),
+        **outcome_data(outcome),
+        "assumedOutageSeconds": in_seconds(outcome.assumed) if ran else None,
+        "clientOutageSeconds": in_seconds(outcome.client_outage) if ran else None,
+        "untimedClientOutageSeconds": in_seconds(outcome.untimed_client_outage) if ran else None,
+        "best": best and {"reason": best.why, **outcome_data(best)},
+        "facts": list(outcome.facts),
     }
 
 
 def _drill(outcome: Outcome) -> dict[str, Any]:
-    return {"application": outcome.workload, "drill": outcome.drill, "verdict": outcome.verdict, "reason": outcome.why}
+    return {
+        "application": outcome.workload,
+        "drill": outcome.drill,
+        "verdict": outcome.verdict,
+        "reason": outcome.why,
+        "condition": outcome.condition,
+    }
 
 
 def outcome_data(outcome: Outcome) -> dict[str, Any]:
@@ -175,12 +197,15 @@ def _application(application: Application, report: Report, format: str) -> Secti
         (o, t) for o, t in zip_longest(report.outcomes, report.timelines) if o and o.workload == application.title
     ]
     outcomes = [outcome for outcome, _ in drills]
-    blocks = [Paragraph(f"judged as: {application.judged_as}{_operator(application, report)}"), _table(outcomes)]
+    blocks: list[Block] = [
+        Paragraph(f"judged as: {application.judged_as}{_operator(application, report)}"),
+        Paragraph(f"model: {model_text(application)}"),
+        _table([o for o in outcomes if format != "markdown" or o.verdict in ("fail", "degraded")], application),
+        Paragraph(_clients(outcomes), "dim"),
+    ]
     if format == "markdown":
-        blocks[1] = _table([outcome for outcome in outcomes if outcome.verdict in ("fail", "degraded")])
-        blocks.append(
-            Section(f"All drills of {application.title}: {verdict_counts(outcomes)}", [_table(outcomes)], "closed")
-        )
+        heading = f"All drills of {application.title}: {verdict_counts(outcomes)}"
+        blocks.append(Section(heading, [_table(outcomes, application)], "closed"))
     elif format == "html":
         blocks += [Figure("legend.html"), *(_drill_section(outcome, timeline, report) for outcome, timeline in drills)]
     return Section(title, blocks)
@@ -198,27 +223,49 @@ def _operator(application: Application, report: Report) -> str:
     return f". Operator: {'; '.join((f'{operator.name} {operator.version}', *does))}"
 
 
-def _table(outcomes: Sequence[Outcome]) -> Block:
+def model_text(application: Application) -> str:
+    """Return what its timings rest on: "measured with etcd 3.6.8"."""
+    basis, source = application.software.basis, application.software.source.partition(";")[0]
+    if basis == "measured":
+        return source if basis in source else basis
+    return f"{basis}, not measured" + ("; timings that rest on that are ranges" if basis == "assumed" else "")
+
+
+def _clients(outcomes: Sequence[Outcome]) -> str:
+    """Return whose outages the table shows, and where clients wait longer."""
+    drills: dict[str, list[str]] = {}
+    for outcome in (o for o in outcomes if o.untimed_client_outage > o.client_outage):
+        drills.setdefault(short_duration(outcome.untimed_client_outage), []).append(outcome.drill)
+    timeout = short_duration(CLIENT_TIMEOUT)
+    text = f"These are the group's outages. A client with a timeout of {timeout} waits up to {timeout} more"
+    waits = ", ".join(f"{duration} in {join_words(names)}" for duration, names in drills.items())
+    return f"{text}; one without a timeout can hang for {waits}." if waits else f"{text}."
+
+
+def _table(outcomes: Sequence[Outcome], application: Application) -> Block:
+    start = application.start if application.assumes(START) else 0
     rows: list[Sequence[Text]] = [
-        (Span(o.drill, link=f"{o.workload}/{o.drill}"), status(o.verdict), *_figures(o), o.why) for o in outcomes
+        (Span(o.drill, link=f"{o.workload}/{o.drill}"), status(o.verdict), *_figures(o, start), o.reason)
+        for o in outcomes
     ]
     return table(HEADINGS, rows, right=range(2, 6), prose=MIN_REASON_WIDTH)
 
 
-def _figures(outcome: Outcome) -> tuple[str, ...]:
+def _figures(outcome: Outcome, start: Duration) -> tuple[str, ...]:
+    """`start`: that of a member, if it is only assumed."""
     if outcome.verdict == "skipped":
         return "-", "-", "-", "-"
-    recovery = "never" if outcome.recovery is None else duration_cell(outcome.recovery)
-    at_risk = "LOST" if outcome.lost_writes else duration_cell(outcome.at_risk)
-    return duration_cell(outcome.total_outage), duration_cell(outcome.longest_outage), recovery, at_risk
+    outages = (duration_cell(outage, outcome.assumed) for outage in (outcome.total_outage, outcome.longest_outage))
+    recovery = "never" if outcome.recovery is None else duration_cell(outcome.recovery, start)
+    return *outages, recovery, "LOST" if outcome.lost_writes else duration_cell(outcome.at_risk, start)
 
 
-def duration_cell(duration: Duration) -> str:
-    return short_duration(duration) if duration else "-"
+def duration_cell(duration: Duration, assumed: Duration = 0) -> str:
+    return duration_range(duration, assumed, "-") if duration else "-"
 
 
 def _drill_section(outcome: Outcome, timeline: Timeline | None, report: Report) -> Section:
-    blocks: list[Block] = [Paragraph(outcome.why), *(Item(fact) for fact in outcome.facts if fact != outcome.why)]
+    blocks: list[Block] = [Paragraph(outcome.reason), *(Item(fact) for fact in outcome.facts if fact != outcome.why)]
     if timeline is not None and outcome.verdict != "skipped":
         rows = table(("Time", "Event"), ((short_time(at), text) for at, text in events(timeline)))
         blocks += [picture(outcome.drill, timeline), Section("Timeline", [rows], "closed")]
@@ -302,13 +349,14 @@ def suites_of(report: Report, failing: Collection[str]) -> list[Suite]:
     def case(o: Outcome) -> Case:
         if o.verdict == "skipped":
             return Case(o.workload, o.drill, "skipped", o.why)
-        details = (f"{o.verdict}: {o.why}", *o.facts, *_fixes(o, report))
-        return Case(o.workload, o.drill, "failure" if o.verdict in failing else "passed", o.why, details, o.verdict)
+        details = (f"{o.verdict}: {o.reason}", *o.facts, *_fixes(o, report))
+        return Case(o.workload, o.drill, "failure" if o.verdict in failing else "passed", o.reason, details, o.verdict)
 
     suites = []
     for application in report.workloads:
         cases = [case(outcome) for outcome in report.outcomes if outcome.workload == application.title]
-        suites.append(Suite(application.title, cases, {"judged as": application.judged_as, "seed": str(report.seed)}))
+        properties = {"judged as": application.judged_as, "model": model_text(application), "seed": str(report.seed)}
+        suites.append(Suite(application.title, cases, properties))
     return suites
 
 
@@ -325,6 +373,6 @@ def sarif_results(report: Report) -> list[Result]:
     """Return one for each drill that fails or is degraded."""
     results = []
     for o in (o for o in report.outcomes if o.verdict in ("fail", "degraded")):
-        text = ". ".join((f"{o.workload}, {o.drill}: {o.why}", *_fixes(o, report))) + "."
+        text = ". ".join((f"{o.workload}, {o.drill}: {o.reason}", *_fixes(o, report))) + "."
         results.append(Result(report.finding_of(o), text, report.place_of(o.workload), f"{o.workload}/{o.drill}"))
     return results

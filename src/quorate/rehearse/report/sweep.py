@@ -11,7 +11,8 @@ from quorate.kube.clock import HOUR, MINUTE, SECOND, Duration
 from quorate.model.command import Command, Syntax
 from quorate.model.not_judged import merge_environments
 from quorate.model.wording import plural, short_duration
-from quorate.rehearse.report.formats import duration_cell, in_seconds, outcome_data
+from quorate.rehearse.report.advice import all_pass
+from quorate.rehearse.report.formats import duration_cell, in_seconds, model_text, outcome_data
 from quorate.rehearse.sweep import Row, SeedError, Sweep, Variant
 from quorate.report.coverage import coverage_data, in_environments, not_judged_sections
 from quorate.report.document import Block, Document, Figure, Gap, Item, Paragraph, Section, code, status, table
@@ -81,6 +82,7 @@ def _row_data(row: Row, repeat: Repeat) -> dict[str, Any]:
         "environments": list(row.part.environments),
         "drill": row.drill,
         "judgedAs": report.application(row.application).judged_as,
+        "model": report.application(row.application).software.basis,
         "verdicts": row.verdicts,
         "longestOutageSeconds": {name: in_seconds(value) for name, value in asdict(row.longest_outages).items()},
         "worst": [
@@ -109,21 +111,26 @@ def _document(sweep: Sweep, repeat: Repeat, format: str, verbose: bool) -> Docum
         blocks.append(Section(f"{title}, {span}", body))
     blocks += (block for error in sweep.errors for block in _error(error, variants, repeat))
     blocks += not_judged_sections(sweep.not_judged, verbose)
+    models = dict.fromkeys(
+        f"Model of {r.application}: {model_text(r.part.report.application(r.application))}." for r in sweep.rows
+    )
     summary = [
         Paragraph(_to_do(sweep), "strong"),
         Paragraph(f"Save the standard input as {STDIN_FILE} first." if "-" in repeat.arguments else ""),
         Paragraph("Median, P95 and worst are of the longest write outage of each seed.", "dim"),
+        *(Paragraph(model, "dim") for model in models),
     ]
     blocks = [*blocks, Gap(), *summary] if format == "text" else [*summary, *blocks, _plot(groups)]
     return Document("" if format == "text" else f"Rehearsal with {plural(len(seeds), 'seed')}", blocks, _verdict(sweep))
 
 
 def _to_do(sweep: Sweep) -> str:
-    if any(row.worst for row in sweep.rows):
+    outcomes = [outcome for row in sweep.rows for outcome in row.simulated]
+    if any(outcome.needs_fix for outcome in outcomes):
         return "To do: run the command of a failed or degraded seed to see its fixes."
     if sweep.exit_code(("fail",)):
         return "To do: resolve what could not be simulated. No other run fails."
-    return "Nothing to do: every run passes." if _verdict(sweep) == "pass" else "Nothing to do: no drill applies."
+    return f"Nothing to do: {all_pass(outcomes, 'run')}." if outcomes else "Nothing to do: no drill applies."
 
 
 def _groups(sweep: Sweep, variants: Sequence[Variant]) -> Groups:
@@ -151,7 +158,7 @@ def _figures(row: Row) -> Iterator[str]:
 
 def _worst(name: str, row: Row, repeat: Repeat, verbose: bool) -> Iterator[Block]:
     for seed, outcome in row.worst[: None if verbose else 1]:
-        text = (f"{name}, seed {seed}: ", status(outcome.verdict), f": {outcome.why}")
+        text = (f"{name}, seed {seed}: ", status(outcome.verdict), f": {outcome.reason}")
         yield Item(text, code([repeat(row.variant, seed, row.drill)]))
 
 

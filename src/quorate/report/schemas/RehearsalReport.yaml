@@ -13,22 +13,41 @@ properties:
         neededForWrites: {type: integer, description: The members that must serve for writes.}
         software: {type: string, description: The ID in the software catalog.}
         judgedAs: {type: string, description: The rules by which it was judged.}
+        model: {ref: modelBasis}
+        modelSource: {type: string, description: Where the figures of the model are from.}
         environments: {ref: environments}
   drills:
-    description: One entry for each application and drill. The figures of a skipped drill are null.
+    description: One entry for each application and drill, with the worst result of its variants. The figures of a skipped drill are null.
     items:
       properties:
         application: {type: string, description: The application's name.}
         drill: {type: string, description: The drill's name.}
         reason: {type: string, description: The reason for the verdict.}
+        condition: {ref: drillCondition}
         verdict: {ref: drillVerdict}
         availability: {type: number, nullable: true, description: The share of the time in which writes were accepted.}
         downtimeSeconds: {type: number, nullable: true, description: The total time without writes.}
-        longestOutageSeconds: {type: number, nullable: true, description: The longest outage.}
+        longestOutageSeconds: {type: number, nullable: true, description: The longest outage of the group.}
         recoverySeconds: {type: number, nullable: true, description: The time until all members served again. Null if they never did.}
         dataAtRiskSeconds: {type: number, nullable: true, description: The time in which one more lost volume would have lost writes.}
         lostWrites: {type: integer, description: Acknowledged writes that were lost.}
         lostNewestWrites: {type: integer, description: Writes lost to replication lag in a failover.}
+        assumedOutageSeconds: {type: number, nullable: true, description: The part of the longest outage that rests on assumed timings. It may be half or twice as long.}
+        clientOutageSeconds: {type: number, nullable: true, description: The longest outage of a client with a timeout of 1 s.}
+        untimedClientOutageSeconds: {type: number, nullable: true, description: The longest outage of a client without a timeout.}
+        best:
+          nullable: true
+          description: The result of the best variant, with the fields above. Null if all agree.
+          properties:
+            reason: {type: string, description: The reason for the verdict.}
+            verdict: {ref: drillVerdict}
+            availability: {type: number, nullable: true, description: The share of the time in which writes were accepted.}
+            downtimeSeconds: {type: number, nullable: true, description: The total time without writes.}
+            longestOutageSeconds: {type: number, nullable: true, description: The longest outage.}
+            recoverySeconds: {type: number, nullable: true, description: The time until all members served again. Null if they never did.}
+            dataAtRiskSeconds: {type: number, nullable: true, description: The time in which one more lost volume would have lost writes.}
+            lostWrites: {type: integer, description: Acknowledged writes that were lost.}
+            lostNewestWrites: {type: integer, description: Writes lost to replication lag in a failover.}
         facts: {ref: strings, description: What else happened.}
         environments: {ref: environments}
   fixes:
@@ -69,11 +88,13 @@ properties:
         drill: {type: string, description: The drill's name.}
         verdict: {ref: drillVerdict}
         reason: {type: string, description: The reason for the verdict.}
+        condition: {ref: drillCondition}
         environments: {ref: environments}
   environments: {ref: strings, description: The environments of the repository.}
   judged: {ref: judged}
   notJudged: {ref: notJudged}
 definitions:
+  drillCondition: {type: string, description: "When this result occurs, e.g. if db-2 leads. Empty if all variants agree."}
   verdictChanges:
     items:
       properties:

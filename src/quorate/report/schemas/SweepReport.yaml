@@ -16,6 +16,7 @@ properties:
         environments: {ref: environments}
         drill: {type: string, description: The drill's name.}
         judgedAs: {type: string, description: The rules by which it was judged.}
+        model: {ref: modelBasis}
         verdicts: {type: object, additionalProperties: {type: integer}, description: The number of seeds with each verdict.}
         longestOutageSeconds:
           description: The distribution of each seed's longest outage.

@@ -57,6 +57,7 @@ proof:
     before: {type: string, description: Its verdict without the fix.}
     after: {type: string, description: Its verdict with the fix.}
     detail: {type: string, description: The reason for its verdict.}
+    model: {ref: modelBasis, nullable: true, description: Null if no model of the software was needed.}
 
 fix:
   description: What to do about a finding.
@@ -131,6 +132,8 @@ restoreTest:
     verifiedSeconds: {type: integer, nullable: true, description: Time until the check passed (RTO).}
     sizeBytes: {type: integer, nullable: true, description: The requested size of the pod's PVCs.}
     summary: {type: string, description: The result in one line.}
+modelBasis: {enum: [measured, documented, assumed], description: What the timings of the software's model rest on.}
+
 drillVerdict: {enum: [pass, degraded, fail, skipped]}
 
 concerned: {items: {type: string}, description: "The objects that it concerns, as Kind/name."}
