@@ -26,7 +26,7 @@ clients:
 @pytest.fixture
 def example() -> Iterator[None]:
     assert not servers.at_port(7777)  # what was derived before must not stay
-    with adding([software_of("example", document(ENTRY, "example.yaml").read(Entry), "")]):
+    with adding([software_of("example", document(ENTRY, "example.yaml").read(Entry), lambda _, name: name)]):
         yield
     assert not servers.at_port(7777)
 

@@ -212,6 +212,10 @@ GRACE_PERIOD = 30
 """Seconds for the hook and the stop of the server; also what Kubernetes grants by default."""
 
 
+LIKE_THE_SERVER = ("image", "imagePullPolicy", "env", "envFrom", "resources", "securityContext", "volumeMounts")
+"""An init container with these fields of the server has its tools and passwords, and passes the same admission rules."""
+
+
 def _switchover(target: Target) -> Finding | None:
     """Move the leadership before a member stops, for software whose planned stop costs as much time as a crash."""
     application, container = target.application, main_container(target.obj)
@@ -226,6 +230,28 @@ def _switchover(target: Target) -> Finding | None:
         edits.append(edit_pod_spec(target.obj, {"terminationGracePeriodSeconds": GRACE_PERIOD}))
     why = f"{application.software.name} detects a planned stop no sooner than a crash"
     return target.finding(f"Add a preStop switchover to {application.name}", why, *edits)
+
+
+def _empty_volume(target: Target) -> Finding | None:
+    """Keep a leader that has lost its volume from leading again, for software whose followers would copy its empty data."""
+    workload, recognised, main = target.workload, target.application.recognised, main_container(target.obj)
+    guard, mounts = recognised.software.failover.guard, main.get("volumeMounts") or ()
+    data = next((mount for mount in mounts if mount.get("name") in workload.claim_templates), None)
+    if not guard.script or recognised.has_guard or recognised.found(guard.unless):
+        return None
+    if data is None or not workload.service or workload.replicas < 2 or not recognised.holds_data:
+        return None
+    hosts = [f"{workload.pod_name(ordinal)}.{workload.service}" for ordinal in workload.ordinals]
+    waiting = {
+        "name": "wait-for-failover",
+        **{key: main[key] for key in LIKE_THE_SERVER if key in main},
+        "command": ["sh", "-c", guard.script, "-", data["mountPath"], *hosts],
+    }
+    change = edit_pod_spec(target.obj, {"initContainers": [*(workload.pod_spec.get("initContainers") or ()), waiting]})
+    why = (
+        "a leader that is back with an empty volume before the failover leads again, and the others copy its empty data"
+    )
+    return target.finding(f"Let an empty member of {workload.name} wait for the failover", why, change)
 
 
 def _replicas(target: Target) -> Finding | None:
@@ -561,6 +587,7 @@ PROPOSERS = {
     "parallel": Proposer(_parallel, 6),
     "host-name": Proposer(_host_name, 7, DEPLOYMENT),
     "storage": Proposer(_storage, 7, ANY_KIND),
+    "empty-volume": Proposer(_empty_volume, 7, steps=frozenset({"lose-volume"})),
     "publish": Proposer(_publish, 8),
     "partition": Proposer(_partition, 9),
     "image-pull": Proposer(_image_pull, 10, ANY_KIND),

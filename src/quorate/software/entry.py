@@ -144,7 +144,7 @@ class Replication(Section):
 
 
 class Hook(Section):
-    """A preStop hook that the fix `handover` proposes. It must stop writes first, and leave them stopped if it fails."""
+    """A script that a fix adds to the pods."""
 
     script: str = ""
     """The name of a script for sh in the folder `hooks` beside the entry, or of a built-in one. Once read, its text."""
@@ -183,6 +183,11 @@ class Failover(Section):
     switchover_takes: Time = 0
     """Seconds without writes during that switchover."""
     switchover_hook: Hook = Hook()
+    """The preStop hook of the fix `switchover`. It must stop writes first, and leave them stopped if it fails."""
+    guard_if: Pattern = ""
+    """In a script that keeps a leader with an empty volume from starting until another member has taken over."""
+    guard: Hook = Hook()
+    """Such a script, for the init container of the fix `empty-volume`. It gets the data directory and the members' hosts."""
     recovery_takes: Time = (1, 2)
     """Seconds until a group that had too few members accepts writes again."""
     resumes: bool = False
@@ -438,18 +443,22 @@ class Software(Entry, frozen=True, kw_only=True):
         return (*self.server.names, *certain)
 
 
-def software_of(id: str, entry: Entry, script: str) -> Software:
-    """Return the entry with its id, and with the text of its hook's script in place of the name."""
-    hook = structs.replace(entry.failover.switchover_hook, script=script)
-    return Software(
-        id=id, **structs.asdict(entry) | {"failover": structs.replace(entry.failover, switchover_hook=hook)}
-    )
+def software_of(id: str, entry: Entry, text_of: Callable[[str, str], str]) -> Software:
+    """Return the entry with its id, and with the texts of its scripts in place of their names.
+
+    text_of   is called with the key of a hook in `failover`, and the name of its script
+    """
+    hooks = {
+        key: structs.replace(hook, script=text_of(key.replace("_", "-"), hook.script))
+        for key, hook in structs.asdict(entry.failover).items()
+        if isinstance(hook, Hook) and hook.script
+    }
+    return Software(id=id, **structs.asdict(entry) | {"failover": structs.replace(entry.failover, **hooks)})
 
 
 def _built_in(name: str, content: bytes) -> Software:
     entry = document(content, name).read(Entry)
-    script = entry.failover.switchover_hook.script
-    return software_of(name.removesuffix(".yaml"), entry, script and (HOOKS / script).read_text("utf-8"))
+    return software_of(name.removesuffix(".yaml"), entry, lambda _, script: (HOOKS / script).read_text("utf-8"))
 
 
 FILES = CompiledFolder(Path(__file__).with_name("catalogue"), _built_in, HOOKS.glob("*"))

@@ -86,6 +86,11 @@ class Recognised:
         """Whether a preStop hook moves the leadership away before a member stops."""
         return has_pattern(self.configuration.pre_stop, self.software.failover.switchover_if)
 
+    @property
+    def has_guard(self) -> bool:
+        """Whether a leader that has lost its volume starts only after the failover."""
+        return bool(self.found(self.software.failover.guard_if))
+
     def manual_step(self, *after: str) -> ManualStep | None:
         """Return the first manual step after one of these events, with this configuration."""
         for step in self.software.members.manual_steps:

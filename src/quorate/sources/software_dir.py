@@ -83,15 +83,14 @@ def _software(file: Path, top: Field, ids: Collection[str]) -> Software:
     found = top.read(Entry)
     for field, kind in _fields(top, Entry):
         _check(field, kind, found.settings, ids)
-    script = ""
-    if name := found.failover.switchover_hook.script:
+
+    def text_of(hook: str, name: str) -> str:
         paths = [path for folder in (file.with_name("hooks"), entry.HOOKS) if os.path.isfile(path := folder / name)]
         if not paths or Path(name).name != name:
-            raise top["failover"]["switchover-hook"]["script"].error(
-                f"no such file in {file.with_name('hooks')}: {name}"
-            )
-        script = _content(paths[0]).decode("utf-8", "replace")
-    return entry.software_of(file.stem, found, script)
+            raise top["failover"][hook]["script"].error(f"no such file in {file.with_name('hooks')}: {name}")
+        return _content(paths[0]).decode("utf-8", "replace")
+
+    return entry.software_of(file.stem, found, text_of)
 
 
 def _check_status(written: Field, whole: Status) -> None:

@@ -24,7 +24,11 @@ failover:
   switchover-takes: [0.2, 4.6]
   switchover-hook:
     script: redis-sentinel.sh
-    unless: ^(?:\S*_)?TLS_ENABLED=(?:yes|true)|\btls-port["']?\s+["']?[1-9]|(?:^|--)port["']?\s+["']?(?!6379|26379|0)\d|^\s*requirepass\s+["']?[\w-]+["']?\s*$|redis-cli\s.*-p\s+(?!6379|26379)\d
+    unless: &needs-options ^(?:\S*_)?TLS_ENABLED=(?:yes|true)|\btls-port["']?\s+["']?[1-9]|(?:^|--)port["']?\s+["']?(?!6379|26379|0)\d|^\s*requirepass\s+["']?[\w-]+["']?\s*$|redis-cli\s.*-p\s+(?!6379|26379)\d
+  guard-if: master_host:\$\{?HOSTNAME
+  guard:
+    script: redis-empty-volume.sh
+    unless: *needs-options
   recovery-takes: {of: down-after, times: [0, 1.2], plus: [0.4, 2]}
   resumes: true
   by-address: true
