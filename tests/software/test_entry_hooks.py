@@ -192,6 +192,29 @@ def test_a_shard_is_handed_over_and_its_clients_are_sent_on(servers: Servers) ->
     assert ask(primary, "set", "late", "1").startswith("MOVED")
 
 
+@pytest.mark.parametrize(
+    ("file", "keys", "pod", "waits"),
+    [("", 1, "db-1", True), ("dump.rdb", 1, "db-1", False), ("", 0, "db-1", False), ("", 1, "db-", False)],
+    ids=["lost volume", "volume with data", "first start", "another pod leads"],
+)
+def test_an_empty_primary_waits_while_a_replica_with_data_follows_it(
+    servers: Servers, tmp_path: Path, file: str, keys: int, pod: str, waits: bool
+) -> None:
+    replica = servers.start()
+    for key in range(keys):
+        ask(replica, "set", str(key), "1")
+    # No DNS server is asked for a name with an empty label.
+    ask(replica, "replicaof", "db-1..invalid", str(REDIS))
+    (volume := tmp_path / "volume").mkdir()
+    (volume / (file or "lost+found")).touch()
+    command = ["sh", "-c", catalogue()["redis-sentinel"].failover.guard.script, "-", volume, replica]
+    environment = {"PATH": os.environ["PATH"], "HOSTNAME": pod}
+    with subprocess.Popen(command, env=environment, stdout=subprocess.PIPE, text=True) as guard:
+        said = guard.stdout.readline()
+        ask(replica, "replicaof", "no", "one")
+    assert ("Waiting for a failover" in said, guard.returncode) == (waits, 0)
+
+
 @pytest.mark.parametrize("silent", ["replica", "voter"])
 def test_a_shard_that_cannot_be_handed_over_stops_writes(servers: Servers, silent: str) -> None:
     primary, replica, voter = servers.cluster()

@@ -239,9 +239,9 @@ def _empty_volume(target: Target) -> Finding | None:
     data = next((mount for mount in mounts if mount.get("name") in workload.claim_templates), None)
     if not guard.script or recognised.has_guard or recognised.found(guard.unless):
         return None
-    if data is None or not workload.service or workload.replicas < 2 or not recognised.holds_data:
+    if data is None or workload.governing_service is None or workload.replicas < 2 or not recognised.holds_data:
         return None
-    hosts = [f"{workload.pod_name(ordinal)}.{workload.service}" for ordinal in workload.ordinals]
+    hosts = [f"{workload.pod_name(ordinal)}.{name_of(workload.governing_service)}" for ordinal in workload.ordinals]
     waiting = {
         "name": "wait-for-failover",
         **{key: main[key] for key in LIKE_THE_SERVER if key in main},

@@ -100,6 +100,10 @@ spec:
         - redis-2.redis-headless
         volumeMounts:
         - {name: data, mountPath: /data}
+        - {name: scripts, mountPath: /scripts}
+        env:
+        - name: NAMESPACE
+          valueFrom: {fieldRef: {fieldPath: metadata.namespace}}
       containers:
       - name: redis
         image: redis:7.0.15
