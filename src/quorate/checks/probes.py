@@ -23,7 +23,7 @@ from quorate.kube.patch.json_patch import apply_merge_patch
 from quorate.kube.pod import condition, container_statuses, grace_period, is_ready
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.times import duration_text, parse_duration
-from quorate.model.application import MIN_START, Application, who_must_serve
+from quorate.model.application import Application, who_must_serve
 from quorate.model.events import deleted_at, instant, transition_at
 from quorate.model.finding import Finding, Observed, Severity, Simulated, Unknown, refuted
 from quorate.model.fix import Edit, Fix, Patch, apply_actions, edit, edit_container, edit_pod_spec
@@ -130,6 +130,8 @@ class SlowStart:
 
 
 HANDLERS = ("exec", "httpGet", "tcpSocket", "grpc")
+USUAL_START = 10 * SECOND
+"""What rehearsals assume for software whose start was not measured."""
 STARTUP_PERIOD, MIN_STARTUP = 10, 10 * MINUTE
 """Of a proposed startup probe: its periodSeconds, and the shortest time that it allows."""
 
@@ -194,7 +196,7 @@ def _declared_start(workload: AuditedWorkload) -> tuple[Duration, str]:
     """The start that rehearsals assume for any software is no evidence."""
     annotated = declared_duration(workload, READY_AFTER)
     own = workload.application.start if workload.application is not None else 0
-    if own > max(annotated, MIN_START * SECOND):
+    if own > max(annotated, USUAL_START):
         return own, f"startup takes {short_duration(own)}, according to the setting start in {SETTINGS}"
     return annotated, f"startup takes {short_duration(annotated)}, according to {READY_AFTER}"
 

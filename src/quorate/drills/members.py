@@ -5,7 +5,7 @@ from collections.abc import Callable, Sequence
 from quorate.kube import Obj
 from quorate.kube.caches import by_identity
 from quorate.kube.claims import affinity_expressions
-from quorate.kube.clock import Instant
+from quorate.kube.clock import Duration, Instant
 from quorate.kube.names import HOSTNAME, ZONE
 from quorate.kube.objects import annotations_of, controller_of, field_at, has_condition, labels_of, name_of, uid_of
 from quorate.kube.pod import container_statuses, is_terminating, phase
@@ -88,6 +88,11 @@ class Members:
         self.world, self.spec, self.workload = world, spec, spec.workloads[0]
         self.members = {m.name: m for m in spec.members}
         self.start_takes = spec.start
+        self.dns_cache: Duration = 0
+        self._unpublished: dict[str, tuple[Instant, str]] = {}
+        """Member -> (when its last pod was gone, the uid of that pod)."""
+        self._resolves_at: dict[str, Instant] = {}
+        """uid of a pod -> when the caches have its address."""
         self._losses: dict[str, Loss] = {}
         self._last_pods: dict[str, str] = {}
         """Member -> uid of the pod with which it last took part."""
@@ -185,7 +190,22 @@ class Members:
         started = _last_container_start(pod)
         if started is None or not self._has_power(pod) or (self._deployments and self.locked_out_by(pod)):
             return None
+        if self.dns_cache and self.spec.software.members.looks_up_itself and self.spec.short_name:
+            started = max(started, self._reachable_at(pod))
         return started + self.start_takes
+
+    def _reachable_at(self, pod: Obj) -> Instant:
+        """When the name of a pod whose containers run resolves to its address; 0 if no cache is in the way.
+
+        The others look it up when they lose the old pod, and again whenever the answer expires. Caches keep "no such name", too.
+        """
+        if not self.dns_cache:
+            return 0
+        gone, old = self._unpublished.get(name_of(pod), (0, uid_of(pod)))
+        if old == uid_of(pod) or (started := _last_container_start(pod)) is None:
+            return 0
+        lookups = max(1, -((gone - started) // self.dns_cache))
+        return self._resolves_at.setdefault(uid_of(pod), gone + lookups * self.dns_cache)
 
     def _containers_started_at(self, pod: Obj) -> Instant | None:
         started = _last_container_start(pod)
@@ -252,15 +272,16 @@ class Members:
     def _loss(self, name: str, pod: Obj | None) -> Loss:
         """How a member that has just stopped serving was lost."""
         node = self._node(pod) if pod is not None else None
+        stopped: Loss = "killed" if self.spec.ignores_stop else "stopped"
         if pod is None or node is None:
-            return "stopped"  # it was deleted, and perhaps created again
+            return stopped  # it was deleted, and perhaps created again
         if not has_power(node):
             self._power_cuts[name] = self._power_cuts.get(name, 0) + 1
             return "hung"
         if is_hung(pod):
             return "hung"
         is_new = uid_of(pod) != self._last_pods.get(name)
-        return "stopped" if is_terminating(pod) or is_new else "killed"
+        return stopped if is_terminating(pod) or is_new else "killed"
 
 
 def _is_deployed_by(pod: Obj, deployment: Workload) -> bool:

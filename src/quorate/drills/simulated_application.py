@@ -5,11 +5,12 @@ probe can detect. The application updates when one of its pods, nodes or volumes
 model has an event due.
 """
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterator, Mapping
+from dataclasses import replace
 from typing import Any
 
 from quorate.drills import unavailability
-from quorate.drills.conditions import UNKNOWN_CONDITIONS, ConditionName, Conditions
+from quorate.drills.conditions import UNKNOWN_CONDITIONS, USUAL_DNS_CACHE, ConditionName, Conditions
 from quorate.drills.members import (
     BAD,
     Members,
@@ -28,7 +29,7 @@ from quorate.drills.timeline import MemberSituation, TimelineRecorder
 from quorate.drills.unavailability import Unavailability, UnavailableMember
 from quorate.kube import Obj
 from quorate.kube.budgets import is_healthy
-from quorate.kube.clock import SECOND, Duration, Instant
+from quorate.kube.clock import HOUR, SECOND, Duration, Instant
 from quorate.kube.errors import StatusError
 from quorate.kube.objects import annotations_of, has_condition, name_of, uid_of
 from quorate.kube.pod import is_ready, is_terminating, node_of
@@ -42,6 +43,11 @@ from quorate.simulator.world import World
 
 READY = "sim.quorate.dev/ready"
 START_AFTER = "sim.quorate.dev/start-after"
+STOP_AFTER = "sim.quorate.dev/stop-after"
+OUTLIVES: Duration = 5 * SECOND
+"""When a leader stops that is the last of all: two seconds after the others."""
+NEVER_STOPS: Duration = HOUR
+"""The kubelet ends it with the grace period."""
 
 
 class SimulatedApplication(Members):
@@ -97,6 +103,7 @@ class SimulatedApplication(Members):
     def assume(self, conditions: Conditions) -> None:
         """Run under these conditions from now on. A leader that cannot be handed over to is ignored."""
         self._conditions = conditions
+        self.dns_cache = (conditions.dns_cache or 0) if self.spec.uses_names else 0
         self._mattered.clear()
         if conditions.leader in range(len(self.spec.members)) and not self.model.leads(conditions.leader):
             self.hand_over(self.spec.members[conditions.leader].name)
@@ -108,11 +115,38 @@ class SimulatedApplication(Members):
         return frozenset(self._mattered)
 
     def _on_new_pod(self, workload: Workload, pod: Obj) -> None:
-        if self.spec.has_failover:
-            self._mattered |= {"leader", "pod_start", "dns_cache"}
         takes = self._conditions.pod_start
         if takes is not None and START_AFTER not in annotations_of(workload.obj["spec"]["template"]):
             self.world.loop.call_soon(self._annotate, pod, START_AFTER, duration_text(takes))
+
+    def _on_stop(self, pod: Obj, cause: str) -> None:
+        """Decide when a member stops whose pod has just been deleted, and note which conditions count."""
+        spec, pods = self.spec, self.member_pods()
+        stop_together = spec.has_failover and all(map(is_terminating, pods.values()))
+        by_ordinal = cause in (unavailability.UPDATED, unavailability.SCALED_DOWN)
+        if spec.has_failover and spec.rules.has_leader and (by_ordinal or (stop_together and spec.rules.first_leads)):
+            self._mattered.add("leader")
+        if spec.ignores_stop:
+            self._annotate(pod, STOP_AFTER, duration_text(NEVER_STOPS))
+        elif stop_together and spec.rules.first_leads and self.leader in pods and not spec.recognised.pauses_writes:
+            self._mattered.add("stop_order")
+            # A hook finds nobody to hand over to, and the leader accepts writes while it tries.
+            if spec.rules.hands_over or self._conditions.stop_order == "leader last":
+                takes = NEVER_STOPS if spec.rules.hands_over else OUTLIVES
+                self._annotate(pods[self.leader], STOP_AFTER, duration_text(takes))
+
+    def _on_loss(self, name: str) -> None:
+        """Note whether a DNS cache could still hide the new pod of another member, which the group may need now."""
+        since = self.world.now - USUAL_DNS_CACHE - self.start_takes
+        if self.spec.uses_names and any(at >= since for other, (at, _) in self._unpublished.items() if other != name):
+            self._mattered.add("dns_cache")
+
+    def _note_race(self, pods: Mapping[str, Obj]) -> None:
+        """Note whether the next pod of a lost leader races with the failover."""
+        for name, (_, old) in self._unpublished.items():
+            _, group, ordinal = self.model.place_of(self._numbers[name])
+            if name in pods and uid_of(pods[name]) != old and group.may_resume(ordinal):
+                self._mattered |= {"pod_start", "dns_cache"} if self.spec.uses_names else {"pod_start"}
 
     def _annotate(self, pod: Obj, annotation: str, value: str) -> bool:
         """Tell the simulated kubelet how a pod behaves. Return whether the pod still exists."""
@@ -210,9 +244,12 @@ class SimulatedApplication(Members):
                 pass  # an update has not made it a member yet
             elif is_terminating(new) and (old is None or not is_terminating(old)):
                 self._deletion_causes[name] = unavailability.deletion_cause(new, self._workload_object(workload))
+                self.world.loop.call_soon(self._on_stop, new, self._deletion_causes[name])
             elif change.type == "DELETED" and not is_terminating(new):
                 self._deletion_causes[name] = unavailability.DELETED
             if change.type == "DELETED":
+                if name in self._numbers:
+                    self._unpublished[name] = self.world.now, uid_of(new)
                 self._reported_ready.pop(uid_of(new), None)
                 self._failing_since.pop(uid_of(new), None)
         elif resource == "nodes":
@@ -238,6 +275,8 @@ class SimulatedApplication(Members):
         was_available = self.model.available
         self.model.observe(now, states, store_available=all(s.model.available for s in self.stores))
         self.model.advance(now)
+        if self.spec.rules.resumes and self.spec.has_failover and not self.model.available:
+            self._note_race(pods)
         if self.model.available != was_available:
             for dependent in self.dependents:
                 dependent._schedule_update()
@@ -304,11 +343,13 @@ class SimulatedApplication(Members):
                 return self.serves(member.name) or (member.workload.ordered and not self.model.available)
         return True
 
-    def _set_timer(self, now: Instant, pods: Iterable[Obj], deadlines: list[Instant]) -> None:
+    def _set_timer(self, now: Instant, pods: list[Obj], deadlines: list[Instant]) -> None:
         """Schedule the next update for when the model has an event due, a member has started or a pod becomes unready."""
         if self._timer is not None:
             self._timer.cancel()
         instants = [at for pod in pods if (at := self._started_at(pod)) is not None and at > now] + deadlines
+        if self.dns_cache:
+            instants += [at for pod in pods if (at := self._reachable_at(pod)) > now]
         if (at := self.model.next_change()) is not None:
             instants.append(at)
         self._timer = self.world.loop.call_at(min(instants), self._update) if instants else None
@@ -356,8 +397,10 @@ class SimulatedApplication(Members):
                 return MemberState(False, loss=self._losses[name])
             self._losses.pop(name, None)
             self._last_pods[name] = uid_of(pod)
-            return self._running_state(name, pod)
+            state = self._running_state(name, pod)
+            return replace(state, reachable=False) if self._reachable_at(pod) > self.world.now else state
         if name not in self._losses:
+            self._on_loss(name)
             self._losses[name] = self._loss(name, pod)
         return MemberState(False, loss=self._losses[name])
 
@@ -373,6 +416,7 @@ class SimulatedApplication(Members):
             address=uid_of(pod),
             segment=network_of(node) if node is not None else "",
             zone=zone_of(node),
+            leaving=is_terminating(pod),
         )
         self._states[name] = pod, node, power_cuts, state
         return state
@@ -417,6 +461,8 @@ class SimulatedApplication(Members):
             return unavailability.AWAITS_NODE if self.awaits_node(pod) else unavailability.UNSCHEDULABLE
         if not self.is_running(pod):
             return self._deletion_causes.get(name, unavailability.STARTING)
+        if self._reachable_at(pod) > self.world.now:
+            return unavailability.OLD_ADDRESS
         if name in self.needing_intervention():
             return unavailability.NEEDS_INTERVENTION
         return unavailability.ISOLATED if self.members_isolated else unavailability.CATCHING_UP

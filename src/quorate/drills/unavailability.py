@@ -14,6 +14,7 @@ EVICTED, UPDATED, SCALED_DOWN, DELETED = "evicted", "replaced by the update", "r
 BROKEN_REVISION = "updated to a revision that never serves"
 AWAITS_NODE = "volume on an unavailable node"
 STARTING, UNSCHEDULABLE, ISOLATED, CATCHING_UP = "starting", "unschedulable", "cannot find its peers", "catching up"
+OLD_ADDRESS = "DNS still has the old address"
 NEEDS_INTERVENTION = "needs manual intervention"
 HUNG, DISK_FULL, CUT_OFF = "hung", "disk full", "network partition"
 

@@ -249,6 +249,10 @@ def _joined(*parts: str) -> str:
 
 
 def _lost_writes(spec: Application, report: GroupReport) -> str:
+    if report.wiped:
+        return (
+            f"{report.lost_writes} acknowledged writes were lost: the leader came back empty, and the others copied it"
+        )
     lost_with = "the volumes" if spec.has_volumes else "the pods, which have no volumes"
     if any(w.stays_on_nodes for w in spec.workloads):
         lost_with = "the hostPath volumes of the nodes that the pods left"
@@ -282,6 +286,7 @@ def _newest_lost(spec: Application, report: GroupReport) -> str:
     saved = short_duration(spec.rules.unsaved) if spec.rules.unsaved else ""
     reason = {
         "lag": "replication lag",
+        "stale leader": f"{spec.members[0].name} started first and led without them",
         "two leaders": "split brain: two members accepted writes",
         "unsaved": f"its last snapshot can be {saved} old",
     }

@@ -34,9 +34,6 @@ from quorate.software.recognition import Recognised, SettingError, Value
 
 REPLICAS_ONLY = r"^\w*REPLICATION_MODE=(?:slave|replica|secondary)"
 """In the configuration of a workload whose primary is in another one."""
-MIN_START = 10.0
-"""Seconds from the start of a member's containers until it takes part. Servers with little data need less, but a new pod has a new
-address, which reaches the others only when their DNS answers have expired."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -293,7 +290,7 @@ class Application:
     def start(self) -> Duration:
         """How long a member's process opens its data and joins the others before it takes part."""
         stated = self.workloads[0].stated_duration(START)
-        opens = max(MIN_START, self.recognised.seconds(self.software.members.start_takes)[1])
+        opens = self.recognised.seconds(self.software.members.start_takes)[1]
         return round(opens * SECOND) if stated is None else stated
 
     def assumes(self, setting: str) -> bool:
@@ -304,6 +301,32 @@ class Application:
     def needs_names(self) -> bool:
         """Whether the members know each other by names, but are pods of a Deployment, which have new ones each time."""
         return needs_names(self.workloads[0], self.replicas)
+
+    @cached_property
+    def uses_names(self) -> bool:
+        """Whether the members reach each other by the DNS names of their pods, which caches can resolve to old addresses."""
+        if not self.has_failover or self.workloads[0].kind != "StatefulSet":
+            return False
+        failover = self.software.failover
+        by_other_means = failover.by_address or self.software.members.any_name
+        return not by_other_means or bool(self.recognised.found(failover.by_name_if))
+
+    @cached_property
+    def short_name(self) -> str:
+        """Where a member is named without the cluster's domain, as in "db-0.db"; "" if nowhere.
+
+        Only a pod's full name is in its /etc/hosts. By any other one it can get the address of its predecessor.
+        """
+        service = re.escape(self.workloads[0].service)
+        pattern = rf"(?:-\d+|[)}}]|\$\w+)\.{service}(?:\.[\w$(){{}}-]+(?:\.svc)?)?:\d"
+        return self.recognised.found(pattern) if self.uses_names and service else ""
+
+    @cached_property
+    def ignores_stop(self) -> bool:
+        """Whether its members ignore the stop signal of their image, and run until the end of the grace period."""
+        containers = self.workloads[0].pod_spec.get("containers") or ()
+        has_own_signal = any((c.get("lifecycle") or {}).get("stopSignal") for c in containers)
+        return not has_own_signal and bool(self.recognised.found(self.software.members.ignores_stop_if))
 
     @property
     def loses_host_name(self) -> bool:

@@ -37,6 +37,11 @@ class GroupRules:
     form              time until a group that had too few members accepts writes again
     resumes           whether a leader that is back before the failover leads again, or leads its part again
     by_address        whether the others know a leader by its address, so that they do not recognize its new pod
+    hands_over        whether a leader that is stopped hands over first, if there is a successor
+    resumes_empty     whether it also resumes without its data, so that the others drop theirs
+    first_leads       whether member 0 leads after all were down, whatever it lacks
+    both_ways         whether a member votes and is elected only when the others can reach it
+    reconnect         how long a member waits that has tried to reach the leader at an old address
     shrinks           whether a member that stops cleanly no longer counts, so that fewer must remain
     by_zone           whether the replicas of each piece of data are in different zones: then a whole zone counts as one member
     needs_bootstrap   whether the group must be bootstrapped manually after all members were stopped cleanly
@@ -69,6 +74,11 @@ class GroupRules:
     form: Range = (1 * SECOND, 2 * SECOND)
     resumes: bool = False
     by_address: bool = False
+    hands_over: bool = False
+    resumes_empty: bool = False
+    first_leads: bool = False
+    both_ways: bool = False
+    reconnect: Duration = 0
     shrinks: bool = False
     by_zone: bool = False
     needs_bootstrap: bool = False
@@ -203,7 +213,12 @@ def rules_of(main: Workload, members: Sequence[Member]) -> GroupRules:
         failover=_failover(main),
         form=(0, 0) if software.leadership == "separate" else _range(recognised, software.failover.recovery_takes),
         resumes=software.failover.resumes,
-        by_address=software.failover.by_address,
+        by_address=software.failover.by_address and not recognised.found(software.failover.by_name_if),
+        hands_over=recognised.has_switchover,
+        resumes_empty=software.replication.wipes_replicas and not recognised.has_guard,
+        first_leads=software.failover.first_leads,
+        both_ways=software.members.connects == "both ways",
+        reconnect=_range(recognised, software.members.reconnect_takes)[1],
         shrinks=software.members.shrinks,
         by_zone=bool(recognised.found(software.replication.zone_aware_if)),
         needs_bootstrap=recognised.manual_step("full stop", "lost majority") is not None,

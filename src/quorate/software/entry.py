@@ -138,7 +138,7 @@ class Replication(Section):
     synchronous_if: Pattern = ""
     """A setting that makes it so."""
     wipes_replicas: bool = False
-    """The replicas of a fixed primary that restarts without its data drop theirs, too."""
+    """A primary that restarts without its data, and before a failover, leads again: its replicas drop theirs, too."""
     enable_with: str = ""
     """What to use for replication if this software alone has none, in words."""
 
@@ -180,6 +180,8 @@ class Failover(Section):
     """Seconds without writes after the leader is `stopped`, `killed` or `hung`."""
     switchover_if: Pattern = ""
     """In a preStop hook that moves the leadership before the member stops."""
+    pauses_if: Pattern = ""
+    """In that hook: it stops writes first, so that none are accepted while it waits in vain for a successor."""
     switchover_takes: Time = 0
     """Seconds without writes during that switchover."""
     switchover_hook: Hook = Hook()
@@ -194,6 +196,10 @@ class Failover(Section):
     """A leader that is back before the failover leads again."""
     by_address: bool = False
     """The members know each other by address: they do not recognize a new pod of the former leader."""
+    by_name_if: Pattern = ""
+    """Settings with which they know each other by DNS name, in spite of `by-address` or `any-name`."""
+    first_leads: bool = False
+    """After all members were down, the first one leads with the data that it has, and the others copy it."""
     stale_leader: Time = 0
     """Seconds for which a leader that hung and resumes accepts writes that will be lost."""
     leader_labels: dict[str, str] = field(default_factory=dict)
@@ -244,6 +250,14 @@ class Members(Section):
     """A new member replaces a lost one whatever its name is, so that pods of a Deployment can be members."""
     start_takes: Time = 10
     """Seconds from the start of the containers until a member takes part."""
+    connects: Literal["one way", "both ways"] = "one way"
+    """`one way`: a new pod takes part when it has reached another member. `both ways`: it votes only when they reach it."""
+    looks_up_itself: bool = False
+    """A member cannot start while its own name resolves to the address of its predecessor. Only the full name never does."""
+    reconnect_takes: Time = 0
+    """Seconds for which a member waits for a leader at an old address, before it looks up the name again."""
+    ignores_stop_if: Pattern = ""
+    """Settings with which it ignores the stop signal, so that it is killed at the end of the grace period."""
     starts_alone: bool = False
     """A member becomes ready without the others. Always so if one member is enough for a failover."""
     starts_in_order: bool = False

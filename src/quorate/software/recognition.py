@@ -91,6 +91,11 @@ class Recognised:
         """Whether a leader that has lost its volume starts only after the failover."""
         return bool(self.found(self.software.failover.guard_if))
 
+    @property
+    def pauses_writes(self) -> bool:
+        """Whether a preStop hook stops writes first."""
+        return has_pattern(self.configuration.pre_stop, self.software.failover.pauses_if)
+
     def manual_step(self, *after: str) -> ManualStep | None:
         """Return the first manual step after one of these events, with this configuration."""
         for step in self.software.members.manual_steps:

@@ -10,7 +10,7 @@ while a quorum of disks survives. A member that was disconnected catches up; one
 
 from collections.abc import Mapping
 
-from quorate.drills.models.history import GroupReport
+from quorate.drills.models.history import GroupReport, LossCause
 from quorate.drills.models.replicas import MemberState, Peer, RandomSource, Replicas
 from quorate.kube.clock import SECOND, Instant
 from quorate.model.replication import GroupRules
@@ -48,6 +48,8 @@ class Group(Replicas):
         self._view = set(self._peers)
         """The members of the last group whose quorum counts, if the group shrinks."""
         self._refuses = False
+        self._is_forgotten = False
+        """Whether all members have been down or leaving, so that a member which starts finds nobody to ask who leads."""
 
     # -- interface
 
@@ -58,9 +60,13 @@ class Group(Replicas):
         """
         self.advance(now)
         self._store_available = store_available
-        for ordinal, peer in self._peers.items():
-            state = members.get(ordinal, _DOWN)
-            connected = state.up and not state.segment
+        # Of two members, one must be able to connect to the other.
+        has_contact = self.rules.both_ways or any(s.up and s.reachable and not s.segment for s in members.values())
+        # A leader that stops with the others still sends them its last writes.
+        for ordinal in sorted(self._peers, key=lambda o: o != self.leader):
+            peer, state = self._peers[ordinal], members.get(ordinal, _DOWN)
+            connected = state.up and not state.segment and has_contact
+            peer.reachable = state.reachable or not self.rules.both_ways
             peer.zone = state.zone or peer.zone
             if peer.connected and not connected:
                 self._disconnect(ordinal, peer, "hung" if state.up else state.loss)
@@ -71,6 +77,8 @@ class Group(Replicas):
                     self._lose_leader("killed")
             if connected and not peer.connected:
                 self._connect(ordinal, peer, state)
+        if self.rules.first_leads and self.formed:
+            self._let_first_lead(members)
         self._update()
 
     def advance(self, now: Instant) -> None:
@@ -115,7 +123,7 @@ class Group(Replicas):
     def counts(self, ordinal: int) -> bool:
         """Whether the member is connected and counts towards a quorum."""
         peer = self._peers.get(ordinal)
-        return peer is not None and peer.connected and (peer.arbiter or peer.has_data)
+        return peer is not None and peer.connected and peer.reachable and (peer.arbiter or peer.has_data)
 
     def needs_intervention(self, ordinal: int) -> bool:
         """Whether the member has lost its disk, and the others do not admit it."""
@@ -128,6 +136,10 @@ class Group(Replicas):
     def lag_of(self, ordinal: int) -> int:
         """How many acknowledged writes the member lacks, apart from those that are on their way to it."""
         return 0 if self.has_joined(ordinal) else max(0, self.commit - self._peers[ordinal].index)
+
+    def may_resume(self, ordinal: int) -> bool:
+        """Whether the member was the leader, and leads again if its next pod is there before the failover."""
+        return self.leader is None and ordinal == self._former and self.rules.resumes and not self.rules.by_address
 
     def still_leads(self, ordinal: int) -> bool:
         """Whether the member was the leader, is cut off from the others, and accepts writes that will be lost."""
@@ -211,11 +223,12 @@ class Group(Replicas):
 
     # -- quorum
 
-    def _voters(self) -> int:
+    def _voters(self, *, reachable: bool = False) -> int:
+        """How many voters are up. `reachable`: only those that can be asked for their vote."""
         voters = 0
         for peer in self._peers.values():
             if peer.connected and peer.has_vote and (peer.data != "empty" or peer.arbiter or self.rules.watched):
-                voters += 1
+                voters += peer.reachable or not reachable
         return voters
 
     def _can_decide(self) -> bool:
@@ -241,7 +254,7 @@ class Group(Replicas):
 
     def _candidates(self) -> list[int]:
         """The members that could become leader now."""
-        connected = [o for o, p in self._peers.items() if p.connected and not p.arbiter]
+        connected = [o for o, p in self._peers.items() if p.connected and p.reachable and not p.arbiter]
         first = 0 if self.rules.leadership == "fixed" else None if self.formed else self._leads_first
         if first is not None:
             connected = [o for o in connected if o == first]
@@ -253,7 +266,7 @@ class Group(Replicas):
             if sum(p.connected for p in self._peers.values()) < max(1, self.rules.votes):
                 return []
             return self._most_complete(connected)
-        if self._voters() < self.rules.votes and not self.rules.shrinks:
+        if self._voters(reachable=True) < self.rules.votes and not self.rules.shrinks:
             return []
         with_data = [o for o in connected if self._peers[o].has_data]
         if not self.rules.synchronous:
@@ -261,6 +274,16 @@ class Group(Replicas):
         return [o for o in with_data if self._peers[o].index >= self.commit]
 
     # -- leaders
+
+    def _let_first_lead(self, members: Mapping[int, MemberState]) -> None:
+        """Make member 0 the leader when it starts after all were gone, as the usual start scripts do."""
+        staying = [o for o, state in members.items() if state.up and not state.leaving]
+        if not staying:
+            self._is_forgotten = True
+        elif self._is_forgotten and not all(self._peers[o].restarted for o in staying):
+            self._is_forgotten = False
+        elif self._is_forgotten and 0 in staying and self._peers[0].connected:
+            self._fail_over(0, "stale leader")
 
     def _lose_leader(self, loss: Loss) -> None:
         self._former, self.leader = self.leader, None
@@ -313,23 +336,27 @@ class Group(Replicas):
         if len(self._peers) == 1 or self.rules.leadership == "fixed":
             return True
         former = self._peers[self._former] if self._former is not None else None
-        if former is None or not former.connected or not former.has_data:
+        if former is None or not former.connected or not former.reachable:
             return False
+        if not former.has_data and not self.rules.resumes_empty:
+            return False
+        if self.rules.hands_over and former.loss == "stopped" and self._able_since == self._lost_at:
+            return False  # it had handed over before it stopped
         return (
             not self.formed
             or not former.restarted
             or (self.rules.resumes and not (self.rules.by_address and former.moved))
         )
 
-    def _fail_over(self, winner: int) -> None:
+    def _fail_over(self, winner: int, cause: LossCause = "lag") -> None:
         """Make a member the leader. Acknowledged writes that it does not have are lost."""
         peer = self._peers[winner]
         if self._quorum_lost_data() or peer.data == "empty":
             self._form_new_group(winner)
         elif peer.index < self.commit:
-            self._history.add_loss(self._at, self.commit - peer.index, "unsaved" if peer.lost_memory else "lag")
+            self._history.add_loss(self._at, self.commit - peer.index, "unsaved" if peer.lost_memory else cause)
             self.commit = peer.index
-        self.leader, self._able_since = winner, None
+        self.leader, self._able_since, self._is_forgotten = winner, None, False
         if self._former == winner:
             self._former = None
         peer.data, peer.sync_in, peer.lost_memory = "synced", 0, False

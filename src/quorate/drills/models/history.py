@@ -51,10 +51,11 @@ class Intervals:
         return sum(b - a for a, b in self.within(start, end))
 
 
-LossCause = Literal["disk", "lag", "unsaved", "two leaders", "empty primary"]
+LossCause = Literal["disk", "lag", "unsaved", "two leaders", "empty primary", "stale leader", "empty leader"]
 """How acknowledged writes are lost. disk: with a volume. lag: a new leader did not have them yet. unsaved: they were only in the
 memory of a process that died. two leaders: the old leader accepted them beside the new one. empty primary: the primary is back
-without its data, which a replica still has."""
+without its data, which a replica still has. stale leader: after all were down, one without the newest writes led. empty leader: it
+is back without its data, and the others copied it."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -72,6 +73,7 @@ class GroupReport:
     total_outage     time in which it accepted no writes; of a group in shards that of the worst shard
     shards_away      how many shards the longest outage concerned, if the group is in shards
     undecided        longest time in which it accepted writes, but no failover was possible
+    wiped            whether `lost_writes` were lost as the others copied a leader without data
     """
 
     availability: float
@@ -86,6 +88,7 @@ class GroupReport:
     total_outage: Duration = 0
     shards_away: int = 0
     undecided: Duration = 0
+    wiped: bool = False
 
 
 def length(interval: Interval) -> Duration:
@@ -119,7 +122,8 @@ class GroupHistory:
         losses = {cause: 0 for _, _, cause in self._losses}
         for at, count, cause in self._losses:
             losses[cause] += count if start <= at <= end else 0
-        disk_losses = losses.pop("disk", 0)
+        wiped = losses.pop("empty leader", 0)
+        disk_losses = losses.pop("disk", 0) + wiped
         return GroupReport(
             self.available.total(start, end) / duration if duration else float(self.available.open),
             tuple(outages),
@@ -132,4 +136,5 @@ class GroupHistory:
             max(losses, key=lambda cause: losses[cause], default="lag"),
             sum(map(length, outages)),
             undecided=max(map(length, self.undecided.within(start, end)), default=0),
+            wiped=wiped > 0,
         )

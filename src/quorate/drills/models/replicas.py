@@ -27,6 +27,8 @@ class MemberState:
     loss      how it was lost, if it is not up
     segment   its network partition. The clients are in "", and cannot reach a member elsewhere
     zone      its zone
+    reachable whether its name resolves to its address, so that the others can connect to it
+    leaving   whether it has been told to stop
     """
 
     up: bool
@@ -36,6 +38,8 @@ class MemberState:
     segment: str = ""
     zone: str = ""
     address: str = ""
+    reachable: bool = True
+    leaving: bool = False
 
 
 Data = Literal["synced", "behind", "empty"]
@@ -49,6 +53,7 @@ class Peer:
     restarted   whether its process is another one than when it was last connected
     lost_memory whether it lacks writes that its process had not saved when it died
     moved       whether it has another address than when it was last connected
+    reachable   whether the others can connect to it
     isolated_since     since when it runs, but has no connection to the others
     index       last write on its disk
     sync_in     time until it has all writes; 0 if it has them
@@ -59,6 +64,7 @@ class Peer:
     connected: bool = False
     restarted: bool = False
     moved: bool = False
+    reachable: bool = True
     lost_memory: bool = False
     isolated_since: Instant | None = None
     volume: str | None = None
@@ -187,6 +193,9 @@ class Replicas:
             peer.sync_in = max(MILLISECOND, min_duration, missing * SECOND // self.rules.catch_up_rate)
         else:
             peer.data, peer.sync_in = "synced", 0
+        if self.rules.reconnect and self.leader is not None and not self._peers[self.leader].reachable:
+            peer.data = "empty" if peer.data == "empty" else "behind"
+            peer.sync_in += self.rules.reconnect
 
     def _most_complete(self, ordinals: list[int]) -> list[int]:
         newest = max((self._peers[o].index for o in ordinals), default=0)
@@ -202,11 +211,10 @@ class Replicas:
     def _form_new_group(self, winner: int) -> None:
         """Start a new group with the winner's data. Disconnected members belong to the old group and join empty."""
         last_index = self._peers[winner].index
-        has_replica = self.rules.replicas_keep_data and any(
-            p.has_data and p.index > last_index for p in self._peers.values()
-        )
-        is_unsaved = self._peers[winner].has_data and self._peers[winner].lost_memory
-        cause: LossCause = "empty primary" if has_replica else "unsaved" if is_unsaved else "disk"
+        cause: LossCause = "unsaved" if self._peers[winner].has_data and self._peers[winner].lost_memory else "disk"
+        if any(p.has_data and p.index > last_index for p in self._peers.values()):
+            is_wiping = self.rules.resumes_empty and not self._peers[winner].has_data
+            cause = "empty primary" if self.rules.replicas_keep_data else "empty leader" if is_wiping else cause
         self._history.add_loss(self._at, self.commit - last_index, cause)
         self.commit = last_index
         self._epoch += 1

@@ -148,6 +148,7 @@ class ShardedGroup:
             by_loss.newest_lost_by,
             total,
             away,
+            wiped=any(report.wiped for report in reports),
         )
 
     # -- time

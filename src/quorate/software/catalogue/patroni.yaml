@@ -33,6 +33,8 @@ members:
   groups-by: (?:PATRONI_SCOPE|SCOPE)=([\w.-]+)|^scope:\s*([\w.-]+)
   any-name: true
   start-takes: 5
+  # The stop signal of PostgreSQL's image is SIGINT, which Patroni ignores as the first process.
+  ignores-stop-if: ^StatefulSet \S+ of postgres\b
   grows: true
 health:
   probes:

@@ -10,9 +10,14 @@ settings:
     read: (?<!#)\bdown[-_]after[-_]milliseconds(?:=|\s+\S+\s+)(\d+)
     default: 30s
     unit: ms
+  repl-timeout:
+    read: repl-timeout["']?[= ]+["']?(\d+)
+    default: 60s
+    unit: s
 replication:
   needed: one
   synchronous: false
+  wipes-replicas: true
 failover:
   votes: elsewhere
   watchers: redis-sentinels
@@ -21,6 +26,7 @@ failover:
     killed: {of: down-after, plus: [0.4, 1]}
     hung: {of: down-after, plus: [0.8, 1.8]}
   switchover-if: sentinel["']?\s+["']?failover
+  pauses-if: client["']?\s+["']?pause
   switchover-takes: [0.2, 4.6]
   switchover-hook:
     script: redis-sentinel.sh
@@ -32,10 +38,13 @@ failover:
   recovery-takes: {of: down-after, times: [0, 1.2], plus: [0.4, 2]}
   resumes: true
   by-address: true
+  by-name-if: (?:resolve|announce)[-_]hostnames["']?[= ]+["']?yes
   stale-leader: [10, 28]
 members:
   any-name: true
   start-takes: 0.5
+  connects: both ways
+  reconnect-takes: {of: repl-timeout}
   starts-in-order: true
   grows: true
 storage:

@@ -33,6 +33,7 @@ failover:
   recovery-takes: [2, 8]
 members:
   start-takes: 2
+  looks-up-itself: true
 storage:
   second-server: writes
   directories:
