@@ -285,3 +285,36 @@ def owner(replicas=3, update="old", generation=1, observed=1, start=0):
 )
 def test_deletion_cause(gone, of, cause: str) -> None:
     assert deletion_cause(gone, of) == cause
+
+
+def test_what_heals_only_with_a_manual_step_is_degraded_and_needs_no_fix() -> None:
+    alone, with_outage = (judged(outage, planned=False, needed_step="add it again") for outage in (0, 9 * SECOND))
+    assert (alone.verdict, alone.manual_step, alone.needs_fix) == ("degraded", "add it again", False)
+    assert (with_outage.verdict, with_outage.needs_fix) == ("degraded", True)
+    assert with_outage.why.endswith("it heals only with a manual step: add it again")
+
+
+@pytest.mark.parametrize(
+    ("image", "seconds", "cause", "verdict", "text"),
+    [
+        ("postgres", 62, "deleted", "degraded", "57s to 1m12s"),
+        ("postgres", 900, "deleted", "fail", "15m"),
+        ("postgres", 62, "hung", "fail", "1m2s"),
+        ("redis", 62, "deleted", "fail", "1m2s"),
+    ],
+)
+def test_an_assumed_start_alone_fails_nothing(image: str, seconds: int, cause: str, verdict: str, text: str) -> None:
+    """The start of a single PostgreSQL is assumed, that of Redis was measured."""
+    of = spec(image, replicas=1, command="start")
+    of.start = 10 * SECOND
+    outcome = judged(seconds * SECOND, planned=False, away=[UnavailableMember("db-0", cause)], of=of)
+    assert (outcome.verdict, outcome.outage_text, outcome.is_doubtful) == (verdict, text, verdict == "degraded")
+    assert f"no writes for {text}" in outcome.why
+
+
+def test_a_client_without_a_timeout_waits_for_a_silent_member(etcd, rehearse) -> None:
+    deleted, hung, crashed = rehearse(etcd, "pod-delete", "leader-hangs", "node-crash").outcomes
+    assert deleted.longest_outage == deleted.client_outage == deleted.untimed_client_outage
+    assert hung.client_outage == hung.longest_outage + SECOND
+    assert MINUTE <= hung.untimed_client_outage < MINUTE + 10 * SECOND
+    assert crashed.untimed_client_outage == 15 * MINUTE

@@ -136,7 +136,9 @@ DRILLS_ONLY = (
 @section(
     "Assumptions (values separated by commas are compared)",
     repeatable("--replicas", type=REPLICAS, help="Replicas of the StatefulSet (repeatable)."),
-    repeatable("--assume", type=SETTINGS, help="A setting of the software, e.g. failover=10s (repeatable)."),
+    repeatable(
+        "--assume", type=SETTINGS, help="A setting or condition, e.g. failover=10s or dns-cache=0s (repeatable)."
+    ),
     option("--nodes", type=COUNTS, help="Nodes; by default as many as needed."),
     option("--zones", type=COUNTS, help="Zones; by default 3."),
     option("--cpu", type=QUANTITIES, help="CPUs per node; by default 4 or as needed."),
