@@ -101,16 +101,20 @@ A, B, C = (UnavailableMember(f"db-{i}", "evicted") for i in range(3))
             "degraded",
             "no writes for 9s: db-0 down (evicted); a single server without failover",
         ),
-        (judged(9 * SECOND, away=(A,), of=spec("nginx", 1)), "degraded", "unavailable for 9s: db-0 down (evicted)"),
+        (
+            judged(9 * SECOND, away=(A,), of=spec("nginx", 1)),
+            "degraded",
+            "unavailable for 4s to 18s: db-0 down (evicted)",
+        ),
         (
             judged(9 * SECOND, away=(A, B), of=spec("x")),
             "degraded",
-            "2 of 3 members were down for 9s: db-0 and db-1 down (evicted); unknown whether the others are enough",
+            "2 of 3 members were down for 4s to 18s: db-0 and db-1 down (evicted); unknown whether the others are enough",
         ),
         (
             judged(95 * SECOND, away=(A, B, C), of=spec("x")),
             "fail",
-            "no member was running for 1m35s: db-0, db-1 and db-2 down (evicted)",
+            "no member was running for 1m30s to 1m45s: db-0, db-1 and db-2 down (evicted)",
         ),
         (judged(lost=7, timeouts=["stuck"]), "fail", "7 acknowledged writes were lost with the volumes"),
         (
@@ -149,12 +153,12 @@ A, B, C = (UnavailableMember(f"db-{i}", "evicted") for i in range(3))
         (
             judged(30 * SECOND, of=spec("stolon"), away=(A, B, C)),
             "fail",
-            "no writes for 30s: db-0, db-1 and db-2 down (evicted); one of 3 is enough",
+            "no writes for 25s to 40s: db-0, db-1 and db-2 down (evicted); one of 3 is enough",
         ),
         (
             judged(30 * SECOND, of=spec("stolon"), away=(A,)),
             "degraded",
-            "no writes for 30s, until failover: db-0 down (evicted)",
+            "no writes for 15s to 1m, until failover: db-0 down (evicted)",
         ),
         (
             judged(30 * SECOND, of=spec("couchbase"), away=(A,)),
@@ -183,7 +187,7 @@ def test_it_says_that_nobody_could_have_taken_over() -> None:
     ("outage", "verdict", "why"),
     [
         (0, "pass", "no outage"),
-        (15 * SECOND, "pass", "other workloads ran without it for 15s: its pages are unavailable"),
+        (15 * SECOND, "pass", "other workloads ran without it for 10s to 25s: its pages are unavailable"),
         (
             20 * MINUTE,
             "degraded",
