@@ -7,6 +7,7 @@ from itertools import product
 
 from quorate.drills.cluster import DEFAULT_CLUSTER, ClusterOptions
 from quorate.drills.conditions import UNKNOWN_CONDITIONS, Conditions
+from quorate.drills.dns_cache import dns_cache_of
 from quorate.drills.drill import Drill
 from quorate.drills.errors import RehearsalError
 from quorate.drills.preparation import PreparedManifests, prepare
@@ -14,7 +15,7 @@ from quorate.drills.trial import NO_RECORDING, Recording
 from quorate.errors import UsageError
 from quorate.inputs.given import Input, Progress, only_environment
 from quorate.model.command import naming_cluster
-from quorate.model.evidence import Evidence
+from quorate.model.evidence import Evidence, ListRequest
 from quorate.model.manifests import Manifest, latest
 from quorate.model.retired_versions import read_as_successors
 from quorate.model.workload import NO_JUDGEMENT, Judgement
@@ -130,13 +131,25 @@ def _rehearse(
         seeds=options.seeds,
         prove=options.fixes,
         recording=options.recording,
-        conditions=options.conditions,
+        conditions=_with_dns_cache(options.conditions, given, environments[0]),
     )
     with naming_cluster(given.named_cluster):
         result = Rehearser(run, options.judgement, options.cluster, on_progress)(environments, given)
     documents = known.manifests if given.has_manifests else ()
     warnings = (*known.warnings, *result.warnings)
     return replace(result, warnings=warnings, drills=drills, documents=documents, kubeconfig=given.named_cluster)
+
+
+def _with_dns_cache(known: Conditions, given: Input, evidence: Evidence) -> Conditions:
+    """Add what the CoreDNS of a cluster or a dump says, unless it is known already. What cannot be read stays unknown."""
+    if known.dns_cache is not None or given.has_manifests:
+        return known
+    config_maps = evidence.list("configmaps")
+    if given.is_live and given.scope is not None:
+        from quorate.sources.cluster.reader import read
+
+        config_maps = read(given.cluster, [ListRequest("configmaps", "kube-system")]).list("configmaps")
+    return replace(known, dns_cache=dns_cache_of(config_maps))
 
 
 def _step(on_progress: Progress, step: str, text: str) -> None:
