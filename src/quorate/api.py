@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Any, Literal, TypedDict, Unpack, get_args
 import orjson
 
 from quorate.errors import QuorateError, UsageError
+from quorate.inputs.calibration import read_calibration
 from quorate.inputs.given import Input
 from quorate.model.command import naming_cluster
 from quorate.model.finding import Finding, Observed, Simulated, Unknown
@@ -161,7 +162,10 @@ def rehearse(
 
     failing = FAIL_ON[_one_of("fail_on", fail_on, [*FAIL_ON])]
     with _reading(inputs, True, dump, namespace, all_namespaces, context, kubeconfig, options) as given, workers(jobs):
-        result = rehearse_input(given, RehearsalOptions(drills=_many(drills), seed=seed, fixes=fixes))
+        calibration = read_calibration(_path(config), given.paths)
+        result = rehearse_input(
+            given, RehearsalOptions(drills=_many(drills), seed=seed, fixes=fixes, calibration=calibration)
+        )
         result = with_configuration(result, given, _path(config))
         return _result(rehearsal_formats(result, failing), result.findings, result.not_judged)
 

@@ -122,6 +122,7 @@ def audit_each(
     Chart values are not searched for findings in the baseline.
     """
     results, step = [], ""
+    new_simulator = partial(CachingSimulator, (configuration or Configuration()).calibration)
 
     def tell(text: str) -> None:
         on_progress(step + text)
@@ -132,7 +133,7 @@ def audit_each(
             try:
                 key = cache_key(ACCEPTED, str(Path.cwd()), given.source, given.environment)
                 given.cache[ACCEPTED] = load_as(set[str], key) or set()
-                result = audit(given, checks, CachingSimulator, mapper, tell)
+                result = audit(given, checks, new_simulator, mapper, tell)
                 store_value(key, given.cache[ACCEPTED])
                 result = result if configuration is None else configured(result, given, configuration)
                 findings: Sequence[Finding] = result.findings

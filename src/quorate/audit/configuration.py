@@ -12,6 +12,7 @@ from quorate.audit.engine import AuditResult, Ignored
 from quorate.checks.registry import load, no_such_check
 from quorate.checks.resources import SETS
 from quorate.errors import UsageError
+from quorate.inputs.calibration import CALIBRATION, NO_CALIBRATION, Calibration, parse_calibration
 from quorate.kube import Obj
 from quorate.kube.config import Field, Section, Texts, document, listed
 from quorate.kube.go_yaml import decode
@@ -60,6 +61,7 @@ class Configuration:
     rules: tuple[IgnoreRule, ...] = ()
     severities: Mapping[str, Severity] = field(default_factory=dict)
     acceptances: tuple[Acceptance, ...] = ()
+    calibration: Calibration = NO_CALIBRATION
 
 
 class _Acceptance(Section):
@@ -102,7 +104,7 @@ def read_configuration(file: Path | None, paths: Sequence[str] = ()) -> Configur
 
 def parse_configuration(text: str, source: str) -> Configuration:
     """`source`: the file, for errors. Raises ConfigError."""
-    file = document(text, source).only("audit", ACCEPT)
+    file = document(text, source).only("audit", ACCEPT, CALIBRATION)
     audit = file["audit"].only("ignore", "severity")
     file[ACCEPT].read(list[_Acceptance] | None)
     audit["ignore"].read(list[_Rule] | None)
@@ -110,7 +112,7 @@ def parse_configuration(text: str, source: str) -> Configuration:
     for id in severities:
         _check_id(id, audit["severity"][id])
     rules, acceptances = map(_ignore_rule, audit["ignore"].each()), map(_acceptance, file[ACCEPT].each())
-    return Configuration(tuple(rules), severities, tuple(acceptances))
+    return Configuration(tuple(rules), severities, tuple(acceptances), parse_calibration(file))
 
 
 def _acceptance(entry: Field) -> Acceptance:
@@ -170,7 +172,11 @@ def configured(result: AuditResult, given: Evidence, configuration: Configuratio
         findings=tuple(f for f, ignored in zip(findings, of_findings, strict=True) if ignored is None),
         undecided=tuple(u for u, ignored in zip(result.undecided, of_undecided, strict=True) if ignored is None),
         ignored=tuple(i for i in (*of_findings, *of_undecided) if i is not None),
-        warnings=(*result.warnings, *_annotation_warnings(given, objects)),
+        warnings=(
+            *result.warnings,
+            *_annotation_warnings(given, objects),
+            *configuration.calibration.remarks(result.workloads),
+        ),
         not_judged=with_acceptances(result.not_judged, configuration.acceptances),
         severities=configuration.severities,
     )

@@ -24,6 +24,7 @@ from quorate.drills.preparation import PreparedManifests, prepare
 from quorate.drills.simulated_application import SimulatedApplication
 from quorate.drills.trial import NO_RECORDING, Mapper, Recording, run_drill
 from quorate.drills.verdict import Outcome
+from quorate.inputs.calibration import NO_CALIBRATION, Calibration
 from quorate.kube import Obj
 from quorate.kube.clock import Instant
 from quorate.kube.errors import StatusError
@@ -253,17 +254,25 @@ NORMALIZABLE_STEPS = frozenset(
 class CachingSimulator(WorldSimulator):
     """Simulates the normalized form of an application if it has one, and caches each result."""
 
-    def __init__(self) -> None:
+    def __init__(self, calibration: Calibration = NO_CALIBRATION) -> None:
         super().__init__()
+        self._calibration = calibration
         self._normalizer, self._lean, self._exact = Normalizer(), _LeanSimulator(), WorldSimulator()
         self._catalogue = repr(added())
         self._results: dict[str | None, tuple[Any, str]] = {}
 
+    def deploy(self, objects: Sequence[Obj]) -> DeployedWorld:
+        return super().deploy(self._calibrated(objects))
+
     def applications(self, objects: Sequence[Obj]) -> Sequence[Application]:
-        return self._normalizer.applications(objects)
+        return self._normalizer.applications(self._calibrated(objects))
+
+    def _calibrated(self, objects: Sequence[Obj]) -> Sequence[Obj]:
+        return tuple(map(self._calibration.applied, objects)) if self._calibration.timings else objects
 
     def outcome(self, objects: Sequence[Obj], workload: str, drill: Drill) -> Outcome:
         experiment, steps = partial(_outcome, drill), {step.name for step in drill.steps}
+        objects = self._calibrated(objects)
         if steps <= NORMALIZABLE_STEPS:
             arguments = " ".join(step.text.removeprefix(step.name.replace("-", " ")) for step in drill.steps)
             with suppress(RehearsalError):
@@ -271,6 +280,7 @@ class CachingSimulator(WorldSimulator):
         return self._once(self._exact, experiment, Outcome, objects, workload)
 
     def measure(self, experiment: Callable[[Trial], T], kind: type[T], objects: Sequence[Obj], workload: str) -> T:
+        objects = self._calibrated(objects)
         with suppress(RehearsalError):
             return self._on_normalized(experiment, kind, objects, workload)
         return self._once(self._exact, experiment, kind, objects, workload)

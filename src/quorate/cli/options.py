@@ -236,7 +236,7 @@ def worker_options(function: Callable[..., Any]) -> Callable[..., Any]:
 
 
 config_option = option(
-    "--config", type=PATH, metavar="FILE", help="Ignore rules and severities; by default .quorate.yaml."
+    "--config", type=PATH, metavar="FILE", help="Ignore rules, severities, timings; by default .quorate.yaml."
 )
 sim_options = combined(
     option(

@@ -5,6 +5,7 @@ from dataclasses import dataclass, field
 
 from quorate.kube import Obj
 from quorate.kube.clock import MILLISECOND, SECOND, Duration
+from quorate.model.wording import short_duration
 from quorate.model.workload import CHOSEN, FAILOVER, Judgement, Workload, with_template
 from quorate.software.entry import Leadership, Loss, Software, Time, catalogue
 from quorate.software.recognition import Recognised
@@ -285,6 +286,9 @@ def _failover(main: Workload) -> dict[Loss, Range]:
     out: dict[Loss, Range] = {loss: _range(recognised, wait) for loss, wait in software.failover.takes.items()}
     if recognised.has_switchover:
         out["stopped"] = _range(recognised, software.failover.switchover_takes)
+    for loss, (observed, modelled) in main.timings.failover.items():
+        if loss in out and short_duration(out[loss][1]) == short_duration(modelled):
+            out[loss] = observed, observed
     if (takes := main.stated_duration(FAILOVER)) is not None:
         out |= {"killed": (takes, takes), "hung": (takes, takes)}
     return out

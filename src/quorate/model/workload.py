@@ -6,7 +6,7 @@ from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from functools import cached_property
 
-from msgspec import structs
+from msgspec import DecodeError, json, structs
 
 from quorate.kube import Obj
 from quorate.kube.budgets import budgets_selecting
@@ -18,7 +18,7 @@ from quorate.kube.selectors import matches
 from quorate.kube.stateful_sets import is_on_delete, ordinals, partition_of
 from quorate.model.leaders import NO_LEADERS, Leaders
 from quorate.software.configuration import SET_NAME, configuration_of, names_server
-from quorate.software.entry import ProbeScope, Sign, Software, catalogue
+from quorate.software.entry import Loss, ProbeScope, Sign, Software, catalogue
 from quorate.software.recognition import UNKNOWN, Recognised, SettingError, as_software, number_of, recognise
 
 QUORUM = "quorate.dev/quorum"
@@ -27,6 +27,8 @@ JUDGED_AS = "quorate.dev/judged-as"
 """Annotation on a workload: its software, an id of the catalogue."""
 SETTINGS = "quorate.dev/settings"
 """Annotation on a workload: settings of its software as for --assume, e.g. "failover=10s,start=30s"."""
+CALIBRATED = "rehearsal.quorate.dev/timings"
+"""Annotation on a workload in a simulation: its `Timings` as JSON."""
 MADE_FROM = "quorate.dev/made-from"
 """Annotation on what an operator would create: its custom resource, e.g. "Cluster/invoices". Only a translation sets it."""
 NOT_APPLICABLE = "not-applicable.quorate.dev/"
@@ -87,6 +89,19 @@ class Judgement:
 
 
 NO_JUDGEMENT = Judgement()
+
+
+@dataclass(frozen=True, slots=True)
+class Timings:
+    """What was observed of a workload on a real cluster, in microseconds. None: it was not observed.
+
+    failover   how the leader was lost -> (the observed outage, the longest that its settings gave at that time).
+               It no longer holds when they give another one
+    """
+
+    pod_start: Duration | None = None
+    dns_cache: Duration | None = None
+    failover: Mapping[Loss, tuple[Duration, Duration]] = field(default_factory=dict)
 
 
 class Workload:
@@ -330,6 +345,13 @@ class Workload:
         """The settings that the user has given, as text."""
         pairs = (part.partition("=") for part in (self._annotation(SETTINGS) or "").split(",") if part.strip())
         return {**{name.strip(): value.strip() for name, _, value in pairs}, **self.judgement.settings}
+
+    @cached_property
+    def timings(self) -> Timings:
+        """Those of its calibration."""
+        with suppress(DecodeError):
+            return json.decode(self._annotation(CALIBRATED) or "{}", type=Timings)
+        return Timings()
 
     def stated_duration(self, setting: str) -> Duration | None:
         """Return the user's value of one of DURATIONS; None if there is no valid one."""

@@ -7,6 +7,7 @@ from pathlib import Path
 from quorate.drills.cluster import DEFAULT_CLUSTER, ClusterOptions
 from quorate.drills.conditions import UNKNOWN_CONDITIONS, Conditions
 from quorate.drills.trial import NO_RECORDING, Recording
+from quorate.inputs.calibration import NO_CALIBRATION, Calibration
 from quorate.model.workload import NO_JUDGEMENT, Judgement
 
 
@@ -28,6 +29,7 @@ class RehearsalOptions:
     fixes: bool = True
     judgement: Judgement = NO_JUDGEMENT
     cluster: ClusterOptions = DEFAULT_CLUSTER
+    calibration: Calibration = NO_CALIBRATION
     recording: Recording = NO_RECORDING
     conditions: Conditions = UNKNOWN_CONDITIONS
 

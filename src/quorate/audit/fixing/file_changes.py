@@ -19,12 +19,14 @@ from quorate.model.manifests import STDIN, ValuesPlace
 from quorate.sources.manifests.documents import ManifestError, manifests_in
 from quorate.sources.manifests.places import Texts, changed_paths, file_and_line, manifest_of, patch_with
 from quorate.sources.manifests.yaml_edits import (
+    DIFFERS,
     EditError,
-    Editor,
     Key,
     Style,
     canonical,
     document_spans,
+    document_value,
+    edited_document,
     parse,
     style_of,
     value_in,
@@ -34,9 +36,6 @@ from quorate.sources.repository.tree import CHART, FOREIGN, KUSTOMIZATIONS
 from quorate.sources.repository.unknown_values import PREFIX as UNKNOWN
 from quorate.sources.repository.unread import SOPS
 from quorate.system.cache import cache_folder
-
-MAX_PASSES = 100
-DIFFERS = "kubectl would not read the edited file as intended"
 
 
 @dataclass(frozen=True, slots=True)
@@ -59,9 +58,9 @@ def edited_text(text: str, edits: Sequence[ObjectEdit]) -> str:
 
 def _edited_text(text: str, edits: Sequence[ObjectEdit]) -> str:
     newline = "\r\n" if 2 * text.count("\r\n") > text.count("\n") else "\n"
-    spans = [span for span in document_spans(text) if _value(text[span[0] : span[1]]) is not None]
+    spans = [span for span in document_spans(text) if document_value(text[span[0] : span[1]]) is not None]
     last = text[spans[-1][0] :] if spans else ""
-    if not text.endswith("\n") and _value(last) != _value(last + newline):
+    if not text.endswith("\n") and document_value(last) != document_value(last + newline):
         raise EditError("it ends inside a string without a newline: add one")
     parts, done, intended, waiting = [], 0, [], list(edits)
     appended: list[tuple[Obj, Style]] = []
@@ -88,22 +87,6 @@ def _edited_text(text: str, edits: Sequence[ObjectEdit]) -> str:
     if canonical([d.value for d in documents(result)]) != canonical([*intended, *(obj for obj, _ in appended)]):
         raise EditError(DIFFERS)
     return result
-
-
-def edited_document(text: str, new: Any, style: Style) -> str:
-    """Return the text of one document with another value. Raises EditError and YamlError."""
-    for _ in range(MAX_PASSES):
-        old = _value(text)
-        if canonical(old) == canonical(new):
-            return text
-        before, text = text, Editor(text, style).edited(parse(text), old, new)
-        if text == before:
-            break
-    raise EditError(DIFFERS)
-
-
-def _value(text: str) -> Any:
-    return next((document.value for document in documents(text)), None)
 
 
 def _with_object(value: Any, old: Obj, new: Obj, list_of: Obj | None = None) -> Any:
@@ -223,7 +206,7 @@ def _with_first_values(text: str, values: Obj) -> str:
 
 def _changed_at(tree: Any, path: Sequence[Key], change: Callable[[Any], Any]) -> Any:
     """Return the tree with a change at this path, which may lead through texts of YAML. Their comments stay."""
-    if isinstance(tree, str) and isinstance(inner := _value(tree), dict | list | None):
+    if isinstance(tree, str) and isinstance(inner := document_value(tree), dict | list | None):
         new = _changed_at(inner, path, change)
         if not inner:
             return _with_first_values(tree, new)

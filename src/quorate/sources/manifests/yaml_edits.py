@@ -14,11 +14,15 @@ from typing import Any, Literal
 import yaml
 
 from quorate.kube import go_yaml
+from quorate.kube.go_yaml import documents
 from quorate.model.fix import item_name, value_at
 
 # The nodes of a YAML or JSON text with their positions. Unlike PyYAML's nodes, they keep anchors and aliases apart.
 
 _Parser: Any = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
+
+MAX_PASSES = 100
+DIFFERS = "kubectl would not read the edited file as intended"
 
 
 class EditError(Exception):
@@ -466,3 +470,19 @@ class Editor:
             end = line_end(text, end)
             end = following if following is not None and not text[end:following].strip() else end
         self._edits.append((start, end, ""))
+
+
+def edited_document(text: str, new: Any, style: Style) -> str:
+    """Return the text of one document with another value. Raises EditError and YamlError."""
+    for _ in range(MAX_PASSES):
+        old = document_value(text)
+        if canonical(old) == canonical(new):
+            return text
+        before, text = text, Editor(text, style).edited(parse(text), old, new)
+        if text == before:
+            break
+    raise EditError(DIFFERS)
+
+
+def document_value(text: str) -> Any:
+    return next((document.value for document in documents(text)), None)
