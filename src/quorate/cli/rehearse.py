@@ -172,6 +172,7 @@ def rehearse(given: Input, output: str, reports: Sequence[Path], verbose: bool, 
     with long_lived():
         from quorate.rehearse import api
     from quorate.drills.trial import Recording
+    from quorate.inputs.calibration import read_calibration
     from quorate.model.workload import Judgement
     from quorate.system.signals import exit_on_signals
 
@@ -182,6 +183,7 @@ def rehearse(given: Input, output: str, reports: Sequence[Path], verbose: bool, 
         seed=chosen["seed"],
         seeds=chosen["seeds"] or 1,
         fixes=not chosen["no_fixes"],
+        calibration=read_calibration(chosen["config"], given.paths),
         judgement=Judgement(chosen["quorum"], chosen["software"]),
     )
     parameters, result = _parameters(chosen), None

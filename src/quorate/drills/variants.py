@@ -21,8 +21,13 @@ MUCH_LONGER = 1.5
 
 
 def with_stated(known: Conditions, application: Application) -> Conditions:
-    """Return the conditions with those that the user has stated, by --assume or by an annotation."""
+    """Return the conditions with those that the user has stated, by --assume or by an annotation.
+
+    Calibrated ones fill only the gaps: they may come from another cluster.
+    """
     workload = application.workloads[0]
+    calibrated: dict[str, Any] = {"pod_start": workload.timings.pod_start, "dns_cache": workload.timings.dns_cache}
+    known = replace(known, **{name: value for name, value in calibrated.items() if getattr(known, name) is None})
     stated: dict[str, Any] = {
         "leader": workload.stated_leader,
         "pod_start": workload.stated_duration(POD_START),

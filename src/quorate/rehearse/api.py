@@ -1,66 +1,39 @@
 """The entry points of `rehearse`, for the command line, the Python API and other commands. Nothing here prints or writes."""
 
-from collections.abc import Callable
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import replace
 from functools import partial
 from itertools import product
-from quorate.drills.cluster import ClusterOptions
-from quorate.drills.cluster import DEFAULT_CLUSTER
-from quorate.drills.conditions import Conditions
-from quorate.drills.conditions import UNKNOWN_CONDITIONS
+
+from quorate.drills.cluster import DEFAULT_CLUSTER, ClusterOptions
+from quorate.drills.conditions import UNKNOWN_CONDITIONS, Conditions
 from quorate.drills.dns_cache import dns_cache_of
 from quorate.drills.drill import Drill
 from quorate.drills.errors import RehearsalError
-from quorate.drills.preparation import PreparedManifests
-from quorate.drills.preparation import prepare
-from quorate.drills.trial import NO_RECORDING
-from quorate.drills.trial import Recording
+from quorate.drills.preparation import PreparedManifests, prepare
+from quorate.drills.trial import NO_RECORDING, Recording
 from quorate.errors import UsageError
-from quorate.inputs.calibration import Calibration
-from quorate.inputs.calibration import NO_CALIBRATION
-from quorate.inputs.given import Input
-from quorate.inputs.given import Progress
-from quorate.inputs.given import only_environment
+from quorate.inputs.calibration import NO_CALIBRATION, Calibration
+from quorate.inputs.given import Input, Progress, only_environment
 from quorate.model.command import naming_cluster
-from quorate.model.evidence import Evidence
-from quorate.model.evidence import ListRequest
+from quorate.model.evidence import Evidence, ListRequest
 from quorate.model.fix import ObjectRef
-from quorate.model.manifests import Manifest
-from quorate.model.manifests import latest
+from quorate.model.manifests import Manifest, latest
 from quorate.model.retired_versions import read_as_successors
-from quorate.model.workload import Judgement
-from quorate.model.workload import NO_JUDGEMENT
-from quorate.rehearse.applications import groups_of
-from quorate.rehearse.applications import manifests_in
-from quorate.rehearse.chart_values.offering import offer_replication
-from quorate.rehearse.chart_values.offering import offer_values
+from quorate.model.workload import NO_JUDGEMENT, Judgement
+from quorate.rehearse.applications import groups_of, manifests_in
+from quorate.rehearse.chart_values.offering import offer_replication, offer_values
 from quorate.rehearse.drill_sources import known_drills
-from quorate.rehearse.engine import Rehearsal
-from quorate.rehearse.engine import Report
-from quorate.rehearse.engine import rehearse_prepared
-from quorate.rehearse.engine import rehearse_seeds
+from quorate.rehearse.engine import Rehearsal, Report, rehearse_prepared, rehearse_seeds
 from quorate.rehearse.environments import Rehearser
-from quorate.rehearse.options import DEFAULT_OPTIONS
-from quorate.rehearse.options import FAIL_ON
-from quorate.rehearse.options import RehearsalOptions
+from quorate.rehearse.options import DEFAULT_OPTIONS, FAIL_ON, RehearsalOptions
 from quorate.rehearse.report.overview import rehearsal_formats
-from quorate.rehearse.sweep import Choice
-from quorate.rehearse.sweep import Sweep
-from quorate.rehearse.sweep import Variant
-from quorate.rehearse.sweep import with_variant
+from quorate.rehearse.sweep import Choice, Sweep, Variant, with_variant
 from quorate.rehearse.what_if.effects import what_if
 from quorate.rehearse.what_if.process import WhatIfProcess
-from quorate.rehearse.what_if.reading import WHAT_IF_RESOURCES
-from quorate.rehearse.what_if.reading import read_state
-from quorate.rehearse.what_if.reading import refused_reads
+from quorate.rehearse.what_if.reading import WHAT_IF_RESOURCES, read_state, refused_reads
 from quorate.rehearse.what_if.report import what_if_formats
-from quorate.rehearse.what_if.scenario import ACTIONS
-from quorate.rehearse.what_if.scenario import Event
-from quorate.rehearse.what_if.scenario import Scenario
-from quorate.rehearse.what_if.scenario import WhatIfError
-from quorate.rehearse.what_if.scenario import WhatIfResult
-from quorate.rehearse.what_if.scenario import scenario_of
+from quorate.rehearse.what_if.scenario import ACTIONS, Event, Scenario, WhatIfError, WhatIfResult, scenario_of
 from quorate.system.workers import workers
 
 __all__ = [

@@ -30,6 +30,8 @@ EXTERNAL = {
         ("snapshot.storage.k8s.io", "v1", "VolumeSnapshot", "s", True),
         ("snapshot.storage.k8s.io", "v1", "VolumeSnapshotContent", "s", False),
         ("snapshot.storage.k8s.io", "v1", "VolumeSnapshotClass", "es", False),
+        ("chaos-mesh.org", "v1alpha1", "NetworkChaos", "", True),
+        ("chaos-mesh.org", "v1alpha1", "PodChaos", "", True),
         ("velero.io", "v1", "Backup", "s", True),
         ("velero.io", "v1", "Restore", "s", True),
         ("velero.io", "v1", "PodVolumeBackup", "s", True),
