@@ -11,8 +11,17 @@ from typing import TYPE_CHECKING, Any
 import click
 
 from quorate.cli.inputs import input_options
-from quorate.cli.options import Typed, cache_option, config_option, output_option, report_option, worker_options
+from quorate.cli.options import (
+    Typed,
+    cache_option,
+    check_consent,
+    config_option,
+    output_option,
+    report_option,
+    worker_options,
+)
 from quorate.cli.parsing import (
+    DURATION,
     PATH,
     POSITIVE,
     OneOf,
@@ -27,12 +36,13 @@ from quorate.cli.parsing import (
 )
 from quorate.errors import UsageError
 from quorate.model.command import kubectl
-from quorate.report.output import echo, progress
+from quorate.report.output import confirm, echo, print_document, progress
 from quorate.system.memory import long_lived
 
 if TYPE_CHECKING:
     from quorate.inputs.given import Input
     from quorate.rehearse.api import Choice, Rehearsal, RehearsalOptions
+    from quorate.rehearse.live.journal import Journal
     from quorate.report.formats import Formats
 
 EPILOG = """\
@@ -40,6 +50,7 @@ Examples:
   quorate rehearse k8s/                          the default drills
   quorate rehearse sts/db -n shop                a workload in the cluster
   quorate rehearse node/node-2 --what-if drain   what would break right now
+  quorate rehearse sts/db -n staging --live      for real, beside the prediction
   quorate rehearse k8s/ --drill chaos --seeds 50
   quorate rehearse k8s/ --replicas 3,5 --assume failover=10s,30s
   quorate rehearse k8s/ -o html > report.html
@@ -98,6 +109,18 @@ SETTINGS = _values("NAME=VALUE", bool, "failover=10s or failover=10s,30s")
 PARAMETERS = ("replicas", "assume", "nodes", "zones", "cpu", "memory")
 """The options that take several values."""
 ONE_RUN_ONLY = ("trace", "write_fixes")
+LIVE_ONLY = ("yes", "dry_run", "allow_data_loss", "keep_going", "max_sleep", "timeout", "fault_command", "probe_image")
+SIMULATION_ONLY = (
+    *ONE_RUN_ONLY,
+    "replicas",
+    "seeds",
+    "action",
+    "list_drills",
+    "explain",
+    "drill_schema",
+    "software",
+    "quorum",
+)
 DRILLS_ONLY = (
     *PARAMETERS,
     *ONE_RUN_ONLY,
@@ -132,6 +155,18 @@ DRILLS_ONLY = (
     flag("--list", "list_drills", help="List the drills."),
     option("--explain", metavar="NAME", complete=drill_names, help="Describe a drill and its steps."),
     flag("--drill-schema", help="Print the JSON Schema of drill files."),
+)
+@section(
+    "On the real cluster",
+    flag("--live", help="Also run the drills for real, and compare. This causes outages."),
+    flag("-y", "--yes", help="Do not ask for confirmation."),
+    flag("--dry-run", help="Show the plan, and change nothing."),
+    flag("--allow-data-loss", help="Also run drills that delete volumes, or can lose writes."),
+    flag("--keep-going", help="Do not stop when the group is worse off than predicted."),
+    option("--max-sleep", type=DURATION, default="2m", help="Shorten the pauses of drills to this."),
+    option("--timeout", type=DURATION, default="10m", help="How long to wait for each recovery, drain or rollout."),
+    option("--fault-command", default="", metavar="COMMAND", help="Program that powers off, cuts off and freezes."),
+    option("--probe-image", metavar="IMAGE", help="An image with Python 3.11 or later; by default python:3.11-slim."),
 )
 @section(
     "Assumptions (values separated by commas are compared)",
@@ -187,6 +222,12 @@ def rehearse(given: Input, output: str, reports: Sequence[Path], verbose: bool, 
         judgement=Judgement(chosen["quorum"], chosen["software"]),
     )
     parameters, result = _parameters(chosen), None
+    if chosen["live"]:
+        _refuse(SIMULATION_ONLY, "--live")
+        refuse_if(any(values[1:] for values in parameters), "several values cannot be used with --live")
+        options = api.with_variant(options, tuple(values[0] for values in parameters))
+        return _live(given, options, chosen).print(output, reports=reports, verbose=verbose)
+    _refuse(LIVE_ONLY, "a simulation: add --live")
     with exit_on_signals(), progress() as on_progress:
         if chosen["list_drills"] or chosen["explain"] or chosen["drill_schema"]:
             formats = _description(given, chosen)
@@ -222,6 +263,46 @@ def _refuse(names: Sequence[str], mode: str) -> None:
     for param in (param for param in ctx.command.params if param.name in names):
         is_given = ctx.get_parameter_source(param.name or "") == click.core.ParameterSource.COMMANDLINE
         refuse_if(is_given, f"{param.opts[-1]} cannot be used with {mode}")
+
+
+def _live(given: Input, options: RehearsalOptions, chosen: dict[str, Any]) -> Formats:
+    """Restore what a killed call has left; then show the plan, ask, and run it."""
+    from quorate.rehearse.api import FAIL_ON, plan_live
+    from quorate.rehearse.live.game_day import LiveOptions
+    from quorate.rehearse.live.report import live_formats, plan_document
+    from quorate.rehearse.live.start import journal_for
+    from quorate.system.signals import interrupted_by_signals
+
+    check_consent(yes=chosen["yes"], dry_run=chosen["dry_run"])
+    refuse_if(min(chosen["max_sleep"], chosen["timeout"]) < 1_000_000, "--max-sleep and --timeout must be at least 1s")
+    live = LiveOptions(**{name: chosen[name] for name in LIVE_ONLY[2:] if chosen[name]})
+    journal = journal_for(given, live)
+    if journal.exists:
+        _restore(journal, chosen)
+    with progress() as on_progress:
+        game_day = plan_live(given, journal, options, live, on_progress)
+    plan = game_day.rehearsal
+    if chosen["dry_run"]:
+        return replace(live_formats(plan, ()), exit_code=0, document=lambda _: plan_document(plan))
+    if all(one.skipped for one in plan.drills):
+        return live_formats(plan, ())
+    print_document(plan_document(plan), err=True)
+    refuse_if(not (chosen["yes"] or confirm("Run these drills for real?", err=True)), "nothing was changed")
+    with interrupted_by_signals(), progress() as game_day.on_progress:
+        return live_formats(game_day.run(), FAIL_ON[chosen["fail_on"]])
+
+
+def _restore(journal: Journal, chosen: dict[str, Any]) -> None:
+    """Raises UsageError unless all is restored."""
+    refuse_if(
+        chosen["dry_run"], "another rehearsal is running, or was killed: without --dry-run its changes are undone"
+    )
+    with progress() as on_progress, journal.held(on_progress):
+        for change in journal.changes:
+            echo(f"An earlier rehearsal has left {change.text}.", err=True)
+        refuse_if(journal.changes and not (chosen["yes"] or confirm("Undo that?", err=True)), "nothing was changed")
+        journal.restore()
+    refuse_if(journal.left, f"cannot undo {'; '.join(journal.left)}")
 
 
 def _description(given: Input, chosen: dict[str, Any]) -> Formats:

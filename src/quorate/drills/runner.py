@@ -1,6 +1,6 @@
 """Runs the steps of one drill in one simulated cluster, with what steps share: the members by role, and waits with time limits."""
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
@@ -191,36 +191,12 @@ class DrillRunner:
         return self.application.member_pods()
 
     def select(self, members: Any) -> list[str]:
-        """Return the names of the members that an argument of the kind "members" means, the leader first.
-
-        The first follower is one that is ready, if possible on another node than the leader; of these the lowest one.
-        """
+        """Return the names of the members that an argument of the kind "members" means."""
         pods = self.member_pods()
         if not pods:
             raise StepError(f"{self.workload.name} has no pods")
-        leader = self.application.leader
-        first = leader if leader in pods else next(iter(pods))
-        assert first is not None
-        leader_node = pods[first]["spec"].get("nodeName")
-        followers = [n for n in pods if n != first]
-        followers.sort(key=lambda n: (not is_ready(pods[n]), pods[n]["spec"].get("nodeName") == leader_node))
-        ranked = [first, *followers]
-        named = members if isinstance(members, list) else [members]
-        return list(dict.fromkeys(name for member in named for name in self._chosen(member, ranked)))
-
-    def _chosen(self, member: str | int, ranked: list[str]) -> list[str]:
-        if isinstance(member, int):
-            return ranked[:member]
-        if member.endswith("%"):
-            return ranked[: max(1, len(ranked) * int(member[:-1]) // 100)]
-        if member == "follower":
-            return ranked[1:2] or ranked
-        if member == "broken":
-            pods = self.member_pods()
-            return [name for name in ranked if uid_of(pods[name]) in self.broken_pods]
-        if member == "random":
-            return [self.rng.choice(ranked)]
-        return ranked if member == "all" else [member] if member in ranked else ranked[:1]
+        broken = [name for name, pod in pods.items() if uid_of(pod) in self.broken_pods]
+        return select_members(members, pods, self.application.leader, self.rng, broken)
 
     def nodes_of(self, members: Any) -> list[str]:
         """Return the names of the members' nodes, each once."""
@@ -391,6 +367,35 @@ class DrillRunner:
                 return False
             skip_idle_seconds(self.world, deadline)
         return True
+
+
+def select_members(
+    members: Any, pods: Mapping[str, Obj], leader: str | None, rng: Any, broken: Collection[str] = ()
+) -> list[str]:
+    """Return the keys of `pods` that an argument of the kind "members" means, the leader first. `rng` has `choice`.
+
+    The first follower is one that is ready, if possible on another node than the leader; of these the lowest one.
+    """
+    first = leader if leader is not None and leader in pods else next(iter(pods))
+    followers = [name for name in pods if name != first]
+    followers.sort(key=lambda name: (not is_ready(pods[name]), node_of(pods[name]) == node_of(pods[first])))
+    ranked = [first, *followers]
+
+    def chosen(member: str | int) -> list[str]:
+        if isinstance(member, int):
+            return ranked[:member]
+        if member.endswith("%"):
+            return ranked[: max(1, len(ranked) * int(member[:-1]) // 100)]
+        if member == "follower":
+            return ranked[1:2] or ranked
+        if member == "broken":
+            return [name for name in ranked if name in broken]
+        if member == "random":
+            return [rng.choice(ranked)]
+        return ranked if member == "all" else [member] if member in ranked else ranked[:1]
+
+    named = members if isinstance(members, list) else [members]
+    return list(dict.fromkeys(name for member in named for name in chosen(member)))
 
 
 def skip_idle_seconds(world: World, deadline: Instant) -> None:

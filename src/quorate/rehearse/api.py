@@ -4,6 +4,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import replace
 from functools import partial
 from itertools import product
+from typing import TYPE_CHECKING
 
 from quorate.drills.cluster import DEFAULT_CLUSTER, ClusterOptions
 from quorate.drills.conditions import UNKNOWN_CONDITIONS, Conditions
@@ -36,6 +37,10 @@ from quorate.rehearse.what_if.report import what_if_formats
 from quorate.rehearse.what_if.scenario import ACTIONS, Event, Scenario, WhatIfError, WhatIfResult, scenario_of
 from quorate.system.workers import workers
 
+if TYPE_CHECKING:
+    from quorate.rehearse.live.game_day import GameDay, LiveOptions
+    from quorate.rehearse.live.journal import Journal
+
 __all__ = [
     "FAIL_ON",
     "WHAT_IF_RESOURCES",
@@ -53,6 +58,7 @@ __all__ = [
     "given_objects",
     "groups_of",
     "known_drills",
+    "plan_live",
     "rehearsal_formats",
     "rehearse_input",
     "rehearse_manifests",
@@ -100,6 +106,23 @@ def sweep_input(
     return Sweep(range(options.seed, options.seed + options.seeds), rehearsals, undeployable)
 
 
+def plan_live(
+    given: Input, journal: "Journal", options: RehearsalOptions, live: "LiveOptions", on_progress: Progress
+) -> "GameDay":
+    """Simulate the drills of a live rehearsal, and return it ready to `run`. Nothing is changed. Raises QuorateError."""
+    from quorate.rehearse.live.start import game_day_for
+
+    evidence = only_environment(_read(given, on_progress))
+    drills = known_drills(options.drill_folders, manifests_in(evidence)).chosen(options.drills)
+
+    def simulate(chosen: Sequence[Drill], own: RehearsalOptions) -> Rehearsal:
+        return _rehearser(chosen, own, on_progress)([evidence], given)
+
+    game_day = game_day_for(given, evidence, journal, simulate, options, live)
+    game_day.plan([drill for drill in drills if drill.concerns(game_day.rehearsal.application.title)])
+    return game_day
+
+
 def what_if_input(given: Input, action: str, on_progress: Progress = lambda _: None) -> WhatIfResult:
     """Simulate "fail", "drain" or "delete" for the node, zone or pod that the input names. Raises QuorateError."""
     scenario = scenario_of(given.targets, action)
@@ -126,6 +149,14 @@ def _rehearse(
 ) -> Rehearsal:
     known = known_drills(options.drill_folders, [m for evidence in environments for m in manifests_in(evidence)])
     drills = known.chosen(options.drills)
+    with naming_cluster(given.named_cluster):
+        result = _rehearser(drills, options, on_progress)(environments, given)
+    documents = known.manifests if given.has_manifests else ()
+    warnings = (*known.warnings, *result.warnings)
+    return replace(result, warnings=warnings, drills=drills, documents=documents, kubeconfig=given.named_cluster)
+
+
+def _rehearser(drills: Sequence[Drill], options: RehearsalOptions, on_progress: Progress) -> Rehearser:
     run = partial(
         rehearse_manifests,
         drills=drills,
@@ -136,11 +167,7 @@ def _rehearse(
         recording=options.recording,
         conditions=_with_dns_cache(options.conditions, given, environments[0]),
     )
-    with naming_cluster(given.named_cluster):
-        result = Rehearser(run, options.judgement, options.cluster, on_progress)(environments, given)
-    documents = known.manifests if given.has_manifests else ()
-    warnings = (*known.warnings, *result.warnings)
-    return replace(result, warnings=warnings, drills=drills, documents=documents, kubeconfig=given.named_cluster)
+    return Rehearser(run, options.judgement, options.cluster, on_progress)
 
 
 def _with_dns_cache(known: Conditions, given: Input, evidence: Evidence) -> Conditions:

@@ -35,6 +35,7 @@ Name = Annotated[str, Meta(pattern="^[a-z0-9][a-z0-9._-]*$", description="a name
 Port = Annotated[int, Meta(ge=1, le=65535, description="a port")]
 Range = float | tuple[float, float]
 HOOKS = Path(__file__).with_name("hooks")
+CLIENTS = Path(__file__).with_name("clients")
 
 
 class Sign(Section):
@@ -325,9 +326,19 @@ class Storage(Section):
     save: tuple[Save, ...] = ()
 
 
+class ProbeClient(Section):
+    """The client with which the probe of `rehearse --live` writes and reads back."""
+
+    script: Annotated[str, Meta(pattern=r"^([a-z0-9-]+\.py)?$", description="the name of a built-in script")] = ""
+    """The name of a built-in script, such as `postgresql.py`."""
+    packages: tuple[str, ...] = ()
+    """The pure-Python packages that it needs, with their dependencies."""
+
+
 class Clients(Section):
     """How clients use the software."""
 
+    probe: ProbeClient = ProbeClient()
     without_it: str = ""
     """What its absence means if other workloads run without it: `its metrics have a gap`. Then no outage is a failure."""
     web_application: bool = False

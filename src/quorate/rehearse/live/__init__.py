@@ -1,0 +1,1 @@
+"""`rehearse --live`: drills on a real cluster, observed by a probe pod and compared with their simulation."""

@@ -1,0 +1,225 @@
+"""What a live rehearsal has changed. Each change is recorded in a ConfigMap before it is made, so that any later call can undo it.
+
+The ConfigMap is also the namespace's lock: its holder renews it, and another call takes it over only if that has ceased.
+Whoever can write it can name changes, so there are only a few kinds, and each is undone only if it is found in place.
+"""
+
+import re
+import threading
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import contextmanager, suppress
+from typing import Any, Literal
+
+import msgspec
+
+from quorate.errors import QuorateError
+from quorate.kube import Obj
+from quorate.kube.clock import SECOND, Duration
+from quorate.kube.objects import name_of, spec_of, uid_of
+from quorate.kube.taints import OUT_OF_SERVICE
+from quorate.model.fix import Create, Delete, ObjectRef, Patch
+from quorate.model.redaction import sanitize
+from quorate.rehearse.live import probe
+from quorate.rehearse.live.faults import ENDINGS, Faults
+from quorate.rehearse.live.result import LiveError
+from quorate.sources.cluster.connection import RequestError
+from quorate.sources.cluster.writer import ClusterWriter
+
+NAME = "quorate-rehearsal"
+RENEWAL: Duration = 3 * SECOND
+BAD_COMMAND = ["/quorate-bad-update"]
+"""No image has this program, so a member with it never touches its data."""
+
+
+class Change(msgspec.Struct, frozen=True):
+    """`name` is that of a node, a StatefulSet or a fault. `value`: the former replicas or command; of a fault, its arguments."""
+
+    kind: Literal["cordon", "taint", "replicas", "command", "fault", "probe"]
+    name: str
+    value: int | tuple[str, ...] | None = None
+    source: str = ""
+
+    @property
+    def text(self) -> str:
+        where = self.value[0] if isinstance(self.value, tuple) and self.value else ""
+        texts = {
+            "cordon": f"the cordon of node {self.name}",
+            "taint": f"the out-of-service taint of node {self.name}",
+            "replicas": f"the replicas of statefulset/{self.name} ({self.value} before)",
+            "command": f"the bad update of statefulset/{self.name}",
+            "fault": f"the fault {self.name} of {where}",
+            "probe": f"pod/{self.name} and its data",
+        }
+        return sanitize(texts[self.kind])
+
+
+class Journal:
+    """Methods raise QuorateError. `restored` and `left`: the changes that `restore` has undone, and those that it could not."""
+
+    def __init__(self, writer: ClusterWriter, namespace: str, faults: Sequence[Faults]) -> None:
+        self._writer, self._namespace, self.faults = writer, namespace, faults
+        self._ref, self._version, self._lock = ObjectRef("ConfigMap", namespace, NAME), "", threading.RLock()
+        self.changes: list[Change] = []
+        self.restored: list[str] = []
+        self.left: list[str] = []
+
+    @property
+    def exists(self) -> bool:
+        return self._writer.read(self._ref) is not None
+
+    @contextmanager
+    def held(self, on_progress: Callable[[str], None]) -> Iterator[None]:
+        """Hold the lock meanwhile. `changes` begins with those of a call that was killed."""
+        self._acquire(on_progress)
+        done = threading.Event()
+        renewing = threading.Thread(target=self._renew, args=(done,), daemon=True)
+        renewing.start()
+        try:
+            yield
+        finally:
+            done.set()
+            renewing.join()
+            if not self.changes:
+                self._writer.send(Delete(self._ref), "", self._version, False)
+
+    def _acquire(self, on_progress: Callable[[str], None]) -> None:
+        if found := self._writer.read(self._ref):
+            on_progress(f"checking whether the rehearsal of configmap/{NAME} still runs")
+            self._writer.wait(4 * RENEWAL)
+            try:
+                self.changes = msgspec.json.decode((found.get("data") or {}).get("changes", ""), type=list[Change])
+            except msgspec.MsgspecError as error:
+                raise LiveError(f"configmap/{NAME} in {self._namespace} is not a record of changes: {error}") from None
+            self._version = found["metadata"]["resourceVersion"]
+            self._save()
+        else:
+            meta = {"name": NAME, "namespace": self._namespace}
+            new = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": meta, "data": {"changes": "[]"}}
+            self._version = self._writer.send(Create(self._ref, new), "", "", False)["metadata"]["resourceVersion"]
+
+    def _renew(self, done: threading.Event) -> None:
+        while not done.wait(RENEWAL / SECOND):
+            with suppress(QuorateError):  # the next change notices it
+                self._save()
+
+    def _save(self) -> None:
+        with self._lock:
+            data = {"changes": msgspec.json.encode(self.changes).decode(), "renewed": str(self._writer.now)}
+            try:
+                saved = self._writer.send(Patch(self._ref, {"data": data}), "", self._version, False)
+            except RequestError as error:
+                if error.code in (404, 409):
+                    raise LiveError(f"another rehearsal is running in the namespace {self._namespace}") from None
+                raise
+            self._version = saved["metadata"]["resourceVersion"]
+
+    def record(self, change: Change) -> None:
+        """Call it before the change. Of several changes to one thing the first counts, as it has the original value."""
+        if not any(_key(one) == _key(change) for one in self.changes):
+            self.changes.append(change)
+            self._save()
+
+    def undo(self, kind: str, name: str = "") -> None:
+        """Undo the changes of this kind, by default whatever their name is."""
+        for change in [one for one in self.changes if one.kind == kind and name in ("", one.name)]:
+            self._undo(change)
+            self.forget(change)
+
+    def forget(self, change: Change) -> None:
+        self.changes.remove(change)
+        self._save()
+
+    def restore(self) -> None:
+        """Undo all changes: faults first, the probe last, as it needs the group to remove its data. Nothing is raised."""
+        self.left = []
+        for change in sorted(self.changes, key=lambda one: (one.kind != "fault", one.kind == "probe")):
+            try:
+                self._undo(change)
+                self.restored.append(change.text)
+                self.forget(change)
+            except QuorateError as error:
+                self.left.append(f"{change.text}: {error}")
+
+    def _undo(self, change: Change) -> None:
+        node, workload = ObjectRef("Node", "", change.name), ObjectRef("StatefulSet", self._namespace, change.name)
+        match change.kind:
+            case "cordon":
+                self.edit(node, lambda _: {"unschedulable": None})
+            case "taint":
+                self.edit(
+                    node, lambda spec: {"taints": [t for t in spec.get("taints") or () if t["key"] != OUT_OF_SERVICE]}
+                )
+            case "replicas":
+                self.edit(workload, lambda _: {"replicas": change.value})
+            case "command":
+                self._revert(workload, change.value)
+            case "fault":
+                self._end_fault(change)
+            case "probe":
+                self._delete_probe()
+
+    def edit(self, ref: ObjectRef, patch: Callable[[Obj], Obj]) -> None:
+        """Merge what `patch` returns for an object's current spec into it. An object that is gone stays so."""
+        for attempts_left in reversed(range(10)):
+            if (found := self._writer.read(ref)) is None:
+                return
+            try:
+                do = Patch(ref, {"spec": patch(spec_of(found))})
+                self._writer.send(do, "", found["metadata"]["resourceVersion"], False)
+                return
+            except RequestError as error:
+                if error.code != 409 or not attempts_left:
+                    raise
+
+    def revert_template(self, name: str, command: Any) -> None:
+        def reverted(spec: Obj) -> Obj:
+            containers = spec["template"]["spec"]["containers"]
+            restored = [{**c, "command": command} if c.get("command") == BAD_COMMAND else c for c in containers]
+            return {"template": {"spec": {"containers": restored}}}
+
+        self.edit(ObjectRef("StatefulSet", self._namespace, name), reverted)
+
+    def _revert(self, workload: ObjectRef, command: Any) -> None:
+        """The controller does not replace a pod that never became ready."""
+        self.revert_template(workload.name, command)
+        for _ in range(5):  # the controller may create one more from its cache
+            self._writer.wait(2 * SECOND)
+            if not (bad := [pod for pod in self._writer.list("pods", self._namespace) if is_bad(pod)]):
+                return
+            for pod in bad:
+                delete(self._writer, pod)
+
+    def _end_fault(self, change: Change) -> None:
+        source = next((source for source in self.faults if source.name == change.source), None)
+        if source is None:
+            raise LiveError(f"only {sanitize(change.source)} can end it: call again with that")
+        arguments = change.value if isinstance(change.value, tuple) else ()
+        if change.name not in ENDINGS or not all(re.fullmatch(r"\w[\w./-]*", word) for word in arguments):
+            raise LiveError(f"configmap/{NAME} names it in a way that Quorate does not")
+        source.end(change.name, arguments)
+
+    def _delete_probe(self) -> None:
+        ref, deadline = ObjectRef("Pod", self._namespace, probe.NAME), self._writer.now + (probe.PATIENCE + 45) * SECOND
+        if pod := self._writer.read(ref):
+            delete(self._writer, pod)
+        while self._writer.read(ref):
+            if self._writer.now > deadline:
+                raise LiveError("it is still terminating")
+            self._writer.wait(SECOND // 2)
+
+
+def _key(change: Change) -> object:
+    return change if change.kind == "fault" else (change.kind, change.name)
+
+
+def is_bad(pod: Obj) -> bool:
+    return any(container.get("command") == BAD_COMMAND for container in spec_of(pod)["containers"])
+
+
+def delete(writer: ClusterWriter, obj: Obj) -> None:
+    """Delete this very object, unless it is gone or was replaced."""
+    try:
+        writer.send(Delete(ObjectRef(obj["kind"], obj["metadata"]["namespace"], name_of(obj))), uid_of(obj), "", False)
+    except RequestError as error:
+        if error.code not in (404, 409):
+            raise
