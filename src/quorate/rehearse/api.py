@@ -115,6 +115,8 @@ def plan_live(
     evidence = only_environment(_read(given, on_progress))
     drills = known_drills(options.drill_folders, manifests_in(evidence)).chosen(options.drills)
 
+    options = replace(options, conditions=_with_dns_cache(options.conditions, given, evidence))
+
     def simulate(chosen: Sequence[Drill], own: RehearsalOptions) -> Rehearsal:
         return _rehearser(chosen, own, on_progress)([evidence], given)
 
@@ -149,6 +151,7 @@ def _rehearse(
 ) -> Rehearsal:
     known = known_drills(options.drill_folders, [m for evidence in environments for m in manifests_in(evidence)])
     drills = known.chosen(options.drills)
+    options = replace(options, conditions=_with_dns_cache(options.conditions, given, environments[0]))
     with naming_cluster(given.named_cluster):
         result = _rehearser(drills, options, on_progress)(environments, given)
     documents = known.manifests if given.has_manifests else ()
@@ -165,7 +168,7 @@ def _rehearser(drills: Sequence[Drill], options: RehearsalOptions, on_progress: 
         prove=options.fixes,
         calibration=options.calibration,
         recording=options.recording,
-        conditions=_with_dns_cache(options.conditions, given, environments[0]),
+        conditions=options.conditions,
     )
     return Rehearser(run, options.judgement, options.cluster, on_progress)
 

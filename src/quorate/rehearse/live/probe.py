@@ -63,7 +63,7 @@ def _files(package: str) -> Iterator[tuple[str, Path]]:
 
 
 def probe_pod(application: Application, image: str, avoid: Collection[str]) -> Obj:
-    """Return a pod that the Pod Security level `restricted` admits. It stays off the nodes `avoid`, if possible off all members'."""
+    """Return a pod that the Pod Security level `restricted` admits. It avoids these nodes, and if it can the members'."""
     workload = application.workloads[0]
     spec, container = workload.pod_spec, main_container(workload.obj)
     volumes = [v for v in spec.get("volumes") or () if v.keys() & {"secret", "configMap"}]

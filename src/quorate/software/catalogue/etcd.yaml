@@ -59,6 +59,8 @@ health:
     unless: *tls
   - image: etcd
     probe: {tcpSocket: {port: 2379}}
+clients:
+  probe: {script: etcd.py}
 source: measured with etcd 3.6.8
 basis: measured
 measured:

@@ -32,6 +32,7 @@ storage:
   - image: '^docker\.io/(?:library/)?mongo:'
     path: /data/db
 clients:
+  probe: {script: mongodb.py, packages: [pymongo, dnspython]}
   programs: [mongosh, mongo]
   dump-programs: [mongodump]
   grant: db.grantRolesToUser

@@ -87,6 +87,8 @@ status:
       syncing: "${enabled && quorum && size(leaderless + full) == 0 ? error : ''}"
     unknown: "${name != '' ? '' : 'it has no monitoring port (http_port), so the state of JetStream is unknown'}"
   tried: [NATS 2.9.10, NATS 2.15.1]
+clients:
+  probe: {script: nats.py, packages: [nats-py]}
 source: measured with NATS 2.15.1, 3 stream replicas
 basis: measured
 measured:

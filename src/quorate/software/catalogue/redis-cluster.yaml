@@ -51,6 +51,8 @@ health:
     checks: group
   group-probes:
   - {read: 'cluster_state:ok'}
+clients:
+  probe: {script: redis-cluster.py, packages: [redis]}
 source: measured with Redis 7.0.15; the snapshot after 300 s is documented
 basis: measured
 measured:

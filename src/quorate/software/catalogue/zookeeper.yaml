@@ -89,6 +89,8 @@ status:
       no-quorum: "${serves ? '' : role == 'looking' ? 'not currently serving requests' : 'it is read-only'}"
   unit: transactions
   tried: [ZooKeeper 3.8.0, ZooKeeper 3.9.6]
+clients:
+  probe: {script: zookeeper.py, packages: [kazoo]}
 source: measured with ZooKeeper 3.8.0
 basis: measured
 measured:
