@@ -97,3 +97,11 @@ def test_what_the_user_states_is_not_varied(etcd: Etcd, rehearse: Rehearse) -> N
 def test_a_wrong_condition_is_refused(etcd: Etcd, rehearse: Rehearse, name: str, value: str, message: str) -> None:
     with pytest.raises(RehearsalError, match=message):
         rehearse(etcd, "pod-delete", judgement=Judgement(settings={name: value}))
+
+
+def test_a_fast_start_does_not_hide_what_the_cache_adds_to_an_outage() -> None:
+    def result(conditions: Conditions) -> Outcome:
+        return PASS if conditions.pod_start else judged(20 * SECOND + (conditions.dns_cache or 0))
+
+    outcome, _ = varied(result, "dns_cache")
+    assert (outcome.longest_outage, outcome.condition) == (50 * SECOND, "if DNS caches old addresses for 30s")

@@ -89,10 +89,11 @@ def test_a_faulty_example_fails_and_one_fix_helps(example: str) -> None:
     report = expected(example)
     ill, fix = ILL[Path(example).stem]
     assert {d["drill"] for d in report["drills"] if d["verdict"] == "fail"} == ill
-    assert {d["verdict"] for d in report["drills"] if d["drill"] not in ill} == {"pass"}
+    assert {d["drill"] for d in report["drills"] if d["verdict"] != "pass"} == {*ill, "volume-loss"}
     assert [f["id"] for f in report["fixes"]] == [fix]
     assert {(c["drill"], c["after"]) for c in report["fixes"][0]["improves"]} == {(d, "pass") for d in ill}
-    assert report["fixes"][0]["worsens"] == [] and report["remaining"] == []
+    assert report["fixes"][0]["worsens"] == []
+    assert [(d["drill"], d["verdict"]) for d in report["remaining"]] == [("volume-loss", "degraded")]
 
 
 @pytest.mark.parametrize("example", SPOILED)

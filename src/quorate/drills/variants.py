@@ -45,7 +45,7 @@ def worst_outcome(
     """
     usual = run(known)
     unknown = {name for name in mattered if getattr(known, name) is None}
-    outcomes = [usual, *map(run, _variants(known, unknown, application))]
+    outcomes = [usual, *map(run, _variants(usual, unknown, application))]
     others = [outcome for outcome in outcomes if _differ(outcome, usual)]
     if not others:
         return usual
@@ -55,22 +55,22 @@ def worst_outcome(
     return replace(worst, condition=f"if {join_words(words)}", best=replace(best, facts=()))
 
 
-def _variants(known: Conditions, unknown: Collection[ConditionName], application: Application) -> Iterator[Conditions]:
+def _variants(usual: Outcome, unknown: Collection[ConditionName], application: Application) -> Iterator[Conditions]:
     """Yield at most three, not every combination: the harsh conditions add up, so they share a run.
 
     The last member is the worst leader: an update replaces it first, and under OrderedReady it returns last. Only the start of a
     pod can harm both ways, as it races the failover.
     """
+    known = usual.conditions
     harsh: dict[str, Any] = {
         "leader": application.workloads[0].size - 1,
         "dns_cache": USUAL_DNS_CACHE,
         "stop_order": "leader last",
     }
     together = replace(known, **{name: value for name, value in harsh.items() if name in unknown})
-    if "dns_cache" in unknown and known.pod_start is None:
-        together = replace(
-            together, pod_start=FAST_START
-        )  # the sooner a pod is ready, the longer its old address lasts
+    if "dns_cache" in unknown and known.pod_start is None and usual.longest_outage <= MAX_FAILOVER_OUTAGE:
+        # The sooner a pod is ready, the longer its old address outlasts that. But an outage that waits for the pod would shrink.
+        together = replace(together, pod_start=FAST_START)
     yield together
     if "pod_start" in unknown:
         yield from (replace(known, pod_start=takes) for takes in (FAST_START, SLOW_START))

@@ -30,16 +30,16 @@ def test_lines_fit_the_width_without_trailing_spaces(ill, width: int) -> None:
 
 
 def test_columns_line_up(ill) -> None:
-    head, *rows = shown(ill, 120).splitlines()[2:5]
+    head, *rows = shown(ill, 120).splitlines()[3:6]
     at = head.index("REASON")
     assert [head.index(c) for c in ("VERDICT", "DOWNTIME")] == [12, 21]
-    assert rows[0][at:].startswith("no writes for 17") and rows[0][at - 2 : at] == "  "
+    assert rows[0][at:].startswith("no writes for 8") and rows[0][at - 2 : at] == "  "
     assert all(row[: head.index("DOWNTIME")].split() for row in (rows[0],))
 
 
 def test_long_reasons_move_below_in_a_narrow_terminal(ill) -> None:
     lines = shown(ill, 80).splitlines()
-    assert lines[5].startswith("  no writes for 17.5s: etcd-0 and etcd-1 down (evicted);")
+    assert lines[6].startswith("  no writes for 8.5s: etcd-0 and etcd-1 down (evicted);")
     assert any(line.startswith("pod-delete ") and line.endswith("  failover in 100ms") for line in lines)
 
 
@@ -71,6 +71,18 @@ def test_the_last_line_says_when_there_is_nothing_to_do(etcd, rehearse) -> None:
     assert shown(rehearse(etcd, "pod-delete", prove=True), 120).endswith("\n\nNothing to do: every drill passes.\n")
 
 
+def test_a_manual_step_that_no_manifest_avoids_is_nothing_to_do(etcd, rehearse) -> None:
+    report = rehearse(etcd, "volume-loss", prove=True)
+    assert [o.verdict for o in report.outcomes] == ["degraded"]
+    assert shown(report, 120).endswith("Nothing to do: every drill passes, except for a manual step in volume-loss.\n")
+
+
+def test_the_model_and_the_clients_are_named(recorded) -> None:
+    text = " ".join(shown(recorded, 120).split())
+    assert "model: measured with etcd" in text and "These are the group's outages." in text
+    assert "one without a timeout can hang for 15m in node-crash." in text
+
+
 def test_no_effective_fix(etcd, rehearse) -> None:
     etcd.set["metadata"]["annotations"] = {"quorate.dev/settings": "failover=10m"}
     text = shown(rehearse(etcd, "node-crash", prove=True), 120)
@@ -95,7 +107,7 @@ def test_remaining_problems(etcd, rehearse) -> None:
 def test_skipped_drills_have_no_figures(etcd, rehearse) -> None:
     etcd.spec["replicas"] = 1
     text = shown(rehearse(etcd, "scale-down-up"), 160)
-    row = text.splitlines()[3].split()
+    row = text.splitlines()[4].split()
     assert row[:6] == ["scale-down-up", "skipped", "-", "-", "-", "-"]
     assert text.startswith("statefulset/etcd in default: 1 member; seed 0\n")
 
