@@ -1,7 +1,5 @@
-# A three-member etcd that survives maintenance and failures: each member has its own node and zone, the disruption budget allows one
-# eviction at a time, and the readiness probe uses etcd's own health check.
-#
-# The drill volume-loss is reported as degraded: a member that has lost its data must be removed and added again with etcdctl.
+# A three-member etcd: each member has its own node and zone, the disruption budget allows one eviction at a time, and the readiness
+# probe uses etcd's own health check. Only volume-loss is reported as degraded: a member without its data must be added again by hand.
 apiVersion: v1
 kind: Service
 metadata:

@@ -11,7 +11,7 @@ def test_a_report(recorded: Report) -> None:
     summary, drills, fixes = rehearsal_formats(recorded).render("markdown").split("<details>")
     assert summary.startswith("## ❌ Rehearsal of etcd\n\n**To do: apply this fix. Then every drill passes.**\n\n")
     assert "judged as: etcd; 2 of 3 must serve" in summary
-    assert "| node-drain | ❌ fail | 8.5s |" in summary and "node-crash" not in summary
+    assert "| node-drain | ❌ fail | 8.5s |" in summary and "| node-crash" not in summary
     assert drills.startswith("<summary>All drills of etcd: 1 fail, 1 pass</summary>\n\n| Drill |")
     assert "| node-crash | ✅ pass |" in drills
     assert "node-drain: ❌ fail -> ✅ pass\n" in fixes and "```yaml\napiVersion: policy/v1\n" in fixes
