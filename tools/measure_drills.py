@@ -1,0 +1,357 @@
+"""Measure drills on a real cluster, store the results in tests/drills/measured, and compare the simulator with them.
+
+python tools/measure_drills.py run LAB NAME [OPTION...]   deploy the manifest NAME in a lab that is up, rehearse it live, and import that
+python tools/measure_drills.py import FILE...             add runs of `quorate rehearse --live -o json`, in files named NAME-DIGITS.json
+python tools/measure_drills.py compare [NAME...]          print the agreement, and each run that disagrees
+python tools/measure_drills.py page                       write the page of the documentation, and the list of known misses
+
+The manifest NAME is tests/drills/measured/NAME.yaml; example-NAME is examples/NAME.yaml.
+"""
+
+import hashlib
+import json
+import os
+import re
+import subprocess
+import sys
+import tempfile
+import time
+from collections import defaultdict
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from dataclasses import dataclass, replace
+from functools import cache
+from pathlib import Path
+
+import msgspec
+
+ROOT = Path(__file__).parents[1]
+sys.path.insert(0, str(ROOT))
+
+from quorate.drills.conditions import Conditions
+from quorate.drills.drill_file import drill_named
+from quorate.drills.preparation import prepare
+from quorate.drills.trial import Trial, drill_tasks
+from quorate.drills.verdict import WORST_FIRST, Outcome
+from quorate.inputs.given import Input
+from quorate.kube.clock import SECOND, Duration
+from quorate.model.manifests import Manifest
+from quorate.model.wording import short_duration
+from quorate.model.workload import NO_JUDGEMENT
+from quorate.rehearse.cached_drills import deploy_once, run_drills
+from quorate.rehearse.live.game_day import ALLOWED, LABEL, shortened
+from quorate.rehearse.live.probe import IMAGE
+from quorate.rehearse.live.report import outages_agree
+
+FOLDER = ROOT / "tests" / "drills" / "measured"
+MISSES = FOLDER / "misses.txt"
+PAGE = ROOT / "docs" / "concepts" / "predicted-and-observed.md"
+LAB = ROOT / "tools" / "lab"
+POD_START: Duration = 3 * SECOND
+"""From the creation of a pod to its containers, in the lab: the median of the stored runs."""
+SECOND_MANIFEST = "second-"
+"""Manifests that were written after the model. What was predicted before their runs is counted apart."""
+
+
+class Result(msgspec.Struct, frozen=True, rename="camel"):
+    """A prediction or an observation. Times are in seconds. `lost_writes` None: they could not be read back."""
+
+    verdict: str
+    outage: float
+    client_outage: float
+    untimed_client_outage: float
+    lost_writes: int | None
+    recovery: float | None
+
+
+class Run(msgspec.Struct, frozen=True, rename="camel"):
+    """One drill. `leader` and `dns_cache` were known before it began, and `predicted` was printed then. Times are in seconds.
+
+    call   the digits in the name of the imported file
+    load   the number of acknowledged writes
+    """
+
+    drill: str
+    call: str
+    leader: int | None
+    dns_cache: float | None
+    max_sleep: float
+    timeout: float
+    predicted: Result
+    observed: Result
+    reason: str
+    load: int
+    pod_starts: tuple[float, ...]
+    versions: dict[str, str]
+
+
+class Measured(msgspec.Struct, frozen=True):
+    """The file NAME.json. `digest` is that of the manifest's objects."""
+
+    manifest: str
+    digest: str
+    runs: tuple[Run, ...] = ()
+
+
+# The stored results.
+
+
+def manifest_of(name: str) -> Path:
+    own = FOLDER / f"{name}.yaml"
+    return own if own.exists() else ROOT / "examples" / f"{name.removeprefix('example-')}.yaml"
+
+
+def objects_in(manifest: Path) -> Sequence[Manifest]:
+    return Input.of([manifest], prefer_paths=True).read_manifests()[0].documents
+
+
+def digest_of(manifest: Path) -> str:
+    """Comments and formatting do not count."""
+    return hashlib.sha256(json.dumps([m.obj for m in objects_in(manifest)], sort_keys=True).encode()).hexdigest()[:12]
+
+
+def names() -> list[str]:
+    return sorted(file.stem for file in FOLDER.glob("*.json"))
+
+
+def stored(name: str) -> Measured:
+    return msgspec.json.decode((FOLDER / f"{name}.json").read_bytes(), type=Measured)
+
+
+def import_file(file: Path) -> None:
+    """Add the drills that were completed. A file that was imported before adds nothing."""
+    match = re.fullmatch(r"(.+)-(\d+)", file.stem)
+    if match is None or not manifest_of(name := match[1]).exists():
+        sys.exit(f"{file}: name it NAME-DIGITS.json, after a manifest")
+    manifest = manifest_of(name)
+    new = Measured(manifest.relative_to(ROOT).as_posix(), digest_of(manifest))
+    old = stored(name) if name in names() else new
+    if old.digest != new.digest:
+        sys.exit(f"{new.manifest} has changed since its stored runs: give the changed manifest a new name")
+    runs = [*old.runs, *(run for run in _runs_in(json.loads(file.read_text()), match[2]) if run not in old.runs)]
+    lines = ",\n".join(msgspec.json.encode(run).decode() for run in runs)
+    if runs:
+        (FOLDER / f"{name}.json").write_text(
+            f'{{"manifest":"{new.manifest}","digest":"{new.digest}","runs":[\n{lines}\n]}}\n'
+        )
+    print(f"{file}: {len(runs) - len(old.runs)} new runs")
+
+
+# ADAPTER
+
+
+def run_in_lab(lab: str, name: str, options: Sequence[str]) -> None:
+    """Later options replace those that are given here."""
+    from tests.cluster.cluster import Cluster
+
+    cluster = Cluster(f"lab-{lab}", lab)
+    with cluster.namespace("drills") as namespace:
+        cluster.kubectl("label", "namespace", namespace, f"{LABEL}={ALLOWED}")
+        cluster.apply(namespace, manifest_of(name))
+        cluster.need_images(f"containers: [{{image: '{IMAGE}'}}]")
+        cluster.wait_for_rollout(namespace)
+        file = Path(tempfile.mkdtemp()) / f"{name}-{time.strftime('%Y%m%d%H%M%S')}.json"
+        consent = ("--yes", "--allow-data-loss", "--keep-going", "--fault-command", str(LAB / "fault.sh"))
+        limits = ("--max-sleep", "70s", "--timeout", "150s")
+        command = ["rehearse", "-n", namespace, "--live", *consent, *limits, "--report", str(file), *options]
+        subprocess.run([sys.executable, "-m", "quorate", *command], check=False)
+    if not file.exists():
+        sys.exit("the rehearsal has written no report")
+    import_file(file)
+
+
+# The comparison.
+
+
+@dataclass(frozen=True)
+class Comparison:
+    """A run, and the worst and the best result that are predicted for it."""
+
+    name: str
+    system: str
+    run: Run
+    worst: Result
+    best: Result
+
+    @property
+    def verdict_agrees(self) -> bool:
+        return self.worst.verdict == self.run.observed.verdict
+
+    @property
+    def outage_agrees(self) -> bool:
+        return _agree(self.worst.outage, self.run.observed.outage)
+
+    @property
+    def verdict_in_range(self) -> bool:
+        worst, seen, best = (WORST_FIRST.index(one.verdict) for one in (self.worst, self.run.observed, self.best))
+        return min(worst, best) <= seen <= max(worst, best)
+
+    @property
+    def outage_in_range(self) -> bool:
+        low, high = sorted((self.worst.outage, self.best.outage))
+        return _agree(min(max(low, self.run.observed.outage), high), self.run.observed.outage)
+
+    @property
+    def is_too_kind(self) -> bool:
+        return WORST_FIRST.index(self.run.observed.verdict) < WORST_FIRST.index(self.worst.verdict)
+
+    @property
+    def misses_loss(self) -> bool:
+        return bool(self.run.observed.lost_writes) and not self.worst.lost_writes
+
+    @property
+    def misses(self) -> list[str]:
+        wrong = {"verdict": not self.verdict_agrees, "outage": not self.outage_agrees, "loss": self.misses_loss}
+        return [what for what, is_wrong in wrong.items() if is_wrong]
+
+
+def _agree(predicted: float, observed: float) -> bool:
+    return outages_agree(round(predicted * SECOND), round(observed * SECOND))
+
+
+@cache
+def compare(name: str) -> list[Comparison]:
+    """Simulate each stored run as it was shortened, under the conditions that were known before it."""
+    prepared = prepare(objects_in(ROOT / stored(name).manifest))
+    deployed = deploy_once(Trial(prepared.factory, NO_JUDGEMENT), prepared.manifests)
+
+    @cache
+    def simulate(drill: str, max_sleep: float, timeout: float, leader: int | None, dns_cache: float | None) -> Outcome:
+        shorter = shortened(drill_named(drill), round(max_sleep * SECOND), round(timeout * SECOND))
+        conditions = Conditions(leader, POD_START, None if dns_cache is None else round(dns_cache * SECOND))
+        return next(run_drills(drill_tasks(deployed, [shorter], conditions=conditions)[:1], map)).outcome
+
+    system, runs = deployed.workloads[0].software.name, stored(name).runs
+    outcomes = (simulate(run.drill, run.max_sleep, run.timeout, run.leader, run.dns_cache) for run in runs)
+    return [Comparison(name, system, run, _of(o), _of(o.best or o)) for run, o in zip(runs, outcomes, strict=True)]
+
+
+def _of(outcome: Outcome) -> Result:
+    outages = (
+        outage / SECOND for outage in (outcome.longest_outage, outcome.client_outage, outcome.untimed_client_outage)
+    )
+    recovery = None if outcome.recovery is None else outcome.recovery / SECOND
+    return Result(outcome.verdict, *outages, outcome.lost_writes + outcome.lost_newest, recovery)
+
+
+def compare_all(chosen: Sequence[str] = ()) -> list[Comparison]:
+    return [one for name in chosen or names() for one in compare(name)]
+
+
+def as_predicted_before(comparisons: Iterable[Comparison]) -> list[Comparison]:
+    """Return those of the second manifests, with the prediction that was printed before the run."""
+    second = (one for one in comparisons if one.name.startswith(SECOND_MANIFEST))
+    return [replace(one, worst=one.run.predicted, best=one.run.predicted) for one in second]
+
+
+def known_misses(comparisons: Iterable[Comparison]) -> list[str]:
+    """Return the lines of MISSES: manifest, drill, call, and what disagrees."""
+    return [f"{one.name} {one.run.drill} {one.run.call}: {', '.join(one.misses)}" for one in comparisons if one.misses]
+
+
+# The page.
+
+
+def _grouped(comparisons: Iterable[Comparison], key: Callable[[Comparison], str]) -> dict[str, list[Comparison]]:
+    groups = defaultdict(list)
+    for one in comparisons:
+        groups[key(one)].append(one)
+    return dict(sorted(groups.items(), key=lambda item: item[0].lower()))
+
+
+def _table(header: str, rows: Iterable[Iterable[object]]) -> str:
+    titles = header.split(" | ")
+    return "\n".join(f"| {' | '.join(map(str, row))} |" for row in (titles, ["---"] * len(titles), *rows))
+
+
+def agreement_table(comparisons: Sequence[Comparison], with_range: bool = True) -> str:
+    def row(title: str, group: Sequence[Comparison]) -> Iterator[object]:
+        shares = ["verdict_agrees", "outage_agrees", *("verdict_in_range", "outage_in_range") * with_range]
+        counts = (sum(getattr(one, share) for one in group) for share in shares)
+        losses = [one for one in group if one.run.observed.lost_writes]
+        yield from (title, len(group), *(f"{count} ({count * 100 // len(group)} %)" for count in counts))
+        yield sum(one.is_too_kind for one in group)
+        yield f"{sum(not one.misses_loss for one in losses)} of {len(losses)}" if losses else "no loss"
+
+    groups = _grouped(comparisons, lambda one: one.system) | {"**All**": list(comparisons)}
+    ranges = "Verdict in range | Outage in range | " * with_range
+    header = f"System | Runs | Verdict | Outage | {ranges}Too kind | Losses predicted"
+    return _table(header, (row(*item) for item in groups.items() if item[1]))
+
+
+def _seconds(seconds: float) -> str:
+    return short_duration(round(seconds * SECOND)) if seconds else "0s"
+
+
+def _result_text(result: Result, lost: str) -> str:
+    return f"{result.verdict}, {_seconds(result.outage)}{f', {lost} lost' if result.lost_writes != 0 else ''}"
+
+
+def runs_table(comparisons: Iterable[Comparison], with_names: bool = False) -> str:
+    def row(one: Comparison) -> Iterator[object]:
+        run, seen = one.run, one.run.observed
+        yield f"{one.name} {run.drill}" if with_names else run.drill
+        yield "-" if run.leader is None else run.leader
+        yield "unknown" if run.dns_cache is None else _seconds(run.dns_cache)
+        yield _result_text(one.worst, "writes")
+        yield _result_text(seen, "perhaps writes" if seen.lost_writes is None else f"{seen.lost_writes} writes")
+        yield f"{_seconds(one.worst.client_outage)} / {_seconds(seen.client_outage)}"
+        yield ", ".join(one.misses)
+
+    return _table(
+        "Drill | Leader | DNS cache | Predicted | Observed | Client: predicted / observed | Miss", map(row, comparisons)
+    )
+
+
+def page_text(comparisons: Sequence[Comparison]) -> str:
+    def versions(group: Iterable[Comparison], key: str) -> str:
+        return ", ".join(sorted({one.run.versions.get(key) or "unknown" for one in group}))
+
+    first = [one for one in comparisons if not one.name.startswith(SECOND_MANIFEST)]
+    blocks = [
+        "<!-- Written by tools/measure_drills.py page. -->\n# Predicted and observed",
+        f"We ran drills with [`--live`](../guides/game-day.md) in a lab: Kubernetes {versions(comparisons, 'kubernetes')} on one "
+        "busy machine, little data, no disks to attach, no images to pull.\nEach run is simulated again with this version of Quorate, "
+        f"given its leader, its DNS cache and a pod start of {short_duration(POD_START)}. `make test` repeats that.",
+        "## Agreement",
+        "The model was adjusted to these runs, so expect less of other manifests.",
+        agreement_table(first),
+        "- **Verdict**: it is the predicted one. The prediction is the worst case.\n"
+        "- **Outage**: the longest outage of the group is within a factor of two, or one second.\n"
+        "- **In range**: the same, for any result from the best to the worst predicted case.\n"
+        "- **Too kind**: runs whose verdict was worse than predicted.\n"
+        "- **Losses predicted**: of the runs that lost acknowledged writes.",
+    ]
+    if second := as_predicted_before(comparisons):
+        about = "For these, the prediction counts that was printed before the run. The start of pods was not given."
+        blocks += ["## Second manifests", about, agreement_table(second, with_range=False)]
+    blocks.append("## All runs")
+    for name, group in _grouped(comparisons, lambda one: one.name).items():
+        about = f"{group[0].system} {versions(group, 'software')}, `{stored(name).manifest}`"
+        blocks += [f"### {name}", about, runs_table(sorted(group, key=lambda one: one.run.drill))]
+    return "\n\n".join(blocks) + "\n"
+
+
+def main(arguments: Sequence[str]) -> None:
+    match arguments:
+        case ["run", lab, name, *options] if os.environ.get("QUORATE_LAB_NAME") == lab:
+            run_in_lab(lab, name, options)
+        case ["run", lab, _, *_]:
+            sys.exit(subprocess.call([LAB / "lab.sh", "run", lab, sys.executable, __file__, *arguments]))
+        case ["import", *files]:
+            for file in files:
+                import_file(Path(file))
+        case ["compare", *chosen]:
+            comparisons = compare_all(chosen)
+            print(runs_table((one for one in comparisons if one.misses), with_names=True), end="\n\n")
+            print(agreement_table([one for one in comparisons if not one.name.startswith(SECOND_MANIFEST)]))
+            print("\nSecond manifests, as predicted before their runs:\n")
+            print(agreement_table(as_predicted_before(comparisons), with_range=False))
+        case ["page"]:
+            PAGE.write_text(page_text(compare_all()))
+            MISSES.write_text("".join(f"{line}\n" for line in known_misses(compare_all())))
+        case _:
+            sys.exit(__doc__)
+
+
+if __name__ == "__main__":
+    main(sys.argv[1:])
