@@ -1,7 +1,7 @@
 """Measure drills on a real cluster, store the results in tests/drills/measured, and compare the simulator with them.
 
-python tools/measure_drills.py run LAB NAME [OPTION...]   deploy the manifest NAME in a lab that is up, rehearse it live, and import that
-python tools/measure_drills.py import FILE...             add runs of `quorate rehearse --live -o json`, in files named NAME-DIGITS.json
+python tools/measure_drills.py run LAB NAME [OPTION...]   deploy NAME in a lab that is up, rehearse it live, import that
+python tools/measure_drills.py import FILE...             add `quorate rehearse --live -o json`, from files NAME-TIME.json
 python tools/measure_drills.py compare [NAME...]          print the agreement, and each run that disagrees
 python tools/measure_drills.py page                       write the page of the documentation, and the list of known misses
 
@@ -21,13 +21,16 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from functools import cache
 from pathlib import Path
+from typing import Any
 
 import msgspec
 
 ROOT = Path(__file__).parents[1]
 sys.path.insert(0, str(ROOT))
 
+from quorate.drills.cluster import ClusterOptions
 from quorate.drills.conditions import Conditions
+from quorate.drills.deploy import DeployedWorld
 from quorate.drills.drill_file import drill_named
 from quorate.drills.preparation import prepare
 from quorate.drills.trial import Trial, drill_tasks
@@ -52,22 +55,21 @@ SECOND_MANIFEST = "second-"
 """Manifests that were written after the model. What was predicted before their runs is counted apart."""
 
 
-class Result(msgspec.Struct, frozen=True, rename="camel"):
+class Result(msgspec.Struct, frozen=True):
     """A prediction or an observation. Times are in seconds. `lost_writes` None: they could not be read back."""
 
     verdict: str
-    outage: float
+    longest_outage: float
     client_outage: float
     untimed_client_outage: float
     lost_writes: int | None
     recovery: float | None
 
 
-class Run(msgspec.Struct, frozen=True, rename="camel"):
+class Run(msgspec.Struct, frozen=True):
     """One drill. `leader` and `dns_cache` were known before it began, and `predicted` was printed then. Times are in seconds.
 
-    call   the digits in the name of the imported file
-    load   the number of acknowledged writes
+    `call` is TIME in the name of the imported file. The other fields are those of the LiveRehearsalReport.
     """
 
     drill: str
@@ -76,10 +78,12 @@ class Run(msgspec.Struct, frozen=True, rename="camel"):
     dns_cache: float | None
     max_sleep: float
     timeout: float
+    nodes: int | None
+    zones: int
     predicted: Result
     observed: Result
-    reason: str
-    load: int
+    why: str
+    acknowledged_writes: int
     pod_starts: tuple[float, ...]
     versions: dict[str, str]
 
@@ -119,9 +123,9 @@ def stored(name: str) -> Measured:
 
 def import_file(file: Path) -> None:
     """Add the drills that were completed. A file that was imported before adds nothing."""
-    match = re.fullmatch(r"(.+)-(\d+)", file.stem)
+    match = re.fullmatch(r"(.+?)-(\d{6}.*)", file.stem)
     if match is None or not manifest_of(name := match[1]).exists():
-        sys.exit(f"{file}: name it NAME-DIGITS.json, after a manifest")
+        sys.exit(f"{file}: name it NAME-TIME.json, after a manifest")
     manifest = manifest_of(name)
     new = Measured(manifest.relative_to(ROOT).as_posix(), digest_of(manifest))
     old = stored(name) if name in names() else new
@@ -136,7 +140,10 @@ def import_file(file: Path) -> None:
     print(f"{file}: {len(runs) - len(old.runs)} new runs")
 
 
-# ADAPTER
+def _runs_in(report: dict[str, Any], call: str) -> Iterator[Run]:
+    """Fields that a Run lacks, such as the timelines, are left out."""
+    for drill in (drill for drill in report.get("drills", ()) if drill["observed"]):
+        yield msgspec.convert({**report, **drill, **drill["conditions"], **drill["observed"], "call": call}, Run)
 
 
 def run_in_lab(lab: str, name: str, options: Sequence[str]) -> None:
@@ -178,7 +185,7 @@ class Comparison:
 
     @property
     def outage_agrees(self) -> bool:
-        return _agree(self.worst.outage, self.run.observed.outage)
+        return _agree(self.worst.longest_outage, self.run.observed.longest_outage)
 
     @property
     def verdict_in_range(self) -> bool:
@@ -187,8 +194,8 @@ class Comparison:
 
     @property
     def outage_in_range(self) -> bool:
-        low, high = sorted((self.worst.outage, self.best.outage))
-        return _agree(min(max(low, self.run.observed.outage), high), self.run.observed.outage)
+        low, high = sorted((self.worst.longest_outage, self.best.longest_outage))
+        return _agree(min(max(low, self.run.observed.longest_outage), high), self.run.observed.longest_outage)
 
     @property
     def is_too_kind(self) -> bool:
@@ -211,18 +218,34 @@ def _agree(predicted: float, observed: float) -> bool:
 @cache
 def compare(name: str) -> list[Comparison]:
     """Simulate each stored run as it was shortened, under the conditions that were known before it."""
-    prepared = prepare(objects_in(ROOT / stored(name).manifest))
-    deployed = deploy_once(Trial(prepared.factory, NO_JUDGEMENT), prepared.manifests)
+    measured = stored(name)
+    return [_compare(name, measured.manifest, run) for run in measured.runs]
 
-    @cache
-    def simulate(drill: str, max_sleep: float, timeout: float, leader: int | None, dns_cache: float | None) -> Outcome:
-        shorter = shortened(drill_named(drill), round(max_sleep * SECOND), round(timeout * SECOND))
-        conditions = Conditions(leader, POD_START, None if dns_cache is None else round(dns_cache * SECOND))
-        return next(run_drills(drill_tasks(deployed, [shorter], conditions=conditions)[:1], map)).outcome
 
-    system, runs = deployed.workloads[0].software.name, stored(name).runs
-    outcomes = (simulate(run.drill, run.max_sleep, run.timeout, run.leader, run.dns_cache) for run in runs)
-    return [Comparison(name, system, run, _of(o), _of(o.best or o)) for run, o in zip(runs, outcomes, strict=True)]
+def _compare(name: str, manifest: str, run: Run) -> Comparison:
+    deployed = _deployed(manifest, run.nodes, run.zones)
+    dns_cache = None if run.dns_cache is None else round(run.dns_cache * SECOND)
+    limits = round(run.max_sleep * SECOND), round(run.timeout * SECOND)
+    outcome = _simulated(
+        manifest, run.nodes, run.zones, run.drill, limits, Conditions(run.leader, POD_START, dns_cache)
+    )
+    return Comparison(name, deployed.workloads[0].software.name, run, _of(outcome), _of(outcome.best or outcome))
+
+
+@cache
+def _deployed(manifest: str, nodes: int | None, zones: int) -> DeployedWorld:
+    prepared = prepare(objects_in(ROOT / manifest), ClusterOptions(nodes=nodes, zones=zones))
+    return deploy_once(Trial(prepared.factory, NO_JUDGEMENT), prepared.manifests)
+
+
+@cache
+def _simulated(
+    manifest: str, nodes: int | None, zones: int, name: str, limits: tuple[Duration, Duration], conditions: Conditions
+) -> Outcome:
+    drill = drill_named(name)
+    assert drill is not None, f"{manifest} was measured with {name}, which is no built-in drill"
+    tasks = drill_tasks(_deployed(manifest, nodes, zones), [shortened(drill, *limits)], conditions=conditions)
+    return next(run_drills(tasks[:1], map)).outcome
 
 
 def _of(outcome: Outcome) -> Result:
@@ -283,7 +306,7 @@ def _seconds(seconds: float) -> str:
 
 
 def _result_text(result: Result, lost: str) -> str:
-    return f"{result.verdict}, {_seconds(result.outage)}{f', {lost} lost' if result.lost_writes != 0 else ''}"
+    return f"{result.verdict}, {_seconds(result.longest_outage)}{f', {lost} lost' if result.lost_writes != 0 else ''}"
 
 
 def runs_table(comparisons: Iterable[Comparison], with_names: bool = False) -> str:
@@ -310,7 +333,8 @@ def page_text(comparisons: Sequence[Comparison]) -> str:
     blocks = [
         "<!-- Written by tools/measure_drills.py page. -->\n# Predicted and observed",
         f"We ran drills with [`--live`](../guides/game-day.md) in a lab: Kubernetes {versions(comparisons, 'kubernetes')} on one "
-        "busy machine, little data, no disks to attach, no images to pull.\nEach run is simulated again with this version of Quorate, "
+        "busy machine, little data, no disks to attach, no images to pull.\n"
+        "Each run is simulated again with this version of Quorate, "
         f"given its leader, its DNS cache and a pod start of {short_duration(POD_START)}. `make test` repeats that.",
         "## Agreement",
         "The model was adjusted to these runs, so expect less of other manifests.",
@@ -338,8 +362,8 @@ def main(arguments: Sequence[str]) -> None:
         case ["run", lab, _, *_]:
             sys.exit(subprocess.call([LAB / "lab.sh", "run", lab, sys.executable, __file__, *arguments]))
         case ["import", *files]:
-            for file in files:
-                import_file(Path(file))
+            for file in (file for file in map(Path, files) if file.stat().st_size):  # a rehearsal that still runs
+                import_file(file)
         case ["compare", *chosen]:
             comparisons = compare_all(chosen)
             print(runs_table((one for one in comparisons if one.misses), with_names=True), end="\n\n")

@@ -43,6 +43,7 @@ if TYPE_CHECKING:
     from quorate.inputs.given import Input
     from quorate.rehearse.api import Choice, Rehearsal, RehearsalOptions
     from quorate.rehearse.live.journal import Journal
+    from quorate.rehearse.live.result import LiveRehearsal
     from quorate.report.formats import Formats
 
 EPILOG = """\
@@ -163,6 +164,7 @@ DRILLS_ONLY = (
     flag("--dry-run", help="Show the plan, and change nothing."),
     flag("--allow-data-loss", help="Also run drills that delete volumes, or can lose writes."),
     flag("--keep-going", help="Do not stop when the group is worse off than predicted."),
+    flag("--calibrate", help="Store the observed timings in .quorate.yaml, for later simulations."),
     option("--max-sleep", type=DURATION, default="2m", help="Shorten the pauses of drills to this."),
     option("--timeout", type=DURATION, default="10m", help="How long to wait for each recovery, drain or rollout."),
     option("--fault-command", default="", metavar="COMMAND", help="Program that powers off, cuts off and freezes."),
@@ -207,7 +209,7 @@ def rehearse(given: Input, output: str, reports: Sequence[Path], verbose: bool, 
     with long_lived():
         from quorate.rehearse import api
     from quorate.drills.trial import Recording
-    from quorate.inputs.calibration import read_calibration
+    from quorate.inputs.calibration import NO_CALIBRATION, calibration_file, read_calibration
     from quorate.model.workload import Judgement
     from quorate.system.signals import exit_on_signals
 
@@ -218,7 +220,7 @@ def rehearse(given: Input, output: str, reports: Sequence[Path], verbose: bool, 
         seed=chosen["seed"],
         seeds=chosen["seeds"] or 1,
         fixes=not chosen["no_fixes"],
-        calibration=read_calibration(chosen["config"], given.paths),
+        calibration=NO_CALIBRATION if chosen["calibrate"] else read_calibration(chosen["config"], given.paths),
         judgement=Judgement(chosen["quorum"], chosen["software"]),
     )
     parameters, result = _parameters(chosen), None
@@ -226,8 +228,15 @@ def rehearse(given: Input, output: str, reports: Sequence[Path], verbose: bool, 
         _refuse(SIMULATION_ONLY, "--live")
         refuse_if(any(values[1:] for values in parameters), "several values cannot be used with --live")
         options = api.with_variant(options, tuple(values[0] for values in parameters))
-        return _live(given, options, chosen).print(output, reports=reports, verbose=verbose)
-    _refuse(LIVE_ONLY, "a simulation: add --live")
+        from quorate.rehearse.live.timings import calibrate
+
+        file = calibration_file(chosen["config"]) if chosen["calibrate"] else None
+        formats, observed = _live(given, options, chosen)
+        code = formats.print(output, reports=reports, verbose=verbose)
+        if file is not None and observed is not None:
+            echo(calibrate(observed, file), err=True)
+        return code
+    _refuse((*LIVE_ONLY, "calibrate"), "a simulation: add --live")
     with exit_on_signals(), progress() as on_progress:
         if chosen["list_drills"] or chosen["explain"] or chosen["drill_schema"]:
             formats = _description(given, chosen)
@@ -265,8 +274,8 @@ def _refuse(names: Sequence[str], mode: str) -> None:
         refuse_if(is_given, f"{param.opts[-1]} cannot be used with {mode}")
 
 
-def _live(given: Input, options: RehearsalOptions, chosen: dict[str, Any]) -> Formats:
-    """Restore what a killed call has left; then show the plan, ask, and run it."""
+def _live(given: Input, options: RehearsalOptions, chosen: dict[str, Any]) -> tuple[Formats, LiveRehearsal | None]:
+    """Restore what a killed call has left; then show the plan, ask, and run it. The result is None if nothing was run."""
     from quorate.rehearse.api import FAIL_ON, plan_live
     from quorate.rehearse.live.game_day import LiveOptions
     from quorate.rehearse.live.report import live_formats, plan_document
@@ -283,13 +292,14 @@ def _live(given: Input, options: RehearsalOptions, chosen: dict[str, Any]) -> Fo
         game_day = plan_live(given, journal, options, live, on_progress)
     plan = game_day.rehearsal
     if chosen["dry_run"]:
-        return replace(live_formats(plan, ()), exit_code=0, document=lambda _: plan_document(plan))
+        return replace(live_formats(plan, ()), exit_code=0, document=lambda _: plan_document(plan)), None
     if all(one.skipped for one in plan.drills):
-        return live_formats(plan, ())
+        return live_formats(plan, ()), None
     print_document(plan_document(plan), err=True)
     refuse_if(not (chosen["yes"] or confirm("Run these drills for real?", err=True)), "nothing was changed")
     with interrupted_by_signals(), progress() as game_day.on_progress:
-        return live_formats(game_day.run(), FAIL_ON[chosen["fail_on"]])
+        result = game_day.run()
+    return live_formats(result, FAIL_ON[chosen["fail_on"]]), result
 
 
 def _restore(journal: Journal, chosen: dict[str, Any]) -> None:

@@ -22,6 +22,7 @@ from quorate.model.command import kubectl
 from quorate.model.fix import Create, ObjectRef
 from quorate.model.wording import join_words
 from quorate.rehearse.live import probe as probes
+from quorate.rehearse.live.chaos_mesh import KINDS
 from quorate.rehearse.live.faults import Faults
 from quorate.rehearse.live.group import LiveGroup
 from quorate.rehearse.live.journal import Change, Journal
@@ -144,7 +145,7 @@ class GameDay:
             return f"the step {unknown[0]} exists only in a simulation"
         for fault in (FAULTS[name] for name in names if name in FAULTS):
             if not any(fault in source.supported for source in self.faults):
-                return f"it needs a --fault-command with the action {fault}"
+                return f"it needs {'Chaos Mesh, or ' * (fault in KINDS)}a --fault-command with the action {fault}"
         if owner and {"update", "scale"}.intersection(names):
             return f"the operator of {owner['kind']}/{owner['name']} would undo changes of its StatefulSet"
         if (deletes_volumes(drill) or loses_data(predicted)) and not self.options.allow_data_loss:

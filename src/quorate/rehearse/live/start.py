@@ -19,6 +19,7 @@ from quorate.kube.objects import spec_of
 from quorate.model.application import Application
 from quorate.model.evidence import Evidence
 from quorate.rehearse.engine import Rehearsal
+from quorate.rehearse.live.chaos_mesh import ChaosMesh
 from quorate.rehearse.live.faults import FaultCommand, Faults
 from quorate.rehearse.live.game_day import GameDay, LiveOptions, check_application, check_namespace
 from quorate.rehearse.live.group import LiveGroup
@@ -43,6 +44,7 @@ def journal_for(given: Input, options: LiveOptions) -> Journal:
     writer = live_writer(given.cluster, MANAGER)
     check_namespace(writer, given.scope)
     faults: list[Faults] = [FaultCommand(options.fault_command)] if options.fault_command else []
+    faults.append(ChaosMesh(writer, given.scope, options.max_sleep + options.timeout))
     return Journal(writer, given.scope, faults)
 
 
