@@ -51,6 +51,8 @@ storage:
   cache-if: (?:^\s*|--)save["']?\s+(?:["']{2}|--|$)|maxmemory-policy["']?[= ]+["']?allkeys-
   unsaved: 300
   saved-if: appendonly["']?[= ]+["']?yes|_AOF_ENABLED=yes
+clients:
+  probe: {script: redis-replication.py, packages: [redis]}
 source: measured as for Redis with Sentinel
 basis: measured
 status:
