@@ -52,7 +52,7 @@ health:
   group-probes:
   - {read: 'cluster_state:ok'}
 clients:
-  probe: {script: redis-cluster.py, packages: [redis]}
+  probe: {script: redis-cluster.py, packages: [redis, async-timeout]}
 source: measured with Redis 7.0.15; the snapshot after 300 s is documented
 basis: measured
 measured:

@@ -23,7 +23,7 @@ health:
   - read: liveness\w*_(?:master|primary)\.sh
     checks: group
 clients:
-  probe: {script: redis-replication.py, packages: [redis]}
+  probe: {script: redis-replication.py, packages: [redis, async-timeout]}
 source: start measured with Redis 7.0.15; the snapshot after 300 s is documented; that a liveness script of the replicas pings the primary is reported in helm/charts 18772
 basis: measured
 status:

@@ -53,7 +53,7 @@ storage:
   unsaved: 300
   saved-if: appendonly["']?[= ]+["']?yes|_AOF_ENABLED=yes
 clients:
-  probe: {script: redis-replication.py, packages: [redis]}
+  probe: {script: redis-replication.py, packages: [redis, async-timeout]}
 source: measured with Redis 7.0.15; the snapshot after 300 s is documented
 basis: measured
 measured:

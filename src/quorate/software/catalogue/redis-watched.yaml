@@ -52,7 +52,7 @@ storage:
   unsaved: 300
   saved-if: appendonly["']?[= ]+["']?yes|_AOF_ENABLED=yes
 clients:
-  probe: {script: redis-replication.py, packages: [redis]}
+  probe: {script: redis-replication.py, packages: [redis, async-timeout]}
 source: measured as for Redis with Sentinel
 basis: measured
 status:

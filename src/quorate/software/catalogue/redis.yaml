@@ -32,7 +32,7 @@ storage:
   - image: '^docker\.io/(?:(?:library/)?redis|valkey/valkey):'
     path: /data
 clients:
-  probe: {script: redis-replication.py, packages: [redis]}
+  probe: {script: redis-replication.py, packages: [redis, async-timeout]}
   programs: [redis-cli, valkey-cli]
   show-grants: REDISCLI_AUTH="$REDIS_PASSWORD" redis-cli ACL LIST
   grant: ACL SETUSER {user}
