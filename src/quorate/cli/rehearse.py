@@ -36,7 +36,7 @@ from quorate.cli.parsing import (
 )
 from quorate.errors import UsageError
 from quorate.model.command import kubectl
-from quorate.report.output import confirm, echo, print_document, progress
+from quorate.report.output import confirm, echo, print_document, progress, warn
 from quorate.system.memory import long_lived
 
 if TYPE_CHECKING:
@@ -312,6 +312,7 @@ def _restore(journal: Journal, chosen: dict[str, Any]) -> None:
             echo(f"An earlier rehearsal has left {change.text}.", err=True)
         refuse_if(journal.changes and not (chosen["yes"] or confirm("Undo that?", err=True)), "nothing was changed")
         journal.restore()
+    warn(*journal.warnings)
     refuse_if(journal.left, f"cannot undo {'; '.join(journal.left)}")
 
 

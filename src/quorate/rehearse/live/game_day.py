@@ -1,7 +1,7 @@
 """Plans a live rehearsal from its simulation, and runs it: one drill after the other, each from a healthy group."""
 
-from collections.abc import Callable, Iterator, Sequence
-from contextlib import contextmanager, suppress
+from collections.abc import Callable, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, replace
 from random import Random
 
@@ -14,7 +14,7 @@ from quorate.drills.timeline import Timeline
 from quorate.drills.verdict import WORST_FIRST, Outcome
 from quorate.errors import QuorateError
 from quorate.kube.clock import MINUTE, SECOND, Duration
-from quorate.kube.objects import controller_of, labels_of, namespace_of
+from quorate.kube.objects import controller_of, labels_of, namespace_of, spec_of
 from quorate.kube.pod import claim_names, is_ready, node_of
 from quorate.kube.times import parse_duration
 from quorate.model.application import Application
@@ -92,8 +92,10 @@ def loses_data(outcome: Outcome) -> bool:
     return bool(outcome.lost_writes or outcome.lost_newest)
 
 
-def deletes_volumes(drill: Drill) -> bool:
-    return any(step.name == "lose-volume" for step in drill.steps)
+def deletes_volumes(drill: Drill, application: Application) -> bool:
+    policy = spec_of(application.workloads[0].obj).get("persistentVolumeClaimRetentionPolicy") or {}
+    deleting = {"lose-volume", *(["scale"] if policy.get("whenScaled") == "Delete" else [])}
+    return any(step.name in deleting for step in drill.steps)
 
 
 def worse_than(predicted: Outcome, observed: Observation) -> str:
@@ -126,7 +128,8 @@ class GameDay:
     def plan(self, drills: Sequence[Drill]) -> LiveRehearsal:
         """Simulate the drills, and decide which can run. Those that delete volumes come last. Nothing is changed."""
         drills = [
-            shortened(d, self.options.max_sleep, self.options.timeout) for d in sorted(drills, key=deletes_volumes)
+            shortened(d, self.options.max_sleep, self.options.timeout)
+            for d in sorted(drills, key=lambda drill: deletes_volumes(drill, self.group.spec))
         ]
         self.group.refresh()
         planned = (
@@ -148,10 +151,11 @@ class GameDay:
                 return f"it needs {'Chaos Mesh, or ' * (fault in KINDS)}a --fault-command with the action {fault}"
         if owner and {"update", "scale"}.intersection(names):
             return f"the operator of {owner['kind']}/{owner['name']} would undo changes of its StatefulSet"
-        if (deletes_volumes(drill) or loses_data(predicted)) and not self.options.allow_data_loss:
-            return (
-                f"it {'deletes volumes' if deletes_volumes(drill) else 'can lose writes'}: it needs --allow-data-loss"
-            )
+        harm = (
+            "deletes volumes" if deletes_volumes(drill, self.group.spec) else "can lose writes" * loses_data(predicted)
+        )
+        if harm and not self.options.allow_data_loss:
+            return f"it {harm}: it needs --allow-data-loss"
         return ""
 
     def run(self) -> LiveRehearsal:
@@ -183,6 +187,7 @@ class GameDay:
             left=tuple(self.journal.left),
             stopped=stopped,
             is_interrupted=is_interrupted,
+            warnings=(*self.rehearsal.warnings, *dict.fromkeys(self.journal.warnings)),
         )
 
     def _run_drill(self, planned: LiveDrill) -> tuple[LiveDrill, str]:
@@ -192,18 +197,18 @@ class GameDay:
         nodes = [node for step in drill.steps for node in nodes_hit(self.group, step, Random(0))]
         if reason := self._why_protected(nodes):
             return replace(planned, skipped=reason), ""
-        with self._probe(drill, nodes) as probe:
-            self._until(self._why_unhealthy, f"{drill.name}: waiting for a healthy group", "the group is not healthy")
-            names = [member.name for member in self.group.spec.members]
-            leader = self.group.leader
-            conditions = replace(self.conditions, leader=names.index(leader) if leader in names else None)
-            [(predicted, timeline)] = self.predict([drill], conditions)
-            if reason := self._why_not(drill, predicted):
-                return replace(planned, skipped=reason), ""
-            writer.wait(WARM_UP)
-            limit = None if self.options.keep_going else _max_outage(predicted)
-            observer = Observer(self.group, probe, limit, lambda text: self.on_progress(f"{drill.name}: {text}"))
-            observed, worse = self._observe(drill, observer)
+        probe = self._start_probe(drill, nodes)
+        self._until(self._why_unhealthy, f"{drill.name}: waiting for a healthy group", "the group is not healthy")
+        names = [member.name for member in self.group.spec.members]
+        leader = self.group.leader
+        conditions = replace(self.conditions, leader=names.index(leader) if leader in names else None)
+        [(predicted, timeline)] = self.predict([drill], conditions)
+        if reason := self._why_not(drill, predicted):
+            return replace(planned, skipped=reason), ""
+        writer.wait(WARM_UP)
+        limit = None if self.options.keep_going else _max_outage(predicted)
+        observer = Observer(self.group, probe, limit, lambda text: self.on_progress(f"{drill.name}: {text}"))
+        observed, worse = self._observe(drill, observer)
         worse = "" if self.options.keep_going else worse or worse_than(predicted, observed)
         stopped = worse and f"{drill.name} was worse than predicted: {worse}"
         if not stopped and observed.recovery is None:
@@ -222,7 +227,6 @@ class GameDay:
             runner.log.timeouts.append("the drill was ended early")
         observer.step, observer.max_outage = "restoring", None
         for kind in ("fault", "taint", "cordon", "replicas", "command"):
-            self.journal.restored += [change.text for change in self.journal.changes if change.kind == kind]
             self.journal.undo(kind)
         if worse or not drill.steps[-1].name.startswith("wait-until"):
             with suppress(StepError):  # `recovery` says it
@@ -250,11 +254,13 @@ class GameDay:
     def _why_protected(self, nodes: Sequence[str]) -> str:
         """A fault of a node hits all its pods. Those with volumes must be in namespaces that are labelled, too."""
         writer = self.group.writer
-        pods = [pod for pod in writer.list(PODS, "") if node_of(pod) in nodes and claim_names(pod)] if nodes else []
-        for namespace in sorted(set(map(namespace_of, pods))):
+        pods = writer.list_or_code(PODS, "") if nodes else []
+        if isinstance(pods, int):
+            return f"it is unknown what else runs on {join_words(nodes)}: the pods of all namespaces cannot be listed"
+        for namespace in sorted({namespace_of(pod) for pod in pods if node_of(pod) in nodes and claim_names(pod)}):
             try:
                 check_namespace(writer, namespace)
-            except LiveError:
+            except QuorateError:
                 return f"{join_words(nodes)} also runs pods with volumes of the namespace {namespace}, which has no label {LABEL}"
         return ""
 
@@ -263,12 +269,11 @@ class GameDay:
         if reason := "the probe runs on that node" if node_of(pod or {}) in nodes else self._why_protected(nodes):
             raise LiveError(reason)
 
-    @contextmanager
-    def _probe(self, drill: Drill, avoid: Sequence[str]) -> Iterator[Probe]:
-        """Start the probe pod, and remove its data afterwards. The journal deletes the pod."""
+    def _start_probe(self, drill: Drill, avoid: Sequence[str]) -> Probe:
+        """Return when it writes. The journal removes it with its data."""
         writer, application = self.group.writer, self.group.application
         pod = probes.probe_pod(application, self.options.probe_image, avoid)
-        ref, probe = ObjectRef.of(pod), Probe(self.group.members.send, application.namespace)
+        ref, probe = ObjectRef.of(pod), Probe(self.group.members.send, application.namespace, lambda: writer.now)
         if writer.read(ref):
             raise LiveError(f"{ref.label} exists, and is not of this rehearsal")
         self.journal.record(Change("probe", probes.NAME))
@@ -294,9 +299,4 @@ class GameDay:
 
         self._until(why_not_started, f"{drill.name}: starting the probe", "the probe pod does not start")
         self._until(why_not_writing, f"{drill.name}: starting the probe", "the probe cannot write")
-        yield probe
-        try:
-            probe.remove_data()
-        except LiveError as error:
-            warning = f"the table or key quorate_probe may be left: {error}"
-            self.rehearsal = replace(self.rehearsal, warnings=(*self.rehearsal.warnings, warning))
+        return probe

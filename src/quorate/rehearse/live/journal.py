@@ -9,6 +9,7 @@ import threading
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from typing import Any, Literal
+from uuid import uuid4
 
 import msgspec
 
@@ -16,6 +17,8 @@ from quorate.errors import QuorateError
 from quorate.kube import Obj
 from quorate.kube.clock import SECOND, Duration
 from quorate.kube.objects import name_of, spec_of, uid_of
+from quorate.kube.patch.json_patch import apply_merge_patch
+from quorate.kube.pod import phase
 from quorate.kube.taints import OUT_OF_SERVICE
 from quorate.model.fix import Create, Delete, ObjectRef, Patch
 from quorate.model.redaction import sanitize
@@ -24,6 +27,7 @@ from quorate.rehearse.live.faults import ENDINGS, Faults
 from quorate.rehearse.live.result import LiveError
 from quorate.sources.cluster.connection import RequestError
 from quorate.sources.cluster.writer import ClusterWriter
+from quorate.sources.members import Send
 
 NAME = "quorate-rehearsal"
 RENEWAL: Duration = 3 * SECOND
@@ -48,20 +52,25 @@ class Change(msgspec.Struct, frozen=True):
             "replicas": f"the replicas of statefulset/{self.name} ({self.value} before)",
             "command": f"the bad update of statefulset/{self.name}",
             "fault": f"the fault {self.name} of {where}",
-            "probe": f"pod/{self.name} and its data",
+            "probe": f"pod/{self.name}",
         }
         return sanitize(texts[self.kind])
 
 
 class Journal:
-    """Methods raise QuorateError. `restored` and `left`: the changes that `restore` has undone, and those that it could not."""
+    """Methods raise QuorateError.
 
-    def __init__(self, writer: ClusterWriter, namespace: str, faults: Sequence[Faults]) -> None:
-        self._writer, self._namespace, self.faults = writer, namespace, faults
-        self._ref, self._version, self._lock = ObjectRef("ConfigMap", namespace, NAME), "", threading.RLock()
+    restored, left   the changes that were undone, and those that `restore` could not undo
+    warnings         what may be left, although no later call can undo it
+    """
+
+    def __init__(self, writer: ClusterWriter, send: Send, namespace: str, faults: Sequence[Faults]) -> None:
+        self._writer, self._send, self._namespace, self.faults = writer, send, namespace, faults
+        self._ref, self._holder, self._lock = ObjectRef("ConfigMap", namespace, NAME), uuid4().hex, threading.Lock()
         self.changes: list[Change] = []
         self.restored: list[str] = []
         self.left: list[str] = []
+        self.warnings: list[str] = []
 
     @property
     def exists(self) -> bool:
@@ -80,38 +89,48 @@ class Journal:
             done.set()
             renewing.join()
             if not self.changes:
-                self._writer.send(Delete(self._ref), "", self._version, False)
+                with suppress(QuorateError):  # the next call takes it over
+                    self._writer.send(Delete(self._ref), "", self._save(), False)
 
     def _acquire(self, on_progress: Callable[[str], None]) -> None:
-        if found := self._writer.read(self._ref):
-            on_progress(f"checking whether the rehearsal of configmap/{NAME} still runs")
-            self._writer.wait(4 * RENEWAL)
-            try:
-                self.changes = msgspec.json.decode((found.get("data") or {}).get("changes", ""), type=list[Change])
-            except msgspec.MsgspecError as error:
-                raise LiveError(f"configmap/{NAME} in {self._namespace} is not a record of changes: {error}") from None
-            self._version = found["metadata"]["resourceVersion"]
-            self._save()
-        else:
+        if (found := self._writer.read(self._ref)) is None:
             meta = {"name": NAME, "namespace": self._namespace}
-            new = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": meta, "data": {"changes": "[]"}}
-            self._version = self._writer.send(Create(self._ref, new), "", "", False)["metadata"]["resourceVersion"]
+            self._write(
+                Create(self._ref, {"apiVersion": "v1", "kind": "ConfigMap", "metadata": meta, "data": self._data()})
+            )
+            return
+        try:
+            self.changes = msgspec.json.decode((found.get("data") or {}).get("changes", ""), type=list[Change])
+        except msgspec.MsgspecError as error:
+            raise LiveError(f"configmap/{NAME} in {self._namespace} is not a record of changes: {error}") from None
+        on_progress(f"checking whether the rehearsal of configmap/{NAME} still runs")
+        self._writer.wait(4 * RENEWAL)
+        self._write(Patch(self._ref, {"data": self._data()}), found["metadata"]["resourceVersion"])
 
     def _renew(self, done: threading.Event) -> None:
         while not done.wait(RENEWAL / SECOND):
             with suppress(QuorateError):  # the next change notices it
                 self._save()
 
-    def _save(self) -> None:
+    def _data(self) -> dict[str, str]:
+        changes = msgspec.json.encode(self.changes).decode()
+        return {"holder": self._holder, "renewed": str(self._writer.now), "changes": changes}
+
+    def _save(self) -> str:
+        """Return the new resourceVersion."""
         with self._lock:
-            data = {"changes": msgspec.json.encode(self.changes).decode(), "renewed": str(self._writer.now)}
-            try:
-                saved = self._writer.send(Patch(self._ref, {"data": data}), "", self._version, False)
-            except RequestError as error:
-                if error.code in (404, 409):
-                    raise LiveError(f"another rehearsal is running in the namespace {self._namespace}") from None
-                raise
-            self._version = saved["metadata"]["resourceVersion"]
+            is_own = {"op": "test", "path": "/data/holder", "value": self._holder}
+            return self._write(
+                Patch(self._ref, [is_own, {"op": "replace", "path": "/data", "value": self._data()}], "json")
+            )
+
+    def _write(self, do: Patch | Create, version: str = "") -> str:
+        try:
+            return str(self._writer.send(do, "", version, False)["metadata"]["resourceVersion"])
+        except RequestError as error:
+            if error.code in (404, 409, 422):
+                raise LiveError(f"another rehearsal is running in the namespace {self._namespace}") from None
+            raise
 
     def record(self, change: Change) -> None:
         """Call it before the change. Of several changes to one thing the first counts, as it has the original value."""
@@ -126,7 +145,9 @@ class Journal:
             self.forget(change)
 
     def forget(self, change: Change) -> None:
+        """Call it when a change has been undone."""
         self.changes.remove(change)
+        self.restored.append(change.text)
         self._save()
 
     def restore(self) -> None:
@@ -135,7 +156,6 @@ class Journal:
         for change in sorted(self.changes, key=lambda one: (one.kind != "fault", one.kind == "probe")):
             try:
                 self._undo(change)
-                self.restored.append(change.text)
                 self.forget(change)
             except QuorateError as error:
                 self.left.append(f"{change.text}: {error}")
@@ -147,7 +167,10 @@ class Journal:
                 self.edit(node, lambda _: {"unschedulable": None})
             case "taint":
                 self.edit(
-                    node, lambda spec: {"taints": [t for t in spec.get("taints") or () if t["key"] != OUT_OF_SERVICE]}
+                    node,
+                    lambda spec: {
+                        "taints": [t for t in spec.get("taints") or () if t["key"] != OUT_OF_SERVICE] or None
+                    },
                 )
             case "replicas":
                 self.edit(workload, lambda _: {"replicas": change.value})
@@ -164,8 +187,11 @@ class Journal:
             if (found := self._writer.read(ref)) is None:
                 return
             try:
-                do = Patch(ref, {"spec": patch(spec_of(found))})
-                self._writer.send(do, "", found["metadata"]["resourceVersion"], False)
+                body = {"spec": patch(spec_of(found))}
+                if (
+                    apply_merge_patch(found, body) != found
+                ):  # a change that was forbidden needs no permission to be undone
+                    self._writer.send(Patch(ref, body), "", found["metadata"]["resourceVersion"], False)
                 return
             except RequestError as error:
                 if error.code != 409 or not attempts_left:
@@ -199,8 +225,18 @@ class Journal:
         source.end(change.name, arguments)
 
     def _delete_probe(self) -> None:
-        ref, deadline = ObjectRef("Pod", self._namespace, probe.NAME), self._writer.now + (probe.PATIENCE + 45) * SECOND
+        ref, deadline = (
+            ObjectRef("Pod", self._namespace, probe.NAME),
+            self._writer.now + (3 * probe.PATIENCE + 45) * SECOND,
+        )
         if pod := self._writer.read(ref):
+            try:
+                if phase(pod) not in ("Pending", "Succeeded"):  # an abandoned probe removes its data, and ends
+                    probe.Probe(self._send, self._namespace, lambda: self._writer.now).remove_data()
+            except LiveError as error:
+                self.warnings.append(
+                    f"the table or key quorate_probe may be left; a later rehearsal removes it: {error}"
+                )
             delete(self._writer, pod)
         while self._writer.read(ref):
             if self._writer.now > deadline:

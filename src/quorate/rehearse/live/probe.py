@@ -8,9 +8,8 @@ volumes of the member's container by reference: Quorate does not read the passwo
 import base64
 import hashlib
 import io
-import time
 import zipfile
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterator, Mapping
 from dataclasses import dataclass, field
 from functools import lru_cache
 from importlib import metadata
@@ -149,13 +148,14 @@ def target_of(application: Application, services: Collection[Obj]) -> dict[str, 
 class Probe:
     """Talks to the running pod. Methods raise LiveError.
 
-    writes   (when on this machine's monotonic clock, writer, shard) of each acknowledged write. A writer is a member's name,
+    writes   (when by `clock`, writer, shard) of each acknowledged write. A writer is a member's name,
              `probe_program.CLIENT` or `probe_program.UNTIMED`
     errors   the last error of each writer
     """
 
     send: Send
     namespace: str
+    clock: Callable[[], Instant]
     writes: list[tuple[Instant, str, str]] = field(default_factory=list)
     errors: Mapping[str, str] = field(default_factory=dict)
     _offset: Instant | None = None
@@ -169,7 +169,7 @@ class Probe:
         """Send the members' addresses ("": none), and fetch the new writes. Return the time up to which they are known."""
         response = self._call("poll", 10, addresses=addresses, since=len(self.writes))
         if self._offset is None:  # only once, so that the time between two writes is that of the probe's clock
-            self._offset = time.monotonic_ns() // 1000 - round(response["now"] * SECOND)
+            self._offset = self.clock() - round(response["now"] * SECOND)
         self.writes += [(self._local(at), writer, shard) for at, writer, shard in response["writes"]]
         self.errors = response["errors"]
         return self._local(response["now"])

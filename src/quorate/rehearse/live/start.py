@@ -45,7 +45,7 @@ def journal_for(given: Input, options: LiveOptions) -> Journal:
     check_namespace(writer, given.scope)
     faults: list[Faults] = [FaultCommand(options.fault_command)] if options.fault_command else []
     faults.append(ChaosMesh(writer, given.scope, options.max_sleep + options.timeout))
-    return Journal(writer, given.scope, faults)
+    return Journal(writer, Members.of(given.cluster).send, given.scope, faults)
 
 
 def game_day_for(

@@ -1,0 +1,53 @@
+"""The record of changes as a lock, and as input that others can write."""
+
+import json
+
+import pytest
+from tests.rehearse.live.staged import Stage
+
+from quorate.rehearse.live.journal import NAME, Change
+from quorate.rehearse.live.result import LiveError
+
+
+def left_by_another(stage: Stage, *changes: object) -> None:
+    meta, data = {"name": NAME, "namespace": "default"}, {"holder": "other", "changes": json.dumps(changes)}
+    stage.client.create("configmaps", {"apiVersion": "v1", "kind": "ConfigMap", "metadata": meta, "data": data})
+
+
+def test_a_rehearsal_that_still_renews_its_lock_is_left_alone():
+    stage = Stage()
+    left_by_another(stage, {"kind": "replicas", "name": "etcd", "value": 5})
+    stage.wait = lambda _: stage.client.patch("configmaps", "default", NAME, {"data": {"renewed": "now"}})
+    with pytest.raises(LiveError, match="another rehearsal is running"), stage.journal().held(print):
+        pass
+    assert stage.client.get("configmaps", "default", NAME)["data"]["holder"] == "other"
+
+
+def test_one_that_has_lost_its_lock_changes_nothing_more():
+    stage = Stage()
+    with (journal := stage.journal()).held(print):
+        stage.client.patch("configmaps", "default", NAME, {"data": {"holder": "other"}})
+        with pytest.raises(LiveError, match="another rehearsal is running"):
+            journal.record(Change("cordon", "node-1"))
+    assert stage.client.get("configmaps", "default", NAME)["data"]["changes"] == "[]"
+
+
+def test_a_fault_stays_recorded_until_its_source_can_end_it():
+    stage = Stage()
+    left_by_another(stage, {"kind": "fault", "name": "cut", "value": ["node-1"], "source": stage.name})
+    with (journal := stage.journal(faults=False)).held(print):
+        journal.restore()
+    assert journal.left == ["the fault cut of node-1: only the stage can end it: call again with that"]
+    with (journal := stage.journal()).held(print):
+        journal.restore()
+    assert (journal.restored, journal.exists) == (["the fault cut of node-1"], False)
+
+
+def test_a_forged_record_neither_sets_a_command_nor_passes_options():
+    stage = Stage()
+    forged = {"kind": "fault", "name": "cut", "value": ["--help"], "source": stage.name}
+    left_by_another(stage, {"kind": "command", "name": "etcd", "value": ["echo"]}, forged)
+    with (journal := stage.journal()).held(print):
+        journal.restore()
+    assert len(journal.left) == 1
+    assert all("/configmaps/" in request for request in stage.writes)
