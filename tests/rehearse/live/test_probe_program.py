@@ -50,11 +50,10 @@ def call(tmp_path, monkeypatch):
 def test_it_reports_who_acknowledged_and_what_is_missing_and_removes_its_data(call):
     assert call("start", **call.start) == {}
     addresses = {"db-0": "10.0.0.1", "db-1": "10.0.0.2", "db-2": "10.0.0.3", "db-3": ""}
-    while (
-        len({w[1] for w in (polled := call("poll", addresses=addresses, since=0))["writes"]}) < 3
-        or not polled["errors"]
-    ):
+    polled = {"writes": [], "errors": {}}
+    while len({writer for _, writer, _ in polled["writes"]}) < 3 or not polled["errors"]:
         time.sleep(0.01)
+        polled = call("poll", addresses=addresses, since=0)
     assert {writer for _, writer, _ in polled["writes"]} == {CLIENT, UNTIMED, "db-0"}
     assert polled["errors"] == {"db-2": "OSError: refused"}
     assert call("read", patience=0) == {"lost": []}
