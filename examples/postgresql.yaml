@@ -25,7 +25,7 @@ kind: RoleBinding
 metadata:
   name: postgresql
 subjects:
-- {kind: ServiceAccount, name: postgresql, namespace: default}
+- {kind: ServiceAccount, name: postgresql}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: postgresql}
 ---
 # Replace these passwords. They are only for tests.
