@@ -129,7 +129,7 @@ spec:
         ports:
         - {name: postgresql, containerPort: 5432}
         - {name: patroni, containerPort: 8008}
-        # Returns 200 for the primary and for streaming standbys. pg_isready would succeed while a standby still copies the data.
+        # Returns 200 for the primary and for running standbys: with Patroni 4.0 also for one that cannot stream, so watch the replication.
         readinessProbe:
           httpGet: {path: /readiness, port: patroni}
           periodSeconds: 5

@@ -14,6 +14,8 @@ members:
   primary-if: ^(?:MYSQL|MARIADB)_REPLICATION_MODE=(?:master|primary)
 storage:
   second-server: refuses
+clients:
+  probe: {script: mysql.py, packages: [PyMySQL]}
 source: general knowledge
 status:
   like: mysql

@@ -21,6 +21,7 @@ storage:
   - image: '^docker\.io/(?:library/)?(?:mysql|mariadb):'
     path: /var/lib/mysql
 clients:
+  probe: {script: mysql.py, packages: [PyMySQL]}
   programs: [mysql, mysqladmin, mysqlcheck, mysqlimport, mysqlpump, mysqlsh, mysqlshow, mariadb, mariadb-admin, mariadb-check]
   dump-programs: [mysqldump, mariadb-dump]
   # Images of MariaDB have no mysql since version 11.

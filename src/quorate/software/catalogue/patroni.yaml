@@ -36,6 +36,8 @@ members:
   # The stop signal of PostgreSQL's image is SIGINT, which Patroni ignores as the first process.
   ignores-stop-if: ^StatefulSet \S+ of postgres\b
   grows: true
+clients:
+  probe: {script: postgresql.py, packages: [pg8000, scramp, asn1crypto, python-dateutil, six]}
 health:
   probes:
   - read: /(?:primary|master|leader|read-write)\b

@@ -14,6 +14,8 @@ members:
   primary-if: ^POSTGRES(?:QL)?_REPLICATION_MODE=(?:master|primary)
 storage:
   second-server: writes
+clients:
+  probe: {script: postgresql.py, packages: [pg8000, scramp, asn1crypto, python-dateutil, six]}
 health:
   probes:
   - read: pg_isready|psql

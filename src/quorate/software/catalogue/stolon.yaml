@@ -25,6 +25,8 @@ failover:
 members:
   any-name: true
   grows: true
+clients:
+  probe: {script: postgresql.py, packages: [pg8000, scramp, asn1crypto, python-dateutil, six]}
 source: general knowledge (failInterval and sleepInterval of the cluster specification)
 status:
   like: postgresql

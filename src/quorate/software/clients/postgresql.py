@@ -1,7 +1,7 @@
 """The probe's client for PostgreSQL. It writes to a table of its own in the database `postgres`.
 
-It logs in with the variables of the official image, Bitnami, Red Hat, Patroni, Spilo or Stolon. It uses TLS if the server offers it,
-without verifying the certificate. Client certificates, and passwords that are only in a configuration file, are not supported.
+It logs in with the variables of the official image, Bitnami, Red Hat, Patroni, Spilo or Stolon. It uses TLS if the server
+offers it, without verifying the certificate. Not supported: client certificates, and passwords only in a configuration file.
 """
 
 from contextlib import suppress
