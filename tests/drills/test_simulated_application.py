@@ -95,8 +95,8 @@ NEVER = 900
         ("etcd", 3, "etcd", "x", ((0, 0.3), (1, 1.9), (1, 1.9))),
         ("etcd", 3, "etcd --election-timeout=5000", "x", ((0, 0.3), (5, 9.5), (5, 9.5))),
         ("zookeeper", 3, "zk", "x", ((0.8, 1.3), (0.5, 0.8), (10.5, 11))),
-        ("patroni", 2, "patroni", "ttl: 30", ((2.6, 2.9), (10, 31), (24, 32))),
-        ("redis", 3, SENTINEL, "sentinel down-after-milliseconds m 30000", ((30, 32), (10, 32), (30, 32))),
+        ("patroni", 2, "patroni", "ttl: 30", ((2.6, 2.9), (5, 7), (24, 32))),
+        ("redis", 3, SENTINEL, "sentinel down-after-milliseconds m 30000", ((30, 32), (1, 3.3), (30, 32))),
         ("mariadb-galera", 3, "mysqld", "x", ((0, 0.4), (5.5, 10.4), (5.5, 6.5))),
         ("nats", 3, "nats-server", "jetstream {{}}", ((0, 0.4), (4, 8.2), (4, 8))),
         ("rabbitmq", 3, "rabbitmq-server", "x", ((0, 0.2), (0.1, 0.5), (5.5, 9.6))),
@@ -122,7 +122,7 @@ def test_time_without_writes(
     ("replicas", "drill", "why"),
     [
         (6, "node-crash", r"no writes to one of 3 shards for 2\d(\.\d)?s, until failover: db-0 down .*failed\)"),
-        (6, "leader-killed", r"no writes to one of 3 shards for 11s, until it restarted: db-0 down \(starting\)"),
+        (6, "leader-killed", r"restart in [1-3](\.\d)?s"),
         (
             3,
             "node-crash",
@@ -171,9 +171,9 @@ def test_what_group_replication_leaves_to_manual_steps(on_boot: str, drill: str,
 @pytest.mark.parametrize(
     ("image", "replicas", "command", "verdict", "why"),
     [
-        ("etcd", 3, "etcd", "pass", "recovered by itself after 1.*s, with all data"),
-        ("postgres", 1, "postgres", "pass", "recovered by itself after 1.*s, with all data"),
-        ("memcached", 2, "memcached", "pass", "other workloads ran without it for 1.*s"),
+        ("etcd", 3, "etcd", "pass", "recovered by itself after 3.*s, with all data"),
+        ("postgres", 1, "postgres", "pass", "recovered by itself after 9s to 25s, with all data"),
+        ("memcached", 2, "memcached", "pass", "other workloads ran without it for 5.1s"),
         ("mariadb-galera", 3, "mysqld", "fail", "need manual intervention: start the member first whose grastate.dat"),
         ("vault", 3, 'echo storage "raft"', "fail", "need manual intervention: unseal it"),
     ],

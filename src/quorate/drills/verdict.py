@@ -218,7 +218,7 @@ def _verdict(
         return "degraded", log.manual_steps[0]
     if outage_reason or newest_lost:
         return "degraded", _joined(outage_reason, newest_lost)
-    return "pass", "; ".join((_pass_reason(spec, drill, log, outage, duration), *log.notes[:1]))
+    return "pass", "; ".join((_pass_reason(spec, drill, log, report, duration), *log.notes[:1]))
 
 
 def _max_outage(spec: Application, drill: Drill, unavailabilities: list[Unavailability]) -> Duration:
@@ -344,8 +344,7 @@ def _concerns_a_part(spec: Application, away: int, are_enough: bool) -> bool:
 
 def _end_of_outage(spec: Application, report: GroupReport) -> str:
     """Return what ended the longest outage: a failover, or the restart of the leader before that."""
-    fastest = min((low for low, _ in spec.rules.failover.values()), default=0)
-    return "it restarted" if spec.rules.resumes and report.longest_outage < fastest else "failover"
+    return "it restarted" if spec.rules.resumes and report.resumed else "failover"
 
 
 def _shards_outage(spec: Application, report: GroupReport, are_enough: bool, down: str, duration: str) -> str:
@@ -361,7 +360,8 @@ def _shards_outage(spec: Application, report: GroupReport, are_enough: bool, dow
     return f"no writes{extent} for {duration}, until {_end_of_outage(spec, report)}{down}"
 
 
-def _pass_reason(spec: Application, drill: Drill, log: DrillLog, outage: Duration, duration: str) -> str:
+def _pass_reason(spec: Application, drill: Drill, log: DrillLog, report: GroupReport, duration: str) -> str:
+    outage = report.longest_outage
     if log.refused_evictions:
         return "the PDB delayed evictions until they were safe"
     if outage > MAX_FAILOVER_OUTAGE and spec.software.clients.without_it:
@@ -370,7 +370,7 @@ def _pass_reason(spec: Application, drill: Drill, log: DrillLog, outage: Duratio
         kept = ", with all data" if spec.is_known and spec.holds_data else ""
         return f"recovered by itself after {duration}{kept}"
     if outage:
-        return f"{'failover' if spec.has_failover else 'restart'} in {duration}"
+        return f"{'failover' if spec.has_failover and not (spec.rules.resumes and report.resumed) else 'restart'} in {duration}"
     if not spec.is_known:
         return "at most one member was down at a time"
     return "no outage"

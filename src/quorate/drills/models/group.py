@@ -211,6 +211,7 @@ class Group(Replicas):
         self._start_sync(ordinal, peer)
         if self.rules.resumes and not self.rules.has_leader and all(p.connected for p in self._peers.values()):
             self._due = min(self._due, self._at)  # no failover is needed now
+            self._history.resumptions.add(self._at)
 
     def _writes_beside_the_leader(self, peer: Peer) -> int:
         """How many writes the old leader accepted while there was a new one, or after it hung. They are lost."""
@@ -320,6 +321,7 @@ class Group(Replicas):
             if not candidates:
                 self._able_since = None
             elif self._resumes(candidates):
+                self._history.resumptions.add(self._at)
                 self._fail_over(candidates[0] if len(self._peers) == 1 else self._former or 0)
             else:
                 if self._able_since is None:

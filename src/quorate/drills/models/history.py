@@ -74,6 +74,7 @@ class GroupReport:
     shards_away      how many shards the longest outage concerned, if the group is in shards
     undecided        longest time in which it accepted writes, but no failover was possible
     wiped            whether `lost_writes` were lost as the others copied a leader without data
+    resumed          whether the longest outage ended as the leader was back, without a failover
     """
 
     availability: float
@@ -89,6 +90,7 @@ class GroupReport:
     shards_away: int = 0
     undecided: Duration = 0
     wiped: bool = False
+    resumed: bool = False
 
 
 def length(interval: Interval) -> Duration:
@@ -102,6 +104,7 @@ class GroupHistory:
         self.available, self.has_leader, self.at_risk = Intervals(), Intervals(), Intervals()
         self.undecided = Intervals()
         self.failovers: list[Instant] = []
+        self.resumptions: set[Instant] = set()
         self._losses: list[tuple[Instant, int, LossCause]] = []
         self._lacks_writes = {ordinal: Intervals() for ordinal in range(members)}
 
@@ -137,4 +140,5 @@ class GroupHistory:
             sum(map(length, outages)),
             undecided=max(map(length, self.undecided.within(start, end)), default=0),
             wiped=wiped > 0,
+            resumed=bool(outages) and max(outages, key=length)[1] in self.resumptions,
         )

@@ -149,6 +149,7 @@ class ShardedGroup:
             total,
             away,
             wiped=any(report.wiped for report in reports),
+            resumed=max(reports, key=lambda report: report.longest_outage).resumed,
         )
 
     # -- time
