@@ -155,7 +155,7 @@ def _plugins(text: str) -> tuple[str, ...]:
 @option(
     "--node-monitor-grace-period",
     type=DURATION,
-    default="40s",
+    default="50s",
     help="Time without a heartbeat after which a node is unreachable.",
 )
 @option(

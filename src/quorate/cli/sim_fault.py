@@ -219,7 +219,7 @@ def _values_of(name: str, typed: Typed) -> Iterable[str]:
         from quorate.kube.clock import SECOND
         from quorate.simulator.controllers.registry import all_controllers
 
-        return [c.name for c in all_controllers(40 * SECOND) if " " not in c.name]
+        return [c.name for c in all_controllers(50 * SECOND) if " " not in c.name]
     if name not in (*RESOURCES, "zone", "name"):
         return WORDS.get(name, ())
     from quorate.simulator.server.world_client import find_world

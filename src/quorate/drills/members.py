@@ -12,14 +12,14 @@ from quorate.kube.pod import container_statuses, is_terminating, phase
 from quorate.kube.times import parse_time
 from quorate.model.application import Application
 from quorate.model.workload import Workload, claims_of, keeps_data
-from quorate.simulator.nodes.simulated.annotations import DOWN, HUNG, NETWORK
+from quorate.simulator.nodes.simulated.annotations import BUSY, DOWN, FROZEN, HUNG, NETWORK
 from quorate.simulator.world import World
 from quorate.software.entry import Loss
 
 # The conditions that drills set as annotations and that the application's model reads.
 #
 # On a Node: DOWN "true" (no power), NETWORK (its network partition).
-# On a Pod: HUNG "true" (it answers neither peers nor probes until the annotation is removed), DISK_FULL "true".
+# On a Pod: HUNG (it answers neither peers nor probes until the annotation is removed), DISK_FULL "true".
 
 DISK_FULL = "rehearsal.quorate.dev/disk-full"
 """The member's volume is full: it cannot write."""
@@ -35,7 +35,7 @@ def network_of(node: Obj) -> str:
 
 
 def is_hung(pod: Obj) -> bool:
-    return annotations_of(pod).get(HUNG) == "true"
+    return annotations_of(pod).get(HUNG) in (FROZEN, BUSY)
 
 
 def is_disk_full(pod: Obj) -> bool:

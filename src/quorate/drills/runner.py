@@ -19,7 +19,7 @@ from quorate.kube.times import parse_duration
 from quorate.model.redaction import redact
 from quorate.model.wording import join_words, verb
 from quorate.model.workload import NOT_APPLICABLE, claims_of
-from quorate.simulator.nodes.simulated.annotations import HUNG
+from quorate.simulator.nodes.simulated.annotations import BUSY, HUNG
 from quorate.simulator.world import World
 
 # Explains why a StatefulSet is not ready, mostly with the warnings among its events.
@@ -258,7 +258,7 @@ class DrillRunner:
             return
         started = _started(new)
         if started and (old is None or _started(old) != started):
-            self.world.loop.call_soon(self._set_hung, new, "true" if self.startup else None)
+            self.world.loop.call_soon(self._set_hung, new, BUSY if self.startup else None)
             if self.startup:
                 self.world.loop.call_later(self.startup, self._set_hung, new, None)
 

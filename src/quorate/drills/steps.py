@@ -28,7 +28,7 @@ from quorate.kube.times import micro_time_text, parse_duration
 from quorate.model.wording import join_words, short_duration
 from quorate.model.workload import Workload
 from quorate.simulator.apiserver.client import LocalClient
-from quorate.simulator.nodes.simulated.annotations import DOWN, HUNG, KILLED_AT, NETWORK, REGISTRY_DOWN
+from quorate.simulator.nodes.simulated.annotations import BUSY, DOWN, HUNG, KILLED_AT, NETWORK, REGISTRY_DOWN
 from quorate.simulator.nodes.simulated.node import healthy_conditions, internal_ip
 from quorate.simulator.world import World
 
@@ -134,7 +134,7 @@ def registry_up(run: DrillRunner) -> None:
 
 
 def hang(run: DrillRunner, of: Members = "leader") -> None:
-    """Freeze these members: they answer neither peers nor probes until they resume or a probe restarts them."""
+    """Freeze these members: they answer neither peers, probes nor the stop signal until they resume or are killed."""
     run.watch_restarts()
     for name in run.select(of):
         run.annotate_pod(name, HUNG, "true")
@@ -144,7 +144,7 @@ def break_(run: DrillRunner, of: Members = "follower") -> None:
     """Break these members: they answer neither peers nor probes until their pods are replaced."""
     for name in run.select(of):
         run.broken_pods.add(run.member_pods()[name]["metadata"]["uid"])
-        run.annotate_pod(name, HUNG, "true")
+        run.annotate_pod(name, HUNG, BUSY)
 
 
 def resume(run: DrillRunner) -> None:

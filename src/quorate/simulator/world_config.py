@@ -35,7 +35,7 @@ class WorldConfig:
 
     nodes: int = 3
     zones: int = 3
-    node_monitor_grace_period: Duration = 40 * SECOND
+    node_monitor_grace_period: Duration = 50 * SECOND
     lag: Duration = 0
     watch_cache_size: int = 0
     leader_election: bool = False

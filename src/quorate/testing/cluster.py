@@ -42,7 +42,7 @@ def in_memory_world(
     zones: int = 3,
     seed: int = 0,
     start: str = "",
-    node_grace: str = "40s",
+    node_grace: str = "50s",
     authorization: AuthorizationMode = "always",
 ) -> World:
     """Create a simulated cluster in the caller's thread, on virtual time from `start` (RFC 3339; by default 2026-01-01)."""
@@ -87,7 +87,7 @@ class Cluster:
         seed: int = 0,
         speed: float = 1.0,
         start: str = "",
-        node_grace: str = "40s",
+        node_grace: str = "50s",
         authorization: AuthorizationMode = "always",
         snapshot: Path | None = None,
         tls: bool = True,

@@ -356,7 +356,7 @@ def _assumptions(
     owners = [record.owner for record in records]
     yield "No node is added, repaired or removed (no autoscaler), and no rollout continues."
     if target.is_failure:
-        yield "The control plane survives, and marks a failed node NotReady after about 45s."
+        yield "The control plane survives, and marks a failed node NotReady after about 50s."
     if target.scenario.event == "node-drain":
         yield "The drain is kubectl drain --ignore-daemonsets --delete-emptydir-data --force, and the node stays cordoned."
         if not (cluster.evidence.list(BUDGETS) or cluster.evidence.was_read(BUDGETS)):

@@ -612,7 +612,7 @@ def _status_event(node: Obj) -> RecordEvent:
     return normal(node, "NodeNotReady", message, component=COMPONENT)
 
 
-def controllers(grace: Duration = 40 * SECOND, period: Duration = 5 * SECOND) -> tuple[Controller, ...]:
+def controllers(grace: Duration = 50 * SECOND, period: Duration = 5 * SECOND) -> tuple[Controller, ...]:
     """`grace` and `period` are kube-controller-manager's --node-monitor-grace-period and --node-monitor-period."""
     lifecycle = Controller(
         name="node-lifecycle-controller",

@@ -434,6 +434,16 @@ def test_a_parallel_set_recovers_from_a_broken_revision(running: Any) -> None:
     assert on.status["updatedReplicas"] == 3
 
 
+@BOTH
+def test_only_a_parallel_update_begins_while_a_lower_pod_crashes(running: Any, policy: str) -> None:
+    on = running(podManagementPolicy=policy)
+    on.unready("web-0")
+    on.trail.clear()
+    on.edit(image="app:2")
+    on.settle()
+    assert on.trail == (["web-2 terminating"] if policy == "Parallel" else [])
+
+
 def test_a_parallel_update_waits_for_availability(running: Any) -> None:
     on = running(podManagementPolicy="Parallel", minReadySeconds=5)
     on.edit(image="app:2")

@@ -167,3 +167,26 @@ def test_a_policy_keeps_members_apart() -> None:
     client.delete("networkpolicies.networking.k8s.io", "default", "p")
     world.run_for(10 * SECOND)
     assert all(is_ready(p) for p in world.reader.list("pods", "default"))
+
+
+@pytest.mark.parametrize(("stopped", "after", "status"), [("kubelet", 55, "Unknown"), ("runtime", 31, "False")])
+def test_pods_serve_without_kubelet_or_runtime_but_leave_their_services_only_without_the_kubelet(
+    world: World, stopped: str, after: int, status: str
+) -> None:
+    def node_status() -> str:
+        return str(world.client().get("nodes", "", node)["status"]["conditions"][-1]["status"])
+
+    db = world.client().get("pods", "default", "db")
+    node = db["spec"]["nodeName"]
+    for name, address in (("by-service", "db:5432"), ("by-address", f"{db['status']['podIP']}:5432")):
+        caller = pod(name, calls=address)
+        other = next(n["metadata"]["name"] for n in world.reader.list("nodes") if n["metadata"]["name"] != node)
+        world.client().create("pods", {**caller, "spec": {**caller["spec"], "nodeName": other}})
+    world.client().patch("nodes", "", node, {"metadata": {"annotations": {SIM + "stopped": stopped}}})
+    world.run_for((after - 10) * SECOND)
+    assert node_status() == "True"
+    world.run_for(10 * SECOND)
+    assert node_status() == status
+    world.run_for(MINUTE)
+    assert log(world, "by-address")[-1].startswith("INFO")
+    assert ("connection refused" in log(world, "by-service")[-1]) == (stopped == "kubelet")

@@ -49,7 +49,7 @@ def test_a_hung_container_answers_no_probe(cluster: Any) -> None:
         cluster.put("pods", {**pod, "metadata": meta})
     cluster.run(15)
     assert not cluster.ready() and cluster.container()["restartCount"] == 0
-    cluster.run(20)
+    cluster.run(50)  # with the grace period
     assert cluster.container()["restartCount"] == 1
     assert cluster.ready("web-1"), "without a probe the kubelet does not notice it"
 

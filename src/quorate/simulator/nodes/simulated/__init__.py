@@ -10,7 +10,7 @@ from quorate.kube.ports import Reader
 from quorate.simulator.nodes.simulated import node as heartbeat
 from quorate.simulator.nodes.simulated import volumes as volumes_in_use
 from quorate.simulator.nodes.simulated.admission import NodeAllocations
-from quorate.simulator.nodes.simulated.annotations import is_unreachable
+from quorate.simulator.nodes.simulated.annotations import kubelet_state
 from quorate.simulator.nodes.simulated.kubelet import decide, take_snapshot
 from quorate.simulator.nodes.simulated.volumes import VolumeDrivers
 from quorate.simulator.runtime.controller import Controller, Key, Watch, bound_pod, if_changed, keys_of
@@ -35,7 +35,7 @@ KUBELET = Controller(
     name="kubelet",
     watches=(
         Watch("pods", bound_pod),
-        Watch("nodes", if_changed(is_unreachable, _node_keys)),
+        Watch("nodes", if_changed(kubelet_state, _node_keys)),
         Watch(VOLUME_ATTACHMENTS, _attachment_keys),
     ),
     take_snapshot=take_snapshot,
@@ -46,7 +46,7 @@ KUBELET = Controller(
 )
 
 
-def controllers(grace: Duration = 40 * SECOND, heartbeats: bool = True) -> tuple[Controller, ...]:
+def controllers(grace: Duration = 50 * SECOND, heartbeats: bool = True) -> tuple[Controller, ...]:
     """`grace`: how long the control plane waits for a node's heartbeat (--node-monitor-grace-period).
 
     `heartbeats` False saves those that change nothing.

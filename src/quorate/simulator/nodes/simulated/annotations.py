@@ -15,6 +15,10 @@ On a Pod (durations as Go writes them: "300ms", "2s", "1m30s"); one that cannot 
     sim.quorate.dev/on-failed-call  what such an error leads to: log, unready or crash (live)          default log
     sim.quorate.dev/live          "false": its liveness probe, if it has one, fails (live)             default true
     sim.quorate.dev/stop-after    from its deletion to its exit, within the grace period               default 0s
+    sim.quorate.dev/stop-signal   the STOPSIGNAL of its image, which the kubelet sends                 default SIGTERM
+    sim.quorate.dev/stops-on      the signals that end it: "SIGTERM, SIGQUIT". After any other, it is
+                                  killed when the grace period ends                                    default all
+    sim.quorate.dev/stop-code     its exit code when it is stopped because a probe has failed          default 137
     sim.quorate.dev/fault         ImagePullBackOff, ErrImagePull, InvalidImageName, CreateContainerConfigError,
                                   CrashLoopBackOff, Failed, Succeeded, NeverReady (live)               default none
     sim.quorate.dev/crash-after   its containers exit this long after each start                       default never
@@ -24,7 +28,8 @@ On a Pod (durations as Go writes them: "300ms", "2s", "1m30s"); one that cannot 
     sim.quorate.dev/architecture  for which its images are built, e.g. "arm64": on other nodes they cannot be executed
     sim.quorate.dev/killed-at     its containers that started before this time (RFC 3339) are killed then, for lack of memory,
                                   and restart as after any failure                                     default never
-    rehearsal.quorate.dev/hung    "true": its main containers hang: all their probes fail while this is set (live)
+    rehearsal.quorate.dev/hung    "true": its main containers are frozen: all their probes fail, and they ignore the stop signal
+                                  while this is set. "busy": only their probes fail (live)
     sim.quorate.dev/pull-after    a pull of an image that its node does not have yet takes this long   default 0s
     sim.quorate.dev/init-after    each of its init containers runs this long                           default 0s
     sim.quorate.dev/metrics       further lines of its /metrics, in Prometheus' text format (live)   default none
@@ -35,14 +40,15 @@ Of one container: the same names followed by a dot and its name, e.g. `crash-aft
 
 On a Node:
 
-    sim.quorate.dev/down          "true": its kubelet is stopped while this is set
+    sim.quorate.dev/down          "true": it has no power while this is set
+    sim.quorate.dev/stopped       "kubelet" or "runtime": that service is stopped, while the containers keep running
     sim.quorate.dev/registry-down the registry that it cannot reach, e.g. "docker.io"; "*" for all
     rehearsal.quorate.dev/network the part of a cut network that it is in. The control plane is in "": from any other, its
                                   kubelet reaches no API server, while its containers keep running
 """
 
 from functools import lru_cache
-from typing import NamedTuple
+from typing import Literal, NamedTuple
 
 from quorate.kube import Obj
 from quorate.kube.caches import by_identity
@@ -54,9 +60,12 @@ from quorate.simulator.nodes.simulated.clients import Call, parse_calls, words_o
 PREFIX = "sim.quorate.dev/"
 KILLED_AT = PREFIX + "killed-at"
 DOWN = PREFIX + "down"
+STOPPED = PREFIX + "stopped"
 REGISTRY_DOWN = PREFIX + "registry-down"
 NETWORK = "rehearsal.quorate.dev/network"
 HUNG = "rehearsal.quorate.dev/hung"
+FROZEN, BUSY = "true", "busy"
+"""The values of HUNG."""
 
 END_FAULTS = frozenset({"Failed", "Succeeded"})
 PER_CONTAINER = frozenset(
@@ -86,6 +95,8 @@ class Behaviour(NamedTuple):
     needs_peers: int = 0
     live: bool = True
     stop_after: Duration = 0
+    ignores_stop_signal: bool = False
+    stop_code: int = 137
     fault: str = ""
     crash_after: Duration | None = None
     exit_code: int = 1
@@ -135,7 +146,8 @@ def _read(items: tuple[tuple[str, str], ...]) -> Behaviour:
 
 
 def _behaviour(values: dict[str, str]) -> Behaviour:
-    code = values.get("exit-code", "1").strip()
+    signal = values.get("stop-signal", "SIGTERM").strip()
+    is_ignored = signal not in values.get("stops-on", signal).replace(",", " ").split()
     peers = values.get("needs-peers", "").strip()
     return Behaviour(
         start_after=optional_duration(values.get("start-after")) or 0,
@@ -144,11 +156,13 @@ def _behaviour(values: dict[str, str]) -> Behaviour:
         needs_peers=int(peers) if peers.isdecimal() and len(peers) < 6 else 0,
         live=values.get("live") != "false",
         stop_after=optional_duration(values.get("stop-after")) or 0,
+        ignores_stop_signal=is_ignored or values.get("hung") == FROZEN,
+        stop_code=_exit_code(values.get("stop-code", ""), DEFAULT.stop_code),
         fault=values.get("fault", ""),
         crash_after=optional_duration(values.get("crash-after")),
-        exit_code=int(code) if code.isdecimal() and int(code) < 256 else 1,
+        exit_code=_exit_code(values.get("exit-code", ""), DEFAULT.exit_code),
         killed_at=optional_time(values.get("killed-at")),
-        hung=values.get("hung") == "true",
+        hung=values.get("hung") in (FROZEN, BUSY),
         pull_after=optional_duration(values.get("pull-after")) or 0,
         init_after=optional_duration(values.get("init-after")) or 0,
         calls=parse_calls(values.get("calls", ""), values.get("client", "")),
@@ -158,21 +172,25 @@ def _behaviour(values: dict[str, str]) -> Behaviour:
     )
 
 
-def is_down(node: Obj) -> bool:
-    """Whether the node's kubelet is stopped."""
-    return annotations_of(node).get(DOWN) == "true"
+def _exit_code(text: str, default: int) -> int:
+    code = text.strip()
+    return int(code) if code.isdecimal() and int(code) < 256 else default
 
 
 def is_unreachable(node: Obj) -> bool:
-    """Whether the node's kubelet is stopped, or cannot reach the API server."""
+    """Whether the node has no power, or is cut off from the control plane."""
     annotations = annotations_of(node)
     return annotations.get(DOWN) == "true" or bool(annotations.get(NETWORK))
 
 
-def has_reachability_changed(old: Obj, new: Obj) -> bool:
-    """Whether a node has become reachable or unreachable with an update."""
-
-    return is_unreachable(old) != is_unreachable(new)
+def kubelet_state(node: Obj) -> Literal["running", "no runtime", "cut off", "stopped"]:
+    """Only a running kubelet manages its pods. One without a container runtime still sends heartbeats."""
+    annotations = annotations_of(node)
+    if annotations.get(DOWN) == "true" or annotations.get(STOPPED) == "kubelet":
+        return "stopped"
+    if annotations.get(NETWORK):
+        return "cut off"
+    return "no runtime" if annotations.get(STOPPED) == "runtime" else "running"
 
 
 def registry_down(node: Obj) -> str:

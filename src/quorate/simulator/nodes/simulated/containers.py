@@ -187,6 +187,11 @@ NOT_YET = 24 * HOUR
 """Until a hung container answers its probes, unless it recovers earlier."""
 WARN_INTERVAL = 5 * MINUTE
 """After the first events the recorder limits them to one per five minutes, so more are not created."""
+PROBE_ERRORED = (
+    "Readiness probe errored and resulted in unknown state: rpc error: code = Unknown desc = failed to exec in container: "
+    "container is in CONTAINER_EXITED state"
+)
+"""As kubelet 1.34.3 with containerd 1.6.20 writes it."""
 
 
 def run_probes(sync: SyncContext, spec: Obj, container: Container, role: Role) -> Container:
@@ -197,16 +202,32 @@ def run_probes(sync: SyncContext, spec: Obj, container: Container, role: Role) -
     hung = sync.behaviour.hung and role == "main"
     if hung and (spec.get("readinessProbe") or container.startup_passed_at is None):
         ready_at = sync.now + NOT_YET
-    if container.startup_passed_at is None:
+    if container.signalled_at is not None:
+        probe = "startup" if container.startup_passed_at is None else "liveness"
+        container = hooks.await_exit(sync, spec, container, role, probe)
+        if container.startup_passed_at is None:
+            return container
+    elif container.startup_passed_at is None:
         container = _check_startup(sync, spec, container, role, ready_at)
         if container.state != "running" or container.startup_passed_at is None:
             return container
     liveness = spec.get("livenessProbe")
-    if liveness and not sync.stopping:
+    if liveness and not sync.stopping and container.signalled_at is None:
         container = _check_liveness(sync, spec, liveness, container, role, sync.behaviour.live and not hung)
         if container.state != "running":
             return container
     return _check_readiness(sync, spec, container, role, ready_at)
+
+
+def probe_after_exit(sync: SyncContext, spec: Obj, container: Container, role: Role) -> None:
+    """The container has just ended. Record the error of an exec probe that runs before the kubelet has noticed that."""
+    probe = spec.get("readinessProbe") or {}
+    if (
+        container.ready
+        and "exec" in probe
+        and _tick(probe, container.since, sync.now + 1) <= sync.now + EXIT_DETECTION_DELAY
+    ):
+        sync.record_event("Warning", "Unhealthy", PROBE_ERRORED, container.name, role)
 
 
 def _check_startup(sync: SyncContext, spec: Obj, container: Container, role: Role, ready_at: Instant) -> Container:

@@ -18,9 +18,10 @@ from quorate.simulator.nodes.simulated.admission import (
     rejection_of,
     requested_resize,
 )
-from quorate.simulator.nodes.simulated.annotations import END_FAULTS, Behaviour, is_unreachable
+from quorate.simulator.nodes.simulated.annotations import END_FAULTS, Behaviour, kubelet_state
 from quorate.simulator.nodes.simulated.annotations import behaviour as behaviour_of
 from quorate.simulator.nodes.simulated.connections import PEERS, call_error, find_peers
+from quorate.simulator.nodes.simulated.containers import probe_after_exit
 from quorate.simulator.nodes.simulated.lifecycle import (
     BACKOFF,
     Container,
@@ -254,12 +255,13 @@ def _stop(sync: SyncContext, lifecycle: PodLifecycle) -> PodLifecycle:
     assert lifecycle.stopping_since is not None and lifecycle.stop_deadline is not None
     stopped_at = lifecycle.stopping_since
     if not lifecycle.phase and any(c.state == "running" for c in (*lifecycle.init_containers, *lifecycle.containers)):
-        stopped_at = min(
-            lifecycle.stopping_since + _pre_stop_duration(sync) + sync.behaviour.stop_after, lifecycle.stop_deadline
-        )
+        signalled_at = lifecycle.stopping_since + _pre_stop_duration(sync)
+        stopped_at = hooks.exit_time(sync, signalled_at, lifecycle.stop_deadline)
     if sync.now < stopped_at:
         sync.requeue(stopped_at)
     elif sync.pod["metadata"].get("deletionGracePeriodSeconds"):
+        for spec, container in zip(sync.pod["spec"]["containers"], lifecycle.containers, strict=False):
+            probe_after_exit(sync, spec, container, MAIN)
         sync.actions.append(delete_object("pods", sync.pod, IGNORE_MISSING_OR_CHANGED, grace_seconds=0))
     elif not lifecycle.phase and sync.pod["metadata"].get("finalizers"):
         return _fail_if_kept(sync, lifecycle, stopped_at)
@@ -408,8 +410,8 @@ def take_snapshot(reader: Reader, key: Key, memory: Any) -> Snapshot | Idle | No
         return None
     uid = uid_of(pod)
     lifecycle: PodLifecycle | None = memory if isinstance(memory, PodLifecycle) and memory.uid == uid else None
-    if is_unreachable(node):
-        return Idle(lifecycle)
+    if (state := kubelet_state(node)) != "running":
+        return Idle(_without_readiness(lifecycle) if lifecycle is not None and state == "stopped" else lifecycle)
     if lifecycle is None and "startTime" in (pod.get("status") or ()):
         lifecycle = recover(pod, 0)
     rejection = rejection_of(reader, pod, node) if lifecycle is None else None
@@ -450,6 +452,15 @@ def take_snapshot(reader: Reader, key: Key, memory: Any) -> Snapshot | Idle | No
         peers,
         call_errors,
     )
+
+
+def _without_readiness(lifecycle: PodLifecycle) -> PodLifecycle:
+    """A kubelet that starts takes running containers for not ready until their next probe (seen with 1.34.3)."""
+    init_containers, containers = (
+        tuple(c._replace(ready=False, readiness=None) if c.state == "running" else c for c in of_one_kind)
+        for of_one_kind in (lifecycle.init_containers, lifecycle.containers)
+    )
+    return lifecycle._replace(init_containers=init_containers, containers=containers)
 
 
 def _call_errors(reader: Reader, pod: Obj, behaviour: Behaviour) -> tuple[tuple[str, str], ...]:

@@ -52,6 +52,7 @@ class Container(NamedTuple):
     due                   when it next changes without an outside event: start, next pull, end of a backoff; None: never
     attempt               number of restarts
     startup_passed_at     when its startup probe passed, or its start if it has none; None: not yet
+    signalled_at          when it was sent the stop signal, because a probe failed; None: not in this run
     crash_backoff         backoff after its next failure; 0: restart at once
     crash_backoff_since   when that backoff was last increased; it is reset after ten minutes of running
     pull_backoff          the same for image pulls, in force until `pull_backoff_until`
@@ -73,6 +74,7 @@ class Container(NamedTuple):
     ready: bool = False
     readiness: ProbeResult | None = None
     liveness: ProbeResult | None = None
+    signalled_at: Instant | None = None
     crash_backoff: Duration = 0
     crash_backoff_since: Instant = 0
     pull_backoff: Duration = 0
@@ -214,6 +216,7 @@ BACKOFF_RESET_AFTER = 2 * BACKOFF.max
 """The backoff is reset for a container that has run this long since its last restart."""
 EXIT_DETECTION_DELAY = SECOND
 """The kubelet polls its container runtime once a second."""
+GRACE = "terminationGracePeriodSeconds"
 
 
 def exit_reason(code: int) -> str:
@@ -233,6 +236,7 @@ def handle_exit(sync: SyncContext, spec: Obj, container: Container, role: Role, 
         startup_passed_at=None,
         readiness=None,
         liveness=None,
+        signalled_at=None,
         ready=role == "init" and code == 0,
         reason="",
         message="",
@@ -262,10 +266,27 @@ def handle_exit(sync: SyncContext, spec: Obj, container: Container, role: Role, 
 
 
 def kill_after_probe(sync: SyncContext, spec: Obj, container: Container, role: Role, probe: str) -> Container:
-    """Kill the container because its `probe` ("liveness", "startup") failed too often; it restarts as after a failure."""
+    """Stop the container because its `probe` ("liveness", "startup") failed too often; it restarts as after a failure."""
     message = f"Container {container.name} failed {probe} probe, will be restarted"
     sync.record_event("Normal", "Killing", message, container.name, role)
-    return handle_exit(sync, spec, container, role, 137, "Error")
+    return await_exit(sync, spec, container._replace(signalled_at=sync.now), role, probe)
+
+
+def await_exit(sync: SyncContext, spec: Obj, container: Container, role: Role, probe: str) -> Container:
+    """Return a container that was sent the stop signal: it runs on, has exited, or was killed after the grace period."""
+    assert container.signalled_at is not None
+    grace = (spec.get(f"{probe}Probe") or {}).get(GRACE) or sync.pod["spec"].get(GRACE, 30)
+    deadline = container.signalled_at + grace * SECOND
+    exits_at = exit_time(sync, container.signalled_at, deadline)
+    if not sync.is_due(exits_at):
+        return container
+    code = 137 if exits_at == deadline else sync.behaviour.stop_code
+    return handle_exit(sync, spec, container, role, code, "Error" if code else "Completed")
+
+
+def exit_time(sync: SyncContext, signalled_at: Instant, deadline: Instant) -> Instant:
+    """Return when a process ends after the stop signal. A frozen one gets it when it resumes; SIGKILL comes at `deadline`."""
+    return deadline if sync.behaviour.ignores_stop_signal else min(signalled_at + sync.behaviour.stop_after, deadline)
 
 
 def _restarts(sync: SyncContext, spec: Obj, role: Role, code: int) -> bool:

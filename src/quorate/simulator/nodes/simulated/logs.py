@@ -32,6 +32,8 @@ class Run(NamedTuple):
     reason: str = ""
     messages: tuple[FailedCall, ...] = ()
     """What it logs instead of its ordinary lines, and when."""
+    removed: str = ""
+    """The id of its container, if the kubelet has removed that. The answer has status 200 even so."""
 
     def message_at(self, instant: Instant) -> str:
         found = (m.message for m in self.messages if m.since <= instant and (m.until is None or instant < m.until))
@@ -48,6 +50,8 @@ def lines(
     Raises StatusError (400) with the kubelet's message if the container has not run.
     """
     run = _run(pod, container, query.get("previous") in ("true", "1"))
+    if run.removed:
+        return iter((f"unable to retrieve container logs for {run.removed}",))
     run = run._replace(messages=_messages(pod, container, lifecycle))
     stamped = query.get("timestamps") in ("true", "1")
     if run.code == CANNOT_EXECUTE and annotation(pod, ARCHITECTURE):
@@ -135,7 +139,9 @@ def _run(pod: Obj, container: str, previous: bool) -> Run:
     if previous:
         if not last:
             raise bad_request(f"previous terminated {where} not found")
-        return _finished_run(found, last, attempt - 1 if "waiting" not in state else attempt)
+        run = _finished_run(found, last, attempt - 1 if "waiting" not in state else attempt)
+        # The kubelet keeps only the newest of the containers that have ended.
+        return run._replace(removed=last.get("containerID", "")) if "terminated" in state else run
     if state.get("running"):
         return Run(found["image"], attempt, parse_time(state["running"]["startedAt"]))
     if state.get("terminated"):

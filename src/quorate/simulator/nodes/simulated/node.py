@@ -11,7 +11,7 @@ from quorate.kube.names import HOSTNAME, LEASES, REGION, ZONE
 from quorate.kube.objects import conditions_of, labels_of, name_of, spec_of, status_of
 from quorate.kube.ports import Reader
 from quorate.kube.times import micro_time_text, time_text
-from quorate.simulator.nodes.simulated.annotations import is_down, is_unreachable
+from quorate.simulator.nodes.simulated.annotations import kubelet_state
 from quorate.simulator.runtime.controller import (
     IGNORE_EXISTING,
     Action,
@@ -33,13 +33,17 @@ from quorate.simulator.runtime.controller import (
 ARCHITECTURE = "kubernetes.io/arch"
 KUBELET_VERSION = "v1.36.0"
 
-HEALTHY = (
+Conditions = tuple[tuple[str, str, str, str], ...]
+HEALTHY: Conditions = (
     ("MemoryPressure", "False", "KubeletHasSufficientMemory", "kubelet has sufficient memory available"),
     ("DiskPressure", "False", "KubeletHasNoDiskPressure", "kubelet has no disk pressure"),
     ("PIDPressure", "False", "KubeletHasSufficientPID", "kubelet has sufficient PID available"),
     ("Ready", "True", "KubeletReady", "kubelet is posting ready status"),
 )
 """(type, status, reason, message) of the conditions that a healthy kubelet posts, in its order."""
+RUNTIME_DOWN = (*HEALTHY[:-1], ("Ready", "False", "KubeletNotReady", "container runtime is down"))
+RUNTIME_TIMEOUT = 30 * SECOND
+"""Without an answer of the container runtime, until the kubelet posts that (maxWaitForContainerRuntime)."""
 ORDINAL = re.compile(r"(\d+)$")
 """The number at the end of a node's name."""
 
@@ -60,7 +64,7 @@ def node(
         labels[REGION] = region
     if zone:
         labels[ZONE] = zone
-    status = {**machine_status(name, cpu, memory, pods, ephemeral), "conditions": healthy_conditions((), now)}
+    status = {**machine_status(name, cpu, memory, pods, ephemeral), "conditions": kubelet_conditions((), now)}
     return {
         "apiVersion": "v1",
         "kind": "Node",
@@ -109,14 +113,16 @@ def machine_status(name: str, cpu: str = "4", memory: str = "16Gi", pods: int = 
     }
 
 
-def healthy_conditions(before: tuple[Obj, ...] | list[Obj], now: Instant) -> list[Obj]:
+def kubelet_conditions(
+    before: tuple[Obj, ...] | list[Obj], now: Instant, conditions: Conditions = HEALTHY
+) -> list[Obj]:
     """Return the kubelet's conditions, posted at `now`. A transition time changes only with its status.
 
     Conditions of other writers in `before` (NetworkUnavailable, a node problem detector's) are kept.
     """
     stamp, was = time_text(now), {c["type"]: c for c in before}
     own = []
-    for kind, status, reason, message in HEALTHY:
+    for kind, status, reason, message in conditions:
         old = was.pop(kind, None)
         since = old["lastTransitionTime"] if old is not None and old["status"] == status else stamp
         own.append(
@@ -132,10 +138,10 @@ def healthy_conditions(before: tuple[Obj, ...] | list[Obj], now: Instant) -> lis
     return [*was.values(), *own]
 
 
-def is_healthy(found: Obj) -> bool:
+def has_conditions(found: Obj, own: Conditions) -> bool:
     """Whether the API already has the conditions that this kubelet posts."""
     posted = {c["type"]: (c["status"], c.get("reason")) for c in conditions_of(found)}
-    return all(posted.get(kind) == (status, reason) for kind, status, reason, _ in HEALTHY)
+    return all(posted.get(kind) == (status, reason) for kind, status, reason, _ in own)
 
 
 def internal_ip(name: str) -> str:
@@ -177,10 +183,11 @@ AHEAD = 1000 * 24 * HOUR
 """How far into the future a kubelet renews its lease if heartbeats are saved."""
 
 _EVENT_REASONS = {
-    "MemoryPressure": "NodeHasSufficientMemory",
-    "DiskPressure": "NodeHasNoDiskPressure",
-    "PIDPressure": "NodeHasSufficientPID",
-    "Ready": "NodeReady",
+    ("MemoryPressure", "False"): "NodeHasSufficientMemory",
+    ("DiskPressure", "False"): "NodeHasNoDiskPressure",
+    ("PIDPressure", "False"): "NodeHasSufficientPID",
+    ("Ready", "True"): "NodeReady",
+    ("Ready", "False"): "NodeNotReady",
 }
 
 
@@ -190,6 +197,8 @@ class Heartbeats(NamedTuple):
     lease_renewed_at: Instant
     status_posted_at: Instant
     down: bool = False
+    runtime_down_at: Instant | None = None
+    """From when on the node is NotReady; None while its container runtime answers."""
 
 
 class Snapshot(NamedTuple):
@@ -206,51 +215,55 @@ def take_snapshot(reader: Reader, key: Key, memory: Any) -> Snapshot | None:
 def decide(snapshot: Snapshot, now: Instant, interval: Duration = RENEW_INTERVAL, saved: bool = False) -> Plan:
     """`saved`: write the lease only when the node fails or returns, and the status only when it has changed."""
     node, heartbeats = snapshot.node, snapshot.heartbeats
-    if is_unreachable(node):
+    state = kubelet_state(node)
+    if state in ("stopped", "cut off"):
         last: list[Action] = []
         if saved and heartbeats is not None and heartbeats.lease_renewed_at:
             since = heartbeats.lease_renewed_at
             last.append(_renew_lease(node, snapshot.lease, now - (now - since) % interval, interval))
-        return Plan(tuple(last), memory=Heartbeats(0, 0, down=is_down(node)))
+        return Plan(tuple(last), memory=Heartbeats(0, 0, down=state == "stopped"))
     starting = heartbeats is None or heartbeats.down
     actions: list[Action] = _add_labels(node) if starting else []
     if actions:
         return Plan(tuple(actions), requeue_at=now, memory=heartbeats)
-    healthy = is_healthy(node)
     if heartbeats is None:
         heartbeats = Heartbeats(0, now)
     elif heartbeats.down:
         actions.append(_event(node, "Starting", "Starting kubelet."))
         heartbeats = Heartbeats(0, 0)
+    runtime_down_at = (heartbeats.runtime_down_at or now + RUNTIME_TIMEOUT) if state == "no runtime" else None
+    heartbeats = heartbeats._replace(runtime_down_at=runtime_down_at)
+    conditions = RUNTIME_DOWN if runtime_down_at is not None and now >= runtime_down_at else HEALTHY
+    is_posted = has_conditions(node, conditions)
     due = now >= heartbeats.lease_renewed_at + interval
     if due:
         actions.append(_renew_lease(node, snapshot.lease, now + AHEAD if saved else now, interval))
-        heartbeats = Heartbeats(now, heartbeats.status_posted_at)
+        heartbeats = heartbeats._replace(lease_renewed_at=now)
     # Between two heartbeats, only a status update that has just failed is repeated.
-    repost = not healthy and (due or now - heartbeats.status_posted_at < SECOND)
-    if saved and healthy:
+    repost = not is_posted and (due or now - heartbeats.status_posted_at < SECOND)
+    if saved and is_posted and runtime_down_at is None:
         return Plan(tuple(actions), memory=heartbeats)
     if not repost and now < heartbeats.status_posted_at + STATUS_INTERVAL:
         return Plan(tuple(actions), None, heartbeats.lease_renewed_at + interval, heartbeats)
     if due:
-        actions += _transitions(node)
+        actions += _transitions(node, conditions)
     return Plan(
         tuple(actions),
-        _post_status(node, now),
+        _post_status(node, now, conditions),
         heartbeats.lease_renewed_at + interval,
-        Heartbeats(heartbeats.lease_renewed_at, now),
+        heartbeats._replace(status_posted_at=now),
     )
 
 
-def _post_status(node: Obj, now: Instant) -> Update:
+def _post_status(node: Obj, now: Instant, conditions: Conditions) -> Update:
     """Return the status update. A node that a user created without resources gets those of the default simulated node."""
     old = status_of(node)
     if not old.get("allocatable"):
         own = machine_status(name_of(node))
         capacity = {**own["capacity"], **(old.get("capacity") or {})}
         old = {**old, **own, "capacity": capacity, "allocatable": capacity}
-    conditions = healthy_conditions(old.get("conditions") or (), now)
-    return update_status("nodes", node, {**old, "conditions": conditions})
+    posted = kubelet_conditions(old.get("conditions") or (), now, conditions)
+    return update_status("nodes", node, {**old, "conditions": posted})
 
 
 def _add_labels(node: Obj) -> list[Action]:
@@ -280,15 +293,11 @@ def _renew_lease(node: Obj, lease: Obj | None, now: Instant, interval: Duration)
     return Create(LEASES, new_lease, IGNORE_EXISTING)
 
 
-def _transitions(node: Obj) -> list[Action]:
+def _transitions(node: Obj, own: Conditions) -> list[Action]:
     """Return an event for each condition that this status update changes."""
     old = {c["type"]: c["status"] for c in conditions_of(node)}
-    name = name_of(node)
-    return [
-        _event(node, _EVENT_REASONS[kind], f"Node {name} status is now: {_EVENT_REASONS[kind]}")
-        for kind, status, _, _ in HEALTHY
-        if old.get(kind) != status
-    ]
+    reasons = (_EVENT_REASONS[kind, status] for kind, status, _, _ in own if old.get(kind) != status)
+    return [_event(node, reason, f"Node {name_of(node)} status is now: {reason}") for reason in reasons]
 
 
 def _event(node: Obj, reason: str, message: str) -> RecordEvent:
@@ -303,7 +312,7 @@ def controller(grace: Duration, saved: bool = False) -> Controller:
     interval = min(RENEW_INTERVAL, max(SECOND, grace // RENEWALS_PER_LEASE))
     return Controller(
         name="kubelet-heartbeat",
-        watches=(Watch("nodes", if_changed(is_unreachable)),),
+        watches=(Watch("nodes", if_changed(kubelet_state)),),
         take_snapshot=take_snapshot,
         decide=partial(decide, interval=interval, saved=saved),
         user="system:nodes",

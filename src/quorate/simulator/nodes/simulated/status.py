@@ -12,6 +12,7 @@ from quorate.simulator.nodes.simulated.admission import allocated_containers, wi
 from quorate.simulator.nodes.simulated.connections import check_calls, has_given_up
 from quorate.simulator.nodes.simulated.containers import (
     image_id,
+    probe_after_exit,
     record_pull,
     run_probes,
     wait_for_config,
@@ -256,6 +257,7 @@ def _step(
             new = _run(sync, spec, container, role)
             if new.state == "running":
                 return new
+            probe_after_exit(sync, spec, container, role)
             container = new
             continue
         if sync.stopping:

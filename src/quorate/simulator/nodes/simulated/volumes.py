@@ -21,7 +21,7 @@ from quorate.kube.clock import Instant
 from quorate.kube.objects import is_terminating, name_of, namespace_of, status_of
 from quorate.kube.pod import is_finished, node_of, phase
 from quorate.kube.ports import Reader
-from quorate.simulator.nodes.simulated.annotations import has_reachability_changed, is_unreachable
+from quorate.simulator.nodes.simulated.annotations import kubelet_state
 from quorate.simulator.runtime.controller import NOTHING, Controller, Key, Patch, Plan, Ref, Watch
 
 # The objects that a pod needs before it can start: bound PVCs, ConfigMaps and Secrets.
@@ -196,7 +196,7 @@ class Snapshot(NamedTuple):
 def take_snapshot(reader: Reader, key: Key, memory: Any) -> Snapshot | None:
     """Return None while the kubelet is stopped: the last list stays."""
     node = reader.get("nodes", "", key[1])
-    if node is None or is_unreachable(node):
+    if node is None or kubelet_state(node) != "running":
         return None
     found = set()
     for pod in reader.indexed("pods", "node", key[1]):
@@ -228,7 +228,7 @@ def pod_keys(reader: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
 
 def node_keys(_: Reader, old: Obj | None, new: Obj | None) -> Iterable[Key]:
     """Return the node if its kubelet stopped or started."""
-    if old is None or new is None or not has_reachability_changed(old, new):
+    if old is None or new is None or kubelet_state(old) == kubelet_state(new):
         return ()
     return (("", name_of(new)),)
 
