@@ -37,6 +37,8 @@ def test_fixes_are_found_by_name_in_the_order_of_their_rank() -> None:
         "spread",
         "zones",
         "readiness",
+        "min-ready",
+        "full-names",
         "replicas",
         "parallel",
         "host-name",

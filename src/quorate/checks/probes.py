@@ -33,7 +33,6 @@ from quorate.model.workload import SETTINGS, Workload, is_rehearsed, title_of
 from quorate.simulator.nodes.simulated import lifecycle
 from quorate.software.configuration import configuration_of, image_name
 from quorate.software.entry import ProbeScope, Readiness, catalogue
-from quorate.software.recognition import Recognised
 from quorate.software.servers import by_name, watcher_names
 
 # A readiness probe for a server that has none.
@@ -64,11 +63,23 @@ def _probes_only_itself(sidecar: Obj, main: Obj) -> bool:
 def add_readiness_probe(workload: Workload, application: Application) -> Patch | None:
     """Return the edit that gives the server a readiness probe; None if only the user knows its health check."""
     main = main_container(workload.obj)
-    health_check = _health_check(main, workload.ordered, application.recognised) or _service_port(workload)
+    known = _known_probe(workload, application)
+    health_check = known.probe if known else _open_port(main) or _service_port(workload)
     if health_check is None:
         return None
     probe = {**health_check, "periodSeconds": health_check.get("periodSeconds", 5)}
     return edit_container(workload.obj, main["name"], {"readinessProbe": probe})
+
+
+def is_probe_tried(workload: Workload, application: Application) -> bool:
+    """Whether the probe of `add_readiness_probe` has run in drills on a real cluster."""
+    known = _known_probe(workload, application)
+    return known is not None and bool(known.tried)
+
+
+def with_warning(text: str, what: str, is_tried: bool = False) -> str:
+    """Return the text of a fix, which must say so if its probe, hook or script has never run with the real software."""
+    return text if is_tried else f"{text}. This {what} has not been tried on a real cluster: test it first"
 
 
 def _service_port(workload: Workload) -> Obj | None:
@@ -77,27 +88,36 @@ def _service_port(workload: Workload) -> Obj | None:
     return port and {"tcpSocket": {"port": port.get("targetPort") or port["port"]}}
 
 
-def _health_check(container: Obj, ordered: bool, recognised: Recognised) -> Obj | None:
-    """The health check of the server if it is known, else a TCP probe of its client port, or of its first one."""
+def _known_probe(workload: Workload, application: Application) -> Readiness | None:
+    """The health check of the server, if the catalogue has one that fits."""
+    container = main_container(workload.obj)
     image, ports = container.get("image", "").lower(), container.get("ports") or ()
     for watcher in (name for name in watcher_names() if name in image or name in container.get("name", "")):
-        return {"tcpSocket": {"port": ports[0]["containerPort"] if ports else by_name()[watcher].server.port}}
-    known = [one for entry in catalogue().values() for one in entry.health.readiness]
+        port = ports[0]["containerPort"] if ports else by_name()[watcher].server.port
+        return Readiness(image=watcher, probe={"tcpSocket": {"port": port}})
     declared = [port.get(key) for port in ports for key in ("name", "containerPort")]
     fitting = [
-        (named.start(), one.probe)
-        for one in known
+        (named.start(), one)
+        for one in _known_probes()
         if (named := re.search(one.image, image, re.IGNORECASE))
         and (_port_of(one) in declared or not (isinstance(_port_of(one), str) or (one.if_declared and ports)))
-        and not ((one.needs_group and ordered) or recognised.found(one.unless))
+        and not ((one.needs_group and workload.ordered) or application.recognised.found(one.unless))
     ]
-    if fitting:  # in kafka/zookeeper the last name is the server's
-        return max(fitting, key=lambda found: found[0])[1]
-    if ports:
-        for_clients = [_port_of(one) for one in known if one.if_declared]
-        port = next((p for p in ports if p["containerPort"] in for_clients), ports[0])
-        return {"tcpSocket": {"port": port.get("name") or port["containerPort"]}}
-    return None
+    # In kafka/zookeeper the last name is the server's.
+    return max(fitting, key=lambda found: found[0])[1] if fitting else None
+
+
+def _known_probes() -> list[Readiness]:
+    return [one for entry in catalogue().values() for one in entry.health.readiness]
+
+
+def _open_port(container: Obj) -> Obj | None:
+    """A TCP probe of its client port, or of its first one."""
+    if not (ports := container.get("ports")):
+        return None
+    for_clients = [_port_of(one) for one in _known_probes() if one.if_declared]
+    port = next((p for p in ports if p["containerPort"] in for_clients), ports[0])
+    return {"tcpSocket": {"port": port.get("name") or port["containerPort"]}}
 
 
 def _port_of(readiness: Readiness) -> object:
@@ -303,7 +323,8 @@ def _readiness_fix(lacking: Sequence[AuditedWorkload], probes: tuple[Edit, ...])
     published = tuple(edit(s, PUBLISH) for s in services.values())
     title = f"add a readiness probe to {names} that checks the pod itself, not its peers"
     title += f", and set publishNotReadyAddresses on Service {join_words(services)}" if services else ""
-    fix = Fix(title, probes and probes + published, risk=restart_caveat(first))
+    is_tried = not probes or all(is_probe_tried(w, first.application) for w in lacking)
+    fix = Fix(title, probes and probes + published, risk=with_warning(restart_caveat(first), "probe", is_tried))
     software = first.application.software
     if first.ordered and any(step.after == "full stop" for step in software.members.manual_steps):
         caveat = f"after a full restart {software.name} may wait for its peers, but OrderedReady creates them only when the first pod is ready: test that first. Also, {fix.risk}"
@@ -401,7 +422,7 @@ def _fails_too_early(workload: AuditedWorkload, container: Obj, start: SlowStart
         fix=Fix(
             f"add a startup probe to container {container['name']} that allows {short_duration(allowed)}",
             (change,),
-            risk=restart_caveat(workload),
+            risk=with_warning(restart_caveat(workload), "probe"),
         ),
         severity="warning" if start.is_certain else "note",
     )

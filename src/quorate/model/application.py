@@ -317,9 +317,8 @@ class Application:
 
         Only a pod's full name is in its /etc/hosts. By any other one it can get the address of its predecessor.
         """
-        service = re.escape(self.workloads[0].service)
-        pattern = rf"(?:-\d+|[)}}]|\$\w+)\.{service}(?:\.[\w$(){{}}-]+(?:\.svc)?)?:\d"
-        return self.recognised.found(pattern) if self.uses_names and service else ""
+        service = self.workloads[0].service
+        return self.recognised.found(short_name_pattern(service)) if self.uses_names and service else ""
 
     @cached_property
     def ignores_stop(self) -> bool:
@@ -578,3 +577,13 @@ def _setting(name: str, value: Value, is_duration: bool) -> str:
     number = short_duration(duration) if duration >= SECOND else duration_text(duration)
     text = number if is_duration else f"{value.number:g}"
     return f"{name.replace('-', ' ')} {text}"
+
+
+def short_name_pattern(service: str) -> str:
+    """Return a pattern for a pod's name under this Service, before a port, that lacks the cluster's domain.
+
+    Its groups are `host`, up to the Service, and `namespace`. A variable of any other name may hold the whole domain.
+    """
+    namespace = r"[\w-]+|\$[({]?\w*(?:namespace|ns)[)}]?|[\w$(){}-]+(?=\.svc)"
+    host = rf"(?:-\d+|[)}}]|\$\w+)\.{re.escape(service)}"
+    return rf"(?P<host>{host})(?:\.(?P<namespace>{namespace})(?:\.svc)?)?(?=:\d)"

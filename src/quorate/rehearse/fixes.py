@@ -10,14 +10,17 @@ from dataclasses import dataclass, replace
 
 from quorate.checks.budgets.selection import new_budget, one_at_a_time
 from quorate.checks.misconfigurations import NO_PARTITION, PARALLEL, PUBLISH, RECREATE
+from quorate.checks.network.dns_cache import qualify_names, wait_for_dns
 from quorate.checks.placement.rules import allow_all_zones, constraint_patch, rules_of, with_terms
 from quorate.checks.probes import (
     add_readiness_probe,
     add_startup_probe,
     earliest_kill,
     first_killing_probe,
+    is_probe_tried,
     period_of,
     probed_containers,
+    with_warning,
 )
 from quorate.checks.storage.claims import RETENTION, deleting_rules
 from quorate.checks.storage.simulations import claim_spec, plain_claim
@@ -112,6 +115,12 @@ class Target:
         places = {id(manifest.obj): manifest.source for manifest in self.manifests}
         placed = (replace(change, place=places.get(id(change.old), "")) for change in one_for_each_object(edits))
         return Finding(subject=ObjectRef.of(self.obj), severity="warning", message=why, fix=Fix(title, tuple(placed)))
+
+    def finding_of(self, fix: Fix | None, why: str) -> Finding | None:
+        """Return the finding for the fix of a check, with its risk; None if there is nothing to edit."""
+        if fix is None or not fix.edits:
+            return None
+        return self.finding(fix.title[0].upper() + fix.title[1:], f"{why}. Note: {fix.risk}", *fix.edits)
 
     def immutable(self) -> str:
         """Return how to apply a change that Kubernetes allows only for a new StatefulSet. Its pods run on meanwhile."""
@@ -229,7 +238,9 @@ def _switchover(target: Target) -> Finding | None:
     if (target.workload.pod_spec.get("terminationGracePeriodSeconds") or GRACE_PERIOD) < GRACE_PERIOD:
         edits.append(edit_pod_spec(target.obj, {"terminationGracePeriodSeconds": GRACE_PERIOD}))
     why = f"{application.software.name} detects a planned stop no sooner than a crash"
-    return target.finding(f"Add a preStop switchover to {application.name}", why, *edits)
+    return target.finding(
+        f"Add a preStop switchover to {application.name}", with_warning(why, "hook", bool(hook.tried)), *edits
+    )
 
 
 def _empty_volume(target: Target) -> Finding | None:
@@ -251,7 +262,11 @@ def _empty_volume(target: Target) -> Finding | None:
     why = (
         "a leader that is back with an empty volume before the failover leads again, and the others copy its empty data"
     )
-    return target.finding(f"Let an empty member of {workload.name} wait for the failover", why, change)
+    return target.finding(
+        f"Let an empty member of {workload.name} wait for the failover",
+        with_warning(why, "script", bool(guard.tried)),
+        change,
+    )
 
 
 def _replicas(target: Target) -> Finding | None:
@@ -379,7 +394,20 @@ def _readiness(target: Target) -> Finding | None:
     if probed_containers(target.obj) or not (change := add_readiness_probe(target.workload, target.application)):
         return None
     why = "without one a pod is ready as soon as it runs, so an update stops the next member before this one serves"
+    why = with_warning(why, "probe", is_probe_tried(target.workload, target.application))
     return target.finding(f"Add a readiness probe to container {main_container(target.obj)['name']}", why, change)
+
+
+def _min_ready(target: Target) -> Finding | None:
+    """Let an update wait until the other members can reach the new pod."""
+    why = "a new pod is ready while DNS caches still give the others its old address, and an update goes on to the next member"
+    return target.finding_of(wait_for_dns(target.workload, target.application), why)
+
+
+def _full_names(target: Target) -> Finding | None:
+    """Name the members so that a new pod finds itself in /etc/hosts, and does not ask DNS."""
+    why = "by a short name a new pod can get the address of its predecessor, and cannot start"
+    return target.finding_of(qualify_names(target.workload, target.application), why)
 
 
 def _startup(target: Target) -> Finding | None:
@@ -391,7 +419,7 @@ def _startup(target: Target) -> Finding | None:
         if earliest_kill(probe := container["livenessProbe"]) + period_of(probe) < TOLERATED_START * SECOND
     ]
     why = "without a startup probe the liveness probe kills a member during a long recovery, again and again"
-    return target.finding("Add a startup probe", why, *edits) if edits else None
+    return target.finding("Add a startup probe", with_warning(why, "probe"), *edits) if edits else None
 
 
 def _image_pull(target: Target) -> Finding | None:
@@ -583,6 +611,8 @@ PROPOSERS = {
     "spread": Proposer(_spread, 2, steps=PLACING),
     "zones": Proposer(_zones, 3, steps=PLACING),
     "readiness": Proposer(_readiness, 4, ANY_KIND),
+    "min-ready": Proposer(_min_ready, 4),
+    "full-names": Proposer(_full_names, 4),
     "replicas": Proposer(_replicas, 5),
     "parallel": Proposer(_parallel, 6),
     "host-name": Proposer(_host_name, 7, DEPLOYMENT),

@@ -151,6 +151,8 @@ class Hook(Section):
     """The name of a script for sh in the folder `hooks` beside the entry, or of a built-in one. Once read, its text."""
     unless: Pattern = ""
     """Settings with which the script does not work, e.g. TLS."""
+    tried: str = ""
+    """The stored results of drills on a real cluster whose manifest has it. Without them a fix says that it is untried."""
 
 
 class Lock(Section):
@@ -255,6 +257,8 @@ class Members(Section):
     """`one way`: a new pod takes part when it has reached another member. `both ways`: it votes only when they reach it."""
     looks_up_itself: bool = False
     """A member cannot start while its own name resolves to the address of its predecessor. Only the full name never does."""
+    rename: str = ""
+    """How a running group takes other DNS names for its members, in words. Without it no fix edits the names."""
     reconnect_takes: Time = 0
     """Seconds for which a member waits for a leader at an old address, before it looks up the name again."""
     ignores_stop_if: Pattern = ""
@@ -404,6 +408,8 @@ class Readiness(Section):
     """It passes only in a group that accepts writes, so it does not fit OrderedReady, where the first pod starts alone."""
     unless: Pattern = ""
     """Settings with which it does not work, e.g. TLS."""
+    tried: str = ""
+    """The stored results of drills on a real cluster whose manifest has it. Without them a fix says that it is untried."""
 
 
 class Health(Section):

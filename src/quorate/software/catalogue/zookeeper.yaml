@@ -34,6 +34,9 @@ failover:
 members:
   start-takes: 2
   looks-up-itself: true
+  rename: >-
+    the old and the new names lead to the same pods, so a rolling update is safe; with reconfigEnabled the ensemble has stored
+    the old ones: change each with `reconfig -add`
 storage:
   second-server: writes
   directories:

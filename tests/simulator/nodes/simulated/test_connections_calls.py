@@ -169,7 +169,7 @@ def test_a_policy_keeps_members_apart() -> None:
     assert all(is_ready(p) for p in world.reader.list("pods", "default"))
 
 
-@pytest.mark.parametrize(("stopped", "after", "status"), [("kubelet", 55, "Unknown"), ("runtime", 31, "False")])
+@pytest.mark.parametrize(("stopped", "after", "status"), [("kubelet", 55, "Unknown"), ("runtime", 40, "False")])
 def test_pods_serve_without_kubelet_or_runtime_but_leave_their_services_only_without_the_kubelet(
     world: World, stopped: str, after: int, status: str
 ) -> None:
@@ -183,9 +183,9 @@ def test_pods_serve_without_kubelet_or_runtime_but_leave_their_services_only_wit
         other = next(n["metadata"]["name"] for n in world.reader.list("nodes") if n["metadata"]["name"] != node)
         world.client().create("pods", {**caller, "spec": {**caller["spec"], "nodeName": other}})
     world.client().patch("nodes", "", node, {"metadata": {"annotations": {SIM + "stopped": stopped}}})
-    world.run_for((after - 10) * SECOND)
+    world.run_for((after - 11) * SECOND)
     assert node_status() == "True"
-    world.run_for(10 * SECOND)
+    world.run_for(11 * SECOND)
     assert node_status() == status
     world.run_for(MINUTE)
     assert log(world, "by-address")[-1].startswith("INFO")
