@@ -10,7 +10,7 @@ from dataclasses import dataclass, replace
 
 from quorate.checks.budgets.selection import new_budget, one_at_a_time
 from quorate.checks.misconfigurations import NO_PARTITION, PARALLEL, PUBLISH, RECREATE
-from quorate.checks.network.dns_cache import qualify_names, wait_for_dns
+from quorate.checks.network.dns_cache import cache_of, qualify_names, wait_for_dns
 from quorate.checks.placement.rules import allow_all_zones, constraint_patch, rules_of, with_terms
 from quorate.checks.probes import (
     add_readiness_probe,
@@ -401,13 +401,13 @@ def _readiness(target: Target) -> Finding | None:
 def _min_ready(target: Target) -> Finding | None:
     """Let an update wait until the other members can reach the new pod."""
     why = "a new pod is ready while DNS caches still give the others its old address, and an update goes on to the next member"
-    return target.finding_of(wait_for_dns(target.workload, target.application), why)
+    return target.finding_of(wait_for_dns(target.workload, target.application, cache_of(target.application)), why)
 
 
 def _full_names(target: Target) -> Finding | None:
     """Name the members so that a new pod finds itself in /etc/hosts, and does not ask DNS."""
     why = "by a short name a new pod can get the address of its predecessor, and cannot start"
-    return target.finding_of(qualify_names(target.workload, target.application), why)
+    return target.finding_of(qualify_names(target.workload, target.application, cache_of(target.application)), why)
 
 
 def _startup(target: Target) -> Finding | None:

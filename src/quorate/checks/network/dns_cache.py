@@ -2,16 +2,18 @@
 
 import math
 import re
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from functools import partial
 from typing import Any
 
 from quorate.checks.check import check
+from quorate.checks.network.names import running_sets
 from quorate.checks.rollouts import restart_caveat
-from quorate.checks.scope import Scope
+from quorate.checks.scope import AuditedWorkload, Scope
 from quorate.checks.trial import Assuming, Comparison, Simulation, Trial, built_in_drill
 from quorate.drills.conditions import FAST_START, USUAL_DNS_CACHE
+from quorate.drills.dns_cache import NAMESPACES, dns_cache_of
 from quorate.kube import Obj
 from quorate.kube.clock import SECOND, Duration
 from quorate.kube.names import strings_in
@@ -24,10 +26,20 @@ from quorate.model.workload import DNS_CACHE, POD_START, SETTINGS, Workload, is_
 from quorate.simulator.dns.answer import ZONE
 
 
-def cache_of(application: Application) -> Duration:
-    """Return for how long DNS may give the members old addresses of each other: as the user states, or as is usual."""
-    stated = application.workloads[0].stated_duration(DNS_CACHE)
-    return 0 if not application.uses_names else USUAL_DNS_CACHE if stated is None else stated
+def cache_of(application: Application, config_maps: Iterable[Obj] = ()) -> Duration:
+    """Return for how long DNS may give the members old addresses: as the user states, as CoreDNS is configured, or as is usual."""
+    if not application.uses_names:
+        return 0
+    known = application.workloads[0].stated_duration(DNS_CACHE), dns_cache_of(config_maps), USUAL_DNS_CACHE
+    return next(cache for cache in known if cache is not None)
+
+
+def _cached(scope: Scope) -> Iterator[tuple[AuditedWorkload, Application, Duration]]:
+    """Yield the StatefulSets whose members can get old addresses, and for how long. An operator decides for its own."""
+    corefiles = [c for namespace in NAMESPACES for c in scope.evidence.objects.list("configmaps", namespace)]
+    for workload in running_sets(scope):
+        if workload.application is not None and (cache := cache_of(workload.application, corefiles)):
+            yield workload, workload.application, cache
 
 
 def _with_cache(cache: Duration, simulate: Simulation, trial: Trial) -> Proof:
@@ -46,9 +58,8 @@ MARGIN = 5
 """Seconds for the others to connect once they have the new address."""
 
 
-def wait_for_dns(workload: Workload, application: Application) -> Fix | None:
+def wait_for_dns(workload: Workload, application: Application, cache: Duration) -> Fix | None:
     """Return the fix that makes an update outwait the DNS cache; None if it does, or the controller does not pace the update."""
-    cache = cache_of(application)
     waits = (workload.obj["spec"].get("minReadySeconds") or 0) * SECOND
     if waits >= cache or workload.replicas < 2 or workload.on_delete or not application.is_known:
         return None
@@ -64,7 +75,8 @@ def wait_for_dns(workload: Workload, application: Application) -> Fix | None:
     "min-ready-missing",
     "Rolling update is faster than the DNS cache",
     severity="warning",
-    reads=f"minReadySeconds; whether the members reach each other by DNS name; the setting {DNS_CACHE}, by default 30s",
+    reads=f"minReadySeconds; whether the members reach each other by DNS name; the setting {DNS_CACHE}, else "
+    "the Corefile if it is among the objects, else 30s",
     proof="simulates the drill rolling-update with a DNS cache and pods that start fast",
     fix="set minReadySeconds: 35, which restarts no pod. It does not slow down drains: a PodDisruptionBudget ignores it",
     not_reported=f"OnDelete; an operator's StatefulSet; members that know each other by address; {DNS_CACHE}=0s",
@@ -74,15 +86,14 @@ def min_ready_missing(scope: Scope) -> Iterator[Finding]:
     """A new pod is ready before the others can reach it: DNS caches give them its old address for up to 30s. A rolling
     update stops the next member meanwhile, so two are missing.
     """
-    for workload in (w for w in scope.stateful_sets if not w.operator):
-        application = workload.application
-        if application is None or (fix := wait_for_dns(workload, application)) is None:
+    for workload, application, cache in _cached(scope):
+        if (fix := wait_for_dns(workload, application, cache)) is None:
             continue
         yield workload.finding(
             "spec.minReadySeconds",
             "a rolling update can stop the next member before the others reach the new pod",
             f"minReadySeconds is {workload.spec.get('minReadySeconds') or 0}, and the members reach each other by DNS name",
-            simulation=partial(_with_cache, cache_of(application), UPDATE),
+            simulation=partial(_with_cache, cache, UPDATE),
             fix=fix,
             severity="warning",
         )
@@ -93,13 +104,13 @@ def min_ready_missing(scope: Scope) -> Iterator[Finding]:
 NAMESPACE = "metadata.namespace"
 
 
-def qualify_names(workload: Workload, application: Application) -> Fix | None:
+def qualify_names(workload: Workload, application: Application, cache: Duration) -> Fix | None:
     """Return the fix that gives the members their full names; None if they have them, or do not look themselves up.
 
     It has an edit only if all short names are in the pod template, and the catalogue knows how a running group takes new names.
     """
     members = application.software.members
-    if not members.looks_up_itself or not application.short_name or not cache_of(application):
+    if not members.looks_up_itself or not application.short_name or not cache:
         return None
     title = (
         f"name the members in full: {workload.pod_name(workload.ordinals[0])}.{workload.service}.NAMESPACE.svc.{ZONE}"
@@ -150,16 +161,15 @@ def peer_name_short(scope: Scope) -> Iterator[Finding]:
     """Only a pod's full name is in its /etc/hosts. By POD.SERVICE a new pod can get the address of its predecessor from
     the DNS cache, and cannot listen there. Software that looks up its name only once keeps that address.
     """
-    for workload in (w for w in scope.stateful_sets if w.replicas and not w.operator):
-        application = workload.application
-        if application is None or (fix := qualify_names(workload, application)) is None:
+    for workload, application, cache in _cached(scope):
+        if (fix := qualify_names(workload, application, cache)) is None:
             continue
         yield workload.finding(
             "spec.template.spec.containers",
             "a new pod can look itself up and get the address of its predecessor",
             f"{application.short_name} names members without the cluster's domain",
             proof=NOT_SIMULATED if fix.edits else Observed("the short names are in its configuration"),
-            simulation=partial(_with_cache, cache_of(application), _simulate_return) if fix.edits else None,
+            simulation=partial(_with_cache, cache, _simulate_return) if fix.edits else None,
             fix=replace(fix, risk=f"{fix.risk}. Also, {restart_caveat(workload)}"),
             severity="warning",
             if_refuted="note",

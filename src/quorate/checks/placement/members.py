@@ -69,7 +69,7 @@ from quorate.model.replication import Member, majority
 from quorate.model.wording import join_words
 from quorate.model.workload import QUORUM, Workload, is_rehearsed, title_of
 from quorate.simulator.nodes.simulated.annotations import DOWN
-from quorate.simulator.nodes.simulated.node import kubelet_conditions, machine_status
+from quorate.simulator.nodes.simulated.node import healthy_conditions, machine_status
 from quorate.simulator.world import World
 
 # The loss of a node or a zone: whether an application survives it, and the drills that show it.
@@ -261,7 +261,7 @@ def empty_node(name: str, labels: dict[str, str], taints: Sequence[Obj] = (), co
         "kind": "Node",
         "metadata": {"name": name, "labels": labels, "creationTimestamp": time_text(EPOCH)},
         "spec": {"taints": list(taints), "unschedulable": cordoned},
-        "status": {**machine_status(name, pods=1000), "conditions": kubelet_conditions((), EPOCH)},
+        "status": {**machine_status(name, pods=1000), "conditions": healthy_conditions((), EPOCH)},
     }
 
 

@@ -34,7 +34,7 @@ from quorate.rehearse.what_if.cluster import REVISION, WITH_THEIR_NODE, LiveClus
 from quorate.simulator.nodes.csi.driver import DISK_DRIVER, DRIVER, FAULT, csi_driver, stable_uid
 from quorate.simulator.nodes.simulated import lifecycle
 from quorate.simulator.nodes.simulated.annotations import DOWN, PREFIX, behaviour
-from quorate.simulator.nodes.simulated.node import kubelet_conditions
+from quorate.simulator.nodes.simulated.node import healthy_conditions
 from quorate.simulator.world_config import WorldConfig
 
 # Reduced pods keep all that affects scheduling, and nothing that they would need to start.
@@ -441,7 +441,7 @@ def _node(cluster: LiveCluster, node: Obj, taken: Counter[str]) -> Obj:
     taints = [*(spec.get("taints") or ()), *({"key": kind, "effect": "NoSchedule"} for kind in pressures)]
     is_noticed = name in cluster.dead and not is_ready(node) and status.get("conditions")
     meta = {"name": name, "labels": labels_of(node), "annotations": {DOWN: "true"} if name in cluster.dead else {}}
-    conditions = status["conditions"] if is_noticed else kubelet_conditions((), cluster.now)
+    conditions = status["conditions"] if is_noticed else healthy_conditions((), cluster.now)
     return {
         "metadata": meta,
         "spec": {"unschedulable": bool(spec.get("unschedulable")) or name in cluster.dead, "taints": taints},

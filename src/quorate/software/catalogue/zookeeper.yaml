@@ -35,8 +35,8 @@ members:
   start-takes: 2
   looks-up-itself: true
   rename: >-
-    the old and the new names lead to the same pods, so a rolling update is safe; with reconfigEnabled the ensemble has stored
-    the old ones: change each with `reconfig -add`
+    a rolling update changes them, as old and new names lead to the same pods. But with reconfigEnabled the ensemble has stored
+    the old ones: then change each with `reconfig -add`
 storage:
   second-server: writes
   directories:

@@ -40,7 +40,7 @@ def made() -> World:
 
 def test_pods_of_an_unreachable_node_terminate_when_it_returns(made: World) -> None:
     switch(made, "node-1", True)
-    made.run_for(40 * SECOND)
+    made.run_for(50 * SECOND)
     assert ready(made, "nodes", "", "node-1") == "True"
     made.run_for(10 * SECOND)
     assert ready(made, "nodes", "", "node-1") == "Unknown" and ready(made, "pods", "default", "p") == "False"

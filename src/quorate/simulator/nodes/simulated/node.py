@@ -64,7 +64,7 @@ def node(
         labels[REGION] = region
     if zone:
         labels[ZONE] = zone
-    status = {**machine_status(name, cpu, memory, pods, ephemeral), "conditions": kubelet_conditions((), now)}
+    status = {**machine_status(name, cpu, memory, pods, ephemeral), "conditions": healthy_conditions((), now)}
     return {
         "apiVersion": "v1",
         "kind": "Node",
@@ -113,7 +113,7 @@ def machine_status(name: str, cpu: str = "4", memory: str = "16Gi", pods: int = 
     }
 
 
-def kubelet_conditions(
+def healthy_conditions(
     before: tuple[Obj, ...] | list[Obj], now: Instant, conditions: Conditions = HEALTHY
 ) -> list[Obj]:
     """Return the kubelet's conditions, posted at `now`. A transition time changes only with its status.
@@ -262,7 +262,7 @@ def _post_status(node: Obj, now: Instant, conditions: Conditions) -> Update:
         own = machine_status(name_of(node))
         capacity = {**own["capacity"], **(old.get("capacity") or {})}
         old = {**old, **own, "capacity": capacity, "allocatable": capacity}
-    posted = kubelet_conditions(old.get("conditions") or (), now, conditions)
+    posted = healthy_conditions(old.get("conditions") or (), now, conditions)
     return update_status("nodes", node, {**old, "conditions": posted})
 
 
