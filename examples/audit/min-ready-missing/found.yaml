@@ -28,7 +28,7 @@ spec:
         ports:
         - {name: client, containerPort: 2379}
         - {name: peer, containerPort: 2380}
-        readinessProbe: {httpGet: {path: /readyz, port: client}}
+        readinessProbe: {httpGet: {path: /readyz, port: client}, periodSeconds: 5}
   volumeClaimTemplates:
   - metadata: {name: data}
     spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 8Gi}}}

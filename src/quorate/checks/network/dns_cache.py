@@ -5,19 +5,21 @@ import re
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from functools import partial
-from typing import Any
+from itertools import takewhile
 
 from quorate.checks.check import check
 from quorate.checks.network.names import running_sets
 from quorate.checks.rollouts import restart_caveat
 from quorate.checks.scope import AuditedWorkload, Scope
-from quorate.checks.trial import Assuming, Comparison, Simulation, Trial, built_in_drill
+from quorate.checks.trial import Assuming, Simulation, Trial, built_in_drill, compared, consequence
 from quorate.drills.conditions import FAST_START, USUAL_DNS_CACHE
 from quorate.drills.dns_cache import NAMESPACES, dns_cache_of
+from quorate.drills.variants import MUCH_LONGER
+from quorate.drills.verdict import severity
 from quorate.kube import Obj
 from quorate.kube.clock import SECOND, Duration
 from quorate.kube.names import strings_in
-from quorate.kube.objects import annotations_of, field_at
+from quorate.kube.objects import annotations_of, field_at, non_empty
 from quorate.model.application import Application, short_name_pattern
 from quorate.model.finding import NOT_SIMULATED, Finding, Observed, Proof, Simulated, refuted
 from quorate.model.fix import Fix, apply_actions, edit, edit_pod_spec
@@ -53,7 +55,6 @@ def _with_cache(cache: Duration, simulate: Simulation, trial: Trial) -> Proof:
 
 # min-ready-missing
 
-UPDATE = Comparison((("rolling-update", "a rolling update"),))
 MARGIN = 5
 """Seconds for the others to connect once they have the new address."""
 
@@ -93,10 +94,24 @@ def min_ready_missing(scope: Scope) -> Iterator[Finding]:
             "spec.minReadySeconds",
             "a rolling update can stop the next member before the others reach the new pod",
             f"minReadySeconds is {workload.spec.get('minReadySeconds') or 0}, and the members reach each other by DNS name",
-            simulation=partial(_with_cache, cache, UPDATE),
+            simulation=partial(_with_cache, cache, _simulate_update),
             fix=fix,
             severity="warning",
         )
+
+
+def _simulate_update(trial: Trial) -> Simulated:
+    """Compare the outages, not only the verdicts: how long the group stops depends on when the cached answer expires."""
+    drill = built_in_drill("rolling-update")
+    before = trial.outcome(trial.objects, drill)
+    after = trial.outcome(trial.fixed, drill) if before.total_outage > SECOND or severity(before) else before
+    if severity(after) >= severity(before) and before.total_outage <= MUCH_LONGER * after.total_outage + SECOND:
+        return refuted("waiting for DNS does not improve the drill rolling-update", drill.name)
+    text = f"a rolling update {consequence(before, trial.application(trial.objects))}"
+    if severity(after) < severity(before):
+        return compared(text, before, after, fix_helps=True)
+    long, short = (f"{short_duration(outcome.total_outage)} down" for outcome in (before, after))
+    return Simulated(text, drill.name, long, short, fix_helps=True)
 
 
 # peer-name-short
@@ -130,20 +145,18 @@ def qualify_names(workload: Workload, application: Application, cache: Duration)
 def _qualified(container: Obj, pattern: re.Pattern[str]) -> Obj:
     """Kubernetes expands $(NAME) in the command and arguments, and in variables that come after NAME."""
     env = container.get("env") or []
-    taken = {v["name"] for v in env if field_at(v, "valueFrom", "fieldRef").get("fieldPath") != NAMESPACE}
-    name = "OWN_NAMESPACE" if "POD_NAMESPACE" in taken else "POD_NAMESPACE"
+    earlier = takewhile(lambda v: not pattern.search(str(v.get("value"))), env)
+    own = next((v["name"] for v in earlier if field_at(v, "valueFrom", "fieldRef").get("fieldPath") == NAMESPACE), "")
+    name = own or ("OWN_NAMESPACE" if any(v["name"] == "POD_NAMESPACE" for v in env) else "POD_NAMESPACE")
 
-    def full(text: Any) -> Any:
+    def full(text: object) -> str:
         return pattern.sub(lambda m: f"{m['host']}.{m['namespace'] or f'$({name})'}.svc.{ZONE}", str(text))
 
-    fields = {key: [*map(full, container[key])] for key in ("command", "args") if container.get(key)}
-    if env:
-        fields["env"] = [{**v, "value": full(v["value"])} if v.get("value") else v for v in env]
-    new = {**container, **fields}
-    if str(new).count(f"$({name})") == str(container).count(f"$({name})"):
-        return new
-    others = (variable for variable in fields.get("env", ()) if variable["name"] != name)
-    return {**new, "env": [{"name": name, "valueFrom": {"fieldRef": {"fieldPath": NAMESPACE}}}, *others]}
+    fields: Obj = {key: [*map(full, container[key])] for key in ("command", "args") if container.get(key)}
+    env = [{**v, "value": full(v["value"])} if v.get("value") else v for v in env]
+    if not own and any(f"$({name})" in text for text in strings_in([fields, env])):
+        env.insert(0, {"name": name, "valueFrom": {"fieldRef": {"fieldPath": NAMESPACE}}})
+    return {**container, **fields, **non_empty(env=env)}
 
 
 @check(
