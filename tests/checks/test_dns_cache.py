@@ -94,6 +94,10 @@ def test_a_running_group_is_told_how_to_change_its_names() -> None:
     assert "reconfig -add" in finding.fix.risk and finding.fix.written == "if named"
 
 
+def test_members_that_start_faster_with_full_names_also_wait_for_the_cache() -> None:
+    assert fixed(SHORT, example(SHORT))[1]["spec"]["minReadySeconds"] == 35
+
+
 def test_names_in_a_file_are_reported_and_not_half_changed() -> None:
     objects = example(SHORT)
     objects[1]["spec"]["template"]["spec"]["volumes"] = [{"name": "conf", "configMap": {"name": "zk"}}]

@@ -15,6 +15,7 @@ metadata: {name: zk}
 spec:
   serviceName: zk
   replicas: 3
+  minReadySeconds: 35
   podManagementPolicy: Parallel
   selector: {matchLabels: {app: zk}}
   template:

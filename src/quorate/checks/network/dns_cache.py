@@ -22,7 +22,7 @@ from quorate.kube.names import strings_in
 from quorate.kube.objects import annotations_of, field_at, non_empty
 from quorate.model.application import Application, short_name_pattern
 from quorate.model.finding import NOT_SIMULATED, Finding, Observed, Proof, Simulated, refuted
-from quorate.model.fix import Fix, apply_actions, edit, edit_pod_spec
+from quorate.model.fix import Fix, apply_actions, edit, edit_pod_spec, one_for_each_object
 from quorate.model.wording import short_duration
 from quorate.model.workload import DNS_CACHE, POD_START, SETTINGS, Workload, is_rehearsed
 from quorate.simulator.dns.answer import ZONE
@@ -130,6 +130,9 @@ def qualify_names(workload: Workload, application: Application, cache: Duration)
     title = (
         f"name the members in full: {workload.pod_name(workload.ordinals[0])}.{workload.service}.NAMESPACE.svc.{ZONE}"
     )
+    # The failed lookups have slowed updates down. Without them an update would outrun the cache.
+    wait = wait_for_dns(workload, application, cache)
+    title, waits = (f"{title}, and {wait.title}", wait.edits) if wait else (title, ())
     how = members.rename or "a running group may have stored the old names: change them as its manual says"
     risk = f"{how}. Check that the cluster's domain is {ZONE}, and that certificates have the new names"
     pattern = re.compile(short_name_pattern(workload.service), re.IGNORECASE)
@@ -139,7 +142,7 @@ def qualify_names(workload: Workload, application: Application, cache: Duration)
     is_elsewhere = any(map(pattern.search, (*(t.text for t in texts), *strings_in(changed))))
     if is_elsewhere or changed == lists or not members.rename:
         return Fix(title, risk=risk)
-    return Fix(title, (edit_pod_spec(workload.obj, changed),), risk=risk, written="if named")
+    return Fix(title, one_for_each_object([edit_pod_spec(workload.obj, changed), *waits]), risk, written="if named")
 
 
 def _qualified(container: Obj, pattern: re.Pattern[str]) -> Obj:
