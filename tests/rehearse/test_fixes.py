@@ -3,13 +3,18 @@
 import copy
 
 import pytest
+from msgspec.structs import replace
 
+from quorate.drills.conditions import Conditions
 from quorate.kube.api_resources import by_kind
 from quorate.kube.patch.strategic import apply_strategic_patch
 from quorate.kube.selectors import matches
 from quorate.model.manifests import Manifest
 from quorate.model.workload import REHEARSED
 from quorate.rehearse.fixes import PROPOSERS, combine, snippet, with_edits
+from quorate.software.entry import adding, catalogue
+
+NO_CACHE = Conditions(dns_cache=0)
 
 
 def given_of(etcd):
@@ -76,7 +81,15 @@ def rabbitmq(etcd) -> None:
     etcd.container["image"] = "rabbitmq:4"
 
 
+def zookeeper(etcd) -> None:
+    servers = " ".join(f"server.{i + 1}=etcd-{i}.etcd:2888:3888" for i in range(3))
+    etcd.container.update(image="zookeeper:3.9", env=[{"name": "ZOO_SERVERS", "value": servers}])
+    del etcd.container["command"]
+
+
 SPOILT = {
+    "min-ready": lambda e: e.spec.pop("minReadySeconds"),
+    "full-names": zookeeper,
     "recreate": deployed,
     "host-name": rabbitmq,
     "switchover": sentinel,
@@ -113,6 +126,23 @@ def test_the_patch_of_a_fix_makes_the_same_change(etcd, id: str) -> None:
         if (old := change.old) is not None:
             type = by_kind(old["apiVersion"], old["kind"]).type
             assert apply_strategic_patch(type, old, change.body) == change.new
+
+
+@pytest.mark.parametrize("id", ["readiness", "switchover", "empty-volume", "startup"])
+def test_a_probe_or_script_that_no_real_cluster_has_proven_says_so(etcd, id: str) -> None:
+    def as_tried(tried: str):
+        for entry in catalogue().values():
+            failover, health = entry.failover, entry.health
+            hooks = {key: replace(getattr(failover, key), tried=tried) for key in ("switchover_hook", "guard")}
+            probes = tuple(replace(probe, tried=tried) for probe in health.readiness)
+            yield replace(entry, failover=replace(failover, **hooks), health=replace(health, readiness=probes))
+
+    SPOILT[id](etcd)
+    with adding(list(as_tried(""))):
+        assert proposed(copy.deepcopy(etcd), id).why.endswith("test it first")
+    with adding(list(as_tried("results"))):
+        # A startup probe repeats the user's liveness probe, which nobody else has run.
+        assert ("test it first" in proposed(copy.deepcopy(etcd), id).why) == (id == "startup")
 
 
 # -- switchover
@@ -480,8 +510,8 @@ def test_claims_are_kept_on_scale_down(etcd) -> None:
 def test_combined_fixes_have_one_change_per_object(etcd) -> None:
     etcd.without_spread().without_budget().without_probe()
     given = given_of(etcd)
-    fix = combine(given, "etcd", {"budget", "spread", "readiness"})
-    assert fix is not None and fix.ids == {"budget", "spread", "readiness"}
+    fix = combine(given, "etcd", {"budget", "spread", "readiness", "min-ready"})
+    assert fix is not None and fix.ids == {"budget", "spread", "readiness", "min-ready"}
     new, changed = fix.fix.edits
     assert new.old is None and new.new["kind"] == "PodDisruptionBudget"
     assert changed.place == "a.yaml:2"
@@ -522,7 +552,7 @@ def test_combined_changes_say_for_which_drills_one_of_them_is_enough(etcd, rehea
 def test_independent_problems_get_separate_fixes(etcd, rehearse) -> None:
     etcd.without_probe()
     etcd.pod["nodeSelector"] = {"topology.kubernetes.io/zone": "zone-a"}
-    report = rehearse(etcd, "zone-loss", "rolling-update", "bad-update", prove=True)
+    report = rehearse(etcd, "zone-loss", "rolling-update", "bad-update", prove=True, conditions=NO_CACHE)
     assert [p.proposal.id for p in report.fix_evaluation.fixes] == ["readiness", "zones"], (
         "the one that cures more comes first"
     )

@@ -78,8 +78,10 @@ def is_probe_tried(workload: Workload, application: Application) -> bool:
 
 
 def with_warning(text: str, what: str, is_tried: bool = False) -> str:
-    """Return the text of a fix, which must say so if its probe, hook or script has never run with the real software."""
-    return text if is_tried else f"{text}. This {what} has not been tried on a real cluster: test it first"
+    """Return the text of a fix, which must say so if its probe, hook or script is not proven with the real software."""
+    return (
+        text if is_tried else f"{text}. This {what} has not been tried in all drills on a real cluster: test it first"
+    )
 
 
 def _service_port(workload: Workload) -> Obj | None:

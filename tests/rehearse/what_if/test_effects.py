@@ -26,7 +26,7 @@ from quorate.model.evidence import Evidence
 from quorate.rehearse.what_if.effects import what_if
 from quorate.rehearse.what_if.scenario import Effect, Event, Scenario, WhatIfError, WhatIfResult
 from quorate.simulator.nodes.csi.driver import DISK_DRIVER, DRIVER
-from quorate.simulator.nodes.simulated.annotations import is_down
+from quorate.simulator.nodes.simulated.annotations import is_unreachable
 from quorate.simulator.world import World
 
 STEP = 5 * SECOND
@@ -34,7 +34,7 @@ CRASH = {"sim.quorate.dev/fault": "CrashLoopBackOff"}
 
 
 def serving(world: World, app: str) -> int:
-    down = {node["metadata"]["name"] for node in world.reader.list("nodes") if is_down(node)}
+    down = {node["metadata"]["name"] for node in world.reader.list("nodes") if is_unreachable(node)}
     pods = (pod for pod in world.reader.list("pods") if pod["metadata"]["labels"]["app"] == app)
     return sum(is_ready(p) and not is_terminating(p) and p["spec"]["nodeName"] not in down for p in pods)
 
