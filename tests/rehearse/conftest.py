@@ -9,7 +9,9 @@ from typing import Any
 import pytest
 import yaml
 
+from quorate.drills.conditions import Conditions
 from quorate.drills.drill_file import default_drills, drill_named
+from quorate.kube.clock import SECOND
 from quorate.model.manifests import Manifest
 from quorate.model.workload import Judgement
 from quorate.rehearse.api import rehearse_manifests
@@ -17,6 +19,8 @@ from quorate.rehearse.engine import Report
 
 Obj = dict[str, Any]
 ETCD = Path(__file__).parents[2] / "examples" / "etcd.yaml"
+KNOWN = Conditions(leader=0, pod_start=5 * SECOND, dns_cache=0, stop_order="together")
+"""With these a drill runs once, without variants."""
 _DOCS = list(yaml.safe_load_all(ETCD.read_text()))
 
 

@@ -3,6 +3,7 @@
 import copy
 
 import pytest
+from tests.rehearse.conftest import KNOWN
 
 from quorate.drills.runner import DrillRunner
 from quorate.drills.steps import definitions
@@ -35,7 +36,7 @@ def test_fixes_take_few_drills_and_the_progress_counts_them(etcd, rehearse, monk
     monkeypatch.setattr(DrillRunner, "run", counted)
     etcd.without_spread().without_budget().without_probe()
     names = "node-drain", "rolling-update", "pod-delete", "node-crash"
-    report = rehearse(etcd, *names, prove=True, on_progress=messages.append)
+    report = rehearse(etcd, *names, prove=True, on_progress=messages.append, conditions=KNOWN)
     assert report.fix_evaluation.remaining == ()
     assert len(drills) < 4 * len(names), "three fixes: less than four times the drills of the report"
     assert {"fixes for etcd: 0 of 3 evaluated", "fixes for etcd: 3 of 3 evaluated"} <= set(messages)
@@ -49,7 +50,7 @@ def test_the_drills_without_a_fix_are_not_repeated(etcd, rehearse, monkeypatch) 
         return run(self, drill)
 
     monkeypatch.setattr(DrillRunner, "run", counted)
-    rehearse(etcd.without_budget(), "node-drain", "pod-delete", prove=True)
+    rehearse(etcd.without_budget(), "node-drain", "pod-delete", prove=True, conditions=KNOWN)
     assert sorted(drills) == ["node-drain", "node-drain", "pod-delete"], "a budget changes nothing for a deleted pod"
 
 
