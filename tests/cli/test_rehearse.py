@@ -67,7 +67,7 @@ def test_all_drills_of_a_good_manifest() -> None:
 def test_a_failure_is_exit_code_1_and_its_fix_is_shown(rehearse) -> None:
     done = rehearse(NO_BUDGET, "--drill", "node-drain", "--drill", "pod-delete", "--drill", "node-drain")
     assert done.returncode == 1 and done.stderr == ""
-    assert [line.split()[0] for line in done.stdout.splitlines()[3:5]] == ["node-drain", "pod-delete"]
+    assert [line.split()[0] for line in done.stdout.splitlines()[4:6]] == ["node-drain", "pod-delete"]
     assert "1. Add a PodDisruptionBudget for etcd\n" in done.stdout
     assert "PodDisruptionBudget" not in rehearse(NO_BUDGET, "--drill", "node-drain", "--no-fixes").stdout
 

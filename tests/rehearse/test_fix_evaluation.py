@@ -63,10 +63,10 @@ def test_the_effort_grows_with_the_number_of_sets_not_with_its_square(etcd, rehe
 
     monkeypatch.setattr(DrillRunner, "run", counted)
     docs = etcd.without_spread().without_budget().docs()
-    rehearse(docs, "node-drain", prove=True)
+    rehearse(docs, "node-drain", prove=True, conditions=KNOWN)
     for_one = len(drills)
     drills.clear()
-    report = rehearse([*renamed(docs, "a"), *renamed(docs, "b")], "node-drain", prove=True)
+    report = rehearse([*renamed(docs, "a"), *renamed(docs, "b")], "node-drain", prove=True, conditions=KNOWN)
     assert {f.proposal.workload for f in report.fix_evaluation.fixes} == {"a", "b"}
     with_all_fixes = 1
     assert (drills.count("a"), drills.count("b")) == (for_one + with_all_fixes, for_one + with_all_fixes)
