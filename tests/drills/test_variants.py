@@ -74,6 +74,7 @@ def test_the_timeline_is_that_of_the_reported_variant(etcd: Etcd, rehearse: Rehe
     assert outcome.best is not None
     assert (outcome.verdict, outcome.best.verdict) == ("fail", "pass")
     assert "DNS caches old addresses for 30s" in outcome.condition
+    assert outcome.untimed_client_outage >= 30 * SECOND > outcome.best.untimed_client_outage
     assert max(end - start for start, end in timeline.outages) == outcome.longest_outage
 
 

@@ -135,6 +135,8 @@ def _run_once(
     log = DrillRunner(world, application).run(drill)
     end = world.now
     report = application.model.report(end)
+    # Clients get old addresses from the cache as the members do, and nobody answers there.
+    old_address = application.dns_cache if "dns_cache" in application.mattered else 0
     outcome = judge(
         application.spec,
         drill,
@@ -143,7 +145,7 @@ def _run_once(
         application.recovery_time(start, end),
         application.unavailabilities,
         shared_data=application.shared_data.total(start, end),
-        silence=max(map(length, application.silence.within(start, end)), default=0),
+        silence=max([old_address, *map(length, application.silence.within(start, end))]),
     )
     why = "; ".join((outcome.why, *effects_on_dependents(application, end)))
     outcome = replace(outcome, why=why, conditions=conditions)
