@@ -11,6 +11,7 @@ nav:
           - guides/ignore-a-finding.md
           - guides/ci.md
           - guides/rehearse.md
+          - guides/game-day.md
       - On call:
           - guides/status.md
           - guides/status-of-etcd-and-redis.md

@@ -25,7 +25,7 @@ def test_the_text_has_predicted_beside_observed_in_80_columns() -> None:
     assert re.search(r"^leader-hangs\n  predicted +pass .*\n  observed +fail +21s +3s +1m +12 +1m10s$", text, re.M)
     assert "observed: 12 acknowledged writes were lost" in text
     assert "- volume-loss: it needs --allow-data-loss" in text and "- pod/quorate-probe and its data" in text
-    assert "as predicted in 0 of 1 drill" in text and "as predicted in 1 of 1 drill" in render(result())
+    assert "0 of 1 verdict, and 0 of 1 outage" in text and "1 of 1 verdict, and 1 of 1" in render(result())
     assert max(map(len, text.splitlines())) <= 80
 
 

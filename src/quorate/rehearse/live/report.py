@@ -225,8 +225,8 @@ def _conclusion(rehearsal: LiveRehearsal, ran: Sequence[tuple[LiveDrill, Observa
         verdicts = sum(one.predicted.verdict == observed.verdict for one, observed in ran)
         outages = sum(outages_agree(one.predicted.longest_outage, seen.longest_outage) for one, seen in ran)
         yield Paragraph(
-            f"The verdict was as predicted in {verdicts} of {plural(len(ran), 'drill')}; "
-            f"the group's outage was within a factor of two or 1s in {outages}.",
+            f"As predicted: {verdicts} of {plural(len(ran), 'verdict')}, and {outages} of {plural(len(ran), 'outage')} "
+            "of the group (within a factor of two, or 1s).",
             "strong",
         )
     else:
