@@ -100,8 +100,8 @@ class Measured(msgspec.Struct, frozen=True):
 
 
 def manifest_of(name: str) -> Path:
-    own = FOLDER / f"{name}.yaml"
-    return own if own.exists() else ROOT / "examples" / f"{name.removeprefix('example-')}.yaml"
+    example = name.removeprefix("example-")
+    return FOLDER / f"{name}.yaml" if example == name else ROOT / "examples" / f"{example}.yaml"
 
 
 def objects_in(manifest: Path) -> Sequence[Manifest]:

@@ -43,7 +43,8 @@ class Calibration:
     def remarks(self, refs: Iterable[ObjectRef]) -> Iterator[str]:
         """Yield a sentence for each of these workloads that is calibrated."""
         for key in dict.fromkeys(ref.argument for ref in refs if ref.argument in self.timings):
-            yield f"{key} is simulated with the timings in {self.file}: {timings_text(self.timings[key])}"
+            unless = ", unless its failover settings have changed" * bool(self.timings[key].failover)
+            yield f"{key} is simulated with the timings in {self.file}: {timings_text(self.timings[key])}{unless}"
 
 
 NO_CALIBRATION = Calibration()
