@@ -337,7 +337,8 @@ def page_text(comparisons: Sequence[Comparison]) -> str:
         "Each run is simulated again with this version of Quorate, "
         f"given its leader, its DNS cache and a pod start of {short_duration(POD_START)}. `make test` repeats that.",
         "## Agreement",
-        "The model was written with these systems and manifests in view, so expect less of others. Systems that are not listed were not measured.",
+        "The model was written with these systems and manifests in view, so expect less of others.\n"
+        "Systems that are not listed were not measured.",
         agreement_table(first),
         "- **Verdict**: it is the predicted one. The prediction is the worst case.\n"
         "- **Outage**: the longest outage of the group is within a factor of two, or one second.\n"
