@@ -71,7 +71,7 @@ class ChaosMesh:
     def experiment(self, fault: Fault, arguments: Sequence[str]) -> Obj:
         """Return the object that causes the fault. A partition without a target cuts the pods off from everything."""
         pods, containers = (sorted(set(names)) for names in zip(*(a.split("/") for a in arguments[1:]), strict=True))
-        actions = {
+        actions: dict[str, Obj] = {
             "cut": {"action": "partition", "direction": "both"},
             "kill": {"action": "container-kill", "containerNames": containers},
         }

@@ -37,7 +37,7 @@ class WorseThanPredictedError(Exception):
 
 def outages(writes: Iterable[Write], start: Instant, end: Instant, writer: str = "") -> list[Interval]:
     """Return the times without acknowledged writes in the shard with the longest one. `writer` "": of any writer."""
-    shards = defaultdict(list)
+    shards = defaultdict[str, list[Instant]](list)
     for at, by, shard in writes:
         shards[shard] += [at] if start < at < end and writer in ("", by) else []
     found = [

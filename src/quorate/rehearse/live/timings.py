@@ -15,10 +15,13 @@ from quorate.rehearse.live.result import LiveDrill, LiveRehearsal
 from quorate.rehearse.report.picture import WAITING_STEPS
 from quorate.software.entry import Loss
 
-LOSSES: dict[str, Loss] = {"delete-pod": "stopped", "kill": "killed"} | dict.fromkeys(
-    ("hang", "crash", "cut-network"), "hung"
-)
-"""How the leader is lost, by the name of a step."""
+LOSSES: dict[str, Loss] = {
+    "delete-pod": "stopped",
+    "kill": "killed",
+    "hang": "hung",
+    "crash": "hung",
+    "cut-network": "hung",
+}
 
 
 def calibrate(rehearsal: LiveRehearsal, file: Path) -> str:
