@@ -152,7 +152,7 @@ class Hook(Section):
     unless: Pattern = ""
     """Settings with which the script does not work, e.g. TLS."""
     tried: str = ""
-    """The stored results of drills on a real cluster whose manifest has it. Without them a fix says that it is untried."""
+    """The name of stored results of all drills on a real cluster whose manifest has it. Without them the fix warns."""
 
 
 class Lock(Section):
@@ -409,7 +409,7 @@ class Readiness(Section):
     unless: Pattern = ""
     """Settings with which it does not work, e.g. TLS."""
     tried: str = ""
-    """The stored results of drills on a real cluster whose manifest has it. Without them a fix says that it is untried."""
+    """The name of stored results of all drills on a real cluster whose manifest has it. Without them the fix warns."""
 
 
 class Health(Section):
