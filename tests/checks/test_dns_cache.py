@@ -109,3 +109,4 @@ def test_names_in_a_file_are_reported_and_not_half_changed() -> None:
 
 def test_software_that_does_not_look_itself_up_may_use_short_names() -> None:
     assert not detected(SHORT, example(MIN_READY))
+    assert not detected(SHORT, zookeeper("", {"name": "ZOO_CFG_EXTRA", "value": "quorumListenOnAllIPs=true"}))

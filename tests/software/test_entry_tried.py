@@ -11,7 +11,7 @@ import yaml
 
 from quorate.drills.drill_file import default_drills
 from quorate.kube import Obj
-from quorate.kube.objects import containers_in, field_at
+from quorate.kube.objects import all_containers_in, field_at
 from quorate.software.entry import Hook, Readiness, built_in
 
 ROOT = Path(__file__).parents[2]
@@ -28,7 +28,7 @@ PROBES = {f"{e.id}: readiness {i}": probe for e in built_in().values() for i, pr
 @cache
 def containers(manifest: Path) -> list[Obj]:
     objects = yaml.load_all(manifest.read_text(), yaml.CSafeLoader)
-    return [c for o in objects if o["kind"] == "StatefulSet" for c in containers_in(o["spec"]["template"]["spec"])]
+    return [c for o in objects if o["kind"] == "StatefulSet" for c in all_containers_in(o["spec"]["template"]["spec"])]
 
 
 def is_in(manifest: Path, fix: Hook | Readiness) -> bool:

@@ -22,6 +22,7 @@ metadata:
 spec:
   serviceName: etcd
   replicas: 3
+  minReadySeconds: 35
   # A member becomes ready only with a majority, so all members must start at the same time.
   podManagementPolicy: Parallel
   selector:

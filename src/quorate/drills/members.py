@@ -190,7 +190,7 @@ class Members:
         started = _last_container_start(pod)
         if started is None or not self._has_power(pod) or (self._deployments and self.locked_out_by(pod)):
             return None
-        if self.dns_cache and self.spec.software.members.looks_up_itself and self.spec.short_name:
+        if self.dns_cache and self.spec.short_name:
             started = max(started, self._reachable_at(pod))
         return started + self.start_takes
 

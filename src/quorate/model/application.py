@@ -313,11 +313,13 @@ class Application:
 
     @cached_property
     def short_name(self) -> str:
-        """Where a member is named without the cluster's domain, as in "db-0.db"; "" if nowhere.
+        """Where a member that looks itself up is named without the cluster's domain, as in "db-0.db"; "" if nowhere.
 
         Only a pod's full name is in its /etc/hosts. By any other one it can get the address of its predecessor.
         """
-        service = self.workloads[0].service
+        service, unless = self.workloads[0].service, self.software.members.looks_up_itself_unless
+        if not unless or self.recognised.found(unless):
+            return ""
         return self.recognised.found(short_name_pattern(service)) if self.uses_names and service else ""
 
     @cached_property

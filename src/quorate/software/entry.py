@@ -255,8 +255,8 @@ class Members(Section):
     """Seconds from the start of the containers until a member takes part."""
     connects: Literal["one way", "both ways"] = "one way"
     """`one way`: a new pod takes part when it has reached another member. `both ways`: it votes only when they reach it."""
-    looks_up_itself: bool = False
-    """A member cannot start while its own name resolves to the address of its predecessor. Only the full name never does."""
+    looks_up_itself_unless: Pattern = ""
+    """Without these settings a member cannot start while its own name resolves to the address of its predecessor."""
     rename: str = ""
     """How a running group takes other DNS names for its members, in words. Without it no fix edits the names."""
     reconnect_takes: Time = 0

@@ -125,7 +125,7 @@ def qualify_names(workload: Workload, application: Application, cache: Duration)
     It has an edit only if all short names are in the pod template, and the catalogue knows how a running group takes new names.
     """
     members = application.software.members
-    if not members.looks_up_itself or not application.short_name or not cache:
+    if not application.short_name or not cache:
         return None
     title = (
         f"name the members in full: {workload.pod_name(workload.ordinals[0])}.{workload.service}.NAMESPACE.svc.{ZONE}"

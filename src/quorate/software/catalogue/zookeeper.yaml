@@ -33,7 +33,7 @@ failover:
   recovery-takes: [2, 8]
 members:
   start-takes: 2
-  looks-up-itself: true
+  looks-up-itself-unless: (?:quorumListenOnAllIPs|LISTEN_ALLIPS_ENABLED|QUORUM_LISTEN_ON_ALL_IPS)[=:" ]+(?:true|yes)|\b0\.0\.0\.0:2888
   rename: >-
     a rolling update changes them, as old and new names lead to the same pods. But with reconfigEnabled the ensemble has stored
     the old ones: then change each with `reconfig -add`
