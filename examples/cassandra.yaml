@@ -5,7 +5,7 @@
 # token ranges. So podManagementPolicy stays OrderedReady, and then the revert of a bad update waits until the broken pod is deleted manually
 # (kubernetes/kubernetes#67250).
 #
-# A ring has no leader, but the model of the rehearsal has one. The outages of one or two seconds in the report are its elections.
+# The drill volume-loss is reported as degraded, too: the ring expects the old node until it is removed with nodetool.
 apiVersion: v1
 kind: Service
 metadata:

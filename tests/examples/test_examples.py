@@ -78,8 +78,8 @@ def test_a_good_example_passes_or_says_why_not(example: str) -> None:
 ILL = {
     "etcd-no-budget": ({"node-drain"}, "budget"),
     "etcd-budget-too-tight": ({"node-drain"}, "budget"),
-    "etcd-no-anti-affinity": ({"node-crash", "zone-loss"}, "spread"),
-    "etcd-no-readiness-probe": ({"node-drain", "bad-update"}, "readiness"),
+    "etcd-no-anti-affinity": ({"node-drain", "node-crash", "zone-loss"}, "spread"),
+    "etcd-no-readiness-probe": ({"bad-update"}, "readiness"),
     "etcd-one-zone": ({"zone-loss"}, "zones"),
 }
 

@@ -111,7 +111,7 @@ def _simulate_update(trial: Trial) -> Simulated:
     if severity(after) < severity(before):
         return compared(text, before, after, fix_helps=True)
     long, short = (f"{short_duration(outcome.total_outage)} down" for outcome in (before, after))
-    return Simulated(text, drill.name, long, short, fix_helps=True)
+    return Simulated(text, drill.name, long, short, fix_helps=True, basis=before.basis)
 
 
 # peer-name-short
@@ -194,8 +194,16 @@ def peer_name_short(scope: Scope) -> Iterator[Finding]:
 
 def _simulate_return(trial: Trial) -> Simulated:
     drill = built_in_drill("pod-delete")
-    before, after = (trial.outcome(objects, drill).recovery for objects in (trial.objects, trial.fixed))
+    outcomes = [trial.outcome(objects, drill) for objects in (trial.objects, trial.fixed)]
+    before, after = (outcome.recovery for outcome in outcomes)
     if before is None or after is None or after >= before:
         return refuted("the full names do not shorten the drill pod-delete", drill.name)
     slow, fast = short_duration(before), short_duration(after)
-    return Simulated(f"a deleted member serves again only after {slow}", drill.name, slow, fast, fix_helps=True)
+    return Simulated(
+        f"a deleted member serves again only after {slow}",
+        drill.name,
+        slow,
+        fast,
+        fix_helps=True,
+        basis=outcomes[0].basis,
+    )
