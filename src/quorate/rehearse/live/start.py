@@ -17,6 +17,7 @@ from quorate.errors import UsageError
 from quorate.inputs.given import Input
 from quorate.kube.objects import spec_of
 from quorate.model.application import Application
+from quorate.model.command import naming_cluster
 from quorate.model.evidence import Evidence
 from quorate.rehearse.engine import Rehearsal
 from quorate.rehearse.live.chaos_mesh import ChaosMesh
@@ -42,7 +43,8 @@ def journal_for(given: Input, options: LiveOptions) -> Journal:
             "--live needs one namespace of a cluster, e.g. quorate rehearse statefulset/db -n staging --live"
         )
     writer = live_writer(given.cluster, MANAGER)
-    check_namespace(writer, given.scope)
+    with naming_cluster(given.named_cluster):
+        check_namespace(writer, given.scope)
     faults: list[Faults] = [FaultCommand(options.fault_command)] if options.fault_command else []
     faults.append(ChaosMesh(writer, given.scope, options.max_sleep + options.timeout))
     return Journal(writer, Members.of(given.cluster).send, given.scope, faults)
