@@ -10,7 +10,7 @@ from quorate.kube.api_resources import by_kind
 from quorate.kube.patch.strategic import apply_strategic_patch
 from quorate.kube.selectors import matches
 from quorate.model.manifests import Manifest
-from quorate.model.workload import REHEARSED
+from quorate.model.workload import REHEARSED, SETTINGS
 from quorate.rehearse.fixes import PROPOSERS, combine, snippet, with_edits
 from quorate.software.entry import adding, catalogue
 
@@ -546,11 +546,11 @@ def test_combined_changes_say_for_which_drills_one_of_them_is_enough(etcd, rehea
     (proven,) = rehearse(etcd, "node-drain", "pod-delete", prove=True).fix_evaluation.fixes
     why = {p.check: p.message for p in proven.proposal.parts}
     assert why["switchover"].endswith(". Alone it is enough for pod-delete")
-    assert set(why) > {"switchover", "budget"} and "enough" not in why["budget"]
+    assert set(why) == {"switchover", "budget"} and "enough" not in why["budget"]
 
 
 def test_independent_problems_get_separate_fixes(etcd, rehearse) -> None:
-    etcd.without_probe()
+    etcd.without_probe().set["metadata"]["annotations"] = {SETTINGS: "start=10s"}
     etcd.pod["nodeSelector"] = {"topology.kubernetes.io/zone": "zone-a"}
     report = rehearse(etcd, "zone-loss", "rolling-update", "bad-update", prove=True, conditions=NO_CACHE)
     assert [p.proposal.id for p in report.fix_evaluation.fixes] == ["readiness", "zones"], (
