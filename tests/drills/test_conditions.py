@@ -39,6 +39,7 @@ spec:
 BY_ADDRESS = "--appendonly yes; sentinel monitor main db-0 6379 2"
 SENTINEL = f"{BY_ADDRESS}; sentinel resolve-hostnames yes"
 QUICK_SENTINEL = f"{SENTINEL}; sentinel down-after-milliseconds main 1000"
+PAUSING = "client pause 99000 write; sentinel failover main"
 PLAIN = Conditions(leader=0, pod_start=2 * SECOND, dns_cache=0, stop_order="together")
 CACHED = replace(PLAIN, dns_cache=30 * SECOND)
 
@@ -108,13 +109,18 @@ def test_it_follows_if_it_is_not_recognised_or_has_handed_over(args: str, hook: 
         ("true", 2, "together", False),
         ("true", 2, "leader last", True),
         ("sentinel failover main", 2, "together", True),
-        ("client pause 99000 write; sentinel failover main", 2, "leader last", False),
+        (PAUSING, 2, "leader last", False),
     ],
 )
 def test_after_a_restart_of_all_the_first_leads_with_what_it_has(hook, leader, order, loses) -> None:
     run = Run(deployed("redis", SENTINEL, hook), "restart-all", replace(PLAIN, leader=leader, stop_order=order))
     assert run.application.leader == "db-0" and bool(run.report.lost_newest) == loses
     assert not loses or run.report.newest_lost_by == "stale leader"
+
+
+def test_a_hook_that_pauses_writes_does_so_from_the_deletion_on() -> None:
+    plain, paused = (Run(deployed("redis", SENTINEL, hook), "restart-all", PLAIN) for hook in ("true", PAUSING))
+    assert paused.pause == pytest.approx(plain.pause + 3, abs=0.5)
 
 
 def test_an_update_costs_several_failovers_if_the_last_member_leads() -> None:

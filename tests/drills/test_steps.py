@@ -29,6 +29,11 @@ def one_member(etcd: Etcd) -> None:
     etcd.without_budget()
 
 
+def one_slow_member(etcd: Etcd) -> None:
+    one_member(etcd)
+    etcd.set["metadata"]["annotations"] = {"quorate.dev/settings": "start=10s"}
+
+
 def one_node(etcd: Etcd) -> None:
     etcd.without_spread().without_budget()
 
@@ -54,14 +59,14 @@ CASES: dict[str, tuple[Callable[[Etcd], None], str, str]] = {
     "network-cut": (one_node, "fail", "pass"),
     "zone-cut": (one_node, "fail", "pass"),
     "disk-full": (one_member, "fail", "pass"),
-    "volume-loss": (one_member, "fail", "pass"),
+    "volume-loss": (one_member, "fail", "degraded"),  # an empty member has to be added manually
     "restart-all": (hidden_members, "fail", "pass"),
     "registry-down": (always_pulled, "fail", "pass"),
     "slow-start": (impatient, "fail", "pass"),
     "forgotten-partition": (canary, "degraded", "pass"),
     "spot-reclaim": (one_node, "degraded", "pass"),
-    "leader-killed": (one_member, "degraded", "pass"),
-    "leader-hangs": (one_member, "fail", "pass"),
+    "leader-killed": (one_slow_member, "degraded", "pass"),
+    "leader-hangs": (one_slow_member, "fail", "pass"),
 }
 
 

@@ -25,9 +25,13 @@ def why(report, drill=None):
     return next(o.why for o in report.outcomes if drill in (None, o.drill))
 
 
-def test_the_good_example_passes_every_drill(etcd, rehearse) -> None:
+def not_passed(report):
+    return {drill: verdict for drill, verdict in verdicts(report).items() if verdict != "pass"}
+
+
+def test_the_good_example_passes_every_drill_that_needs_no_manual_step(etcd, rehearse) -> None:
     report = rehearse(etcd)
-    assert set(verdicts(report).values()) == {"pass"}
+    assert not_passed(report) == {"volume-loss": "degraded"}
     assert list(verdicts(report)) == [d.name for d in default_drills()]
     assert all(0.9 < o.availability <= 1 and o.longest_outage < 5 * SECOND for o in report.outcomes)
     assert why(report, "node-drain") == "the PDB delayed evictions until they were safe"
@@ -38,7 +42,7 @@ def test_the_good_example_passes_every_drill(etcd, rehearse) -> None:
 
 def test_unavailable_members_are_named(etcd, rehearse) -> None:
     report = rehearse(etcd.without_spread().without_budget(), "node-drain", "zone-loss")
-    assert why(report, "node-drain").startswith("no writes for 17")
+    assert why(report, "node-drain").startswith("no writes for 3"), "until the DNS cache of 30 s has expired"
     assert "etcd-0, etcd-1 and etcd-2 down (evicted); 2 of 3 must serve" in why(report, "node-drain")
     assert "etcd-0, etcd-1 and etcd-2 down (node-0 failed)" in why(report, "zone-loss")
 
@@ -127,11 +131,11 @@ def test_a_single_server_loses_what_it_had_not_saved(etcd, rehearse) -> None:
 
 
 def test_the_first_member_begins_as_the_primary_that_others_copy(etcd, rehearse) -> None:
-    """So no drill passes by luck, since the member that it removes did not lead."""
+    """So the seed does not decide whether a drill removes the leader."""
     synchronous = [{"name": "POSTGRESQL_NUM_SYNCHRONOUS_REPLICAS", "value": "1"}]
     etcd.container.update({"image": "postgresql-repmgr:17", "command": [], "env": synchronous})
     reports = [rehearse(etcd, "scale-down-up", "pod-delete", seed=seed) for seed in range(4)]
-    assert {why(r, "scale-down-up") for r in reports} == {"no outage"}
+    assert {(r.outcomes[0].best.why, r.outcomes[0].condition) for r in reports} == {("no outage", "if etcd-2 leads")}
     assert all("until failover: etcd-0 down" in why(r, "pod-delete") for r in reports)
 
 
@@ -180,7 +184,7 @@ def test_on_delete_pods_are_deleted_manually(etcd, rehearse, probed: bool) -> No
 def test_ordinals_may_start_anywhere(etcd, rehearse) -> None:
     etcd.spec["ordinals"] = {"start": 5}
     report = rehearse(etcd)
-    assert set(verdicts(report).values()) == {"pass"}
+    assert not_passed(report) == {"volume-loss": "degraded"}
     assert any(o.longest_outage for o in report.outcomes), "a leader was hit"
     etcd.without_spread()
     assert "etcd-5, etcd-6 and etcd-7 down" in why(rehearse(etcd, "node-crash"))

@@ -308,6 +308,8 @@ class DrillRunner:
             if not self.wait(self._are_all_ready, within):
                 reason = not_ready_reason(self.application)
                 raise StepError(f"{self.workload.pod_name(ordinal)} is not ready {within} after its update: {reason}")
+            # An administrator waits as long as the controller would.
+            self.world.run_for((self.workload_object()["spec"].get("minReadySeconds") or 0) * SECOND)
 
     def is_scaled(self) -> bool:
         return len(self.application.all_pods(self.workload)) == self.workload_object()["spec"]["replicas"]

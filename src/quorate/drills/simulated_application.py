@@ -6,6 +6,7 @@ model has an event due.
 """
 
 from collections.abc import Iterator, Mapping
+from contextlib import suppress
 from dataclasses import replace
 from typing import Any
 
@@ -85,6 +86,8 @@ class SimulatedApplication(Members):
         self._states: dict[str, tuple[Obj, Obj | None, int, MemberState]] = {}
         """Member -> (pod, node, power cuts, the state that follows from them), until a PVC changes."""
         self._conditions = UNKNOWN_CONDITIONS
+        self._paused: set[str] = set()
+        """uids of the pods whose hooks have stopped writes, and find no successor."""
         self._mattered: set[ConditionName] = set()
         self._update_pending = False
         self._timer: TimerHandle | None = None
@@ -105,8 +108,9 @@ class SimulatedApplication(Members):
         self._conditions = conditions
         self.dns_cache = (conditions.dns_cache or 0) if self.spec.uses_names else 0
         self._mattered.clear()
-        if conditions.leader in range(len(self.spec.members)) and not self.model.leads(conditions.leader):
-            self.hand_over(self.spec.members[conditions.leader].name)
+        leader = conditions.leader
+        if leader is not None and leader in range(len(self.spec.members)) and not self.model.leads(leader):
+            self.hand_over(self.spec.members[leader].name)
             self.world.run_for(SECOND)
 
     @property
@@ -128,7 +132,10 @@ class SimulatedApplication(Members):
             self._mattered.add("leader")
         if spec.ignores_stop:
             self._annotate(pod, STOP_AFTER, duration_text(NEVER_STOPS))
-        elif stop_together and spec.rules.first_leads and self.leader in pods and not spec.recognised.pauses_writes:
+        elif stop_together and spec.recognised.pauses_writes:
+            self._paused = set(map(uid_of, pods.values()))
+            self._schedule_update()
+        elif stop_together and spec.rules.first_leads and self.leader in pods:
             self._mattered.add("stop_order")
             # A hook finds nobody to hand over to, and the leader accepts writes while it tries.
             if spec.rules.hands_over or self._conditions.stop_order == "leader last":
@@ -148,14 +155,11 @@ class SimulatedApplication(Members):
             if name in pods and uid_of(pods[name]) != old and group.may_resume(ordinal):
                 self._mattered |= {"pod_start", "dns_cache"} if self.spec.uses_names else {"pod_start"}
 
-    def _annotate(self, pod: Obj, annotation: str, value: str) -> bool:
-        """Tell the simulated kubelet how a pod behaves. Return whether the pod still exists."""
+    def _annotate(self, pod: Obj, annotation: str, value: str) -> None:
+        """Tell the simulated kubelet how a pod behaves."""
         body = {"metadata": {"uid": uid_of(pod), "annotations": {annotation: value}}}
-        try:
+        with suppress(StatusError):  # the pod has been deleted
             self._client.patch("pods", pod["metadata"]["namespace"], name_of(pod), body)
-        except StatusError:
-            return False
-        return True
 
     # -- members
 
@@ -423,7 +427,8 @@ class SimulatedApplication(Members):
 
     def _takes_part(self, pod: Obj) -> bool:
         """Whether its process can work with the others."""
-        return self._answers(pod) and not is_disk_full(pod) and not self._needs_intervention(pod)
+        can_write = not is_disk_full(pod) and uid_of(pod) not in self._paused
+        return self._answers(pod) and can_write and not self._needs_intervention(pod)
 
     def _are_resolvable(self, pods: Mapping[str, Obj]) -> bool:
         """Whether running members can find each other through DNS.
@@ -469,8 +474,8 @@ class SimulatedApplication(Members):
 
     def _report_ready(self, workload: Workload, pod: Obj, ready: bool) -> None:
         """Set the annotation from which the simulated kubelet takes the result of the readiness probe."""
-        is_news = self._reported_ready.get(uid_of(pod)) != ready and workload.probe_scope is not None
-        if is_news and self._annotate(pod, READY, "true" if ready else "false"):
+        if self._reported_ready.get(uid_of(pod)) != ready and workload.probe_scope is not None:
+            self._annotate(pod, READY, "true" if ready else "false")
             self._reported_ready[uid_of(pod)] = ready
 
 

@@ -261,7 +261,7 @@ EVICTING = frozenset({"drain", "replace-nodes", "reclaim", "random"})
 EVICTION_RETRY: Duration = 5 * SECOND
 """kubectl drain retries a refused eviction after five seconds."""
 NEW_NODE_AFTER: Duration = MINUTE
-"""How long a cloud takes to start a node in place of a reclaimed one."""
+"""How long a cloud takes to start a node in place of another one."""
 
 LOST_WITH_NODE = (
     "the volumes are lost with the nodes: delete the PVC and the pod of each member manually; it then starts empty"
@@ -308,7 +308,9 @@ def replace_nodes(run: DrillRunner, of: Members = "all", within: Time = "10m") -
     """Replace the nodes of these members one by one: drain, delete, wait for a new one in the same zone and for all members."""
     for name in run.nodes_of(of):
         drain_node(run, name, within)
-        add_node(run, delete_node(run, name))
+        old = delete_node(run, name)
+        run.world.run_for(NEW_NODE_AFTER)
+        add_node(run, old)
         replace_lost_volumes(run)
         run.wait_until_healthy(within)
 
