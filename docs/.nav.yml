@@ -34,6 +34,7 @@ nav:
   - Concepts:
       - concepts/results.md
       - concepts/simulated-and-measured.md
+      - concepts/predicted-and-observed.md
       - concepts/permissions.md
   - Reference:
       - reference/commands.md

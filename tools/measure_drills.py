@@ -50,7 +50,7 @@ MISSES = FOLDER / "misses.txt"
 PAGE = ROOT / "docs" / "concepts" / "predicted-and-observed.md"
 LAB = ROOT / "tools" / "lab"
 POD_START: Duration = 3 * SECOND
-"""From the creation of a pod to its containers, in the lab: the median of the stored runs."""
+"""From the creation of a pod to its containers: roughly the median in the lab."""
 SECOND_MANIFEST = "second-"
 """Manifests that were written after the model. What was predicted before their runs is counted apart."""
 

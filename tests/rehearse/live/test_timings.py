@@ -14,8 +14,8 @@ from quorate.rehearse.live.timings import calibrate, observed_timings
 
 def test_it_stores_the_median_start_the_cache_and_the_failover(tmp_path: Path) -> None:
     timeline = replace(plan().drills[0].predicted_timeline, outages=((0, 4 * SECOND), (61 * SECOND, 69 * SECOND)))
-    said = calibrate(result(timeline=timeline), file := tmp_path / ".quorate.yaml")
-    assert said.endswith("pod start 2s, DNS cache 0s, failover 4s (leader hung).")
+    message = calibrate(result(timeline=timeline), file := tmp_path / ".quorate.yaml")
+    assert message.endswith("pod start 2s, DNS cache 0s, failover 4s (leader hung).")
     assert read_calibration(file).timings == {
         "statefulset/etcd": Timings(2 * SECOND, 0, {"hung": (4 * SECOND, 1_900_000)})
     }
