@@ -149,7 +149,9 @@ def live_document(rehearsal: LiveRehearsal, format: str = "text") -> Document:
     title = f"Live rehearsal of {application.title}"
     if format not in ("markdown", "html"):
         return Document(title, [*about, *comparison, *rest, Gap(), *conclusion])
-    drills = [Figure("legend.html"), *(_drill_section(*pair) for pair in ran)] if ran and format == "html" else []
+    drills: list[Block] = (
+        [Figure("legend.html"), *(_drill_section(*pair) for pair in ran)] if ran and format == "html" else []
+    )
     warnings = optional(plural(len(rehearsal.warnings), "warning"), map(Item, rehearsal.warnings), fold="closed")
     worst = min((observed.verdict for _, observed in ran), key=WORST_FIRST.index, default="skipped")
     is_unknown = worst != "fail" and rehearsal.exit_code(()) != 0
