@@ -4,6 +4,7 @@ import copy
 
 import pytest
 
+from quorate.drills.cluster import ClusterOptions
 from quorate.drills.drill_file import default_drills, parse_drill
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.model.manifests import Manifest
@@ -51,6 +52,12 @@ def test_the_zone_with_too_many_members_is_lost(etcd, rehearse) -> None:
     """Four members need three, and one of three zones has two, which need not be that of the leader."""
     etcd.spec["replicas"] = 4
     assert {verdicts(rehearse(etcd, "zone-loss", seed=seed))["zone-loss"] for seed in range(3)} == {"fail"}
+
+
+def test_a_member_waits_for_the_only_node_of_its_zone(etcd, rehearse) -> None:
+    """Its volume cannot leave the zone, so it returns with the node, as on a real cluster."""
+    (outcome,) = rehearse(etcd, "node-crash", cluster=ClusterOptions(nodes=3)).outcomes
+    assert outcome.verdict == "pass" and outcome.recovery > 25 * MINUTE
 
 
 def test_a_zone_is_named_if_several_of_its_nodes_fail(etcd, rehearse) -> None:

@@ -1,6 +1,6 @@
 """The members of a simulated application: their pods, processes and volumes."""
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterator, Sequence
 
 from quorate.kube import Obj
 from quorate.kube.caches import by_identity
@@ -9,6 +9,7 @@ from quorate.kube.clock import Duration, Instant
 from quorate.kube.names import HOSTNAME, ZONE
 from quorate.kube.objects import annotations_of, controller_of, field_at, has_condition, labels_of, name_of, uid_of
 from quorate.kube.pod import container_statuses, is_terminating, phase
+from quorate.kube.selectors import node_selector_matches
 from quorate.kube.times import parse_time
 from quorate.model.application import Application
 from quorate.model.workload import Workload, claims_of, keeps_data
@@ -254,14 +255,19 @@ class Members:
 
     def awaits_node(self, pod: Obj) -> str:
         """The host name of the node that alone has the volumes of an unschedulable pod; "" if there is no such node."""
-        if not has_condition(pod, "PodScheduled", "False"):
-            return ""
-        for name in claims_of(pod):
+        return next((hosts[0] for hosts in map(hosts_of_volume, self._waiting_volumes(pod)) if len(hosts) == 1), "")
+
+    def is_kept_from(self, pod: Obj, nodes: Sequence[Obj]) -> bool:
+        """Whether the pod is unschedulable, and has a volume that none of these nodes can reach, as in another zone."""
+        rules = (field_at(volume, "spec", "nodeAffinity", "required") for volume in self._waiting_volumes(pod))
+        return any(rule and not any(node_selector_matches(rule, node) for node in nodes) for rule in rules)
+
+    def _waiting_volumes(self, pod: Obj) -> Iterator[Obj]:
+        """The PersistentVolumes of an unschedulable pod; none for any other."""
+        for name in claims_of(pod) if has_condition(pod, "PodScheduled", "False") else ():
             claim = self.world.reader.get("persistentvolumeclaims", pod["metadata"]["namespace"], name) or {}
-            volume = self.world.reader.get("persistentvolumes", "", claim.get("spec", {}).get("volumeName") or "")
-            if volume is not None and len(hosts := hosts_of_volume(volume)) == 1:
-                return hosts[0]
-        return ""
+            if volume := self.world.reader.get("persistentvolumes", "", claim.get("spec", {}).get("volumeName") or ""):
+                yield volume
 
     def _node(self, pod: Obj) -> Obj | None:
         return self.world.reader.get("nodes", "", pod["spec"].get("nodeName", ""))

@@ -11,7 +11,6 @@ from quorate.drills.simulated_application import SimulatedApplication
 from quorate.kube import Obj
 from quorate.kube.budgets import is_healthy
 from quorate.kube.clock import SECOND, Duration, Instant
-from quorate.kube.names import HOSTNAME
 from quorate.kube.objects import annotations_of, name_of, status_of, uid_of
 from quorate.kube.pod import is_ready, node_of
 from quorate.kube.stateful_sets import partition_of
@@ -347,16 +346,12 @@ class DrillRunner:
 
     def _only_await_nodes(self) -> bool:
         """Whether all members that do not serve wait for nodes that are drained or have no power, and will return."""
-        away = {self._host(name) for name in (*self.drained_nodes, *self.crashed_nodes)}
-        pods = self.member_pods()
+        away, pods = {*self.drained_nodes, *self.crashed_nodes}, self.member_pods()
+        others = [node for node in self.nodes() if name_of(node) not in away]
         missing = [name for name in self.application.members if not self.application.serves(name)]
-        return bool(missing) and all(
-            name in pods and self.application.awaits_node(pods[name]) in away for name in missing
+        return bool(away and missing) and all(
+            name in pods and self.application.is_kept_from(pods[name], others) for name in missing
         )
-
-    def _host(self, node: str) -> str:
-        found = self.node(node)
-        return str(found["metadata"]["labels"][HOSTNAME]) if found is not None else node
 
     def wait(self, condition: Callable[[], bool], within: str) -> bool:
         """Advance the clock until the condition holds, checked every second. False if it does not hold `within` that time.
