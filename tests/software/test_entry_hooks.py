@@ -210,9 +210,9 @@ def test_an_empty_primary_waits_while_a_replica_with_data_follows_it(
     command = ["sh", "-c", catalogue()["redis-sentinel"].failover.guard.script, "-", volume, replica]
     environment = {"PATH": os.environ["PATH"], "HOSTNAME": pod}
     with subprocess.Popen(command, env=environment, stdout=subprocess.PIPE, text=True) as guard:
-        said = guard.stdout.readline()
+        message = guard.stdout.readline()
         ask(replica, "replicaof", "no", "one")
-    assert ("Waiting for a failover" in said, guard.returncode) == (waits, 0)
+    assert ("Waiting for a failover" in message, guard.returncode) == (waits, 0)
 
 
 @pytest.mark.parametrize("silent", ["replica", "voter"])
