@@ -96,6 +96,13 @@ def test_a_leader_that_is_back_empty_before_the_failover_wipes_the_others() -> N
     assert not late.report.lost_writes and late.application.leader != "db-0"
 
 
+def test_a_leader_that_is_back_at_an_unknown_address_accepts_writes_that_a_failover_loses() -> None:
+    found = Run(deployed("redis", SENTINEL), "pod-delete", CACHED)
+    assert found.pause < 5 and not found.report.lost_newest and found.application.leader == "db-0"
+    replaced = Run(deployed("redis", SENTINEL), "pod-delete", replace(PLAIN, dns_cache=60 * SECOND))
+    assert replaced.pause < 5 and replaced.report.lost_newest and replaced.report.newest_lost_by == "two leaders"
+
+
 @pytest.mark.parametrize(("args", "hook"), [(BY_ADDRESS, "true"), (SENTINEL, "sentinel failover main")])
 def test_it_follows_if_it_is_not_recognised_or_has_handed_over(args: str, hook: str) -> None:
     run = Run(deployed("redis", args, hook), "volume-loss", replace(PLAIN, pod_start=0))

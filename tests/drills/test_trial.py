@@ -243,14 +243,14 @@ def test_sidecars_init_containers_and_min_ready_seconds(etcd, rehearse) -> None:
     etcd.pod["containers"].append({"name": "metrics", "image": "metrics:1"})
     etcd.spec["minReadySeconds"] = 20
     report = rehearse(etcd)
-    assert set(verdicts(report).values()) == {"pass"}
+    assert not_passed(report) == {"volume-loss": "degraded"}
     rolled = next(o for o in report.outcomes if o.drill == "rolling-update")
-    assert rolled.recovery is not None and rolled.recovery > 100 * SECOND
+    assert rolled.recovery is not None and rolled.recovery > 70 * SECOND, "39 s, and two waits"
 
 
 def test_immediate_binding(etcd, rehearse) -> None:
     etcd.spec["volumeClaimTemplates"][0]["spec"]["storageClassName"] = "standard"
-    assert set(verdicts(rehearse(etcd)).values()) == {"pass"}
+    assert not_passed(rehearse(etcd)) == {"volume-loss": "degraded"}
 
 
 def test_five_members_and_several_sets(etcd, rehearse) -> None:
@@ -377,6 +377,7 @@ def test_the_service_does_not_matter_if_members_do_not_use_its_names(etcd, rehea
 def test_a_follower_is_a_member_that_is_ready(etcd) -> None:
     """Not the former leader, whose new pod still starts."""
     drill = parse_drill("steps: [delete-pod: leader, sleep: 4s, hang: follower, sleep: 8s]", "a.yaml", "a")
+    etcd.set["metadata"]["annotations"] = {"quorate.dev/settings": "start=10s"}
     manifests = [Manifest(f"a.yaml:{i}", d) for i, d in enumerate(etcd.docs())]
     (outcome,) = rehearse_manifests(manifests, [drill], seed=1, prove=False, jobs=1).outcomes
     assert outcome.longest_outage == 8 * SECOND

@@ -48,6 +48,8 @@ class Group(Replicas):
         self._view = set(self._peers)
         """The members of the last group whose quorum counts, if the group shrinks."""
         self._refuses = False
+        self._leads_unseen_since: Instant | None = None
+        """Since when the last leader is back and accepts writes, while the others cannot reach it."""
         self._is_forgotten = False
         """Whether all members have been down or leaving, so that a member which starts finds nobody to ask who leads."""
 
@@ -118,6 +120,8 @@ class Group(Replicas):
     def has_joined(self, ordinal: int) -> bool:
         """Whether the member is connected and has all writes. Until the group has formed, every connected member has."""
         peer = self._peers.get(ordinal)
+        if self._leads_unseen_since is not None and ordinal == self._former:
+            return False
         return peer is not None and peer.connected and (not self.formed or peer.arbiter or peer.data == "synced")
 
     def counts(self, ordinal: int) -> bool:
@@ -318,9 +322,15 @@ class Group(Replicas):
             self._lose_leader("stopped")
         if self.leader is None:
             candidates = [] if self.rules.shrinks and lacks_votes else self._candidates()
+            is_unseen = self._former is not None and not self._peers[self._former].reachable
+            if not (is_unseen and self._resumes()):
+                self._leads_unseen_since = None
+            elif self._leads_unseen_since is None:
+                self._leads_unseen_since = self._at
+                self._history.resumptions.add(self._at)
             if not candidates:
                 self._able_since = None
-            elif self._resumes(candidates):
+            elif not is_unseen and self._resumes():
                 self._history.resumptions.add(self._at)
                 self._fail_over(candidates[0] if len(self._peers) == 1 else self._former or 0)
             else:
@@ -331,14 +341,14 @@ class Group(Replicas):
                 if self._due <= self._at:
                     self._fail_over(candidates[self._rng.randint(0, len(candidates) - 1)])
         needed = self.rules.quorum if self.rules.synchronous and not self.rules.shrinks else 1
-        return self.leader is not None and len(self._synced()) >= needed
+        return self._leads_unseen_since is not None or (self.leader is not None and len(self._synced()) >= needed)
 
-    def _resumes(self, candidates: list[int]) -> bool:
+    def _resumes(self) -> bool:
         """Whether the last leader, or the only member, leads again without a failover."""
         if len(self._peers) == 1 or self.rules.leadership == "fixed":
             return True
         former = self._peers[self._former] if self._former is not None else None
-        if former is None or not former.connected or not former.reachable:
+        if former is None or not former.connected:
             return False
         if not former.has_data and not self.rules.resumes_empty:
             return False
@@ -353,6 +363,10 @@ class Group(Replicas):
     def _fail_over(self, winner: int, cause: LossCause = "lag") -> None:
         """Make a member the leader. Acknowledged writes that it does not have are lost."""
         peer = self._peers[winner]
+        if self._leads_unseen_since is not None and winner != self._former:
+            accepted = (self._at - self._leads_unseen_since) * self.rules.write_rate // SECOND
+            self._history.add_loss(self._at, accepted, "two leaders")
+        self._leads_unseen_since = None
         if self._quorum_lost_data() or peer.data == "empty":
             self._form_new_group(winner)
         elif peer.index < self.commit:

@@ -135,7 +135,8 @@ class Replicas:
         if elapsed <= 0:
             return
         self._at = end
-        if self.available and (synced := self._synced()):
+        is_led = self.leader is not None or not self.rules.has_leader
+        if self.available and is_led and (synced := self._synced()):
             self._write_credit += elapsed * self.rules.write_rate
             self.commit += self._write_credit // SECOND
             self._write_credit %= SECOND
