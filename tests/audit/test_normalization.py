@@ -17,6 +17,7 @@ from quorate.drills.steps import definitions
 from quorate.drills.verdict import Outcome, severity
 from quorate.kube import Obj
 from quorate.kube.clock import SECOND
+from quorate.model.application import short_name_pattern
 from quorate.model.workload import title_of
 from quorate.simulator.loop import RandomStreams
 from quorate.software.configuration import Configuration
@@ -220,7 +221,7 @@ def test_a_description_has_the_outcomes_of_its_application(number: int, monkeypa
     monkeypatch.setattr(Configuration, "find", lambda self, p, own=False: patterns.add(p) or find(self, p, own))
     drills = [built_in_drill(DRILLS[(number + offset) % len(DRILLS)]) for offset in (0, 1)]
     expected = [exact.outcome(objects, first.title, drill) for drill in drills]
-    assert patterns <= set(patterns_of(catalogue()[first.software.id]))
+    assert patterns <= {*patterns_of(catalogue()[first.software.id]), short_name_pattern(first.workloads[0].service)}
     outcomes = [caching.outcome(objects, first.title, drill) for drill in drills]
     assert [*map(essence, outcomes)] == [*map(essence, expected)]
     assert [o.longest_outage for o in outcomes] == pytest.approx([o.longest_outage for o in expected], abs=2 * SECOND)

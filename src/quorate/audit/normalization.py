@@ -163,6 +163,7 @@ def as_manifests(objects: Sequence[Obj]) -> list[Manifest]:
 def _facts(application: Application) -> Iterator[object]:
     """Yield what names and configuration show about the software: the answer to each pattern of its entry, and the roles."""
     yield application.rules, application.start, application.stores, application.leader
+    yield bool(application.short_name), application.ignores_stop, application.recognised.pauses_writes
     yield [(m.name, m.arbiter, m.votes) for m in application.members]
     for workload in application.workloads:
         recognised = workload.recognised
