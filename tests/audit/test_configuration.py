@@ -93,7 +93,7 @@ def test_severities_are_overridden_but_what_does_no_harm_stays_a_note() -> None:
 @pytest.mark.parametrize(
     ("text", "error"),
     [
-        ("ignore: []", "1: ignore: unknown field (known: audit, accept-not-judged)"),
+        ("ignore: []", "1: ignore: unknown field (known: audit, accept-not-judged, calibration)"),
         ("audit:\n  ignores: []", "2: audit.ignores: unknown field (did you mean ignore?)"),
         ("audit:\n  ignore: {name: db}", "2: audit.ignore: write a list, not a map"),
         (

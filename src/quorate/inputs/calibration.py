@@ -78,7 +78,7 @@ def parse_calibration(file: Field) -> Calibration:
     keys = section.read(dict[str, Any] | None) or {}
     for key in (key for key in keys if key.partition("/")[0] not in map(str.lower, RESOURCES) or "/" not in key):
         raise section[key].error("write statefulset/NAME or deployment/NAME")
-    return Calibration({key: _timings(section[key]) for key in keys}, file.file)
+    return Calibration({key: _timings(section[key]) for key in keys}, file.file) if keys else NO_CALIBRATION
 
 
 def _timings(entry: Field) -> Timings:

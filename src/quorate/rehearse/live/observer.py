@@ -98,7 +98,7 @@ class Observer:
 
     def _time_starts(self, now: Instant) -> None:
         for pod in self.group.pods.values():
-            if (created := self._created.setdefault(uid_of(pod), now)) is not None and _runs(pod):
+            if (created := self._created.setdefault(uid_of(pod), now)) is not None and _has_started(pod):
                 self._pod_starts.append(now - created)
                 self._created[uid_of(pod)] = None
 
@@ -174,6 +174,12 @@ def _report(
 
 def addresses(group: LiveGroup) -> dict[str, str]:
     return {m.name: status_of(group.pods.get(m.name, {})).get("podIP", "") for m in group.spec.members}
+
+
+def _has_started(pod: Obj) -> bool:
+    """Init containers count: what they wait for is the workload's time, not the cluster's."""
+    states = (status.get("state") or {} for status in status_of(pod).get("initContainerStatuses") or ())
+    return _runs(pod) or any(state.keys() & {"running", "terminated"} for state in states)
 
 
 def _runs(pod: Obj) -> bool:
