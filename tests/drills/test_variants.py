@@ -64,7 +64,11 @@ def test_variants_that_agree_have_no_condition() -> None:
 def test_only_what_mattered_and_is_unknown_is_varied() -> None:
     known = Conditions(dns_cache=0)
     assert varied(lambda _: PASS, "dns_cache", known=known)[1] == {known}
-    assert varied(lambda _: PASS, "dns_cache", "leader", known=known)[1] == {known, replace(known, leader=2)}
+    assert varied(lambda _: FAIL, "dns_cache", "leader", known=known)[1] == {known, replace(known, leader=2)}
+
+
+def test_the_leader_is_not_varied_if_failovers_are_too_short_to_matter() -> None:
+    assert varied(lambda _: PASS, "leader")[1] == {UNKNOWN_CONDITIONS}
 
 
 def test_the_timeline_is_that_of_the_reported_variant(etcd: Etcd, rehearse: Rehearse) -> None:

@@ -135,7 +135,7 @@ def _run_once(
     log = DrillRunner(world, application).run(drill)
     end = world.now
     report = application.model.report(end)
-    # Clients get old addresses from the cache as the members do, and nobody answers there.
+    # Clients get old addresses from the cache as the members do, and get no answer there.
     old_address = application.dns_cache if "dns_cache" in application.mattered else 0
     outcome = judge(
         application.spec,

@@ -45,6 +45,8 @@ def worst_outcome(
     """
     usual = run(known)
     unknown = {name for name in mattered if getattr(known, name) is None}
+    if unknown == {"leader"} and usual.verdict == "pass" and _any_leader_will_do(application):
+        return usual
     outcomes = [usual, *map(run, _variants(usual, unknown, application))]
     others = [outcome for outcome in outcomes if _differ(outcome, usual)]
     if not others:
@@ -53,6 +55,14 @@ def worst_outcome(
     better = best if worst is usual else usual
     words = (_words(name, worst, better, application) for name in _deciding(run, worst, better))
     return replace(worst, condition=f"if {join_words(words)}", best=replace(best, facts=()))
+
+
+def _any_leader_will_do(application: Application) -> bool:
+    """Whether failovers lose nothing, and are too short to matter even if each member leads when it is stopped."""
+    rules = application.rules
+    if not rules.synchronous or rules.resumes or rules.first_leads or application.ignores_stop:
+        return False
+    return rules.failover.get("stopped", (0, 0))[1] * application.replicas <= MAX_FAILOVER_OUTAGE
 
 
 def _variants(usual: Outcome, unknown: Collection[ConditionName], application: Application) -> Iterator[Conditions]:
