@@ -135,7 +135,7 @@ def test_a_zone_takes_its_volumes_with_it() -> None:
     assert "no other node can mount the volume of single-0" in single.remedy
     # One pod is simulated for both.
     assert [at for at, _ in db.timeline] == [at for at, text in single.timeline if "single-0" in text]
-    assert "stays Terminating" in db.timeline[-1][1] and 5 * MINUTE < db.timeline[-1][0] < 6 * MINUTE
+    assert "stays Terminating" in db.timeline[-1][1] and db.timeline[-1][0] / SECOND == pytest.approx(365, abs=5)
 
 
 @pytest.mark.parametrize(("driver", "is_stuck"), [(DISK_DRIVER, True), (DRIVER, False)])
