@@ -36,7 +36,7 @@ def sentinel() -> Application:
 
 def judged(outage=0, *, planned=True, lost=0, newest=0, away=(), of=None, **log):
     outages = ((10 * SECOND, 10 * SECOND + outage),) if outage else ()
-    report = GroupReport(1.0, outages, outage, 0, lost, 0, (), newest, "two leaders" if newest > 100 else "lag")
+    report = GroupReport(1.0, outages, outage, 0, lost, 0, (), newest, "two leaders" if newest > 100 else "lag", outage)
     unavailabilities = [Unavailability(10 * SECOND, tuple(away))]
     return judge(of or spec(), Drill("x", "", planned, ()), DrillLog(**log), report, 0, unavailabilities)
 
