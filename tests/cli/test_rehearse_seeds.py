@@ -97,7 +97,7 @@ def test_seeds_without_any_outage() -> None:
 def test_the_page_opens_with_what_to_do_and_has_the_plot() -> None:
     done = run("rehearse", NO_BUDGET, "--drill", "node-drain", "--seeds", "2", "--fail-on", "never", "-o", "html")
     page = done.stdout
-    places = [page.index(text) for text in ("To do: ", "quorate rehearse", "<table", "2 of 2 seeds: ")]
+    places = [page.index(text) for text in ("To do: ", "quorate rehearse", "<table", "1 of 2 seeds: ")]
     assert done.returncode == 0 and places == sorted(places)
     assert "://" not in page.replace("http://www.w3.org/2000/svg", "")
 

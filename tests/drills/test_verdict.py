@@ -34,9 +34,10 @@ def sentinel() -> Application:
     return spec("redis", command="redis-server --sentinel")
 
 
-def judged(outage=0, *, planned=True, lost=0, newest=0, away=(), of=None, **log):
+def judged(outage=0, *, planned=True, lost=0, newest=0, away=(), of=None, resumed=False, **log):
     outages = ((10 * SECOND, 10 * SECOND + outage),) if outage else ()
-    report = GroupReport(1.0, outages, outage, 0, lost, 0, (), newest, "two leaders" if newest > 100 else "lag", outage)
+    cause = "two leaders" if newest > 100 else "lag"
+    report = GroupReport(1.0, outages, outage, 0, lost, 0, (), newest, cause, outage, resumed=resumed)
     unavailabilities = [Unavailability(10 * SECOND, tuple(away))]
     return judge(of or spec(), Drill("x", "", planned, ()), DrillLog(**log), report, 0, unavailabilities)
 
@@ -161,7 +162,7 @@ A, B, C = (UnavailableMember(f"db-{i}", "evicted") for i in range(3))
             "no writes for 15s to 1m, until failover: db-0 down (evicted)",
         ),
         (
-            judged(30 * SECOND, of=spec("couchbase"), away=(A,)),
+            judged(30 * SECOND, of=spec("couchbase"), away=(A,), resumed=True),
             "degraded",
             "no writes to part of the data for 30s, until it restarted: db-0 down (evicted)",
         ),
