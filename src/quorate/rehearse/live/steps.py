@@ -15,10 +15,9 @@ from quorate.drills.member_sets import main_container
 from quorate.drills.members import zone_of as zone_label
 from quorate.drills.runner import DrillLog, select_members
 from quorate.kube import Obj
-from quorate.kube.budgets import is_healthy
 from quorate.kube.clock import SECOND, Instant
 from quorate.kube.objects import annotations_of, name_of, spec_of, uid_of
-from quorate.kube.pod import claim_names, is_terminating, node_of
+from quorate.kube.pod import claim_names, is_ready, is_terminating, node_of
 from quorate.kube.taints import OUT_OF_SERVICE
 from quorate.kube.times import micro_time_text, parse_duration
 from quorate.model.fix import Evict, ObjectRef
@@ -262,7 +261,7 @@ class LiveRunner:
         workload = self.workload
         if not workload.on_delete and self.wait(lambda: self.group.is_rolled_out(workload), after):
             return
-        blocking = [pod for pod in self.group.outdated(workload) or () if not is_healthy(pod)]
+        blocking = [pod for pod in self.group.outdated(workload) or () if not (is_ready(pod) or is_terminating(pod))]
         for pod in blocking:
             delete(self.group.writer, pod)
         if blocking and not workload.on_delete:
