@@ -37,7 +37,7 @@ members:
   ignores-stop-if: ^StatefulSet \S+ of postgres\b
   grows: true
 clients:
-  probe: {script: postgresql.py, packages: [pg8000, scramp, asn1crypto, python-dateutil, six]}
+  probe: {script: postgresql.py, packages: [pg8000, scramp, asn1crypto, python-dateutil]}
 health:
   probes:
   - read: /(?:primary|master|leader|read-write)\b

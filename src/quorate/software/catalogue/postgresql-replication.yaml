@@ -15,7 +15,7 @@ members:
 storage:
   second-server: writes
 clients:
-  probe: {script: postgresql.py, packages: [pg8000, scramp, asn1crypto, python-dateutil, six]}
+  probe: {script: postgresql.py, packages: [pg8000, scramp, asn1crypto, python-dateutil]}
 health:
   probes:
   - read: pg_isready|psql

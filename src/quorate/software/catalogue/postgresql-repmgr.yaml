@@ -26,7 +26,7 @@ failover:
 members:
   grows: true
 clients:
-  probe: {script: postgresql.py, packages: [pg8000, scramp, asn1crypto, python-dateutil, six]}
+  probe: {script: postgresql.py, packages: [pg8000, scramp, asn1crypto, python-dateutil]}
 health:
   probes:
   - read: pg_isready|psql

@@ -25,7 +25,7 @@ storage:
   - image: '^docker\.io/(?:library/)?postgres:'
     path: /var/lib/postgresql
 clients:
-  probe: {script: postgresql.py, packages: [pg8000, scramp, asn1crypto, python-dateutil, six]}
+  probe: {script: postgresql.py, packages: [pg8000, scramp, asn1crypto, python-dateutil]}
   programs: [psql, pg_isready, pg_restore, createdb]
   dump-programs: [pg_dump, pg_dumpall]
   show-grants: psql -U "${POSTGRES_USER:-postgres}" -d "${POSTGRES_DB:-postgres}" -c '\dp'

@@ -26,7 +26,7 @@ members:
   any-name: true
   grows: true
 clients:
-  probe: {script: postgresql.py, packages: [pg8000, scramp, asn1crypto, python-dateutil, six]}
+  probe: {script: postgresql.py, packages: [pg8000, scramp, asn1crypto, python-dateutil]}
 source: general knowledge (failInterval and sleepInterval of the cluster specification)
 status:
   like: postgresql
