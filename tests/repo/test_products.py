@@ -26,8 +26,9 @@ PRODUCTS = {
     ),
     *("mongod", "mongosh", "mysqld", "pg", "pgdata", "psql", "rabbitmqctl", "scylla", "solr", "spilo", "wsrep"),
 } - ALSO_WORDS
-EXEMPT = ("cli/", "simulator/apiserver/", "model/redaction.py")
-"""The examples in the help; Kubernetes' own etcd; and redaction, which must not depend on entries that users can replace."""
+EXEMPT = ("cli/", "simulator/apiserver/", "model/redaction.py", "software/clients/")
+"""The examples in the help; Kubernetes' own etcd; redaction, which must not depend on entries that users can replace; and the
+probe's clients, which are data of the catalogue."""
 ALLOWED = {
     "Kubernetes' own etcd": r"^etcd(ctl|-full)?$|etcdctl compact|^etcd database space|(of|and|pki/) ?etcd\b|etcd\|kube-",
     "two indicators and a drill of alerts are defined by etcd's metrics": r"\betcd(_|; for|'s fsync| elects)",
