@@ -35,6 +35,7 @@ def test_fixes_take_few_drills_and_the_progress_counts_them(etcd, rehearse, monk
 
     monkeypatch.setattr(DrillRunner, "run", counted)
     etcd.without_spread().without_budget().without_probe()
+    etcd.set["metadata"]["annotations"] = {"quorate.dev/settings": "dns-cache=0s"}  # else min-ready is a fourth fix
     names = "node-drain", "rolling-update", "pod-delete", "node-crash"
     report = rehearse(etcd, *names, prove=True, on_progress=messages.append, conditions=KNOWN)
     assert report.fix_evaluation.remaining == ()

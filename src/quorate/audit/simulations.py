@@ -243,12 +243,12 @@ def _prepare(objects: Sequence[Obj]) -> PreparedManifests:
 NORMALIZABLE_STEPS = frozenset(
     {
         *("drain", "uncordon", "replace-nodes", "reclaim", "crash", "out-of-service", "power-on", "cut-network"),
-        *("restore-network", "hang", "break", "resume", "fill-disk", "free-disk", "slow-start", "delete-pod", "kill"),
+        *("restore-network", "break", "resume", "fill-disk", "free-disk", "slow-start", "delete-pod", "kill"),
         *("lose-volume", "update", "revert", "delete-blocking-pods", "finish-update"),
         *("sleep", "wait-until-healthy", "wait-for-rollout"),
     }
 )
-"""The steps for which normalized objects are enough. Others may add pods, or pull images."""
+"""The steps for which normalized objects are enough. Others may add pods, pull images, or need the grace period."""
 
 
 class CachingSimulator(WorldSimulator):
