@@ -39,8 +39,8 @@ def test_fixes_take_few_drills_and_the_progress_counts_them(etcd, rehearse, monk
     names = "node-drain", "rolling-update", "pod-delete", "node-crash"
     report = rehearse(etcd, *names, prove=True, on_progress=messages.append, conditions=KNOWN)
     assert report.fix_evaluation.remaining == ()
-    assert len(drills) < 5 * len(names), "four fixes: less than five times the drills of the report"
-    assert {"fixes for etcd: 0 of 4 evaluated", "fixes for etcd: 4 of 4 evaluated"} <= set(messages)
+    assert len(drills) < 4 * len(names), "three fixes: less than four times the drills of the report"
+    assert {"fixes for etcd: 0 of 3 evaluated", "fixes for etcd: 3 of 3 evaluated"} <= set(messages)
 
 
 def test_the_drills_without_a_fix_are_not_repeated(etcd, rehearse, monkeypatch) -> None:
