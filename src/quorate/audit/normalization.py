@@ -280,7 +280,7 @@ def _with_containers(obj: Obj, change: Callable[[Obj], Obj]) -> Obj:
 def _with_usual_grace(obj: Obj) -> Obj:
     """The pods of a Deployment on a lost node count as running until their grace period is over, so theirs stays."""
     template, field = obj["spec"]["template"], "terminationGracePeriodSeconds"
-    is_slow = any(key.startswith(PREFIX + "stop") for key in annotations_of(template))
+    is_slow = any(PREFIX + name in annotations_of(template) for name in ("stop-after", "stop-signal", "stops-on"))
     has_hook = any(c.get("lifecycle") for c in template["spec"]["containers"])
     if obj["kind"] != "StatefulSet" or is_slow or has_hook or template["spec"].get(field) not in GRACE:
         return obj
