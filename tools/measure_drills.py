@@ -29,7 +29,7 @@ ROOT = Path(__file__).parents[1]
 sys.path.insert(0, str(ROOT))
 
 from quorate.drills.cluster import ClusterOptions
-from quorate.drills.conditions import Conditions
+from quorate.drills.conditions import UNKNOWN_CONDITIONS, Conditions
 from quorate.drills.deploy import DeployedWorld
 from quorate.drills.drill_file import drill_named
 from quorate.drills.preparation import prepare
@@ -86,6 +86,9 @@ class Run(msgspec.Struct, frozen=True):
     acknowledged_writes: int
     pod_starts: tuple[float, ...]
     versions: dict[str, str]
+    dns_fails: bool | None = None
+    spread: bool | None = None
+    primaries_together: bool | None = None
 
 
 class Measured(msgspec.Struct, frozen=True):
@@ -143,7 +146,15 @@ def import_file(file: Path) -> None:
 def _runs_in(report: dict[str, Any], call: str) -> Iterator[Run]:
     """Fields that a Run lacks, such as the timelines, are left out."""
     for drill in (drill for drill in report.get("drills", ()) if drill["observed"]):
-        yield msgspec.convert({**report, **drill, **drill["conditions"], **drill["observed"], "call": call}, Run)
+        seen = _fields(drill["observed"])
+        own = {"predicted": _fields(drill["predicted"]), "observed": seen, "pod_starts": seen["pod_start"]}
+        known = {"drill": drill["drill"], "call": call, "why": seen["reason"], **_fields(drill["conditions"])}
+        yield msgspec.convert(_fields(report) | seen | known | own, Run)
+
+
+def _fields(data: dict[str, Any]) -> dict[str, Any]:
+    """`longestOutageSeconds` becomes `longest_outage`."""
+    return {re.sub("(?=[A-Z])", "_", key.removesuffix("Seconds")).lower(): value for key, value in data.items()}
 
 
 def run_in_lab(lab: str, name: str, options: Sequence[str]) -> None:
@@ -171,13 +182,13 @@ def run_in_lab(lab: str, name: str, options: Sequence[str]) -> None:
 
 @dataclass(frozen=True)
 class Comparison:
-    """A run, and the worst and the best result that are predicted for it."""
+    """A run, and the worst result that is predicted for it. `is_group` False: a single server."""
 
     name: str
     system: str
     run: Run
     worst: Result
-    best: Result
+    is_group: bool
 
     @property
     def verdict_agrees(self) -> bool:
@@ -186,16 +197,6 @@ class Comparison:
     @property
     def outage_agrees(self) -> bool:
         return _agree(self.worst.longest_outage, self.run.observed.longest_outage)
-
-    @property
-    def verdict_in_range(self) -> bool:
-        worst, seen, best = (WORST_FIRST.index(one.verdict) for one in (self.worst, self.run.observed, self.best))
-        return min(worst, best) <= seen <= max(worst, best)
-
-    @property
-    def outage_in_range(self) -> bool:
-        low, high = sorted((self.worst.longest_outage, self.best.longest_outage))
-        return _agree(min(max(low, self.run.observed.longest_outage), high), self.run.observed.longest_outage)
 
     @property
     def is_too_kind(self) -> bool:
@@ -222,20 +223,30 @@ def compare(name: str) -> list[Comparison]:
     return [_compare(name, measured.manifest, run) for run in measured.runs]
 
 
+def without_conditions(one: Comparison) -> Outcome:
+    """Return what a rehearsal of the manifest predicts, which knows nothing of the cluster but its size."""
+    run = one.run
+    return _simulated(stored(one.name).manifest, run.nodes, run.zones, run.drill, _limits(run), UNKNOWN_CONDITIONS)
+
+
+def _limits(run: Run) -> tuple[Duration, Duration]:
+    return round(run.max_sleep * SECOND), round(run.timeout * SECOND)
+
+
 def _compare(name: str, manifest: str, run: Run) -> Comparison:
-    deployed = _deployed(manifest, run.nodes, run.zones)
+    deployed = _deployed(manifest, run.nodes, run.zones, run.spread)
     dns_cache = None if run.dns_cache is None else round(run.dns_cache * SECOND)
-    limits = round(run.max_sleep * SECOND), round(run.timeout * SECOND)
-    outcome = _simulated(
-        manifest, run.nodes, run.zones, run.drill, limits, Conditions(run.leader, POD_START, dns_cache)
-    )
-    return Comparison(name, deployed.workloads[0].software.name, run, _of(outcome), _of(outcome.best or outcome))
+    known = {"dns_fails": run.dns_fails, "spread": run.spread, "primaries_together": run.primaries_together}
+    conditions = replace(Conditions(run.leader, POD_START, dns_cache), **known)
+    outcome = _simulated(manifest, run.nodes, run.zones, run.drill, _limits(run), conditions)
+    application = deployed.workloads[0]
+    return Comparison(name, application.software.name, run, _of(outcome), application.has_failover)
 
 
 @cache
-def _deployed(manifest: str, nodes: int | None, zones: int) -> DeployedWorld:
+def _deployed(manifest: str, nodes: int | None, zones: int, spread: bool | None) -> DeployedWorld:
     prepared = prepare(objects_in(ROOT / manifest), ClusterOptions(nodes=nodes, zones=zones))
-    return deploy_once(Trial(prepared.factory, NO_JUDGEMENT), prepared.manifests)
+    return deploy_once(Trial(prepared.factory, NO_JUDGEMENT, Conditions(spread=spread)), prepared.manifests)
 
 
 @cache
@@ -244,7 +255,9 @@ def _simulated(
 ) -> Outcome:
     drill = drill_named(name)
     assert drill is not None, f"{manifest} was measured with {name}, which is no built-in drill"
-    tasks = drill_tasks(_deployed(manifest, nodes, zones), [shortened(drill, *limits)], conditions=conditions)
+    tasks = drill_tasks(
+        _deployed(manifest, nodes, zones, conditions.spread), [shortened(drill, *limits)], conditions=conditions
+    )
     return next(run_drills(tasks[:1], map)).outcome
 
 
@@ -261,9 +274,32 @@ def compare_all(chosen: Sequence[str] = ()) -> list[Comparison]:
 
 
 def as_predicted_before(comparisons: Iterable[Comparison]) -> list[Comparison]:
-    """Return those of the second manifests, with the prediction that was printed before the run."""
-    second = (one for one in comparisons if one.name.startswith(SECOND_MANIFEST))
-    return [replace(one, worst=one.run.predicted, best=one.run.predicted) for one in second]
+    """Return them with the prediction that was printed before the run."""
+    return [replace(one, worst=one.run.predicted) for one in comparisons]
+
+
+def cases_of(comparisons: Iterable[Comparison]) -> list[Comparison]:
+    """Return for each manifest, drill and cluster its worst run, with the worst prediction for any of its runs."""
+
+    def harm(result: Result) -> tuple[int, float]:
+        return -WORST_FIRST.index(result.verdict), result.longest_outage
+
+    def case(one: Comparison) -> str:
+        run = one.run
+        return f"{one.name} {run.drill} {run.nodes} {run.dns_cache} {bool(run.dns_fails)} {run.primaries_together}"
+
+    cases = _grouped(comparisons, case)
+    return [
+        replace(max(runs, key=lambda one: harm(one.run.observed)), worst=max((one.worst for one in runs), key=harm))
+        for runs in cases.values()
+    ]
+
+
+def parts_of(comparisons: Sequence[Comparison]) -> tuple[list[Comparison], list[Comparison], list[Comparison]]:
+    """Return those of groups with which the model was written, of second manifests, and of single servers."""
+    second = [one for one in comparisons if one.name.startswith(SECOND_MANIFEST)]
+    first = [one for one in comparisons if one.is_group and one not in second]
+    return first, second, [one for one in comparisons if not one.is_group]
 
 
 def known_misses(comparisons: Iterable[Comparison]) -> list[str]:
@@ -286,19 +322,49 @@ def _table(header: str, rows: Iterable[Iterable[object]]) -> str:
     return "\n".join(f"| {' | '.join(map(str, row))} |" for row in (titles, ["---"] * len(titles), *rows))
 
 
-def agreement_table(comparisons: Sequence[Comparison], with_range: bool = True) -> str:
-    def row(title: str, group: Sequence[Comparison]) -> Iterator[object]:
-        shares = ["verdict_agrees", "outage_agrees", *("verdict_in_range", "outage_in_range") * with_range]
-        counts = (sum(getattr(one, share) for one in group) for share in shares)
-        losses = [one for one in group if one.run.observed.lost_writes]
-        yield from (title, len(group), *(f"{count} ({count * 100 // len(group)} %)" for count in counts))
-        yield sum(one.is_too_kind for one in group)
+def agreement_table(comparisons: Sequence[Comparison]) -> str:
+    def row(title: str, runs: Sequence[Comparison]) -> Iterator[object]:
+        yield title
+        for group in (cases_of(runs), runs):
+            counts = sum(one.verdict_agrees for one in group), sum(one.outage_agrees for one in group)
+            yield from (len(group), *(f"{count} ({count * 100 // len(group)} %)" for count in counts))
+        losses = [one for one in runs if one.run.observed.lost_writes]
+        yield sum(one.is_too_kind for one in runs)
         yield f"{sum(not one.misses_loss for one in losses)} of {len(losses)}" if losses else "no loss"
 
     groups = _grouped(comparisons, lambda one: one.system) | {"**All**": list(comparisons)}
-    ranges = "Verdict in range | Outage in range | " * with_range
-    header = f"System | Runs | Verdict | Outage | {ranges}Too kind | Losses predicted"
+    header = "System | Cases | Verdict | Outage | Runs | Verdict | Outage | Too kind | Losses predicted"
     return _table(header, (row(*item) for item in groups.items() if item[1]))
+
+
+def agreement_blocks(comparisons: Sequence[Comparison]) -> list[str]:
+    first, second, single = parts_of(comparisons)
+    return [
+        "## Agreement",
+        "The model was corrected with these runs in view, so expect less of other manifests.\n"
+        "Systems that are not listed were not measured.",
+        agreement_table(first),
+        "- **Case**: a manifest and a drill on one kind of cluster: its size, its DNS cache, whether a DNS server fails. "
+        "A prediction is a worst case, so the worst run counts.\n"
+        "- **Verdict**: it is the predicted one.\n"
+        "- **Outage**: the longest outage of the group is within a factor of two, or one second.\n"
+        "- **Too kind**: runs whose verdict was worse than predicted.\n"
+        "- **Losses predicted**: of the runs that lost acknowledged writes.",
+        "## Second manifests",
+        "These were written after the model, and the prediction counts that was printed before each run. "
+        "The model was corrected afterwards, and the tables of all runs show the present prediction.",
+        agreement_table(as_predicted_before(second)),
+        "## Before the corrections",
+        "The runs of the first table, each with the prediction that was printed before it. The start of pods was not given.\n"
+        "Nine more runs are not stored, and five of them had a worse verdict than predicted. Eight showed a flaw of `--live` "
+        "that has been repaired, or lack a condition that it now records. In one the probe with `mongosh` got no CPU time. "
+        "All nine were repeated.",
+        agreement_table(as_predicted_before(first)),
+        "## Single servers",
+        "They were run to try the probes that Quorate proposes. The model assumes 10s for the start of a server with real data. "
+        "These were empty and faster, so their restarts are predicted too long.",
+        agreement_table(single),
+    ]
 
 
 def _seconds(seconds: float) -> str:
@@ -314,7 +380,8 @@ def runs_table(comparisons: Iterable[Comparison], with_names: bool = False) -> s
         run, seen = one.run, one.run.observed
         yield f"{one.name} {run.drill}" if with_names else run.drill
         yield "-" if run.leader is None else run.leader
-        yield "unknown" if run.dns_cache is None else _seconds(run.dns_cache)
+        cache = "unknown" if run.dns_cache is None else _seconds(run.dns_cache)
+        yield cache + ", a server fails" * bool(run.dns_fails)
         yield _result_text(one.worst, "writes")
         yield _result_text(seen, "perhaps writes" if seen.lost_writes is None else f"{seen.lost_writes} writes")
         yield f"{_seconds(one.worst.client_outage)} / {_seconds(seen.client_outage)}"
@@ -329,27 +396,16 @@ def page_text(comparisons: Sequence[Comparison]) -> str:
     def versions(group: Iterable[Comparison], key: str) -> str:
         return ", ".join(sorted({one.run.versions.get(key) or "unknown" for one in group}))
 
-    first = [one for one in comparisons if not one.name.startswith(SECOND_MANIFEST)]
     blocks = [
         "<!-- Written by tools/measure_drills.py page. -->\n# Predicted and observed",
         f"We ran drills with [`--live`](../guides/game-day.md) in a lab: Kubernetes {versions(comparisons, 'kubernetes')} on one "
         "busy machine, little data, no disks to attach, no images to pull.\n"
         "Each run is simulated again with this version of Quorate, "
-        f"given its leader, its DNS cache and a pod start of {short_duration(POD_START)}. `make test` repeats that.",
-        "## Agreement",
-        "The model was written with these systems and manifests in view, so expect less of others.\n"
-        "Systems that are not listed were not measured.",
-        agreement_table(first),
-        "- **Verdict**: it is the predicted one. The prediction is the worst case.\n"
-        "- **Outage**: the longest outage of the group is within a factor of two, or one second.\n"
-        "- **In range**: the same, for any result from the best to the worst predicted case.\n"
-        "- **Too kind**: runs whose verdict was worse than predicted.\n"
-        "- **Losses predicted**: of the runs that lost acknowledged writes.",
+        f"given its leader, its DNS, whether the members were spread, "
+        f"and a pod start of {short_duration(POD_START)}. `make test` repeats that.",
+        *agreement_blocks(comparisons),
+        "## All runs",
     ]
-    if second := as_predicted_before(comparisons):
-        about = "For these, the prediction counts that was printed before the run. The start of pods was not given."
-        blocks += ["## Second manifests", about, agreement_table(second, with_range=False)]
-    blocks.append("## All runs")
     for name, group in _grouped(comparisons, lambda one: one.name).items():
         about = f"{group[0].system} {versions(group, 'software')}, `{stored(name).manifest}`"
         blocks += [f"### {name}", about, runs_table(sorted(group, key=lambda one: one.run.drill))]
@@ -368,9 +424,7 @@ def main(arguments: Sequence[str]) -> None:
         case ["compare", *chosen]:
             comparisons = compare_all(chosen)
             print(runs_table((one for one in comparisons if one.misses), with_names=True), end="\n\n")
-            print(agreement_table([one for one in comparisons if not one.name.startswith(SECOND_MANIFEST)]))
-            print("\nSecond manifests, as predicted before their runs:\n")
-            print(agreement_table(as_predicted_before(comparisons), with_range=False))
+            print(*(block for block in agreement_blocks(comparisons) if block[0] in "#|"), sep="\n\n")
         case ["page"]:
             PAGE.write_text(page_text(compare_all()))
             MISSES.write_text("".join(f"{line}\n" for line in known_misses(compare_all())))

@@ -10,8 +10,8 @@ from tests.envelopes import validated
 from tests.forks import forked_quorate
 
 from quorate.cli.main import main
+from quorate.drills.trial import Trial
 from quorate.inputs.given import Input
-from quorate.rehearse import cached_drills
 from quorate.rehearse.api import RehearsalOptions, sweep_input
 from quorate.system.workers import workers
 
@@ -75,7 +75,7 @@ def test_a_repeated_sweep_takes_its_seeds_from_the_cache(tmp_path: Path, monkeyp
     given, options = Input.of([ROOT / ETCD]), RehearsalOptions(["pod-delete"], seeds=3)
     with workers(1):
         first = sweep_input(given, options, [])
-        monkeypatch.setattr(cached_drills, "deploy", None)
+        monkeypatch.setattr(Trial, "deploy", None)
         assert sweep_input(given, options, []).rows[0].outcomes == first.rows[0].outcomes
     assert list(first.rows[0].outcomes) == [0, 1, 2]
 

@@ -5,47 +5,63 @@ import subprocess
 import sys
 from pathlib import Path
 
-from tests.cluster.cluster import WORKLOADS, Cluster
+import pytest
+from tests.cluster.cluster import WORKLOADS, Cluster, eventually
 from tests.envelopes import validated
 
 from quorate.inputs.calibration import read_calibration
 from quorate.rehearse.live.probe import IMAGE
 
+LABEL = "quorate.dev/rehearse=allowed"
 
-def test_it_needs_the_label_then_observes_a_drill_calibrates_and_leaves_nothing(
-    cluster: Cluster, namespace: str, tmp_path: Path
-) -> None:
-    def rehearse() -> subprocess.CompletedProcess[str]:
-        live = ("--live", "--yes", "--keep-going", "--calibrate", "--config", str(tmp_path / "quorate.yaml"))
-        drills = ("--drill", "pod-delete", "--drill", "volume-loss")
-        command = [
-            sys.executable,
-            "-m",
-            "quorate",
-            "rehearse",
-            "sts/etcd",
-            "-n",
-            namespace,
-            *live,
-            *drills,
-            "-o",
-            "json",
-        ]
-        return subprocess.run(command, capture_output=True, text=True, check=False)
 
-    def objects() -> str:
-        return cluster.kubectl("-n", namespace, "get", "pods,configmaps", "-o", "name")
-
+@pytest.fixture
+def command(cluster: Cluster, namespace: str) -> list[str]:
     cluster.apply(namespace, WORKLOADS / "etcd.yaml")
     cluster.need_images(f"containers: [{{image: '{IMAGE}'}}]")
     cluster.wait_for_rollout(namespace)
-    before, refused = objects(), rehearse()
-    assert refused.returncode == 2 and "quorate.dev/rehearse=allowed" in refused.stderr
+    return [sys.executable, "-m", "quorate", *f"rehearse sts/etcd -n {namespace} --live --yes --keep-going".split()]
 
-    cluster.kubectl("label", "namespace", namespace, "quorate.dev/rehearse=allowed")
-    deleted, lost = validated(json.loads(rehearse().stdout))["drills"]
+
+def run(*command: str) -> subprocess.CompletedProcess[str]:
+    return subprocess.run([*command, "-o", "json"], capture_output=True, text=True, check=False)
+
+
+def objects(cluster: Cluster, namespace: str) -> str:
+    return cluster.kubectl("-n", namespace, "get", "pods,configmaps", "-o", "name")
+
+
+def test_it_needs_the_label_then_observes_a_drill_calibrates_and_leaves_nothing(
+    cluster: Cluster, namespace: str, command: list[str], tmp_path: Path
+) -> None:
+    config = tmp_path / "quorate.yaml"
+    command += ["--calibrate", "--config", str(config), "--drill", "pod-delete", "--drill", "volume-loss"]
+    before, refused = objects(cluster, namespace), run(*command)
+    assert refused.returncode == 2 and LABEL in refused.stderr
+
+    cluster.kubectl("label", "namespace", namespace, LABEL)
+    deleted, lost = validated(json.loads(run(*command).stdout))["drills"]
     observed = deleted["observed"]
-    assert observed["acknowledged_writes"] > 0 and observed["lost_writes"] == 0 and observed["recovery"] > 0
+    assert observed["acknowledgedWrites"] > 0 and observed["lostWrites"] == 0 and observed["recoverySeconds"] > 0
     assert lost["observed"] is None and "--allow-data-loss" in lost["skipped"]
-    assert read_calibration(tmp_path / "quorate.yaml").timings["statefulset/etcd"].pod_start is not None
-    assert objects() == before
+    assert read_calibration(config).timings["statefulset/etcd"].pod_start is not None
+    assert objects(cluster, namespace) == before
+
+
+def test_a_second_call_restores_what_a_killed_one_has_left(
+    cluster: Cluster, namespace: str, command: list[str]
+) -> None:
+    def replicas() -> str:
+        return cluster.kubectl("-n", namespace, "get", "statefulset/etcd", "-o", "jsonpath={.spec.replicas}")
+
+    cluster.kubectl("label", "namespace", namespace, LABEL)
+    before = objects(cluster, namespace)
+    with subprocess.Popen([*command, "--drill", "scale-down-up"]) as killed:
+        try:
+            eventually(lambda: replicas() == "2")
+        finally:
+            killed.kill()
+    assert "quorate-probe" in objects(cluster, namespace)
+
+    run(*command, "--drill", "pod-delete")
+    assert replicas() == "3" and objects(cluster, namespace) == before

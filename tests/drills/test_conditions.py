@@ -79,7 +79,9 @@ def test_one_new_address_does_not_matter() -> None:
 
 
 def test_a_member_that_looks_itself_up_needs_its_full_name() -> None:
-    short, full = (f"server.1=db-0.db{domain}:2888:3888" for domain in ("", ".default.svc.cluster.local"))
+    short, full = (
+        f"server.1=db-0.db{domain}:2888:3888 -Dsun.net.inetaddr.ttl=0" for domain in ("", ".default.svc.cluster.local")
+    )
     assert Run(deployed("zookeeper", full), "pod-delete", CACHED).took < 30
     assert Run(deployed("zookeeper", short), "pod-delete", CACHED).took > 30
 
@@ -97,10 +99,10 @@ def test_a_leader_that_is_back_empty_before_the_failover_wipes_the_others() -> N
 
 
 def test_a_leader_that_is_back_at_an_unknown_address_accepts_writes_that_a_failover_loses() -> None:
-    found = Run(deployed("redis", SENTINEL), "pod-delete", CACHED)
-    assert found.pause < 5 and not found.report.lost_newest and found.application.leader == "db-0"
-    replaced = Run(deployed("redis", SENTINEL), "pod-delete", replace(PLAIN, dns_cache=60 * SECOND))
-    assert replaced.pause < 5 and replaced.report.lost_newest and replaced.report.newest_lost_by == "two leaders"
+    found = Run(deployed("redis", SENTINEL), "pod-delete", replace(PLAIN, dns_cache=20 * SECOND))
+    assert 5 < found.pause < 6 and not found.report.lost_newest and found.application.leader == "db-0"
+    replaced = Run(deployed("redis", SENTINEL), "pod-delete", CACHED)
+    assert replaced.pause < 6 and replaced.report.lost_newest and replaced.report.newest_lost_by == "two leaders"
 
 
 @pytest.mark.parametrize(("args", "hook"), [(BY_ADDRESS, "true"), (SENTINEL, "sentinel failover main")])

@@ -92,15 +92,15 @@ NEVER = 900
 @pytest.mark.parametrize(
     ("image", "replicas", "command", "config", "outages"),
     [
-        ("etcd", 3, "etcd", "x", ((0, 0.3), (1, 1.9), (1, 1.9))),
-        ("etcd", 3, "etcd --election-timeout=5000", "x", ((0, 0.3), (5, 9.5), (5, 9.5))),
+        ("etcd", 3, "etcd", "x", ((0, 0.3), (1, 1.9), (1.4, 2.3))),
+        ("etcd", 3, "etcd --election-timeout=5000", "x", ((0, 0.3), (5, 9.5), (5.4, 9.9))),
         ("zookeeper", 3, "zk", "x", ((0.8, 1.3), (0.5, 0.8), (10.5, 11))),
         ("patroni", 2, "patroni", "ttl: 30", ((2.6, 2.9), (5, 7), (24, 32))),
         ("redis", 3, SENTINEL, "sentinel down-after-milliseconds m 30000", ((30, 32), (1, 3.3), (30, 32))),
-        ("mariadb-galera", 3, "mysqld", "x", ((0, 0.4), (5.5, 10.4), (5.5, 6.5))),
+        ("mariadb-galera", 3, "mysqld", "x", ((1.5, 1.5), (5.5, 10.4), (5.5, 6.5))),
         ("nats", 3, "nats-server", "jetstream {{}}", ((0, 0.4), (4, 8.2), (4, 8))),
         ("rabbitmq", 3, "rabbitmq-server", "x", ((0, 0.2), (0.1, 0.5), (5.5, 9.6))),
-        ("mongo", 3, "mongod --replSet rs0", "x", ((0, 2), (10, 12), (10, 12))),
+        ("mongo", 3, "mongod --replSet rs0", "x", ((0, 1), (10, 11), (17, 23.1))),
         ("postgres", 1, "postgres", "x", ((10, 30), (5, 30), (NEVER, NEVER + 60))),
         ("mysql", 3, "echo super-read-only", "x", ((10, 30), (5, 30), (NEVER, NEVER + 60))),
         ("cassandra", 3, "cassandra", "x", ((0, 0), (0, 0), (0, 0))),
@@ -121,7 +121,11 @@ def test_time_without_writes(
 @pytest.mark.parametrize(
     ("replicas", "drill", "why"),
     [
-        (6, "node-crash", r"no writes to one of 3 shards for 2\d(\.\d)?s, until failover: db-0 down .*failed\)"),
+        (
+            6,
+            "node-crash",
+            r"no writes to one of 3 shards for 2\d(\.\d)?s, until failover: db-0 down .*failed\); .*: replication lag",
+        ),
         (6, "leader-killed", r"restart in [1-3](\.\d)?s"),
         (
             3,

@@ -1,17 +1,20 @@
 """Which variants of a drill run, and which result is reported with which condition."""
 
+import json
 from collections.abc import Callable
 from dataclasses import replace
 
 import pytest
 from tests.drills.test_verdict import judged, spec
 from tests.rehearse.conftest import Etcd, Rehearse
+from tools.measure_drills import manifest_of, objects_in
 
-from quorate.drills.conditions import FAST_START, SLOW_START, UNKNOWN_CONDITIONS, ConditionName, Conditions
+from quorate.drills.conditions import DNS_GAP, FAST_START, SLOW_START, UNKNOWN_CONDITIONS, ConditionName, Conditions
 from quorate.drills.errors import RehearsalError
 from quorate.drills.trial import Recording
 from quorate.drills.variants import NAMES, worst_outcome
 from quorate.drills.verdict import Outcome
+from quorate.kube import Obj
 from quorate.kube.clock import SECOND
 from quorate.model.workload import Judgement
 
@@ -58,7 +61,7 @@ def test_lost_writes_are_worse_than_a_longer_outage() -> None:
 
 def test_variants_that_agree_have_no_condition() -> None:
     outcome, ran = varied(lambda c: judged(2 * SECOND) if c.leader else PASS, *NAMES)
-    assert (outcome, len(ran)) == (PASS, 4)
+    assert (outcome, len(ran)) == (PASS, 5)
 
 
 def test_only_what_mattered_and_is_unknown_is_varied() -> None:
@@ -110,3 +113,59 @@ def test_a_fast_start_does_not_hide_what_the_cache_adds_to_an_outage() -> None:
 
     outcome, _ = varied(result, "dns_cache")
     assert (outcome.longest_outage, outcome.condition) == (50 * SECOND, "if DNS caches old addresses for 30s")
+
+
+def measured(name: str) -> list[Obj]:
+    return [manifest.obj for manifest in objects_in(manifest_of(name))]
+
+
+def test_a_failover_that_may_or_may_not_be_noticed_is_judged_as_slow(rehearse: Rehearse) -> None:
+    outcomes = [rehearse(measured("nats"), "leader-hangs", seed=seed).outcomes[0] for seed in (0, 6)]
+    assert {outcome.verdict for outcome in outcomes} == {"degraded"}
+    assert {outcome.condition for outcome in outcomes} == {"", "if the failover is slow"}
+
+
+def test_a_zone_can_have_most_of_the_primaries(rehearse: Rehearse) -> None:
+    (outcome,) = rehearse(measured("redis-cluster-fixed"), "zone-loss").outcomes
+    assert outcome.best is not None
+    assert (outcome.verdict, outcome.best.verdict) == ("fail", "degraded")
+    assert outcome.condition == "if the members that fail together are all primaries"
+
+
+@pytest.mark.parametrize(("name", "waits"), [("example-zookeeper", True), ("example-etcd", False)])
+def test_a_failover_that_looks_up_names_waits_for_a_dns_server_that_fails_too(
+    rehearse: Rehearse, name: str, waits: bool
+) -> None:
+    unknown, spared, failed = (
+        rehearse(measured(name), "node-crash", conditions=Conditions(dns_fails=fails)).outcomes[0]
+        for fails in (None, False, True)
+    )
+    assert (unknown.verdict, spared.verdict, failed.longest_outage > DNS_GAP) == ("pass", "pass", waits)
+    assert ["CoreDNS" in outcome.why for outcome in (unknown, spared, failed)] == [waits, False, False]
+
+
+def test_members_that_are_known_to_be_spread_do_not_share_a_node(rehearse: Rehearse) -> None:
+    packed, spread = (
+        rehearse(measured("second-patroni"), "node-drain", conditions=Conditions(spread=known)).outcomes[0]
+        for known in (None, True)
+    )
+    assert (packed.verdict, spread.verdict) == ("fail", "pass")
+
+
+@pytest.mark.parametrize(
+    ("script", "verdict"), [("safe_to_bootstrap", "fail"), ("safe_to_bootstrap wsrep-recover", "pass")]
+)
+def test_of_galera_members_that_stop_at_once_none_is_safe_to_bootstrap(
+    rehearse: Rehearse, script: str, verdict: str
+) -> None:
+    objects = json.loads(json.dumps(measured("galera")).replace("safe_to_bootstrap", script))
+    (outcome,) = rehearse(objects, "restart-all").outcomes
+    assert (outcome.verdict, "highest seqno" in outcome.why) == (verdict, verdict == "fail")
+
+
+def test_a_port_that_is_open_lets_a_drain_go_on_before_the_others_can_call_the_member_back(rehearse: Rehearse) -> None:
+    known = Conditions(dns_cache=30 * SECOND, spread=True)
+    stock, tuned = (
+        rehearse(measured(f"{name}-zookeeper"), "node-drain", conditions=known) for name in ("second", "example")
+    )
+    assert (stock.outcomes[0].verdict, tuned.outcomes[0].verdict) == ("fail", "pass")

@@ -12,7 +12,7 @@ from quorate.model.workload import Timings
 
 EXAMPLES = Path(__file__).parents[2] / "examples"
 ETCD = "statefulset/etcd"
-TIMINGS = Timings(2 * SECOND, 0, {"hung": (40 * SECOND, 1_900_000)})
+TIMINGS = Timings(2 * SECOND, 0, {"hung": (40 * SECOND, 2_300_000)})
 RULES = """\
 # Ask the platform team first.
 audit:
@@ -68,7 +68,7 @@ def test_a_rehearsal_uses_a_failover_until_its_settings_change(tmp_path: Path) -
         return result.to_dict()["drills"][0]["longestOutageSeconds"]
 
     file = tmp_path / ".quorate.yaml"
-    assert outage(1_900_000) == pytest.approx(40, abs=1)
+    assert outage(2_300_000) == pytest.approx(40, abs=1)
     assert outage(9 * SECOND) < 5
 
 

@@ -173,7 +173,9 @@ def test_a_replica_that_is_promoted_after_its_hook_takes_no_writes(servers: Serv
 
 @pytest.mark.parametrize("software", ["redis-sentinel", "redis-cluster"])
 def test_a_hook_that_cannot_log_in_ends_so_that_the_server_is_stopped(servers: Servers, software: str) -> None:
-    servers.run_hook(software, servers.start("requirepass secret"), REDIS_PASSWORD="wrong")
+    primary = servers.start("requirepass secret")
+    servers.run_hook(software, primary, REDIS_PASSWORD="wrong")  # it fails the test if the hook does not end
+    assert ask(primary, "-a", "secret", "set", "key", "value") == "OK"
 
 
 @pytest.mark.parametrize("software", ["redis-sentinel", "redis-cluster"])

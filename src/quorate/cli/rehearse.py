@@ -159,7 +159,10 @@ DRILLS_ONLY = (
 )
 @section(
     "On the real cluster",
-    flag("--live", help="Also run the drills for real, and compare. This causes outages."),
+    flag(
+        "--live",
+        help="Also run the drills for real, and compare. This causes outages: label the namespace quorate.dev/rehearse=allowed.",
+    ),
     flag("-y", "--yes", help="Do not ask for confirmation."),
     flag("--dry-run", help="Show the plan, and change nothing."),
     flag("--allow-data-loss", help="Also run drills that delete volumes, or can lose writes."),
@@ -285,7 +288,7 @@ def _live(given: Input, options: RehearsalOptions, chosen: dict[str, Any]) -> tu
     check_consent(yes=chosen["yes"], dry_run=chosen["dry_run"])
     refuse_if(min(chosen["max_sleep"], chosen["timeout"]) < 1_000_000, "--max-sleep and --timeout must be at least 1s")
     live = LiveOptions(**{name: chosen[name] for name in LIVE_ONLY[2:] if chosen[name]})
-    journal = journal_for(given, live)
+    journal = journal_for(given, live, chosen["dry_run"])
     if journal.exists:
         _restore(journal, chosen)
     with progress() as on_progress:
@@ -305,12 +308,12 @@ def _live(given: Input, options: RehearsalOptions, chosen: dict[str, Any]) -> tu
 def _restore(journal: Journal, chosen: dict[str, Any]) -> None:
     """Raises UsageError unless all is restored."""
     refuse_if(
-        chosen["dry_run"], "another rehearsal is running, or was killed: without --dry-run its changes are undone"
+        chosen["dry_run"], "another rehearsal is running. If it was killed, a call without --dry-run undoes its changes"
     )
     with progress() as on_progress, journal.held(on_progress):
         for change in journal.changes:
             echo(f"An earlier rehearsal has left {change.text}.", err=True)
-        refuse_if(journal.changes and not (chosen["yes"] or confirm("Undo that?", err=True)), "nothing was changed")
+        refuse_if(journal.changes and not (chosen["yes"] or confirm("Undo that?", err=True)), "that is still in place")
         journal.restore()
     warn(*journal.warnings)
     refuse_if(journal.left, f"cannot undo {'; '.join(journal.left)}")

@@ -114,8 +114,8 @@ def deploy(
 ) -> DeployedWorld:
     """Create all objects and wait until the members of every application serve. Raises RehearsalError if they do not.
 
-    `is_placed`: the caller ties the pods to their nodes, so no node is cordoned. `opened`: so many nodes are open from the
-    start, since the pods need them in any case.
+    `is_placed`: the caller ties the pods to their nodes, or lets the scheduler spread them, so no node is cordoned. `opened`: so
+    many nodes are open from the start, since the pods need them in any case.
     """
     warnings: list[str] = []
     created: list[Manifest] = []

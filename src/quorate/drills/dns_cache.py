@@ -4,14 +4,16 @@ Source: the manuals of its plugins `cache` and `kubernetes`.
 """
 
 import re
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
 
 from quorate.kube import Obj
 from quorate.kube.clock import SECOND, Duration
-from quorate.kube.objects import namespace_of
+from quorate.kube.objects import labels_of, namespace_of
+from quorate.kube.pod import node_of
 
 NAMESPACES = ("kube-system", "openshift-dns")
+SERVER_LABELS = {("k8s-app", "kube-dns"), ("dns.operator.openshift.io/daemonset-dns", "default")}
 DEFAULT_TTL = 5
 """Seconds: of the plugin kubernetes, and the least for which the plugin cache keeps an answer."""
 DEFAULT_LIMITS = {"success": 3600, "denial": 1800}
@@ -33,6 +35,12 @@ def dns_cache_of(config_maps: Iterable[Obj]) -> Duration | None:
     """Return the cache time by the Corefiles among these ConfigMaps, also that of NodeLocal DNSCache; None if unknown."""
     own = (c for c in config_maps if namespace_of(c) in NAMESPACES)
     return cache_time([str(text) for c in own if (text := (c.get("data") or {}).get("Corefile"))])
+
+
+def fails_with(nodes: Collection[str], pods: Iterable[Obj]) -> bool:
+    """Whether one of the nodes runs a DNS server of the cluster, by the pods of all namespaces."""
+    servers = (pod for pod in pods if namespace_of(pod) in NAMESPACES and SERVER_LABELS & labels_of(pod).items())
+    return any(node_of(pod) in nodes for pod in servers)
 
 
 def cache_time(corefiles: Sequence[str]) -> Duration | None:

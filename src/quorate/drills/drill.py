@@ -18,7 +18,9 @@ class Step:
         """The step as text, e.g. "drain leader, follower"."""
         values = [v for k, v in self.arguments.items() if k not in ("within", "maintenance")]
         words = [str(w) for v in values for w in (v if isinstance(v, list) else [v]) if not isinstance(w, tuple)]
-        return f"{self.name.replace('-', ' ')} {', '.join(words)}".rstrip()
+        return (
+            f"{self.name.replace('-', ' ')} {'the zone of ' * ('zone_of' in self.arguments)}{', '.join(words)}".rstrip()
+        )
 
 
 @dataclass(frozen=True, slots=True)

@@ -5,7 +5,7 @@ from collections.abc import Callable, Iterator, Sequence
 from quorate.kube import Obj
 from quorate.kube.caches import by_identity
 from quorate.kube.claims import affinity_expressions
-from quorate.kube.clock import Duration, Instant
+from quorate.kube.clock import SECOND, Duration, Instant
 from quorate.kube.names import HOSTNAME, ZONE
 from quorate.kube.objects import annotations_of, controller_of, field_at, has_condition, labels_of, name_of, uid_of
 from quorate.kube.pod import container_statuses, is_terminating, phase
@@ -76,6 +76,8 @@ def data_identity(pod: Obj, volume_of_claim: Callable[[str], str]) -> str:
 REVISION = "rehearsal.quorate.dev/revision"
 """Pod template annotation that a drill changes to create a revision. The application of revision "bad" never serves."""
 BAD = "bad"
+RESTART_LAG: Duration = SECOND
+"""The simulated kubelet restarts a container after 1 s. Real ones took 2 to 4 s."""
 
 
 class Members:
@@ -89,6 +91,8 @@ class Members:
         self.world, self.spec, self.workload = world, spec, spec.workloads[0]
         self.members = {m.name: m for m in spec.members}
         self.start_takes = spec.start
+        self._lingers = round(spec.recognised.seconds(spec.software.members.stop_takes)[1] * SECOND)
+        """A simulated member serves until its pod is gone. So the time for which a real pod remains delays its successor."""
         self.dns_cache: Duration = 0
         self._unpublished: dict[str, tuple[Instant, str]] = {}
         """Member -> (when its last pod was gone, the uid of that pod)."""
@@ -191,6 +195,8 @@ class Members:
         started = _last_container_start(pod)
         if started is None or not self._has_power(pod) or (self._deployments and self.locked_out_by(pod)):
             return None
+        was_restarted = any(status.get("restartCount") for status in container_statuses(pod))
+        started += RESTART_LAG if was_restarted else self._lingers * (name_of(pod) in self._unpublished)
         if self.dns_cache and self.spec.short_name:
             started = max(started, self._reachable_at(pod))
         return started + self.start_takes
@@ -200,13 +206,15 @@ class Members:
 
         The others look it up when they lose the old pod, and again whenever the answer expires. Caches keep "no such name", too.
         """
-        if not self.dns_cache:
+        if (
+            not self.dns_cache or (self.workload_of_pod(pod) or self.workload).watches
+        ):  # watchers announce their address
             return 0
         gone, old = self._unpublished.get(name_of(pod), (0, uid_of(pod)))
         if old == uid_of(pod) or (started := _last_container_start(pod)) is None:
             return 0
         lookups = max(1, -((gone - started) // self.dns_cache))
-        return self._resolves_at.setdefault(uid_of(pod), gone + lookups * self.dns_cache)
+        return self._resolves_at.setdefault(uid_of(pod), gone + self._lingers + lookups * self.dns_cache)
 
     def _containers_started_at(self, pod: Obj) -> Instant | None:
         started = _last_container_start(pod)
@@ -258,7 +266,12 @@ class Members:
         return next((hosts[0] for hosts in map(hosts_of_volume, self._waiting_volumes(pod)) if len(hosts) == 1), "")
 
     def is_kept_from(self, pod: Obj, nodes: Sequence[Obj]) -> bool:
-        """Whether the pod is unschedulable, and has a volume that none of these nodes can reach, as in another zone."""
+        """Whether the pod is unschedulable, and has a volume that none of these nodes can reach, as in another zone.
+
+        One that only watches the others holds no data, so it may wait for any reason.
+        """
+        if (self.workload_of_pod(pod) or self.workload).watches:
+            return has_condition(pod, "PodScheduled", "False")
         rules = (field_at(volume, "spec", "nodeAffinity", "required") for volume in self._waiting_volumes(pod))
         return any(rule and not any(node_selector_matches(rule, node) for node in nodes) for rule in rules)
 

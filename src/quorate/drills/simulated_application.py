@@ -11,7 +11,14 @@ from dataclasses import replace
 from typing import Any
 
 from quorate.drills import unavailability
-from quorate.drills.conditions import UNKNOWN_CONDITIONS, USUAL_DNS_CACHE, ConditionName, Conditions
+from quorate.drills.conditions import (
+    DNS_GAP,
+    MAX_FAILOVER_OUTAGE,
+    UNKNOWN_CONDITIONS,
+    USUAL_DNS_CACHE,
+    ConditionName,
+    Conditions,
+)
 from quorate.drills.members import (
     BAD,
     Members,
@@ -59,6 +66,7 @@ class SimulatedApplication(Members):
     unavailabilities    the unavailable members at each change during an outage
     shared_data         when several servers wrote to one volume, without noticing each other
     silence             when a member neither answered nor closed its connections: it hung, had no power or was cut off
+    needed_dns          whether a failover needed DNS while a node had no power or was cut off
     recorder            records the timeline; None: not requested
     stores              the applications on which it depends
     dependents          the applications that depend on it
@@ -74,6 +82,7 @@ class SimulatedApplication(Members):
         self.unavailabilities: list[Unavailability] = []
         self.shared_data = Intervals()
         self.silence = Intervals()
+        self.needed_dns = False
         self.recorder: TimelineRecorder | None = None
         self.stores: list[SimulatedApplication] = []
         self.dependents: list[SimulatedApplication] = []
@@ -83,12 +92,15 @@ class SimulatedApplication(Members):
         """uid of a pod -> since when its readiness probe fails, while it still counts as ready."""
         self._deletion_causes: dict[str, str] = {}
         self._holds_data = spec.holds_data
+        unless = spec.software.members.called_back_unless
+        self._is_called_back = bool(unless) and not spec.recognised.found(unless)
         self._states: dict[str, tuple[Obj, Obj | None, int, MemberState]] = {}
         """Member -> (pod, node, power cuts, the state that follows from them), until a PVC changes."""
         self._conditions = UNKNOWN_CONDITIONS
         self._paused: set[str] = set()
         """uids of the pods whose hooks have stopped writes, and find no successor."""
         self._mattered: set[ConditionName] = set()
+        self._dns_back_at: Instant = 0
         self._update_pending = False
         self._timer: TimerHandle | None = None
 
@@ -106,11 +118,19 @@ class SimulatedApplication(Members):
     def assume(self, conditions: Conditions) -> None:
         """Run under these conditions from now on. A leader that cannot be handed over to is ignored."""
         self._conditions = conditions
-        self.dns_cache = (conditions.dns_cache or 0) if self.spec.uses_names else 0
+        redial = round(self.spec.recognised.seconds(self.spec.software.members.redial_takes)[1] * SECOND)
+        self.dns_cache = max(conditions.dns_cache or 0, redial) if self.spec.uses_names else 0
         self._mattered.clear()
+        if conditions.slow_failover:
+            self.model.slow_down()
         leader = conditions.leader
         if leader is not None and leader in range(len(self.spec.members)) and not self.model.leads(leader):
             self.hand_over(self.spec.members[leader].name)
+            self.world.run_for(SECOND)
+        if conditions.primaries_together:
+            zones = {name: zone_of(self._node(pod)) for name, pod in self.member_pods().items()}
+            for name in [name for name, zone in zones.items() if zone == zones.get(self.leader or "")]:
+                self.hand_over(name)
             self.world.run_for(SECOND)
 
     @property
@@ -143,10 +163,22 @@ class SimulatedApplication(Members):
                 self._annotate(pods[self.leader], STOP_AFTER, duration_text(takes))
 
     def _on_loss(self, name: str) -> None:
-        """Note whether a DNS cache could still hide the new pod of another member, which the group may need now."""
+        """Note which conditions count now. A DNS cache could still hide the new pod of another member, which the group may need."""
+        shortest, longest = self.spec.rules.failover.get(self._losses[name], (0, 0))
+        if self.spec.has_failover and shortest <= MAX_FAILOVER_OUTAGE < longest:
+            self._mattered.add("slow_failover")
+        if self.spec.rules.shards and [*self._losses.values()].count("hung") > 1:
+            self._mattered.add("primaries_together")
+        pod = self.member_pods().get(name)
+        if self.spec.software.members.elects_by_dns and self.leads(name) and pod and self._has_lost_its_node(pod):
+            self.needed_dns = True
+            self._dns_back_at = self.world.now + DNS_GAP * bool(self._conditions.dns_fails)
         since = self.world.now - USUAL_DNS_CACHE - self.start_takes
         if self.spec.uses_names and any(at >= since for other, (at, _) in self._unpublished.items() if other != name):
             self._mattered.add("dns_cache")
+
+    def _has_lost_its_node(self, pod: Obj) -> bool:
+        return (node := self._node(pod)) is not None and (not has_power(node) or network_of(node) != "")
 
     def _note_race(self, pods: Mapping[str, Obj]) -> None:
         """Note whether the next pod of a lost leader races with the failover."""
@@ -207,7 +239,7 @@ class SimulatedApplication(Members):
     def manual_step(self) -> str:
         """The step that the members of `needing_intervention` wait for."""
         if self.model.needs_bootstrap:
-            return self.spec.manual_step("full stop", "lost majority")
+            return self.spec.manual_step("full stop", "lost majority", "stop at once")
         return self.spec.manual_step("restart") or self.spec.manual_step("lost disk")
 
     def _is_not_admitted(self, name: str) -> bool:
@@ -277,7 +309,8 @@ class SimulatedApplication(Members):
         pods = self.member_pods()
         states = self._member_states(pods)
         was_available = self.model.available
-        self.model.observe(now, states, store_available=all(s.model.available for s in self.stores))
+        can_decide = now >= self._dns_back_at and all(s.model.available for s in self.stores)
+        self.model.observe(now, states, store_available=can_decide)
         self.model.advance(now)
         if self.spec.rules.resumes and self.spec.has_failover and not self.model.available:
             self._note_race(pods)
@@ -352,6 +385,8 @@ class SimulatedApplication(Members):
         if self._timer is not None:
             self._timer.cancel()
         instants = [at for pod in pods if (at := self._started_at(pod)) is not None and at > now] + deadlines
+        if self._dns_back_at > now:
+            instants.append(self._dns_back_at)
         if self.dns_cache:
             instants += [at for pod in pods if (at := self._reachable_at(pod)) > now]
         if (at := self.model.next_change()) is not None:
@@ -404,8 +439,8 @@ class SimulatedApplication(Members):
             state = self._running_state(name, pod)
             return replace(state, reachable=False) if self._reachable_at(pod) > self.world.now else state
         if name not in self._losses:
-            self._on_loss(name)
             self._losses[name] = self._loss(name, pod)
+            self._on_loss(name)
         return MemberState(False, loss=self._losses[name])
 
     def _running_state(self, name: str, pod: Obj) -> MemberState:
@@ -428,6 +463,8 @@ class SimulatedApplication(Members):
     def _takes_part(self, pod: Obj) -> bool:
         """Whether its process can work with the others."""
         can_write = not is_disk_full(pod) and uid_of(pod) not in self._paused
+        if self._is_called_back and self._reachable_at(pod) > self.world.now:
+            return False
         return self._answers(pod) and can_write and not self._needs_intervention(pod)
 
     def _are_resolvable(self, pods: Mapping[str, Obj]) -> bool:

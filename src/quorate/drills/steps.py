@@ -206,14 +206,12 @@ def lose_volume(run: DrillRunner, of: Members = "leader") -> None:
 def begin_empty(run: DrillRunner, names: Sequence[str]) -> None:
     """Delete the PVCs and the pods of these members, and let the others admit them without data."""
     pods = run.member_pods()
-    shared = {w.shared_claim for w in run.application.spec.workloads}
     for name in names:
-        for volume in pods[name]["spec"].get("volumes") or ():
-            claim = (volume.get("persistentVolumeClaim") or {}).get("claimName") or ""
-            if claim.endswith(f"-{name}") and claim not in shared:
-                with suppress(StatusError):  # the PVC is already deleted
-                    _provide_disk(run, run.client.get(CLAIMS, run.workload.namespace, claim))
-                    run.client.delete(CLAIMS, run.workload.namespace, claim)
+        workload = run.application.workload_of_pod(pods[name]) or run.workload
+        for claim in (f"{template}-{name}" for template in workload.claim_templates):
+            with suppress(StatusError):  # the PVC is already deleted
+                _provide_disk(run, run.client.get(CLAIMS, run.workload.namespace, claim))
+                run.client.delete(CLAIMS, run.workload.namespace, claim)
         run.delete_pod(name)
     for workload in run.application.spec.workloads:
         if workload.shared_claim:

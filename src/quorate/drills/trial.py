@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Any, Protocol, TypeVar
 
-from quorate.drills.conditions import UNKNOWN_CONDITIONS, ConditionName, Conditions
+from quorate.drills.conditions import DNS_GAP, UNKNOWN_CONDITIONS, ConditionName, Conditions
 from quorate.drills.deploy import Deployed, DeployedWorld, deploy
 from quorate.drills.drill import Drill
 from quorate.drills.errors import RehearsalError
@@ -17,6 +17,7 @@ from quorate.drills.variants import with_stated, worst_outcome
 from quorate.drills.verdict import Outcome, judge
 from quorate.kube.clock import HOUR, MINUTE, Duration
 from quorate.model.manifests import Manifest
+from quorate.model.wording import short_duration
 from quorate.model.workload import Judgement
 from quorate.simulator.world import World
 
@@ -147,7 +148,9 @@ def _run_once(
         shared_data=application.shared_data.total(start, end),
         silence=max([old_address, *map(length, application.silence.within(start, end))]),
     )
-    why = "; ".join((outcome.why, *effects_on_dependents(application, end)))
+    may_wait = application.needed_dns and conditions.dns_fails is None
+    by_dns = [f"{short_duration(DNS_GAP)} more if a CoreDNS pod fails with the node"] * may_wait
+    why = "; ".join((outcome.why, *by_dns, *effects_on_dependents(application, end)))
     outcome = replace(outcome, why=why, conditions=conditions)
     timeline = application.recorder.timeline(end, report.outages) if application.recorder is not None else None
     if trace is not None and timeline is not None:
@@ -169,9 +172,13 @@ class Trial:
     judgement: Judgement
     conditions: Conditions = UNKNOWN_CONDITIONS
 
+    def deploy(self, manifests: tuple[Manifest, ...]) -> DeployedWorld:
+        """Raises RehearsalError if the manifests cannot be deployed."""
+        return deploy(self.make_world(manifests), manifests, self.judgement, is_placed=bool(self.conditions.spread))
+
     def __call__(self, manifests: tuple[Manifest, ...]) -> DeployedWorld | None:
         """Return None if the manifests cannot be deployed."""
         try:
-            return deploy(self.make_world(manifests), manifests, self.judgement)
+            return self.deploy(manifests)
         except RehearsalError:
             return None

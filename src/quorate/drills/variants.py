@@ -4,8 +4,15 @@ from collections.abc import Callable, Collection, Iterator
 from dataclasses import replace
 from typing import Any, get_args
 
-from quorate.drills.conditions import FAST_START, SLOW_START, USUAL_DNS_CACHE, ConditionName, Conditions
-from quorate.drills.verdict import MAX_FAILOVER_OUTAGE, Outcome, severity
+from quorate.drills.conditions import (
+    FAST_START,
+    MAX_FAILOVER_OUTAGE,
+    SLOW_START,
+    USUAL_DNS_CACHE,
+    ConditionName,
+    Conditions,
+)
+from quorate.drills.verdict import Outcome, severity
 from quorate.kube.clock import SECOND, Duration
 from quorate.model.application import Application
 from quorate.model.wording import join_words, short_duration
@@ -66,7 +73,7 @@ def _any_leader_will_do(application: Application) -> bool:
 
 
 def _variants(usual: Outcome, unknown: Collection[ConditionName], application: Application) -> Iterator[Conditions]:
-    """Yield at most three, not every combination: the harsh conditions add up, so they share a run.
+    """Yield at most four, not every combination: the harsh conditions add up, so they share a run.
 
     The last member is the worst leader: an update replaces it first, and under OrderedReady it returns last. Only the start of a
     pod can harm both ways, as it races the failover.
@@ -76,6 +83,8 @@ def _variants(usual: Outcome, unknown: Collection[ConditionName], application: A
         "leader": application.workloads[0].size - 1,
         "dns_cache": USUAL_DNS_CACHE,
         "stop_order": "leader last",
+        "slow_failover": True,
+        "primaries_together": True,
     }
     together = replace(known, **{name: value for name, value in harsh.items() if name in unknown})
     if "dns_cache" in unknown and known.pod_start is None and usual.longest_outage <= MAX_FAILOVER_OUTAGE:
@@ -83,6 +92,9 @@ def _variants(usual: Outcome, unknown: Collection[ConditionName], application: A
         together = replace(together, pod_start=FAST_START)
     yield together
     if "pod_start" in unknown:
+        if "dns_cache" in unknown and "leader" in unknown:
+            # A leader that is replaced last has nothing in its way: it resumes, while the others fail over without it.
+            yield replace(known, dns_cache=USUAL_DNS_CACHE)
         yield from (replace(known, pod_start=takes) for takes in (FAST_START, SLOW_START))
 
 
@@ -126,5 +138,9 @@ def _words(name: ConditionName, worst: Outcome, better: Outcome, application: Ap
         case "dns_cache":
             cache = conditions.dns_cache
             return f"DNS caches old addresses for {short_duration(cache)}" if cache else "DNS has no cache"
+        case "slow_failover":
+            return "the failover is slow" if conditions.slow_failover else "the failover is fast"
+        case "primaries_together":
+            return f"the members that fail together are {'' if conditions.primaries_together else 'not '}all primaries"
         case "stop_order":
             return "the leader stops last" if conditions.stop_order == "leader last" else "all stop together"

@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from typing import Literal
 
-from quorate.drills.conditions import UNKNOWN_CONDITIONS, Conditions
+from quorate.drills.conditions import MAX_FAILOVER_OUTAGE, UNKNOWN_CONDITIONS, Conditions
 from quorate.drills.drill import Drill
 from quorate.drills.models.history import GroupReport, length
 from quorate.drills.runner import DrillLog
@@ -19,8 +19,6 @@ from quorate.software.entry import Basis
 Verdict = Literal["pass", "degraded", "fail", "skipped"]
 WORST_FIRST = ("fail", "degraded", "pass", "skipped")
 
-MAX_FAILOVER_OUTAGE: Duration = 5 * SECOND
-"""The longest outage that clients which retry hardly notice. Planned work may cause a longer one only without failover."""
 MAX_UNPLANNED_OUTAGE: Duration = MINUTE - 1
 """The longest outage after a failure that is "degraded" rather than "fail"; without failover, after planned work too.
 Less than a minute: a server that hangs for one fails, whether its clients need a second more or not."""

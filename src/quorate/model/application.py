@@ -19,6 +19,7 @@ from quorate.model.replication import (
     Member,
     Range,
     depends_on_config_maps,
+    is_set_to_names,
     majority,
     members_needed,
     members_of,
@@ -309,7 +310,7 @@ class Application:
             return False
         failover = self.software.failover
         by_other_means = failover.by_address or self.software.members.any_name
-        return not by_other_means or bool(self.recognised.found(failover.by_name_if))
+        return not by_other_means or is_set_to_names(self.software, self.workloads)
 
     @cached_property
     def short_name(self) -> str:

@@ -1,6 +1,6 @@
 """The rules by which a group of members replicates and fails over: those of its software, with the settings of its manifests."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 
 from quorate.kube import Obj
@@ -36,6 +36,7 @@ class GroupRules:
                       accepts no writes; None: they continue until a leader is lost
     failover          time without writes after the leader is lost, by the kind of loss
     form              time until a group that had too few members accepts writes again
+    join_pause        time without writes while a group without a leader admits a member
     resumes           whether a leader that is back before the failover leads again, or leads its part again
     by_address        whether the others know a leader by its address, so that they do not recognize its new pod
     hands_over        whether a leader that is stopped hands over first, if there is a successor
@@ -46,6 +47,7 @@ class GroupRules:
     shrinks           whether a member that stops cleanly no longer counts, so that fewer must remain
     by_zone           whether the replicas of each piece of data are in different zones: then a whole zone counts as one member
     needs_bootstrap   whether the group must be bootstrapped manually after all members were stopped cleanly
+    needs_last        whether that is so if they were stopped at once, so that none was the last
     stays_blocked     whether that is also so after a crash of the majority
     replicas_keep_data   whether replicas keep their data when the primary is back without any
     joins_empty       whether a member that has lost its disk joins again by itself
@@ -73,6 +75,7 @@ class GroupRules:
     stops_without_votes: Duration | None = None
     failover: Mapping[Loss, Range] = field(default_factory=dict)
     form: Range = (1 * SECOND, 2 * SECOND)
+    join_pause: Range = (0, 0)
     resumes: bool = False
     by_address: bool = False
     hands_over: bool = False
@@ -83,6 +86,7 @@ class GroupRules:
     shrinks: bool = False
     by_zone: bool = False
     needs_bootstrap: bool = False
+    needs_last: bool = False
     stays_blocked: bool = False
     joins_empty: bool = True
     replicas_keep_data: bool = False
@@ -213,8 +217,9 @@ def rules_of(main: Workload, members: Sequence[Member]) -> GroupRules:
         stops_without_votes=stops,
         failover=_failover(main),
         form=(0, 0) if software.leadership == "separate" else _range(recognised, software.failover.recovery_takes),
+        join_pause=_range(recognised, software.members.join_pauses),
         resumes=software.failover.resumes,
-        by_address=software.failover.by_address and not recognised.found(software.failover.by_name_if),
+        by_address=software.failover.by_address and not is_set_to_names(software, (m.workload for m in members)),
         hands_over=recognised.has_switchover,
         resumes_empty=software.replication.wipes_replicas and not recognised.has_guard,
         first_leads=software.failover.first_leads,
@@ -223,6 +228,7 @@ def rules_of(main: Workload, members: Sequence[Member]) -> GroupRules:
         shrinks=software.members.shrinks,
         by_zone=bool(recognised.found(software.replication.zone_aware_if)),
         needs_bootstrap=recognised.manual_step("full stop", "lost majority") is not None,
+        needs_last=recognised.manual_step("stop at once") is not None,
         stays_blocked=recognised.manual_step("lost majority") is not None,
         joins_empty=recognised.manual_step("lost disk") is None and not needs_names(main, len(members)),
         replicas_keep_data=software.leadership == "fixed" and not software.replication.wipes_replicas,
@@ -240,6 +246,11 @@ def shards_of(members: int, shards: int) -> tuple[tuple[int, ...], ...]:
     """
     replicas = [*range(shards + 1, members), *range(shards, members)[:1]]
     return tuple((shard, *replicas[shard::shards]) for shard in range(shards))
+
+
+def is_set_to_names(software: Software, workloads: Iterable[Workload]) -> bool:
+    """Whether the software is configured to know its members by name. That may be a setting of those that watch them."""
+    return any(workload.recognised.found(software.failover.by_name_if) for workload in workloads)
 
 
 def needs_names(main: Workload, members: int) -> bool:
@@ -287,7 +298,12 @@ def _failover(main: Workload) -> dict[Loss, Range]:
     if recognised.has_switchover:
         out["stopped"] = _range(recognised, software.failover.switchover_takes)
     for loss, (observed, modelled) in main.timings.failover.items():
-        if loss in out and short_duration(out[loss][1]) == short_duration(modelled):
+        # One time within the range says less than the range.
+        if (
+            loss in out
+            and short_duration(out[loss][1]) == short_duration(modelled)
+            and not out[loss][0] <= observed <= out[loss][1]
+        ):
             out[loss] = observed, observed
     if (takes := main.stated_duration(FAILOVER)) is not None:
         out |= {"killed": (takes, takes), "hung": (takes, takes)}

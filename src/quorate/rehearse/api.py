@@ -118,7 +118,7 @@ def plan_live(
     options = replace(options, conditions=_with_dns_cache(options.conditions, given, evidence))
 
     def simulate(chosen: Sequence[Drill], own: RehearsalOptions) -> Rehearsal:
-        return _rehearser(chosen, own, on_progress)([evidence], given)
+        return _rehearser(chosen, own, partial(_step, on_progress, "simulation: "))([evidence], given)
 
     game_day = game_day_for(given, evidence, journal, simulate, options, live)
     game_day.plan([drill for drill in drills if drill.concerns(game_day.rehearsal.application.title)])

@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
-from quorate.drills.deploy import Deployed, DeployedWorld, applications_in, deploy, in_creation_order
+from quorate.drills.deploy import Deployed, DeployedWorld, applications_in, in_creation_order
 from quorate.drills.simulated_application import SimulatedApplication
 from quorate.drills.trial import NO_RECORDING, DrillResult, DrillTask, Mapper, Trial, run_drill
 from quorate.drills.verdict import Outcome
@@ -36,7 +36,7 @@ class _Deployment(Deployed):
         return replace(deployed, checkpoint=self)
 
     def deploy(self) -> DeployedWorld:
-        return self.keep(deploy(self._trial.make_world(self._manifests), self._manifests, self._trial.judgement))
+        return self.keep(self._trial.deploy(self._manifests))
 
     def checkpoint(self) -> Deployed:
         if self._checkpoint is None:

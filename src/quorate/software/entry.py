@@ -213,8 +213,9 @@ class Failover(Section):
 class ManualStep(Section):
     """A step that needs manual intervention."""
 
-    after: Literal["restart", "lost disk", "full stop", "lost majority"]
-    """`full stop`: all members were stopped cleanly. `lost majority`: that, or a crash of the majority."""
+    after: Literal["restart", "lost disk", "stop at once", "full stop", "lost majority"]
+    """`stop at once`: all members were stopped cleanly at the same time. `full stop`: that, or in turn. `lost majority`: these,
+    or a crash of the majority."""
     do: Text
     """What to do, e.g. `unseal it: vault operator unseal`."""
     only_if: Pattern = ""
@@ -253,12 +254,22 @@ class Members(Section):
     """A new member replaces a lost one whatever its name is, so that pods of a Deployment can be members."""
     start_takes: Time = 10
     """Seconds from the start of the containers until a member takes part."""
+    stop_takes: Time = 0
+    """Seconds for which the pod of a member remains after it has stopped serving, if that is longer than usual."""
+    join_pauses: Time = 0
+    """With `shared` leadership: seconds without writes while the group admits a member."""
     connects: Literal["one way", "both ways"] = "one way"
     """`one way`: a new pod takes part when it has reached another member. `both ways`: it votes only when they reach it."""
+    called_back_unless: Pattern = ""
+    """Without these settings a new pod runs, but takes part only when the others have its address: they connect back to it."""
+    elects_by_dns: bool = False
+    """The members look up each other's names during a failover, which therefore waits while DNS queries go unanswered."""
     looks_up_itself_unless: Pattern = ""
     """Without these settings a member cannot start while its own name resolves to the address of its predecessor."""
     rename: str = ""
     """How a running group takes other DNS names for its members, in words. Without it no fix edits the names."""
+    redial_takes: Time = 0
+    """Seconds for which the others stay with the address of a replaced pod, also without a DNS cache."""
     reconnect_takes: Time = 0
     """Seconds for which a member waits for a leader at an old address, before it looks up the name again."""
     ignores_stop_if: Pattern = ""

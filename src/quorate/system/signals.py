@@ -5,6 +5,7 @@ Signals that are ignored (nohup, a job in the background) stay so. Call these fu
 
 import signal
 import sys
+import threading
 from collections.abc import Callable, Collection, Iterable, Iterator
 from contextlib import AbstractContextManager, contextmanager
 from types import FrameType
@@ -48,6 +49,19 @@ def _exit(number: int, frame: FrameType | None) -> None:
 def interrupted_by_signals() -> AbstractContextManager[None]:
     """Let a closed terminal and SIGTERM raise KeyboardInterrupt, as Ctrl-C does."""
     return _handled(_not_ignored(), signal.default_int_handler)
+
+
+@contextmanager
+def signals_postponed() -> Iterator[None]:
+    """Handle a signal only after the block. Unlike `signals_blocked` it does not affect processes that start in it."""
+    received: list[int] = []
+    numbers = _not_ignored() if threading.current_thread() is threading.main_thread() else []
+    try:
+        with _handled(numbers, lambda number, _: received.append(number)):
+            yield
+    finally:
+        if received:
+            signal.raise_signal(received[0])
 
 
 def handle_signals(names: Collection[str], callback: Callable[[signal.Signals], None]) -> AbstractContextManager[None]:

@@ -92,7 +92,7 @@ spec:
               exec $server --wsrep-new-cluster
             elif [ $HOSTNAME = galera-0 ] && [ ! -d mysql ]; then
               mariadb-install-db --defaults-file=/tmp/my.cnf --skip-test-db
-              echo "GRANT ALL ON *.* TO root@'%' IDENTIFIED BY '$MARIADB_ROOT_PASSWORD';" >/tmp/init.sql
+              printf "GRANT ALL ON *.* TO root@'%s' IDENTIFIED BY '$MARIADB_ROOT_PASSWORD';\n" % localhost >/tmp/init.sql
               exec $server --wsrep-new-cluster --init-file=/tmp/init.sql
             fi
           fi

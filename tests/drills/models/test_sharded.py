@@ -121,4 +121,4 @@ def test_a_primary_that_is_cut_off_soon_stops_to_accept_writes() -> None:
     group.observe(UP + 5 * MINUTE, states())
     report = group.report(UP + 6 * MINUTE)
     assert report.newest_lost_by == "two leaders"
-    assert report.lost_newest == 15 * 33, "15 s with a third of the writes"
+    assert report.lost_newest == 15 * 33 + 1, "15 s with a third of the writes, and one that was not replicated"

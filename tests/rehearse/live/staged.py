@@ -112,7 +112,8 @@ class Stage(WorldTransport):
         for _ in range(max(1, 4 * by // SECOND)):
             self.world.run_for(SECOND // 4)
             if self.has_data and self.application.model.available and not self.is_silent:
-                self._acknowledged += [(self.world.now / SECOND, writer, "") for writer in (CLIENT, UNTIMED, "etcd-0")]
+                writers = (CLIENT, UNTIMED, self.application.leader)
+                self._acknowledged += [(self.world.now / SECOND, writer, "") for writer in writers]
         for pod in self.application.member_pods().values():
             if is_bad(pod) and not _faults(pod):
                 self._annotate("pods", name_of(pod), HUNG, "true")

@@ -1,13 +1,22 @@
 """A live rehearsal, with a simulated cluster as the real one: so what it observes must be what it predicts."""
 
+import signal
 from dataclasses import replace
 
 import pytest
 from tests.rehearse.live.staged import SHORT, Killed, Stage
 
-from quorate.kube.clock import SECOND
+from quorate.drills.members import has_power, zone_of
+from quorate.kube.clock import MINUTE, SECOND
+from quorate.kube.names import CONTROL_PLANE, ZONE
+from quorate.kube.objects import created_at, name_of
+from quorate.kube.pod import node_of
+from quorate.kube.times import parse_time
 from quorate.rehearse.live.game_day import check_namespace
+from quorate.rehearse.live.journal import NAME
 from quorate.rehearse.live.result import LiveError
+from quorate.sources.cluster.connection import RequestError
+from quorate.system.signals import interrupted_by_signals
 
 
 @pytest.mark.parametrize(
@@ -68,6 +77,125 @@ def test_a_node_with_volumes_of_another_namespace_is_not_powered_off():
     )
     assert "pods with volumes of the namespace kube-public" in day.run().drills[0].skipped
     assert "power-off true" not in stage.writes
+
+
+@pytest.mark.parametrize("member", ["leader", "follower"])
+def test_the_prediction_knows_whether_a_dns_server_fails_with_the_node(member):
+    stage = Stage()
+    day = stage.game_day("node-crash")
+    pods, leader = stage.application.member_pods(), stage.application.leader
+    node = next(pod["spec"]["nodeName"] for name, pod in pods.items() if (name == leader) == (member == "leader"))
+    metadata = {"name": "coredns", "namespace": "kube-system", "labels": {"k8s-app": "kube-dns"}}
+    spec = {"nodeName": node, "containers": [{"name": "coredns", "image": "coredns"}]}
+    stage.client.create("pods", {"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": spec})
+    assert day.run().drills[0].conditions.dns_fails is (member == "leader")
+
+
+def test_members_are_spread_unless_a_zone_has_none_while_they_share_another():
+    stage = Stage()
+    group = stage.game_day("pod-delete").group
+    assert group.is_spread()
+    first, second = (stage.world.reader.get("nodes", "", node_of(pod)) for pod in [*group.pods.values()][:2])
+    stage.client.patch("nodes", "", name_of(second), {"metadata": {"labels": {ZONE: zone_of(first)}}})
+    assert not group.is_spread()
+
+
+def test_a_drill_waits_until_the_dns_cache_has_forgotten_the_last_pods():
+    stage = Stage()
+    day = stage.game_day("pod-delete")
+    day.conditions = replace(day.conditions, dns_cache=10 * MINUTE)
+    newest = max(parse_time(created_at(pod)) for pod in day.group.pods.values())
+    assert stage.world.now < newest + 5 * MINUTE
+    day.run()
+    assert max(parse_time(created_at(pod)) for pod in day.group.pods.values()) > newest + 10 * MINUTE
+
+
+def test_a_fault_that_has_no_effect_is_no_pass():
+    stage = Stage()
+    stage.begin = lambda *_: None
+    result = stage.game_day("leader-hangs").run()
+    assert "had no effect: etcd-" in result.stopped
+    assert (result.drills[0].observed, result.exit_code()) == (None, 2)
+
+
+def test_a_zone_loses_neither_its_control_plane_nor_a_node_that_is_down_already():
+    stage = Stage()
+    own = stage.client.get("nodes", "", node_of(stage.application.member_pods()[stage.application.leader]))
+    other = next(
+        name_of(n) for n in stage.client.list("nodes") if zone_of(n) == zone_of(own) and name_of(n) != name_of(own)
+    )
+    stage.client.patch("nodes", "", other, {"metadata": {"labels": {CONTROL_PLANE[0]: ""}}})
+    assert stage.game_day("zone-loss").run().drills[0].skipped == f"{other} belongs to the control plane"
+    stage.begin("power-off", [other])
+    stage.wait(MINUTE)
+    assert stage.game_day("zone-loss").run().drills[0].observed
+    assert not has_power(stage.client.get("nodes", "", other))
+
+
+def test_a_lost_volume_is_only_that_of_a_claim_template():
+    stage = Stage()
+    day = stage.game_day("volume-loss", options=replace(SHORT, allow_data_loss=True, timeout=MINUTE))
+    leader, refresh = stage.application.leader, day.group.refresh
+
+    def with_another_claim():
+        refresh()
+        if pod := day.group.pods.get(leader):
+            pod["spec"]["volumes"].append({"name": "b", "persistentVolumeClaim": {"claimName": f"backups-of-{leader}"}})
+
+    spec = {"accessModes": ["ReadWriteMany"], "resources": {"requests": {"storage": "1Gi"}}}
+    meta = {"name": f"backups-of-{leader}", "namespace": "default"}
+    stage.client.create(
+        "persistentvolumeclaims", {"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": meta, "spec": spec}
+    )
+    day.group.refresh = with_another_claim
+    day.run()
+    assert [w.rpartition("/")[2] for w in stage.writes if "/persistentvolumeclaims/" in w] == [f"data-{leader}"]
+
+
+@pytest.mark.parametrize(
+    ("resource", "name", "patch"),
+    [("configmaps", NAME, {"data": {"holder": "other"}}), ("namespaces", "default", {"metadata": {"labels": None}})],
+)
+def test_a_drill_does_not_begin_once_the_lock_or_the_label_is_gone(resource, name, patch):
+    stage = Stage()
+    day, wait = stage.game_day("restart-all"), stage.wait
+    namespace = "default" * (resource == "configmaps")
+    stage.wait = lambda by: (wait(by), stage.has_data and stage.client.patch(resource, namespace, name, patch))
+    assert day.run().exit_code() == 2
+    assert not [request for request in stage.writes if "/pods/etcd" in request]
+
+
+def test_a_group_that_does_not_recover_after_the_last_step_fails():
+    stage = Stage()
+    day = stage.game_day("pod-delete", options=replace(SHORT, timeout=MINUTE))
+    day.plan([replace(drill := day.rehearsal.drills[0].drill, steps=drill.steps[:1])])
+
+    def cordon_all(request):
+        for node in stage.client.list("nodes") if "/pods/etcd" in request else ():
+            stage.client.patch("nodes", "", name_of(node), {"spec": {"unschedulable": True}})
+
+    stage.before = cordon_all
+    assert day.run().drills[0].observed.verdict == "fail"
+
+
+def test_a_signal_and_a_short_outage_of_the_api_server_do_not_end_the_restoring():
+    stage = Stage()
+    before, day, request = stage.state(), stage.game_day("node-drain"), stage.request
+    failures = iter(range(3))
+
+    def failing(method, path, *rest):
+        if any("/eviction" in write for write in stage.writes) and (failure := next(failures, None)) is not None:
+            if failure == 0:
+                raise KeyboardInterrupt
+            signal.raise_signal(signal.SIGINT)
+            raise RequestError("connection refused")
+        return request(method, path, *rest)
+
+    stage.request = failing
+    with interrupted_by_signals():
+        result = day.run()
+    stage.world.run_for(3 * MINUTE)
+    assert (result.exit_code(), result.left, stage.state()) == (130, (), before)
 
 
 def test_an_unhealthy_group_gets_no_fault():
@@ -143,3 +271,11 @@ def test_all_is_restored_after_ctrl_c_and_by_a_second_call_after_sigkill(drill, 
         assert day.run().exit_code() == 130
     stage.world.run_for(180 * SECOND)
     assert stage.state() == before
+
+
+def test_a_kill_that_has_no_effect_is_no_pass():
+    stage = Stage()
+    stage.supported, stage.begin = ("kill",), lambda *_: None
+    result = stage.game_day("leader-killed").run()
+    assert "the kill had no effect" in result.stopped
+    assert result.exit_code() == 2

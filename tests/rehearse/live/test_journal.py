@@ -51,3 +51,12 @@ def test_a_forged_record_neither_sets_a_command_nor_passes_options():
         journal.restore()
     assert len(journal.left) == 1
     assert all("/configmaps/" in request for request in stage.writes)
+
+
+def test_a_forged_record_neither_scales_nor_ends_the_cordon_of_another():
+    stage = Stage()
+    stage.client.patch("nodes", "", "node-1", {"spec": {"unschedulable": True}})
+    left_by_another(stage, {"kind": "replicas", "name": "etcd", "value": 0}, {"kind": "cordon", "name": "node-1"})
+    with (journal := stage.journal()).held(print):
+        journal.restore()
+    assert all("/configmaps/" in request for request in stage.writes)

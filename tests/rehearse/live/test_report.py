@@ -46,7 +46,7 @@ def test_the_page_has_both_timelines() -> None:
 
 def test_the_data_of_a_plan_and_of_a_result_have_the_schema() -> None:
     planned, done = (validated(json.loads(render(one, "json"))) for one in (plan(), result(**WORSE)))
-    assert (planned["drills"][0]["observed"], done["drills"][0]["observed"]["longest_outage"]) == (None, 21)
+    assert (planned["drills"][0]["observed"], done["drills"][0]["observed"]["longestOutageSeconds"]) == (None, 21)
 
 
 def test_the_plan_warns_of_what_its_drills_do() -> None:

@@ -1,5 +1,6 @@
 """Which observations of a live rehearsal become its calibration."""
 
+from copy import copy
 from dataclasses import replace
 from pathlib import Path
 
@@ -17,14 +18,21 @@ def test_it_stores_the_median_start_the_cache_and_the_failover(tmp_path: Path) -
     message = calibrate(result(timeline=timeline), file := tmp_path / ".quorate.yaml")
     assert message.endswith("pod start 2s, DNS cache 0s, failover 4s (leader hung).")
     assert read_calibration(file).timings == {
-        "statefulset/etcd": Timings(2 * SECOND, 0, {"hung": (4 * SECOND, 1_900_000)})
+        "statefulset/etcd": Timings(2 * SECOND, 0, {"hung": (4 * SECOND, 2_300_000)})
     }
 
 
-def test_an_outage_is_no_failover_if_no_other_member_took_over() -> None:
+def test_an_outage_is_no_failover_if_the_leader_may_have_resumed() -> None:
     timeline = plan().drills[0].predicted_timeline
-    unchanged = replace(timeline, members={name: spans[:1] for name, spans in timeline.members.items()})
-    assert observed_timings(result()).failover and not observed_timings(result(timeline=unchanged)).failover
+    hung = result(timeline=replace(timeline, members={name: spans[:1] for name, spans in timeline.members.items()}))
+    killed = replace(
+        hung, drills=(replace(hung.drills[0], drill=parse_drill("steps:\n- kill: leader", "test", "test")),)
+    )
+    assert observed_timings(killed).failover
+    resuming = copy(hung.application)
+    resuming.rules = replace(resuming.rules, resumes=True)
+    assert observed_timings(replace(hung, application=resuming)).failover
+    assert not observed_timings(replace(killed, application=resuming)).failover
 
 
 def test_only_the_loss_of_the_leader_alone_counts() -> None:

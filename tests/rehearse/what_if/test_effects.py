@@ -89,7 +89,7 @@ def test_a_member_stays_on_its_dead_node_until_the_remedy_is_applied() -> None:
     effect = only(compared(world, "node-fail", node))
     assert (effect.workload, effect.verdict, effect.lowest, effect.recovers) == ("default/db", "degraded", 2, None)
     assert "db-1 stays on the failed node: needs manual intervention" in effect.summary
-    assert "If db-1 is the leader, writes pause for up to 1.9s (etcd)" in effect.summary
+    assert "If db-1 is the leader, writes pause for up to 2.3s (etcd)" in effect.summary
     assert f"`kubectl taint nodes {node} {OUT_OF_SERVICE}=nodeshutdown:NoExecute`" in effect.remedy
     taint = {"key": OUT_OF_SERVICE, "value": "nodeshutdown", "effect": "NoExecute"}
     world.client().patch("nodes", "", node, {"spec": {"taints": [taint]}})

@@ -33,6 +33,7 @@ from quorate.diagnose.workload import REVISION_RESOURCES, ROLLED_OUT
 from quorate.kube import Obj
 from quorate.kube.claims import reclaim_policy
 from quorate.kube.clock import SECOND, Instant
+from quorate.kube.names import CONTROL_PLANE
 from quorate.kube.objects import annotations_of, controller_of, field_at, labels_of, name_of, spec_of
 from quorate.kube.pod import condition
 from quorate.kube.regexes import lazy_regex
@@ -59,7 +60,6 @@ from quorate.model.pod_state import PodState
 from quorate.model.unknown_fields import is_from_text
 from quorate.model.wording import verb
 
-CONTROL_PLANE = ("node-role.kubernetes.io/control-plane", "node-role.kubernetes.io/master")
 RESTORED = "velero.io/restore-name"
 """A label that Velero gives to what it restores."""
 REASONS = ("didn't match pod anti-affinity rules", "didn't satisfy existing pods anti-affinity rules")

@@ -10,6 +10,7 @@ from dataclasses import dataclass
 
 from quorate.diagnose.nodes.states import could_hold, is_device, offers
 from quorate.kube import Obj
+from quorate.kube.names import CONTROL_PLANE
 from quorate.kube.objects import labels_of, name_of
 from quorate.kube.pod import totals
 from quorate.kube.taints import NODE_STATE_TAINTS, untolerated
@@ -21,7 +22,6 @@ from quorate.simulator.scheduler.podinfo import PodInfo
 from quorate.simulator.scheduler.view import Cluster, ClusterView
 from quorate.simulator.scheduler.volumes import unclaimed_class, volume_claim
 
-CONTROL_PLANE = ("node-role.kubernetes.io/control-plane", "node-role.kubernetes.io/master")
 """Labels and taints of the nodes that run the control plane."""
 
 

@@ -9,6 +9,7 @@ while a quorum of disks survives. A member that was disconnected catches up; one
 """
 
 from collections.abc import Mapping
+from dataclasses import replace
 
 from quorate.drills.models.history import GroupReport, LossCause
 from quorate.drills.models.replicas import MemberState, Peer, RandomSource, Replicas
@@ -48,6 +49,8 @@ class Group(Replicas):
         self._view = set(self._peers)
         """The members of the last group whose quorum counts, if the group shrinks."""
         self._refuses = False
+        self._stops: tuple[Instant, Instant] = (start - SECOND, start)
+        """When the last two members stopped cleanly."""
         self._leads_unseen_since: Instant | None = None
         """Since when the last leader is back and accepts writes, while the others cannot reach it."""
         self._is_forgotten = False
@@ -102,7 +105,8 @@ class Group(Replicas):
     @property
     def needs_bootstrap(self) -> bool:
         """Whether the group has to be bootstrapped manually."""
-        return self.rules.needs_bootstrap and self.rules.shrinks and not self._view
+        none_was_last = self.rules.needs_last and self._stops[1] - self._stops[0] < SECOND
+        return (self.rules.needs_bootstrap or none_was_last) and self.rules.shrinks and not self._view
 
     @property
     def last_leader(self) -> int | None:
@@ -173,6 +177,11 @@ class Group(Replicas):
             self._fail_over(ordinal)
         return self.leads(ordinal)
 
+    def slow_down(self) -> None:
+        """Let each failover take the longest time of its range from now on."""
+        slowest = {loss: (longest, longest) for loss, (_, longest) in self.rules.failover.items()}
+        self.rules = replace(self.rules, failover=slowest)
+
     def next_change(self) -> Instant | None:
         """When the state changes next without a new observation; None if it does not."""
         return self._next_event()
@@ -195,6 +204,7 @@ class Group(Replicas):
         peer.connected, peer.loss = False, loss
         if loss == "stopped":
             self._view.discard(ordinal)
+            self._stops = self._stops[1], self._at
             for other in self._synced():  # before it ends, it sends them what they lack
                 other.index = max(other.index, peer.index)
         if ordinal == self.leader:
@@ -213,6 +223,8 @@ class Group(Replicas):
             self._former = None
         peer.process, peer.address, peer.isolated_since = state.process, state.address, None
         self._start_sync(ordinal, peer)
+        if self.rules.join_pause[1] and self.available:
+            self._due = max(self._due, self._at + self._draw(self.rules.join_pause))
         if self.rules.resumes and not self.rules.has_leader and all(p.connected for p in self._peers.values()):
             self._due = min(self._due, self._at)  # no failover is needed now
             self._history.resumptions.add(self._at)
@@ -321,27 +333,30 @@ class Group(Replicas):
         if self.leader is not None and (lacks_votes or self._has_stopped()):
             self._lose_leader("stopped")
         if self.leader is None:
-            candidates = [] if self.rules.shrinks and lacks_votes else self._candidates()
-            is_unseen = self._former is not None and not self._peers[self._former].reachable
-            if not (is_unseen and self._resumes()):
-                self._leads_unseen_since = None
-            elif self._leads_unseen_since is None:
-                self._leads_unseen_since = self._at
-                self._history.resumptions.add(self._at)
-            if not candidates:
-                self._able_since = None
-            elif not is_unseen and self._resumes():
-                self._history.resumptions.add(self._at)
-                self._fail_over(candidates[0] if len(self._peers) == 1 else self._former or 0)
-            else:
-                if self._able_since is None:
-                    self._able_since = self._at
-                    if self._lost_at != self._at:  # they were too few until now
-                        self._due = max(self._due, self._at + self._draw(self.rules.form))
-                if self._due <= self._at:
-                    self._fail_over(candidates[self._rng.randint(0, len(candidates) - 1)])
+            self._elect([] if self.rules.shrinks and lacks_votes else self._candidates())
         needed = self.rules.quorum if self.rules.synchronous and not self.rules.shrinks else 1
         return self._leads_unseen_since is not None or (self.leader is not None and len(self._synced()) >= needed)
+
+    def _elect(self, candidates: list[int]) -> None:
+        """Let the last leader resume, or one of the candidates lead if the failover is due."""
+        is_unseen = self._former is not None and not self._peers[self._former].reachable
+        if not (is_unseen and self._resumes()):
+            self._leads_unseen_since = None
+        elif self._leads_unseen_since is None:
+            self._leads_unseen_since = self._at
+            self._history.resumptions.add(self._at)
+        if not candidates:
+            self._able_since = None
+        elif not is_unseen and self._resumes():
+            self._history.resumptions.add(self._at)
+            self._fail_over(candidates[0] if len(self._peers) == 1 else self._former or 0)
+        else:
+            # They were too few until now. While the last leader accepts writes, the earliest failover is the worst.
+            if self._able_since is None and self._lost_at != self._at and self._leads_unseen_since is None:
+                self._due = max(self._due, self._at + self._draw(self.rules.form))
+            self._able_since = self._at if self._able_since is None else self._able_since
+            if self._due <= self._at:
+                self._fail_over(candidates[self._rng.randint(0, len(candidates) - 1)])
 
     def _resumes(self) -> bool:
         """Whether the last leader, or the only member, leads again without a failover."""
@@ -414,7 +429,7 @@ class Group(Replicas):
     def _update_view(self, connected: set[int]) -> bool:
         """Count the quorum among the members of the last group. Without one it refuses until all of them are back."""
         if not self._view:
-            if self.rules.needs_bootstrap:
+            if self.needs_bootstrap:
                 return False
             self._view = set(self._peers)
         present = self._view & connected

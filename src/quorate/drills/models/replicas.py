@@ -1,7 +1,7 @@
 """The replicas of a group's data: which acknowledged writes each member has on its disk, and how it gets the others."""
 
 from dataclasses import dataclass
-from math import comb
+from math import ceil, comb
 from typing import Literal, Protocol
 
 from quorate.drills.models.history import GroupHistory, LossCause
@@ -140,7 +140,7 @@ class Replicas:
             self._write_credit += elapsed * self.rules.write_rate
             self.commit += self._write_credit // SECOND
             self._write_credit %= SECOND
-            lag = self.rules.write_rate * self.rules.replication_lag // SECOND
+            lag = ceil(self.rules.write_rate * self.rules.replication_lag / SECOND)
             first = (self.rules.acknowledging or self.rules.quorum) if self.rules.synchronous else 1
             for i, peer in enumerate(synced):
                 peer.index = self.commit if i < first else max(peer.index, self.commit - lag)

@@ -120,6 +120,10 @@ class ShardedGroup:
     def hand_over(self, ordinal: int) -> bool:
         return self._ask(Group.hand_over, ordinal)
 
+    def slow_down(self) -> None:
+        for shard in self._shards:
+            shard.slow_down()
+
     def measure_from(self, start: Instant) -> None:
         """Let reports cover only the time from `start` on."""
         self._report_start = start

@@ -1,15 +1,18 @@
 """Faults of nodes, networks and processes, for which Kubernetes has no API."""
 
+import os
 import shlex
-import subprocess
+import signal
 from collections.abc import Collection, Sequence
 from functools import cached_property
+from subprocess import DEVNULL, PIPE, Popen, TimeoutExpired
 from typing import Literal, Protocol
 
 from quorate.kube import Obj
 from quorate.kube.pod import container_statuses
 from quorate.model.redaction import sanitize
 from quorate.rehearse.live.result import LiveError
+from quorate.system.signals import signals_postponed
 
 Fault = Literal["power-off", "cut", "kill", "freeze"]
 ENDINGS: dict[str, str] = {"power-off": "power-on", "cut": "heal", "freeze": "thaw"}
@@ -62,20 +65,28 @@ class FaultCommand:
         self._run(ENDINGS[fault], *arguments)
 
     def _run(self, action: str, *arguments: str) -> str:
+        """Ctrl-C waits for it, and a timeout ends its children too: a fault must not begin after it was undone."""
         try:
-            # In a session of its own, Ctrl-C does not end it halfway.
-            done = subprocess.run(
-                [*self._words, action, *arguments],
-                stdin=subprocess.DEVNULL,
-                capture_output=True,
-                text=True,
-                errors="replace",
-                timeout=LIMIT,
-                start_new_session=True,
-            )
-        except (OSError, subprocess.TimeoutExpired) as error:
+            with (
+                signals_postponed(),
+                Popen(
+                    [*self._words, action, *arguments],
+                    stdin=DEVNULL,
+                    stdout=PIPE,
+                    stderr=PIPE,
+                    text=True,
+                    errors="replace",
+                    start_new_session=True,
+                ) as process,
+            ):
+                try:
+                    output, errors = process.communicate(timeout=LIMIT)
+                except TimeoutExpired:
+                    os.killpg(process.pid, signal.SIGKILL) if hasattr(os, "killpg") else process.kill()
+                    raise
+        except (OSError, TimeoutExpired) as error:
             raise LiveError(f"--fault-command {action}: {error}") from None
-        if done.returncode:
-            last = sanitize(done.stderr.strip().rpartition("\n")[2])
-            raise LiveError(f"--fault-command {action} exited with {done.returncode}: {last}")
-        return done.stdout
+        if process.returncode:
+            last = sanitize(errors.strip().rpartition("\n")[2])
+            raise LiveError(f"--fault-command {action} exited with {process.returncode}: {last}")
+        return output

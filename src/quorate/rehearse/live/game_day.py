@@ -1,12 +1,12 @@
 """Plans a live rehearsal from its simulation, and runs it: one drill after the other, each from a healthy group."""
 
 from collections.abc import Callable, Sequence
-from contextlib import suppress
 from dataclasses import dataclass, replace
 from random import Random
 
 from quorate.checks.resources import PODS, SERVICES
 from quorate.drills.conditions import Conditions
+from quorate.drills.dns_cache import fails_with
 from quorate.drills.drill import Drill
 from quorate.drills.errors import StepError
 from quorate.drills.member_sets import main_container
@@ -14,9 +14,10 @@ from quorate.drills.timeline import Timeline
 from quorate.drills.verdict import WORST_FIRST, Outcome
 from quorate.errors import QuorateError
 from quorate.kube.clock import MINUTE, SECOND, Duration
-from quorate.kube.objects import controller_of, labels_of, namespace_of, spec_of
+from quorate.kube.names import CONTROL_PLANE
+from quorate.kube.objects import controller_of, created_at, labels_of, namespace_of, spec_of
 from quorate.kube.pod import claim_names, is_ready, node_of
-from quorate.kube.times import parse_duration
+from quorate.kube.times import parse_duration, parse_time
 from quorate.model.application import Application
 from quorate.model.command import kubectl
 from quorate.model.fix import Create, ObjectRef
@@ -74,7 +75,7 @@ def check_namespace(writer: ClusterWriter, namespace: str) -> None:
     """Raise LiveError unless the namespace is labelled for live drills."""
     if labels_of(writer.read(ObjectRef("Namespace", "", namespace)) or {}).get(LABEL) != ALLOWED:
         command = kubectl("label", "namespace", namespace, f"{LABEL}={ALLOWED}")
-        raise LiveError(f"--live causes real outages. If those of the namespace {namespace} do no harm, run: {command}")
+        raise LiveError(f"--live causes real outages. To allow them in the namespace {namespace}, run: {command}")
 
 
 def check_application(application: Application) -> None:
@@ -161,19 +162,24 @@ class GameDay:
     def run(self) -> LiveRehearsal:
         """Run the planned drills, and restore what they change, also after an error or KeyboardInterrupt."""
         done, stopped, is_interrupted = list(self.rehearsal.drills), "", False
+        check_namespace(self.group.writer, self.group.spec.namespace)
         with self.journal.held(self.on_progress):
+            if self.journal.changes:
+                raise LiveError("another rehearsal was killed meanwhile: repeat the command, which undoes its changes")
             for number, planned in enumerate(done):
                 if planned.skipped or stopped:
                     done[number] = replace(planned, skipped=planned.skipped or "the rehearsal has stopped")
                     continue
                 try:
-                    done[number], stopped = self._run_drill(planned)
+                    try:
+                        done[number], stopped = self._run_drill(planned)
+                    finally:
+                        self.on_progress(f"{planned.drill.name}: restoring")
+                        self.journal.restore()
                 except (QuorateError, KeyboardInterrupt) as error:
                     is_interrupted, reason = isinstance(error, KeyboardInterrupt), str(error) or "interrupted"
-                    done[number], stopped = replace(planned, skipped=reason), f"{planned.drill.name}: {reason}"
-                finally:
-                    self.on_progress(f"{planned.drill.name}: restoring")
-                    self.journal.restore()
+                    done[number] = done[number] if done[number].observed else replace(planned, skipped=reason)
+                    stopped = f"{planned.drill.name}: {reason}"
                 stopped = stopped or ("a change could not be undone" if self.journal.left else "")
         versions = {
             member.state.version for member in self.group.status.members if member.state and member.state.version
@@ -197,13 +203,15 @@ class GameDay:
         nodes = [node for step in drill.steps for node in nodes_hit(self.group, step, Random(0))]
         if reason := self._why_protected(nodes):
             return replace(planned, skipped=reason), ""
+        settled_at = writer.now + self._unsettled_for()
         probe = self._start_probe(drill, nodes)
+        if settled_at > writer.now:
+            self.on_progress(f"{drill.name}: waiting until DNS has the addresses of the newest pods")
+            writer.wait(settled_at - writer.now)
         self._until(self._why_unhealthy, f"{drill.name}: waiting for a healthy group", "the group is not healthy")
-        names = [member.name for member in self.group.spec.members]
-        leader = self.group.leader
-        conditions = replace(self.conditions, leader=names.index(leader) if leader in names else None)
+        conditions = self._known_now(nodes)
         [(predicted, timeline)] = self.predict([drill], conditions)
-        if reason := self._why_not(drill, predicted):
+        if reason := self._why_not(drill, predicted) or self._why_not_as_agreed(planned.predicted, predicted):
             return replace(planned, skipped=reason), ""
         writer.wait(WARM_UP)
         limit = None if self.options.keep_going else _max_outage(predicted)
@@ -215,8 +223,24 @@ class GameDay:
             stopped = f"the group has not recovered from {drill.name}"
         return LiveDrill(drill, predicted, timeline, conditions, observed), stopped
 
+    def _why_not_as_agreed(self, planned: Outcome, now: Outcome) -> str:
+        if self.options.keep_going or WORST_FIRST.index(now.verdict) >= WORST_FIRST.index(planned.verdict):
+            return ""
+        return f"it would now be worse than in the plan, which needs --keep-going: {now.verdict}, {now.reason}"
+
+    def _known_now(self, failing: Sequence[str]) -> Conditions:
+        """Return the conditions of a drill in which these nodes will fail."""
+        group, names = self.group, [member.name for member in self.group.spec.members]
+        return replace(
+            self.conditions,
+            leader=names.index(group.leader) if group.leader in names else None,
+            spread=group.is_spread(),
+            primaries_together=group.stops_shards(failing),
+            dns_fails=fails_with(failing, group.writer.list_if_allowed(PODS, "")) if failing else None,
+        )
+
     def _observe(self, drill: Drill, observer: Observer) -> tuple[Observation, str]:
-        runner, worse = LiveRunner(observer, self.journal, self.faults, self.rng, self._check_nodes), ""
+        runner, worse = LiveRunner(observer, self.journal, self.faults, self.rng, self._check), ""
         observer.look()
         try:
             runner.run(drill.steps)
@@ -229,13 +253,21 @@ class GameDay:
         for kind in ("fault", "taint", "cordon", "replicas", "command"):
             self.journal.undo(kind)
         if worse or not drill.steps[-1].name.startswith("wait-until"):
-            with suppress(StepError):  # `recovery` says it
+            try:
                 runner.step_wait_until_healthy(f"{self.options.timeout // SECOND}s")
+            except StepError as error:
+                runner.log.timeouts.append(str(error))
         observer.step = "reading back"
         runner.step_sleep(SETTLING)
         if observer.current_outage() < SECOND:  # a client may still have old addresses
             runner.wait(lambda: observer.current_outage(CLIENT) < SECOND, "1m")
         return observer.conclude(drill, runner.log), worse
+
+    def _unsettled_for(self) -> Duration:
+        """How long a DNS cache can still keep members from each other, although all are ready. The prediction assumes none."""
+        cache = (self.conditions.dns_cache or 0) * self.group.spec.uses_names
+        age = self.group.writer.server_time - max(parse_time(created_at(pod)) for pod in self.group.pods.values())
+        return max(0, cache - max(0, age))
 
     def _why_unhealthy(self) -> str:
         self.group.refresh()
@@ -254,6 +286,9 @@ class GameDay:
     def _why_protected(self, nodes: Sequence[str]) -> str:
         """A fault of a node hits all its pods. Those with volumes must be in namespaces that are labelled, too."""
         writer = self.group.writer
+        for node in nodes:
+            if labels_of(writer.read(ObjectRef("Node", "", node)) or {}).keys() & CONTROL_PLANE:
+                return f"{node} belongs to the control plane"
         pods = writer.list_or_code(PODS, "") if nodes else []
         if isinstance(pods, int):
             return f"it is unknown what else runs on {join_words(nodes)}: the pods of all namespaces cannot be listed"
@@ -264,7 +299,10 @@ class GameDay:
                 return f"{join_words(nodes)} also runs pods with volumes of the namespace {namespace}, which has no label {LABEL}"
         return ""
 
-    def _check_nodes(self, nodes: Sequence[str]) -> None:
+    def _check(self, nodes: Sequence[str]) -> None:
+        """Raise LiveError unless the drill may go on, with a fault of these nodes."""
+        self.journal.check()
+        check_namespace(self.group.writer, self.group.spec.namespace)
         pod = self.group.writer.read(ObjectRef("Pod", self.group.spec.namespace, probes.NAME))
         if reason := "the probe runs on that node" if node_of(pod or {}) in nodes else self._why_protected(nodes):
             raise LiveError(reason)

@@ -1,10 +1,13 @@
 """The application on the real cluster: its pods, what its members report, and their roles."""
 
+from collections.abc import Collection
 from copy import copy
 
+from quorate.drills.members import zone_of
 from quorate.kube import Obj
 from quorate.kube.budgets import is_healthy
 from quorate.kube.objects import controller_of, labels_of, name_of, spec_of, status_of, uid_of
+from quorate.kube.pod import node_of
 from quorate.kube.stateful_sets import partition_of
 from quorate.model.application import Application
 from quorate.model.fix import ObjectRef
@@ -21,12 +24,16 @@ class LiveGroup:
 
     pods     by name, as of the last `refresh`; also those that a drill has added
     status   as of the last `ask`
+    deposed  the members that were hit since then, so that their role in `status` is no longer known
     """
 
     def __init__(self, writer: ClusterWriter, members: Members, spec: Application) -> None:
         self.writer, self.members, self.spec = writer, members, spec
         self.pods: dict[str, Obj] = {}
         self.status = GroupStatus(spec, {})
+        self.deposed: set[str] = set()
+        self._listed = 0
+        """How many members it listed when it was first healthy."""
 
     def refresh(self) -> None:
         names = {workload.name for workload in self.spec.workloads}
@@ -48,6 +55,7 @@ class LiveGroup:
     def ask(self) -> None:
         application = self.application
         self.status = GroupStatus(application, self.members.ask([application]))
+        self.deposed.clear()
 
     @property
     def leader(self) -> str | None:
@@ -70,7 +78,29 @@ class LiveGroup:
                 return f"the state of {member.name} is unknown: {member.answer.failure}"
             if member.state.joined is False:
                 return f"{member.name} has not joined"
+        # It takes a while until a member that came back under a new ID has made its old one look failed.
+        listed = max(len(member.state.members or ()) for member in self.status.members if member.state)
+        self._listed = self._listed or listed
+        if listed > self._listed:
+            return f"it lists {listed} members, not {self._listed}"
         return "it accepts no writes" if self.status.writable is False else ""
+
+    def is_spread(self) -> bool:
+        """Whether its pods have as many nodes and zones as the cluster allows. False if the nodes cannot be listed."""
+        nodes = self.writer.list_if_allowed("nodes", "")
+        zones = {name_of(node): zone_of(node) for node in nodes if not spec_of(node).get("unschedulable")}
+        used, pods = set(map(node_of, self.pods.values())), len(self.pods)
+        has_zones = len(set(map(zones.get, used))) >= min(pods, len(set(zones.values())))
+        return bool(zones) and has_zones and len(used) >= min(pods, len(zones))
+
+    def stops_shards(self, nodes: Collection[str]) -> bool | None:
+        """Whether the nodes have half of the primaries, or a whole shard, as of the last `ask`; None without shards or nodes."""
+        if not nodes or not self.spec.rules.shards:
+            return None
+        left = [member for member in self.status.members if node_of(self.pods[member.name]) not in nodes]
+        leaders = self.status.leaders
+        has_majority = 2 * sum(leader in left for leader in leaders) > len(leaders)
+        return not has_majority or not {leader.shard for leader in leaders} <= {member.shard for member in left}
 
     def read(self, workload: Workload) -> Obj:
         found = self.writer.read(ObjectRef.of(workload.obj))

@@ -1,13 +1,16 @@
 """What a live rehearsal has changed. Each change is recorded in a ConfigMap before it is made, so that any later call can undo it.
 
 The ConfigMap is also the namespace's lock: its holder renews it, and another call takes it over only if that has ceased.
-Whoever can write it can name changes, so there are only a few kinds, and each is undone only if it is found in place.
+Whoever can write it can name changes. So there are only a few kinds, and a change of an object is undone only if that object has
+the annotation which was set together with the change.
 """
 
+import hashlib
 import re
 import threading
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager, suppress
+from functools import partial
 from typing import Any, Literal
 from uuid import uuid4
 
@@ -15,9 +18,8 @@ import msgspec
 
 from quorate.errors import QuorateError
 from quorate.kube import Obj
-from quorate.kube.clock import SECOND, Duration
-from quorate.kube.objects import name_of, spec_of, uid_of
-from quorate.kube.patch.json_patch import apply_merge_patch
+from quorate.kube.clock import SECOND, Duration, Instant
+from quorate.kube.objects import annotations_of, name_of, spec_of, uid_of
 from quorate.kube.pod import phase
 from quorate.kube.taints import OUT_OF_SERVICE
 from quorate.model.fix import Create, Delete, ObjectRef, Patch
@@ -28,9 +30,13 @@ from quorate.rehearse.live.result import LiveError
 from quorate.sources.cluster.connection import RequestError
 from quorate.sources.cluster.writer import ClusterWriter
 from quorate.sources.members import Send
+from quorate.system.signals import signals_postponed
 
 NAME = "quorate-rehearsal"
 RENEWAL: Duration = 3 * SECOND
+PATIENCE: Duration = 60 * SECOND
+"""For so long `restore` tries again while the API server does not answer."""
+MARK = "quorate.dev/rehearsal-"
 BAD_COMMAND = ["/quorate-bad-update"]
 """No image has this program, so a member with it never touches its data."""
 
@@ -51,8 +57,10 @@ class Change(msgspec.Struct, frozen=True):
             "taint": f"the out-of-service taint of node {self.name}",
             "replicas": f"the replicas of statefulset/{self.name} ({self.value} before)",
             "command": f"the bad update of statefulset/{self.name}",
-            "fault": f"the fault {self.name} of {where}",
-            "probe": f"pod/{self.name}",
+            "fault": f"the freeze of a member on {where}"
+            if self.name == "freeze"
+            else f"the fault {self.name} of {where}",
+            "probe": f"the probe pod {self.name}",
         }
         return sanitize(texts[self.kind])
 
@@ -138,6 +146,25 @@ class Journal:
             self.changes.append(change)
             self._save()
 
+    def make(self, change: Change, patch: Callable[[Obj], Obj]) -> None:
+        """Record a change of a node or a StatefulSet, and make it as `edit` does."""
+        self.record(change)
+        first = next(one for one in self.changes if _key(one) == _key(change))
+        self.edit(self._object_of(change), patch, {MARK + change.kind: self._mark(first)})
+
+    def _object_of(self, change: Change) -> ObjectRef:
+        is_of_node = change.kind in ("cordon", "taint")
+        return (
+            ObjectRef("Node", "", change.name) if is_of_node else ObjectRef("StatefulSet", self._namespace, change.name)
+        )
+
+    def _mark(self, change: Change) -> str:
+        return f"{self._namespace} {hashlib.sha256(msgspec.json.encode(change)).hexdigest()[:32]}"
+
+    def check(self) -> None:
+        """Raise LiveError if another call has taken the lock over."""
+        self._save()
+
     def undo(self, kind: str, name: str = "") -> None:
         """Undo the changes of this kind, by default whatever their name is."""
         for change in [one for one in self.changes if one.kind == kind and name in ("", one.name)]:
@@ -151,47 +178,52 @@ class Journal:
         self._save()
 
     def restore(self) -> None:
-        """Undo all changes: faults first, the probe last, as it needs the group to remove its data. Nothing is raised."""
-        self.left = []
-        for change in sorted(self.changes, key=lambda one: (one.kind != "fault", one.kind == "probe")):
+        """Undo all changes: faults first, the probe last, as it needs the group to remove its data.
+
+        Nothing is raised, but a signal that arrives meanwhile is handled afterwards.
+        """
+        self.left, deadline = [], self._writer.now + PATIENCE
+        with signals_postponed():
+            for change in sorted(self.changes, key=lambda one: (one.kind != "fault", one.kind == "probe")):
+                try:
+                    self._undo_patiently(change, deadline)
+                    self.forget(change)
+                except QuorateError as error:
+                    self.left.append(f"{change.text}: {error}")
+
+    def _undo_patiently(self, change: Change, deadline: Instant) -> None:
+        while True:
             try:
+                # Else the changes are another call's now. But a fault may be why the API server does not answer.
+                with suppress(*[RequestError] * (change.kind == "fault")):
+                    self.check()
                 self._undo(change)
-                self.forget(change)
-            except QuorateError as error:
-                self.left.append(f"{change.text}: {error}")
+                return self.check()
+            except RequestError as error:
+                if 0 < error.code < 500 or self._writer.now > deadline:
+                    raise
+                self._writer.wait(SECOND)
 
     def _undo(self, change: Change) -> None:
-        node, workload = ObjectRef("Node", "", change.name), ObjectRef("StatefulSet", self._namespace, change.name)
-        match change.kind:
-            case "cordon":
-                self.edit(node, lambda _: {"unschedulable": None})
-            case "taint":
-                self.edit(
-                    node,
-                    lambda spec: {
-                        "taints": [t for t in spec.get("taints") or () if t["key"] != OUT_OF_SERVICE] or None
-                    },
-                )
-            case "replicas":
-                self.edit(workload, lambda _: {"replicas": change.value})
-            case "command":
-                self._revert(workload, change.value)
-            case "fault":
-                self._end_fault(change)
-            case "probe":
-                self._delete_probe()
+        if change.kind == "fault":
+            return self._end_fault(change)
+        if change.kind == "probe":
+            return self._delete_probe()
+        ref, mark = self._object_of(change), MARK + change.kind
+        if annotations_of(self._writer.read(ref) or {}).get(mark) != self._mark(change):
+            return None  # it was never made
+        if change.kind == "command":
+            self._revert(ref, change.value)
+        return self.edit(ref, partial(_undone, change), {mark: None})
 
-    def edit(self, ref: ObjectRef, patch: Callable[[Obj], Obj]) -> None:
+    def edit(self, ref: ObjectRef, patch: Callable[[Obj], Obj], annotations: Obj | None = None) -> None:
         """Merge what `patch` returns for an object's current spec into it. An object that is gone stays so."""
         for attempts_left in reversed(range(10)):
             if (found := self._writer.read(ref)) is None:
                 return
             try:
-                body = {"spec": patch(spec_of(found))}
-                if (
-                    apply_merge_patch(found, body) != found
-                ):  # a change that was forbidden needs no permission to be undone
-                    self._writer.send(Patch(ref, body), "", found["metadata"]["resourceVersion"], False)
+                body = {"spec": patch(spec_of(found)), "metadata": {"annotations": annotations} if annotations else {}}
+                self._writer.send(Patch(ref, body), "", found["metadata"]["resourceVersion"], False)
                 return
             except RequestError as error:
                 if error.code != 409 or not attempts_left:
@@ -242,6 +274,14 @@ class Journal:
             if self._writer.now > deadline:
                 raise LiveError("it is still terminating")
             self._writer.wait(SECOND // 2)
+
+
+def _undone(change: Change, spec: Obj) -> Obj:
+    """Return the merge patch of a spec that undoes the change."""
+    if change.kind == "taint":
+        return {"taints": [t for t in spec.get("taints") or () if t["key"] != OUT_OF_SERVICE] or None}
+    patches: dict[str, Obj] = {"cordon": {"unschedulable": None}, "replicas": {"replicas": change.value}}
+    return patches.get(change.kind, {})
 
 
 def _key(change: Change) -> object:

@@ -54,6 +54,7 @@ class Observer:
     """`max_outage` None: no outage ends the drill.
 
     recovered_at   since when the group is known to be healthy; None while it is not
+    silenced       the members that a fault keeps from serving, whatever their pods say
     """
 
     def __init__(
@@ -63,7 +64,8 @@ class Observer:
         self.start = self._known_until = group.writer.now
         self.recorder = TimelineRecorder(self.start)
         self.recovered_at: Instant | None = self.start
-        self.step = ""
+        self.step = "starting"
+        self.silenced: set[str] = set()
         self._unavailabilities: list[Unavailability] = []
         self._created: dict[str, Instant | None] = dict.fromkeys(map(uid_of, group.pods.values()))
         self._pod_starts: list[Duration] = []
@@ -108,8 +110,8 @@ class Observer:
         # Where only leaders accept writes, the probe knows sooner than the last answers who leads.
         writers, spec = writing & self.group.pods.keys(), self.group.spec
         is_sole = spec.rules.has_leader and (len(writers) < 2 or bool(spec.rules.shards))
-        leads = name in writers and (is_sole or name == self.group.leader)
-        serves = name in writers or is_healthy(pod)
+        leads = name in writers and (is_sole or (name == self.group.leader and name not in self.group.deposed))
+        serves = name in writers or (is_healthy(pod) and name not in self.silenced)
         reason = "" if serves else "terminating" if is_terminating(pod) else "not ready"
         status = "serving" if serves else "running" if _runs(pod) else "down"
         revision = labels_of(pod).get("controller-revision-hash", "")

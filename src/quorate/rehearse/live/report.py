@@ -1,7 +1,6 @@
 """The report of a live rehearsal: for each drill what was predicted beside what was observed."""
 
 from collections.abc import Collection, Iterator, Sequence
-from dataclasses import asdict
 from functools import partial
 from typing import Any
 
@@ -32,7 +31,13 @@ from quorate.report.document import (
 )
 from quorate.report.formats import Formats
 
-DURATIONS = ("longest_outage", "total_outage", "client_outage", "untimed_client_outage", "recovery")
+DURATIONS = {
+    "longestOutageSeconds": "longest_outage",
+    "downtimeSeconds": "total_outage",
+    "clientOutageSeconds": "client_outage",
+    "untimedClientOutageSeconds": "untimed_client_outage",
+    "recoverySeconds": "recovery",
+}
 
 
 def live_formats(result: LiveRehearsal, failing: Collection[str]) -> Formats:
@@ -51,11 +56,11 @@ def live_formats(result: LiveRehearsal, failing: Collection[str]) -> Formats:
 
 def _data(result: LiveRehearsal) -> dict[str, Any]:
     return {
-        "workload": result.application.title,
+        "application": result.application.title,
         "software": result.application.software.id,
         "versions": dict(result.versions),
-        "max_sleep": result.max_sleep / SECOND,
-        "timeout": result.timeout / SECOND,
+        "maxSleepSeconds": result.max_sleep / SECOND,
+        "timeoutSeconds": result.timeout / SECOND,
         "nodes": result.nodes,
         "zones": result.zones,
         "drills": [_drill(one) for one in result.drills],
@@ -66,15 +71,21 @@ def _data(result: LiveRehearsal) -> dict[str, Any]:
 
 
 def _drill(one: LiveDrill) -> dict[str, Any]:
-    predicted, observed = one.predicted, one.observed
-    conditions = asdict(one.conditions)
+    predicted, observed, conditions = one.predicted, one.observed, one.conditions
     return {
         "drill": one.drill.name,
         "skipped": one.skipped,
-        "conditions": conditions | {name: _seconds(conditions[name]) for name in ("pod_start", "dns_cache")},
+        "conditions": {
+            "leader": conditions.leader,
+            "podStartSeconds": _seconds(conditions.pod_start),
+            "dnsCacheSeconds": _seconds(conditions.dns_cache),
+            "spread": conditions.spread,
+            "primariesTogether": conditions.primaries_together,
+            "dnsFails": conditions.dns_fails,
+        },
         "predicted": {
             **_figures(predicted),
-            "lost_writes": predicted.lost_writes + predicted.lost_newest,
+            "lostWrites": predicted.lost_writes + predicted.lost_newest,
             "condition": predicted.condition,
             "basis": predicted.basis,
             "timeline": one.predicted_timeline and timeline_data(one.predicted_timeline),
@@ -82,9 +93,9 @@ def _drill(one: LiveDrill) -> dict[str, Any]:
         "observed": observed
         and {
             **_figures(observed),
-            "lost_writes": observed.lost_writes,
-            "acknowledged_writes": observed.acknowledged_writes,
-            "pod_starts": [*map(_seconds, observed.pod_starts)],
+            "lostWrites": observed.lost_writes,
+            "acknowledgedWrites": observed.acknowledged_writes,
+            "podStartSeconds": [*map(_seconds, observed.pod_starts)],
             "timeline": timeline_data(observed.timeline),
         },
     }
@@ -93,8 +104,8 @@ def _drill(one: LiveDrill) -> dict[str, Any]:
 def _figures(result: Outcome | Observation) -> dict[str, Any]:
     return {
         "verdict": result.verdict,
-        "why": result.why,
-        **{name: _seconds(getattr(result, name)) for name in DURATIONS},
+        "reason": result.why,
+        **{field: _seconds(getattr(result, name)) for field, name in DURATIONS.items()},
     }
 
 
@@ -124,7 +135,10 @@ def plan_document(plan: LiveRehearsal) -> Document:
     effects = (
         f"Pauses are shortened to {short_duration(plan.max_sleep)}, and time limits to {short_duration(plan.timeout)}.",
         f"The pod {probe.NAME} writes to a table or key of its own, and removes it afterwards.",
+        "Predictions name the nodes of the simulation, not yours.",
         *("A drain cordons nodes, but evicts only the pods of this application.",) * ("drain" in steps),
+        *("A fault of a node hits all its pods, and one of a zone all its nodes.",)
+        * bool({"crash", "cut-network"} & steps),
         *("An update leaves the annotation of `kubectl rollout restart`.",) * ("update" in steps),
         *("A deleted volume is not restored: its data is gone.",) * ("lose-volume" in steps),
     )
@@ -195,12 +209,12 @@ def _table(ran: Sequence[tuple[LiveDrill, Observation]], format: str) -> Table:
 
 def _predicted(outcome: Outcome) -> list[Text]:
     """The number of lost writes depends on the load, so only the loss itself is predicted."""
-    return _cells(outcome, "some" if outcome.lost_writes or outcome.lost_newest else "-")
+    return _cells(outcome, "some" if outcome.lost_writes or outcome.lost_newest else "0")
 
 
 def _observed(observed: Observation) -> list[Text]:
     lost = observed.lost_writes
-    return _cells(observed, Span("unknown", "warning") if lost is None else Span(str(lost), "bad") if lost else "-")
+    return _cells(observed, Span("unknown", "warning") if lost is None else Span(str(lost), "bad") if lost else "0")
 
 
 def _cells(result: Outcome | Observation, lost: Text) -> list[Text]:

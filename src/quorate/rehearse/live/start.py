@@ -36,15 +36,16 @@ QUERY_LIMIT = 15
 Simulate = Callable[[Sequence[Drill], RehearsalOptions], Rehearsal]
 
 
-def journal_for(given: Input, options: LiveOptions) -> Journal:
-    """Return the journal of the input's namespace. Raises QuorateError unless that is one live namespace with the label."""
+def journal_for(given: Input, options: LiveOptions, dry_run: bool = False) -> Journal:
+    """Raises QuorateError unless the input is one live namespace, with the label if it is no dry run."""
     if not given.is_live or not given.scope:
         raise UsageError(
             "--live needs one namespace of a cluster, e.g. quorate rehearse statefulset/db -n staging --live"
         )
     writer = live_writer(given.cluster, MANAGER)
-    with naming_cluster(given.named_cluster):
-        check_namespace(writer, given.scope)
+    if not dry_run:
+        with naming_cluster(given.named_cluster):
+            check_namespace(writer, given.scope)
     faults: list[Faults] = [FaultCommand(options.fault_command)] if options.fault_command else []
     faults.append(ChaosMesh(writer, given.scope, options.max_sleep + options.timeout))
     return Journal(writer, Members.of(given.cluster).send, given.scope, faults)

@@ -15,24 +15,30 @@ from quorate.drills.member_sets import main_container
 from quorate.drills.members import zone_of as zone_label
 from quorate.drills.runner import DrillLog, select_members
 from quorate.kube import Obj
-from quorate.kube.clock import SECOND, Instant
-from quorate.kube.objects import annotations_of, name_of, spec_of, uid_of
-from quorate.kube.pod import claim_names, is_ready, is_terminating, node_of
+from quorate.kube.clock import SECOND, Duration, Instant
+from quorate.kube.objects import annotations_of, has_condition, name_of, spec_of, uid_of
+from quorate.kube.pod import container_statuses, is_ready, is_terminating, node_of
 from quorate.kube.taints import OUT_OF_SERVICE
 from quorate.kube.times import micro_time_text, parse_duration
 from quorate.model.fix import Evict, ObjectRef
 from quorate.model.wording import join_words
 from quorate.model.workload import Workload
+from quorate.rehearse.live.chaos_mesh import ChaosMesh
 from quorate.rehearse.live.faults import ENDINGS, Fault, Faults
 from quorate.rehearse.live.group import LiveGroup
 from quorate.rehearse.live.journal import BAD_COMMAND, Change, Journal, delete, is_bad
 from quorate.rehearse.live.observer import Observer
+from quorate.rehearse.live.result import LiveError
 from quorate.sources.cluster.connection import RequestError
 
 RESTARTED_AT = "kubectl.kubernetes.io/restartedAt"
 """An update changes only this, as `kubectl rollout restart` does. It stays, since removing it would restart all members again."""
 FAULTS: dict[str, Fault] = {"crash": "power-off", "cut-network": "cut", "kill": "kill", "hang": "freeze"}
 """The steps that need a source of faults."""
+SILENT = (3 * SECOND, 8 * SECOND)
+"""When after a fault its members must be silent. Later a liveness probe may have restarted them."""
+PENDING: Duration = 15 * SECOND
+"""For so long a drill waits for a member that finds no node while the drill keeps nodes away, if the others accept writes."""
 
 
 def arguments_of(step: Step) -> dict[str, Any]:
@@ -57,8 +63,13 @@ def nodes_hit(group: LiveGroup, step: Step, rng: Random) -> list[str]:
     names = _nodes_of(select(group, members, rng))
     if not arguments["zone_of"]:
         return names
-    zones = {name_of(node): zone_label(node) for node in group.writer.list("nodes", "")}
+    # A node that is down already must not be started when the fault ends.
+    zones = {name_of(node): zone_label(node) for node in group.writer.list("nodes", "") if has_condition(node, "Ready")}
     return [name for name, zone in zones.items() if name in names or (zone and zone in map(zones.get, names))]
+
+
+def _processes(pod: Obj) -> list[object]:
+    return [(status.get("containerID"), status.get("state")) for status in container_statuses(pod)]
 
 
 def _nodes_of(pods: Sequence[Obj]) -> list[str]:
@@ -71,16 +82,18 @@ def _nodes_of(pods: Sequence[Obj]) -> list[str]:
 class LiveRunner:
     """Runs one drill. Methods raise StepError as in a simulation, QuorateError, and WorseThanPredictedError.
 
-    check_nodes   raises LiveError if these nodes must not be powered off or cut off
+    check   raises LiveError if the drill must not go on, or these nodes must not be powered off or cut off
     """
 
     observer: Observer
     journal: Journal
     faults: Sequence[Faults]
     rng: Random
-    check_nodes: Callable[[Sequence[str]], None]
+    check: Callable[[Sequence[str]], None]
     log: DrillLog = field(default_factory=DrillLog)
     _maintenance: dict[str, Instant] = field(default_factory=dict)
+    _faulted: dict[Change, tuple[Instant, set[str]]] = field(default_factory=dict)
+    """A fault -> since when which members cannot answer."""
     _restarted_at: str | None = None
     _update: str = ""
     _has_lost_volume: bool = False
@@ -97,11 +110,24 @@ class LiveRunner:
     def run(self, steps: Sequence[Step]) -> None:
         for number, step in enumerate(steps):
             arguments, self._step, self.observer.step = arguments_of(step), step, step.text
+            if not step.name.startswith(("sleep", "wait")):
+                self.check([])
             if number and arguments.keys() & {"of", "nodes", "around"}:
                 self.group.ask()  # another member may lead by now
             self.observer.recorder.add_step(self.group.writer.now, step.text)
             getattr(self, f"step_{step.name.replace('-', '_')}")(**arguments)
-            self.observer.look()
+            self._observe()
+
+    def _observe(self) -> None:
+        """A fault that has no effect must not count as a drill that passed."""
+        faults = (members for change, (_, members) in self._faulted.items() if change in self.journal.changes)
+        self.observer.silenced = {member for members in faults for member in members}
+        self.group.deposed |= self.observer.silenced | set(self.group.unready)
+        self.observer.look()
+        for change, (since, members) in self._faulted.items():
+            soon = (by for at, by, _ in self.observer.probe.writes[-200:] if SILENT[0] < at - since < SILENT[1])
+            if change in self.journal.changes and (writing := sorted(members.intersection(soon))):
+                raise LiveError(f"{change.text} had no effect: {writing[0]} still accepts writes")
 
     def wait(self, condition: Callable[[], object], within: str) -> bool:
         """Look every second until the condition holds. Return False if it does not in time."""
@@ -111,7 +137,7 @@ class LiveRunner:
             if writer.now >= deadline:
                 return False
             writer.wait(min(SECOND, max(0, deadline - writer.now)))
-            self.observer.look()
+            self._observe()
             for node in [node for node, until in self._maintenance.items() if until <= writer.now]:
                 self.journal.undo("cordon", node)
                 del self._maintenance[node]
@@ -126,7 +152,10 @@ class LiveRunner:
     def step_lose_volume(self, of: Any) -> None:
         writer, self._has_lost_volume = self.group.writer, True
         for pod in select(self.group, of, self.rng):
-            for name in (name for name in claim_names(pod) if name.endswith(f"-{name_of(pod)}")):
+            templates = [
+                t for w in self.group.spec.workloads if pod in self.group.pods_of(w) for t in w.claim_templates
+            ]
+            for name in (f"{template}-{name_of(pod)}" for template in templates):
                 if claim := writer.read(ObjectRef("PersistentVolumeClaim", self.workload.namespace, name)):
                     delete(writer, claim)
             delete(writer, pod)
@@ -134,8 +163,13 @@ class LiveRunner:
     # -- faults
 
     def step_kill(self, of: Any) -> None:
-        self._disturb_members("kill", of)
+        before = {name_of(pod): _processes(pod) for pod in self._disturb_members("kill", of)}
+        self.group.deposed |= before.keys()
         self.step_sleep("2s")
+        if not self.wait(
+            lambda: all(_processes(self.group.pods.get(n, {})) != old for n, old in before.items()), "30s"
+        ):
+            raise LiveError(f"the kill had no effect: the containers of {join_words(before)} still run")
 
     def step_hang(self, of: Any) -> None:
         self._disturb_members("freeze", of)
@@ -155,10 +189,7 @@ class LiveRunner:
     def step_out_of_service(self) -> None:
         taint = {"key": OUT_OF_SERVICE, "value": "nodeshutdown", "effect": "NoExecute"}
         for node in self._crashed_nodes():
-            self.journal.record(Change("taint", node))
-            self.journal.edit(
-                ObjectRef("Node", "", node), lambda spec: {"taints": [*(spec.get("taints") or ()), taint]}
-            )
+            self.journal.make(Change("taint", node), lambda spec: {"taints": [*(spec.get("taints") or ()), taint]})
 
     def step_power_on(self) -> None:
         self.journal.undo("fault", "power-off")
@@ -167,25 +198,29 @@ class LiveRunner:
     def _crashed_nodes(self) -> list[str]:
         return [c.value[0] for c in self.journal.changes if c.name == "power-off" and isinstance(c.value, tuple)]
 
-    def _disturb_members(self, fault: Fault, members: Any) -> None:
+    def _disturb_members(self, fault: Fault, members: Any) -> list[Obj]:
         pods = select(self.group, members, self.rng)
         for node in _nodes_of(pods):
             self._disturb(fault, node, [pod for pod in pods if node_of(pod) == node])
+        return pods
 
     def _disturb_nodes(self, fault: Fault) -> None:
         assert self._step is not None
         nodes = nodes_hit(self.group, self._step, self.rng)
-        self.check_nodes(nodes)
+        self.check(nodes)
         for node in nodes:
             self._disturb(fault, node, self._pods_on(node))
 
     def _disturb(self, fault: Fault, node: str, pods: Sequence[Obj]) -> None:
         source = next(source for source in self.faults if fault in source.supported)
         arguments = source.arguments(fault, node, pods)
+        change = Change("fault", fault, tuple(arguments), source.name)
         if fault in ENDINGS:
-            self.journal.record(Change("fault", fault, tuple(arguments), source.name))
+            self.journal.record(change)
         self.observer.recovered_at = None
         source.begin(fault, arguments)
+        if source.name != ChaosMesh.name:  # it reports by itself whether a fault is in effect
+            self._faulted[change] = self.group.writer.now, set(map(name_of, pods))
 
     # -- drains
 
@@ -194,8 +229,7 @@ class LiveRunner:
         for node in left:
             ref = ObjectRef("Node", "", node)
             if not spec_of(self.group.writer.read(ref) or {}).get("unschedulable"):  # another's cordon stays
-                self.journal.record(Change("cordon", node))
-                self.journal.edit(ref, lambda _: {"unschedulable": True})
+                self.journal.make(Change("cordon", node), lambda _: {"unschedulable": True})
 
         def is_drained() -> bool:
             for node in [node for node in left if not self._pods_on(node)]:
@@ -234,14 +268,13 @@ class LiveRunner:
             self._restart(workload, micro_time_text(self.group.writer.server_time))
             return
         container = main_container(current)
-        self.journal.record(Change("command", workload.name, tuple(container.get("command") or ()) or None))
 
         def broken(spec: Obj) -> Obj:
             containers = spec["template"]["spec"]["containers"]
             changed = [{**c, "command": BAD_COMMAND} if c["name"] == container["name"] else c for c in containers]
             return {"template": {"spec": {"containers": changed}}}
 
-        self.journal.edit(ObjectRef.of(current), broken)
+        self.journal.make(Change("command", workload.name, tuple(container.get("command") or ()) or None), broken)
         if workload.on_delete and self.wait(lambda: self.group.outdated(workload), "1m"):
             delete(self.group.writer, (self.group.outdated(workload) or [])[-1])
 
@@ -270,10 +303,9 @@ class LiveRunner:
 
     def step_scale(self, by: int) -> None:
         replicas = spec_of(self.group.read(self.workload))["replicas"]
-        self.journal.record(Change("replicas", self.workload.name, replicas))
-        self.journal.edit(ObjectRef.of(self.workload.obj), lambda _: {"replicas": replicas + by})
-        for change in (change for change in self._changes("replicas") if change.value == replicas + by):
-            self.journal.forget(change)
+        self.journal.make(Change("replicas", self.workload.name, replicas), lambda _: {"replicas": replicas + by})
+        if any(change.value == replicas + by for change in self._changes("replicas")):
+            self.journal.undo("replicas")
 
     def _changes(self, kind: str) -> Iterator[Change]:
         return iter([change for change in self.journal.changes if change.kind == kind])
@@ -293,8 +325,7 @@ class LiveRunner:
             self._restart(workload, micro_time_text(self.group.writer.server_time))
             self._roll_out(workload, within)
         if not self._update and not any(map(is_bad, self.group.pods.values())):
-            for change in self._changes("command"):
-                self.journal.forget(change)
+            self.journal.undo("command")
 
     def _roll_out(self, workload: Workload, within: str) -> None:
         def is_done() -> bool:
@@ -308,13 +339,16 @@ class LiveRunner:
 
     def step_wait_until_healthy(self, within: str) -> None:
         reason = ""
+        settled_at: Instant | None = None
 
         def is_healthy_now() -> bool:
-            nonlocal reason
+            nonlocal reason, settled_at
             asked_at = self.group.writer.now
             reason = "it accepts no writes" if self.observer.current_outage() > SECOND else self.group.why_unhealthy()
             self.observer.recovered_at = None if reason else self.observer.recovered_at or asked_at
-            return not reason
+            is_settled = self.observer.current_outage() < SECOND and self._only_await_nodes()
+            settled_at = (settled_at or asked_at) if is_settled else None
+            return not reason or (settled_at is not None and asked_at - settled_at >= PENDING)
 
         if self.wait(is_healthy_now, within) or self._only_await_nodes():
             return

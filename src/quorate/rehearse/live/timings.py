@@ -60,6 +60,7 @@ def _failover(one: LiveDrill, application: Application) -> Duration:
     until = next((at for at, text in timeline.steps[1:] if not text.startswith(WAITING_STEPS)), timeline.length)
     followers = (spans for spans in timeline.members.values() if not spans[0].situation.leader)
     has_successor = any(span.situation.leader and span.start < until for spans in followers for span in spans)
-    if application.rules.has_leader and not has_successor:
+    may_have_resumed = application.rules.resumes and one.drill.steps[0].name in ("delete-pod", "kill")
+    if application.rules.has_leader and may_have_resumed and not has_successor:
         return 0
     return max((length(outage) for outage in timeline.outages if outage[1] < until), default=0)

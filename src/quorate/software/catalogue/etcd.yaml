@@ -18,7 +18,8 @@ failover:
   takes:
     stopped: [0.05, 0.3]
     killed: {of: election-timeout, times: [1, 1.9]}
-    hung: {of: election-timeout, times: [1, 1.9]}
+    # Writes that were passed on to it must time out first.
+    hung: {of: election-timeout, times: [1, 1.9], plus: 0.4}
   recovery-takes: [0.3, 3]
 members:
   groups-by: (?:--initial-cluster-token|ETCD_INITIAL_CLUSTER_TOKEN)[= "]+([\w.-]+)
@@ -45,20 +46,25 @@ health:
   # /readyz came with version 3.5.11. The port for metrics needs no TLS.
   - image: &old etcd.*:v?(?:[0-2]\.\d+\.\d|3\.[0-4]\.\d|3\.5\.(?:\d|10)(?!\d))
     probe: {httpGet: {path: /health, port: metrics}}
+    tried: etcd-old
     needs-group: true
   - image: *old
     probe: {httpGet: {path: /health, port: 2379}}
+    tried: etcd-old
     needs-group: true
     unless: &tls --cert-file|^ETCD_CERT_FILE=|client-urls[= "]+https:|CLIENT_URLS=https(?=:)
   - image: etcd
     probe: {httpGet: {path: /readyz, port: metrics}}
+    tried: example-etcd
     needs-group: true
   - image: etcd
     probe: {httpGet: {path: /readyz, port: 2379}}
+    tried: example-etcd
     needs-group: true
     unless: *tls
   - image: etcd
     probe: {tcpSocket: {port: 2379}}
+    tried: second-etcd
 clients:
   probe: {script: etcd.py}
 source: measured with etcd 3.6.8
@@ -66,7 +72,7 @@ basis: measured
 measured:
   stopped: [0.05, 0.27]
   killed: [1.0, 1.9]
-  hung: [1.0, 1.9]
+  hung: [1.0, 2.3]
 status:
   variables:
     # Each setting is a flag or a variable.

@@ -29,6 +29,7 @@ members:
   groups-by: wsrep_cluster_name\s*=\s*["']?([\w-]+)|^MARIADB_GALERA_CLUSTER_NAME=([\w-]+)
   any-name: true
   start-takes: 1.5
+  join-pauses: 1.5 # the median of 0.5 to 2.5
   starts-in-order: true
   grows: true
   shrinks: true
@@ -36,6 +37,10 @@ members:
   - after: full stop
     do: "start the member first whose grastate.dat says safe_to_bootstrap: 1, as a new cluster; if none does, the one with the highest position that mysqld --wsrep-recover prints"
     unless: safe_to_bootstrap|--wsrep-new-cluster|wsrep_cluster_address=["']?gcomm://["']?(?:\s|$)|^MARIADB_GALERA_CLUSTER_\w+=
+  # None of them was the last, so a script that looks for safe_to_bootstrap: 1 finds it nowhere.
+  - after: stop at once
+    do: "start the member with the highest seqno in grastate.dat first (for -1, the position that mysqld --wsrep-recover prints), as a new cluster, with safe_to_bootstrap: 1"
+    unless: wsrep[-_]recover|wsrep_cluster_address=["']?gcomm://["']?(?:\s|$)|FORCE_SAFETOBOOTSTRAP=(?:yes|true)
   bootstrap:
     position: (?:Recovered position|Found saved state|seqno\)?)\W+(?:[0-9a-f-]{36}:)?(-?\d+)
     unreached: failed to open gcomm backend connection
@@ -50,7 +55,7 @@ health:
   probes:
   - read: wsrep_(?:ready|cluster_status|local_state)|\bmysql\b.*\bselect\b|readiness-check
     checks: group
-source: measured with MariaDB 10.11.19, Galera 26.4.23
+source: measured with MariaDB 10.11.19 and 11.8.9, Galera 26.4.23
 basis: measured
 measured:
   stopped: [0.07, 0.34]

@@ -8,6 +8,8 @@ replication:
   enable-with: a replica set (--replSet)
 storage:
   second-server: refuses
+clients:
+  probe: {script: mongodb.py, packages: [pymongo, dnspython]}
 source: general knowledge
 status:
   like: mongodb

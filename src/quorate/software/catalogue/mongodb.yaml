@@ -19,13 +19,17 @@ server:
   metrics: {mongodb: mongodb-exporter}
 failover:
   takes:
-    stopped: [0, 2]
-    killed: {of: election-timeout, plus: [0, 2]}
-    hung: {of: election-timeout, plus: [0, 2]}
+    stopped: [0, 1]
+    killed: {of: election-timeout, plus: [0, 1]}
+    hung: {of: election-timeout, times: [1.7, 2], plus: [0, 3.1]}
 members:
   groups-by: (?:--replSet|replSetName|^MONGODB_REPLICA_SET_NAME)[=:" ]+([\w-]+)
   arbiter-if: ^MONGODB_REPLICA_SET_MODE=arbiter|^[\w-]*arbiter[\w-]*$
   grows: true
+  start-takes: 2
+  stop-takes: 15 # the quiesce period
+  connects: both ways
+  elects-by-dns: true
 storage:
   second-server: refuses
   directories:
@@ -50,18 +54,25 @@ health:
   ready-as-replica: true
   readiness:
   # mongosh came with version 5. Both shells start too slowly for the default timeout of 1 s.
+  # On a node without idle CPU mongosh took more than 10 s, too.
   - image: mongo[^/:]*:[1-4]\.
     probe:
       exec: {command: [mongo, --quiet, --eval, "h = db.isMaster(); quit(h.ismaster || h.secondary ? 0 : 1)"]}
       periodSeconds: 10
       timeoutSeconds: 10
+    tried: mongodb
   - image: mongo
     probe:
       exec: {command: [mongosh, --quiet, --eval, "h = db.hello(); quit(h.isWritablePrimary || h.secondary ? 0 : 1)"]}
       periodSeconds: 10
       timeoutSeconds: 10
-source: documented (MongoDB manual 8.3); a planned stop is from general knowledge
-basis: documented
+    tried: mongodb-single
+source: measured with MongoDB 8.3.7
+basis: measured
+measured:
+  stopped: [0, 0.6]
+  killed: [10, 10.5]
+  hung: [17.4, 23.1]
 status:
   prelude: |
     # The options of the running server, from its arguments and its file: start scripts and operators put them in either.

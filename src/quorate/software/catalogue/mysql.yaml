@@ -40,6 +40,7 @@ health:
   readiness:
   - image: mysql
     probe: {exec: {command: [mysqladmin, ping, -h, "127.0.0.1"]}}
+    tried: mysql
 source: general knowledge
 status:
   queries:

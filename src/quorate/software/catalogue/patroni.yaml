@@ -48,6 +48,7 @@ health:
   readiness:
   - image: patroni|spilo
     probe: {httpGet: {path: /readiness, port: 8008}}
+    tried: second-patroni
 source: measured with Patroni 4.1.5, PostgreSQL 15.18 and etcd
 basis: measured
 measured:

@@ -44,6 +44,7 @@ health:
   readiness:
   - image: postgres
     probe: {exec: {command: [pg_isready, -U, postgres]}}
+    tried: postgresql
 source: general knowledge
 status:
   queries:

@@ -30,14 +30,19 @@ failover:
   switchover-takes: [0.1, 0.3]
   switchover-hook:
     script: redis-cluster.sh
+    tried: redis-cluster-fixed
     unless: ^(?:\S*_)?TLS_ENABLED=(?:yes|true)|\btls-port["']?\s+["']?[1-9]|(?:^|--)port["']?\s+["']?(?!6379|26379|0)\d|^\s*requirepass\s+["']?[\w-]+["']?\s*$
   recovery-takes: {of: node-timeout, times: [0, 1.8], plus: 2}
   resumes: true
+  stale-leader: 0.05
   by-address: true
 members:
   groups-by: ^StatefulSet ([\w-]+?)(?:-(?:leader|follower))? of
   start-takes: 0.5
   manual-steps:
+  - after: lost disk
+    do: "the new member has another ID: on each other one, redis-cli cluster forget OLD_ID; on the new one, redis-cli cluster replicate ID_OF_THE_PRIMARY_WITHOUT_REPLICA"
+    unless: cluster["']?\s+["']?replicate|--cluster\s+add-node|^SETUP_MODE=cluster
   - after: full stop
     do: "introduce the members to each other, since all have new addresses: on one of them, redis-cli cluster meet ADDRESS PORT for each other one"
     unless: cluster["']?\s+["']?meet|^(?:REDIS|VALKEY)_(?:NODES|CLUSTER_DYNAMIC_IPS)=

@@ -27,13 +27,16 @@ failover:
     hung: {of: down-after, plus: [0.8, 1.8]}
   switchover-if: sentinel["']?\s+["']?failover
   pauses-if: client["']?\s+["']?pause
-  switchover-takes: [0.2, 4.6]
+  # A client that is connected to the old master waits up to 4.6 s.
+  switchover-takes: [0.2, 1.2]
   switchover-hook:
     script: redis-sentinel.sh
+    tried: redis-sentinel-fixed
     unless: &needs-options ^(?:\S*_)?TLS_ENABLED=(?:yes|true)|\btls-port["']?\s+["']?[1-9]|(?:^|--)port["']?\s+["']?(?!6379|26379|0)\d|^\s*requirepass\s+["']?[\w-]+["']?\s*$|redis-cli\s.*-p\s+(?!6379|26379)\d
   guard-if: master_host:\$\{?HOSTNAME
   guard:
     script: redis-empty-volume.sh
+    tried: redis-sentinel-fixed
     unless: *needs-options
   recovery-takes: {of: down-after, times: [0, 1.2], plus: [0.4, 2]}
   resumes: true
@@ -44,6 +47,7 @@ failover:
 members:
   any-name: true
   start-takes: 0.5
+  stop-takes: 3
   connects: both ways
   reconnect-takes: {of: repl-timeout}
   starts-in-order: true
@@ -60,7 +64,7 @@ measured:
   stopped: [31.4, 31.7]
   killed: [30.4, 30.9]
   hung: [30.8, 31.7]
-  switchover: [0.2, 4.6]
+  switchover: [0.2, 1.2]
 status:
   like: redis
   variables:

@@ -27,23 +27,28 @@ failover:
     hung: {of: down-after, plus: [0.8, 1.8]}
   switchover-if: sentinel["']?\s+["']?failover
   pauses-if: client["']?\s+["']?pause
-  switchover-takes: [0.2, 4.6]
+  switchover-takes: [0.2, 1.2]
   switchover-hook:
     script: redis-sentinel.sh
+    tried: redis-watched-fixed
     unless: &needs-options ^(?:\S*_)?TLS_ENABLED=(?:yes|true)|\btls-port["']?\s+["']?[1-9]|(?:^|--)port["']?\s+["']?(?!6379|26379|0)\d|^\s*requirepass\s+["']?[\w-]+["']?\s*$|redis-cli\s.*-p\s+(?!6379|26379)\d
   guard-if: master_host:\$\{?HOSTNAME
   guard:
     script: redis-empty-volume.sh
+    tried: redis-watched-fixed
     unless: *needs-options
   recovery-takes: {of: down-after, times: [0, 1.2], plus: [0.4, 2]}
   resumes: true
   by-address: true
   by-name-if: (?:resolve|announce)[-_]hostnames["']?[= ]+["']?yes
+  first-leads: true
   stale-leader: [10, 28]
 members:
   any-name: true
   start-takes: 0.5
+  stop-takes: 3
   connects: both ways
+  redial-takes: 20 # the Sentinels run on, and keep their connections to the old pod
   reconnect-takes: {of: repl-timeout}
   starts-in-order: true
   grows: true
@@ -53,7 +58,7 @@ storage:
   saved-if: appendonly["']?[= ]+["']?yes|_AOF_ENABLED=yes
 clients:
   probe: {script: redis-replication.py, packages: [redis, async-timeout]}
-source: measured as for Redis with Sentinel
+source: measured with Redis 7.0.15
 basis: measured
 status:
   like: redis-sentinel

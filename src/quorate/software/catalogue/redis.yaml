@@ -50,6 +50,7 @@ health:
   # redis-cli ends with 0 also while Redis still loads its data. With a password it says NOAUTH.
   - image: redis
     probe: {exec: {command: [sh, -c, "redis-cli ping | grep -qE 'PONG|NOAUTH'"]}}
+    tried: redis-sentinel-fixed
 source: start measured with Redis 7.0.15; the snapshot after 300 s is documented
 basis: measured
 status:

@@ -33,6 +33,9 @@ failover:
   recovery-takes: [2, 8]
 members:
   start-takes: 2
+  elects-by-dns: true
+  # The JVM keeps addresses for 30 s, and the server with the higher id opens each connection.
+  called-back-unless: (?:inetaddr|networkaddress\.cache)\.ttl=0
   looks-up-itself-unless: (?:quorumListenOnAllIPs|LISTEN_ALLIPS_ENABLED|QUORUM_LISTEN_ON_ALL_IPS)[=:" ]+(?:true|yes)|\b0\.0\.0\.0:2888
   rename: >-
     a rolling update changes them, as old and new names lead to the same pods. But with reconfigEnabled the ensemble has stored
@@ -50,9 +53,11 @@ health:
   readiness:
   - image: zookeeper
     probe: {exec: {command: [sh, -c, "echo srvr | nc -w 2 127.0.0.1 2181 | grep -q Mode"]}}
+    tried: example-zookeeper
     needs-group: true
   - image: zookeeper
     probe: {tcpSocket: {port: 2181}}
+    tried: second-zookeeper
 status:
   # ZooKeeper always answers srvr, and conf only if 4lw.commands.whitelist has it. Neither needs a login.
   # On a TLS port, four bytes without the newline would wait for the rest of a header.

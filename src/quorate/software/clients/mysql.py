@@ -78,8 +78,11 @@ class Client:
     def prepare(self):
         """Create the database with an empty table."""
         self.remove()
-        self.run(f"CREATE DATABASE {self.database}")
-        self.run(f"CREATE TABLE {self.database}.numbers (number bigint PRIMARY KEY) ENGINE = InnoDB")
+        self.create()
+
+    def create(self):
+        self.run(f"CREATE DATABASE IF NOT EXISTS {self.database}")
+        self.run(f"CREATE TABLE IF NOT EXISTS {self.database}.numbers (number bigint PRIMARY KEY) ENGINE = InnoDB")
 
     def write(self, number):
         """Commit one row. Returns None on a replica, and on a member of Galera outside the primary component."""
@@ -91,6 +94,8 @@ class Client:
             # An application connects again, as its Service may lead to another member then.
             if error.args[0] == NOT_READY and self.target.direct:
                 return None
+            if error.args[0] in (NO_DATABASE, NO_TABLE):  # the server has lost its data
+                self.create()
             raise
         return ""
 

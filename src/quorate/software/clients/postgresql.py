@@ -72,7 +72,11 @@ class Client:
 
     def prepare(self):
         """Create the empty table."""
-        self.connection.run(f"DROP TABLE IF EXISTS {self.table}; CREATE TABLE {self.table} (number bigint PRIMARY KEY)")
+        self.remove()
+        self.create()
+
+    def create(self):
+        self.connection.run(f"CREATE TABLE IF NOT EXISTS {self.table} (number bigint PRIMARY KEY)")
 
     def write(self, number):
         """Commit one row, with the server's own synchronous_commit. Returns None on a standby."""
@@ -81,6 +85,8 @@ class Client:
         except DatabaseError as error:
             if error.args[0]["C"] == READ_ONLY:
                 return None
+            if error.args[0]["C"] == NO_TABLE:  # the server has lost its data
+                self.create()
             raise
         return ""
 

@@ -36,7 +36,7 @@ class Client:
 
     def write(self, number):
         # A follower passes the write on to the leader, so no member refuses it.
-        self.answer(self.client.create_async(f"{self.parent}/{number}"))
+        self.answer(self.client.create_async(f"{self.parent}/{number}", makepath=True))
         return ""
 
     def read(self):
