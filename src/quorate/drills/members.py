@@ -206,9 +206,8 @@ class Members:
 
         The others look it up when they lose the old pod, and again whenever the answer expires. Caches keep "no such name", too.
         """
-        if (
-            not self.dns_cache or (self.workload_of_pod(pod) or self.workload).watches
-        ):  # watchers announce their address
+        # Watchers announce their address.
+        if not self.dns_cache or (self.workload_of_pod(pod) or self.workload).watches:
             return 0
         gone, old = self._unpublished.get(name_of(pod), (0, uid_of(pod)))
         if old == uid_of(pod) or (started := _last_container_start(pod)) is None:

@@ -60,3 +60,4 @@ def test_a_forged_record_neither_scales_nor_ends_the_cordon_of_another():
     with (journal := stage.journal()).held(print):
         journal.restore()
     assert all("/configmaps/" in request for request in stage.writes)
+    assert (journal.restored, len(journal.warnings)) == ([], 2)

@@ -169,12 +169,10 @@ class Journal:
         """Undo the changes of this kind, by default whatever their name is."""
         for change in [one for one in self.changes if one.kind == kind and name in ("", one.name)]:
             self._undo(change)
-            self.forget(change)
+            self._forget(change)
 
-    def forget(self, change: Change) -> None:
-        """Call it when a change has been undone."""
+    def _forget(self, change: Change) -> None:
         self.changes.remove(change)
-        self.restored.append(change.text)
         self._save()
 
     def restore(self) -> None:
@@ -187,7 +185,7 @@ class Journal:
             for change in sorted(self.changes, key=lambda one: (one.kind != "fault", one.kind == "probe")):
                 try:
                     self._undo_patiently(change, deadline)
-                    self.forget(change)
+                    self._forget(change)
                 except QuorateError as error:
                     self.left.append(f"{change.text}: {error}")
 
@@ -205,16 +203,19 @@ class Journal:
                 self._writer.wait(SECOND)
 
     def _undo(self, change: Change) -> None:
-        if change.kind == "fault":
-            return self._end_fault(change)
-        if change.kind == "probe":
-            return self._delete_probe()
         ref, mark = self._object_of(change), MARK + change.kind
-        if annotations_of(self._writer.read(ref) or {}).get(mark) != self._mark(change):
-            return None  # it was never made
-        if change.kind == "command":
-            self._revert(ref, change.value)
-        return self.edit(ref, partial(_undone, change), {mark: None})
+        if change.kind == "fault":
+            self._end_fault(change)
+        elif change.kind == "probe":
+            self._delete_probe()
+        elif annotations_of(self._writer.read(ref) or {}).get(mark) == self._mark(change):
+            if change.kind == "command":
+                self._revert(ref, change.value)
+            self.edit(ref, partial(_undone, change), {mark: None})
+        else:  # it was never made, or the annotation was removed
+            self.warnings.append(f"check {change.text}: it was left as it is, as its annotation {mark} is missing")
+            return
+        self.restored.append(change.text)
 
     def edit(self, ref: ObjectRef, patch: Callable[[Obj], Obj], annotations: Obj | None = None) -> None:
         """Merge what `patch` returns for an object's current spec into it. An object that is gone stays so."""
