@@ -95,7 +95,7 @@
       causes: [budget-blocks]
     - statement: Events are kept for an hour and rate-limited when they repeat
       checks: [event-sequence, error-events]
-      correction: missing evidence is not the same as no failure; the report lists it, and it lowers the confidence
+      correction: missing evidence is not the same as no failure; the report lists it, and nothing is confirmed without it
     - statement: Admission plugins and webhooks refuse with their own messages
       causes: [quota-exceeded, limit-range-refused, webhook-refused, webhook-unreachable, policy-refused, pod-security-refused, service-account-missing, priority-class-missing, creation-refused]
     - statement: A rollout in progress is not a failure

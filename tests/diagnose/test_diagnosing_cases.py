@@ -2,6 +2,7 @@
 
 `NAME.json` says what to ask (`target`), which causes may stand first (`accepted`, empty if nothing is wrong), and which
 object is at fault (`object`); `alerts` fire at that time; `consequences` are causes that must be found as such.
+With `unknown`, no cause may be claimed, and the answer must show these words of the deciding evidence.
 `NAME.tar.xz` is the dump. `python tools/pack_case.py` makes both.
 """
 
@@ -47,7 +48,11 @@ def test_case(path: Path, tmp_path: Path) -> None:
     result = CliRunner().invoke(app, ["diagnose", *words])
     answer = json.loads(result.stdout)
     answers = [(d["object"], f) for d in answer["diagnoses"] for f in d["findings"] if f["severity"] == "error"]
-    named = [(f"{o['kind']}/{o['name']}", f["check"], f["proof"]["confidence"], f["message"]) for o, f in answers]
+    named = [(f"{o['kind']}/{o['name']}", f["check"], f["assessment"]["grade"], f["message"]) for o, f in answers]
+    if shown := case.get("unknown"):
+        assert result.exit_code and (not named or named[0][2] == "cause unknown"), named
+        assert shown in " ".join(CliRunner().invoke(app, ["diagnose", *words, "-o", "text"]).stdout.split())
+        return
     if not case["accepted"]:
         assert result.exit_code == 0, named
         return

@@ -23,7 +23,6 @@ from quorate.diagnose.causes import load
 from quorate.diagnose.causes.members import ENTRIES
 from quorate.diagnose.diagnosis import Diagnosis
 from quorate.diagnose.engine import diagnose
-from quorate.diagnose.hypothesis import MIN_PROBLEM_CONFIDENCE
 from quorate.diagnose.target import resolve
 from quorate.model.evidence import Evidence
 from quorate.model.kubectl import shell_lines
@@ -42,11 +41,7 @@ def answer(evidence: Evidence, target: str) -> Diagnosis:
 
 def blamed(found: Diagnosis) -> list[str]:
     """Return the causes that are not only consequences of another one."""
-    return [
-        f.cause
-        for f in found.findings
-        if f.severity != "progress" and f.confidence >= MIN_PROBLEM_CONFIDENCE and not f.explained_by
-    ]
+    return [f.cause for f in found.findings if f.severity != "progress" and f.counts and not f.explained_by]
 
 
 PLACEHOLDER = re.compile(r"<[^<>]+>")

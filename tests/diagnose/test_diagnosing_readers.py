@@ -92,7 +92,7 @@ def summary_of(result: DiagnosisResult) -> Obj:
     return {
         "verdict": diagnosis.verdict,
         "headline": diagnosis.headline,
-        "findings": [(f.cause, round(f.confidence, 6), f.sentence, f.explained_by) for f in diagnosis.findings],
+        "findings": [(f.cause, f.grade, f.sentence, f.explained_by) for f in diagnosis.findings],
     }
 
 

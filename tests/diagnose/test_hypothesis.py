@@ -19,8 +19,7 @@ def test_an_exit_code_is_no_certain_reason() -> None:
     cluster.run(10 * MINUTE)
     diagnosis = diagnose(cluster.evidence(), cluster.get("deployments.apps", name))
     assert diagnosis.first is not None and diagnosis.first.cause == "crash-application"
-    assert 0.6 <= diagnosis.first.confidence <= 0.7
-    assert diagnosis.first.likelihood == "likely"
+    assert diagnosis.first.grade == "cause unknown"
 
 
 WEB: Obj = {"apiVersion": "v1", "kind": "Service", "metadata": {"name": "web", "namespace": "shop", "uid": "1"}}

@@ -27,7 +27,7 @@ def test_shape(path: Path) -> None:
     assert target is not None
     diagnosis = diagnose(evidence, resolve(evidence, target)[0])
     assert not diagnosis.unexamined
-    named = [(f.cause, f.confidence) for f in diagnosis.findings]
+    named = [(f.cause, f.grade) for f in diagnosis.findings]
     if cause == "none":
         assert diagnosis.exit_code == 0, diagnosis.headline
     else:

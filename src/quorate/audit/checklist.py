@@ -383,7 +383,7 @@ def runbook(diagnosed: DiagnosedWorkload) -> Iterator[ItemEntry]:
             yield check_manually("no cause was found", *diagnosis.next_steps, command)
             continue
         risk = f". Risk: {cause.advice.risk}" if cause.advice.risk else ""
-        text = f"{cause.sentence} ({cause.likelihood}). {cause.advice.title}{risk}"
+        text = f"{cause.sentence} ({cause.grade}). {cause.advice.title}{risk}"
         yield check_manually(text, *commands_for(cause.advice.steps), command)
     if workload.keeps_data and workload.is_stateful_set:
         command = restore_test_command(workload).followed_by("--keep")

@@ -7,9 +7,10 @@ from quorate.diagnose.advice.following import followable, gated
 from quorate.diagnose.advice.source import advise_at_source
 from quorate.diagnose.advice.steps import corrects_template
 from quorate.diagnose.case import Case, per_case
-from quorate.diagnose.causes import explanations, load
-from quorate.diagnose.hypothesis import MIN_PROBLEM_CONFIDENCE, Hypothesis, calibrated, in_order, rank_findings
+from quorate.diagnose.causes import load
+from quorate.diagnose.hypothesis import Hypothesis, Strength
 from quorate.diagnose.kind_names import find_custom
+from quorate.diagnose.ranking import in_order, rank_findings
 from quorate.diagnose.workload import KINDS
 from quorate.kube import Obj
 from quorate.kube.objects import uid_of
@@ -40,7 +41,7 @@ def findings_of(case: Case, callers: tuple[str, ...] = ()) -> tuple[list[Hypothe
     found = [replace(f, caused_by=f.suspect) if f.suspect in problems else f for f in found]
     own = [f for f in found if f.caused_by is None or f.caused_by in problems]
     out = _without_unproven_blame(found, problems)
-    for finding in rank_findings(own, explanations()):
+    for finding in rank_findings(own):
         cause = problems[finding.caused_by].cause if finding.caused_by is not None else ""
         if not cause:
             out.append(finding)
@@ -66,12 +67,8 @@ def _object(evidence: Evidence, subject: ObjectRef) -> Obj | None:
 
 def _without_unproven_blame(found: Iterable[Hypothesis], problems: dict[ObjectRef, Hypothesis]) -> list[Hypothesis]:
     """Return the problems of other objects, no more certain than that they are to blame here."""
-    certainty = {s: max((f.confidence for f in found if f.caused_by == s), default=0.0) for s in problems}
-    out = {
-        (p.cause, p.caused_by): replace(p, confidence=min(p.confidence, certainty[s]))
-        for s, p in problems.items()
-        if certainty[s]
-    }
+    blame = {f.caused_by: f.strength for f in sorted(found, key=lambda f: f.strength)}
+    out = {(p.cause, p.caused_by): replace(p, strength=min(p.strength, blame[s])) for s, p in problems.items()}
     return list(out.values())
 
 
@@ -81,7 +78,7 @@ def _problem_at(evidence: Evidence, subject: ObjectRef, callers: tuple[str, ...]
     if obj is None or uid_of(obj) in callers or len(callers) > MAX_DEPTH:
         return None
     findings, _ = findings_of(Case(evidence, obj), callers)
-    first = next((f for f in findings if f.severity == "problem" and f.confidence >= MIN_PROBLEM_CONFIDENCE), None)
+    first = next((f for f in findings if f.severity == "problem" and f.counts), None)
     return None if first is None else replace(first, caused_by=first.caused_by or subject)
 
 
@@ -94,12 +91,14 @@ def _detect(case: Case) -> tuple[list[Hypothesis], list[str]]:
     for cause in () if is_done else load():
         try:
             # That it crashes or is late is no answer where the reason is known, and gone.
-            finding = cause.detect(case) if cause.tells_why or not case.server_fixed else None
+            finding = cause.detect(case) if cause.depth != "symptom" or not case.server_fixed else None
         except MALFORMED as error:
             unexamined.append(f"{cause.id}: {type(error).__name__}: {error}")
             continue
         if finding is not None:
-            found.append(_advised(case, calibrated(finding, cause.tells_why, bool(case.evidence.text))))
+            if case.evidence.text:  # A pasted text may omit what matters.
+                finding = replace(finding, strength=min(finding.strength, Strength.INDICATION))
+            found.append(_advised(case, finding))
     return found, unexamined
 
 

@@ -88,7 +88,7 @@ def as_finding(diagnosis: Diagnosis, hypothesis: Hypothesis) -> Finding:
         severity="error" if hypothesis.severity == "problem" else "note",
         message=hypothesis.sentence,
         evidence=tuple(item.message for item in hypothesis.evidence_for),
-        proof=Observed(hypothesis.likelihood, hypothesis.confidence),
+        proof=Observed(hypothesis.grade),
         fix=hypothesis.advice,
         caused_by=hypothesis.caused_by,
         title=hypothesis.title,

@@ -7,7 +7,7 @@ from typing import Any, TypeVar, cast
 from quorate.diagnose.case import Case
 from quorate.diagnose.detection import findings_of
 from quorate.diagnose.diagnosis import Diagnosis, Verdict
-from quorate.diagnose.hypothesis import MIN_PROBLEM_CONFIDENCE, EvidenceItem, Hypothesis
+from quorate.diagnose.hypothesis import EvidenceItem, Hypothesis
 from quorate.diagnose.members import coverage_of
 from quorate.diagnose.playbook import Playbook, choose_playbook
 from quorate.diagnose.playbook_run import run_playbook
@@ -123,7 +123,7 @@ def _with_update(case: Case, findings: list[Hypothesis]) -> list[Hypothesis]:
     if not change or first.caused_by is not None or change in first.sentence:
         return findings
     # What changed is a fact beside the cause: it does not make it more certain.
-    item = EvidenceItem(f"it began with an update: {change}", 0.0, f"revisions of {case.label}")
+    item = EvidenceItem(f"it began with an update: {change}", f"revisions of {case.label}")
     return [replace(first, evidence_for=(*first.evidence_for[:1], item, *first.evidence_for[1:])), *findings[1:]]
 
 
@@ -150,11 +150,11 @@ def _playbook_symptoms(case: Case, symptoms: list[Symptom], findings: list[Hypot
 
 
 def _verdict(symptoms: list[Symptom], findings: list[Hypothesis]) -> Verdict:
-    if any(f.severity == "problem" and f.confidence >= MIN_PROBLEM_CONFIDENCE for f in findings):
+    if any(f.severity == "problem" and f.counts for f in findings):
         return "problem"
     if not symptoms:
         return "healthy"
-    if any(f.severity == "progress" and f.confidence >= MIN_PROBLEM_CONFIDENCE for f in findings):
+    if any(f.severity == "progress" and f.counts for f in findings):
         return "progressing"
     return "unknown"
 

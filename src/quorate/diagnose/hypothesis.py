@@ -1,7 +1,8 @@
-"""Hypotheses: possible causes with the evidence for and against them, their confidence and their order."""
+"""Hypotheses: possible causes with the evidence for and against them, and their grade."""
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
+from enum import IntEnum
 from typing import Literal, Protocol
 
 from quorate.kube import Obj
@@ -14,20 +15,37 @@ from quorate.model.not_judged import shown_name
 from quorate.model.replication import quorum_word
 from quorate.model.unknown_fields import readable
 
-# Hypotheses: possible causes with the evidence for and against them, and their confidence.
-
 Severity = Literal["problem", "notice", "progress"]
 """problem: something is wrong; notice: nothing is wrong yet; progress: nothing is wrong, a change is in progress."""
 
 
+Grade = Literal["confirmed", "likely", "cause unknown"]
+Phase = Literal["creation", "scheduling", "start", "run", "requests", "rollout", "deletion", "upkeep"]
+"""What a cause breaks. Up to "rollout" each needs those before it. "upkeep" is what serves no request: autoscaling, backups."""
+Depth = Literal["symptom", "mechanism", "reason", "origin"]
+"""How far a cause gets: what happens (it exits), how (a probe kills it), why (a setting is wrong), or an event or a change
+from which such reasons follow (its node is lost)."""
+
+
+class Strength(IntEnum):
+    """What a piece of evidence shows alone."""
+
+    NOTE = 0
+    """It fits, and is also seen where nothing is wrong."""
+    INDICATION = 1
+    """It points to this cause, and could have another."""
+    PROOF = 2
+    """The component that decides has stated the reason, or the objects contradict each other."""
+
+
 @dataclass(frozen=True, slots=True)
 class EvidenceItem:
-    """One piece of evidence. `weight` is the confidence that it gives alone, 0 to 1. `where` names object and field."""
+    """One piece of evidence. `where` names the object and field, the event or the log."""
 
     message: str
-    weight: float
     where: str = ""
     at: Instant | None = None
+    strength: Strength = Strength.NOTE
 
 
 @dataclass(frozen=True, slots=True)
@@ -75,12 +93,13 @@ class Hypothesis:
 
     caused_by  another object whose problem is the cause of this one, such as the Service that a workload calls. The diagnosis
                then looks there, and puts what it finds first
+    reach      the share of the trouble that it accounts for, 0 to 1, such as of the nodes that a pod cannot run on
     """
 
     cause: str
     title: str
     sentence: str
-    confidence: float
+    strength: Strength
     evidence_for: tuple[EvidenceItem, ...]
     evidence_against: tuple[EvidenceItem, ...] = ()
     missing: tuple[str, ...] = ()
@@ -96,29 +115,28 @@ class Hypothesis:
 
     waits_for: tuple[str, ...] = ()
     """Pods ("Pod/web-0") without whose trouble it would not be: whatever is wrong with them explains it."""
+    reach: float = 1
+    phase: Phase = "run"
+    depth: Depth | None = None
+
+    @property
+    def counts(self) -> bool:
+        """Whether there is enough evidence for it to decide a verdict."""
+        return self.strength > Strength.NOTE
+
+    @property
+    def grade(self) -> Grade:
+        """A symptom is no cause, however well it is seen."""
+        if not self.counts or (self.depth == "symptom" and self.severity == "problem"):
+            return "cause unknown"
+        return "confirmed" if self.strength == Strength.PROOF else "likely"
 
     @property
     def place(self) -> str:
-        """Where it stands among causes and consequences, to follow its confidence: ", at service/web"; "" for a cause of its own."""
+        """Where it stands among causes and consequences, to follow its grade: ", at service/web"; "" for a cause of its own."""
         if self.explained_by:
             return f", a consequence of {self.explained_by}"
         return f", at {shown_name(self.caused_by)}" if self.caused_by is not None else ""
-
-    @property
-    def likelihood(self) -> str:
-        return describe_confidence(self.confidence)
-
-
-def describe_confidence(confidence: float) -> str:
-    """Describe a confidence in words."""
-    for threshold, word in ((0.95, "certain"), (0.8, "very likely"), (0.6, "likely"), (0.35, "possible")):
-        if confidence >= threshold:
-            return word
-    return "weak"
-
-
-MISSING_PENALTY = 0.06
-"""How much each missing piece of evidence reduces the confidence."""
 
 
 class Labelled(Protocol):
@@ -147,11 +165,15 @@ def _label(obj: Labelled | Obj | str) -> str:
     return obj if isinstance(obj, str) else label_of(obj) if isinstance(obj, dict) else obj.label
 
 
+Seen = str | Observation | Event
+"""A fact in words, or what has its own place and time. For an event, `where` is the label of its object."""
+
+
 class Assessment:
     """Collects the evidence for and against a cause.
 
-    The confidence is 1 - (1-a)(1-b)... for the weights a, b, ... of the supporting evidence, times (1-c) for each weight
-    c of the contradicting evidence, times (1-MISSING_PENALTY) for each piece that is missing.
+    A finding is as strong as its strongest evidence; two notes count as an indication. Evidence against it takes it down one
+    step, and nothing is proven while evidence is missing.
     """
 
     def __init__(self, *objects: Concerned) -> None:
@@ -160,19 +182,29 @@ class Assessment:
         self.contradicting: list[EvidenceItem] = []
         self.gaps: list[str] = []
 
-    def supports(self, weight: float, text: str, where: str = "", at: Instant | None = None) -> "Assessment":
-        self.supporting.append(EvidenceItem(readable(text), weight, readable(where), at))
+    def add(self, strength: Strength, seen: Seen, where: str = "", at: Instant | None = None) -> "Assessment":
+        if isinstance(seen, Event):
+            text, where, at = seen.message, f"event on {where or seen.regarding}", seen.first
+        else:
+            text, where, at = (seen, where, at) if isinstance(seen, str) else (seen.text, seen.where, seen.since)
+        self.supporting.append(EvidenceItem(readable(text), readable(where), at, strength))
         return self
 
-    def cites(self, weight: float, seen: Observation) -> "Assessment":
-        return self.supports(weight, seen.text, seen.where, seen.since)
+    def proves(self, seen: Seen, where: str = "", at: Instant | None = None) -> "Assessment":
+        return self.add(Strength.PROOF, seen, where, at)
 
-    def cites_event(self, weight: float, event: Event, on: Labelled | None = None) -> "Assessment":
-        """Add the message of an event, from the time at which it first occurred."""
-        return self.supports(weight, event.message, f"event on {on.label if on else event.regarding}", event.first)
+    def suggests(self, seen: Seen, where: str = "", at: Instant | None = None) -> "Assessment":
+        return self.add(Strength.INDICATION, seen, where, at)
 
-    def contradicts(self, weight: float, text: str, where: str = "", at: Instant | None = None) -> "Assessment":
-        self.contradicting.append(EvidenceItem(text, weight, where, at))
+    def notes(self, seen: Seen, where: str = "", at: Instant | None = None) -> "Assessment":
+        return self.add(Strength.NOTE, seen, where, at)
+
+    def supports(self, weight: float, seen: Seen, where: str = "", at: Instant | None = None) -> "Assessment":
+        """Round a weight to a strength, for the causes that still compute one."""
+        return self.add(Strength((weight >= 0.5) + (weight >= 0.8)), seen, where, at)
+
+    def contradicts(self, text: str, where: str = "", at: Instant | None = None) -> "Assessment":
+        self.contradicting.append(EvidenceItem(text, where, at))
         return self
 
     def missing(self, text: str) -> "Assessment":
@@ -180,14 +212,10 @@ class Assessment:
         return self
 
     @property
-    def confidence(self) -> float:
-        doubt = 1.0
-        for item in self.supporting:
-            doubt *= 1 - item.weight
-        confidence = 1 - doubt
-        for item in self.contradicting:
-            confidence *= 1 - item.weight
-        return round(confidence * (1 - MISSING_PENALTY) ** len(self.gaps), 3)
+    def strength(self) -> Strength:
+        best = max([len(self.supporting) > 1, *(item.strength for item in self.supporting)])
+        best = max(best - bool(self.contradicting), Strength.NOTE)
+        return Strength(min(best, Strength.INDICATION) if self.gaps else best)
 
     def finding(
         self,
@@ -201,19 +229,21 @@ class Assessment:
         caused_by: ObjectRef | None = None,
         suspect: ObjectRef | None = None,
         waits_for: Sequence[str] = (),
+        reach: float = 1,
+        depth: Depth | None = None,
     ) -> Hypothesis | None:
         """Return the finding, by default about the objects of the assessment; None without supporting evidence.
 
-        Its `Cause` adds the id, its own title if there is none, and the diagnosed object if there are no objects.
+        Its `Cause` adds the id and the phase, and its own title and depth and the diagnosed object where none is given.
         """
-        if not self.supporting or self.confidence <= 0:
+        if not self.supporting:
             return None
         times = [p.at for p in self.supporting if p.at is not None]
         return Hypothesis(
             cause="",
             title=title,
             sentence=readable(sentence),
-            confidence=self.confidence,
+            strength=self.strength,
             evidence_for=tuple(self.supporting),
             evidence_against=tuple(self.contradicting),
             missing=tuple(self.gaps),
@@ -224,79 +254,10 @@ class Assessment:
             caused_by=caused_by,
             suspect=suspect,
             waits_for=tuple(waits_for),
+            reach=reach,
+            depth=depth,
         )
 
 
-# Rank findings: by confidence, and causes before their consequences.
-
-MIN_CONFIDENCE = 0.2
-"""Findings with less confidence are dropped."""
-MIN_PROBLEM_CONFIDENCE = 0.5
-"""Findings with at least this confidence decide the verdict."""
-MIN_CAUSE_SHARE = 0.55
-"""A cause explains its consequence if it has at least this share of its confidence."""
-
-WITHOUT_REASON = 0.4
-"""How much of a confidence above MIN_PROBLEM_CONFIDENCE is left to a finding that says what happens, but not why.
-
-That a container exits is certain, that nothing else makes it exit is not. Of 41 recorded clusters that were new to the diagnosis, and
-for which it gave such an answer with 92 %, an expert named another cause in 40 (docs/decisions/024-stated-certainty.md).
-"""
-
-OF_A_TEXT = 0.6
-"""How much of it is left where all evidence is pasted text, which may omit what matters.
-
-Texts of public threads that were new to the diagnosis: of 38 first answers stated with 80 to 89 %, 25 were right.
-"""
-
-_SEVERITY_ORDER = {"problem": 0, "progress": 1, "notice": 2}
-
-
-def calibrated(finding: Hypothesis, tells_why: bool, is_text: bool) -> Hypothesis:
-    """Return a finding with the confidence that it deserves as a cause."""
-    above = max(0.0, finding.confidence - MIN_PROBLEM_CONFIDENCE)
-    share = (1 if tells_why else WITHOUT_REASON) * (OF_A_TEXT if is_text else 1)
-    return finding if share == 1 else replace(finding, confidence=round(finding.confidence - above * (1 - share), 3))
-
-
-def rank_findings(findings: Iterable[Hypothesis], explains: Mapping[str, frozenset[str]]) -> list[Hypothesis]:
-    """Sort findings: problems, progress, notices; in each group first those without an explanation, then by confidence."""
-    relevant = [f for f in findings if f.confidence >= MIN_CONFIDENCE]
-    return in_order(replace(f, explained_by=_explanation(f, relevant, explains)) for f in relevant)
-
-
 def most_certain(*findings: Hypothesis | None) -> Hypothesis | None:
-    return max(filter(None, findings), key=lambda f: f.confidence, default=None)
-
-
-def in_order(findings: Iterable[Hypothesis]) -> list[Hypothesis]:
-    return sorted(findings, key=lambda f: (_SEVERITY_ORDER[f.severity], bool(f.explained_by), -f.confidence, f.cause))
-
-
-def _explanation(finding: Hypothesis, all_found: list[Hypothesis], explains: Mapping[str, frozenset[str]]) -> str:
-    cause = ""
-    highest = 0.0
-    for other in all_found:
-        is_awaited = _is_awaited(finding, other, explains)
-        if (
-            not is_awaited and finding.cause not in explains.get(other.cause, frozenset())
-        ) or other.cause == finding.cause:
-            continue
-        if other.severity != "problem" or other.confidence < max(0.4, MIN_CAUSE_SHARE * finding.confidence):
-            continue
-        if (is_awaited or _about_same(finding, other)) and other.confidence > highest:
-            cause, highest = other.cause, other.confidence
-    return cause
-
-
-def _is_awaited(finding: Hypothesis, other: Hypothesis, explains: Mapping[str, frozenset[str]]) -> bool:
-    """Whether the other finding says what is wrong with a pod for which this one waits."""
-    is_consequence = other.cause in explains.get(finding.cause, frozenset()) or bool(other.waits_for)
-    return not is_consequence and not set(finding.waits_for).isdisjoint(other.objects)
-
-
-def _about_same(finding: Hypothesis, other: Hypothesis) -> bool:
-    """Whether two findings concern a common pod. A finding without pods concerns all of them."""
-    pods = {o for o in finding.objects if o.startswith("Pod/")}
-    other_pods = {o for o in other.objects if o.startswith("Pod/")}
-    return not pods or not other_pods or bool(pods & other_pods)
+    return max(filter(None, findings), key=lambda f: (f.strength, len(f.evidence_for)), default=None)

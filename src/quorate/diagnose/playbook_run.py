@@ -6,7 +6,7 @@ from functools import cache, partial
 from typing import Literal
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.hypothesis import MIN_PROBLEM_CONFIDENCE, Hypothesis
+from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.playbook import Playbook, Rule
 from quorate.diagnose.playbook_checks import CHECKS, Observation, Signal
 from quorate.diagnose.rollouts import reason_against_update
@@ -164,7 +164,7 @@ def _checked(run: RuleRun, rule: Rule, case: Case, findings: Sequence[Hypothesis
         against = reason_against_update(case)
         if against:
             return replace(run, result="not correlated", message=f"{run.message}, but {against}")
-    problems = [f.cause for f in findings if f.severity == "problem" and f.confidence >= MIN_PROBLEM_CONFIDENCE]
+    problems = [f.cause for f in findings if f.severity == "problem" and f.counts]
     if run.result != "correlated" or not rule.causes or not problems or set(rule.causes) & {f.cause for f in findings}:
         return run
     if "history" in rule.checks and problems[0] not in OUTSIDE_CAUSES:
@@ -205,7 +205,7 @@ def _offset(signal: Signal, onset: Instant, distance: Duration) -> str:
 
 def _dismissed(book: Playbook, findings: Sequence[Hypothesis]) -> list[DismissedSuspect]:
     """Return the suspects that do not apply. One whose cause was found is included only if it has a `truth`."""
-    found_causes = {f.cause for f in findings if f.severity == "problem" and f.confidence >= MIN_PROBLEM_CONFIDENCE}
+    found_causes = {f.cause for f in findings if f.severity == "problem" and f.counts}
     out = []
     for suspect in book.suspects:
         matching = [c for c in suspect.causes if c in found_causes]

@@ -88,7 +88,7 @@ def urgency(diagnosis: Diagnosis) -> tuple[object, ...]:
         diagnosis.verdict != "problem",
         not blast.claims_at_risk,
         blast.ready >= blast.desired or unnamed,
-        -(diagnosis.first.confidence if diagnosis.first is not None else 0.0),
+        -(diagnosis.first.strength if diagnosis.first is not None else 0),
         diagnosis.namespace,
         diagnosis.label,
     )

@@ -163,8 +163,8 @@ def failed_detachment(case: Case, pod: PodState) -> Hypothesis | None:
             continue
         label = f"VolumeAttachment/{name_of(attachment)}"
         text = f"{label} has been in deletion for {case.age(since)}"
-        assessment = Assessment().supports(0.8, text, f"{label} metadata.deletionTimestamp", since)
-        assessment.supports(0.8, f"the detachment fails: {error}", f"{label} status.detachError")
+        assessment = Assessment().proves(text, f"{label} metadata.deletionTimestamp", since)
+        assessment.proves(f"the detachment fails: {error}", f"{label} status.detachError")
         sentence = f"{pod.name} cannot start: {text}, as {spec.get('attacher')} does not detach volume {volume} from {node}: {error}"
         title = "The volume cannot be detached"
         return assessment.finding(sentence, _advice(attachment), [label, pod], title=title)

@@ -22,10 +22,9 @@ def is_at_least(severity: Severity, threshold: Severity) -> bool:
 
 @dataclass(frozen=True, slots=True)
 class Observed:
-    """The objects, events or logs show it. `confidence`, 0 to 1, is below 1 if they also allow other explanations."""
+    """The objects, events or logs show it. Of a diagnosis, `text` is its grade."""
 
     text: str
-    confidence: float = 1
 
     kind: ClassVar[str] = "observed"
 

@@ -3,7 +3,7 @@
 from typing import Any
 
 from quorate.kube.times import optional_time_text
-from quorate.model.finding import Finding, Observed, Proof, Simulated
+from quorate.model.finding import Finding, Proof, Simulated
 from quorate.model.fix import Fix, ObjectRef
 from quorate.model.kubectl import shell_lines
 from quorate.model.manifests import shown_place
@@ -41,7 +41,6 @@ def proof_data(proof: Proof) -> Data:
     return {
         "kind": proof.kind,
         "text": proof.text,
-        "confidence": proof.confidence if isinstance(proof, Observed) else None,
         "drill": simulated.drill,
         "before": simulated.before,
         "after": simulated.after,

@@ -98,7 +98,6 @@ class DiagnosisQueue:
 
 CROWDED = 200
 """The number of pods in a namespace above which this is faster."""
-SURE = 0.7
 _OF_WORKLOADS = frozenset(
     {"pods", "statefulsets.apps", "deployments.apps", "replicasets.apps", "controllerrevisions.apps"}
 )
@@ -129,7 +128,7 @@ def stands_alone(diagnosis: Diagnosis) -> bool:
     blamed = (
         subject for finding in problems for subject in (finding.caused_by, finding.suspect) if subject is not None
     )
-    return problems[0].confidence >= SURE and all(subject.kind == "Node" for subject in blamed)
+    return problems[0].grade == "confirmed" and all(subject.kind == "Node" for subject in blamed)
 
 
 # A client for diagnoses that repeat: it takes lists from a reflector, and keeps the others for a few seconds.

@@ -94,7 +94,7 @@ def test_a_repository_that_may_not_exist(tmp_path: Path, image: str, cause: str)
     cluster.fail(cluster.members("db", runs(image))[0], waits("ErrImagePull", answer))
     finding = found(cluster, tmp_path)
     assert finding.cause == cause and "push it" in finding.advice.title
-    assert cause == "image-not-found" or finding.confidence < 0.8
+    assert cause == "image-not-found" or finding.grade != "confirmed"
 
 
 def test_a_variable_of_a_container_that_is_not_there(tmp_path: Path) -> None:

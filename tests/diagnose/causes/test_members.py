@@ -28,7 +28,6 @@ def test_every_problem_has_a_cause_and_advice():
     assert set(ENTRIES) == set(TITLES)
     for id, entry in ENTRIES.items():
         assert known[entry.cause or id].description and entry.do
-        assert set(entry.explains) <= set(known)
 
 
 @pytest.mark.parametrize("name", NAMES)

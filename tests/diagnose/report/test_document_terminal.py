@@ -1,4 +1,4 @@
-"""The terminal output: the first screen has the problem, its start, cause and confidence, and the commands."""
+"""The terminal output: the first screen has the problem, its start, cause and grade, and the commands."""
 
 import re
 from dataclasses import replace
@@ -54,9 +54,7 @@ def test_the_first_screen(case: Scenario) -> None:
     if found.onset is not None:
         assert f"since {time_text(found.onset)}" in lines[0]
     whole = " ".join(" ".join(screen).split())
-    assert (
-        f"1. {found.first.title} ({found.first.cause}, {found.first.confidence:.0%}, {found.first.likelihood}" in whole
-    )
+    assert f"1. {found.first.title} ({found.first.cause}, {found.first.grade}" in whole
     assert found.first.sentence.split(":")[0][:60] in whole
     if found.first.advice.title:
         assert f"Do: {found.first.advice.title[:60]}" in whole

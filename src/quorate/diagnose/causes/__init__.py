@@ -3,7 +3,7 @@
 A cause is a function under `@cause`. `load()` finds them, and adds those of members.yaml.
 """
 
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable
 from dataclasses import dataclass, replace
 from functools import lru_cache, wraps
 from importlib import import_module
@@ -11,25 +11,10 @@ from inspect import getdoc
 from pkgutil import iter_modules
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.hypothesis import Hypothesis
+from quorate.diagnose.hypothesis import Depth, Hypothesis, Phase
 from quorate.kube.api_resources import built_in_resources
 
 Detect = Callable[[Case], Hypothesis | None]
-
-# Consequences that many causes have.
-APPLICATION_FAILS = ("crash-application", "logged-error", "not-ready")
-PROBES_FAIL = ("liveness-probe-wrong", "readiness-probe-wrong", "slow-start")
-ROLLOUT_STALLS = ("progress-deadline", "unhealthy-surge")
-PODS_FAIL = (*APPLICATION_FAILS, *PROBES_FAIL, *ROLLOUT_STALLS)
-CALLS_FAIL = (*PODS_FAIL, "server-unavailable")
-START_STALLS = (*ROLLOUT_STALLS, "bootstrap-deadlock")
-NEVER_READY = (*START_STALLS, "not-ready")
-START_FAILS = (*APPLICATION_FAILS, *START_STALLS)
-CREATION_FAILS = (*ROLLOUT_STALLS, "controller-backlogged", "creation-refused")
-CLAIM_WAITS = ("claim-pending", "provisioner-silent", "bootstrap-deadlock")
-REQUESTS_FAIL = ("requests-fail", "service-degraded")
-NO_ROOM = ("insufficient-cpu", "insufficient-memory", "insufficient-other")
-CONFIGURATION_LACKS = (*NEVER_READY, "config-error", "init-stuck", "mount-failed", "start-silent")
 
 # Resources that many causes read.
 SCHEDULING = ("pods", "nodes", "events")
@@ -43,8 +28,8 @@ class Cause:
     id: str
     title: str
     needs: tuple[str, ...]
-    explains: frozenset[str]
-    tells_why: bool
+    phase: Phase
+    depth: Depth
     function: Detect
 
     @property
@@ -60,21 +45,25 @@ class Cause:
     def detect(self, case: Case) -> Hypothesis | None:
         found = self.function(case)
         return found and replace(
-            found, cause=self.id, title=found.title or self.title, objects=found.objects or (case.label,)
+            found,
+            cause=self.id,
+            title=found.title or self.title,
+            objects=found.objects or (case.label,),
+            phase=self.phase,
+            depth=found.depth or self.depth,
         )
 
 
 def cause(
-    title: str, *, needs: tuple[str, ...] = ("pods",), explains: Iterable[str] = (), tells_why: bool = True
+    title: str, phase: Phase, depth: Depth = "reason", *, needs: tuple[str, ...] = ("pods",)
 ) -> Callable[[Detect], Cause]:
     """Declare a cause. Its id is the name of its function with hyphens, and the docstring describes it.
 
-    title       the cause in a few words, for hypotheses without a title of their own
-    needs       resources that it reads; built-in ones without their group
-    explains    causes that are its consequences: they rank after it
-    tells_why   False if it only says what happens: then it is stated with less certainty
+    title         the cause in a few words, for hypotheses without a title of their own
+    phase, depth  what it breaks, and how far it gets: `ranking` tells causes from consequences by these
+    needs         resources that it reads; built-in ones without their group
     """
-    return lambda detect: Cause(detect.__name__.replace("_", "-"), title, needs, frozenset(explains), tells_why, detect)
+    return lambda detect: Cause(detect.__name__.replace("_", "-"), title, needs, phase, depth, detect)
 
 
 @lru_cache(maxsize=1)
@@ -98,15 +87,10 @@ def _combined(inferred: Cause, answered: Cause) -> Cause:
             return shown or found
         return replace(
             found,
-            confidence=max(found.confidence, shown.confidence),
+            strength=max(found.strength, shown.strength),
+            depth=shown.depth,
             evidence_for=(*shown.evidence_for, *found.evidence_for),
             objects=tuple(dict.fromkeys((*found.objects, *shown.objects))),
         )
 
-    return replace(inferred, explains=inferred.explains | answered.explains, function=detect)
-
-
-@lru_cache(maxsize=1)
-def explanations() -> Mapping[str, frozenset[str]]:
-    """Return the consequences of each cause, by id."""
-    return {one.id: one.explains for one in load()}
+    return replace(inferred, function=detect)

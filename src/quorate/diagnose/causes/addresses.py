@@ -8,7 +8,7 @@ from itertools import count
 from quorate.diagnose.advice.settings import correct_setting
 from quorate.diagnose.advice.steps import list_variables
 from quorate.diagnose.case import Case, names
-from quorate.diagnose.causes import APPLICATION_FAILS, CALLERS, CALLS_FAIL, PODS_FAIL, cause
+from quorate.diagnose.causes import CALLERS, cause
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.logs.problems import (
     LoggedProblem,
@@ -62,11 +62,7 @@ FRONTS = lazy_regex(r"proxy|gateway|ingress|bouncer|pool|router|envoy|nginx|mock
 GENERAL = frozenset({"service", "svc", "server", "api", *ADDRESS_WORDS})
 
 
-@cause(
-    "A setting points to the wrong server",
-    needs=CALLERS,
-    explains=(*APPLICATION_FAILS, "requests-fail", "call-port-wrong"),
-)
+@cause("A setting points to the wrong server", "run", needs=CALLERS)
 def address_of_another(case: Case) -> Hypothesis | None:
     """The variable for one Service has the address of another, which knows nothing of what it is asked."""
     calls = [c for c in configured_calls(case.evidence, case.obj) if c.service is not None] if case.pods else []
@@ -100,7 +96,7 @@ def _meant(case: Case, call: Call) -> Obj | None:
 def _finding(case: Case, call: Call, meant: Obj, where: str, line: str) -> Hypothesis | None:
     setting, name, ports = call.address.setting, name_of(meant), meant["spec"].get("ports") or []
     text = f"{call.where} says {call.text}, and is named after Service {name}"
-    assessment = Assessment().supports(0.65, text, setting.holder).supports(0.6, f"its log says: {line[:300]}", where)
+    assessment = Assessment().suggests(text, setting.holder).suggests(f"its log says: {line[:300]}", where)
     old, new = call.host, call.host.replace(call.name, name, 1)
     if call.text in setting.value and call.port is not None and len(ports) == 1:
         old, new = call.text, f"{new}:{ports[0]['port']}"
@@ -109,7 +105,7 @@ def _finding(case: Case, call: Call, meant: Obj, where: str, line: str) -> Hypot
     return assessment.finding(sentence, advice, [setting.holder, case])
 
 
-@cause("Connection to a stale IP address", needs=CALLERS, explains=(*PODS_FAIL, "init-stuck"))
+@cause("Connection to a stale IP address", "run", needs=CALLERS)
 def address_outdated(case: Case) -> Hypothesis | None:
     """A workload is given an IP address for a server of the cluster, and nothing has that address any more."""
     refused = [p for p in logged_problems(case) if p.kind == "refused"]
@@ -133,7 +129,7 @@ def _aliases(case: Case, problem: LoggedProblem) -> Iterator[Hypothesis | None]:
                 (command,) if case.kind in WORKLOADS else (),
                 "its pods are replaced",
             )
-            assessment = problem.assess().supports(0.7, text, f"{problem.first.label} spec.hostAliases")
+            assessment = problem.assess().suggests(text, f"{problem.first.label} spec.hostAliases")
             yield assessment.finding(f"{problem.state}: {text}", advice, [case, *problem.pods])
 
 
@@ -150,7 +146,7 @@ def _written(case: Case, problem: LoggedProblem) -> Iterator[Hypothesis | None]:
         return
     name, setting = name_of(fitting[0]), written.setting
     text = f"{setting.where} says {host}, which no Service or pod that was read has; Service {name} has port {port}"
-    assessment = problem.assess().supports(0.5, text, setting.holder)
+    assessment = problem.assess().suggests(text, setting.holder)
     assessment.missing("whether something in another namespace, or outside of the cluster, has this address")
     yield assessment.finding(
         f"{problem.state}: {text}", correct_setting(case, setting, host, name), [setting.holder, case, *problem.pods]
@@ -166,7 +162,7 @@ VARIABLE = lazy_regex(r"\b[A-Z][A-Z0-9]*_[A-Z0-9_]*[A-Z0-9]\b")
 ADVERTISED = lazy_regex(r"advertis|announce", re.I)
 
 
-@cause("Connection to localhost refused", needs=CALLERS, explains=(*PODS_FAIL, "init-stuck"))
+@cause("Connection to localhost refused", "run", needs=CALLERS)
 def localhost_refused(case: Case) -> Hypothesis | None:
     """An application looks for a server in its own pod, where none listens: localhost is the pod itself."""
     for problem in logged_problems(case):
@@ -198,8 +194,8 @@ def _by_settings(case: Case) -> Hypothesis | None:
             continue
         if service := _fitting(case, str(call.port), software):
             setting, place = call.address.setting, f"{call.where} says {call.text}"
-            assessment = Assessment().supports(0.5, f"{place}, and no server runs in its pod", setting.holder)
-            assessment.supports(0.4, f"Service {service} has this port", f"Service/{service}")
+            assessment = Assessment().suggests(f"{place}, and no server runs in its pod", setting.holder)
+            assessment.notes(f"Service {service} has this port", f"Service/{service}")
             assessment.missing("no log says that this connection is refused")
             sentence = f"{names(pods)} cannot work: {place}, its own pod, where nothing listens; Service {service} has this port"
             return assessment.finding(
@@ -216,9 +212,7 @@ def _at_socket(case: Case, problem: LoggedProblem, server: Server) -> Hypothesis
         return None
     call = next((c for c in case.calls if c.is_local), None)
     place = f"{call.where} says {call.text}" if call is not None else "it is given no host"
-    assessment = problem.assess().supports(
-        0.5, f"{place}, and no server runs in its pod", f"{problem.first.label} spec"
-    )
+    assessment = problem.assess().suggests(f"{place}, and no server runs in its pod", f"{problem.first.label} spec")
     sentence = f"{problem.state}: {place}, so it looks for the socket of a server in its own pod; the server is Service {service}"
     advice = (
         correct_setting(case, call.address.setting, call.host, service)
@@ -234,10 +228,8 @@ def _assess(case: Case, problem: LoggedProblem) -> Hypothesis | None:
     objects = [*problem.labels, case.label]
     listening = _container_with(problem, port)
     if listening:
-        assessment.supports(
-            0.3,
-            f"container {listening} of the same pod is there for port {port}",
-            f"{problem.first.label} spec.containers",
+        assessment.notes(
+            f"container {listening} of the same pod is there for port {port}", f"{problem.first.label} spec.containers"
         )
         sentence = (
             f"{problem.state}: {problem.container} does not reach container {listening} of its pod on port {port}"
@@ -248,11 +240,11 @@ def _assess(case: Case, problem: LoggedProblem) -> Hypothesis | None:
             (case.show_logs(problem.first.name, listening),),
         )
         return assessment.finding(sentence, advice, objects)
-    assessment.supports(0.3, f"no container of the pod declares port {port}", f"{problem.first.label} spec.containers")
+    assessment.notes(f"no container of the pod declares port {port}", f"{problem.first.label} spec.containers")
     call = next((c for c in case.calls if c.is_local and str(c.port) == port), None)
     if call is None and (sender := _sent_by(case, port)) is not None:
         server, setting, own, service = sender
-        assessment.supports(0.8, f"{setting.where} says {setting.value}", setting.holder)
+        assessment.proves(f"{setting.where} says {setting.value}", setting.holder)
         sentence = (
             f"{problem.state}: {label_of(server)} tells its clients to connect to {problem.named('host')}:{port}, which is their "
             f"own pod: {setting.where} says so"
@@ -270,21 +262,21 @@ def _assess(case: Case, problem: LoggedProblem) -> Hypothesis | None:
     )
     right = f"; Service {service} has this port" if service else ""
     if call is not None:
-        assessment.supports(0.4, place, call.address.setting.holder)
+        assessment.notes(place, call.address.setting.holder)
     sentence = f"{problem.state}: {place}, its own pod, where nothing listens{right}"
     misnamed = _misnamed(problem, service) if call is None and service and case.kind in ROLLED_OUT else None
     if call is not None:
         advice = correct_setting(case, call.address.setting, call.host, service)
     elif absent := _absent_source(case, problem):
         sentence += f". It takes variables from ConfigMap {absent}, which does not exist: as that is optional, it starts without them"
-        assessment.supports(0.4, f"there is no ConfigMap {absent}", f"{problem.first.label} spec")
+        assessment.notes(f"there is no ConfigMap {absent}", f"{problem.first.label} spec")
         objects.insert(0, f"ConfigMap/{absent}")
         advice = Fix(
             f"Create ConfigMap {absent}, or correct its name, and restart {case.label}", (case.show("configmaps"),)
         )
     elif misnamed is not None:
         wanted, given, value = misnamed
-        assessment.supports(0.5, f"its log speaks of {wanted}, and it is given {given}", f"{problem.first.label} spec")
+        assessment.suggests(f"its log speaks of {wanted}, and it is given {given}", f"{problem.first.label} spec")
         sentence += f". The address is in {given}, but the program reads {wanted}"
         command = set_env(case.obj, problem.container, {wanted: value, given: None})
         advice = Fix(f"Rename the variable {given} to {wanted}", (command,), "its pods are replaced")
@@ -364,7 +356,7 @@ def _has_port(service: Obj, port: str) -> bool:
 _SOCKET = lazy_regex(r"(?:unix[: ]|\s['\"]?)(/[\w./-]+\.(?:sock|socket))\b")
 
 
-@cause("Port already in use", explains=PODS_FAIL)
+@cause("Port already in use", "run")
 def port_taken(case: Case) -> Hypothesis | None:
     """A container wants a port that another one has taken: the containers of a pod share their ports, and so do pods on the node's network."""
     problem = logged(case, "port-taken")
@@ -381,9 +373,9 @@ def port_taken(case: Case) -> Hypothesis | None:
         else _on_node(case, problem, port)
     )
     if holder:
-        assessment.supports(0.5, holder, where)
+        assessment.suggests(holder, where)
     if argument:
-        assessment.supports(0.3, f"{problem.container} shall listen there: {argument}", where)
+        assessment.notes(f"{problem.container} shall listen there: {argument}", where)
     wants = f"container {problem.container} wants {f'port {port}' if port else 'a port'}{f' ({argument})' if argument else ''}"
     sentence = f"{problem.state}: {wants}{f', and {holder}' if holder else ', which another process has'}"
     if not port:
@@ -413,7 +405,7 @@ def _declared_twice(case: Case) -> Hypothesis | None:
             text = f"containers {own.container} and {other.container} both declare port {own.number}"
             assessment = (
                 Assessment()
-                .supports(0.7, text, f"{pods[0].label} spec.containers")
+                .suggests(text, f"{pods[0].label} spec.containers")
                 .missing("no log says that the port is taken")
             )
             sentence = f"{names(pods)} cannot run {own.container}: {text}, and containers of a pod share their ports"
@@ -513,21 +505,7 @@ _OF_SHELL = lazy_regex(r"\$(?:\{([A-Za-z_]\w*)\}|([A-Z][A-Z0-9]*_[A-Z0-9_]+))")
 _LOGIN = lazy_regex(r"pass|pwd|token|secret|cred|user|login|key", re.I)
 
 
-@cause(
-    "An environment variable is referenced before it is defined",
-    needs=CALLERS,
-    explains=(
-        *CALLS_FAIL,
-        "login-refused",
-        "name-unresolved",
-        "setting-wrong",
-        "crash-command",
-        "init-stuck",
-        "server-changed",
-        "credentials-outdated",
-        "connection-settings-differ",
-    ),
-)
+@cause("An environment variable is referenced before it is defined", "run", "origin", needs=CALLERS)
 def variable_unexpanded(case: Case) -> Hypothesis | None:
     """A variable, command or argument refers to a variable that is not set before it: Kubernetes then leaves the text $(NAME) as it is."""
     for problem in logged_problems(case):
@@ -553,9 +531,7 @@ def _of_a_shell(case: Case, problem: LoggedProblem) -> Hypothesis | None:
         if found is None or found[0] not in problem.text:
             continue
         name, text = found[1] or found[2], f"env {variable['name']} has {found[0]}, which only a shell would replace"
-        assessment = problem.assess().supports(
-            0.85, text, f"{problem.first.label} spec.containers[{problem.container}].env"
-        )
+        assessment = problem.assess().proves(text, f"{problem.first.label} spec.containers[{problem.container}].env")
         advice = advice_with_rollback(
             case, f"Write $({name}) in {variable['name']}, and set {name} above it", problem.log_command
         )
@@ -575,7 +551,7 @@ def _explains(problem: LoggedProblem, found: Unexpanded) -> bool:
 
 def _own(case: Case, problem: LoggedProblem, found: Unexpanded) -> Hypothesis | None:
     where = f"{problem.first.label} spec.containers[{problem.container}].{found.field}"
-    assessment = problem.assess().supports(0.9, found.sentence, where)
+    assessment = problem.assess().proves(found.sentence, where)
     sentence = f"{problem.state}: {found.sentence}: {problem.text}"
     return assessment.finding(sentence, _set_before(case, found), [case, *problem.pods])
 
@@ -588,7 +564,7 @@ def _at_server(server: Case, client: Case, problem: LoggedProblem, *, at_client:
     if found is None:
         return None
     where = f"{server.label} spec.template.spec.containers[{found.container}].{found.field}"
-    assessment = problem.assess_complaint().supports(0.9, found.sentence, where)
+    assessment = problem.assess_complaint().proves(found.sentence, where)
     sentence = f"{server.label} refuses the login of {client.label}: {found.sentence}: {problem.text[:300]}"
     return assessment.finding(
         sentence,

@@ -4,7 +4,7 @@ import re
 from dataclasses import replace
 
 from quorate.diagnose.case import Case, CreationFailure
-from quorate.diagnose.causes import CREATION_FAILS, ROLLOUT_STALLS, cause
+from quorate.diagnose.causes import cause
 from quorate.diagnose.cluster.admission import (
     advice_for,
     find_creation_failure,
@@ -38,7 +38,7 @@ KNOWN_MESSAGES = (
 )
 
 
-@cause("The API server rejects the pods", needs=("events",), explains=(*ROLLOUT_STALLS, "controller-backlogged"))
+@cause("The API server rejects the pods", "creation", "mechanism", needs=("events",))
 def creation_refused(case: Case) -> Hypothesis | None:
     """The API server refuses what the controller tries to create, for a reason that no other cause covers."""
     for refusal in case.creation_failures:
@@ -46,7 +46,7 @@ def creation_refused(case: Case) -> Hypothesis | None:
             continue
         if not refusal.message.strip():
             return _without_details(case, refusal)
-        assessment = Assessment().supports(0.85, refusal.message.strip(), refusal.where, refusal.first)
+        assessment = Assessment().proves(refusal.message.strip(), refusal.where, refusal.first)
         if fields := refused_fields(refusal.message):
             account = str(case.pod_spec.get("serviceAccountName") or "")
             sentence = f"OpenShift allows its pods no {' and no '.join(fields[:3])}: no SecurityContextConstraints that their service account may use does"
@@ -62,7 +62,7 @@ def creation_refused(case: Case) -> Hypothesis | None:
 
 def _without_details(case: Case, refusal: CreationFailure) -> Hypothesis | None:
     """Say where the reason stands, if only the condition was read."""
-    assessment = Assessment().supports(0.6, "its pods cannot be created (FailedCreate)", refusal.where, refusal.first)
+    assessment = Assessment().suggests("its pods cannot be created (FailedCreate)", refusal.where, refusal.first)
     assessment.missing("the message of the refusal was not read")
     advice = Fix(
         "Read the reason in the events of its ReplicaSet. Often it is a quota, a LimitRange, a Pod Security level or a webhook",
@@ -78,7 +78,7 @@ EVICTION = "disruption budget"
 OTHER_FIELDS = "updates to statefulset spec for fields other than"
 
 
-@cause("The API server rejects a change", needs=("events",), explains=("progress-deadline", "controller-backlogged"))
+@cause("The API server rejects a change", "creation", "mechanism", needs=("events",))
 def change_refused(case: Case) -> Hypothesis | None:
     """The API server refuses a change of an object, as the output of kubectl or Helm says, while the object itself runs on.
 
@@ -90,7 +90,7 @@ def change_refused(case: Case) -> Hypothesis | None:
     if EVICTION in event.message:
         return None  # The budget is a cause of its own.
     meaning = case.meaning_of(event.message)
-    assessment = Assessment().supports(0.88, event.message, "the output of the command", event.last)
+    assessment = Assessment().proves(event.message, "the output of the command", event.last)
     why = f"{meaning.text}: " if meaning is not None else ""
     commands: tuple[Step, ...] = (case.show_yaml(),)
     if OTHER_FIELDS in event.message:
@@ -103,7 +103,7 @@ def change_refused(case: Case) -> Hypothesis | None:
     )
     change = next(iter(case.events_of(case.obj, CHANGED)), None)
     if change is not None:
-        assessment.supports(0.3, f"the diff changes {change.message}", "the diff")
+        assessment.notes(f"the diff changes {change.message}", "the diff")
     what = f" ({change.message})" if change is not None else ""
     sentence = f"a change of {case.label}{what} is refused, so it stays as it was: {why}{event.message}"
     return assessment.finding(sentence, advice)
@@ -119,7 +119,7 @@ def _of_controller(case: Case) -> Hypothesis | None:
     if not events or case.now - events[-1].last > RETRIES:
         return None
     event = events[-1]
-    assessment = Assessment().cites_event(0.88, event)
+    assessment = Assessment().proves(event)
     advice = Fix(
         "Find out from the owner of this webhook or policy what it protects, and meet its condition, or get it to answer. The controller tries again by itself",
         (get("validatingwebhookconfigurations"),),
@@ -133,7 +133,7 @@ ENFORCE = "pod-security.kubernetes.io/enforce"
 _MESSAGE = lazy_regex(r'violates PodSecurity "([^"]+)": (.*)', re.S)
 
 
-@cause("Pod Security rejects the pods", needs=("events", "namespaces", "pods"), explains=CREATION_FAILS)
+@cause("Pod Security rejects the pods", "creation", needs=("events", "namespaces", "pods"))
 def pod_security_refused(case: Case) -> Hypothesis | None:
     """Pod Security refuses the pods: their namespace enforces a level that they do not meet."""
     failure = find_creation_failure(case, _MESSAGE)
@@ -146,13 +146,11 @@ def pod_security_refused(case: Case) -> Hypothesis | None:
         violated = violations(case.pod_spec, str(level or "privileged"))
         if not violated or not case.missing_count or case.waits_for_earlier_pod or case.creation_failures:
             return None
-        assessment = Assessment().supports(0.8, f"the template has {violated[0]}", f"{case.label} spec.template")
+        assessment = Assessment().proves(f"the template has {violated[0]}", f"{case.label} spec.template")
         message = ", ".join(violated)
         assessment.missing("no event shows the refusal: events expire after an hour, and repeated ones are suppressed")
     if namespace is not None and level:
-        assessment.supports(
-            0.3, f"namespace {case.namespace} enforces {level}", f"Namespace/{case.namespace} metadata.labels"
-        )
+        assessment.notes(f"namespace {case.namespace} enforces {level}", f"Namespace/{case.namespace} metadata.labels")
     sentence = f"Pod Security ({level}) refuses {failure.subject if failure else 'its pods'}: {message}"
     advice = Fix(
         f"Give the pods the security context that {level} requires, or label the namespace with a level that allows them",
@@ -191,7 +189,7 @@ def violations(spec: Obj, level: str) -> list[str]:
 _POLICY_DENIAL = lazy_regex(r"ValidatingAdmissionPolicy '([^']+)' with binding '([^']+)' denied request: (.*)", re.S)
 
 
-@cause("An admission policy rejects the pods", needs=("events",), explains=CREATION_FAILS)
+@cause("An admission policy rejects the pods", "creation", needs=("events",))
 def policy_refused(case: Case) -> Hypothesis | None:
     """A ValidatingAdmissionPolicy refuses what the controller tries to create."""
     failure = find_creation_failure(case, _POLICY_DENIAL)
@@ -209,7 +207,7 @@ CLASSES = "priorityclasses.scheduling.k8s.io"
 _NO_PRIORITY_CLASS = lazy_regex(r"no PriorityClass with name (\S+) was found")
 
 
-@cause("The priority class does not exist", needs=("events", "priorityclasses"), explains=CREATION_FAILS)
+@cause("The priority class does not exist", "creation", needs=("events", "priorityclasses"))
 def priority_class_missing(case: Case) -> Hypothesis | None:
     """The pods name a PriorityClass that does not exist."""
     failure = find_creation_failure(case, _NO_PRIORITY_CLASS)
@@ -219,9 +217,7 @@ def priority_class_missing(case: Case) -> Hypothesis | None:
         return None
     assessment = failure.assess(case) if failure is not None else Assessment()
     if is_missing:
-        assessment.supports(
-            0.85, f"there is no priority class {name}", f"{case.label} spec.template.spec.priorityClassName"
-        )
+        assessment.proves(f"there is no priority class {name}", f"{case.label} spec.template.spec.priorityClassName")
     sentence = f"{failure.subject if failure else 'its pods'} cannot be created: priority class {name} does not exist"
     advice = Fix(
         f"Create the priority class {name}, or name one that exists",
@@ -243,7 +239,7 @@ def priority_class_missing(case: Case) -> Hypothesis | None:
 _NO_ACCOUNT = lazy_regex(r'error looking up service account \S+?/(\S+): serviceaccount "?([^" ]+)"? not found')
 
 
-@cause("The service account does not exist", needs=("events", "serviceaccounts"), explains=CREATION_FAILS)
+@cause("The service account does not exist", "creation", needs=("events", "serviceaccounts"))
 def service_account_missing(case: Case) -> Hypothesis | None:
     """The pods run as a ServiceAccount that does not exist."""
     failure = find_creation_failure(case, _NO_ACCOUNT)
@@ -255,8 +251,7 @@ def service_account_missing(case: Case) -> Hypothesis | None:
         return None
     assessment = failure.assess(case) if failure is not None else Assessment()
     if is_missing:
-        assessment.supports(
-            0.85,
+        assessment.proves(
             f"there is no service account {name} in {case.namespace}",
             f"{case.label} spec.template.spec.serviceAccountName",
         )
@@ -265,7 +260,7 @@ def service_account_missing(case: Case) -> Hypothesis | None:
         if failure is not None and (over := retried_soon(case, failure.failure, gone, where)) is not None:
             return over
         assessment.contradicts(
-            0.4, f"service account {name} exists by now: the next try should succeed", f"ServiceAccount/{name}"
+            f"service account {name} exists by now: the next try should succeed", f"ServiceAccount/{name}"
         )
     suggestions = nearest(name, (name_of(s) for s in case.listed("serviceaccounts")), 1)
     sentence = f"{failure.subject if failure else 'its pods'} cannot be created: service account {name} does not exist"
@@ -284,9 +279,7 @@ def service_account_missing(case: Case) -> Hypothesis | None:
 _WEBHOOK_DENIAL = lazy_regex(r'admission webhook "([^"]+)" denied the request(?: without explanation)?:? ?(.*)', re.S)
 
 
-@cause(
-    "An admission webhook denies the pods", needs=("events", "validatingwebhookconfigurations"), explains=CREATION_FAILS
-)
+@cause("An admission webhook denies the pods", "creation", needs=("events", "validatingwebhookconfigurations"))
 def webhook_refused(case: Case) -> Hypothesis | None:
     """An admission webhook refuses what the controller tries to create."""
     failure = find_creation_failure(case, _WEBHOOK_DENIAL)
@@ -367,8 +360,8 @@ CONFIGURATIONS = ("validatingwebhookconfigurations", "mutatingwebhookconfigurati
 
 @cause(
     "An admission webhook is unreachable",
+    "creation",
     needs=("events", "validatingwebhookconfigurations", "services", "pods"),
-    explains=CREATION_FAILS,
 )
 def webhook_unreachable(case: Case) -> Hypothesis | None:
     """An admission webhook cannot be called, and nothing is created without its answer."""
@@ -381,7 +374,7 @@ def webhook_unreachable(case: Case) -> Hypothesis | None:
         if event is None or found_message is None:
             return None
         match = found_message
-        assessment = Assessment().supports(0.93, event.message, "the output of the command", event.last)
+        assessment = Assessment().proves(event.message, "the output of the command", event.last)
         subject = "what it checks can be neither created nor changed"
     message = match[2].strip()
     service = _SERVICE.search(message)
@@ -479,11 +472,7 @@ HASH = 11
 """Length of the hash, with its hyphen, that the StatefulSet controller appends for the label controller-revision-hash."""
 
 
-@cause(
-    "The workload's name is too long",
-    needs=("events",),
-    explains=(*CREATION_FAILS, "headless-service-missing", "controller-down"),
-)
+@cause("The workload's name is too long", "creation", needs=("events",))
 def name_too_long(case: Case) -> Hypothesis | None:
     """The name of the workload is too long: the API server refuses the labels or names that its controller makes from it."""
     failure = find_creation_failure(case, _TOO_LONG, pods_only=False)

@@ -6,7 +6,7 @@ from dataclasses import replace
 from quorate.checks.misconfigurations import RECREATE
 from quorate.diagnose.advice.steps import show_pods_on
 from quorate.diagnose.case import Case
-from quorate.diagnose.causes import ROLLOUT_STALLS, START_STALLS, cause
+from quorate.diagnose.causes import cause
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.logs.messages import last_error
 from quorate.diagnose.nodes.daemons import missing_driver
@@ -42,11 +42,7 @@ _GONE = lazy_regex(
 )
 
 
-@cause(
-    "The volume cannot be attached",
-    needs=("pods", "volumeattachments", "events"),
-    explains=(*START_STALLS, "start-silent", "mount-failed"),
-)
+@cause("The volume cannot be attached", "start", "mechanism", needs=("pods", "volumeattachments", "events"))
 def volume_attach_failed(case: Case) -> Hypothesis | None:
     """The volume cannot be attached to the node."""
     for waiting_pod in pods_waiting_for_volumes(case):
@@ -56,9 +52,9 @@ def volume_attach_failed(case: Case) -> Hypothesis | None:
         if event is None:
             continue
         errors = _errors(case, waiting_pod.pod.node)
-        assessment = Assessment().cites_event(0.88, event, waiting_pod.pod)
+        assessment = Assessment().proves(event, waiting_pod.pod.label)
         if errors:
-            assessment.supports(0.5, errors[0], "VolumeAttachment status.attachError")
+            assessment.suggests(errors[0], "VolumeAttachment status.attachError")
         named = _NODE.search(event.message)
         node = waiting_pod.pod.node or (named[1] if named is not None else "")
         driver = unregistered_driver(event.message)
@@ -67,7 +63,7 @@ def volume_attach_failed(case: Case) -> Hypothesis | None:
         meaning = None if driver or _FULL.search(reason) or _GONE.search(reason) else case.meaning_of(reason)
         if missing is not None:
             reason = f"driver {driver} does not run there: {missing.text}"
-            assessment.supports(0.6, missing.text, missing.where)
+            assessment.suggests(missing.text, missing.where)
         elif driver:
             reason = f"driver {driver} is not registered there: {reason}"
         elif _FULL.search(reason):
@@ -94,7 +90,7 @@ def volume_attach_failed(case: Case) -> Hypothesis | None:
             if error is not None:
                 at = error.component
                 sentence += f". {at.label} in {at.namespace}, which attaches it, says: {error.text}"
-                assessment.supports(0.5, error.text, error.where)
+                assessment.suggests(error.text, error.where)
                 objects = [at.label, *objects]
                 advice = error.advice("attaches the volume")
         return assessment.finding(
@@ -138,7 +134,7 @@ def _errors(case: Case, node: str) -> list[str]:
 REASON = "ReadWriteOncePod access mode already in-use by another pod"
 
 
-@cause("Another pod uses the PVC", needs=("pods", "persistentvolumeclaims", "events"), explains=ROLLOUT_STALLS)
+@cause("Another pod uses the PVC", "scheduling", needs=("pods", "persistentvolumeclaims", "events"))
 def volume_in_use(case: Case) -> Hypothesis | None:
     """Only one pod may use the claim (ReadWriteOncePod), and another pod uses it."""
     blocked_pods = find_unschedulable(case, REASON)
@@ -148,7 +144,7 @@ def volume_in_use(case: Case) -> Hypothesis | None:
     assessment = blocked_pods.assess(case)
     users = [name_of(p) for n in claim_names(pod.pod) for p in case.pods_with_claim(n) if name_of(p) != pod.name]
     if users:
-        assessment.supports(0.5, f"{users[0]} uses it", f"Pod/{users[0]} spec.volumes")
+        assessment.suggests(f"{users[0]} uses it", f"Pod/{users[0]} spec.volumes")
     sentence = blocked_pods.because(
         f"only one pod may use its claim, and {users[0] if users else 'another pod'} uses it"
     )
@@ -165,8 +161,8 @@ _OFF = lazy_regex(
 
 @cause(
     "Multi-Attach error: the volume is still attached to another node",
+    "start",
     needs=("pods", "persistentvolumeclaims", "persistentvolumes", "volumeattachments", "events", "nodes"),
-    explains=(*START_STALLS, "start-silent", "volume-attach-failed", "mount-failed"),
 )
 def volume_multi_attach(case: Case) -> Hypothesis | None:
     """The volume is still attached to another node, and can be attached to only one."""
@@ -179,10 +175,10 @@ def volume_multi_attach(case: Case) -> Hypothesis | None:
             continue  # No pod holds it, and waiting does not help: volume-attach-failed tells why.
         pod, assessment = waiting_pod.pod, Assessment()
         if event is not None:
-            assessment.cites_event(0.9, event, pod)
+            assessment.proves(event, pod.label)
         if attachment:
-            assessment.supports(
-                0.6, f"volume {attachment[0]} is attached to {attachment[1]}", f"VolumeAttachment of {attachment[0]}"
+            assessment.suggests(
+                f"volume {attachment[0]} is attached to {attachment[1]}", f"VolumeAttachment of {attachment[0]}"
             )
         elif not case.evidence.was_read(ATTACHMENTS):
             assessment.missing("the VolumeAttachments were not read, so its present node is not known")
@@ -218,10 +214,8 @@ def volume_multi_attach(case: Case) -> Hypothesis | None:
             )
         old = _old_pod_with(case, claim_names(pod.pod), event.message if event is not None else "")
         if old is not None:
-            assessment.supports(
-                0.5,
-                f"{old.name} has it and stays until the new pod is ready (RollingUpdate)",
-                f"{case.label} spec.strategy",
+            assessment.suggests(
+                f"{old.name} has it and stays until the new pod is ready (RollingUpdate)", f"{case.label} spec.strategy"
             )
             problem = f"is in use by {old.name}, which the rolling update keeps until {pod.name} is ready: each waits for the other"
             advice = Fix(
@@ -258,7 +252,7 @@ def _in_use(case: Case, pod: PodState, user: PodState, assessment: Assessment) -
     """Blame that two pods share a volume which one node can have: waiting does not end that."""
     owner = workload_of(case.evidence, user.pod)
     label, there = label_of(owner), f" on {user.node}" if user.node else ""
-    assessment.supports(0.4, f"{user.name} runs with it{there}", user.label)
+    assessment.notes(f"{user.name} runs with it{there}", user.label)
     commands = [case.show("pod", user.name, pod.name, o="wide")]
     if uid_of(owner) == uid_of(case.obj):
         summary = "Run one replica (a Deployment with strategy Recreate). For several, give each a claim of its own (volumeClaimTemplates), or use storage that is ReadWriteMany"

@@ -7,15 +7,7 @@ from dataclasses import replace
 from quorate.diagnose.advice.settings import correct_setting
 from quorate.diagnose.advice.steps import list_variables
 from quorate.diagnose.case import Case
-from quorate.diagnose.causes import (
-    APPLICATION_FAILS,
-    CALLERS,
-    CALLS_FAIL,
-    PODS_FAIL,
-    REQUESTS_FAIL,
-    ROLLOUT_STALLS,
-    cause,
-)
+from quorate.diagnose.causes import CALLERS, cause
 from quorate.diagnose.cluster.rbac import FORBIDDEN, GRANT, AccessFault, RefusedAccess, access_fault, grant_advice
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.logs.problems import (
@@ -82,7 +74,7 @@ _NO_ROLE = lazy_regex(r'RBAC: \[?(cluster)?role\.rbac\.authorization\.k8s\.io "(
 """The API server found a binding for the account, and not the role that it gives."""
 
 
-@cause("RBAC denies its ServiceAccount (Forbidden)", needs=("pods", "rolebindings", "roles"), explains=PODS_FAIL)
+@cause("RBAC denies its ServiceAccount (Forbidden)", "run", needs=("pods", "rolebindings", "roles"))
 def api_access_refused(case: Case) -> Hypothesis | None:
     """The Kubernetes API refuses what an application wants to do: no role allows it to the service account of its pods."""
     problem = logged(case, "forbidden")
@@ -115,9 +107,7 @@ def api_access_refused(case: Case) -> Hypothesis | None:
 
 def _without_role(case: Case, problem: LoggedProblem, kind: str, role: str) -> Hypothesis | None:
     """Blame the role that is missing: further roles for single kinds of objects would only hide that."""
-    assessment = problem.assess().supports(
-        0.6, f"a binding gives it {kind} {role}, which does not exist", f"{kind}/{role}"
-    )
+    assessment = problem.assess().suggests(f"a binding gives it {kind} {role}, which does not exist", f"{kind}/{role}")
     summary = (
         f"Create {kind} {role} again, with the rules that the chart or the manifests of the application have for it "
         "(in charts mostly rbac.create: true). Its binding is there, and holds at once"
@@ -138,7 +128,7 @@ def _correct(case: Case, problem: LoggedProblem, fault: AccessFault, what: str) 
     path, value = fault.patch
     body = [{"op": "add" if path.endswith("/-") else "replace", "path": path, "value": value}]
     label = f"{kind}/{meta['name']}"
-    assessment = problem.assess().supports(0.8, fault.text, label)
+    assessment = problem.assess().proves(fault.text, label)
     command = Patch(ObjectRef.of(fault.obj), body, "json")
     advice = Fix(fault.summary, (command,), "others may use the same role: grant no more than is needed")
     sentence = f"{problem.state}: {what}: {fault.text}"
@@ -172,7 +162,7 @@ REASONS = (
 RISK = "do not turn the verification off: then anybody can answer in the server's place"
 
 
-@cause("TLS certificate verification failed", needs=("pods", "services"), explains=PODS_FAIL)
+@cause("TLS certificate verification failed", "run", needs=("pods", "services"))
 def certificate_refused(case: Case) -> Hypothesis | None:
     """A TLS connection fails because of a certificate: it has expired, is for another name, or comes from an unknown authority."""
     problem = logged(case, "certificate")
@@ -256,21 +246,7 @@ NO_IDENTITY = lazy_regex(
 REFUSED = lazy_regex(r"access ?denied|not authorized|unauthorized|forbidden|\b40[13]\b|credentials", re.I)
 
 
-@cause(
-    "Cloud IAM denies its ServiceAccount",
-    needs=("pods", "serviceaccounts"),
-    explains=(
-        *APPLICATION_FAILS,
-        *ROLLOUT_STALLS,
-        "archiving-fails",
-        "volume-full",
-        "setting-wrong",
-        "slow-start",
-        "init-stuck",
-        "job-failed",
-        "cronjob-runs-fail",
-    ),
-)
+@cause("Cloud IAM denies its ServiceAccount", "run", needs=("pods", "serviceaccounts"))
 def cloud_access_refused(case: Case) -> Hypothesis | None:
     """A cloud does not let a workload in: its ServiceAccount has no identity there, or its pods were made before it had one."""
     problem, archive = logged(case, "no-identity"), logged(case, "archive")
@@ -296,14 +272,14 @@ def cloud_access_refused(case: Case) -> Hypothesis | None:
     assessment, commands = problem.assess(), [problem.log_command]
     if lacks and usual:
         why = f"ServiceAccount {name} has no annotation {usual}, so its pods have no identity of their own"
-        assessment.supports(0.6, why, f"ServiceAccount/{name} metadata.annotations")
+        assessment.suggests(why, f"ServiceAccount/{name} metadata.annotations")
         summary = f"Give ServiceAccount {name} its identity again, then replace the pods: they are given it when they are created"
         commands = [set_annotations(case.ref_to("ServiceAccount", name), {usual: IDENTITIES[usual][0]})]
         commands += [restart(case.ref)] if case.kind in WORKLOADS and case.kind != "Job" else []
     elif identity and (variable := IDENTITIES[identity][1]) and variable not in variables:
         why = f"{problem.first.name} was created before ServiceAccount {name} had its identity {notes[identity]}, or the cluster does not hand it out"
-        assessment.supports(
-            0.5, f"{problem.first.name} has no variable {variable}", f"{problem.first.label} spec.containers"
+        assessment.suggests(
+            f"{problem.first.name} has no variable {variable}", f"{problem.first.label} spec.containers"
         )
         summary = "Replace its pods: they are given the identity when they are created"
         commands = [restart(case.ref)] if case.kind in WORKLOADS and case.kind != "Job" else commands
@@ -335,11 +311,7 @@ def cloud_access_refused(case: Case) -> Hypothesis | None:
     )
 
 
-@cause(
-    "Stale credentials: a key or password changed after the pod started",
-    needs=CALLERS,
-    explains=(*APPLICATION_FAILS, *REQUESTS_FAIL, "login-refused"),
-)
+@cause("Stale credentials: a key or password changed after the pod started", "run", needs=CALLERS)
 def credentials_outdated(case: Case) -> Hypothesis | None:
     """A workload still has a key or password that was changed since it has started, and the other side has the new one.
 
@@ -392,11 +364,8 @@ def _finding(case: Case, problem: LoggedProblem, source: str, newer: Case) -> Hy
         return None
     started = f"{newer.label} has started later{f', {case.age(since)} ago' if since else ''}"
     assessment = problem.assess()
-    assessment.supports(
-        0.75,
-        f"{', '.join(u.label for u in older)} and {newer.label} take it from {source}; {started}",
-        newer.label,
-        since,
+    assessment.suggests(
+        f"{', '.join(u.label for u in older)} and {newer.label} take it from {source}; {started}", newer.label, since
     )
     advice = Fix(
         f"If {source} was changed, restart all that still have what it said before",
@@ -469,7 +438,7 @@ KEY = lazy_regex(r"api.?key|token", re.I)
 CREDENTIAL = lazy_regex(r"pass|pwd|token|secret|cred|auth|dsn|ur[il]|api_?key", re.I)
 
 
-@cause("Authentication failed", needs=("pods", "services"), explains=(*CALLS_FAIL, "init-stuck"))
+@cause("Authentication failed", "run", needs=("pods", "services"))
 def login_refused(case: Case) -> Hypothesis | None:
     """A server refuses the login of an application: its password, user or token is wrong, or it may not connect from there."""
     problem = logged(case, "login-denied", "key-refused")
@@ -481,7 +450,7 @@ def login_refused(case: Case) -> Hypothesis | None:
     if (broken := password_with_line_break(case, _credentials([problem.spec]))) is not None:
         secret, key_ = broken
         sentence = f"{problem.state}: {key_} of Secret {secret} ends with a line break, which became a part of the password, and the log says: {problem.text}"
-        assessment = problem.assess().supports(0.6, f"the value of {key_} ends with a line break", f"Secret/{secret}")
+        assessment = problem.assess().suggests(f"the value of {key_} ends with a line break", f"Secret/{secret}")
         advice = write_without_line_break(case, secret, key_)
         objects = [f"Secret/{secret}", *problem.labels, case.label]
         return assessment.finding(sentence, advice, objects, title="A password ends with a line break")
@@ -492,7 +461,7 @@ def login_refused(case: Case) -> Hypothesis | None:
         setting, right = slip
         text = f"{setting.where} says {user}, and the user of {label_of(server)} is {right}"
         sentence = f"{problem.state}: {label_of(server)} refuses the login: {text}"
-        assessment = problem.assess().supports(0.6, text, setting.holder)
+        assessment = problem.assess().suggests(text, setting.holder)
         advice = correct_setting(case, setting, user, right)
         return assessment.finding(sentence, advice, [setting.holder, *problem.pods, case])
     call = called_server(case, problem.message)
@@ -510,17 +479,15 @@ def login_refused(case: Case) -> Hypothesis | None:
     objects = [*problem.labels, case.label, *([f"Secret/{key[0]}"] if key else [])]
     if given is not None:
         objects.insert(0, given.setting.holder)
-        assessment.supports(0.3, f"it logs in with {given.place}", f"{problem.first.label} spec.containers")
+        assessment.notes(f"it logs in with {given.place}", f"{problem.first.label} spec.containers")
     if given is not None and at_server is not None and server is not None and differ:
         sentence += f": {given.place} has another password than {at_server.place}, which {who} is given"
-        assessment.supports(0.6, f"{given.setting.place} and {at_server.setting.place} differ", given.setting.holder)
+        assessment.suggests(f"{given.setting.place} and {at_server.setting.place} differ", given.setting.holder)
         advice = write_password(case, server, given, at_server)
         return assessment.finding(sentence, advice, objects)
     if key:
-        assessment.supports(
-            0.3,
-            f"{case.label} takes the password from {secret}, key {key[1]}",
-            f"{problem.first.label} spec.containers",
+        assessment.notes(
+            f"{case.label} takes the password from {secret}, key {key[1]}", f"{problem.first.label} spec.containers"
         )
     elif given is None:
         return _unread_password(
@@ -533,16 +500,14 @@ def login_refused(case: Case) -> Hypothesis | None:
         and (foreign := foreign_password(case, server, key, _credentials([problem.spec]), own, phrase.servers))
     ):
         text = f"Secret {key[0]} is that of {foreign.owner}, and {who} has its password from Secret {foreign.right}"
-        assessment.supports(0.6, text, f"{label_of(server)} spec.template")
+        assessment.suggests(text, f"{label_of(server)} spec.template")
         advice = take_the_right_one(case, problem.container, foreign)
         return assessment.finding(f"{sentence}. {text}", advice, [case, *objects])
     maker = maker_of(case.evidence, case.namespace, key[0]) if key else None
     users = _served_with(case, key, server) if key else []
     if users:
-        assessment.supports(
-            0.1,
-            f"{users[0]} takes the same password, and its log tells of no refused login",
-            f"{users[0]} spec.template",
+        assessment.notes(
+            f"{users[0]} takes the same password, and its log tells of no refused login", f"{users[0]} spec.template"
         )
         sentence += f", with which {users[0]} has no trouble"
     if maker is not None:
@@ -575,7 +540,7 @@ def _key_refused(case: Case, problem: LoggedProblem) -> Hypothesis | None:
     place = f"{secret}, key {holder[0][1]}" if holder and holder[0][1] else secret
     assessment = problem.assess()
     if holder:
-        assessment.supports(0.4, f"{case.label} takes the key from {place}", f"{problem.first.label} spec.containers")
+        assessment.notes(f"{case.label} takes the key from {place}", f"{problem.first.label} spec.containers")
     else:
         assessment.missing("no Secret with the key is named in its containers")
     sentence = f"{problem.state}: a provider refuses the key{f' in {place}' if place else ''}: {problem.text}"
@@ -720,11 +685,7 @@ def _credentials(containers: Sequence[Obj]) -> dict[tuple[str, str], str]:
 USER = lazy_regex(r"://([^:/@\s]+)(?::[^@\s]*)?@")
 
 
-@cause(
-    "Permission denied: its user lacks a privilege on the server",
-    needs=CALLERS,
-    explains=(*CALLS_FAIL, "init-stuck", "requests-fail"),
-)
+@cause("Permission denied: its user lacks a privilege on the server", "run", needs=CALLERS)
 def privilege_missing(case: Case) -> Hypothesis | None:
     """A server lets the user of an application in, but has not granted it the right to do what it wants."""
     # Detect it at the server, where the remedy begins; at its client only if the server is not among what was read.
@@ -745,7 +706,7 @@ def _assess(client: Case, problem: LoggedProblem, server: Obj | None, suspect: O
     who = label_of(server) if server is not None else "the server" if software == GENERAL else software
     assessment = problem.assess()
     if server is not None:
-        assessment.supports(0.3, f"{client.label} calls {who}, which lets it in", who)
+        assessment.notes(f"{client.label} calls {who}, which lets it in", who)
     right = f"the rights of user {user}" if user else "the rights of its user"
     sentence = (
         f"{who} lets {client.label} in, but {right}{f' on {what}' if what else ''} do not suffice: {problem.text}"

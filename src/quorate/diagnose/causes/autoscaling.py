@@ -8,7 +8,7 @@ from dataclasses import replace
 
 from quorate.diagnose.advice.settings import set_value
 from quorate.diagnose.case import Case
-from quorate.diagnose.causes import APPLICATION_FAILS, PROBES_FAIL, REQUESTS_FAIL, cause
+from quorate.diagnose.causes import cause
 from quorate.diagnose.cluster.api_servers import service_of_group
 from quorate.diagnose.cluster.autoscaling import (
     AUTOSCALERS,
@@ -75,7 +75,7 @@ TOLERANCE = 1.1
 """An autoscaler acts only if the load differs from its target by more than a tenth (--horizontal-pod-autoscaler-tolerance)."""
 
 
-@cause("An autoscaler is at its maximum replicas", needs=("horizontalpodautoscalers",))
+@cause("An autoscaler is at its maximum replicas", "upkeep", "mechanism", needs=("horizontalpodautoscalers",))
 def autoscaler_at_maximum(case: Case) -> Hypothesis | None:
     """An autoscaler has reached its maximum, and the load is still above its target."""
     max_ = int(case.spec.get("maxReplicas") or 0)
@@ -94,15 +94,14 @@ def autoscaler_at_maximum(case: Case) -> Hypothesis | None:
         return None  # More pods would take still more of what a server lacks.
     needed = -int(-max_ * share // 1)
     kind, name = target_of(case.obj)
-    assessment = Assessment().supports(
-        0.7,
+    assessment = Assessment().suggests(
         f"{metric} is at {share:.0%} of its target, with {max_} of at most {max_} pods",
         f"{case.label} status.currentMetrics",
     )
     limited = condition(case.obj, "ScalingLimited")
     if limited is not None and limited.get("status") == "True":
         since = transition_at(limited)
-        assessment.supports(0.5, str(limited.get("message")), f"{case.label} condition ScalingLimited", since)
+        assessment.suggests(str(limited.get("message")), f"{case.label} condition ScalingLimited", since)
     advice = Fix(
         f"By its load {name} needs {needed} pods. Allow them if the nodes have room and what it calls can serve them; or find out why each request costs so much",
         (Patch(case.ref, {"spec": {"maxReplicas": needed}}),),
@@ -130,9 +129,7 @@ def _load(metric: Obj, current: Iterable[Obj]) -> tuple[str, float] | None:
 
 
 @cause(
-    "An autoscaler cannot scale its target",
-    needs=("horizontalpodautoscalers", "deployments", "statefulsets"),
-    explains=("autoscaler-without-metrics",),
+    "An autoscaler cannot scale its target", "upkeep", needs=("horizontalpodautoscalers", "deployments", "statefulsets")
 )
 def autoscaler_target_wrong(case: Case) -> Hypothesis | None:
     """An autoscaler cannot scale its target: it does not exist, has no replicas to scale, or stands at 0."""
@@ -148,9 +145,9 @@ def autoscaler_target_wrong(case: Case) -> Hypothesis | None:
     if disabled is None or made_by_keda(case.obj) or (target is not None and target["spec"].get("replicas")):
         return None
     replicas = int(case.spec.get("minReplicas") or 1)
-    assessment = Assessment().supports(0.7, disabled[1], f"{case.label} condition ScalingActive", disabled[2])
+    assessment = Assessment().suggests(disabled[1], f"{case.label} condition ScalingActive", disabled[2])
     if target is not None:
-        assessment.supports(0.3, f"{kind.lower()} {name} has replicas: 0", f"{kind}/{name} spec.replicas")
+        assessment.notes(f"{kind.lower()} {name} has replicas: 0", f"{kind}/{name} spec.replicas")
     advice = Fix(
         "If it was not meant to stand still, start it again: the autoscaler then takes over",
         (scale(case.ref_to(kind, name), replicas),),
@@ -162,11 +159,9 @@ def autoscaler_target_wrong(case: Case) -> Hypothesis | None:
 def _unreachable(case: Case, kind: str, name: str, is_absent: bool, message: str) -> Hypothesis | None:
     assessment = Assessment()
     if message:
-        assessment.supports(0.85, message, f"{case.label} condition AbleToScale")
+        assessment.proves(message, f"{case.label} condition AbleToScale")
     if is_absent:
-        assessment.supports(
-            0.85, f"there is no {kind.lower()} {name} in {case.namespace}", f"{case.label} spec.scaleTargetRef"
-        )
+        assessment.proves(f"there is no {kind.lower()} {name} in {case.namespace}", f"{case.label} spec.scaleTargetRef")
     here = [(k, name_of(o)) for k in ("Deployment", "StatefulSet") for o in case.listed(WORKLOADS[k])]
     of_name = [k for k, n in here if n == name]
     similar = nearest(name, (n for _, n in here), 1)
@@ -208,14 +203,14 @@ PROXIES = {
 FIRST_REQUEST = {"cpu": "100m", "memory": "128Mi"}
 
 
-@cause("An autoscaler cannot get metrics", needs=("horizontalpodautoscalers", "apiservices"))
+@cause("An autoscaler cannot get metrics", "upkeep", "mechanism", needs=("horizontalpodautoscalers", "apiservices"))
 def autoscaler_without_metrics(case: Case) -> Hypothesis | None:
     """An autoscaler cannot measure the load: containers without requests, no metrics API, or an unknown metric."""
     found = failing(case, "ScalingActive")
     if found is None or found[0] in ("ScalingDisabled", "AmbiguousSelector", "InvalidSelector"):
         return None
     reason, message, since = found
-    assessment = Assessment().supports(0.85, message, f"{case.label} condition ScalingActive: {reason}", since)
+    assessment = Assessment().proves(message, f"{case.label} condition ScalingActive: {reason}", since)
     target = " ".join(target_of(case.obj)).strip().lower() or "its target"
     if request := _REQUEST.search(message):
         return _without_request(case, assessment, request)
@@ -227,8 +222,8 @@ def autoscaler_without_metrics(case: Case) -> Hypothesis | None:
     metric = next((m for m in unknown.groups() if m), "").strip("\"'") if unknown else ""
     lacks_api = "could not find the requested resource" in message or f"no custom metrics API ({group})" in message
     if service is not None and not service.is_available:
-        assessment.supports(
-            0.5, f"{service.name} is not available: {service.message}", f"APIService/{service.name}", service.since
+        assessment.suggests(
+            f"{service.name} is not available: {service.message}", f"APIService/{service.name}", service.since
         )
         problem, by = f"{group} does not answer", ObjectRef("APIService", "", service.name)
         advice = Fix(f"Bring the server of {group} back", (describe("apiservice", service.name),))
@@ -236,7 +231,7 @@ def autoscaler_without_metrics(case: Case) -> Hypothesis | None:
         problem, by = f"{group or 'the metrics API'} does not answer", component_down(case.evidence, "metrics-server")
         advice = Fix("Bring its server back", (get("apiservices"), get("pods", A=True) | grep("metrics")))
     elif service is None and group and (lacks_api or case.evidence.was_read("apiservices.apiregistration.k8s.io")):
-        assessment.supports(0.4, f"no APIService serves {group}", "APIServices")
+        assessment.notes(f"no APIService serves {group}", "APIServices")
         problem = f"nothing in the cluster serves {group}"
         advice = Fix(f"Install {SERVED_BY[group]}", (get(raw=f"/apis/{group}"), get("apiservices")))
     elif "pods might be unready" in message or "no pods returned" in message:
@@ -289,8 +284,8 @@ _KEY = lazy_regex(r"\{(\S+) [^\s}]+\}|[^\s/{}]+/([^\s/{}]+)")
 
 @cause(
     "Two autoscalers scale the same pods",
+    "upkeep",
     needs=("horizontalpodautoscalers", "verticalpodautoscalers.autoscaling.k8s.io"),
-    explains=("autoscaler-without-metrics", "autoscaler-at-maximum", "replicas-overwritten"),
 )
 def autoscalers_conflict(case: Case) -> Hypothesis | None:
     """Two autoscalers have the same pods: two HorizontalPodAutoscalers, or one and a VerticalPodAutoscaler on the same resource."""
@@ -307,13 +302,12 @@ def autoscalers_conflict(case: Case) -> Hypothesis | None:
         return _vertical(case, kind, name)
     assessment = Assessment()
     if same:
-        assessment.supports(
-            0.8,
+        assessment.proves(
             f"{others[0]} has the same target, {kind.lower()} {name}",
             f"HorizontalPodAutoscaler/{others[0]} spec.scaleTargetRef",
         )
     if ambiguous is not None:
-        assessment.supports(0.8, ambiguous[1], f"{case.label} condition ScalingActive", ambiguous[2])
+        assessment.proves(ambiguous[1], f"{case.label} condition ScalingActive", ambiguous[2])
     pair = sorted((case.name, *others))
     if not same:
         advice = Fix(
@@ -352,8 +346,7 @@ def _vertical(case: Case, kind: str, name: str) -> Hypothesis | None:
         ):
             continue
         other, shared = name_of(vertical), " and ".join(sorted(map(str, by & controlled)))
-        assessment = Assessment().supports(
-            0.85,
+        assessment = Assessment().proves(
             f"it changes the requests for {shared}, by which {case.name} measures the load",
             f"VerticalPodAutoscaler/{other} spec",
         )
@@ -373,8 +366,8 @@ OFTEN = 2
 
 @cause(
     "Another writer overwrites the autoscaler's replica count",
+    "upkeep",
     needs=("horizontalpodautoscalers", "deployments", "events"),
-    explains=("autoscaler-at-maximum",),
 )
 def replicas_overwritten(case: Case) -> Hypothesis | None:
     """A person or a GitOps tool sets the number of pods that an autoscaler decides, so that both change it again and again."""
@@ -396,8 +389,8 @@ def replicas_overwritten(case: Case) -> Hypothesis | None:
         return None
     label = label_of(target)
     wanted = ", ".join(map(str, sorted(own)))
-    assessment = Assessment().supports(
-        0.75, f"it was set to {size} pods {times} times, and the autoscaler wants {wanted}", f"events on {label}", since
+    assessment = Assessment().suggests(
+        f"it was set to {size} pods {times} times, and the autoscaler wants {wanted}", f"events on {label}", since
     )
     owner = owner_of_object(target)
     writers = [w.manager for w in spec_writes(target) if "replicas" in w.fields and w.subresource != "scale"]
@@ -412,9 +405,9 @@ def replicas_overwritten(case: Case) -> Hypothesis | None:
         else "somebody"
     )
     if owner is not None:
-        assessment.supports(0.3, f"{owner.name} owns it", owner.where)
+        assessment.notes(f"{owner.name} owns it", owner.where)
     if applied is not None:
-        assessment.supports(0.4, f"its manifest has replicas: {applied}", f"{label} metadata.annotations")
+        assessment.notes(f"its manifest has replicas: {applied}", f"{label} metadata.annotations")
     advice = Fix(
         f"Leave out `replicas` in the manifest of {label} that {writer} applies: then the autoscaler alone decides it. Of a GitOps tool also "
         "ignore differences in this field",
@@ -439,20 +432,7 @@ ORDINALS = r"(?<![\w.-]){name}-(?:(\d+)|\{{(\d+)\.\.\.(\d+)\}})(?![\w-])"
 MISSED = ("no-leader", "unresolved", "refused", "full", "not-a-member")
 
 
-@cause(
-    "Scaled below the cluster's member count",
-    needs=("pods", "configmaps", "events"),
-    explains=(
-        *APPLICATION_FAILS,
-        *PROBES_FAIL,
-        "name-unresolved",
-        "progress-deadline",
-        "bootstrap-deadlock",
-        "server-unavailable",
-        "called-service-missing",
-        "startup-probe-wrong",
-    ),
-)
+@cause("Scaled below the cluster's member count", "run", needs=("pods", "configmaps", "events"))
 def scaled_below_members(case: Case) -> Hypothesis | None:
     """A group runs fewer members than it knows: it was scaled down, but its configuration or its data still counts the others."""
     if case.kind != "StatefulSet" or not case.desired:
@@ -478,14 +458,14 @@ def scaled_below_members(case: Case) -> Hypothesis | None:
     members = max(beyond) + 1 - case.start
     assessment = Assessment()
     if known & beyond:
-        assessment.supports(
-            0.7, f"{place} names {len(known)} members, and replicas is {case.desired}", f"{case.label} spec.replicas"
+        assessment.suggests(
+            f"{place} names {len(known)} members, and replicas is {case.desired}", f"{case.label} spec.replicas"
         )
     if missed is not None or complaints:
         pod, message = missed or complaints[0]
-        assessment.supports(0.65, f"{pod.name} says: {message.text[:250]}", f"log of {pod.label}", message.since)
+        assessment.suggests(f"{pod.name} says: {message.text[:250]}", f"log of {pod.label}", message.since)
     for event in case.events_of(case.obj, "SuccessfulDelete")[-1:]:
-        assessment.supports(0.4, f"{event.reason}: {event.message}", f"event on {case.label}", event.last)
+        assessment.notes(f"{event.reason}: {event.message}", f"event on {case.label}", event.last)
     needed = members_needed(case.application.workloads[0], members) if case.application else 0
     lacks = f", and a {quorum_word(needed, members)} of {needed} is needed" if case.desired < needed else ""
     sentence = f"{case.label} was scaled to {case.desired}, but its group has {members} members{lacks}"
@@ -562,11 +542,7 @@ LONG = 5
 """Shorter words stand in others by chance."""
 
 
-@cause(
-    "A required feature is disabled by a setting",
-    needs=("pods", "configmaps"),
-    explains=(*REQUESTS_FAIL, "logged-error"),
-)
+@cause("A required feature is disabled by a setting", "run", needs=("pods", "configmaps"))
 def switched_off(case: Case) -> Hypothesis | None:
     """A setting switches off what users or other services ask for: the server says so in its log, and the setting can be named."""
     for pod in case.in_stage("ready")[:2]:
@@ -586,15 +562,12 @@ def _assess(case: Case, pod: PodState, container: str, lines: Sequence[LogLine])
         setting = _setting(case, _stems(what)) if times[_stems(what)] >= TIMES and len(lines) - i <= 2 * STILL else None
         if setting is None:
             continue
-        assessment = Assessment().supports(
-            0.5,
-            f"its log says {times[_stems(what)]} times: {line.text[:300]}",
-            f"log of {pod.label} ({container})",
-            line.at,
+        assessment = Assessment().suggests(
+            f"its log says {times[_stems(what)]} times: {line.text[:300]}", f"log of {pod.label} ({container})", line.at
         )
         within = "" if setting.container or setting.key == setting.place else f"{setting.key} in "
         place = f"{within}{setting.where}"
-        assessment.supports(0.5, f"{place} is {setting.value}", setting.holder)
+        assessment.suggests(f"{place} is {setting.value}", setting.holder)
         advice = _advice(case, setting, place)
         sentence = f"{pod.name} refuses what {place} switches off ({setting.value}): {line.text[:300]}"
         return assessment.finding(sentence, advice, [setting.holder, case, pod])
@@ -650,7 +623,7 @@ RELEASE = lazy_regex(r"colou?r|version|slot|track|variant", re.I)
 SCALABLE = ("Deployment", "StatefulSet", "ReplicaSet", "ReplicationController")
 
 
-@cause("A required workload is scaled to 0", needs=("services", "pods", "endpointslices"))
+@cause("A required workload is scaled to 0", "requests", needs=("services", "pods", "endpointslices"))
 def called_workload_at_zero(case: Case) -> Hypothesis | None:
     """The workload behind a Service is scaled to 0 while others still call it, so their connections are refused."""
     if case.kind == "DaemonSet" and case.status.get("desiredNumberScheduled") == 0:
@@ -670,28 +643,25 @@ def called_workload_at_zero(case: Case) -> Hypothesis | None:
         by_log = [found for s in services for found in complaints_naming(case.evidence, running, s)]
         callers, complaints = {uid_of(w): w for w, _ in by_log}, [c for _, c in by_log]
     routes = _routes_to(case, services)
-    assessment = Assessment().supports(
-        0.4,
+    assessment = Assessment().notes(
         f"Service {service} has no endpoint, as only pods of {case.label} could be its own",
         f"{case.label} spec.replicas",
     )
     if callers:
         named = ", ".join(name_of(w) for w in list(callers.values())[:3])
-        assessment.supports(
-            0.7,
-            f"{plural(len(callers), 'workload')} still {verb(len(callers), 'calls')} it: {named}",
-            f"Service/{service}",
+        assessment.suggests(
+            f"{plural(len(callers), 'workload')} still {verb(len(callers), 'calls')} it: {named}", f"Service/{service}"
         )
     for route in routes[:1]:
-        assessment.supports(0.6, f"{route} sends requests to it", route)
+        assessment.suggests(f"{route} sends requests to it", route)
     for complaint in complaints[:1]:
-        assessment.cites(0.6, complaint)
+        assessment.suggests(complaint)
     containers = containers_in(pod_spec(case.obj))
     if not complaints and any(TRACING.search(str(c.get("image"))) for c in containers):
         return None  # Applications do without their traces and statistics.
     scaler = _scaler(case)
     if scaler:
-        assessment.contradicts(0.7, f"{scaler} scales it, and starts it when it is needed")
+        assessment.contradicts(f"{scaler} scales it, and starts it when it is needed")
     sentence = f"{case.label} is scaled to 0, so Service {service} has no endpoint" + (
         f", and {named} {verb(len(callers), 'calls')} it"
         if callers
@@ -715,7 +685,7 @@ def called_workload_at_zero(case: Case) -> Hypothesis | None:
         objects = objects[::-1]
     stopped = [e for e in case.events if _TO_ZERO.search(e.message)]
     if stopped:
-        assessment.supports(0.3, stopped[-1].message, case.label, stopped[-1].last)
+        assessment.notes(stopped[-1].message, case.label, stopped[-1].last)
     severity: Severity = "problem" if callers or routes or stopped else "notice"
     title = "" if callers or routes else "A workload is scaled to 0"
     return assessment.finding(sentence, advice, objects, title=title, severity=severity)
@@ -737,8 +707,8 @@ def _on_no_node(case: Case) -> Hypothesis | None:
     service, caller, complaint = found
     wanted = selector_text(case.template)
     why = f"no node fits its {f'nodeSelector {wanted}' if wanted else 'affinity'} and tolerations"
-    assessment = Assessment().supports(0.7, why, f"{case.label} status.desiredNumberScheduled")
-    assessment.cites(0.6, complaint)
+    assessment = Assessment().suggests(why, f"{case.label} status.desiredNumberScheduled")
+    assessment.suggests(complaint)
     name = name_of(service)
     sentence = f"{case.label} has no pods, as {why}, so Service {name} has no endpoint, and {name_of(caller)} calls it"
     advice = Fix(
@@ -769,10 +739,10 @@ def _successor(case: Case, service: Obj) -> tuple[str, str, str] | None:
 def _missed(case: Case, broker: Case) -> Hypothesis | None:
     """Assess a consumer without pods whose broker has become full meanwhile."""
     problem = logged(broker, "full")
-    assessment = Assessment().supports(0.5, f"{case.label} is scaled to 0", f"{case.label} spec.replicas")
+    assessment = Assessment().suggests(f"{case.label} is scaled to 0", f"{case.label} spec.replicas")
     if problem is not None:
         text = f"{broker.label} is full: {problem.text[:200]}"
-        assessment.supports(0.6, text, problem.where, problem.message.since)
+        assessment.suggests(text, problem.where, problem.message.since)
 
     return assessment.finding(
         f"{case.label}, which takes messages out of {broker.label}, as its name says, is scaled to 0, and {broker.label} is full",
@@ -789,7 +759,7 @@ def _stopped(case: Case) -> Hypothesis | None:
     stopped = [e for e in case.events if _TO_ZERO.search(e.message) or _DOWN.search(e.message)]
     if not stopped or _scaler(case):
         return None
-    assessment = Assessment().supports(0.55, stopped[-1].message, case.label, stopped[-1].last)
+    assessment = Assessment().suggests(stopped[-1].message, case.label, stopped[-1].last)
 
     advice = _scale_up(case, "If it was not stopped on purpose, scale it up again")
     sentence = f"{case.label} was scaled to 0, so nobody does its work"

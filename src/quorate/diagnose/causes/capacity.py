@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from quorate.checks.misconfigurations import MORE_ATTACHMENTS, attach_limits
 from quorate.diagnose.advice.steps import as_advice
 from quorate.diagnose.case import Case, clause, names
-from quorate.diagnose.causes import NO_ROOM, ROLLOUT_STALLS, SCHEDULING, START_STALLS, cause
+from quorate.diagnose.causes import SCHEDULING, cause
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.kind_names import custom_objects
 from quorate.diagnose.nodes.scheduling import (
@@ -35,13 +35,13 @@ from quorate.model.pod_state import PodState
 from quorate.model.wording import plural
 
 
-@cause("Not enough CPU on the nodes", needs=SCHEDULING, explains=ROLLOUT_STALLS)
+@cause("Not enough CPU on the nodes", "scheduling", "mechanism", needs=SCHEDULING)
 def insufficient_cpu(case: Case) -> Hypothesis | None:
     """No node has enough free CPU for the pod."""
     return shortage(case, "", "cpu")
 
 
-@cause("Not enough memory on the nodes", needs=SCHEDULING, explains=ROLLOUT_STALLS)
+@cause("Not enough memory on the nodes", "scheduling", "mechanism", needs=SCHEDULING)
 def insufficient_memory(case: Case) -> Hypothesis | None:
     """No node has enough free memory for the pod."""
     return shortage(case, "", "memory")
@@ -50,7 +50,7 @@ def insufficient_memory(case: Case) -> Hypothesis | None:
 _SHORT = lazy_regex(r"Insufficient ([\w./-]*\w)")
 
 
-@cause("Not enough of a resource on the nodes", needs=SCHEDULING, explains=ROLLOUT_STALLS)
+@cause("Not enough of a resource on the nodes", "scheduling", "mechanism", needs=SCHEDULING)
 def insufficient_other(case: Case) -> Hypothesis | None:
     """No node has enough of a resource other than CPU and memory: ephemeral storage, GPUs, or pods per node."""
     for pod in case.in_stage("unscheduled"):
@@ -70,7 +70,7 @@ def insufficient_other(case: Case) -> Hypothesis | None:
 REASON = "didn't have free ports"
 
 
-@cause("The host port is already in use", needs=SCHEDULING, explains=START_STALLS)
+@cause("The host port is already in use", "scheduling", "mechanism", needs=SCHEDULING)
 def host_port_taken(case: Case) -> Hypothesis | None:
     """The pod needs a host port, and another pod uses it on every node that could run the pod."""
     blocked_pods = find_unschedulable(case, REASON)
@@ -80,8 +80,8 @@ def host_port_taken(case: Case) -> Hypothesis | None:
     ports = sorted(_host_ports(pod.pod))
     assessment = blocked_pods.assess(case)
     if ports:
-        assessment.supports(
-            0.4, f"it needs the host port(s) {', '.join(ports)}", f"{pod.label} spec.containers[].ports[].hostPort"
+        assessment.notes(
+            f"it needs the host port(s) {', '.join(ports)}", f"{pod.label} spec.containers[].ports[].hostPort"
         )
     sentence = blocked_pods.because(
         f"host port {', '.join(ports) or 'it needs'} is taken on every node that could run it"
@@ -196,20 +196,7 @@ _MACHINES = ("nodeclaim", "machine", "machinedeployment", "machinepool", "nodepo
 """Custom resources for nodes: those of Karpenter and Cluster API."""
 
 
-@cause(
-    "The cluster autoscaler does not scale up",
-    needs=("pods", "events"),
-    explains=(
-        *NO_ROOM,
-        *ROLLOUT_STALLS,
-        "nodes-cordoned",
-        "taints-untolerated",
-        "node-selector-unmatched",
-        "node-affinity-unmatched",
-        "topology-spread",
-        "anti-affinity",
-    ),
-)
+@cause("The cluster autoscaler does not scale up", "scheduling", needs=("pods", "events"))
 def nodes_not_added(case: Case) -> Hypothesis | None:
     """Pods wait for a node that the cluster's autoscaler does not add: it has reached a limit, or the cloud gives no more machines."""
     waiting = case.in_stage("unscheduled")
@@ -238,9 +225,7 @@ def _no_nodes(case: Case, waiting: list[PodState]) -> Hypothesis | None:
     messages = [e for e in case.events_of(pod.pod, "FailedScheduling") if _NONE in e.message]
     if not (messages or _NONE in pod.message or (case.evidence.was_read("nodes") and not case.all_nodes)):
         return None
-    assessment = Assessment().supports(
-        0.93, messages[-1].message if messages else "there is no node", "Nodes", pod.since
-    )
+    assessment = Assessment().proves(messages[-1].message if messages else "there is no node", "Nodes", pod.since)
     advice = Fix(
         "See why no machine joins: whether the node group has any, and what their kubelets log. On EKS the cluster has to know the role of the nodes "
         "(aws-auth, or access entries). Where only Fargate runs pods, a profile has to name this namespace and the labels of the pods",
@@ -258,8 +243,8 @@ def _explained(case: Case, waiting: list[PodState], event: Event) -> Hypothesis 
     if not known:
         return None
     best = min(known, key=lambda m: "taint" in m.text)
-    assessment = Assessment().supports(0.93, event.message, f"event of {who} on {event.regarding}", event.first)
-    assessment.supports(0.3, f"{clause(waiting, 'waits')} for a node", f"{waiting[0].label} condition")
+    assessment = Assessment().proves(event.message, f"event of {who} on {event.regarding}", event.first)
+    assessment.notes(f"{clause(waiting, 'waits')} for a node", f"{waiting[0].label} condition")
     texts = dict.fromkeys([best.text, *(m.text for m in known)])
     sentence = f"{names(waiting)} cannot be scheduled, and {who} adds no node: {'; '.join(texts)}"
     advice = Fix(best.advice, best.commands, best.risk)
@@ -280,8 +265,8 @@ def _refused(case: Case, waiting: list[PodState], event: Event, refusal: Refusal
         if group
         else "the node group"
     )
-    assessment = Assessment().supports(
-        0.93, event.message, f"event of {event.source or 'the autoscaler'} on {event.regarding}", event.first
+    assessment = Assessment().proves(
+        event.message, f"event of {event.source or 'the autoscaler'} on {event.regarding}", event.first
     )
     limits = ", ".join(f"{v} {k}" for k, v in ((pool or {}).get("spec", {}).get("limits") or {}).items())
     text = f"{refusal.text} ({limits})" if limits and refusal.summary is _LIMIT else refusal.text
@@ -302,13 +287,13 @@ def _full_pool(case: Case, waiting: list[PodState]) -> Hypothesis | None:
             ):
                 text = f"has reached its limit of {format_quantity(resource, parse(str(limit)))} {resource}"
                 where = f"NodePool/{name_of(pool)} spec.limits"
-                assessment = Assessment().supports(0.93, f"{used[resource]} of {limit} {resource} are in use", where)
+                assessment = Assessment().proves(f"{used[resource]} of {limit} {resource} are in use", where)
                 return _finding(case, assessment, waiting, f"NodePool/{name_of(pool)}", text, _LIMIT, pool)
     for machine in custom_objects(case.evidence, *_MACHINES):
         failed = [c for c in complaints(machine) if c.kind == "failed" and c.message]
         if failed:
             label = label_of(machine)
-            assessment = Assessment().supports(0.9, failed[0].message, f"{label} {failed[0].where}", failed[0].since)
+            assessment = Assessment().proves(failed[0].message, f"{label} {failed[0].where}", failed[0].since)
             return _finding(
                 case,
                 assessment,
@@ -324,7 +309,7 @@ def _full_pool(case: Case, waiting: list[PodState]) -> Hypothesis | None:
 def _finding(
     case: Case, assessment: Assessment, waiting: list[PodState], who: str, text: str, summary: str, pool: Obj | None
 ) -> Hypothesis | None:
-    assessment.supports(0.3, f"{clause(waiting, 'waits')} for a node", f"{waiting[0].label} condition PodScheduled")
+    assessment.notes(f"{clause(waiting, 'waits')} for a node", f"{waiting[0].label} condition PodScheduled")
     commands = [
         get("events", A=True, field_selector="reason=NotTriggerScaleUp"),
         get("configmap", "cluster-autoscaler-status", n="kube-system", o="yaml"),
@@ -341,11 +326,7 @@ def _finding(
 _BY = lazy_regex(r"Preempted by (?:a )?pod (\S+)|Preempted by (\S+/\S+)")
 
 
-@cause(
-    "Preempted by higher-priority pods",
-    needs=("pods", "events", "priorityclasses"),
-    explains=(*NO_ROOM, "progress-deadline", "grace-period-running", "host-port-taken"),
-)
+@cause("Preempted by higher-priority pods", "scheduling", needs=("pods", "events", "priorityclasses"))
 def preempted(case: Case) -> Hypothesis | None:
     """The scheduler evicts this workload's pods for pods of higher priority (preemption)."""
     victims = [
@@ -361,20 +342,15 @@ def preempted(case: Case) -> Hypothesis | None:
         return None
     assessment = Assessment()
     if victims:
-        assessment.supports(
-            0.85,
-            f"{clause(victims, 'was')} preempted",
-            f"{victims[0].label} condition DisruptionTarget",
-            victims[0].since,
+        assessment.proves(
+            f"{clause(victims, 'was')} preempted", f"{victims[0].label} condition DisruptionTarget", victims[0].since
         )
     if events:
-        assessment.supports(
-            0.85, f"{events[-1].name}: {events[-1].message}", f"event on {events[-1].regarding}", events[-1].last
+        assessment.proves(
+            f"{events[-1].name}: {events[-1].message}", f"event on {events[-1].regarding}", events[-1].last
         )
     if waiting:
-        assessment.supports(
-            0.3, f"{clause(waiting, 'has')} found no node since", f"{waiting[0].label} condition PodScheduled"
-        )
+        assessment.notes(f"{clause(waiting, 'has')} found no node since", f"{waiting[0].label} condition PodScheduled")
     priority = (waiting or victims or case.pods)[0].spec.get("priority", 0) if (waiting or victims or case.pods) else 0
     victim = names(victims) or events[-1].name
     sentence = f"pods of higher priority preempted {victim}; its own priority is {priority}"
@@ -390,7 +366,7 @@ def preempted(case: Case) -> Hypothesis | None:
         need = ", ".join(f"{v} {k}" for k, v in sorted(totals(spec, "requests").items()) if k in ("cpu", "memory"))
         rank = f"priority {spec.get('priority', 0)}{of_class}{f'; each pod requests {need}' if need else ''}"
         sentence = f"{label} in {space} preempted {victim}: it has {rank}; {case.label} has priority {priority}"
-        assessment.supports(0.5, f"{name_of(by)} runs in its place: {rank}", f"Pod/{name_of(by)} spec.priority")
+        assessment.suggests(f"{name_of(by)} runs in its place: {rank}", f"Pod/{name_of(by)} spec.priority")
         objects = [label, *objects]
         summary = f"Give {label} a lower PriorityClass or nodes of its own if it matters less than {case.label}, or add nodes for both"
     advice = Fix(
@@ -432,7 +408,7 @@ SAYS = lazy_regex(
 """What plugins log that find nothing."""
 
 
-@cause("A device plugin finds no devices", needs=("daemonsets", "nodes", "pods"), explains=("insufficient-other",))
+@cause("A device plugin finds no devices", "scheduling", needs=("daemonsets", "nodes", "pods"))
 def devices_not_found(case: Case) -> Hypothesis | None:
     """A device plugin runs, but finds no device on its nodes, so pods that request one wait for ever."""
     if case.kind != "DaemonSet":
@@ -442,15 +418,15 @@ def devices_not_found(case: Case) -> Hypothesis | None:
     if not nodes:
         return None
     where = node_names(nodes)
-    assessment = Assessment().supports(
-        0.85, f"it runs on {where}, but no node there offers {resource}", f"Node/{name_of(nodes[0])} status.allocatable"
+    assessment = Assessment().proves(
+        f"it runs on {where}, but no node there offers {resource}", f"Node/{name_of(nodes[0])} status.allocatable"
     )
     waiting = awaited_devices(case.evidence)[resource]
-    assessment.supports(0.4, f"{waiting} waits for {resource}", f"Pod/{waiting}")
+    assessment.notes(f"{waiting} waits for {resource}", f"Pod/{waiting}")
     sentence = f"{case.label} finds no device on {where}, so the node offers no {resource}, and {waiting} waits for it"
     lines = [w.text for p in case.pods for c in p.spec["containers"] for w in case.log_of(p, c["name"])]
     if reported := next((text for text in reversed(lines) if SAYS.search(text)), ""):
-        assessment.supports(0.5, f"its log says: {reported[:300]}", f"log of {case.pods[0].label}")
+        assessment.suggests(f"its log says: {reported[:300]}", f"log of {case.pods[0].label}")
         sentence += f": {reported}"
     vendor = resource.partition(".")[0]
     classes = [name_of(c) for c in case.evidence.list("runtimeclasses.node.k8s.io")]
@@ -458,8 +434,7 @@ def devices_not_found(case: Case) -> Hypothesis | None:
     spec = case.pod_spec
     command = case.show_logs(case.resource)
     if runtime and not spec.get("runtimeClassName"):
-        assessment.supports(
-            0.5,
+        assessment.suggests(
             f"it runs without the RuntimeClass {runtime}, which gives containers the devices",
             f"{case.label} spec.template",
         )
@@ -481,8 +456,9 @@ VOLUME_LIMIT_REASON = "exceed max volume count"
 
 @cause(
     "The nodes are at their volume attachment limit",
+    "scheduling",
+    "mechanism",
     needs=("pods", "nodes", "csinodes", "events"),
-    explains=("progress-deadline", "bootstrap-deadlock"),
 )
 def volume_limit(case: Case) -> Hypothesis | None:
     """The nodes already have the maximum number of volumes attached."""
@@ -491,8 +467,8 @@ def volume_limit(case: Case) -> Hypothesis | None:
         return None
     assessment = blocked_pods.assess(case)
     for (node, driver), count in [*attach_limits(case.scope).items()][: max(1, 3 - len(assessment.supporting))]:
-        assessment.supports(
-            0.3, f"{driver} attaches at most {plural(count, 'volume')} to {node}", f"CSINode/{node} spec.drivers"
+        assessment.notes(
+            f"{driver} attaches at most {plural(count, 'volume')} to {node}", f"CSINode/{node} spec.drivers"
         )
     sentence = blocked_pods.because("the nodes have as many volumes as they can attach")
     advice = as_advice(
@@ -523,10 +499,7 @@ def _was_rejected(pod: PodState) -> bool:
     return says_so or pod.reason.startswith(REASONS)
 
 
-@cause(
-    "A node rejects the pods that are bound to it",
-    explains=("progress-deadline", "not-ready", "rollout-in-progress", "insufficient-cpu", "insufficient-memory"),
-)
+@cause("A node rejects the pods that are bound to it", "scheduling")
 def rejected_by_node(case: Case) -> Hypothesis | None:
     """The kubelet rejects the pods: they name their node, and it cannot take them."""
     rejected = [p for p in case.in_stage("failed") if _was_rejected(p) and not case.was_replaced(p)]
@@ -534,13 +507,13 @@ def rejected_by_node(case: Case) -> Hypothesis | None:
         return None
     last = max(rejected, key=lambda p: p.since or 0)
     message = last.message.removeprefix("Pod was rejected: ").removeprefix("Pod ") or last.reason
-    assessment = Assessment().supports(
-        0.92, f"{names(rejected)}: {last.reason}: {message}", f"{last.label} status.reason", last.since
+    assessment = Assessment().proves(
+        f"{names(rejected)}: {last.reason}: {message}", f"{last.label} status.reason", last.since
     )
     node = last.spec.get("nodeName", "")
     pinned = bool(case.pod_spec.get("nodeName"))
     if pinned:
-        assessment.supports(0.5, f"the template names {node} itself, so no scheduler checks the node", case.label)
+        assessment.suggests(f"the template names {node} itself, so no scheduler checks the node", case.label)
     sentence = f"{node} rejects each pod of {case.label}: {message}"
     commands: list[Step] = [describe("node", node)]
     if pinned and case.kind != "Pod":

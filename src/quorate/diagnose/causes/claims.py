@@ -1,7 +1,7 @@
 """Causes for which a PVC has no volume."""
 
 from quorate.diagnose.case import Case, names
-from quorate.diagnose.causes import CLAIM_WAITS, ROLLOUT_STALLS, cause
+from quorate.diagnose.causes import cause
 from quorate.diagnose.cluster.admission import full_count
 from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity
 from quorate.diagnose.nodes.scheduling import scheduling_failure
@@ -44,19 +44,7 @@ from quorate.model.fix import Delete, Fix, ObjectRef, Patch, remove_field, set_a
 from quorate.model.unknown_fields import is_from_text
 
 
-@cause(
-    "A PVC has lost its volume",
-    needs=("persistentvolumeclaims", "persistentvolumes", "events"),
-    explains=(
-        *CLAIM_WAITS,
-        "start-silent",
-        "mount-failed",
-        "volume-attach-failed",
-        "volume-zone",
-        "crash-application",
-        "not-ready",
-    ),
-)
+@cause("A PVC has lost its volume", "scheduling", needs=("persistentvolumeclaims", "persistentvolumes", "events"))
 def claim_lost(case: Case) -> Hypothesis | None:
     """A claim has lost its volume: the PersistentVolume was deleted."""
     volumes = case.evidence.was_read("persistentvolumes") and case.all_volumes
@@ -72,16 +60,14 @@ def claim_lost(case: Case) -> Hypothesis | None:
     claim, is_lost, is_missing = lost[0]
     name, assessment = name_of(claim), Assessment()
     if is_lost:
-        assessment.supports(0.9, f"claim {name} is Lost", f"PersistentVolumeClaim/{name} status.phase")
+        assessment.proves(f"claim {name} is Lost", f"PersistentVolumeClaim/{name} status.phase")
     if is_missing:
-        assessment.supports(
-            0.8,
-            f"its volume {claim['spec']['volumeName']} does not exist",
-            f"PersistentVolumeClaim/{name} spec.volumeName",
+        assessment.proves(
+            f"its volume {claim['spec']['volumeName']} does not exist", f"PersistentVolumeClaim/{name} spec.volumeName"
         )
     events = [t for t in case.events_of(claim) if t.reason == "ClaimLost"]
     if events:
-        assessment.supports(0.5, events[-1].message, f"event on PersistentVolumeClaim/{name}", events[-1].first)
+        assessment.suggests(events[-1].message, f"event on PersistentVolumeClaim/{name}", events[-1].first)
     users = [p.label for c, _, _ in lost for p in case.pods_using(c)]
     sentence = (
         f"claim {', '.join(name_of(c) for c, _, _ in lost)} has lost its volume: its data "
@@ -102,7 +88,7 @@ def _from_events_alone(case: Case) -> Hypothesis | None:
     pods = [p for p in case.in_stage("unscheduled") if "bound to non-existent " in p.message]
     if not pods or case.was_read("persistentvolumeclaims"):
         return None
-    assessment = Assessment().supports(0.8, pods[0].message, f"{pods[0].label} condition PodScheduled", pods[0].since)
+    assessment = Assessment().proves(pods[0].message, f"{pods[0].label} condition PodScheduled", pods[0].since)
     advice = Fix(
         "Find the disk at the storage provider. If it still exists, create a PersistentVolume for it with a claimRef to this claim. If not, restore a "
         "backup, or let the peers copy the data to a new claim",
@@ -118,11 +104,7 @@ _ORDINAL = lazy_regex(r"-\d+$")
 """The end of names of a member's own claim."""
 
 
-@cause(
-    "PVC not found",
-    needs=("pods", "persistentvolumeclaims", "events"),
-    explains=(*ROLLOUT_STALLS, "claim-pending", "start-silent", "mount-failed", "controller-backlogged"),
-)
+@cause("PVC not found", "scheduling", "mechanism", needs=("pods", "persistentvolumeclaims", "events"))
 def claim_missing(case: Case) -> Hypothesis | None:
     """A pod needs a claim that does not exist."""
     claims_read = case.was_read("persistentvolumeclaims")
@@ -138,15 +120,11 @@ def claim_missing(case: Case) -> Hypothesis | None:
         pods = [p for p in case.in_stage("unscheduled", "creating") if name in claim_names(p.pod)] or [pod]
         assessment = Assessment()
         if claims_read:
-            assessment.supports(
-                0.85, f"there is no claim {name} in {case.namespace}", f"{pod.label} spec.volumes", pod.since
-            )
+            assessment.proves(f"there is no claim {name} in {case.namespace}", f"{pod.label} spec.volumes", pod.since)
         else:
             assessment.missing("the claims were not read, so it may exist by now")
         if f'"{name}" not found' in pod.message:
-            assessment.supports(
-                0.7, f"the scheduler reports it too: {pod.message}", f"{pod.label} condition PodScheduled"
-            )
+            assessment.suggests(f"the scheduler reports it too: {pod.message}", f"{pod.label} condition PodScheduled")
         owner = owner_of_object(case.obj, case.evidence)
         # A claim that another pod uses, or that belongs to another member, is never a substitute.
         claims = [name_of(c) for c in case.listed("persistentvolumeclaims")]
@@ -183,7 +161,7 @@ def claim_missing(case: Case) -> Hypothesis | None:
         full = full_count(case.evidence, case.namespace, "persistentvolumeclaims", "requests.storage")
         if full is not None and not suggestions:
             sentence += f", and {full.text}"
-            assessment.supports(0.1, full.text, f"{full.label} status.used")
+            assessment.notes(full.text, f"{full.label} status.used")
             advice, objects = full.before(advice), [full.label, *objects]
         return assessment.finding(sentence, advice, objects, suspect=operator_down(case.evidence, case.obj))
     return None
@@ -200,18 +178,7 @@ PATIENCE = 5 * MINUTE
 """Whoever moves data to another class creates claims that differ from the template, and they are bound by then."""
 
 
-@cause(
-    "The PVC spec is outdated",
-    needs=("persistentvolumeclaims", "storageclasses", "nodes"),
-    explains=(
-        *CLAIM_WAITS,
-        "storage-class-unset",
-        "storage-class-missing",
-        "provisioning-failed",
-        "no-matching-volume",
-        "progress-deadline",
-    ),
-)
+@cause("The PVC spec is outdated", "scheduling", "origin", needs=("persistentvolumeclaims", "storageclasses", "nodes"))
 def claim_outdated(case: Case) -> Hypothesis | None:
     """A claim that was never bound still asks for what no longer holds: the class of an earlier template, or a node that is gone.
 
@@ -245,7 +212,7 @@ def _of_earlier_template(case: Case, claim: PendingClaim) -> Hypothesis | None:
         return None  # A new claim would not be bound either.
     has = f"class {claim.class_name}" if claim.class_name else "no class"
     assessment = claim.assess(0.4, f"claim {claim.name} is Pending")
-    assessment.supports(0.85, f"it has {has}, and the template {wanted}", f"{case.label} spec.volumeClaimTemplates")
+    assessment.proves(f"it has {has}, and the template {wanted}", f"{case.label} spec.volumeClaimTemplates")
     sentence = f"claim {claim.name} cannot be bound: it is of an earlier template and has {has}, while {case.label} now asks for {wanted}"
     pods = [case.delete_pod(p.name) for p in case.pods_using(claim.obj)]
     advice = Fix(
@@ -264,10 +231,8 @@ def _for_lost_node(case: Case, claim: PendingClaim) -> Hypothesis | None:
     if not node or not (is_reported or is_gone):
         return None
     assessment = claim.assess(0.4, f"claim {claim.name} is Pending")
-    assessment.supports(
-        0.85,
-        f"its volume is to be created for {node}, which does not exist",
-        f"{claim.label} annotation {SELECTED_NODE}",
+    assessment.proves(
+        f"its volume is to be created for {node}, which does not exist", f"{claim.label} annotation {SELECTED_NODE}"
     )
     sentence = f"claim {claim.name} cannot be bound: the scheduler chose {node} for it, and that node is gone"
     advice = Fix(
@@ -280,12 +245,7 @@ def _for_lost_node(case: Case, claim: PendingClaim) -> Hypothesis | None:
 REASON = "unbound immediate PersistentVolumeClaims"
 
 
-@cause(
-    "A PVC is not bound",
-    needs=("pods", "persistentvolumeclaims", "events"),
-    explains=("progress-deadline", "start-silent", "bootstrap-deadlock"),
-    tells_why=False,
-)
+@cause("A PVC is not bound", "scheduling", "symptom", needs=("pods", "persistentvolumeclaims", "events"))
 def claim_pending(case: Case) -> Hypothesis | None:
     """A claim is not bound, so its pod cannot be scheduled; no other cause explains it."""
     waiting = [
@@ -306,12 +266,9 @@ def claim_pending(case: Case) -> Hypothesis | None:
     if waiting:
         claim = waiting[0]
         age = case.lasting(claim.since)
-        assessment.supports(
-            0.5, f"claim {list_names(waiting)} is Pending{age}", f"{claim.label} status.phase", claim.since
-        )
+        assessment.suggests(f"claim {list_names(waiting)} is Pending{age}", f"{claim.label} status.phase", claim.since)
     if pods:
-        assessment.supports(
-            0.65,
+        assessment.suggests(
             f"the scheduler reports for {names(pods)}: {pods[0].message}",
             f"{pods[0].label} condition PodScheduled",
             pods[0].since,
@@ -342,11 +299,7 @@ def _only_pending_claim(case: Case) -> ObjectRef | None:
     return ObjectRef.of(pending[0]) if len(pending) == 1 else None
 
 
-@cause(
-    "A PVC is being deleted",
-    needs=("persistentvolumeclaims", "persistentvolumes", "pods"),
-    explains=(*CLAIM_WAITS, "start-silent", "mount-failed", "not-ready"),
-)
+@cause("A PVC is being deleted", "scheduling", needs=("persistentvolumeclaims", "persistentvolumes", "pods"))
 def claim_terminating(case: Case) -> Hypothesis | None:
     """A claim is being deleted. It is removed as soon as no pod uses it, and new pods cannot start with it."""
     terminating = [c for c in case.claims if is_terminating(c)]
@@ -355,24 +308,23 @@ def claim_terminating(case: Case) -> Hypothesis | None:
     claim = terminating[0]
     name, at = name_of(claim), instant(claim["metadata"]["deletionTimestamp"])
     age = case.lasting(at)
-    assessment = Assessment().supports(
-        0.85, f"claim {name} has a deletionTimestamp{age}", f"PersistentVolumeClaim/{name} metadata", at
+    assessment = Assessment().proves(
+        f"claim {name} has a deletionTimestamp{age}", f"PersistentVolumeClaim/{name} metadata", at
     )
     finalizers = finalizers_of(claim)
     users = case.pods_using(claim)
     if "kubernetes.io/pvc-protection" in finalizers and users:
-        assessment.supports(
-            0.4,
+        assessment.notes(
             f"it is kept only because {users[0].name} uses it (kubernetes.io/pvc-protection)",
             f"PersistentVolumeClaim/{name} metadata.finalizers",
         )
     elif finalizers:
-        assessment.supports(
-            0.3, f"its finalizers {', '.join(finalizers)} keep it", f"PersistentVolumeClaim/{name} metadata.finalizers"
+        assessment.notes(
+            f"its finalizers {', '.join(finalizers)} keep it", f"PersistentVolumeClaim/{name} metadata.finalizers"
         )
     waiting = [p for p in users if not p.is_healthy and p.stage != "terminating"]
     if waiting:
-        assessment.supports(0.4, f"{waiting[0].name} cannot start with it", waiting[0].label)
+        assessment.notes(f"{waiting[0].name} cannot start with it", waiting[0].label)
     volume = case.volume_named(volume_name(claim))
     policy = reclaim_policy(volume or {"spec": {}})
     fate = (
@@ -414,8 +366,8 @@ NO_VOLUME = "didn't find available persistent volumes"
 
 @cause(
     "No PersistentVolume matches the PVC",
+    "scheduling",
     needs=("persistentvolumeclaims", "persistentvolumes", "storageclasses", "events"),
-    explains=(*CLAIM_WAITS, "provisioning-failed", "storage-class-unset", "progress-deadline"),
 )
 def no_matching_volume(case: Case) -> Hypothesis | None:
     """No volume fits the claim: its size, access modes, class or labels do not match."""
@@ -449,9 +401,9 @@ def _named(case: Case) -> Hypothesis | None:
             message = f"volume {name} does not exist" if volumes_read else event.message if event is not None else ""
         if not message:
             continue
-        assessment.supports(0.85, message, f"PersistentVolume/{name}")
+        assessment.proves(message, f"PersistentVolume/{name}")
         if event is not None:
-            assessment.cites_event(0.5, event, claim)
+            assessment.suggests(event, claim.label)
         advice = Fix(
             f"Create the volume {name}, or free it for this claim. To use another volume, create the claim again: "
             "volumeName is immutable",
@@ -481,8 +433,8 @@ def _released(case: Case) -> Hypothesis | None:
             message = (
                 f"volume {name} is Released: it is still reserved for an earlier claim of this name, which was deleted"
             )
-            assessment = claim.assess(0.4, f"claim {claim.name} is Pending").supports(
-                0.9, message, f"PersistentVolume/{name} status.phase"
+            assessment = claim.assess(0.4, f"claim {claim.name} is Pending").proves(
+                message, f"PersistentVolume/{name} status.phase"
             )
             sentence = f"claim {claim.name} cannot be bound: {message}"
             title = "The volume is still reserved for a deleted PVC"
@@ -522,17 +474,15 @@ def _free(case: Case) -> Hypothesis | None:
         return None  # One does fit: the claim is being bound, or another cause prevents it.
     if not free:
         message = f"all {len(volumes)} volumes belong to other claims" if volumes else "there are no volumes"
-        assessment.supports(0.6, message, "PersistentVolumes")
+        assessment.suggests(message, "PersistentVolumes")
     else:
         name, message = _closest(mismatches)
-        assessment.supports(
-            0.75,
-            f"of {len(free)} free volumes the closest, {name}, does not fit: {message}",
-            f"PersistentVolume/{name} spec",
+        assessment.suggests(
+            f"of {len(free)} free volumes the closest, {name}, does not fit: {message}", f"PersistentVolume/{name} spec"
         )
     event = claim.newest_event("FailedBinding")
     if event is not None:
-        assessment.cites_event(0.5, event, claim)
+        assessment.suggests(event, claim.label)
     sentence = f"claim {list_names(claims)} cannot be bound: {message}"
     requirements = (
         f"{requested_storage(claim.obj)}, {'/'.join(claim.obj['spec'].get('accessModes') or ())}, class "
@@ -551,10 +501,10 @@ def _volumes_unread(case: Case, claims: list[PendingClaim]) -> Hypothesis | None
     event = claim.newest_event("FailedBinding", "ProvisioningFailed")
     assessment = claim.assess(0.5, f"claim {claim.name} is Pending, and no provisioner creates a volume for it")
     if event is not None:
-        assessment.cites_event(0.5, event, claim)
+        assessment.suggests(event, claim.label)
     if claim.storage_class is not None and claim.storage_class.get("provisioner") == NO_PROVISIONER:
         text = f"class {claim.class_name} has the provisioner {NO_PROVISIONER}, which creates none"
-        assessment.supports(0.5, text, f"StorageClass/{claim.class_name}")
+        assessment.suggests(text, f"StorageClass/{claim.class_name}")
     assessment.missing("the volumes were not read, so the mismatch is not known")
     sentence = f"claim {list_names(claims)} cannot be bound: no volume fits it, and its class has no provisioner"
     advice = Fix(
@@ -570,7 +520,7 @@ def _by_scheduler(case: Case) -> Hypothesis | None:
     pods = [p for p in case.in_stage("unscheduled") if NO_VOLUME in p.message]
     if not pods or case.was_read("persistentvolumeclaims"):
         return None
-    assessment = Assessment().supports(0.8, pods[0].message, f"{pods[0].label} condition PodScheduled", pods[0].since)
+    assessment = Assessment().proves(pods[0].message, f"{pods[0].label} condition PodScheduled", pods[0].since)
     assessment.missing("the claims and volumes were not read, so the mismatch is not known")
     sentence = (
         f"{names(pods)} cannot be scheduled: on no node is a volume that fits the claim, and its class makes none"

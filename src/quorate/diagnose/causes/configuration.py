@@ -7,7 +7,7 @@ from typing import Any
 
 from quorate.diagnose.advice.settings import correct_setting, patch_config_map
 from quorate.diagnose.case import LONG_RUNNING_KINDS, Case, clause, names
-from quorate.diagnose.causes import APPLICATION_FAILS, CALLS_FAIL, CONFIGURATION_LACKS, NEVER_READY, PODS_FAIL, cause
+from quorate.diagnose.causes import cause
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.logs.problems import (
     TOKEN,
@@ -72,15 +72,14 @@ _SUMMARIES = (
 """What to do, by the message of the kubelet or the container runtime."""
 
 
-@cause("A container's configuration is rejected", explains=NEVER_READY)
+@cause("A container's configuration is rejected", "start", "mechanism")
 def config_error(case: Case) -> Hypothesis | None:
     """A container cannot be created from its configuration, for a reason other than a missing object or key."""
     pods = case.in_stage("config")
     if not pods:
         return None
     pod = pods[0]
-    assessment = Assessment().supports(
-        0.8,
+    assessment = Assessment().proves(
         f"{clause(pods, 'waits')} with {pod.reason}: {pod.message or 'no message'}",
         f"{pod.status_path}.state.waiting",
         pod.since,
@@ -119,7 +118,7 @@ def _unknown_container(case: Case, pods: list[PodState], assessment: Assessment)
         return None
     there = [c["name"] for c in pod.spec["containers"]]
     text = f"the resourceFieldRef of {' and '.join(wrong)} names container {found[1]}, and the pod has only {' and '.join(there)}"
-    assessment.supports(0.7, text, f"{pod.label} env of container {pod.container}")
+    assessment.suggests(text, f"{pod.label} env of container {pod.container}")
     patch = [
         {
             "op": "replace",
@@ -141,23 +140,19 @@ def _unknown_container(case: Case, pods: list[PodState], assessment: Assessment)
     return assessment.finding(f"{names(pods)} cannot start: {text}", advice, pods, title=title)
 
 
-@cause(
-    "A key is missing in a ConfigMap or Secret",
-    needs=("pods", "events", "configmaps", "secrets"),
-    explains=CONFIGURATION_LACKS,
-)
+@cause("A key is missing in a ConfigMap or Secret", "start", needs=("pods", "events", "configmaps", "secrets"))
 def config_key_missing(case: Case) -> Hypothesis | None:
     """A key that the pod needs is not in its ConfigMap or Secret."""
     return find_missing_key(case)
 
 
-@cause("A ConfigMap is missing", needs=("pods", "events", "configmaps"), explains=CONFIGURATION_LACKS)
+@cause("A ConfigMap is missing", "start", needs=("pods", "events", "configmaps"))
 def config_map_missing(case: Case) -> Hypothesis | None:
     """A ConfigMap that the pod needs does not exist."""
     return find_missing_object(case, "ConfigMap")
 
 
-@cause("A Secret is missing", needs=("pods", "events", "secrets"), explains=CONFIGURATION_LACKS)
+@cause("A Secret is missing", "start", needs=("pods", "events", "secrets"))
 def secret_missing(case: Case) -> Hypothesis | None:
     """A Secret that the pod needs does not exist."""
     return find_missing_object(case, "Secret")
@@ -180,8 +175,9 @@ LIMITS = ("pool-empty", "too-large", "too-many-requests", "too-many-files", "too
 
 @cause(
     "A configuration change broke the application",
+    "run",
+    "mechanism",
     needs=("pods", "replicasets", "controllerrevisions"),
-    explains=(*APPLICATION_FAILS, "requests-fail"),
 )
 def setting_changed(case: Case) -> Hypothesis | None:
     """The newest revision changed a setting, and since then the application complains about just that: a pool, a limit, a key."""
@@ -202,12 +198,10 @@ def setting_changed(case: Case) -> Hypothesis | None:
     name, old, new = change.what.split()[1], _given(change.old), _given(change.new)
     shown = not change.is_secret or bool(_reference(change.old) and _reference(change.new))
     what = f"changed variable {name} from {old} to {new}" if shown else f"changed variable {name}"
-    assessment = problem.assess().supports(
-        0.6, f"revision {revision.number} {what}", f"revisions of {case.label}", since
-    )
+    assessment = problem.assess().suggests(f"revision {revision.number} {what}", f"revisions of {case.label}", since)
     others = _others_with(case, name, change.old) if _reference(change.old) else []
     if others:
-        assessment.supports(0.4, f"{', '.join(others[:3])} still {verb(others, 'has')} {old}", others[0])
+        assessment.notes(f"{', '.join(others[:3])} still {verb(others, 'has')} {old}", others[0])
     ago = case.age(since)
     sentence = f"{problem.state}: revision {revision.number} {what} {ago} ago, and its log says that {problem.message.meaning}: {problem.text}"
     return assessment.finding(
@@ -265,11 +259,7 @@ def _advice(case: Case, problem: LoggedProblem, change: TemplateChange, old: str
 USAGE = lazy_regex(r"usage(?: of|:) ([\w./-]+)", re.I)
 
 
-@cause(
-    "A setting is missing or invalid",
-    needs=("pods", "configmaps"),
-    explains=(*PODS_FAIL, "init-stuck", "bootstrap-deadlock"),
-)
+@cause("A setting is missing or invalid", "run", needs=("pods", "configmaps"))
 def setting_wrong(case: Case) -> Hypothesis | None:
     """An application lacks a setting that it needs, or does not understand one: a variable, a flag, a line of its configuration."""
     if without_token(case) is not None:
@@ -298,7 +288,7 @@ def _find(case: Case, problem: LoggedProblem, *, in_message: bool) -> Hypothesis
         holder, present, wanted = renamed
         has = f"which has {present} instead" if present else "which has no such key"
         sentence = f"{problem.state}: container {problem.container} needs {wanted} from {holder}, {has}"
-        assessment.supports(0.5, f"{holder} has {f'{present}, not' if present else 'no'} {wanted}", holder)
+        assessment.suggests(f"{holder} has {f'{present}, not' if present else 'no'} {wanted}", holder)
         advice = _name_again(case, holder, present, wanted)
         return assessment.finding(sentence, advice, [holder, *objects])
     if problem.phrase.advice:
@@ -308,7 +298,7 @@ def _find(case: Case, problem: LoggedProblem, *, in_message: bool) -> Hypothesis
         return assessment.finding(problem.sentence(""), advice, objects, title=problem.title())
     if (removed := _removed(case, problem)) is not None:
         name = removed.what.partition(" ")[2]
-        assessment.supports(0.5, f"its newest revision removed the variable {name}", f"revisions of {case.label}")
+        assessment.suggests(f"its newest revision removed the variable {name}", f"revisions of {case.label}")
         sentence = f"{problem.state}: container {problem.container} lacks the variable {name}, which its newest revision removed: {problem.text}"
         return assessment.finding(sentence, _put_back(case, problem, name, removed), objects)
     given = [v["name"] for v in problem.spec.get("env") or ()]
@@ -378,7 +368,7 @@ def _invalid(
         given = f" is {place.value}, which" if value and place.value == value else ""
         what = f"{place.where}{given} is not valid"
         if given:
-            assessment.supports(0.4, f"{place.place} is {place.value}", place.holder)
+            assessment.notes(f"{place.place} is {place.value}", place.holder)
     commands: list[Step] = []
     change = next((c for c in latest_changes(case) if place is not None and c.what == f"variable {place.key}"), None)
     summary = f"Correct {'the setting that the log names' if place is None else f'{place.where}'}"
@@ -466,8 +456,8 @@ FILES = lazy_regex(r"(?:cert|key|ca|store|crt|pem|password|cipher|file|path|dir)
 
 @cause(
     "TLS or authentication method mismatch between client and server",
+    "run",
     needs=("pods", "services", "configmaps", "replicasets", "controllerrevisions"),
-    explains=(*CALLS_FAIL, "init-stuck", "requests-fail", "login-refused"),
 )
 def connection_settings_differ(case: Case) -> Hypothesis | None:
     """A server and its client are set to different ways to connect: one speaks TLS and the other does not, or they know no common login method."""
@@ -513,9 +503,9 @@ def _assess(client: Case, problem: LoggedProblem, server: Case | None, suspect: 
     setting = scheme[0] if scheme is not None else _setting(blamed, kind)
     if setting is not None:
         statement = f" says {setting.value[:80]}" if "@" not in setting.value else " says so"
-        assessment.supports(0.4, f"{setting.where}{statement}", setting.holder)
+        assessment.notes(f"{setting.where}{statement}", setting.holder)
     if at_server and (at := configured_at(blamed)) is not None:
-        assessment.supports(0.3, f"{who} was changed after {client.label}, at {time_text(at)}", who, at)
+        assessment.notes(f"{who} was changed after {client.label}, at {time_text(at)}", who, at)
     if kind == "auth-method":
         what = f"{who} and {client.label} have no login method in common"
     elif DEMANDS.search(text):
@@ -592,9 +582,7 @@ def _agree_again(blamed: Case, setting: Setting | None, at_server: bool, client:
 GIVE_TOKEN = {"spec": {"template": {"spec": {"automountServiceAccountToken": True}}}}
 
 
-@cause(
-    "A required file is not found", needs=("pods", "configmaps"), explains=(*PODS_FAIL, "crash-command", "init-stuck")
-)
+@cause("A required file is not found", "run", needs=("pods", "configmaps"))
 def file_missing(case: Case) -> Hypothesis | None:
     """An application lacks a file, library or module: it is not in the image, or not where a volume is mounted."""
     problem = logged(case, "missing-file", "wrong-runtime") or without_token(case)
@@ -616,13 +604,12 @@ def file_missing(case: Case) -> Hypothesis | None:
         summary = "Set automountServiceAccountToken to true in the pod template"
     elif mount is not None and (part := _absent_part(case, problem, *mount)):
         source = source_of(mount[1])
-        assessment.supports(0.6, f"the mount at {mount[0]} has subPath {part}", f"{problem.first.label} volumeMounts")
+        assessment.suggests(f"the mount at {mount[0]} has subPath {part}", f"{problem.first.label} volumeMounts")
         where = f"its mount has subPath {part}, and for a key that {source} does not have the kubelet mounts an empty folder"
         summary = f"Correct subPath, or give {source} the key {part}; then restart its pods"
         objects.append(source.replace(" ", "/"))
     elif misplaced is not None:
-        assessment.supports(
-            0.6,
+        assessment.suggests(
             f"{misplaced.source} is mounted at {misplaced.path}",
             f"{problem.first.label} spec.containers[{problem.container}].volumeMounts",
         )
@@ -634,8 +621,7 @@ def file_missing(case: Case) -> Hypothesis | None:
         objects.append(misplaced.source.replace(" ", "/"))
     elif mount is not None:
         path, source = mount[0], source_of(mount[1])
-        assessment.supports(
-            0.4,
+        assessment.notes(
             f"{path} is the mount of {source}",
             f"{problem.first.label} spec.containers[{problem.container}].volumeMounts",
         )

@@ -8,15 +8,7 @@ from quorate.checks.misconfigurations import RECREATE
 from quorate.diagnose.advice.settings import correct_setting
 from quorate.diagnose.advice.steps import run_now
 from quorate.diagnose.case import Case
-from quorate.diagnose.causes import (
-    APPLICATION_FAILS,
-    CALLERS,
-    CALLS_FAIL,
-    PODS_FAIL,
-    REQUESTS_FAIL,
-    ROLLOUT_STALLS,
-    cause,
-)
+from quorate.diagnose.causes import CALLERS, cause
 from quorate.diagnose.cluster.autoscaling import AUTOSCALERS, scaled_up, target_of
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.logs.messages import own_frame
@@ -67,11 +59,7 @@ from quorate.software.log_phrases import GENERAL
 from quorate.software.servers import entries_of, is_named_after
 
 
-@cause(
-    "Stale connection: the client does not reconnect",
-    needs=("pods", "services"),
-    explains=(*REQUESTS_FAIL, "logged-error", "not-ready", "readiness-probe-wrong"),
-)
+@cause("Stale connection: the client does not reconnect", "run", needs=("pods", "services"))
 def connection_stale(case: Case) -> Hypothesis | None:
     """An application runs on, but has lost its connection for good: the server is back, and it does not connect again."""
     problem = logged(case, "connection-gone", "gave-up")
@@ -89,9 +77,9 @@ def connection_stale(case: Case) -> Hypothesis | None:
         if back is not None and message.kind == "connection-gone":
             if message.at is not None and message.at < back + 30 * SECOND:
                 return None  # It said so while the server was away.
-            assessment.supports(0.6, f"{name} is ready for {case.age(back)}", f"{name} status", back)
+            assessment.suggests(f"{name} is ready for {case.age(back)}", f"{name} status", back)
         else:
-            assessment.supports(0.4, f"{name} is ready", f"{name} status")
+            assessment.notes(f"{name} is ready", f"{name} status")
     what = "has stopped trying to connect" if message.kind == "gave-up" else "still uses a connection that was closed"
     is_back = f", though {name} is ready" if server is not None else ""
     advice = Fix(
@@ -108,7 +96,7 @@ SHARED = 0.9
 POOL = lazy_regex(r"pool|max.*conn|connection.*limit", re.I)
 
 
-@cause("Too many connections to a server", needs=CALLERS, explains=(*CALLS_FAIL, "login-refused"))
+@cause("Too many connections to a server", "run", needs=CALLERS)
 def connections_exhausted(case: Case) -> Hypothesis | None:
     """A server takes no further connection, because its clients hold all that it allows."""
     problem = logged(case, "too-many-connections")
@@ -125,7 +113,7 @@ def connections_exhausted(case: Case) -> Hypothesis | None:
         sentence = f"{problem.state}: {who} takes no further connections"
         scaled = _scaled_up(case, case.obj)
         if scaled is not None:
-            assessment.supports(0.2, *scaled)
+            assessment.notes(*scaled)
             sentence += f"; {scaled[0]}"
         sentence += f": {problem.text}"
         title = "" if who == GENERAL else f"{who} has no connection left"
@@ -134,7 +122,7 @@ def connections_exhausted(case: Case) -> Hypothesis | None:
         )
     limit, who = _number(case, server, LIMIT), label_of(server)
     if limit is not None:
-        assessment.supports(0.4, f"{limit.where} sets {limit.key} to {limit.value}", limit.holder)
+        assessment.notes(f"{limit.where} sets {limit.key} to {limit.value}", limit.holder)
     holders = _holders(case, call)
     for text, size, place in holders:
         assessment.supports(0.2 if size else 0.1, text, place)
@@ -161,8 +149,8 @@ def _of_server(case: Case) -> Hypothesis | None:
     callers = [c for s in case.services for c in case.callers_of(s) if c[0] is not case.obj] if refusals else []
     if not refusals or any(logged(case.other(w), "too-many-connections") for w, _ in callers):
         return None  # The diagnosis of that client says it.
-    assessment = Assessment().supports(
-        0.8, f"{refusals[0].text} ({refusals[0].message.count} times)", refusals[0].where, refusals[0].message.since
+    assessment = Assessment().proves(
+        f"{refusals[0].text} ({refusals[0].message.count} times)", refusals[0].where, refusals[0].message.since
     )
     limit = _number(case, case.obj, LIMIT)
     sentence = f"{case.label} takes no {f'more than {limit.value}' if limit is not None else 'further'} connections, and turns clients away"
@@ -181,7 +169,7 @@ def _by_numbers(case: Case) -> Hypothesis | None:
             continue
         if (error := repeated_error(case.evidence, case.obj, CONNECTIONS.search)) is not None:
             wanted = f"{label_of(server)} takes no more than {limit.value} connections; {', '.join(text for text, _, _ in holders[:3])}"
-            assessment = Assessment().supports(0.5, wanted, limit.holder).cites(0.5, error)
+            assessment = Assessment().suggests(wanted, limit.holder).suggests(error)
             advice = _advice(case, limit, case.callers_of(call.service or {}))
             return assessment.finding(wanted, advice, [server, case])
     return None
@@ -247,17 +235,7 @@ def _advice(case: Case, limit: Setting | None, callers: list[tuple[Obj, Call]]) 
     )
 
 
-@cause(
-    "Connection leak",
-    explains=(
-        *REQUESTS_FAIL,
-        "logged-error",
-        "not-ready",
-        "readiness-probe-wrong",
-        "liveness-probe-wrong",
-        "connections-exhausted",
-    ),
-)
+@cause("Connection leak", "run")
 def connections_leaked(case: Case) -> Hypothesis | None:
     """An application takes connections from its pool and does not give them back, until none is left."""
     # The pool is empty, and its guard has seen who keeps the connections: however long ago, they are still gone.
@@ -269,10 +247,10 @@ def connections_leaked(case: Case) -> Hypothesis | None:
     if leak is None:
         return None
     assessment = problem.assess()
-    assessment.supports(0.6, f"its log says {leak.count} times: {leak.text[:200]}", problem.where, leak.at)
+    assessment.suggests(f"its log says {leak.count} times: {leak.text[:200]}", problem.where, leak.at)
     place = own_frame(problem.log, leak.text)
     if place:
-        assessment.supports(0.4, f"the stack trace leads to {place}", problem.where)
+        assessment.notes(f"the stack trace leads to {place}", problem.where)
     advice = Fix(
         f"Close the connections {f'in {place}' if place else 'where the stack trace of the leak says'}, whatever happens there. Until then a restart "
         "gives them back; a larger pool only delays it",
@@ -305,22 +283,7 @@ class Rise:
     undo: Patch
 
 
-@cause(
-    "A client floods its server with requests",
-    needs=("pods", "services", "events", "replicasets"),
-    explains=(
-        *APPLICATION_FAILS,
-        *REQUESTS_FAIL,
-        "liveness-probe-wrong",
-        "readiness-probe-wrong",
-        "crash-signal",
-        "crash-out-of-memory",
-        "cpu-limit-low",
-        "connections-exhausted",
-        "server-unavailable",
-        "limit-reached",
-    ),
-)
+@cause("A client floods its server with requests", "run", "origin", needs=("pods", "services", "events", "replicasets"))
 def client_floods(case: Case) -> Hypothesis | None:
     """A client sends its server far more requests than before, since it was changed or scaled up, and the server no longer keeps up."""
     # Find it at the client, and at the server that suffers.
@@ -397,8 +360,8 @@ def _strain(server: Case, since: Instant) -> str | None:
 
 
 def _finding(client: Case, server: Case, rise: Rise, strain: str, *, is_client: bool) -> Hypothesis | None:
-    assessment = Assessment().supports(0.7, rise.what, rise.where, rise.since)
-    assessment.supports(0.6, f"since then {strain}", server.label)
+    assessment = Assessment().suggests(rise.what, rise.where, rise.since)
+    assessment.suggests(f"since then {strain}", server.label)
     ago = server.age(rise.since)
     advice = Fix(
         f"Let {client.name} do less again, or stop it if it is a test. If it is to stay so, give {server.name} more replicas first",
@@ -413,10 +376,7 @@ def _finding(client: Case, server: Case, rise: Rise, strain: str, *, is_client: 
     )
 
 
-@cause(
-    "Client and server versions are incompatible",
-    explains=(*APPLICATION_FAILS, *ROLLOUT_STALLS, "job-failed", "cronjob-runs-fail", "init-stuck"),
-)
+@cause("Client and server versions are incompatible", "run")
 def client_version_wrong(case: Case) -> Hypothesis | None:
     """A client program, such as that of a backup, does not fit the version of the server that it uses."""
     problem = logged(case, "other-release")
@@ -457,11 +417,7 @@ _ABOUT = lazy_regex(r".{0,40}\b(?:limit|too many|throttl).{0,40}", re.I)
 _NUMBER = lazy_regex(r"(\d+(?:\.\d+)?)(?:\s*(?:r?/s|/sec|rps|qps))?$")
 
 
-@cause(
-    "Requests are rate-limited by a server",
-    needs=CALLERS,
-    explains=(*APPLICATION_FAILS, *REQUESTS_FAIL, "server-unavailable"),
-)
+@cause("Requests are rate-limited by a server", "run", needs=CALLERS)
 def rate_limited(case: Case) -> Hypothesis | None:
     """A server of the cluster refuses requests, because its own settings allow only so many."""
     # Find it at the server, and at the clients that are refused.
@@ -496,7 +452,7 @@ def _throttled(
 ) -> Hypothesis | None:
     key = re.sub(r"\.value$", "", limit.key)
     place = f"{key} in {limit.where}" if key != limit.place else f"{key} of {limit.holder}"
-    assessment = problem.assess_complaint().supports(0.6, f"{place} is {limit.value}", limit.holder)
+    assessment = problem.assess_complaint().suggests(f"{place} is {limit.value}", limit.holder)
     sentence = (
         f"{server.label} refuses requests of {client.label}: {place} allows only {limit.value}: {problem.text[:300]}"
     )
@@ -525,7 +481,7 @@ DEFAULT = 1_000_000
 """Bytes that nginx takes if nothing is set, about."""
 
 
-@cause("Requests are larger than the Ingress allows", needs=("ingresses", "pods"))
+@cause("Requests are larger than the Ingress allows", "requests", needs=("ingresses", "pods"))
 def request_too_large(case: Case) -> Hypothesis | None:
     """An ingress controller refuses requests of an Ingress, because they or the answers are larger than it allows."""
     if case.kind != "Ingress":
@@ -537,14 +493,12 @@ def request_too_large(case: Case) -> Hypothesis | None:
             continue
         where, last = found[-1]
         times = plural(len(found), "time")
-        assessment = Assessment().supports(
-            0.85, f"the ingress controller says: {last.text[:300]} ({times})", where, last.at
-        )
+        assessment = Assessment().proves(f"the ingress controller says: {last.text[:300]} ({times})", where, last.at)
         notes = annotations_of(case.obj)
         limit = next((str(v) for k, v in notes.items() if k.endswith(f"/{annotation}")), "")
         if limit:
             assessment.contradicts(
-                0.4, f"somebody has set the limit to {limit}: it may be meant so", f"{case.label} metadata.annotations"
+                f"somebody has set the limit to {limit}: it may be meant so", f"{case.label} metadata.annotations"
             )
         sizes = [int(m[1]) for _, line in found if (m := SIZE.search(line.text))]
         largest = f", the largest of {max(sizes) / DEFAULT:.0f} MB" if sizes else ""
@@ -594,11 +548,7 @@ _OF_OTHER = frozenset({"poll", "idle", "flush", "batch", "shutdown", "linger", "
 """Timeouts that are short on purpose."""
 
 
-@cause(
-    "A client timeout is too short",
-    needs=("pods", "configmaps"),
-    explains=(*APPLICATION_FAILS, "requests-fail", "setting-changed"),
-)
+@cause("A client timeout is too short", "run", needs=("pods", "configmaps"))
 def timeout_too_short(case: Case) -> Hypothesis | None:
     """A setting lets an application wait only a moment for its servers, and its log is full of timeouts."""
     for setting in _short_settings(case):
@@ -624,7 +574,7 @@ def _short_settings(case: Case) -> Iterator[Setting]:
 
 def _timeout_finding(case: Case, setting: Setting, where: str, line: str) -> Hypothesis | None:
     text = f"{setting.where} is {setting.value}"
-    assessment = Assessment().supports(0.65, text, setting.holder).supports(0.6, f"its log says: {line[:300]}", where)
+    assessment = Assessment().suggests(text, setting.holder).suggests(f"its log says: {line[:300]}", where)
     old = next((c.old for c in latest_changes(case) if c.what == f"variable {setting.key}"), "")
     advice = correct_setting(case, setting, setting.value, old if _DURATION.fullmatch(old) else "")
     sentence = f"{case.label} gives up before its servers can answer, as {text}: {line[:300]}"
@@ -634,19 +584,7 @@ def _timeout_finding(case: Case, setting: Setting, where: str, line: str) -> Hyp
 HELD = lazy_regex(r'which is held by "([^"]+)"')
 
 
-@cause(
-    "Thread deadlock",
-    explains=(
-        *APPLICATION_FAILS,
-        *REQUESTS_FAIL,
-        "readiness-probe-wrong",
-        "liveness-probe-wrong",
-        "crash-signal",
-        "connections-leaked",
-        "limit-reached",
-        "progress-deadline",
-    ),
-)
+@cause("Thread deadlock", "run")
 def threads_deadlocked(case: Case) -> Hypothesis | None:
     """Threads of an application wait for each other's locks, and so for ever."""
     problem = logged(case, "deadlock")
@@ -655,7 +593,7 @@ def threads_deadlocked(case: Case) -> Hypothesis | None:
     assessment, lines = problem.assess(), problem.log
     threads = list(dict.fromkeys(m[1] for line in lines if (m := HELD.search(line.text))))
     if threads:
-        assessment.supports(0.5, f"each holds a lock that the next one wants: {', '.join(threads[:5])}", problem.where)
+        assessment.suggests(f"each holds a lock that the next one wants: {', '.join(threads[:5])}", problem.where)
     stacks = next((w.text for w in lines if w.text.startswith("Java stack information for the threads")), "")
     thread = next((w.text for w in lines if threads and w.text.startswith(f'"{threads[0]}":')), "")
     place = own_frame(lines, thread) or own_frame(lines, stacks)
@@ -673,11 +611,7 @@ def threads_deadlocked(case: Case) -> Hypothesis | None:
 _OF_A_FILE = lazy_regex(r"(?i)temporarily unavailable|director|file")
 
 
-@cause(
-    "Waiting for a lock held by another process",
-    needs=("pods", "jobs"),
-    explains=(*PODS_FAIL, "init-stuck", "migration-pending"),
-)
+@cause("Waiting for a lock held by another process", "run", needs=("pods", "jobs"))
 def lock_held(case: Case) -> Hypothesis | None:
     """An application waits for a lock that another process holds: of a migration, a data directory, a table.
 
@@ -696,11 +630,11 @@ def lock_held(case: Case) -> Hypothesis | None:
     if not name and (claim := _claim_of_replicas(case, problem, holder)):
         return _one_directory(case, problem, claim)
     if shown_by:
-        assessment.supports(0.6, f"process {number} is of this one: {shown_by[:200]}", "logs")
+        assessment.suggests(f"process {number} is of this one: {shown_by[:200]}", "logs")
     if holder is not None:
         pod = state_of(holder, case.now, case.unreachable_nodes)
         name, owner = pod.name, label_of(workload_of(case.evidence, holder))
-        assessment.supports(0.4, f"{pod.label} is there, {pod.stage}", pod.label)
+        assessment.notes(f"{pod.label} is there, {pod.stage}", pod.label)
         who = f"{name}{f' of {owner}' if owner != pod.label else ''}{f' (process {number})' if number else ''}"
     else:
         who = name
@@ -767,10 +701,8 @@ def _behind_old_leader(case: Case) -> Hypothesis | None:
         line = waits_to_lead(case.evidence, pod.pod, pod.container) if is_held and case.updated(pod) else ""
         if not line:
             continue
-        assessment = Assessment().supports(0.75, f"its log ends with: {line[:200]}", f"log of {pod.label}")
-        assessment.supports(
-            0.4, f"{old[0].name} stays until the new pod is ready", f"{case.label} spec.strategy", pod.since
-        )
+        assessment = Assessment().suggests(f"its log ends with: {line[:200]}", f"log of {pod.label}")
+        assessment.notes(f"{old[0].name} stays until the new pod is ready", f"{case.label} spec.strategy", pod.since)
         sentence = f"{pod.name} passes its probes only when it leads, and the rolling update keeps the leader {old[0].name} until it does: {line[:200]}"
         advice = Fix(
             "Let the old pod end before the new one starts: set strategy.type to Recreate",
@@ -813,7 +745,7 @@ def _claim_of_replicas(case: Case, problem: LoggedProblem, holder: Obj | None) -
 def _one_directory(case: Case, problem: LoggedProblem | None, claim: str) -> Hypothesis | None:
     assessment = problem.assess() if problem is not None else Assessment()
     text = f"its {case.desired} replicas keep their data on the claim {claim}"
-    assessment.supports(0.85, text, f"{case.label} spec.template.spec.volumes")
+    assessment.proves(text, f"{case.label} spec.template.spec.volumes")
     sentence = (
         f"{case.label} cannot run {case.desired} pods: {text}, and only one server at a time can use a data directory"
     )

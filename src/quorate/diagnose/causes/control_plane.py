@@ -4,7 +4,7 @@ import re
 from collections.abc import Sequence
 
 from quorate.diagnose.case import Case, clause
-from quorate.diagnose.causes import APPLICATION_FAILS, CLAIM_WAITS, PROBES_FAIL, START_STALLS, cause
+from quorate.diagnose.causes import cause
 from quorate.diagnose.cluster.api_servers import api_service, control_plane_pods
 from quorate.diagnose.cluster.autoscaling import AUTOSCALERS
 from quorate.diagnose.cluster.controllers import (
@@ -41,14 +41,16 @@ from quorate.model.unknown_fields import is_from_text
 from quorate.model.wording import plural, some, verb
 
 
-@cause("An aggregated APIService is unavailable", needs=("apiservices", "services", "pods", "endpointslices"))
+@cause(
+    "An aggregated APIService is unavailable", "requests", needs=("apiservices", "services", "pods", "endpointslices")
+)
 def api_service_down(case: Case) -> Hypothesis | None:
     """An API group is not served: the server in the cluster that its APIService names does not answer."""
     service = api_service(case.obj) if case.kind == "APIService" else None
     if service is None or service.is_available or (service.since is not None and case.now - service.since < MINUTE):
         return None
-    assessment = Assessment().supports(
-        0.9, service.message or service.reason, f"{case.label} condition Available: {service.reason}", service.since
+    assessment = Assessment().proves(
+        service.message or service.reason, f"{case.label} condition Available: {service.reason}", service.since
     )
     space, name = service.server or ("", "")
     backend = case.evidence.get("services", space, name)
@@ -56,7 +58,7 @@ def api_service_down(case: Case) -> Hypothesis | None:
     commands = [get("service", name, n=space), get("endpointslices", n=space, l=f"kubernetes.io/service-name={name}")]
     if backend is None and case.evidence.was_read("services", space):
         problem = f"its Service {space}/{name} does not exist"
-        assessment.supports(0.5, f"there is no Service {name} in {space}", f"{case.label} spec.service")
+        assessment.suggests(f"there is no Service {name} in {space}", f"{case.label} spec.service")
     elif backend is not None:
         pods = pods_behind(case.evidence, backend)
         if pods:
@@ -65,10 +67,10 @@ def api_service_down(case: Case) -> Hypothesis | None:
             commands = [describe(by.kind.lower(), by.name, n=space), logs(f"{by.kind.lower()}/{by.name}", space)]
         elif case.evidence.was_read("pods", space):
             problem = f"no pod runs behind its Service {space}/{name}"
-            assessment.supports(0.3, f"Service {name} selects no pods", f"Service/{name} spec.selector")
+            assessment.notes(f"Service {name} selects no pods", f"Service/{name} spec.selector")
     broken = _broken(case, service.group)
     for text in broken:
-        assessment.supports(0.1, text)
+        assessment.notes(text)
     advice = Fix(
         f"Bring the server of {service.group} back. If it was removed for good, delete {case.name}: it blocks the deletion of every namespace",
         tuple(commands),
@@ -91,8 +93,9 @@ def _broken(case: Case, group: str) -> list[str]:
 
 @cause(
     "The controller does not process the object",
+    "creation",
+    "symptom",
     needs=("leases", "statefulsets", "deployments", "pods", "events"),
-    explains=("spec-rewritten", "on-delete-drift"),
 )
 def controller_backlogged(case: Case) -> Hypothesis | None:
     """The controller manager runs, but its controller for this kind processes nothing: it hangs, is throttled, or has a backlog."""
@@ -124,20 +127,19 @@ def controller_backlogged(case: Case) -> Hypothesis | None:
         detail = (
             f", the last event about {case.missing[0]} was {case.age(deleted_at)} ago" if deleted_at is not None else ""
         )
-        assessment.supports(
-            0.55,
+        assessment.suggests(
             f"{plural(case.missing_count, 'pod')} {verb(case.missing_count, 'does')} not exist, "
             f"none was refused, and none waits for an earlier pod{detail}",
             f"{case.label} spec.replicas",
             deleted_at,
         )
         if not case.listed("events"):
-            assessment.contradicts(0.3, "no events are left, and only they would show a refusal")
+            assessment.contradicts("no events are left, and only they would show a refusal")
     else:
         return None
     if leader is not None:
-        assessment.supports(
-            0.3, f"{leader.holder} leads and renews its Lease", f"{leader.label} spec.renewTime", leader.renewed
+        assessment.notes(
+            f"{leader.holder} leads and renews its Lease", f"{leader.label} spec.renewTime", leader.renewed
         )
     else:
         assessment.missing("the Lease of kube-controller-manager was not read, so it may not run")
@@ -145,14 +147,12 @@ def controller_backlogged(case: Case) -> Hypothesis | None:
     _cite_waiting(assessment, 0.5, other_objects.waiting)
     if other_objects.processed_after and case.unobserved:
         assessment.contradicts(
-            0.6,
             f"{other_objects.processed_after[0]}, of the same kind, has been processed since",
             "managedFields of its status",
         )
     event = last_controller_event(case, own=True) if case.unobserved else None
     if event is not None:
         assessment.contradicts(
-            0.5,
             f"{event.source} has reported an event about {event.regarding} since",
             f"event on {event.regarding}",
             event.last,
@@ -161,12 +161,12 @@ def controller_backlogged(case: Case) -> Hypothesis | None:
     if case.unobserved and since is not None and not other_objects.processed_after:
         written = manager_writes_after(case, since)
         if written:
-            assessment.supports(
-                0.2, f"other controllers of the manager work: {written[0]} has been written since", "managedFields"
+            assessment.notes(
+                f"other controllers of the manager work: {written[0]} has been written since", "managedFields"
             )
         elif leader is None and case.now - since > MINUTE:
             assessment.contradicts(
-                0.3, "the manager has written nothing else in this namespace since then either", "managedFields"
+                "the manager has written nothing else in this namespace since then either", "managedFields"
             )
     what = f"the newest spec of {case.label}" if case.unobserved else f"the missing pods of {case.label}"
     sentence = f"the {case.kind} controller does not process {what}: it hangs, is throttled, or has a backlog"
@@ -184,8 +184,8 @@ def controller_backlogged(case: Case) -> Hypothesis | None:
 
 @cause(
     "The controller manager is down or not the leader",
+    "creation",
     needs=("leases", "statefulsets", "deployments", "pods"),
-    explains=("claim-pending", "provisioner-silent", "on-delete-drift", "spec-rewritten"),
 )
 def controller_down(case: Case) -> Hypothesis | None:
     """The controller manager does not run or is not the leader, so no specs are processed, no pods replaced and no claims bound."""
@@ -206,15 +206,11 @@ def controller_down(case: Case) -> Hypothesis | None:
             return None
         assessment.missing("the Lease of kube-controller-manager was not read: some clusters hide it")
     elif not leader.holder:
-        assessment.supports(
-            0.93,
-            "no instance holds the Lease kube-controller-manager",
-            f"{leader.label} spec.holderIdentity",
-            leader.renewed,
+        assessment.proves(
+            "no instance holds the Lease kube-controller-manager", f"{leader.label} spec.holderIdentity", leader.renewed
         )
     else:
-        assessment.supports(
-            0.93,
+        assessment.proves(
             f"{leader.holder} has not renewed the Lease for {human_duration(leader.overdue)} past its duration",
             f"{leader.label} spec.renewTime",
             leader.renewed,
@@ -223,24 +219,23 @@ def controller_down(case: Case) -> Hypothesis | None:
     _cite_waiting(assessment, 0.3, other_objects.waiting)
     if other_objects.processed_after:
         assessment.contradicts(
-            0.7, f"{other_objects.processed_after[0]} has been processed since", "managedFields of its status"
+            f"{other_objects.processed_after[0]} has been processed since", "managedFields of its status"
         )
     since = case.spec_changed_at
     event = last_controller_event(case, own=False) if leader is None else None
     if event is not None:
         ago = case.age(event.last)
         assessment.contradicts(
-            0.6,
             f"{event.source} reported an event about {event.regarding} {ago} ago, so the manager works",
             f"event on {event.regarding}",
         )
     if since is not None and leader is None:
         written = manager_writes_after(case, since)
         if written:
-            assessment.contradicts(0.6, f"the controller manager has written {written[0]} since", "managedFields")
+            assessment.contradicts(f"the controller manager has written {written[0]} since", "managedFields")
         elif case.now - since > MINUTE:
-            assessment.supports(
-                0.5, "the controller manager has written nothing in this namespace since then", "managedFields"
+            assessment.suggests(
+                "the controller manager has written nothing in this namespace since then", "managedFields"
             )
     sentence = (
         f"{case.label} is not processed: the controller manager is not the leader"
@@ -281,21 +276,7 @@ _FULL = lazy_regex(
 _SOLVED = lazy_regex(r"alarm disarmed|disarmed.*NOSPACE", re.I)
 
 
-@cause(
-    "etcd database space exceeded",
-    needs=("pods", "events"),
-    explains=(
-        *APPLICATION_FAILS,
-        *PROBES_FAIL,
-        "server-full",
-        "crash-signal",
-        "creation-refused",
-        "controller-down",
-        "controller-backlogged",
-        "startup-probe-wrong",
-        "progress-deadline",
-    ),
-)
+@cause("etcd database space exceeded", "creation", "origin", needs=("pods", "events"))
 def etcd_full(case: Case) -> Hypothesis | None:
     """etcd has raised the alarm NOSPACE: its database has reached its quota, so the API server can write nothing more."""
     servers = control_plane_pods(case.evidence, "etcd")
@@ -305,7 +286,7 @@ def etcd_full(case: Case) -> Hypothesis | None:
     text, where = _error_text(case)
     if not text:
         return None
-    assessment = Assessment().supports(0.93, text, where)
+    assessment = Assessment().proves(text, where)
     at = name_of(servers[0]) if servers else ""
     label = f"Pod/{at}" if at else "etcd"
     folder = "/etc/kubernetes/pki/etcd"
@@ -343,11 +324,7 @@ def _waits_for_volume(case: Case, pod: PodState) -> bool:
     return any(SELECTED_NODE in annotations_of(c) for c in case.pending_claims if pod in case.pods_using(c))
 
 
-@cause(
-    "No scheduler handles the pod",
-    needs=("pods", "leases", "events"),
-    explains=(*START_STALLS, *CLAIM_WAITS, "insufficient-cpu", "controller-backlogged"),
-)
+@cause("No scheduler handles the pod", "scheduling", needs=("pods", "leases", "events"))
 def scheduler_silent(case: Case) -> Hypothesis | None:
     """No scheduler handles the pod: the scheduler is down, or the pod names one that does not exist."""
     pods = [p for p in case.in_stage("unscheduled") if p.in_stage_for(case.now, 20 * SECOND)]
@@ -368,14 +345,13 @@ def scheduler_silent(case: Case) -> Hypothesis | None:
     assessment = Assessment()
     if ignored:
         age = case.age(pod.since) if pod.since is not None else "some time"
-        assessment.supports(
-            0.7,
+        assessment.suggests(
             f"{clause(pods, 'is')} {age} old, and no scheduler has reported on it",
             f"{pod.label} status.conditions",
             pod.since,
         )
     if scheduler != DEFAULT:
-        assessment.supports(0.7, f"it names the scheduler {scheduler}", f"{pod.label} spec.schedulerName")
+        assessment.suggests(f"it names the scheduler {scheduler}", f"{pod.label} spec.schedulerName")
     elif leader is None:
         assessment.missing("the Lease of kube-scheduler was not read: some clusters hide it")
     elif stale:
@@ -384,11 +360,9 @@ def scheduler_silent(case: Case) -> Hypothesis | None:
             if leader.holder
             else "no instance holds it"
         )
-        assessment.supports(0.85, f"Lease kube-scheduler: {holder}", f"{leader.label} spec.renewTime", leader.renewed)
+        assessment.proves(f"Lease kube-scheduler: {holder}", f"{leader.label} spec.renewTime", leader.renewed)
     else:
-        assessment.contradicts(
-            0.2, f"{leader.holder} renews the Lease kube-scheduler", f"{leader.label} spec.renewTime"
-        )
+        assessment.contradicts(f"{leader.holder} renews the Lease kube-scheduler", f"{leader.label} spec.renewTime")
     sentence = (
         f"{clause(pods, 'is')} not scheduled: scheduler {scheduler} "
         f"{'does not exist or does not run' if scheduler != DEFAULT else 'does not work'}"
@@ -408,7 +382,7 @@ def scheduler_silent(case: Case) -> Hypothesis | None:
     objects = [p.label for p in pods]
     if by is None and stale and (error := _last_error(case)) is not None:
         name, line = error
-        assessment.supports(0.4, f"{name} says: {line[:300]}", f"log of Pod/{name}")
+        assessment.notes(f"{name} says: {line[:300]}", f"log of Pod/{name}")
         sentence, objects = f"{sentence}: {name} runs, but says: {line[:300]}", [f"Pod/{name}", *objects]
         advice = Fix(f"Correct what {name} complains about", (logs(name, "kube-system"), *advice.steps[:1]))
     return assessment.finding(sentence, advice, objects, suspect=by)
@@ -431,7 +405,7 @@ EFFECTS = {
 NODE = "system:node:"
 
 
-@cause("Kubelet CSRs are pending approval", needs=())
+@cause("Kubelet CSRs are pending approval", "upkeep", needs=())
 def kubelet_certificate_pending(case: Case) -> Hypothesis | None:
     """Certificates of kubelets wait for approval: without them a node does not join, or the API server gets no logs from it."""
     # Tell it the same way at each request: a kubelet makes a new one every quarter of an hour.
@@ -442,7 +416,7 @@ def kubelet_certificate_pending(case: Case) -> Hypothesis | None:
     whose = some(names, 3)
     since = min(filter(None, (created_at(r) for r in pending)), default=None)
     text = f"no controller has approved or denied {case.name}"
-    assessment = Assessment().supports(0.9, text, f"{case.label} status.conditions", since)
+    assessment = Assessment().proves(text, f"{case.label} status.conditions", since)
     advice = Fix(
         f"Approve them, if these are machines of yours: {whose}. For new nodes an approver such as kubelet-csr-approver does it by itself",
         (Manual(kubectl("certificate", "approve", *sorted(name_of(r) for r in pending))),),

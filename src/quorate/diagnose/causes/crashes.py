@@ -3,7 +3,7 @@
 import re
 
 from quorate.diagnose.case import Case, clause, names
-from quorate.diagnose.causes import NEVER_READY, PROBES_FAIL, ROLLOUT_STALLS, START_FAILS, START_STALLS, cause
+from quorate.diagnose.causes import cause
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.logs.messages import CONTRAST
 from quorate.diagnose.logs.problems import (
@@ -79,12 +79,7 @@ def _own(crash: Crash) -> bool:
     )
 
 
-@cause(
-    "The application exits with an error",
-    needs=("pods", "events"),
-    explains=(*NEVER_READY, "budget-blocks"),
-    tells_why=False,
-)
+@cause("The application exits with an error", "run", "symptom", needs=("pods", "events"))
 def crash_application(case: Case) -> Hypothesis | None:
     """The application exits with an error."""
     crash = largest_crash(case, _own)
@@ -157,11 +152,11 @@ def _ends_at_once(case: Case) -> Hypothesis | None:
     loop = find_churn(case)
     if loop is None or crashes(case):
         return None
-    assessment = Assessment().supports(
-        0.75, f"{loop.pod} failed and was re-created {loop.times} times", loop.where, loop.since
+    assessment = Assessment().suggests(
+        f"{loop.pod} failed and was re-created {loop.times} times", loop.where, loop.since
     )
     if not case.ready:
-        assessment.supports(0.3, "none of its pods is ready")
+        assessment.notes("none of its pods is ready")
     assessment.missing("no failed pod was read, so the exit code is not known")
     sentence = f"{loop.pod} of {case.label} ends soon after each start and has been re-created {loop.times} times"
     advice = advice_with_rollback(
@@ -192,11 +187,7 @@ NOT_BEGUN = (
 )
 
 
-@cause(
-    "The container's command cannot be run",
-    needs=("pods", "events"),
-    explains=(*START_FAILS, "init-stuck", "file-missing", "setting-wrong"),
-)
+@cause("The container's command cannot be run", "start", "mechanism", needs=("pods", "events"))
 def crash_command(case: Case) -> Hypothesis | None:
     """The container's command does not exist or cannot be executed."""
     crash = largest_crash(
@@ -216,7 +207,7 @@ def crash_command(case: Case) -> Hypothesis | None:
     command = pod.container_spec().get("command") or pod.container_spec().get("args")
     assessment = crash.assess(0.93)
     if pod.message and pod.reason != "CrashLoopBackOff":
-        assessment.supports(0.4, pod.message, f"{pod.status_path}.state.waiting")
+        assessment.notes(pod.message, f"{pod.status_path}.state.waiting")
     command_text = f" ({redact(' '.join(map(str, command)))[:80]})" if command else ""
     stated = f"{pod.message}\n{crash.exit.message if crash.exit is not None else ''}"
     program = _PROGRAM.search(stated)
@@ -259,12 +250,7 @@ def _signal(crash: Crash) -> int:
     return crash.exit.signal or (crash.exit.code - 128 if 128 < crash.exit.code < 160 else 0)
 
 
-@cause(
-    "The container is killed by a signal",
-    needs=("pods", "events"),
-    explains=(*NEVER_READY, "budget-blocks"),
-    tells_why=False,
-)
+@cause("The container is killed by a signal", "run", "symptom", needs=("pods", "events"))
 def crash_signal(case: Case) -> Hypothesis | None:
     """A signal ends the container: the program is faulty, or something outside kills it."""
     crash = largest_crash(case, lambda c: _signal(c) not in (0, 9))
@@ -292,11 +278,7 @@ NO_PROGRAM = (1, 126, 128, 255)
 """Exit codes with which runtimes and shells say that they could not run it."""
 
 
-@cause(
-    "Exec format error: the binary is for another architecture",
-    needs=("pods", "nodes"),
-    explains=(*START_FAILS, "crash-command", "crash-signal", "slow-start", "liveness-probe-wrong", "init-stuck"),
-)
+@cause("Exec format error: the binary is for another architecture", "start", needs=("pods", "nodes"))
 def wrong_architecture(case: Case) -> Hypothesis | None:
     """A program of an image does not run on the processor of its node: it is of another architecture, or needs a newer one."""
     problem = logged(case, "exec-format", "old-processor")
@@ -307,12 +289,12 @@ def wrong_architecture(case: Case) -> Hypothesis | None:
         return _old_processor(case, problem, image)
     here = {a for p in problem.pods if (a := _architecture(case, p.node))}
     runs = {a for p in case.in_stage("ready") if (a := _architecture(case, p.node))} - here
-    assessment = problem.assess().supports(0.6, "the kernel cannot run programs of another architecture", problem.where)
+    assessment = problem.assess().suggests("the kernel cannot run programs of another architecture", problem.where)
     nodes = ", ".join(sorted({p.node for p in problem.pods}))
     objects = [*problem.labels, case.label, *(f"Node/{p.node}" for p in problem.pods if p.node)]
     if runs:
-        assessment.supports(
-            0.6, f"its other pods run on nodes with {', '.join(sorted(runs))}", "Node status.nodeInfo.architecture"
+        assessment.suggests(
+            f"its other pods run on nodes with {', '.join(sorted(runs))}", "Node status.nodeInfo.architecture"
         )
         right = sorted(runs)[0]
         sentence = (
@@ -373,11 +355,11 @@ def _by_nodes(case: Case) -> Hypothesis | None:
     if any(case.log_of(p) for p in pods):
         return None  # The program has run, and says something else.
     (wrong,), (right,) = here, runs
-    assessment = Assessment().supports(
-        0.5, f"{names(pods)} ended as soon as they were started", pods[0].status_path, pods[0].since
+    assessment = Assessment().suggests(
+        f"{names(pods)} ended as soon as they were started", pods[0].status_path, pods[0].since
     )
-    assessment.supports(
-        0.5, f"all that fail are on nodes with {wrong}, all that run on {right}", "Node status.nodeInfo.architecture"
+    assessment.suggests(
+        f"all that fail are on nodes with {wrong}, all that run on {right}", "Node status.nodeInfo.architecture"
     )
     assessment.missing('its log was not read, which would say "exec format error"')
     image = pods[0].container_spec().get("image") or "its image"
@@ -402,18 +384,7 @@ def _architecture(case: Case, node: str) -> str:
     return str((status_of(found).get("nodeInfo") or {}).get("architecture") or labels.get("kubernetes.io/arch") or "")
 
 
-@cause(
-    "The postStart hook of a container fails",
-    needs=("pods", "events"),
-    explains=(
-        *START_STALLS,
-        "crash-signal",
-        "crash-application",
-        "crash-out-of-memory",
-        "slow-start",
-        "liveness-probe-wrong",
-    ),
-)
+@cause("The postStart hook of a container fails", "start", needs=("pods", "events"))
 def post_start_failed(case: Case) -> Hypothesis | None:
     """The postStart hook of a container fails, and the kubelet kills the container each time."""
     # Where the application ends by itself, a hook that needs it fails, too: then the exit code is that of no signal.
@@ -425,7 +396,7 @@ def post_start_failed(case: Case) -> Hypothesis | None:
         text, where = (
             (events[-1].message, f"event on {pod.label}") if events else (pod.message or pod.reason, pod.status_path)
         )
-        assessment = Assessment().supports(0.92, text.strip()[:300], where, pod.since)
+        assessment = Assessment().proves(text.strip()[:300], where, pod.since)
         hook = field_at(pod.container_spec(), "lifecycle", "postStart")
         command = " ".join(map(str, (hook.get("exec") or {}).get("command") or ()))
         pods = [p for p in case.in_stage("crashing") if p.container == pod.container]
@@ -455,12 +426,7 @@ IN_NAMESPACE = lazy_regex(r"\bnamespace ([\w-]+)")
 _HOST = lazy_regex(r"//(?:[^\s/@]*@)?([a-z][\w.-]*)", re.I)
 
 
-@cause(
-    "The log reports an error",
-    needs=("pods", "services"),
-    explains=(*PROBES_FAIL, *ROLLOUT_STALLS, "crash-application", "not-ready"),
-    tells_why=False,
-)
+@cause("The log reports an error", "run", "symptom", needs=("pods", "services"))
 def logged_error(case: Case) -> Hypothesis | None:
     """The log of an application says what is wrong, and no other cause is about that."""
     problem = logged(case, *ADVICE) or _explained(case)
@@ -552,7 +518,7 @@ def _quoted(case: Case) -> Hypothesis | None:
             lines = case.log_of(pod, container)
             if text := deciding_error(lines, STILL):
                 where = f"log of {pod.label} ({container})"
-                assessment = Assessment().supports(0.6, f"its log says: {text[:300]}", where)
+                assessment = Assessment().suggests(f"its log says: {text[:300]}", where)
                 assessment.missing("no phrase that is known explains this error, and the state of the pod was not read")
                 summary = "Look up this message in the documentation of the software, and check the setting or file that it names"
                 command = case.show_logs(pod.name, container, previous=True)

@@ -6,16 +6,7 @@ from dataclasses import dataclass, replace
 from quorate.diagnose.advice.settings import correct_setting, set_value
 from quorate.diagnose.advice.steps import doubled_size, expansion
 from quorate.diagnose.case import Case, clause
-from quorate.diagnose.causes import (
-    APPLICATION_FAILS,
-    CALLERS,
-    CALLS_FAIL,
-    NEVER_READY,
-    PODS_FAIL,
-    REQUESTS_FAIL,
-    START_FAILS,
-    cause,
-)
+from quorate.diagnose.causes import CALLERS, cause
 from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity
 from quorate.diagnose.logs.problems import LoggedProblem, logged, runs, server_of, troubled_clients
 from quorate.diagnose.network.settings import Setting, settings_of, words_of
@@ -43,10 +34,7 @@ from quorate.software.log_phrases import GENERAL
 from quorate.software.servers import images_where, runs_one_of
 
 
-@cause(
-    "WAL archiving is failing",
-    explains=(*APPLICATION_FAILS, "volume-full", "file-missing", "crash-signal", "progress-deadline"),
-)
+@cause("WAL archiving is failing", "run")
 def archiving_fails(case: Case) -> Hypothesis | None:
     """A database cannot store its write-ahead log in the archive: it keeps all of it, until its volume is full."""
     problem = logged(case, "archive")
@@ -55,7 +43,7 @@ def archiving_fails(case: Case) -> Hypothesis | None:
     assessment, full = problem.assess(), logged(case, "disk-full")
     fills = ""
     if full is not None:
-        assessment.supports(0.6, f"its volume is full, too: {full.text[:200]}", full.where, full.message.since)
+        assessment.suggests(f"its volume is full, too: {full.text[:200]}", full.where, full.message.since)
         fills = ", which has filled its volume"
     sentence = f"{clause(problem.pods, 'cannot')} archive the write-ahead log{fills}: {problem.text}"
     advice = problem.advice(
@@ -67,7 +55,7 @@ def archiving_fails(case: Case) -> Hypothesis | None:
     return assessment.finding(sentence, advice)
 
 
-@cause("No successful backup for more than a day", needs=("persistentvolumeclaims",), tells_why=False)
+@cause("No successful backup for more than a day", "upkeep", "symptom", needs=("persistentvolumeclaims",))
 def backup_old(case: Case) -> Hypothesis | None:
     """An alert says that no backup has succeeded for more than a day: of a claim of the workload, or of a schedule of this Velero."""
     schedules = (s for s in case.evidence.signs if s.kind == "backup-old" and s.labels.get("schedule"))
@@ -85,11 +73,11 @@ def backup_old(case: Case) -> Hypothesis | None:
     advice = Fix(
         "Read why the newest backups have failed; if there are none, repair or resume their schedule", (command,)
     )
-    assessment = Assessment().supports(0.85, sign.text, "metrics", sign.since)
+    assessment = Assessment().proves(sign.text, "metrics", sign.since)
     return assessment.finding(f"{case.label}: {sign.text} for {what}", advice)
 
 
-@cause("Data corruption on the volume", explains=(*NEVER_READY, "crash-application", "crash-signal"))
+@cause("Data corruption on the volume", "run")
 def data_corrupt(case: Case) -> Hypothesis | None:
     """The application cannot start with its data: it was not shut down cleanly, or the volume is damaged."""
     problem = logged(case, "corrupt")
@@ -124,11 +112,7 @@ class Loss:
     first_start: str
 
 
-@cause(
-    "A database lost its data with its pod",
-    needs=("pods", "services"),
-    explains=(*APPLICATION_FAILS, *REQUESTS_FAIL, "migration-pending", "data-name-wrong"),
-)
+@cause("A database lost its data with its pod", "run", needs=("pods", "services"))
 def data_lost(case: Case) -> Hypothesis | None:
     """A database lost its data with its pod, because no volume keeps it, and those who use it miss their tables."""
     # Find it at the database, and at those who miss their tables since then.
@@ -149,14 +133,13 @@ def _finding(server: Case, client: Case, problem: LoggedProblem, by: ObjectRef |
         return None  # Who has started since then has found it empty, and has not run its migrations.
     label, ago = label_of(server.obj), server.age(loss.since)
     assessment = problem.assess_complaint()
-    assessment.supports(
-        0.6,
+    assessment.suggests(
         f"{loss.pod.name} is {ago} old, {label} is older, and its data is kept in {loss.kept}",
         loss.pod.label,
         loss.since,
     )
     if loss.first_start:
-        assessment.supports(0.5, f"its log says: {loss.first_start[:200]}", f"log of {loss.pod.label}")
+        assessment.suggests(f"its log says: {loss.first_start[:200]}", f"log of {loss.pod.label}")
     migrates = next((w.text for w in client.log_of(ran[0], problem.container) if _makes_tables(w.text)), "")
     if migrates:
         summary = f"If a backup exists, restore it first. Restart {client.name}: it makes its tables at its start ({migrates[:100]})"
@@ -209,8 +192,9 @@ NOTICED_WITHIN = 7 * DAY
 
 @cause(
     "A renamed StatefulSet began on empty volumes",
+    "run",
+    "origin",
     needs=("pods", "persistentvolumeclaims", "persistentvolumes", "statefulsets", "events"),
-    explains=(*APPLICATION_FAILS, *REQUESTS_FAIL, "migration-pending", "data-name-wrong"),
 )
 def set_renamed(case: Case) -> Hypothesis | None:
     """The name of a StatefulSet, of its volumeClaimTemplate or of its release has changed. Its pods got new PVCs, and the
@@ -225,7 +209,7 @@ def set_renamed(case: Case) -> Hypothesis | None:
         return None
     old = [label_of(claim.obj) for claim in rename.old]
     text = f"its PVCs are {case.age(rename.since)} old. Older ones are unused, and {rename.likeness}"
-    assessment = Assessment().supports(0.7, text, old[0], rename.since)
+    assessment = Assessment().suggests(text, old[0], rename.since)
     severity: Severity = "problem" if case.now - rename.since < NOTICED_WITHIN else "notice"
     return assessment.finding(rename.sentence, rename.fix, [rename.owner, *old], severity=severity)
 
@@ -256,7 +240,7 @@ KEYS = frozenset(
 """Words of settings that name data."""
 
 
-@cause("The requested database does not exist", needs=CALLERS, explains=CALLS_FAIL)
+@cause("The requested database does not exist", "run", needs=CALLERS)
 def data_name_wrong(case: Case) -> Hypothesis | None:
     """An application uses the name of a database, bucket, topic or virtual host that its server does not have."""
     problem = logged(case, "missing-data")
@@ -265,7 +249,7 @@ def data_name_wrong(case: Case) -> Hypothesis | None:
     if problem is None or setting is None:
         return None
     assessment = problem.assess()
-    assessment.supports(0.5, f"{setting.where} says {name}", setting.holder)
+    assessment.suggests(f"{setting.where} says {name}", setting.holder)
     server = server_of(case, problem.message)
     settings = settings_of(case.evidence, server) if server is not None else ()
     own = next(
@@ -274,7 +258,7 @@ def data_name_wrong(case: Case) -> Hypothesis | None:
     has = ""
     if own is not None and own.value != name and server is not None:
         has = f"; {label_of(server)} has {own.value}"
-        assessment.supports(0.5, f"{own.where} says {own.value}", own.holder)
+        assessment.suggests(f"{own.where} says {own.value}", own.holder)
     sentence = f"{problem.state}: {setting.where} names {name}, which does not exist{has}"
     advice = correct_setting(case, setting, name, own.value if has and own is not None else "")
     return assessment.finding(sentence, advice, [setting.holder, *problem.pods, case])
@@ -287,11 +271,7 @@ def _setting(case: Case, name: str) -> Setting | None:
     return max(found, key=lambda s: (f"/{name}" in s.value, s.value == name), default=None)
 
 
-@cause(
-    "The data belongs to another cluster",
-    needs=("pods", "persistentvolumeclaims", "configmaps"),
-    explains=(*START_FAILS, "slow-start", "liveness-probe-wrong", "data-version"),
-)
+@cause("The data belongs to another cluster", "run", "origin", needs=("pods", "persistentvolumeclaims", "configmaps"))
 def data_of_another_cluster(case: Case) -> Hypothesis | None:
     """The data on a volume belongs to another cluster: the software was installed again, or a member founded a cluster of its own."""
     problem = logged(case, "other-cluster")
@@ -302,7 +282,7 @@ def data_of_another_cluster(case: Case) -> Hypothesis | None:
     setting = next((s for s in case.settings if given and s.value.strip("\"' ") == given), None)
     risk = "keep the volumes: the data is whole, and deleting it or its file of ids would lose it"
     if setting is not None and stored:
-        assessment.supports(0.5, f"{setting.where} says {given}", setting.holder)
+        assessment.suggests(f"{setting.where} says {given}", setting.holder)
         advice = correct_setting(case, setting, given, stored)
         advice = replace(advice, risk=risk)
     else:
@@ -314,7 +294,7 @@ def data_of_another_cluster(case: Case) -> Hypothesis | None:
     objects = [*problem.labels, case.label, *(f"PersistentVolumeClaim/{c}" for c in claims[:1])]
     if setting is None and (keeper := _forgetful_keeper(case)) is not None:
         label, where = keeper
-        assessment.supports(0.3, f"{label} keeps its data in {where}", label)
+        assessment.notes(f"{label} keeps its data in {where}", label)
         sentence = (
             f"{problem.state}: {label} has lost the id of the cluster, as it keeps its data in {where}: {message.text}"
         )
@@ -336,8 +316,8 @@ def _forgetful_keeper(case: Case) -> tuple[str, str] | None:
 
 @cause(
     "The data is from an incompatible software version",
+    "run",
     needs=("pods", "persistentvolumeclaims", "controllerrevisions"),
-    explains=(*START_FAILS, "data-corrupt", "slow-start", "liveness-probe-wrong", "setting-wrong"),
 )
 def data_version(case: Case) -> Hypothesis | None:
     """The data on a volume was written by another version of the software, which this one does not read."""
@@ -389,11 +369,7 @@ def _readable(version: str) -> str:
 RISK = "the data is whole: delete neither volumes nor what the software notes on them about its layout"
 
 
-@cause(
-    "The data layout does not match the configured count",
-    needs=("pods", "configmaps", "events"),
-    explains=(*PODS_FAIL, "bootstrap-deadlock"),
-)
+@cause("The data layout does not match the configured count", "run", needs=("pods", "configmaps", "events"))
 def layout_fixed(case: Case) -> Hypothesis | None:
     """The data is laid out for a number of members, drives or tokens that cannot change, and the software was given another one."""
     problem = logged(case, "fixed-layout")
@@ -409,7 +385,7 @@ def layout_fixed(case: Case) -> Hypothesis | None:
         what = f"{case.label} was scaled from {former} to {case.desired}, and its data stays laid out for {former}"
         advice = _scale_back(case, former, holders, advice)
         for event in case.events_of(case.obj, "SuccessfulCreate")[-1:]:
-            assessment.supports(0.3, event.message, f"event on {case.label}", event.last)
+            assessment.notes(event.message, f"event on {case.label}", event.last)
     else:
         found = [s for s in case.settings if s.value == given]
         if len(found) == 1:
@@ -453,7 +429,7 @@ WAITS = lazy_regex(r"wait|check|dependenc", re.I)
 """Names of init containers that wait until somebody else has migrated."""
 
 
-@cause("A database migration is pending", needs=("pods", "jobs"), explains=(*PODS_FAIL, "init-stuck"))
+@cause("A database migration is pending", "run", needs=("pods", "jobs"))
 def migration_pending(case: Case) -> Hypothesis | None:
     """The schema of a database is not that which the application expects: its migrations have not run, or have failed."""
     problem = logged(case, "migration")
@@ -469,7 +445,7 @@ def migration_pending(case: Case) -> Hypothesis | None:
     if job is not None:
         suspect = case.ref_to("Job", name_of(job))  # It may be suspended, or crash.
         name = name_of(job)
-        assessment.supports(0.5, f"Job/{name} has not completed", f"Job/{name} status")
+        assessment.suggests(f"Job/{name} has not completed", f"Job/{name} status")
         sentence, objects = f"{sentence}; Job/{name} has not completed", [*objects, f"Job/{name}"]
         summary = f"See why Job/{name} does not complete, and correct that"
         command = case.show_logs(f"job/{name}", all_containers=True)
@@ -486,11 +462,7 @@ def migration_pending(case: Case) -> Hypothesis | None:
     )
 
 
-@cause(
-    "The volume is full",
-    needs=("pods", "persistentvolumeclaims", "storageclasses"),
-    explains=(*START_FAILS, "data-corrupt", "crash-signal", "volume-permission"),
-)
+@cause("The volume is full", "run", needs=("pods", "persistentvolumeclaims", "storageclasses"))
 def volume_full(case: Case) -> Hypothesis | None:
     """The volume (or the node's disk) is full."""
     problem = logged(case, "disk-full")

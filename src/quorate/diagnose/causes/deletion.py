@@ -34,7 +34,9 @@ from quorate.model.wording import plural, some, verb
 REMOVED = ("karpenter.sh/disrupted", "karpenter.sh/disruption", "ToBeDeletedByClusterAutoscaler")
 
 
-@cause("A PodDisruptionBudget blocks every drain", needs=("poddisruptionbudgets", "pods", "nodes"))
+@cause(
+    "A PodDisruptionBudget blocks every drain", "rollout", "mechanism", needs=("poddisruptionbudgets", "pods", "nodes")
+)
 def budget_blocks(case: Case) -> Hypothesis | None:
     """A PodDisruptionBudget never allows an eviction, so drains of its nodes hang."""
     if case.kind == "PodDisruptionBudget":
@@ -51,34 +53,31 @@ def budget_blocks(case: Case) -> Hypothesis | None:
         assessment = Assessment()
         severity: Severity = "problem"
         if budget.never_allows:
-            assessment.supports(
-                0.75, f"{budget.summary}: no pod may be evicted, even while all are ready", f"{budget.label} spec"
+            assessment.suggests(
+                f"{budget.summary}: no pod may be evicted, even while all are ready", f"{budget.label} spec"
             )
             quorum = case.needed
             if case.desired <= 1 and not blocked_pods:
                 severity = "notice"
             if quorum is not None and budget.required > quorum:
-                assessment.supports(
-                    0.2, f"its quorum is {quorum}, and the budget requires {budget.required}", f"{budget.label} spec"
+                assessment.notes(
+                    f"its quorum is {quorum}, and the budget requires {budget.required}", f"{budget.label} spec"
                 )
         else:
-            assessment.supports(
-                0.5,
+            assessment.suggests(
                 f"{budget.summary}, and only {case.ready} are ready: no pod may be evicted now",
                 f"{budget.label} status.disruptionsAllowed",
             )
             policy = budget.obj["spec"].get("unhealthyPodEvictionPolicy") or "IfHealthyBudget"
             if policy == "IfHealthyBudget":
-                assessment.supports(
-                    0.3,
+                assessment.notes(
                     "unhealthyPodEvictionPolicy is IfHealthyBudget: pods that are not ready may not be evicted either",
                     f"{budget.label} spec",
                 )
         if none_allowed and budget.never_allows:
-            assessment.supports(0.3, "it allows 0 disruptions", f"{budget.label} status.disruptionsAllowed")
+            assessment.notes("it allows 0 disruptions", f"{budget.label} status.disruptionsAllowed")
         if blocked_pods:
-            assessment.supports(
-                0.5,
+            assessment.suggests(
                 f"{blocked_pods[0].node} {'is cordoned' if blocked_pods[0].node in node_states(case.evidence).cordoned else 'is being removed'}, and {names(blocked_pods)} cannot leave it",
                 f"Node/{blocked_pods[0].node} spec.unschedulable",
             )
@@ -125,10 +124,10 @@ def _of_eviction(case: Case) -> Hypothesis | None:
     family = re.compile(rf"{re.escape(re.sub(r'(-[a-z0-9]{8,10}-[a-z0-9]{5}|-[0-9]+)$', '', pod.name))}-")
     others = [state_of(p, case.now) for p in case.listed("pods") if family.match(name_of(p))]
     unready = [p for p in others if p.stage != "ready"]
-    assessment = Assessment().supports(0.8, event.message, "the output of the command", event.last)
-    assessment.supports(0.6, f"it allows 0 disruptions ({given})", f"{label} status.disruptionsAllowed")
+    assessment = Assessment().proves(event.message, "the output of the command", event.last)
+    assessment.suggests(f"it allows 0 disruptions ({given})", f"{label} status.disruptionsAllowed")
     if not unready:
-        assessment.supports(0.3, f"all {len(others)} pods of its kind are ready", pod.label)
+        assessment.notes(f"all {len(others)} pods of its kind are ready", pod.label)
     sentence = f"budget {name_of(budget)} ({given}) does not allow the eviction of {pod.name}" + (
         f", as {clause(unready, 'is')} not ready"
         if unready
@@ -161,7 +160,7 @@ def _of_budget_alone(case: Case) -> Hypothesis | None:
     if case.status.get("disruptionsAllowed") != 0:
         return None
     given = next((f"{k} {case.spec[k]}" for k in ("minAvailable", "maxUnavailable") if k in case.spec), "")
-    assessment = Assessment().supports(0.8, "it allows 0 disruptions", f"{case.label} status.disruptionsAllowed")
+    assessment = Assessment().proves("it allows 0 disruptions", f"{case.label} status.disruptionsAllowed")
     advice = Fix(
         "If all its pods are ready, run one more replica, or let it allow one unavailable pod (maxUnavailable: 1). Else get them ready first",
         (case.show("pods"), case.describe("pdb", case.name)),
@@ -202,9 +201,7 @@ def _advice(case: Case, budget: Budget, fix: Fix | None) -> Fix:
     return as_advice(fix, also=". Or run one more replica", risk=risk, remedies=(Remedy("budget", budget.label),))
 
 
-@cause(
-    "Two PodDisruptionBudgets select the same pods", needs=("poddisruptionbudgets", "pods"), explains=("budget-blocks",)
-)
+@cause("Two PodDisruptionBudgets select the same pods", "rollout", needs=("poddisruptionbudgets", "pods"))
 def budgets_overlap(case: Case) -> Hypothesis | None:
     """Two PodDisruptionBudgets select the same pods, so every eviction fails with an error."""
     overlapping = case.budgets
@@ -216,9 +213,7 @@ def budgets_overlap(case: Case) -> Hypothesis | None:
     if overlap is None:
         return None
     budget_names = " and ".join(b.name for b in overlapping[:3])
-    assessment = Assessment().supports(
-        0.85, f"{budget_names} both select its pods", f"{overlapping[0].label} spec.selector"
-    )
+    assessment = Assessment().proves(f"{budget_names} both select its pods", f"{overlapping[0].label} spec.selector")
     sentence = (
         f"budgets {budget_names} both select the pods of {case.label}: evictions (and so drains) fail with an error"
     )
@@ -240,10 +235,7 @@ def _decision(case: Case, overlapping: Sequence[Budget]) -> Fix:
     )
 
 
-@cause(
-    "A finalizer blocks deletion",
-    explains=("terminating-stuck", "controller-backlogged", "grace-period-running", "progress-deadline"),
-)
+@cause("A finalizer blocks deletion", "deletion")
 def finalizer_stuck(case: Case) -> Hypothesis | None:
     """An object should be gone, but a finalizer keeps it: the controller that set it has not removed it."""
     return _pods(case) or _object(case)
@@ -259,15 +251,14 @@ def _pods(case: Case) -> Hypothesis | None:
         return None
     pod, finalizers = pods[0], finalizers_of(pods[0].pod)
     age = case.lasting(pod.since)
-    assessment = Assessment().supports(
-        0.85,
+    assessment = Assessment().proves(
         f"{clause(pods, 'is')} Terminating{age}, with the finalizer(s) {', '.join(finalizers)}",
         f"{pod.label} metadata.finalizers",
         pod.since,
     )
     if _ended(pod.pod):
-        assessment.supports(
-            0.6, "its containers have ended, so only the finalizer keeps it", f"{pod.label} status.containerStatuses"
+        assessment.suggests(
+            "its containers have ended, so only the finalizer keeps it", f"{pod.label} status.containerStatuses"
         )
     waits = f"; {case.label} creates no new {pod.name} meanwhile" if case.kind == "StatefulSet" else ""
     sentence = f"{clause(pods, 'has')} ended but {verb(pods, 'is')} kept by {', '.join(finalizers)}{age}{waits}"
@@ -286,14 +277,13 @@ def _object(case: Case) -> Hypothesis | None:
     if (is_new and not is_from_text(case.obj)) or (keeper.finalizer in BUILT_IN and case.pods):
         return None  # Its pods are still ending.
     age = "a while" if is_new else case.age(since)
-    assessment = Assessment().supports(
-        0.9,
+    assessment = Assessment().proves(
         f"it was deleted {age} ago, and has the finalizer(s) {', '.join(finalizers)}",
         f"{case.label} metadata.finalizers",
         since,
     )
     for event in [e for e in case.events_of(case.obj) if e.warning][-1:]:
-        assessment.cites_event(0.4, event, case)
+        assessment.notes(event, case.label)
     sentence = f"{case.label} was deleted {age} ago and is kept by {keeper.finalizer}; {keeper.text}"
     if case.kind == "CustomResourceDefinition":
         return _kind_of_object(case, assessment, sentence)
@@ -328,7 +318,7 @@ def _ended(pod: Obj) -> bool:
     return is_finished(pod) or (bool(states) and all("terminated" in s for s in states))
 
 
-@cause("A pod is shutting down within its grace period")
+@cause("A pod is shutting down within its grace period", "deletion", "symptom")
 def grace_period_running(case: Case) -> Hypothesis | None:
     """Nothing is wrong: a pod is shutting down within its grace period."""
     pods = [p for p in case.in_stage("terminating") if not overdue(case, p) and p.node not in case.unreachable_nodes]
@@ -337,8 +327,7 @@ def grace_period_running(case: Case) -> Hypothesis | None:
     pod = pods[0]
     grace = grace_period(pod.pod)
     elapsed = case.now - (pod.since or case.now)
-    assessment = Assessment().supports(
-        0.85,
+    assessment = Assessment().proves(
         f"{clause(pods, 'was')} asked to stop {human_duration(elapsed)} ago and {verb(pods, 'has')} {grace // SECOND} s to shut down",
         f"{pod.label} metadata.deletionTimestamp",
         pod.since,
@@ -355,9 +344,7 @@ _IN_INSTANCES = lazy_regex(r"([^\s,:]+) in \d+ resource instances")
 EMPTYING_RISK = "emptying a list of finalizers by hand skips the clean-up: what it guards is left behind, and nothing shows it any more"
 
 
-@cause(
-    "A namespace is stuck in Terminating", needs=("namespaces", "apiservices", "pods"), explains=("finalizer-stuck",)
-)
+@cause("A namespace is stuck in Terminating", "deletion", "origin", needs=("namespaces", "apiservices", "pods"))
 def namespace_stuck(case: Case) -> Hypothesis | None:
     """A namespace that is being deleted does not go: a finalizer, an API group that is not served, or what is left in it keeps it."""
     since = deleted_at(case.obj)
@@ -374,7 +361,7 @@ def namespace_stuck(case: Case) -> Hypothesis | None:
 
 def _listed(case: Case) -> Hypothesis | None:
     """Judge a namespace of which only a table tells that it is being deleted: who pastes it has waited."""
-    assessment = Assessment().supports(0.6, "its status is Terminating", f"{case.label} status.phase")
+    assessment = Assessment().suggests("its status is Terminating", f"{case.label} status.phase")
     assessment.missing("its conditions were not read: they say what keeps it")
     advice = Fix(
         "Its conditions name what is left in it, or an API group that does not answer. Correct that, and the namespace goes by itself",
@@ -399,8 +386,8 @@ def _ending(case: Case) -> Hypothesis | None:
         return None
     (pod,) = [p for p in pods if name_of(p) == latest]
     left, period = human_duration(ends[latest] - case.now), human_duration(grace_period(pod))
-    assessment = Assessment().supports(
-        0.85, f"{latest} has {left} left of its grace period of {period}", f"Pod/{latest} metadata.deletionTimestamp"
+    assessment = Assessment().proves(
+        f"{latest} has {left} left of its grace period of {period}", f"Pod/{latest} metadata.deletionTimestamp"
     )
     advice = Fix("Wait", (get("pods", n=case.name),), "a forced deletion may damage data that the pod still writes")
     sentence = f"{case.label} is on its way: {latest} ends within its grace period, at most {left} from now"
@@ -417,9 +404,7 @@ def _discovery(case: Case, since: int | None) -> Hypothesis | None:
     groups = dict.fromkeys(f"{version}.{group}" for group, version in _GROUP_VERSION.findall(message))
     down = [s.name for s in map(api_service, case.evidence.list(API_SERVICES)) if not s.is_available]
     names = [n for n in groups if n in down] or down or [*groups]
-    assessment = Assessment().supports(
-        0.93, message, f"{case.label} condition NamespaceDeletionDiscoveryFailure", since
-    )
+    assessment = Assessment().proves(message, f"{case.label} condition NamespaceDeletionDiscoveryFailure", since)
     what = f"APIService {names[0]} is not available" if names else "an API group cannot be discovered"
     advice = Fix(
         "Bring the server of this API group back, or delete its APIService if it is gone for good: the namespace then goes by itself",
@@ -441,7 +426,7 @@ def _content(case: Case) -> Hypothesis | None:
     if not finalizers:
         if not failure:
             return None
-        assessment = Assessment().supports(0.85, failure, f"{case.label} condition NamespaceDeletionContentFailure")
+        assessment = Assessment().proves(failure, f"{case.label} condition NamespaceDeletionContentFailure")
         advice = Fix(
             "Remove the reason for the failure, such as a webhook whose server is gone",
             (get("namespace", case.name, o="yaml"),),
@@ -464,23 +449,21 @@ def _content(case: Case) -> Hypothesis | None:
     keeper = finalizer_owner(case.evidence, finalizer)
     assessment = Assessment()
     if message:
-        assessment.supports(0.85, message, f"{case.label} condition NamespaceFinalizersRemaining")
+        assessment.proves(message, f"{case.label} condition NamespaceFinalizersRemaining")
     for obj in held[:2]:
         label = label_of(obj)
-        assessment.supports(
-            0.8,
-            f"{label} has the finalizer(s) {', '.join(obj['metadata']['finalizers'])}",
-            f"{label} metadata.finalizers",
+        assessment.proves(
+            f"{label} has the finalizer(s) {', '.join(obj['metadata']['finalizers'])}", f"{label} metadata.finalizers"
         )
     summary, commands = _summary(keeper), keeper.fix.steps
     state = keeper.text
     if keeper.down is None and (failed := _failed_clean_up(case, held)) is not None:
-        assessment.supports(0.5, failed.message, "event", failed.last)
+        assessment.suggests(failed.message, "event", failed.last)
         state = f"its controller fails to clean up: {failed.message}"
         summary = "Remove the reason that its controller names: it then cleans up, and removes the finalizer"
         commands = ()
     else:
-        assessment.supports(0.1, keeper.text)
+        assessment.notes(keeper.text)
     what = some(labels, 1) or "something in it"
     left = _true(case, "NamespaceContentRemaining")
     show = (
@@ -512,11 +495,8 @@ def _own(case: Case, since: int) -> Hypothesis | None:
     if not own:
         if case.status.get("conditions") or case.now - since < 5 * MINUTE:
             return None
-        assessment = Assessment().supports(
-            0.6,
-            f"it has been Terminating for {age}, and its controller has reported nothing",
-            f"{case.label} status",
-            since,
+        assessment = Assessment().suggests(
+            f"it has been Terminating for {age}, and its controller has reported nothing", f"{case.label} status", since
         )
         advice = Fix(
             "See whether the controller manager works: it deletes what is in a namespace",
@@ -529,12 +509,12 @@ def _own(case: Case, since: int) -> Hypothesis | None:
         return assessment.finding(f"{case.label} is not processed by the controller manager", advice)
     field = "spec.finalizers" if own[0] in (case.spec.get("finalizers") or ()) else "metadata.finalizers"
     keeper = finalizer_owner(case.evidence, own[0])
-    assessment = Assessment().supports(
-        0.9, f"{field} has {', '.join(own)}, {age} after the deletion", f"{case.label} {field}", since
+    assessment = Assessment().proves(
+        f"{field} has {', '.join(own)}, {age} after the deletion", f"{case.label} {field}", since
     )
     if has_condition(case.obj, "NamespaceContentRemaining", "False"):
-        assessment.supports(0.4, "all that was in it is gone", f"{case.label} condition NamespaceContentRemaining")
-    assessment.supports(0.1, keeper.text)
+        assessment.notes("all that was in it is gone", f"{case.label} condition NamespaceContentRemaining")
+    assessment.notes(keeper.text)
     advice = Fix(_summary(keeper), (get("namespace", case.name, o="yaml"), *keeper.fix.steps), EMPTYING_RISK)
     sentence = f"{case.label} is not deleted: it has the {plural(len(own), 'finalizer')[2:]} {', '.join(own)} in {field}; {keeper.text}"
     by = keeper.down
@@ -555,11 +535,7 @@ LONG_HOOK = 20 * MINUTE
 """Hooks that hand over a role or drain connections are done by then. Operators allow days for those that wait for their group."""
 
 
-@cause(
-    "A pod is stuck in Terminating",
-    needs=SCHEDULING,
-    explains=("controller-backlogged", "grace-period-running", "progress-deadline"),
-)
+@cause("A pod is stuck in Terminating", "deletion", "mechanism", needs=SCHEDULING)
 def terminating_stuck(case: Case) -> Hypothesis | None:
     """A pod still exists after its grace period although its node answers: the kubelet cannot stop it. Or its preStop hook does not end."""
     pods = [p for p in case.in_stage("terminating") if overdue(case, p) and not p.pod["metadata"].get("finalizers")]
@@ -568,17 +544,16 @@ def terminating_stuck(case: Case) -> Hypothesis | None:
         return _held_by_hook(case)
     pod = pods[0]
     age = case.age(pod.since or case.now)
-    assessment = Assessment().supports(
-        0.75,
+    assessment = Assessment().suggests(
         f"{clause(pods, 'was')} asked to stop {age} ago, and the grace period has passed",
         f"{pod.label} metadata.deletionTimestamp",
         pod.since,
     )
     events = case.events_of(pod.pod, "FailedKillPod", "FailedUnMount", "FailedPreStopHook", "KillingFailed")
     if events:
-        assessment.supports(0.6, events[-1].message, f"event on {pod.label}", events[-1].last)
+        assessment.suggests(events[-1].message, f"event on {pod.label}", events[-1].last)
     if pod.node in case.unreachable_nodes:
-        assessment.contradicts(0.8, f"its node {pod.node} does not answer: that is why")
+        assessment.contradicts(f"its node {pod.node} does not answer: that is why")
     state = f"its node {pod.node} answers, but has not stopped the pod in {age}"
     if pod.node not in case.ready_nodes:
         assessment.missing(f"node {pod.node} was not read, so it may not answer")
@@ -616,8 +591,7 @@ def _held_by_hook(case: Case) -> Hypothesis | None:
             if not text or re.fullmatch(r"(?:\S*sh -c )?\S*sleep \w+", text):
                 continue
             age, grace = case.age(pod.since), human_duration(grace_period(pod.pod))
-            assessment = Assessment().supports(
-                0.7,
+            assessment = Assessment().suggests(
                 f"it was asked to stop {age} ago, and has {grace} for that",
                 f"{pod.label} metadata.deletionTimestamp",
                 pod.since,

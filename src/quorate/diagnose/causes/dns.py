@@ -8,7 +8,7 @@ from quorate.checks import misconfigurations
 from quorate.diagnose.advice.settings import correct_setting
 from quorate.diagnose.advice.steps import as_advice, expose
 from quorate.diagnose.case import Case, names
-from quorate.diagnose.causes import APPLICATION_FAILS, CALLS_FAIL, START_FAILS, cause
+from quorate.diagnose.causes import cause
 from quorate.diagnose.cluster.admission import full_count
 from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity, most_certain
 from quorate.diagnose.logs.problems import OBSERVERS, LoggedProblem, logged, logged_problems, misses_no_name
@@ -68,11 +68,7 @@ from quorate.software.configuration import image_name
 REASON = "MissingClusterDNS"
 
 
-@cause(
-    "The kubelet has no cluster DNS configured",
-    needs=("events", "pods"),
-    explains=(*APPLICATION_FAILS, "name-unresolved"),
-)
+@cause("The kubelet has no cluster DNS configured", "run", needs=("events", "pods"))
 def cluster_dns_unset(case: Case) -> Hypothesis | None:
     """The kubelet of a node has no address of the cluster's DNS, so pods there ask the DNS of the node, which knows no Services."""
     events = [(pod, event) for pod in case.pods for event in case.events_of(pod.pod, REASON)]
@@ -80,7 +76,7 @@ def cluster_dns_unset(case: Case) -> Hypothesis | None:
         return None
     pod, event = events[-1]
     node = pod.node or "its node"
-    assessment = Assessment().supports(0.93, event.message, f"event on {pod.label}: {REASON}", event.last)
+    assessment = Assessment().proves(event.message, f"event on {pod.label}: {REASON}", event.last)
     sentence = (
         f"the kubelet of {node} has no clusterDNS, so {pod.name} asks the DNS of the node: names of Services have no address there, "
         "others have"
@@ -96,9 +92,7 @@ def cluster_dns_unset(case: Case) -> Hypothesis | None:
 LABEL = ("k8s-app", "kube-dns")
 
 
-@cause(
-    "Cluster DNS is not ready", needs=("pods", "deployments", "services"), explains=(*START_FAILS, "name-unresolved")
-)
+@cause("Cluster DNS is not ready", "run", "mechanism", needs=("pods", "deployments", "services"))
 def dns_not_ready(case: Case) -> Hypothesis | None:
     """The cluster's DNS does not run, so pods cannot resolve the names of their peers."""
     if case.namespace == "kube-system":
@@ -117,9 +111,9 @@ def dns_not_ready(case: Case) -> Hypothesis | None:
         states[0].since,
     )
     if problem is not None:
-        assessment.supports(0.6, f"its log says: {problem.text}", problem.where)
+        assessment.suggests(f"its log says: {problem.text}", problem.where)
     if not affected:
-        assessment.contradicts(0.3, "its own pods are ready")
+        assessment.contradicts("its own pods are ready")
     sentence = "names cannot be resolved: the DNS of the cluster is not ready" + (
         f"; this affects {names(affected)}" if affected else ""
     )
@@ -171,7 +165,7 @@ def _of_log(case: Case, at: ObjectRef, fault: str, advice: Fix) -> Hypothesis | 
     problem = logged(case, "unresolved")
     if problem is None:
         return None
-    assessment = problem.assess().supports(0.85, f"{at.label} {fault}", f"{at.label} (kube-system)")
+    assessment = problem.assess().proves(f"{at.label} {fault}", f"{at.label} (kube-system)")
     sentence = f"names cannot be resolved: {at.label} in kube-system, the DNS of the cluster, {fault}"
     return assessment.finding(sentence, advice, [at, *problem.pods])
 
@@ -195,7 +189,7 @@ class Reason:
     title: str = ""
 
 
-@cause("DNS lookup failed", needs=("pods", "services", "namespaces"), explains=(*CALLS_FAIL, "init-stuck"))
+@cause("DNS lookup failed", "run", "mechanism", needs=("pods", "services", "namespaces"))
 def name_unresolved(case: Case) -> Hypothesis | None:
     """A name has no address for a pod: its DNS settings lead elsewhere than to the cluster's DNS, or there is no such name."""
     problem = logged(case, "unresolved")
@@ -252,7 +246,7 @@ def _of_callers(case: Case) -> Hypothesis | None:
         if problem is not None
         else Assessment().missing("no log says that a name is not resolved")
     )
-    assessment.supports(0.8, fault.text, f"{case.label} {fault.where}")
+    assessment.proves(fault.text, f"{case.label} {fault.where}")
     pods = problem.labels if problem is not None else [p.label for p in case.unhealthy_pods]
     advice = Fix(fault.summary, (patch_pod_spec(case.ref, **fault.change),))
     sentence = f"{case.label} does not resolve {host}: {fault.text}"
@@ -501,18 +495,7 @@ def _alias(case: Case, service: Obj) -> Reason:
     return Reason(text, 0.7, "spec.externalName", summary, blamed=subject, commands=(command,))
 
 
-@cause(
-    "The governing Service does not exist",
-    needs=("services",),
-    explains=(
-        *APPLICATION_FAILS,
-        "dns-not-ready",
-        "readiness-probe-wrong",
-        "slow-start",
-        "service-selector-mismatch",
-        "name-unresolved",
-    ),
-)
+@cause("The governing Service does not exist", "run", needs=("services",))
 def headless_service_missing(case: Case) -> Hypothesis | None:
     """The governing Service of a StatefulSet does not exist, so its pods have no DNS names.
 
@@ -523,17 +506,17 @@ def headless_service_missing(case: Case) -> Hypothesis | None:
         return None
     if case.pods and all(is_placeholder(p.pod) for p in case.pods):
         return None  # Nobody calls them.
-    assessment = Assessment().supports(
-        0.9, f"there is no Service {name} in {case.namespace}", f"{case.label} spec.serviceName"
+    assessment = Assessment().proves(
+        f"there is no Service {name} in {case.namespace}", f"{case.label} spec.serviceName"
     )
     other_services = [name_of(s) for s in case.services]
     if other_services:
-        assessment.supports(0.1, f"{', '.join(other_services)} selects its pods, but gives them no names under {name}")
+        assessment.notes(f"{', '.join(other_services)} selects its pods, but gives them no names under {name}")
     waiting = case.in_stage("unscheduled", "creating", "image", "config")
     if (waiting or case.missing_count) and not case.in_stage("crashing", "unready", "init"):
-        assessment.contradicts(0.35, "its pods wait for something else: they start without a name")
+        assessment.contradicts("its pods wait for something else: they start without a name")
     elif case.desired == 1 and case.in_stage("crashing", "unready") and _misses_no_name(case):
-        assessment.contradicts(0.6, "it has no peers, and its log misses no name")
+        assessment.contradicts("it has no peers, and its log misses no name")
     alone = case.desired <= 1 and not case.unhealthy_pods and not case.missing_count
     suggestions = nearest(str(name), other_services, 1) or [n for n in other_services if n]
     sentence = (
@@ -568,7 +551,7 @@ def _needs_no_names(case: Case) -> bool:
     return not any(domain in text for text in (*(s.value for s in case.settings), *lines))
 
 
-@cause("The governing Service is not headless", needs=("services",), explains=("dns-not-ready",))
+@cause("The governing Service is not headless", "run", needs=("services",))
 def service_not_headless(case: Case) -> Hypothesis | None:
     """The governing Service of a StatefulSet has a cluster IP, so the pods have no DNS names."""
     name, fix = case.spec.get("serviceName"), misconfigurations.service_not_headless(case.scope, case.obj)
@@ -579,7 +562,7 @@ def service_not_headless(case: Case) -> Hypothesis | None:
     if (owner := owner_of_object(case.obj, case.evidence)) is not None and not owner.gitops:
         return None  # Patroni and other operators write its endpoints, and name the members in their own way.
     ip = service["spec"]["clusterIP"]
-    assessment = Assessment().supports(0.8, f"Service {name} has the cluster IP {ip}", f"Service/{name} spec.clusterIP")
+    assessment = Assessment().proves(f"Service {name} has the cluster IP {ip}", f"Service/{name} spec.clusterIP")
     sentence = (
         f"Service {name} is not headless (clusterIP {ip}): {case.name}-0.{name}.{case.namespace}.svc has no "
         "address of its own"
@@ -605,19 +588,7 @@ def service_not_headless(case: Case) -> Hypothesis | None:
     return assessment.finding(sentence, advice, [f"Service/{name}", case], severity=severity)
 
 
-@cause(
-    "Connection to a Service that does not exist",
-    needs=("services", "configmaps", "pods", "resourcequotas"),
-    explains=(
-        *APPLICATION_FAILS,
-        "crash-command",
-        "slow-start",
-        "readiness-probe-wrong",
-        "progress-deadline",
-        "dns-not-ready",
-        "name-unresolved",
-    ),
-)
+@cause("Connection to a Service that does not exist", "run", needs=("services", "configmaps", "pods", "resourcequotas"))
 def called_service_missing(case: Case) -> Hypothesis | None:
     """A workload is configured to call a Service that does not exist: it was never created, or has another name or namespace."""
     missing = [c for c in case.calls if c.name and c.service is None]
@@ -646,28 +617,24 @@ def _assess(case: Case, call: Call) -> Hypothesis | None:
     is_unused = fitting is not None and not any(c.service is fitting for c in calls_of(evidence, case.obj))
     is_mistyped = fitting is not None and is_unused and is_slip(call.name, name_of(fitting))
     if complaint is not None:
-        assessment.cites(0.85, complaint)
+        assessment.proves(complaint)
     elif not case.unhealthy_pods:
         # A workload that should be behind the Service shows that it is not an optional one.
         silent = logs_were_read(evidence, case.obj)
         text = "its log does not complain about it" if silent else "it is ready without it"
-        assessment.contradicts(0.2 if workload is not None or is_mistyped else 0.5 if silent else 0.3, text)
+        assessment.contradicts(text)
     elif workload is None and not is_mistyped and _is_silent(case):
-        assessment.contradicts(0.3, "nothing shows that its pods fail because of it")
+        assessment.contradicts("nothing shows that its pods fail because of it")
     if complaint is None and workload is None and (others := _content_without(case, call)):
-        assessment.contradicts(
-            0.5, f"{plural(others, 'other workload')} with the same address {verb(others, 'is')} ready"
-        )
+        assessment.contradicts(f"{plural(others, 'other workload')} with the same address {verb(others, 'is')} ready")
     if complaint is not None and workload is None and fitting is None and _is_for_traces(case, call):
-        assessment.contradicts(0.5, "it only sends traces or statistics there, and is ready without it")
+        assessment.contradicts("it only sends traces or statistics there, and is ready without it")
     objects = [case.label, f"Service/{call.name}"]
     sentence = f"{case.label} calls {call.text}, as {call.where} says, but there is no Service {call.name}{where}"
     quota = full_quota(evidence, call.namespace)
     if workload is not None:
         name = name_of(workload)
-        assessment.supports(
-            0.5, f"no Service selects the pods of {workload['kind']}/{name}", f"{workload['kind']}/{name}"
-        )
+        assessment.suggests(f"no Service selects the pods of {workload['kind']}/{name}", f"{workload['kind']}/{name}")
     if workload is not None and quota is not None:
         subject = ObjectRef("ResourceQuota", call.namespace, name_of(quota))
         return assessment.finding(sentence, objects=objects, caused_by=subject)

@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Mapping
 
 from quorate.diagnose.case import Case, names
-from quorate.diagnose.causes import NEVER_READY, cause
+from quorate.diagnose.causes import cause
 from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.kind_names import custom_objects
 from quorate.diagnose.nodes.scheduling import allowed_nodes
@@ -33,7 +33,7 @@ from quorate.model.fix import Fix, Manual, ObjectRef, Step, patch_container, pat
 from quorate.model.unknown_fields import UNNAMED_CONTAINER
 
 
-@cause("Invalid image name", explains=NEVER_READY)
+@cause("Invalid image name", "start")
 def image_name_invalid(case: Case) -> Hypothesis | None:
     """The image's name is not a valid reference."""
     for pull, _ in _pulls(case, "name"):
@@ -44,7 +44,7 @@ def image_name_invalid(case: Case) -> Hypothesis | None:
     return None
 
 
-@cause("The image is not on the node, and imagePullPolicy is Never", explains=NEVER_READY)
+@cause("The image is not on the node, and imagePullPolicy is Never", "start")
 def image_never_pulled(case: Case) -> Hypothesis | None:
     """The pull policy is Never, and the node does not have the image."""
     for pull, _ in _pulls(case, "never"):
@@ -61,7 +61,7 @@ def image_never_pulled(case: Case) -> Hypothesis | None:
     return None
 
 
-@cause("The image cannot be found", needs=("pods", "events"), explains=NEVER_READY)
+@cause("The image cannot be found", "start", "mechanism", needs=("pods", "events"))
 def image_not_found(case: Case) -> Hypothesis | None:
     """The image, or its tag, is not in its registry."""
     for pull, kind in _pulls(case, "not-found", "damaged", ""):
@@ -70,12 +70,12 @@ def image_not_found(case: Case) -> Hypothesis | None:
             assessment.missing("the kubelet does not say why the pull fails; a wrong name or tag is the usual reason")
         running = pods_running_image(case, pull)
         if running:
-            assessment.contradicts(0.15, f"{running[0]} runs this image, so it exists or did exist")
+            assessment.contradicts(f"{running[0]} runs this image, so it exists or did exist")
         misspelt = similar_registry(case, pull)
         similar = misspelt or similar_repository(case, pull)
         if similar:
             seen = f"pull from {misspelt.partition('/')[0]}" if misspelt else f"run {similar}"
-            assessment.supports(0.4, f"other pods {seen}, whose name is almost the same")
+            assessment.notes(f"other pods {seen}, whose name is almost the same")
         moved = moved_image(pull.image) if kind == "not-found" and not similar else ""
         hint = (
             f". Perhaps {similar} is meant"
@@ -113,11 +113,7 @@ def image_not_found(case: Case) -> Hypothesis | None:
 ARCHITECTURE = "kubernetes.io/arch"
 
 
-@cause(
-    "The image does not match the node's architecture",
-    needs=("pods", "events", "nodes"),
-    explains=(*NEVER_READY, "image-not-found"),
-)
+@cause("The image does not match the node's architecture", "start", needs=("pods", "events", "nodes"))
 def image_platform(case: Case) -> Hypothesis | None:
     """The image exists, but not for the architecture or the operating system of the node."""
     for pull, _ in _pulls(case, "platform"):
@@ -126,7 +122,7 @@ def image_platform(case: Case) -> Hypothesis | None:
         architecture = _architecture(node) if node is not None else ""
         kind = architecture or "the architecture of its node"
         if architecture:
-            assessment.supports(0.3, f"{pull.first.node} is {architecture}", f"Node/{pull.first.node} status.nodeInfo")
+            assessment.notes(f"{pull.first.node} is {architecture}", f"Node/{pull.first.node} status.nodeInfo")
         # Another selector may tie the pods to nodes like this one.
         usable = allowed_nodes(case, pull.first.pod)
         others = sorted({a for n in usable if (a := _architecture(n)) and a != architecture})
@@ -149,11 +145,7 @@ def _architecture(node: Obj) -> str:
     return str(labels_of(node).get(ARCHITECTURE) or field_at(node, "status", "nodeInfo").get("architecture") or "")
 
 
-@cause(
-    "An image pull secret is missing",
-    needs=("pods", "events", "secrets"),
-    explains=(*NEVER_READY, "registry-refused", "image-not-found"),
-)
+@cause("An image pull secret is missing", "start", needs=("pods", "events", "secrets"))
 def pull_secret_missing(case: Case) -> Hypothesis | None:
     """A pod names an imagePullSecret that does not exist."""
     for pull in failing_pulls(case):
@@ -167,15 +159,14 @@ def pull_secret_missing(case: Case) -> Hypothesis | None:
             continue
         assessment = pull.assess(0.5)
         if secrets_read:
-            assessment.supports(
-                0.9,
+            assessment.proves(
                 f"there is no secret {', '.join(missing)} in {case.namespace}",
                 f"{pull.first.label} spec.imagePullSecrets",
             )
         else:
             assessment.missing("the secrets were not read: only the event shows that it is missing")
         if events:
-            assessment.cites_event(0.7, events[-1], pull.first)
+            assessment.suggests(events[-1], pull.first.label)
         sentence = f"{names(pull.pods)} cannot pull {pull.image}: its pull secret {', '.join(missing)} does not exist"
         command = login_command(pull, missing[0], case.namespace)
         return assessment.finding(
@@ -186,11 +177,7 @@ def pull_secret_missing(case: Case) -> Hypothesis | None:
     return None
 
 
-@cause(
-    "The registry denies the image pull",
-    needs=("pods", "events", "serviceaccounts", "secrets"),
-    explains=(*NEVER_READY, "image-not-found"),
-)
+@cause("The registry denies the image pull", "start", needs=("pods", "events", "serviceaccounts", "secrets"))
 def registry_refused(case: Case) -> Hypothesis | None:
     """The registry refuses the pull: wrong or missing credentials, or no access to the repository."""
     for pull, kind in _pulls(case, "unauthorized", "ambiguous"):
@@ -199,20 +186,19 @@ def registry_refused(case: Case) -> Hypothesis | None:
             assessment.missing("a repository that does not exist gets the same answer: check its name")
         secrets = [s.get("name") for s in pull.first.spec.get("imagePullSecrets") or ()]
         if secrets:
-            assessment.supports(
-                0.1,
+            assessment.notes(
                 f"it pulls with the secret(s) {', '.join(map(str, secrets))}",
                 f"{pull.first.label} spec.imagePullSecrets",
             )
             summary = f"Check that {', '.join(map(str, secrets))} holds credentials that may pull {pull.image}"
         else:
-            assessment.supports(
-                0.3, "it pulls without credentials: no imagePullSecrets", f"{pull.first.label} spec.imagePullSecrets"
+            assessment.notes(
+                "it pulls without credentials: no imagePullSecrets", f"{pull.first.label} spec.imagePullSecrets"
             )
             summary = f"Give the pod an imagePullSecret that may pull {pull.image}"
         doubt = ""
         if kind == "ambiguous" and not secrets and not pods_running_image(case, pull):
-            assessment.contradicts(0.2, "nothing shows that the repository exists")
+            assessment.contradicts("nothing shows that the repository exists")
             doubt = ": the repository is private, or does not exist"
             summary += ", if the repository is private. Else correct its name, or push it"
         if not secrets and (role := cloud_login(pull.image)) is not None:
@@ -269,14 +255,14 @@ TITLES: Mapping[str, str] = {
 """It can be reached then."""
 
 
-@cause("The registry cannot be reached", needs=("pods", "events"), explains=(*NEVER_READY, "image-not-found"))
+@cause("The registry cannot be reached", "start", needs=("pods", "events"))
 def registry_unreachable(case: Case) -> Hypothesis | None:
     """The registry does not answer: name resolution, network, certificate, or a rate limit."""
     for pull, kind in _pulls(case, *PROBLEMS):
         problem, summary = PROBLEMS[kind]
         assessment = pull.assess(0.9)
         if pods_running_image(case, pull):
-            assessment.supports(0.2, "other pods run this image, so its name is correct")
+            assessment.notes("other pods run this image, so its name is correct")
         nodes = sorted({p.node for p in pull.pods} - {""})
         name, host = registry(pull.image), registry_host(pull.image).partition(":")[0]
         # The image for the check must come from another registry.

@@ -30,7 +30,7 @@ from quorate.model.unknown_fields import is_from_text
 from quorate.model.wording import plural
 
 
-@cause("An Ingress backend Service or port does not exist", needs=("services",))
+@cause("An Ingress backend Service or port does not exist", "requests", needs=("services",))
 def ingress_backend_wrong(case: Case) -> Hypothesis | None:
     """An Ingress sends requests to a Service or port that does not exist, so its clients get errors."""
     if case.kind != "Ingress":
@@ -61,7 +61,7 @@ def ingress_backend_wrong(case: Case) -> Hypothesis | None:
             text = f"Service {name} has no port {wanted}: it has {', '.join(right)}"
             if any(wanted == p.get("nodePort") for p in ports):
                 text += f" ({wanted} is its node port, for clients outside of the cluster)"
-        assessment = Assessment().supports(0.9, text, f"{case.label} {field}")
+        assessment = Assessment().proves(text, f"{case.label} {field}")
         advice = _advice(case, field, "port" if service else "name", right)
         sentence = f"Ingress {case.name} sends requests to {name}, but {text}"
         return assessment.finding(sentence, advice, [case, f"Service/{name}"])
@@ -83,7 +83,7 @@ def _split_rule(case: Case) -> Hypothesis | None:
         if not (host := rule.get("host")) or host in served or not beside:
             continue
         text = f"its rule for {host} has no paths: they are in a rule of their own, without a host"
-        assessment = Assessment().supports(0.8, text, f"{case.label} spec.rules[{i}]")
+        assessment = Assessment().proves(text, f"{case.label} spec.rules[{i}]")
         patch = [
             {"op": "add", "path": f"/spec/rules/{beside[0]}/host", "value": host},
             {"op": "remove", "path": f"/spec/rules/{i}"},
@@ -106,7 +106,7 @@ def _namesake(case: Case, name: str) -> Obj | None:
 
 def _in_another_namespace(case: Case, name: str, namespace: str, field: str) -> Hypothesis | None:
     where = f"Service {name} is in namespace {namespace}"
-    assessment = Assessment().supports(0.8, f"{where}, and the Ingress in {case.namespace}", f"{case.label} {field}")
+    assessment = Assessment().proves(f"{where}, and the Ingress in {case.namespace}", f"{case.label} {field}")
     sentence = f"Ingress {case.name} sends requests to {name} of its own namespace {case.namespace}, but {where}: an Ingress leads to no other one"
     advice = Fix(
         f"Create the Ingress in namespace {namespace}, with the Secret of its certificate. The ingress controller serves those of all namespaces",
@@ -124,7 +124,7 @@ def _described_empty(case: Case) -> Hypothesis | None:
     name, port, pods = empty[0]["service"], empty[0]["port"], empty[0]["pods"]
     is_missing = "not found" in pods
     text = f"Service {name} is not found" if is_missing else f"no pod that is ready is behind Service {name}:{port}"
-    assessment = Assessment().supports(0.85, f"its description says {name}:{port} ({pods})", f"{case.label} rules")
+    assessment = Assessment().proves(f"its description says {name}:{port} ({pods})", f"{case.label} rules")
     summary = (
         f"Create Service {name}, or correct its name in the Ingress. It has to be in the namespace of the Ingress"
         if is_missing
@@ -172,7 +172,7 @@ USUAL = 10 * MINUTE
 """So long an authority may take to issue a certificate."""
 
 
-@cause("The TLS certificate of an Ingress does not exist", needs=("secrets",))
+@cause("The TLS certificate of an Ingress does not exist", "requests", needs=("secrets",))
 def ingress_certificate_missing(case: Case) -> Hypothesis | None:
     """An Ingress names a Secret with a certificate that does not exist, so its clients get the default one of the controller."""
     if case.kind != "Ingress" or not case.was_read("secrets"):
@@ -190,8 +190,8 @@ def _finding(case: Case, entry: int, name: str, hosts: str) -> Hypothesis | None
     is_issued = maker is not None or any(map(ISSUED.match, notes))
     made = created_at(maker or case.obj)
     is_busy = is_issued and made is not None and case.now - made < USUAL and not (maker and complaints(maker))
-    assessment = Assessment().supports(
-        0.85, f"there is no Secret {name} in {case.namespace}", f"{case.label} spec.tls[{entry}]", made
+    assessment = Assessment().proves(
+        f"there is no Secret {name} in {case.namespace}", f"{case.label} spec.tls[{entry}]", made
     )
     sentence = (
         f"{hosts} has no certificate yet"
@@ -201,7 +201,7 @@ def _finding(case: Case, entry: int, name: str, hosts: str) -> Hypothesis | None
     sentence += f": Secret {name} does not exist"
     if is_issued:
         source = label_of(maker) if maker is not None else "cert-manager"
-        assessment.supports(0.3, f"{source} is to make it", f"{case.label} metadata.annotations")
+        assessment.notes(f"{source} is to make it", f"{case.label} metadata.annotations")
         advice = Fix(
             f"Wait: {source} is about to make it" if is_busy else f"See why {source} has not made it",
             (case.show("certificates,certificaterequests,orders,challenges"),),
@@ -209,7 +209,7 @@ def _finding(case: Case, entry: int, name: str, hosts: str) -> Hypothesis | None
     elif other := maker_of_another(case.evidence, case.namespace, name, case.spec["tls"][entry].get("hosts") or ()):
         source = label_of(other[0])
         sentence += f", and {source} writes Secret {other[1]}"
-        assessment.supports(0.5, f"{source} writes Secret {other[1]}", f"{source} spec")
+        assessment.suggests(f"{source} writes Secret {other[1]}", f"{source} spec")
         advice = Fix(f"Name the Secret that {source} writes: {other[1]}", (_rename(case, entry, other[1]),))
     else:
         advice = _certificate_advice(case, entry, name)
@@ -254,11 +254,7 @@ WRONG_ONE = lazy_regex(
 """How people tell that visitors get another certificate."""
 
 
-@cause(
-    "The TLS certificate of an Ingress matches no rule's host",
-    needs=("ingresses",),
-    explains=("ingress-rewrite-wrong",),
-)
+@cause("The TLS certificate of an Ingress matches no rule's host", "requests", needs=("ingresses",))
 def ingress_certificate_unused(case: Case) -> Hypothesis | None:
     """The certificate of an Ingress is for a host that none of its rules names, so visitors get the controller's own certificate."""
     if case.kind != "Ingress" or not is_served_by_nginx(case):
@@ -272,9 +268,9 @@ def ingress_certificate_unused(case: Case) -> Hypothesis | None:
             continue
         number = ruled.index("") if "" in ruled else 0
         what = f"rule {number + 1} has no host" if "" in ruled else f"its rules are for {', '.join(ruled)}"
-        assessment = Assessment().supports(0.8, f"tls names {unnamed[0]}, and {what}", f"{case.label} spec.rules")
+        assessment = Assessment().proves(f"tls names {unnamed[0]}, and {what}", f"{case.label} spec.rules")
         if message:
-            assessment.supports(0.6, f"the text speaks of it: {message[0]}", "the text")
+            assessment.suggests(f"the text speaks of it: {message[0]}", "the text")
         sentence = (
             f"Ingress {case.name} has a certificate for {unnamed[0]}, and {what}: ingress-nginx shows a certificate only for hosts of rules, "
             "and its own one (Kubernetes Ingress Controller Fake Certificate) for all others"
@@ -303,7 +299,7 @@ SERVE_ALL = lazy_regex(r"traefik|\bk3s\b|\bGKE\b|\bgce\b|\balb\b|kong|haproxy|mi
 """Controllers and clusters that serve an Ingress without a class."""
 
 
-@cause("No controller serves the Ingress", needs=("ingressclasses",))
+@cause("No controller serves the Ingress", "requests", needs=("ingressclasses",))
 def ingress_class_missing(case: Case) -> Hypothesis | None:
     """An Ingress names a class that does not exist, or none where there is no default, so no controller serves it."""
     classes = case.evidence.list("ingressclasses.networking.k8s.io") if case.kind == "Ingress" else ()
@@ -319,7 +315,7 @@ def ingress_class_missing(case: Case) -> Hypothesis | None:
     text = f"there is no IngressClass {name}" if name else "it names no class, and no IngressClass is the default"
     right = next(iter(nearest(str(name or ""), known, 1)), "") or (next(iter(known)) if len(known) == 1 else "")
     assessment = Assessment().supports(0.85 if name else 0.6, text, f"{case.label} spec.ingressClassName")
-    assessment.supports(0.4, "no controller has given it an address", f"{case.label} status.loadBalancer")
+    assessment.notes("no controller has given it an address", f"{case.label} status.loadBalancer")
     command = Patch(case.ref, {"spec": {"ingressClassName": right}}) if right else get("ingressclasses")
     advice = Fix(f"Set its class to {right}" if right else "Set its class to one that exists", (command,))
     return assessment.finding(f"{case.label} is not served: {text}", advice)
@@ -331,7 +327,7 @@ def _classless(case: Case) -> Hypothesis | None:
     message = NOT_FOUND.search(text)
     if message is None or SERVE_ALL.search(text) or "nginx" not in text.lower():
         return None
-    assessment = Assessment().supports(0.7, "it names no class", f"{case.label} spec.ingressClassName")
+    assessment = Assessment().suggests("it names no class", f"{case.label} spec.ingressClassName")
     assessment.missing("the classes of the cluster were not read: one may be the default")
     sentence = f"{case.label} names no class: unless one is the default, the NGINX controllers leave it alone, and answer {message[0]} for it"
     advice = Fix(
@@ -354,7 +350,7 @@ TIMES = 3
 MAX_PODS = 2
 
 
-@cause("The paths of an Ingress do not match its rewrite rule", needs=())
+@cause("The paths of an Ingress do not match its rewrite rule", "requests", needs=())
 def ingress_rewrite_wrong(case: Case) -> Hypothesis | None:
     """The paths of an Ingress and its rewriting do not fit each other, so requests arrive with a wrong path, or not at all."""
     if case.kind != "Ingress" or not is_served_by_nginx(case):
@@ -383,9 +379,9 @@ def ingress_rewrite_wrong(case: Case) -> Hypothesis | None:
                 sentence = f"Ingress {case.name} finds no request for its path: {what}"
             else:
                 continue
-            assessment = Assessment().supports(0.85, what, f"{case.label} {at}")
+            assessment = Assessment().proves(what, f"{case.label} {at}")
             if lost:
-                assessment.supports(0.6, f"the application has answered {lost} requests for / with 404", "its log")
+                assessment.suggests(f"the application has answered {lost} requests for / with 404", "its log")
             advice = _rewrite_advice(case, at, right, target)
             return assessment.finding(sentence, advice)
     return None
@@ -454,7 +450,7 @@ _POOLS = ("ipaddresspool", "ciliumloadbalancerippool")
 """The pools of addresses from which MetalLB or Cilium serve Services."""
 
 
-@cause("Load balancer provisioning failed", needs=("services", "events"))
+@cause("Load balancer provisioning failed", "requests", needs=("services", "events"))
 def load_balancer_failed(case: Case) -> Hypothesis | None:
     """A Service of type LoadBalancer, or an Ingress, gets no address: its controller says why."""
     # An event alone tells the type, too.
@@ -473,11 +469,11 @@ def load_balancer_failed(case: Case) -> Hypothesis | None:
             return None
         return _without_controller(case, created) if is_service else _without_address(case, created)
     last = warnings[-1]
-    assessment = Assessment().supports(0.88, last.message, f"event on {case.label}: {last.reason}", last.first)
+    assessment = Assessment().proves(last.message, f"event on {case.label}: {last.reason}", last.first)
     if last.count > 1:
-        assessment.supports(0.2, f"reported {plural(last.count, 'time')}", f"event on {case.label}", last.last)
+        assessment.notes(f"reported {plural(last.count, 'time')}", f"event on {case.label}", last.last)
     age = case.lasting(created)
-    assessment.supports(0.3, f"it has had no address{age}", f"{case.label} status.loadBalancer")
+    assessment.notes(f"it has had no address{age}", f"{case.label} status.loadBalancer")
     pools = (
         custom_objects(case.evidence, *_POOLS)
         if "available IP" in last.message or "no ip" in last.message.lower()
@@ -515,7 +511,7 @@ def _without_controller(case: Case, created: Instant | None) -> Hypothesis | Non
     ):
         return None
     age = case.lasting(created)
-    assessment = Assessment().supports(0.75, f"it has no address{age}", f"{case.label} status.loadBalancer")
+    assessment = Assessment().suggests(f"it has no address{age}", f"{case.label} status.loadBalancer")
     if is_from_text(case.obj) or not case.was_read("events"):
         assessment.missing("the events of the Service were not read: in a cloud they say why its controller fails")
     sentence = (
@@ -537,7 +533,7 @@ def _without_address(case: Case, created: Instant | None) -> Hypothesis | None:
         return None
     name = case.spec.get("ingressClassName") or annotations_of(case.obj).get(LEGACY)
     has = f"has had no address for {case.age(created)}" if created is not None else "has no address"
-    assessment = Assessment().supports(0.6, f"it {has}", f"{case.label} status.loadBalancer")
+    assessment = Assessment().suggests(f"it {has}", f"{case.label} status.loadBalancer")
     by = f"the controller of its class {name}" if name else "an ingress controller"
     unserved = f"{by} does not serve it" if name else "no controller serves it, as if it named no class that one has"
     sentence = f"{case.label} {has}: {unserved}, or the controller does not report its own address. Until it has one, Argo CD shows it as Progressing"
@@ -556,7 +552,7 @@ def _describe(pool: Obj) -> Command:
     return describe(pool["kind"].lower(), name_of(pool), n=pool["metadata"].get("namespace"))
 
 
-@cause("A Service's Local traffic policy routes only within a node", needs=("services", "pods"))
+@cause("A Service's Local traffic policy routes only within a node", "requests", needs=("services", "pods"))
 def traffic_policy_local(case: Case) -> Hypothesis | None:
     """A Service leads only to pods on the node of its caller (internalTrafficPolicy: Local), and callers run where it has none."""
     if case.kind != "Service" or case.spec.get("internalTrafficPolicy") != "Local" or is_headless(case.obj):
@@ -570,8 +566,8 @@ def traffic_policy_local(case: Case) -> Hypothesis | None:
         if not node or node in nodes or complaint.message.kind != "refused":
             continue
         text = f"{complaint.pod} calls it from {node}, and its pods run on {', '.join(sorted(nodes)[:3])}"
-        assessment = Assessment().supports(0.85, text, f"{case.label} spec.internalTrafficPolicy")
-        assessment.cites(0.6, complaint)
+        assessment = Assessment().proves(text, f"{case.label} spec.internalTrafficPolicy")
+        assessment.suggests(complaint)
         advice = Fix(
             "Set internalTrafficPolicy to Cluster. If each node is meant to have a server of its own, see why this one has none",
             (Patch(case.ref, {"spec": {"internalTrafficPolicy": "Cluster"}}),),

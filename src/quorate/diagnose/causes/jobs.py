@@ -32,7 +32,7 @@ MIN_DEADLINE = 10
 _TOO_MANY = lazy_regex(r"too many missed start times?", re.I)
 
 
-@cause("A CronJob misses its schedule", needs=("cronjobs", "events", "leases"))
+@cause("A CronJob misses its schedule", "rollout", "symptom", needs=("cronjobs", "events", "leases"))
 def cronjob_not_started(case: Case) -> Hypothesis | None:
     """Runs of a CronJob were due and did not start: their starting deadline passed first, or no controller manager works."""
     if case.kind != "CronJob" or case.spec.get("suspend"):
@@ -44,8 +44,7 @@ def cronjob_not_started(case: Case) -> Hypothesis | None:
     if "schedule" not in case.spec:
         count = "more than 100 runs"  # as the message of the controller says
     since = f" since {case.age(runs.last)} ago" if runs.last is not None else ""
-    assessment = Assessment().supports(
-        0.6,
+    assessment = Assessment().suggests(
         f"{count} {'was' if runs.missed == 1 else 'were'} due{since}, and none started",
         f"{case.label} status.lastScheduleTime",
         runs.last,
@@ -53,14 +52,12 @@ def cronjob_not_started(case: Case) -> Hypothesis | None:
     deadline = case.spec.get("startingDeadlineSeconds")
     events = case.events_of(case.obj, "MissSchedule", "TooManyMissedTimes", "FailedNeedsStart")
     for event in events[-1:]:
-        assessment.cites_event(0.6, event, case)
+        assessment.suggests(event, case.label)
     leader = leader_of(case, MANAGER)
 
     if deadline is not None and int(deadline) < MIN_DEADLINE:
-        assessment.supports(
-            0.8,
-            f"startingDeadlineSeconds is {deadline}: it has passed before the controller looks",
-            f"{case.label} spec",
+        assessment.proves(
+            f"startingDeadlineSeconds is {deadline}: it has passed before the controller looks", f"{case.label} spec"
         )
         reason = f"its startingDeadlineSeconds of {deadline} s is shorter than the time in which the controller reacts"
         advice = Fix(
@@ -73,9 +70,7 @@ def cronjob_not_started(case: Case) -> Hypothesis | None:
             (Patch(case.ref, {"spec": {"startingDeadlineSeconds": 600}}),),
         )
     elif leader is not None and not leader.is_healthy:
-        assessment.supports(
-            0.8, f"no instance renews the Lease {MANAGER}", f"{leader.label} spec.renewTime", leader.renewed
-        )
+        assessment.proves(f"no instance renews the Lease {MANAGER}", f"{leader.label} spec.renewTime", leader.renewed)
         reason = "the controller manager does not work"
         advice = Fix(
             "Bring the controller manager back", (get("pods", n="kube-system", l=f"component={MANAGER}", o="wide"),)
@@ -101,9 +96,7 @@ MANY = 3
 """So many missed or parallel runs are no longer a slow one."""
 
 
-@cause(
-    "A CronJob's Job does not finish", needs=("cronjobs", "jobs", "pods", "events"), explains=("cronjob-not-started",)
-)
+@cause("A CronJob's Job does not finish", "creation", needs=("cronjobs", "jobs", "pods", "events"))
 def cronjob_run_unfinished(case: Case) -> Hypothesis | None:
     """A run of a CronJob has not ended when the next ones are due: they do not start, pile up, or replace each other."""
     if case.kind != "CronJob":
@@ -132,18 +125,18 @@ def cronjob_run_unfinished(case: Case) -> Hypothesis | None:
         return None
     slow: Severity = "problem" if count >= MANY or (usual is not None and age > 3 * usual) else "notice"
     assessment = Assessment().supports(0.6 if slow == "notice" else 0.8, fact, f"{case.label} status", started)
-    assessment.supports(
-        0.5, f"{names[0]} has been running for {human_duration(age)}", f"Job/{names[0]} status.active", started
+    assessment.suggests(
+        f"{names[0]} has been running for {human_duration(age)}", f"Job/{names[0]} status.active", started
     )
     if usual is not None:
-        assessment.supports(0.2, f"successful runs took up to {human_duration(usual)}", "status of its Jobs")
+        assessment.notes(f"successful runs took up to {human_duration(usual)}", "status of its Jobs")
     for event in case.events_of(case.obj, "JobAlreadyActive")[-1:]:
-        assessment.cites_event(0.5, event, case)
+        assessment.suggests(event, case.label)
     pods = case.evidence.owned("pods", oldest) if runs.running else ()
     for pod in pods[:1]:
         lines = [line for c in pod["spec"]["containers"] for line in case.evidence.log(pod, c["name"])]
         if lines:
-            assessment.supports(0.1, f"its last log line: {lines[-1]}", f"log of Pod/{name_of(pod)}")
+            assessment.notes(f"its last log line: {lines[-1]}", f"log of Pod/{name_of(pod)}")
     sentence = f"run {names[0]} of {case.label} has not ended for {human_duration(age)}, and {effect}"
     return assessment.finding(
         sentence,
@@ -192,7 +185,7 @@ def _advice(case: Case, runs: CronRuns, job: str, policy: str) -> Fix:
     )
 
 
-@cause("A CronJob's Jobs fail", needs=("cronjobs", "jobs", "pods", "events"))
+@cause("A CronJob's Jobs fail", "rollout", "mechanism", needs=("cronjobs", "jobs", "pods", "events"))
 def cronjob_runs_fail(case: Case) -> Hypothesis | None:
     """The last runs of a CronJob have failed."""
     if case.kind != "CronJob":
@@ -208,8 +201,7 @@ def cronjob_runs_fail(case: Case) -> Hypothesis | None:
 
 
 def _failed(case: Case, names: list[str]) -> Hypothesis | None:
-    assessment = Assessment().supports(
-        0.9,
+    assessment = Assessment().proves(
         f"its last {'run has' if len(names) == 1 else f'{len(names)} runs have'} failed: {', '.join(names[:3])}",
         f"Job/{names[0]} condition Failed",
     )
@@ -230,8 +222,7 @@ def _no_success(case: Case, runs: CronRuns) -> Hypothesis | None:
     # Clusters before 1.21 do not record successes.
     if succeeded is None or succeeded >= runs.last:
         return None
-    assessment = Assessment().supports(
-        0.75,
+    assessment = Assessment().suggests(
         f"its last run began at {time_text(runs.last)}, and no run has succeeded since",
         f"{case.label} status.lastSuccessfulTime",
         runs.last,
@@ -248,7 +239,7 @@ def _no_success(case: Case, runs: CronRuns) -> Hypothesis | None:
 REASONS = ("UnknownTimeZone", "UnparseableSchedule", "UnParseableCronJobSchedule", "InvalidSchedule")
 
 
-@cause("A CronJob's schedule never fires", needs=("cronjobs", "events"), explains=("cronjob-not-started",))
+@cause("A CronJob's schedule never fires", "creation", needs=("cronjobs", "events"))
 def cronjob_schedule_invalid(case: Case) -> Hypothesis | None:
     """The schedule of a CronJob can never start a run: it cannot be parsed, its time zone does not exist, or no day matches it."""
     if case.kind != "CronJob" or "schedule" not in case.spec:  # not seen: the API demands one
@@ -267,17 +258,17 @@ def cronjob_schedule_invalid(case: Case) -> Hypothesis | None:
             found = nearest(zone, available_timezones(), 1)
             problem = f"there is no time zone {zone}{f' (did you mean {found[0]}?)' if found else ''}"
             change = {"timeZone": found[0] if found else placeholder("zone")}
-        assessment.supports(0.93, problem, f"{case.label} spec")
+        assessment.proves(problem, f"{case.label} spec")
     else:
         problem = f"no day matches its schedule {schedule!r}"
         if runs.schedule is not None and runs.schedule.next(case.now) is None:
-            assessment.supports(0.93, problem, f"{case.label} spec.schedule")
+            assessment.proves(problem, f"{case.label} spec.schedule")
     changed = case.spec_changed_at or 0
     events = [e for e in case.events_of(case.obj, *REASONS) if e.last > changed]
     if events:
         # The controller manager may know other time zones than this machine.
         problem = problem if assessment.supporting else events[-1].message
-        assessment.cites_event(0.85, events[-1], case)
+        assessment.proves(events[-1], case.label)
     advice = Fix(
         "Correct its schedule. Times without a time zone are those of the controller manager, mostly UTC",
         (Patch(case.ref, {"spec": change}),),
@@ -297,7 +288,7 @@ _MEANT = lazy_regex(
 """What notes at a CronJob say that need not run."""
 
 
-@cause("A CronJob is suspended", needs=("cronjobs",), explains=("cronjob-not-started", "cronjob-run-unfinished"))
+@cause("A CronJob is suspended", "creation", needs=("cronjobs",))
 def cronjob_suspended(case: Case) -> Hypothesis | None:
     """A CronJob is suspended and starts no runs."""
     if case.kind != "CronJob" or not case.spec.get("suspend"):
@@ -306,14 +297,12 @@ def cronjob_suspended(case: Case) -> Hypothesis | None:
     if not runs.missed:
         return None
     count = f"{'more than ' if runs.missed == MAX_MISSED else ''}{plural(runs.missed, 'run')}"
-    assessment = Assessment().supports(
-        0.5, f"it is suspended, and {count} would have been due", f"{case.label} spec.suspend"
+    assessment = Assessment().suggests(
+        f"it is suspended, and {count} would have been due", f"{case.label} spec.suspend"
     )
     if runs.last is not None:
         # One that never ran may be a template for runs that people start.
-        assessment.supports(
-            0.3, f"it ran until {time_text(runs.last)}", f"{case.label} status.lastScheduleTime", runs.last
-        )
+        assessment.notes(f"it ran until {time_text(runs.last)}", f"{case.label} status.lastScheduleTime", runs.last)
     sentence = f"{case.label} starts no runs, because it is suspended" + (
         f"; the last one was due at {time_text(runs.last)}" if runs.last is not None else ""
     )
@@ -343,7 +332,7 @@ ADVICE = {
 }
 
 
-@cause("The Job has failed", needs=("jobs", "pods", "events"), tells_why=False)
+@cause("The Job has failed", "rollout", "symptom", needs=("jobs", "pods", "events"))
 def job_failed(case: Case) -> Hypothesis | None:
     """A Job has failed: it exceeded its deadline, or none of its pods is left to show the error."""
     failed = case.condition_failed or _reported(case)
@@ -354,11 +343,10 @@ def job_failed(case: Case) -> Hypothesis | None:
         return None  # The crash of its pods explains more.
     at = transition_at(failed)
     failure = f"{reason}: {failed.get('message') or ''}".strip(": ")
-    assessment = Assessment().supports(0.9, failure, f"{case.label} condition Failed", at)
+    assessment = Assessment().proves(failure, f"{case.label} condition Failed", at)
     limit = case.spec.get("activeDeadlineSeconds" if reason == "DeadlineExceeded" else "backoffLimit")
     if limit is not None:
-        assessment.supports(
-            0.2,
+        assessment.notes(
             f"it may {'run for' if reason == 'DeadlineExceeded' else 'fail'} {limit}"
             f"{' s' if reason == 'DeadlineExceeded' else ' times'}",
             f"{case.label} spec",
@@ -390,11 +378,7 @@ QUIT = {"istio-proxy": ("pilot-agent", "request", "POST", "quitquitquit")}
 """Commands by which a proxy ends with code 0, so that the pod counts as succeeded."""
 
 
-@cause(
-    "A container that never exits keeps the Job from completing",
-    needs=("pods", "jobs"),
-    explains=("not-ready", "crash-application"),
-)
+@cause("A container that never exits keeps the Job from completing", "rollout", needs=("pods", "jobs"))
 def job_kept_open(case: Case) -> Hypothesis | None:
     """The work of a Job has ended, but another ordinary container of its pod runs on, so the Job never completes."""
     for pod in case.in_stage("ready", "unready"):
@@ -430,9 +414,9 @@ def _kept(case: Case, pod: PodState, done: list[dict[str, object]]) -> Hypothesi
         return None
     work, kept = ", ".join(sorted(names)), ", ".join(c["name"] for c in running)
     when = f"ended with exit code 0 {human_duration(age)} ago" if ended else "has ended, and its pod still runs"
-    assessment = Assessment().supports(0.4, f"{work} {when}", f"{pod.label} status.containerStatuses", ended or None)
-    assessment.supports(
-        0.3, f"{kept} still runs, and a pod succeeds only when all its ordinary containers have", f"{pod.label} status"
+    assessment = Assessment().notes(f"{work} {when}", f"{pod.label} status.containerStatuses", ended or None)
+    assessment.notes(
+        f"{kept} still runs, and a pod succeeds only when all its ordinary containers have", f"{pod.label} status"
     )
     for weight, reason in known:
         assessment.supports(weight, reason, f"{pod.label} spec.containers")
@@ -457,7 +441,7 @@ def _kept(case: Case, pod: PodState, done: list[dict[str, object]]) -> Hypothesi
 QUEUE = "kueue.x-k8s.io/queue-name"
 
 
-@cause("A Job is suspended", needs=("jobs",))
+@cause("A Job is suspended", "creation", needs=("jobs",))
 def job_suspended(case: Case) -> Hypothesis | None:
     """A Job is suspended and starts no pods: a person or a queue such as Kueue holds it back."""
     if case.kind != "Job" or not case.spec.get("suspend") or case.status.get("completionTime") or case.condition_failed:
@@ -466,12 +450,12 @@ def job_suspended(case: Case) -> Hypothesis | None:
     since = transition_at(found) or created_at(case.obj)
     age = case.now - since if since is not None else 10 * MINUTE
     queue = labels_of(case.obj).get(QUEUE)
-    assessment = Assessment().supports(
-        0.8, f"it has been suspended for {human_duration(age)}", f"{case.label} spec.suspend", since
+    assessment = Assessment().proves(
+        f"it has been suspended for {human_duration(age)}", f"{case.label} spec.suspend", since
     )
     if queue:
-        assessment.supports(
-            0.6, f"it waits in queue {queue}, which starts it when there is room", f"{case.label} metadata.labels"
+        assessment.suggests(
+            f"it waits in queue {queue}, which starts it when there is room", f"{case.label} metadata.labels"
         )
         advice = Fix(
             f"See why queue {queue} does not admit it: mostly its quota is used up. Do not resume it by hand: the queue would suspend it again",

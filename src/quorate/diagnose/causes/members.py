@@ -8,17 +8,12 @@ import msgspec
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.causes import Cause
-from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity
+from quorate.diagnose.hypothesis import Assessment, Depth, Hypothesis, Severity, Strength
 from quorate.diagnose.members import group_of, members_away, problems_of
 from quorate.kube import go_yaml
 from quorate.model.command import quorate
 from quorate.model.fix import Fix, ObjectRef
 from quorate.model.status.group import TITLES, ProblemId
-
-CONSEQUENCE = 0.6
-"""The weight of a problem as the cause while it may follow from a pod that is down."""
-OF_PODS = ("not-ready", "logged-error", "readiness-probe-wrong", "slow-start", "progress-deadline")
-"""What is inferred from readiness and logs where the members say what is wrong."""
 
 
 class Entry(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
@@ -27,7 +22,8 @@ class Entry(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     cause      its id, if not that of the problem. A cause that is also found in logs has its description there
     follows    when it is only a consequence of what Kubernetes shows: `group` if any member is away, `member` if its own pods
                are or the leader is. `pod` is like `member`, but says nothing new then
-    weight     1 puts it before all other causes: following their advice first could lose data
+    depth      `origin` puts it before all other causes: following their advice first could lose data
+    proves     False if the answer can also come from a member that is well
     """
 
     title: str
@@ -36,9 +32,9 @@ class Entry(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     cause: str = ""
     description: str = ""
     follows: Literal["", "group", "member", "pod"] = ""
-    explains: tuple[str, ...] = ()
+    depth: Depth = "reason"
     severity: Severity = "problem"
-    weight: float = 0.95
+    proves: bool = True
 
 
 def _detect(id: ProblemId, entry: Entry, case: Case) -> Hypothesis | None:
@@ -53,9 +49,9 @@ def _detect(id: ProblemId, entry: Entry, case: Case) -> Hypothesis | None:
     follows = bool(away) and (entry.follows == "group" or (entry.follows != "" and is_of_member))
     # A problem of the whole group can follow from any member, not only from those that report it.
     assessment = Assessment(*(f"Pod/{pod}" for pod in pods if entry.follows != "group"), case)
-    for number, problem in enumerate(problems):
-        weight = 0 if number else CONSEQUENCE if follows else entry.weight  # they are not independent
-        assessment.supports(weight, problem.text, "the answers of the members")
+    for problem in problems:
+        strength = Strength.PROOF if entry.proves and not follows else Strength.INDICATION
+        assessment.add(strength, problem.text, "the answers of the members")
     steps = (
         quorate("status", case.ref.argument, n=case.namespace),
         *(case.show_logs(m.name, all_containers=True) for m in group.members if m.pod and m.name in pods[:2]),
@@ -67,6 +63,7 @@ def _detect(id: ProblemId, entry: Entry, case: Case) -> Hypothesis | None:
         f"{case.label}: {TITLES[id]}{about}{writes}",
         Fix(entry.do, steps, entry.risk),
         title=entry.title,
+        depth=entry.depth,
         # While writes go on, the pod that is away decides whether this is a problem or a rollout.
         severity="notice" if follows and group.writable and own.issuperset(away) else entry.severity,
         waits_for=[*(f"Pod/{name}" for name in away), case.label] if follows else (),
@@ -77,8 +74,7 @@ def _detect(id: ProblemId, entry: Entry, case: Case) -> Hypothesis | None:
 def _cause(id: ProblemId, entry: Entry) -> Cause:
     detect = partial(_detect, id, entry)
     detect.__doc__ = entry.description
-    explains = frozenset((*entry.explains, *OF_PODS) if entry.follows in ("", "member") else entry.explains)
-    return Cause(entry.cause or id, entry.title, ("pods",), explains, True, detect)
+    return Cause(entry.cause or id, entry.title, ("pods",), "run", entry.depth, detect)
 
 
 ENTRIES = msgspec.convert(go_yaml.load(Path(__file__).with_suffix(".yaml").read_bytes()), dict[ProblemId, Entry])

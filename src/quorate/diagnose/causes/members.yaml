@@ -7,8 +7,7 @@ split-brain:
     Stop the writes of clients, and back up each of these members. Then find out what keeps them apart, and let the owner of the data
     decide which one stays the leader
   risk: a leader that is restarted or demoted loses the writes that only it has; do not restart one or reconnect them before the backups
-  weight: 1
-  explains: [wrong-leader, not-a-member, replication-stopped, replica-stalled, no-failover, writes-refused]
+  depth: origin
 cluster-ids-differ:
   cause: data-of-another-cluster
   title: The members belong to different clusters
@@ -16,16 +15,16 @@ cluster-ids-differ:
     Stop the writes of clients, and back up a member of each cluster. Then let the owner of the data decide which cluster stays. Check
     why a member founded its own: an empty volume with the settings for a new cluster does that
   risk: each cluster may have writes that the other one lacks; delete no PVC
-  weight: 1
-  explains: [split-brain, no-quorum, no-leader, wrong-leader, not-a-member, scaled-below-members, replication-stopped, replica-stalled]
+  depth: origin
 no-quorum:
+  depth: mechanism
   title: No quorum
   description: Too few members are in touch with each other to elect a leader or to commit a write.
   do: Bring back the members that are away, with their volumes, and check that all reach each other on their peer ports
   risk: restart no member that runs; forcing a new cluster or removing members can lose acknowledged writes
   follows: group
-  explains: [no-leader, writes-refused, replication-stopped, no-failover, under-replicated, syncing]
 no-leader:
+  depth: mechanism
   title: No leader
   description: The members answer, but none of them leads, so the group accepts no writes.
   do: >-
@@ -33,13 +32,11 @@ no-leader:
     volume
   risk: a replica that is promoted manually lacks the writes that it has not received
   follows: group
-  explains: [replication-stopped, writes-refused]
 sealed:
   title: A member is sealed
   description: A member runs, but cannot read its data until it is given its keys.
   do: Ask the holders of the keys to unseal it. If it should unseal itself, check its access to the key service in its log
   risk: a restart seals a member again, so restart none that is unsealed
-  explains: [no-quorum, no-leader, not-a-member, replication-stopped, no-failover]
 not-initialized:
   title: A member is not initialized
   description: A member runs, but has neither founded a group nor joined one.
@@ -47,7 +44,6 @@ not-initialized:
     If the group has had data before, check that the member has its own volume and can reach the others. Initialize the group only if
     it is new, and then only once
   risk: initializing a member of an existing group creates a second, empty group
-  explains: [sealed, no-quorum, no-leader, not-a-member, replication-stopped, no-failover]
 quota-full:
   cause: server-full
   title: A server is full and rejects writes
@@ -55,15 +51,15 @@ quota-full:
     Raise the limit that it names, as far as its memory and its volume allow. Some servers then also need their alarm cleared. Find out
     what has filled it
   risk: a restart frees nothing, and can lose data that is only in memory
-  explains: [writes-refused]
 waiting-for-standby:
+  depth: mechanism
   title: Commits wait for a synchronous standby
   description: The primary acknowledges a commit only when a standby has it, and no such standby is connected.
   do: Bring back the standby, or its connection to the primary. Check that it has the name that the primary waits for
   risk: if you turn synchronous replication off, a failover can lose acknowledged writes
   follows: group
-  explains: [writes-refused]
 writes-refused:
+  depth: mechanism
   title: A member refuses writes
   description: A member that should accept writes refuses them, and says why.
   do: Remove the reason that it gives, such as a full volume, a failed snapshot or too few replicas
@@ -75,7 +71,6 @@ partitioned:
   do: Back up each side, then repair the network between them. Check NetworkPolicies, DNS and their nodes
   risk: each side may have accepted writes, and a side that is restarted can lose them
   follows: group
-  explains: [split-brain, no-quorum, no-leader, replication-stopped, under-replicated]
 wrong-leader:
   title: A member follows the wrong leader
   description: A member points to another member that is not the leader.
@@ -84,21 +79,18 @@ wrong-leader:
     the leader's address
   risk: a member that changes its leader drops the writes that this one does not have; back it up first
   follows: member
-  explains: [replication-stopped, replica-stalled]
 member-down:
   title: A member is down
   description: The server of a member does not run or refuses connections, although Kubernetes shows no problem with its pod.
   do: Read in its log why the server has stopped or does not listen
   follows: pod
-  explains: &without-it [no-quorum, no-leader, waiting-for-standby, writes-refused, replication-stopped, under-replicated, no-failover]
 member-unresponsive:
   title: A member does not respond
   description: The server of a member runs, but does not answer a query in time.
   do: Check its log, its CPU throttling, and the latency of its volume. Restart it only if quorate status shows that the others accept writes
   risk: it may be busy with a recovery, which a restart begins again
   follows: member
-  weight: 0.8 # a busy node can also make one query late
-  explains: *without-it
+  proves: false # a busy node can also make one query late
 member-missing:
   cause: scaled-below-members
   title: The group lists a member that has no pod
@@ -106,36 +98,35 @@ member-missing:
     If the workload was scaled down, scale it up again, and remove the member from the group before its pod. If it runs elsewhere, check
     it there
   risk: it counts towards the quorum; remove a member only while all others are healthy
-  explains: [no-quorum, no-leader, no-failover]
 not-a-member:
   title: A pod is not a member of the group
   description: A pod runs the server, but the group does not count it as a member.
   do: Find out in its log whether it was removed or has never joined. Add it to the group as the manual of the software says
   risk: a member that joins replaces its data with that of the group; back it up if clients have written to it
   follows: member
-  explains: [replication-stopped]
 replication-stopped:
+  depth: mechanism
   title: Replication has stopped
   do: >-
     Read the error in the replica's log, and check its address of the primary, its credentials and the network between them. Let clients
     read from the primary until then
   risk: the replica has old data, so do not promote it or restart the primary
   follows: member
-  explains: [waiting-for-standby, writes-refused, under-replicated, no-failover]
 replica-stalled:
   title: A replica is stalled
   description: A replica is connected and behind, and its position does not advance.
   do: Check whether its replay is paused, delayed on purpose or blocked by a query, and whether its volume is full
   risk: the replica has old data, so do not promote it; the primary may keep its log for it until its own volume is full
   follows: member
-  explains: [waiting-for-standby, under-replicated]
 under-replicated:
+  depth: mechanism
   title: Data is under-replicated
   description: A part of the data has fewer replicas in sync than it should have.
   do: Bring back the members that are away or behind, and wait until they have caught up
   risk: restart no other member until then
   follows: group
 no-failover:
+  depth: mechanism
   title: No automatic failover is possible
   description: The group accepts writes, but would not get a new leader if this one failed.
   do: Restore what decides on a failover, as the members name it

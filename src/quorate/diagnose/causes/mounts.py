@@ -7,7 +7,7 @@ from posixpath import dirname
 from quorate.checks.misconfigurations import EXPANDABLE
 from quorate.diagnose.advice.steps import show_pods_on
 from quorate.diagnose.case import Case, clause, names
-from quorate.diagnose.causes import ROLLOUT_STALLS, START_FAILS, START_STALLS, cause
+from quorate.diagnose.causes import cause
 from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity
 from quorate.diagnose.logs.problems import LoggedProblem, logged
 from quorate.diagnose.nodes.daemons import missing_driver
@@ -47,7 +47,7 @@ _SILENT = lazy_regex(
 )
 
 
-@cause("The volume cannot be mounted", needs=("pods", "events"), explains=(*START_STALLS, "start-silent"))
+@cause("The volume cannot be mounted", "start", "mechanism", needs=("pods", "events"))
 def mount_failed(case: Case) -> Hypothesis | None:
     """The node cannot mount the pod's volumes, for a reason other than a missing object or an attachment."""
     for waiting_pod in pods_waiting_for_volumes(case):
@@ -57,15 +57,13 @@ def mount_failed(case: Case) -> Hypothesis | None:
         event = next(known, next(iter(telling or events), None))
         if event is None or "is not bound" in event.message:
             continue
-        assessment = Assessment().cites_event(0.82, event, waiting_pod.pod)
+        assessment = Assessment().proves(event, waiting_pod.pod.label)
         if not telling and (twice := _claim_twice(case, waiting_pod.pod, assessment)) is not None:
             return twice
         if not telling:
-            assessment.contradicts(0.25, "a timeout does not say why")
+            assessment.contradicts("a timeout does not say why")
         if event.count > 1:
-            assessment.supports(
-                0.2, f"reported {plural(event.count, 'time')}", f"event on {waiting_pod.pod.label}", event.last
-            )
+            assessment.notes(f"reported {plural(event.count, 'time')}", f"event on {waiting_pod.pod.label}", event.last)
         denied = bool(DENIED.search(event.message))
         silent = bool(_SILENT.search(event.message))
         server = _SERVER.search(event.message) if silent else None
@@ -77,7 +75,7 @@ def mount_failed(case: Case) -> Hypothesis | None:
         exact = meaning is not None and meaning.is_exact
         missing = missing_driver(case.evidence, node, driver) if driver and node else None
         if missing is not None:
-            assessment.supports(0.6, missing.text, missing.where)
+            assessment.suggests(missing.text, missing.where)
         reason = (
             f"its CSI driver {driver} does not run on {node or 'its node'}{f': {missing.text}' if missing is not None else ', or has not registered there'}"
             if driver
@@ -128,7 +126,7 @@ def _claim_twice(case: Case, pod: PodState, assessment: Assessment) -> Hypothesi
         return None
     claim = claims[same[0]]
     text = f"its volumes {' and '.join(n for n in same if claims[n] == claim)} name the same claim {claim}"
-    assessment.supports(0.4, text, f"{pod.label} spec.volumes")
+    assessment.notes(text, f"{pod.label} spec.volumes")
     advice = Fix(
         f"Let only {same[0]} name the claim, and use that volume in all its volumeMounts, each with its own subPath",
         (case.show_yaml(),),
@@ -145,10 +143,7 @@ _MOUNT = lazy_regex(
 _VOLUME = lazy_regex(r"/volumes/[^/]+/([^/\s\"]+)|/volume-subpaths/([^/\s\"]+)")
 
 
-@cause(
-    "A volume is mounted at the wrong path",
-    explains=(*ROLLOUT_STALLS, "crash-command", "config-error", "crash-application"),
-)
+@cause("A volume is mounted at the wrong path", "start")
 def mount_path_wrong(case: Case) -> Hypothesis | None:
     """A volume is mounted where the image has something of another sort: a directory on a file, or a file on a directory."""
     crash = largest_crash(case, lambda c: _refused_mount(c) is not None)
@@ -158,7 +153,7 @@ def mount_path_wrong(case: Case) -> Hypothesis | None:
     path, volume = match["path"], _VOLUME.search(match["source"])
     name = f"volume {volume[1] or volume[2]}" if volume else "a volume"
     assessment = crash.assess(0.9)
-    assessment.supports(0.7, match[0][:300], crash.first.status_path)
+    assessment.suggests(match[0][:300], crash.first.status_path)
     sentence = f"{names(crash.pods)} cannot start: {name} is mounted at {path}, and one of the two is a file, the other a directory"
     advice = Fix(
         f"To put a single file at {path}, name its key in subPath of the volumeMount. Otherwise mount the volume at a directory",
@@ -177,7 +172,7 @@ READ_ONLY = ("secret", "configMap", "projected", "downwardAPI")
 """Volumes that the kubelet fills: their files belong to root, and no container can change them."""
 
 
-@cause("File permissions are too open", explains=(*START_FAILS, "data-corrupt"))
+@cause("File permissions are too open", "run")
 def file_too_open(case: Case) -> Hypothesis | None:
     """An application refuses a file or directory because others than its own user may use it, mostly since fsGroup opened its volume."""
     problem = logged(case, "too-open")
@@ -187,14 +182,14 @@ def file_too_open(case: Case) -> Hypothesis | None:
     file, text = problem.named("file"), problem.text
     group = (problem.first.spec.get("securityContext") or {}).get("fsGroup")
     assessment = problem.assess()
-    assessment.supports(
-        0.5, f"{mount[0]} is the mount of a volume", f"{problem.first.label} spec.containers[{problem.container}]"
+    assessment.suggests(
+        f"{mount[0]} is the mount of a volume", f"{problem.first.label} spec.containers[{problem.container}]"
     )
     why = f"{file} is open to others than its user"
     if group is not None:
         why = f"fsGroup {group} opens {file} to that group"
-        assessment.supports(
-            0.5, f"fsGroup is {group}: the files of its volumes belong to that group", f"{case.label} securityContext"
+        assessment.suggests(
+            f"fsGroup is {group}: the files of its volumes belong to that group", f"{case.label} securityContext"
         )
     sentence = f"{problem.state}: {why}, and container {problem.container} refuses that: {text}"
     advice = _copy(file) if any(mount[1].get(k) for k in READ_ONLY) else _close(case, problem, file, group)
@@ -234,7 +229,7 @@ _READ_ONLY = lazy_regex(r"read-only file system|EROFS|no usable temporary direct
 _PATH = lazy_regex(r"(?<![\w/.])(/[\w.@-]+(?:/[\w.@-]+)*)")
 
 
-@cause("The container's root file system is read-only", explains=(*START_FAILS, "volume-permission", "file-missing"))
+@cause("The container's root file system is read-only", "run")
 def read_only_root(case: Case) -> Hypothesis | None:
     """The application writes to its own file system, and readOnlyRootFilesystem forbids that; or to a volume that it mounts with readOnly."""
     crash = largest_crash(case, lambda c: any(_READ_ONLY.search(line) for line in c.log_lines))
@@ -254,10 +249,10 @@ def read_only_root(case: Case) -> Hypothesis | None:
     if not (is_set or path):
         return None
     folder = dirname(path) if path.count("/") > 1 else path
-    assessment = crash.assess(0.6).supports(0.7, f"its log says: {line}", f"log of {pod.label} ({pod.container})")
+    assessment = crash.assess(0.6).suggests(f"its log says: {line}", f"log of {pod.label} ({pod.container})")
     if is_set:
         where = f"{pod.label} spec.containers[{pod.container}].securityContext"
-        assessment.supports(0.6, "readOnlyRootFilesystem is true", where)
+        assessment.suggests("readOnlyRootFilesystem is true", where)
     else:
         assessment.missing(f"its securityContext was not seen, but no volume is mounted at {path}")
     sentence = (
@@ -285,9 +280,9 @@ def _of_volume(case: Case, crash: Crash, line: str, path: str, volume: Obj) -> H
     is_set = mount.get("readOnly") or (volume.get("persistentVolumeClaim") or {}).get("readOnly")
     if not is_set or not volume.keys() & {"persistentVolumeClaim", "emptyDir", "ephemeral", "hostPath"}:
         return None
-    assessment = crash.assess(0.6).supports(0.7, f"its log says: {line}", f"log of {pod.label} ({pod.container})")
-    assessment.supports(
-        0.6, f"{path} is mounted with readOnly", f"{pod.label} spec.containers[{pod.container}].volumeMounts"
+    assessment = crash.assess(0.6).suggests(f"its log says: {line}", f"log of {pod.label} ({pod.container})")
+    assessment.suggests(
+        f"{path} is mounted with readOnly", f"{pod.label} spec.containers[{pod.container}].volumeMounts"
     )
     sentence = (
         f"{clause(crash.pods, 'crashes')}: container {pod.container} writes to {source_of(volume)}, which it mounts "
@@ -306,11 +301,7 @@ REASON = "VolumePermissionChangeInProgress"
 _RECURSIVE = lazy_regex(r"\bch(?:own|mod|grp) (?:-\w*R\w*|--recursive)\b")
 
 
-@cause(
-    "A recursive volume ownership change is slow",
-    needs=("pods", "events"),
-    explains=(*START_STALLS, "init-stuck", "config-error", "start-silent", "mount-failed"),
-)
+@cause("A recursive volume ownership change is slow", "start", needs=("pods", "events"))
 def slow_ownership(case: Case) -> Hypothesis | None:
     """The kubelet changes the owner of every file on a large volume (fsGroup) before it starts the pod."""
     for pod in case.in_stage("creating", "init"):
@@ -318,11 +309,11 @@ def slow_ownership(case: Case) -> Hypothesis | None:
         if not events:
             continue
         latest = events[-1]
-        assessment = Assessment().supports(0.92, latest.message, f"event on {pod.label}", events[0].first)
+        assessment = Assessment().proves(latest.message, f"event on {pod.label}", events[0].first)
         context = pod.spec.get("securityContext") or {}
         group, claims = context.get("fsGroup"), claim_names(pod.pod)
         if group is not None:
-            assessment.supports(0.4, f"fsGroup is {group}", f"{pod.label} spec.securityContext.fsGroup")
+            assessment.notes(f"fsGroup is {group}", f"{pod.label} spec.securityContext.fsGroup")
         files = latest.message.partition("processed ")[2].rstrip(".")
         sentence = (
             f"{pod.name} waits until the kubelet has changed the owner of every file on {', '.join(claims) or 'its volume'}"
@@ -341,7 +332,7 @@ def _by_selinux(case: Case) -> Hypothesis | None:
         )
         if event is None or not claim_names(pod.pod):
             continue
-        assessment = Assessment().cites_event(0.85, event, pod)
+        assessment = Assessment().proves(event, pod.label)
         sentence = (
             f"{pod.name} waits until CRI-O has given every file on {', '.join(claim_names(pod.pod))} its SELinux label"
         )
@@ -361,11 +352,8 @@ def _by_init_container(case: Case) -> Hypothesis | None:
         command = _RECURSIVE.search(" ".join(map(str, command_words(container))))
         if command is None or pod.running_since is None or pod.restarts or not case.is_late(pod):
             continue
-        assessment = Assessment().supports(
-            0.8,
-            f"init container {pod.container} runs {command[0]}, and has not ended",
-            pod.status_path,
-            pod.running_since,
+        assessment = Assessment().proves(
+            f"init container {pod.container} runs {command[0]}, and has not ended", pod.status_path, pod.running_since
         )
         sentence = f"{pod.name} waits until init container {pod.container} has gone through every file on {', '.join(claim_names(pod.pod)) or 'its volume'} ({command[0]})"
         advice = Fix(
@@ -389,14 +377,13 @@ def _without_details(case: Case) -> Hypothesis | None:
             or not all(TIMED_OUT.search(t.message) for t in waiting.mount)
         ):
             continue
-        assessment = Assessment().supports(
-            0.5,
+        assessment = Assessment().suggests(
             "its volume is attached, and no event names an error of the mount",
             f"event on {pod.label}",
             attached[-1].last,
         )
-        assessment.supports(
-            0.4, f"fsGroup is {context['fsGroup']}, for every file at each start", f"{pod.label} spec.securityContext"
+        assessment.notes(
+            f"fsGroup is {context['fsGroup']}, for every file at each start", f"{pod.label} spec.securityContext"
         )
         assessment.missing(f'the log of the kubelet of {pod.node}, which would say "Setting volume ownership"')
         sentence = (
@@ -419,7 +406,7 @@ def _advice(case: Case, pod: str) -> Fix:
 _CHANGES_OWNER = lazy_regex(r"\bchown\b")
 
 
-@cause("Permission denied on the volume", explains=(*START_FAILS, "data-corrupt"))
+@cause("Permission denied on the volume", "run")
 def volume_permission(case: Case) -> Hypothesis | None:
     """The application cannot use its volume: the directory belongs to another user, or its file system lacks links or locks."""
     if (problem := logged(case, "wrong-file-system")) is not None:
@@ -447,15 +434,11 @@ def volume_permission(case: Case) -> Hypothesis | None:
     security = {**(pod.spec.get("securityContext") or {}), **(problem.spec.get("securityContext") or {})}
     assessment, group = problem.assess(), security.get("runAsGroup") or security.get("runAsUser")
     if mount is not None:
-        assessment.supports(
-            0.5,
-            f"{mount[0]} is the mount of a volume",
-            f"{pod.label} spec.containers[{problem.container}].volumeMounts",
+        assessment.suggests(
+            f"{mount[0]} is the mount of a volume", f"{pod.label} spec.containers[{problem.container}].volumeMounts"
         )
     if security.get("fsGroup") is None and not is_from_text(pod.pod):
-        assessment.supports(
-            0.2, "no fsGroup is set, so the volume keeps its owner", f"{pod.label} spec.securityContext"
-        )
+        assessment.notes("no fsGroup is set, so the volume keeps its owner", f"{pod.label} spec.securityContext")
     sentence = f"{problem.state}: container {problem.container} may not use its volume: {problem.text}"
     known = f"{group}, the group" if group else "the group"
     advice = Fix(
@@ -499,7 +482,7 @@ def _without_fs_group(case: Case, volume: Obj) -> str:
 
 def _left_in_empty_dir(case: Case, problem: LoggedProblem, volume: str) -> Hypothesis | None:
     """Everybody may write to an emptyDir: what is in the way was put there in this pod, and outlives a restart of its node."""
-    assessment = problem.assess().contradicts(0.2, "who wrote the file is not known")
+    assessment = problem.assess().contradicts("who wrote the file is not known")
     sentence = f"{problem.state}: emptyDir {volume} has files that it may not replace, of an earlier run or another container: {problem.text}"
     advice = Fix(
         f"Let {problem.container} remove or overwrite what is there (cp -f), as the user that wrote it. If an earlier run left it, a new pod starts again",
@@ -539,7 +522,7 @@ def _save_first(case: Case, problem: LoggedProblem, path: str, user: int | None,
 _TOO_SOON = lazy_regex(r"ModificationRateExceeded|modification rate per volume|wait at least \d+ hours", re.I)
 
 
-@cause("A PVC expansion is pending", needs=("persistentvolumeclaims", "storageclasses", "events"))
+@cause("A PVC expansion is pending", "upkeep", needs=("persistentvolumeclaims", "storageclasses", "events"))
 def volume_resize_pending(case: Case) -> Hypothesis | None:
     """A claim has not grown to its requested size: the driver cannot expand it, or the file system waits for a restart of the pod."""
     for claim in case.claims:
@@ -554,8 +537,7 @@ def volume_resize_pending(case: Case) -> Hypothesis | None:
         size = f"to {wanted}" if compare(wanted, capacity) > 0 else f"beyond {capacity}"
         failed = [t for t in case.events_of(claim) if t.reason in ("VolumeResizeFailed", "FileSystemResizeFailed")]
         since = next((transition_at(c) for c in conditions.values()), None)
-        assessment.supports(
-            0.5,
+        assessment.suggests(
             f"claim {name} asks for {wanted} and has {capacity}"
             if size.startswith("to")
             else f"claim {name} is being resized",
@@ -570,7 +552,7 @@ def volume_resize_pending(case: Case) -> Hypothesis | None:
         shown, component = case.describe("pvc", name), None
         if failed or infeasible.endswith("Infeasible"):
             message = failed[-1].message if failed else infeasible
-            assessment.supports(0.85, message, f"PersistentVolumeClaim/{name}", failed[-1].first if failed else None)
+            assessment.proves(message, f"PersistentVolumeClaim/{name}", failed[-1].first if failed else None)
             problem = f"the driver fails: {message}"
             advice = Fix(
                 "See what the message says, such as a limit of the storage. A size that the storage cannot give can be lowered again, to any "
@@ -584,8 +566,7 @@ def volume_resize_pending(case: Case) -> Hypothesis | None:
                     (shown,),
                 )
         elif "FileSystemResizePending" in conditions:
-            assessment.supports(
-                0.6,
+            assessment.suggests(
                 "FileSystemResizePending: the volume has grown, its file system waits for the node",
                 f"PersistentVolumeClaim/{name} status.conditions",
             )
@@ -598,8 +579,8 @@ def volume_resize_pending(case: Case) -> Hypothesis | None:
                 summary = "A pod has to mount it. If an operator creates that pod only after the resize, each waits for the other: mount the claim once in any pod"
                 advice = Fix(summary, (shown,), "do not delete the claim: it has the data")
         elif storage_class is not None and not storage_class.get("allowVolumeExpansion"):
-            assessment.supports(
-                0.7, f"class {class_name} does not allow expansion", f"StorageClass/{class_name} allowVolumeExpansion"
+            assessment.suggests(
+                f"class {class_name} does not allow expansion", f"StorageClass/{class_name} allowVolumeExpansion"
             )
             problem = f"its class {class_name} does not allow expansion"
             advice = Fix(

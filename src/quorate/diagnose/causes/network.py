@@ -4,15 +4,7 @@ import re
 
 from quorate.diagnose.advice.steps import list_variables
 from quorate.diagnose.case import Case, clause, names
-from quorate.diagnose.causes import (
-    APPLICATION_FAILS,
-    CALLERS,
-    CALLS_FAIL,
-    PROBES_FAIL,
-    ROLLOUT_STALLS,
-    START_STALLS,
-    cause,
-)
+from quorate.diagnose.causes import CALLERS, cause
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.logs.messages import last_error
 from quorate.diagnose.logs.problems import logged
@@ -36,23 +28,7 @@ from quorate.model.unknown_fields import UNKNOWN_EXIT_CODE
 from quorate.model.wording import plural
 
 
-@cause(
-    "A NetworkPolicy blocks required traffic",
-    needs=("networkpolicies", "pods", "services", "namespaces"),
-    explains=(
-        *APPLICATION_FAILS,
-        *PROBES_FAIL,
-        "bootstrap-deadlock",
-        "dns-not-ready",
-        "crash-command",
-        "init-stuck",
-        "progress-deadline",
-        "start-silent",
-        "outside-service-fails",
-        "group-needs-bootstrap",
-        "name-unresolved",
-    ),
-)
+@cause("A NetworkPolicy blocks required traffic", "run", needs=("networkpolicies", "pods", "services", "namespaces"))
 def network_policy_blocks(case: Case) -> Hypothesis | None:
     """A NetworkPolicy keeps out connections that workloads need: of members to each other, of callers to a server, or to the cluster's DNS."""
     # Find it at the policy. For the workloads at both ends that is the cause.
@@ -63,7 +39,7 @@ def network_policy_blocks(case: Case) -> Hypothesis | None:
     ]
     if not found:
         return slip_of(case) if case.kind == "NetworkPolicy" else None
-    assessment, blocked = max(found, key=lambda f: f[0].confidence)
+    assessment, blocked = max(found, key=lambda f: (f[0].strength, len(f[0].supporting)))
     policy = blocked.policy["metadata"]
     label = f"NetworkPolicy/{policy['name']}"
     sentence = f"{label} keeps {blocked.text}{f': {blocked.slip.text}' if blocked.slip is not None else ''}"
@@ -137,11 +113,7 @@ STILL = 12
 SWITCH = "sidecar.istio.io/inject"
 
 
-@cause(
-    "The mesh sidecar is missing, and its peers require mTLS",
-    needs=("pods", "replicasets"),
-    explains=(*CALLS_FAIL, "requests-fail"),
-)
+@cause("The mesh sidecar is missing, and its peers require mTLS", "run", needs=("pods", "replicasets"))
 def mesh_sidecar_missing(case: Case) -> Hypothesis | None:
     """A pod outside of the service mesh calls pods within it that take only encrypted connections from the mesh."""
     for pod in case.in_stage("ready", "unready", "crashing")[:1]:
@@ -172,16 +144,13 @@ def _assess(case: Case, pod: PodState, container: str, resets: list[LogLine]) ->
     meshed = [p for p in case.listed("pods") if _is_meshed(p)]
     if not meshed:
         return None
-    assessment = Assessment().supports(
-        0.45,
-        f"its log says {len(resets)} times: {resets[-1].text[:300]}",
-        f"log of {pod.label} ({container})",
-        resets[-1].at,
+    assessment = Assessment().notes(
+        f"its log says {len(resets)} times: {resets[-1].text[:300]}", f"log of {pod.label} ({container})", resets[-1].at
     )
-    assessment.supports(0.3, f"{names([pod])} has no sidecar, and {len(meshed)} other pods have one", pod.label)
+    assessment.notes(f"{names([pod])} has no sidecar, and {len(meshed)} other pods have one", pod.label)
     policy = _strict(case)
     if policy:
-        assessment.supports(0.8, f"{policy} allows only encrypted connections of the mesh (STRICT)", policy)
+        assessment.proves(f"{policy} allows only encrypted connections of the mesh (STRICT)", policy)
     elif case.evidence.list(POLICY):
         return None
     sentence = f"{pod.name} has no sidecar of the mesh, and the servers that it calls reset its plain connections"
@@ -191,7 +160,7 @@ def _assess(case: Case, pod: PodState, container: str, resets: list[LogLine]) ->
     switched_off = "false" in (str((meta.get(f) or {}).get(SWITCH)) for f in ("annotations", "labels"))
     if switched_off:
         sentence += f"; {SWITCH} of its template is false"
-        assessment.supports(0.4, f"{SWITCH} is false", pod.label)
+        assessment.notes(f"{SWITCH} is false", pod.label)
     return assessment.finding(
         sentence, _injection_advice(case, switched_off), [case, pod, *([policy] if policy else [])]
     )
@@ -227,11 +196,7 @@ FAILED = lazy_regex(r"proxyconnect|ProxyError|\b(?:403|407|50[234])\b(?! ?m?s\b)
 URL = lazy_regex(r"\b(https?)://(?:[^\s/@]*@)?([\w.-]+)")
 
 
-@cause(
-    "Requests to a Service go through a proxy",
-    needs=CALLERS,
-    explains=(*APPLICATION_FAILS, "requests-fail", "name-unresolved", "outside-service-fails"),
-)
+@cause("Requests to a Service go through a proxy", "run", needs=CALLERS)
 def proxy_in_between(case: Case) -> Hypothesis | None:
     """HTTP_PROXY sends the calls to Services through a proxy outside of the cluster, as NO_PROXY does not name them."""
     found = case.settings if case.pods else ()
@@ -251,8 +216,8 @@ def proxy_in_between(case: Case) -> Hypothesis | None:
                 if any(w and f".{host}".endswith(f".{w}") for w in excepted):
                     continue
                 text = f"{setting.where} names a proxy, and NO_PROXY lacks {host}"
-                assessment = Assessment().supports(0.55, text, setting.holder)
-                assessment.supports(0.5, f"its log says: {lines[-1].text[:300]}", f"log of {pod.label}", lines[-1].at)
+                assessment = Assessment().suggests(text, setting.holder)
+                assessment.suggests(f"its log says: {lines[-1].text[:300]}", f"log of {pod.label}", lines[-1].at)
                 advice = Fix(
                     f"Add {host}, .svc and .cluster.local to NO_PROXY and no_proxy, and the short name of each other Service that it calls",
                     (list_variables(case),),
@@ -268,11 +233,7 @@ REPLACEMENTS = ("cilium", "kube-router", "antrea", "ovnkube")
 """Network plugins that do its work. Their installers switch it off by a nodeSelector that no node has."""
 
 
-@cause(
-    "kube-proxy does not run on the node",
-    needs=("pods", "services", "nodes", "daemonsets"),
-    explains=(*APPLICATION_FAILS, *ROLLOUT_STALLS, "init-stuck", "slow-start"),
-)
+@cause("kube-proxy does not run on the node", "run", needs=("pods", "services", "nodes", "daemonsets"))
 def service_proxy_missing(case: Case) -> Hypothesis | None:
     """kube-proxy has no pod on the node of a caller, so the addresses of Services lead nowhere there, or to pods that are gone."""
     problem = logged(case, "refused")
@@ -283,7 +244,7 @@ def service_proxy_missing(case: Case) -> Hypothesis | None:
     missing = missing_plugin(case.evidence, node, ("kube-proxy",))
     if missing is None or pod_on(case.evidence, node, REPLACEMENTS) is not None:
         return None
-    assessment = problem.assess().supports(0.5, missing.text, missing.where)
+    assessment = problem.assess().suggests(missing.text, missing.where)
     sentence = f"{problem.state}: Service {name_of(service)} has ready pods, and is not reached: {missing.text}"
     advice = Fix(
         f"Let {missing.label} run on {node} again",
@@ -322,11 +283,7 @@ PROBLEMS = (
 _RANGE = lazy_regex(r"range set: (?:\d+\.){3}(\d+)-(?:\d+\.){3}(\d+)")
 
 
-@cause(
-    "The node cannot create the pod's network or sandbox",
-    needs=("pods", "events", "nodes"),
-    explains=(*START_STALLS, "start-silent"),
-)
+@cause("The node cannot create the pod's network or sandbox", "start", "mechanism", needs=("pods", "events", "nodes"))
 def sandbox_failed(case: Case) -> Hypothesis | None:
     """The node cannot create the pod's sandbox, usually because of its network plugin."""
     pods = case.in_stage("creating", "init")
@@ -334,11 +291,9 @@ def sandbox_failed(case: Case) -> Hypothesis | None:
         events = case.events_of(pod.pod, "FailedCreatePodSandBox", "FailedPodSandBoxStatus", "NetworkNotReady")
         if not events:
             continue
-        assessment = Assessment().cites_event(0.88, events[-1], pod)
+        assessment = Assessment().proves(events[-1], pod.label)
         if events[-1].count > 1:
-            assessment.supports(
-                0.2, f"reported {plural(events[-1].count, 'time')}", f"event on {pod.label}", events[-1].last
-            )
+            assessment.notes(f"reported {plural(events[-1].count, 'time')}", f"event on {pod.label}", events[-1].last)
         affected = [p for p in pods if p.node == pod.node]
         meaning = case.meaning_of(events[-1].message)
         exact = meaning is not None and meaning.is_exact
@@ -354,16 +309,16 @@ def sandbox_failed(case: Case) -> Hypothesis | None:
         unused = _unused_range(case, pod.node, events[-1].message)
         if unused:
             problem, summary = unused, LEFT_OVER
-            assessment.supports(0.6, unused, f"Node/{pod.node}")
+            assessment.suggests(unused, f"Node/{pod.node}")
         plugin = pod_on(case.evidence, pod.node, NETWORK_PLUGINS)
         error = last_error(case.evidence, plugin) if plugin is not None and not unused else None
         if error is not None:
             problem += f"; its network plugin {error.component.name} says: {error.text}"
-            assessment.supports(0.5, error.text, error.where)
+            assessment.suggests(error.text, error.where)
         missing = missing_plugin(case.evidence, pod.node, NETWORK_PLUGINS) if plugin is None and not unused else None
         if missing is not None:
             problem = f"its network plugin does not run there: {missing.text}"
-            assessment.supports(0.6, missing.text, missing.where)
+            assessment.suggests(missing.text, missing.where)
         sentence = f"{names(affected)} cannot start on {pod.node or 'its node'}: {problem}"
         advice = (
             missing.advice
@@ -417,11 +372,7 @@ STOPPED = (UNKNOWN_EXIT_CODE, 0, 137, 143)
 """Exit codes of containers that were told to end."""
 
 
-@cause(
-    "The pod sandbox is re-created repeatedly",
-    needs=("pods", "events"),
-    explains=(*APPLICATION_FAILS, "crash-signal", "start-silent", "server-unavailable"),
-)
+@cause("The pod sandbox is re-created repeatedly", "start", needs=("pods", "events"))
 def sandbox_recreated(case: Case) -> Hypothesis | None:
     """The node stops healthy containers and re-creates the sandboxes of their pods, again and again."""
     pods = [p for p in case.in_stage("crashing", "unready") if p.exit is None or p.exit.code in STOPPED]
@@ -429,8 +380,8 @@ def sandbox_recreated(case: Case) -> Hypothesis | None:
     if found is None:
         return None
     times, killed, where = found
-    assessment = Assessment().supports(0.8, f"its sandbox changed {times} times, and the node re-created it", where)
-    assessment.supports(0.6, f"the node stopped its container {killed} times: it did not end by itself", where)
+    assessment = Assessment().proves(f"its sandbox changed {times} times, and the node re-created it", where)
+    assessment.suggests(f"the node stopped its container {killed} times: it did not end by itself", where)
     assessment.missing("the configuration of the kubelet and the container runtime cannot be read from the API")
     node = pods[0].node
     sentence = (

@@ -4,7 +4,7 @@ import re
 
 from quorate.diagnose.advice.steps import show_pods_on
 from quorate.diagnose.case import Case, clause, names
-from quorate.diagnose.causes import APPLICATION_FAILS, CALLS_FAIL, NEVER_READY, ROLLOUT_STALLS, SCHEDULING, cause
+from quorate.diagnose.causes import SCHEDULING, cause
 from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity
 from quorate.diagnose.logs.problems import LoggedProblem, logged
 from quorate.diagnose.nodes.daemons import missing_plugin
@@ -39,11 +39,7 @@ _FULL = lazy_regex(r"/var/(?:lib|log)/\S+: no space left on device")
 """Without a path on the disk these words also tell of used-up cgroups, keyrings or watches."""
 
 
-@cause(
-    "The node's disk is full",
-    needs=("pods", "events", "nodes"),
-    explains=(*NEVER_READY, "image-not-found", "evicted", "config-error", "sandbox-failed", "start-silent"),
-)
+@cause("The node's disk is full", "start", "origin", needs=("pods", "events", "nodes"))
 def node_disk_full(case: Case) -> Hypothesis | None:
     """The disk of a node is full, so that no image can be unpacked there."""
     if case.kind == "Node":
@@ -54,7 +50,7 @@ def node_disk_full(case: Case) -> Hypothesis | None:
         assessment, nodes = pull.assess(0.94), sorted({p.node for p in pull.pods})
         node = case.node_named(nodes[0]) or {}
         if has_condition(node, "DiskPressure"):
-            assessment.supports(0.3, f"{nodes[0]} has DiskPressure", f"Node/{nodes[0]} status.conditions")
+            assessment.notes(f"{nodes[0]} has DiskPressure", f"Node/{nodes[0]} status.conditions")
         sentence = f"{names(pull.pods)} cannot start: the disk of {', '.join(nodes) or 'its node'} is full, so image {pull.image} cannot be unpacked"
         advice = _advice(nodes[0])
         return assessment.finding(sentence, advice, [*pull.pods, *(f"Node/{n}" for n in nodes)])
@@ -67,7 +63,7 @@ def _at_creation(case: Case) -> Hypothesis | None:
         events = case.events_of(pod.pod, "Failed", "FailedCreatePodSandBox")[-1:]
         message = next((m for m in (pod.message, *(e.message for e in events)) if _FULL.search(m)), "")
         if message:
-            assessment = Assessment().supports(0.93, message, pod.status_path, pod.since)
+            assessment = Assessment().proves(message, pod.status_path, pod.since)
             sentence = f"{pod.name} cannot start: the disk of {pod.node or 'its node'} is full: {message}"
             return assessment.finding(sentence, _advice(pod.node), [*([f"Node/{pod.node}"] if pod.node else []), pod])
     return None
@@ -85,9 +81,7 @@ def _of_node(case: Case) -> Hypothesis | None:
     pressure = condition(case.obj, "DiskPressure") or {}
     if pressure.get("status") != "True":
         return None
-    assessment = Assessment().supports(
-        0.9, "DiskPressure is True", f"{case.label} status.conditions", transition_at(pressure)
-    )
+    assessment = Assessment().proves("DiskPressure is True", f"{case.label} status.conditions", transition_at(pressure))
     advice = Fix(
         f"Free the disk of node {case.name}: unused images (crictl rmi --prune on the node) and old logs, or give it a larger one",
         (describe("node", case.name), get(raw=f"/api/v1/nodes/{case.name}/proxy/stats/summary")),
@@ -106,11 +100,7 @@ _FAULTS = lazy_regex(
 )
 
 
-@cause(
-    "A node reports a fault",
-    needs=SCHEDULING,
-    explains=(*CALLS_FAIL, "name-unresolved", "crash-signal", "start-silent", "startup-probe-wrong", "requests-fail"),
-)
+@cause("A node reports a fault", "start", "origin", needs=SCHEDULING)
 def node_faulty(case: Case) -> Hypothesis | None:
     """Pods fail on one node only, and that node reports a fault: of its kernel, its disk, its network, or its clock."""
     failing = case.in_stage("unready", "crashing", "creating", "init", "failed")
@@ -124,10 +114,10 @@ def node_faulty(case: Case) -> Hypothesis | None:
     if fault is None:
         return None
     text, where, since = fault
-    assessment = Assessment().supports(0.8, text, where, since)
+    assessment = Assessment().proves(text, where, since)
     healthy = sorted({p.node for p in case.in_stage("ready") if p.node})
     if healthy:
-        assessment.supports(0.6, f"its pods on {', '.join(healthy[:3])} are well", f"{case.label} pods")
+        assessment.suggests(f"its pods on {', '.join(healthy[:3])} are well", f"{case.label} pods")
     sentence = f"{clause(failing, 'is')} not well on {name}, which reports: {text}"
     advice = Fix(
         f"Let whoever runs {name} correct this. Until then, cordon it, and let its pods start elsewhere",
@@ -155,30 +145,7 @@ def _fault(case: Case, node: Obj) -> tuple[str, str, Instant | None] | None:
 _NETWORK = lazy_regex(r"cni|network plugin|networkready|network not ready", re.I)
 
 
-@cause(
-    "A node is unreachable",
-    needs=SCHEDULING,
-    explains=(
-        *NEVER_READY,
-        "start-silent",
-        "taints-untolerated",
-        "nodes-cordoned",
-        "terminating-stuck",
-        "grace-period-running",
-        "volume-multi-attach",
-        "volume-attach-failed",
-        "volume-zone",
-        "anti-affinity",
-        "topology-spread",
-        "insufficient-cpu",
-        "insufficient-memory",
-        "controller-backlogged",
-        "node-selector-unmatched",
-        "node-affinity-unmatched",
-        "finalizer-stuck",
-        "budget-blocks",
-    ),
-)
+@cause("A node is unreachable", "creation", "origin", needs=SCHEDULING)
 def node_lost(case: Case) -> Hypothesis | None:
     """A node no longer answers. Its pods are lost or stay Terminating, and a StatefulSet does not replace them."""
     if case.kind == "Node":
@@ -199,13 +166,13 @@ def node_lost(case: Case) -> Hypothesis | None:
         node = case.node_named(name)
         if node is None and name not in unreachable:
             message = "Ready is False although the kubelet last reported its containers as ready"
-            assessment.supports(
-                0.85, f"{affected[0].name}: {message}", f"{affected[0].label} status.conditions", affected[0].since
+            assessment.proves(
+                f"{affected[0].name}: {message}", f"{affected[0].label} status.conditions", affected[0].since
             )
             assessment.missing("the nodes were not read")
             continue
         if node is None:
-            assessment.supports(0.9, f"node {name} does not exist", f"Node/{name}")
+            assessment.proves(f"node {name} does not exist", f"Node/{name}")
             continue
         ready = condition(node, "Ready") or {}
         at = transition_at(ready)
@@ -217,11 +184,11 @@ def node_lost(case: Case) -> Hypothesis | None:
             at,
         )
     if affected:
-        assessment.supports(
-            0.5, f"{clause(affected, 'is')} bound to it", f"{affected[0].label} spec.nodeName", affected[0].since
+        assessment.suggests(
+            f"{clause(affected, 'is')} bound to it", f"{affected[0].label} spec.nodeName", affected[0].since
         )
     else:
-        assessment.contradicts(0.2, "none of its pods is bound to it: it is only missing as a place for new pods")
+        assessment.contradicts("none of its pods is bound to it: it is only missing as a place for new pods")
     terminating = [p for p in affected if p.stage == "terminating"]
     sentence = _sentence(case, nodes, affected, terminating, None if since is None else case.age(since))
     reported = _reported(case, nodes)
@@ -244,7 +211,7 @@ def node_lost(case: Case) -> Hypothesis | None:
 def _bound_by_template(case: Case, assessment: Assessment, node: str) -> Hypothesis | None:
     """Say that all its pods are bound to a node that does not exist: no scheduler is asked, and new ones fare alike."""
     field = "spec.template.spec.nodeName"
-    assessment.supports(0.6, f"{field} is {node}", f"{case.label} {field}")
+    assessment.suggests(f"{field} is {node}", f"{case.label} {field}")
     advice = Fix(
         f"Remove nodeName from the template of {case.label}: the scheduler then finds a node. To prefer a node, use nodeSelector or affinity",
         (remove_field(case.ref, "/spec/template/spec/nodeName"),),
@@ -303,7 +270,7 @@ def _not_ready(
     sentence = f"node {', '.join(nodes)} is not ready, as its kubelet reports{pods}: {message}"
     objects = [*(f"Node/{n}" for n in nodes), *(p.label for p in affected)]
     if missing is not None:
-        assessment.supports(0.6, missing.text, missing.where)
+        assessment.suggests(missing.text, missing.where)
         sentence, advice, objects = f"{sentence}. {missing.text}", missing.advice, [*objects, missing.label]
     return assessment.finding(sentence, advice, objects, title="A node is not ready", suspect=plugin)
 
@@ -350,8 +317,8 @@ def _node_lost_of_node(case: Case) -> Hypothesis | None:
     message = str(ready.get("message") or "")
     meaning = case.meaning_of(message)
     why = f": {meaning.text}" if meaning is not None else ""
-    assessment = Assessment().supports(
-        0.9, f"Ready is {ready.get('status')} {message}".strip(), f"{case.label} condition Ready", transition_at(ready)
+    assessment = Assessment().proves(
+        f"Ready is {ready.get('status')} {message}".strip(), f"{case.label} condition Ready", transition_at(ready)
     )
     commands = (describe("node", case.name), show_pods_on(case.name))
     advice = Fix(
@@ -367,10 +334,10 @@ def _node_lost_of_node(case: Case) -> Hypothesis | None:
         if new := successor(case.evidence, case.name):
             sentence = f"node {case.name} does not answer, and its address now belongs to {new}: {message}"
             where = f"Node/{new} status.addresses"
-            assessment.supports(0.5, f"{new} has the same address and is ready", where)
+            assessment.suggests(f"{new} has the same address and is ready", where)
         elif ended := certificate_end(case.obj):
             sentence = f"node {case.name} does not answer: {ended}. Its certificate has probably expired"
-            assessment.supports(0.3, ended, f"Node/{case.name} status.conditions")
+            assessment.notes(ended, f"Node/{case.name} status.conditions")
             advice = Fix(
                 "Look at the log of its kubelet, and renew its certificate: k3s and RKE2 do so when their service is restarted on that node; with kubeadm "
                 "the kubelet renews it itself (rotateCertificates), or the node joins again",
@@ -378,7 +345,7 @@ def _node_lost_of_node(case: Case) -> Hypothesis | None:
             )
         elif beside := reported_since(case.obj):
             sentence = f"the kubelet of node {case.name} no longer reports, while {beside} on the same machine does: the machine runs, its kubelet hangs or has stopped"
-            assessment.supports(0.3, f"{beside} was reported later than Ready", f"Node/{case.name} status.conditions")
+            assessment.notes(f"{beside} was reported later than Ready", f"Node/{case.name} status.conditions")
             advice = Fix(
                 "On the node see what the kubelet and the container runtime log (journalctl -u kubelet -u containerd), then restart the one that hangs: systemctl restart kubelet. "
                 "Running containers go on meanwhile",
@@ -391,18 +358,7 @@ SHORT = {"MemoryPressure": "memory", "DiskPressure": "disk space", "PIDPressure"
 PRESSURES = tuple(SHORT)
 
 
-@cause(
-    "Pods are evicted by node pressure",
-    needs=SCHEDULING,
-    explains=(
-        "crash-application",
-        "crash-out-of-memory",
-        "not-ready",
-        "taints-untolerated",
-        "progress-deadline",
-        "controller-backlogged",
-    ),
-)
+@cause("Pods are evicted by node pressure", "start", needs=SCHEDULING)
 def evicted(case: Case) -> Hypothesis | None:
     """A node runs short of memory or disk and evicts pods."""
     victims = [p for p in case.in_stage("failed") if p.reason == "Evicted"]
@@ -411,17 +367,16 @@ def evicted(case: Case) -> Hypothesis | None:
         return None
     pressures, assessment = _pressed(case), Assessment()
     if victims:
-        assessment.supports(
-            0.85,
+        assessment.proves(
             f"{names(victims)}: {victims[0].message or 'Evicted'}",
             f"{victims[0].label} status.reason",
             victims[0].since,
         )
     if events:
-        assessment.cites_event(0.6, events[-1])
+        assessment.suggests(events[-1])
     if pressures:
-        assessment.supports(
-            0.5, f"node {pressures[0][0]} has {pressures[0][1]}", f"Node/{pressures[0][0]} status.conditions"
+        assessment.suggests(
+            f"node {pressures[0][0]} has {pressures[0][1]}", f"Node/{pressures[0][0]} status.conditions"
         )
     is_missed = case.ready < case.desired or (bool(victims) and (bool(pressures) or case.kind == "Pod"))
     severity: Severity = "problem" if is_missed else "notice"
@@ -457,8 +412,8 @@ def _eaten(
     """Blame the workload that used up the node, not those that had to leave with it."""
     meta, node = eater.workload["metadata"], ", ".join(nodes)
     used = f"{format_quantity('memory', eater.used)} of {eater.resource} more than it requests"
-    assessment.supports(
-        0.6, f"container {eater.container} of {eater.label} used {used}", f"{eater.label} in {meta.get('namespace')}"
+    assessment.suggests(
+        f"container {eater.container} of {eater.label} used {used}", f"{eater.label} in {meta.get('namespace')}"
     )
     spec = ((eater.workload["spec"].get("template") or {}).get("spec")) or eater.workload["spec"]
     folders = [
@@ -502,22 +457,7 @@ _OF_TIME = lazy_regex(
 )
 
 
-@cause(
-    "Clock skew between machines",
-    needs=("pods", "nodes", "leases"),
-    explains=(
-        *APPLICATION_FAILS,
-        *ROLLOUT_STALLS,
-        "slow-start",
-        "readiness-probe-wrong",
-        "certificate-refused",
-        "login-refused",
-        "registry-unreachable",
-        "registry-refused",
-        "mount-failed",
-        "sandbox-failed",
-    ),
-)
+@cause("Clock skew between machines", "start", "origin", needs=("pods", "nodes", "leases"))
 def clock_skew(case: Case) -> Hypothesis | None:
     """A server refuses requests because the clocks of two machines differ."""
     return _of_logs(case) or _of_events(case)
@@ -540,7 +480,7 @@ def _of_logs(case: Case) -> Hypothesis | None:
     if wrong is not None:
         node, error = wrong
         sentence = f"{problem.state}: the clock of {node} {error.text}: {text}"
-        assessment.supports(0.85, f"the clock of {node} {error.text}", error.where)
+        assessment.proves(f"the clock of {node} {error.text}", error.where)
         nodes, risk = [node], RISK
     return assessment.finding(sentence, _synchronise(nodes, risk), [*(f"Node/{n}" for n in nodes), *problem.pods, case])
 
@@ -555,8 +495,8 @@ def _of_events(case: Case) -> Hypothesis | None:
         error = clock_error(case.evidence, pod.node) or _by_own_time(case, pod, event.message, f"event on {pod.label}")
         if error is None:
             continue
-        assessment = Assessment().supports(0.85, f"the clock of {pod.node} {error.text}", error.where)
-        assessment.cites_event(0.8, event, pod)
+        assessment = Assessment().proves(f"the clock of {pod.node} {error.text}", error.where)
+        assessment.proves(event, pod.label)
         sentence = f"{pod.name} cannot start: the clock of {pod.node} {error.text}, so the node refuses what is valid: {event.message}"
         advice = _synchronise([pod.node], RISK)
         return assessment.finding(sentence, advice, [f"Node/{pod.node}", pod])
@@ -611,7 +551,7 @@ _LIMIT = lazy_regex(
 """How the kubelet names the limit that was exceeded. It says otherwise when the node itself runs short."""
 
 
-@cause("Ephemeral storage limit exceeded", needs=("pods", "events"), explains=(*ROLLOUT_STALLS, "evicted", "not-ready"))
+@cause("Ephemeral storage limit exceeded", "start", "origin", needs=("pods", "events"))
 def local_storage_exceeded(case: Case) -> Hypothesis | None:
     """A pod writes more to its node's disk than its own limit allows, so the kubelet evicts it, and its successor after it."""
     evicted = [p for p in case.in_stage("failed") if p.reason == "Evicted" and _LIMIT.search(p.message)]
@@ -622,14 +562,11 @@ def local_storage_exceeded(case: Case) -> Hypothesis | None:
     match = _LIMIT.search(last.message)
     assert match is not None
     times = [transition_at(condition(p.pod, "DisruptionTarget")) for p in evicted]
-    assessment = Assessment().supports(
-        0.9,
-        last.message.strip(),
-        f"{last.label} status.message",
-        min((t for t in times if t is not None), default=None),
+    assessment = Assessment().proves(
+        last.message.strip(), f"{last.label} status.message", min((t for t in times if t is not None), default=None)
     )
     if len(evicted) > 1:
-        assessment.supports(0.5, f"{plural(len(evicted), 'pod')} ended like this", f"{last.label} status.reason")
+        assessment.suggests(f"{plural(len(evicted), 'pod')} ended like this", f"{last.label} status.reason")
     size = match["size"] or match["total"] or match["own"]
     what = f"emptyDir {match['volume']}" if match["volume"] else "its containers' files"
     advice = Fix(

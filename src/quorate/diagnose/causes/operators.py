@@ -6,7 +6,7 @@ from typing import Any
 
 from quorate.checks.finalizers import finalizer_owner
 from quorate.diagnose.case import Case
-from quorate.diagnose.causes import CALLS_FAIL, cause
+from quorate.diagnose.causes import cause
 from quorate.diagnose.cluster.chaos import IN_PODS, ONCE, Experiment, experiments_of
 from quorate.diagnose.cluster.custom_resources import references, without_targets, wrong_reference
 from quorate.diagnose.cluster.rbac import grant_advice, refused_access
@@ -42,7 +42,7 @@ PATIENCE = 10 * MINUTE
 """So long an operator may work on a change."""
 
 
-@cause("An operator reports that a custom resource fails", needs=("the custom resource", "events"))
+@cause("An operator reports that a custom resource fails", "upkeep", needs=("the custom resource", "events"))
 def custom_resource_failing(case: Case) -> Hypothesis | None:
     """The operator of a custom resource reports that it fails, or has not processed its newest spec."""
     group = str(case.obj.get("apiVersion") or "").rpartition("/")[0]
@@ -60,7 +60,7 @@ def _impossible(case: Case, group: str) -> Hypothesis | None:
         return None
     where, name, request, limit = found
     sentence = f"{case.label} asks for more {name} ({request}) than its limit allows ({limit}), so the API server refuses every pod that is made from it"
-    assessment = Assessment().supports(0.88, f"{name}: request {request}, limit {limit}", f"{case.label} {where}")
+    assessment = Assessment().proves(f"{name}: request {request}, limit {limit}", f"{case.label} {where}")
     advice = Fix(
         f"Set {where}.limits.{name} to at least {request}, or lower the request",
         (case.show(_resource(case, group), o="yaml"),),
@@ -102,10 +102,10 @@ def _reported(case: Case, group: str) -> Hypothesis | None:
         assessment.supports(weight, _text(complaint), f"{case.label} {complaint.where}", complaint.since)
     events = [e for e in case.events_of(case.obj) if e.warning][-1:]
     for event in events:
-        assessment.supports(0.4, f"{event.reason}: {event.message}", f"event on {case.label}", event.first)
+        assessment.notes(f"{event.reason}: {event.message}", f"event on {case.label}", event.first)
     troubled = _troubled(case)
     if troubled is not None:
-        assessment.supports(0.4, f"{troubled.label}, which it depends on, is in trouble")
+        assessment.notes(f"{troubled.label}, which it depends on, is in trouble")
     # An event says what has just failed, a condition often only that something has.
     messages = (*(e.message for e in events), *(c.message for c in found))
     meaning = next((m for message in messages if (m := case.meaning_of(message)) is not None), None)
@@ -119,11 +119,11 @@ def _reported(case: Case, group: str) -> Hypothesis | None:
         advice = Fix(meaning.advice, known or commands, meaning.risk)
     sentence, objects = f"{case.label} fails: {why}{_text(first)}", [case.label]
     if not why and troubled is None and (error := operator_error(case.evidence, case.obj)) is not None:
-        assessment.supports(0.3, f"its operator logs: {error.text}", error.where)
+        assessment.notes(f"its operator logs: {error.text}", error.where)
         sentence, advice = f"{sentence}; its operator logs: {error.text}", _advice_for(case, error)
         objects.append(f"Pod/{name_of(error.pod)}")
     elif not why and troubled is None and not events and all(map(_says_nothing, found)):
-        assessment.contradicts(0.25, "its status does not say why")
+        assessment.contradicts("its status does not say why")
         advice = Fix("Read in the log of its operator why", (*commands, _operator_command(case, group)))
     return assessment.finding(
         sentence, advice, objects, title=title, since=first.since, severity=severity, suspect=troubled
@@ -142,7 +142,7 @@ def _only_logged(case: Case) -> Hypothesis | None:
     error = operator_error(case.evidence, case.obj)
     if error is None or case.kind.lower() not in error.line.lower():
         return None
-    assessment = Assessment().supports(0.75, f"its operator logs: {error.text}", error.where)
+    assessment = Assessment().suggests(f"its operator logs: {error.text}", error.where)
     sentence = f"{case.label} has no status, and its operator logs: {error.text}"
     return assessment.finding(sentence, _advice_for(case, error), [case, f"Pod/{name_of(error.pod)}"])
 
@@ -207,14 +207,13 @@ def _ignored(case: Case, group: str) -> Hypothesis | None:
         return None
     keeper = finalizer_owner(case.evidence, group)
     age = case.age(changed)
-    assessment = Assessment().supports(
-        0.6,
+    assessment = Assessment().suggests(
         f"generation is {generation}, and its operator has observed {observed}",
         f"{case.label} status.observedGeneration",
         changed,
     )
     if keeper.down is not None:
-        assessment.supports(0.7, keeper.text)
+        assessment.suggests(keeper.text)
     sentence = f"{case.label} was changed {age} ago, and its operator has not processed that; {keeper.text}"
     by = keeper.down
     advice = Fix("See whether its operator runs, and what it logs", (_operator_command(case, group),))
@@ -224,7 +223,7 @@ def _ignored(case: Case, group: str) -> Hypothesis | None:
 SOON = 10 * MINUTE
 
 
-@cause("Its owner reverts direct changes", needs=("controllerrevisions", "replicasets"))
+@cause("Its owner reverts direct changes", "rollout", needs=("controllerrevisions", "replicasets"))
 def owner_fights(case: Case) -> Hypothesis | None:
     """The workload was changed directly, and its owner (an operator or a GitOps tool) reverts the change."""
     owner = owner_of_object(case.obj, case.evidence)
@@ -244,18 +243,17 @@ def owner_fights(case: Case) -> Hypothesis | None:
     # A manager that loses a field also loses its managedFields entry for it: only the times show the conflict.
     if not 0 <= delay <= SOON or case.generation < 3 or case.now - last.at > SOON:
         return None
-    assessment = Assessment().supports(
-        0.55,
+    assessment = Assessment().suggests(
         f"{owner.name} wrote its spec {human_duration(delay)} after {other.manager} did",
         f"{case.label} metadata.managedFields",
         last.at,
     )
-    assessment.supports(0.2, f"{owner.name} owns it", owner.where)
+    assessment.notes(f"{owner.name} owns it", owner.where)
     reverted = _reverted(case)
     if reverted:
-        assessment.supports(0.4, f"revision {reverted} is in use again", f"ControllerRevision/{reverted}")
+        assessment.notes(f"revision {reverted} is in use again", f"ControllerRevision/{reverted}")
     if is_person(other):
-        assessment.supports(0.2, f"people use {other.manager}", f"{case.label} metadata.managedFields", other.at)
+        assessment.notes(f"people use {other.manager}", f"{case.label} metadata.managedFields", other.at)
     sentence = f"{owner.name} reverts what {other.manager} changes in {case.label}"
     advice = Fix(
         f"Make the change in the source of {owner.name} (the repository or the custom resource), or suspend it first",
@@ -276,11 +274,7 @@ def _reverted(case: Case) -> str:
 MANY, RATE_WINDOW = 4, 10 * MINUTE
 
 
-@cause(
-    "The spec is rewritten repeatedly",
-    needs=("controllerrevisions", "replicasets"),
-    explains=("not-ready", "progress-deadline", "rollout-in-progress", "owner-fights"),
-)
+@cause("The spec is rewritten repeatedly", "rollout", "mechanism", needs=("controllerrevisions", "replicasets"))
 def spec_rewritten(case: Case) -> Hypothesis | None:
     """A client rewrites the spec again and again, so no rollout finishes."""
     if case.kind not in ("StatefulSet", "Deployment", "DaemonSet"):
@@ -304,29 +298,25 @@ def spec_rewritten(case: Case) -> Hypothesis | None:
     is_recent = changed is None or case.now - changed < 2 * MINUTE
     written_text = "" if changed is None else f", last written {case.age(changed)} ago"
     if age is not None and case.generation >= 10 and case.generation * MINUTE / age >= 0.5 and is_recent:
-        assessment.supports(
-            0.7,
+        assessment.suggests(
             f"generation {case.generation} after {human_duration(age)}{written_text}",
             f"{case.label} metadata.generation",
             changed,
         )
     elif assessment.supporting and case.generation >= 10 and is_recent:
-        assessment.supports(
-            0.4, f"generation {case.generation}{written_text}", f"{case.label} metadata.generation", changed
-        )
+        assessment.notes(f"generation {case.generation}{written_text}", f"{case.label} metadata.generation", changed)
     if not assessment.supporting:
         return None
     if not is_recent and changed is not None:
-        assessment.contradicts(0.5, f"it was last written {case.age(changed)} ago: it has stopped")
+        assessment.contradicts(f"it was last written {case.age(changed)} ago: it has stopped")
     client = writers[0].manager if writers else ""
     if client:
-        assessment.supports(
-            0.3, f"{client} wrote it last ({writers[0].what})", f"{case.label} metadata.managedFields", writers[0].at
+        assessment.notes(
+            f"{client} wrote it last ({writers[0].what})", f"{case.label} metadata.managedFields", writers[0].at
         )
         other_clients = [w.manager for w in writers[1:] if w.manager != client]
         if other_clients:
-            assessment.supports(
-                0.2,
+            assessment.notes(
                 f"other clients that own fields of its spec: {', '.join(dict.fromkeys(other_clients))}",
                 f"{case.label} metadata.managedFields",
             )
@@ -359,23 +349,7 @@ def _returns(case: Case) -> int:
     return max(numbers) - len(numbers) - (0 if is_complete else min(numbers) - 1) if numbers else 0
 
 
-@cause(
-    "A chaos experiment is disrupting pods",
-    needs=("the custom resource", "events", "pods"),
-    explains=(
-        *CALLS_FAIL,
-        "startup-probe-wrong",
-        "requests-fail",
-        "name-unresolved",
-        "crash-out-of-memory",
-        "crash-signal",
-        "connections-exhausted",
-        "init-stuck",
-        "volume-full",
-        "evicted",
-        "clock-skew",
-    ),
-)
+@cause("A chaos experiment is disrupting pods", "creation", "origin", needs=("the custom resource", "events", "pods"))
 def experiment_running(case: Case) -> Hypothesis | None:
     """A chaos experiment disturbs pods on purpose, and nobody has ended it."""
     # Find it at the experiment, and at the workloads that suffer from it: those that it disturbs, and their callers.
@@ -429,15 +403,15 @@ def _finding(case: Case, experiment: Experiment, weight: float) -> Hypothesis | 
     )
 
 
-@cause("A rollout or resize by Quorate is unfinished", needs=("configmaps",))
+@cause("A rollout or resize by Quorate is unfinished", "rollout", needs=("configmaps",))
 def change_unfinished(case: Case) -> Hypothesis | None:
     """`quorate resize` or `quorate rollout` has begun to change the StatefulSet and has not ended: it still runs, waits, or was interrupted."""
     change = unfinished_change(case)
     if change is None:
         return None
     age = f", begun {case.age(change.since)} ago" if change.since is not None else ""
-    assessment = Assessment().supports(
-        0.9, f"{change.record} records a {change.kind} that has not ended", change.record, change.since
+    assessment = Assessment().proves(
+        f"{change.record} records a {change.kind} that has not ended", change.record, change.since
     )
     go_on, go_back = change.go_on, change.go_back
     summary = f"If nobody runs it any more, go on with it, or go back: {go_back}"
@@ -460,18 +434,7 @@ def change_unfinished(case: Case) -> Hypothesis | None:
 RESOURCES = ("ingresses.networking.k8s.io", "services", "networkpolicies.networking.k8s.io")
 
 
-@cause(
-    "A setting does not have the expected effect",
-    needs=(),
-    explains=(
-        "logged-error",
-        "outside-service-fails",
-        "localhost-refused",
-        "name-unresolved",
-        "certificate-refused",
-        "load-balancer-failed",
-    ),
-)
+@cause("A setting does not have the expected effect", "run", needs=())
 def trouble_told(case: Case) -> Hypothesis | None:
     """A pasted text tells of a well-known trouble of networks, and shows the setting that it comes from."""
     if not case.evidence.text:

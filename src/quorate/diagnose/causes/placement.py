@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from quorate.diagnose.case import Case, clause
-from quorate.diagnose.causes import NO_ROOM, SCHEDULING, START_STALLS, cause
+from quorate.diagnose.causes import SCHEDULING, cause
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.nodes.scheduling import (
     AFTER_VOLUMES,
@@ -65,7 +65,7 @@ RESTORED = "velero.io/restore-name"
 REASONS = ("didn't match pod anti-affinity rules", "didn't satisfy existing pods anti-affinity rules")
 
 
-@cause("Anti-affinity excludes every node", needs=SCHEDULING, explains=START_STALLS)
+@cause("Anti-affinity excludes every node", "scheduling", "mechanism", needs=SCHEDULING)
 def anti_affinity(case: Case) -> Hypothesis | None:
     """Required pod anti-affinity needs more nodes or zones than the cluster has."""
     blocked_pods = find_unschedulable(case, *REASONS)
@@ -76,7 +76,7 @@ def anti_affinity(case: Case) -> Hypothesis | None:
     shared = _shared_node(case, pod)
     if shared is not None:
         sentence = f"{pod.name} cannot be scheduled: {shared.text}, and anti-affinity keeps them apart"
-        assessment.supports(0.8, shared.text, f"PersistentVolume/{shared.volume} spec.nodeAffinity")
+        assessment.proves(shared.text, f"PersistentVolume/{shared.volume} spec.nodeAffinity")
         return assessment.finding(
             sentence, _other_volume(case, pod, shared), [pod, f"PersistentVolumeClaim/{shared.claim}"]
         )
@@ -96,12 +96,12 @@ def anti_affinity(case: Case) -> Hypothesis | None:
     if key and (were_read or is_more):
         detail = f"{case.desired + surges} pods need different {key} domains, and there are {count}"
         if case.desired > count:
-            assessment.supports(0.8, detail, f"{pod.label} spec.affinity.podAntiAffinity")
+            assessment.proves(detail, f"{pod.label} spec.affinity.podAntiAffinity")
         elif case.desired + surges > count:
             detail = f"a rollout creates 1 more pod than the {count} {key} domains can hold"
-            assessment.supports(0.8, detail, f"{case.label} spec.strategy.rollingUpdate.maxSurge")
+            assessment.proves(detail, f"{case.label} spec.strategy.rollingUpdate.maxSurge")
         else:
-            assessment.contradicts(0.5, f"{detail}: that is enough if all these nodes are available")
+            assessment.contradicts(f"{detail}: that is enough if all these nodes are available")
     sentence = blocked_pods.because(f"anti-affinity: {detail or 'every node runs a pod that it must avoid'}")
     commands: list[Step] = [get("nodes", L=key or "kubernetes.io/hostname")]
     remedies: tuple[Remedy, ...] = ()
@@ -206,7 +206,7 @@ def _other_volume(case: Case, pod: PodState, shared: _SharedNode) -> Fix:
 AFFINITY_REASONS = ("didn't match Pod's node affinity/selector", "didn't satisfy plugin(s) [NodeAffinity]")
 
 
-@cause("No node matches the node affinity", needs=SCHEDULING, explains=START_STALLS)
+@cause("No node matches the node affinity", "scheduling", "mechanism", needs=SCHEDULING)
 def node_affinity_unmatched(case: Case) -> Hypothesis | None:
     """No node matches the pod's required node affinity."""
     blocked_pods = find_unschedulable(case, *AFFINITY_REASONS)
@@ -217,11 +217,9 @@ def node_affinity_unmatched(case: Case) -> Hypothesis | None:
     nodes = case.all_nodes
     fitting = [n for n in nodes if matches_affinity(pod.pod, n)]
     if nodes and not fitting:
-        assessment.supports(
-            0.7, f"none of {len(nodes)} nodes matches {affinity}", f"{pod.label} spec.affinity.nodeAffinity"
-        )
+        assessment.suggests(f"none of {len(nodes)} nodes matches {affinity}", f"{pod.label} spec.affinity.nodeAffinity")
     elif fitting:
-        assessment.contradicts(0.6, f"{name_of(fitting[0])} matches {affinity}: it is rejected for another reason")
+        assessment.contradicts(f"{name_of(fitting[0])} matches {affinity}: it is rejected for another reason")
     sentence = blocked_pods.because(
         f"{'no' if not fitting else 'hardly any'} node matches its required affinity ({affinity})"
     )
@@ -244,7 +242,7 @@ IDENTITIES = (
 """Labels that say what a node is. To write another value does not make it so."""
 
 
-@cause("No node matches the node selector", needs=SCHEDULING, explains=(*START_STALLS, "node-affinity-unmatched"))
+@cause("No node matches the node selector", "scheduling", "mechanism", needs=SCHEDULING)
 def node_selector_unmatched(case: Case) -> Hypothesis | None:
     """No node has the labels that the pod's nodeSelector requires."""
     blocked_pods = find_unschedulable(case, REASON)
@@ -258,9 +256,9 @@ def node_selector_unmatched(case: Case) -> Hypothesis | None:
     nodes = case.all_nodes
     fitting = [n for n in nodes if matches_selector(pod.pod, n)]
     if nodes and not fitting:
-        assessment.supports(0.7, f"none of {len(nodes)} nodes has {labels}", f"{pod.label} spec.nodeSelector")
+        assessment.suggests(f"none of {len(nodes)} nodes has {labels}", f"{pod.label} spec.nodeSelector")
     elif fitting:
-        assessment.contradicts(0.6, f"{name_of(fitting[0])} has {labels}: it is rejected for another reason")
+        assessment.contradicts(f"{name_of(fitting[0])} has {labels}: it is rejected for another reason")
     else:
         assessment.missing("the nodes were not read")
     sentence = blocked_pods.because(f"{'no' if not fitting else 'hardly any'} node has the label(s) {labels}")
@@ -329,11 +327,7 @@ def _select(case: Case, key: str, value: str | None) -> Step:
 CORDON_REASON = "were unschedulable"
 
 
-@cause(
-    "Nodes are cordoned",
-    needs=SCHEDULING,
-    explains=(*START_STALLS, *NO_ROOM, "anti-affinity", "taints-untolerated", "topology-spread", "volume-zone"),
-)
+@cause("Nodes are cordoned", "scheduling", "mechanism", needs=SCHEDULING)
 def nodes_cordoned(case: Case) -> Hypothesis | None:
     """Nodes are cordoned, and the pod fits on no other node."""
     if case.kind == "Node":
@@ -348,13 +342,11 @@ def nodes_cordoned(case: Case) -> Hypothesis | None:
     nodes = blocked_pods.nodes or case.all_nodes
     cordoned = [n for n in nodes if n["spec"].get("unschedulable")]
     if cordoned:
-        assessment.supports(
-            0.6,
-            f"{node_names(cordoned)} {verb(cordoned, 'is')} cordoned",
-            f"Node/{name_of(cordoned[0])} spec.unschedulable",
+        assessment.suggests(
+            f"{node_names(cordoned)} {verb(cordoned, 'is')} cordoned", f"Node/{name_of(cordoned[0])} spec.unschedulable"
         )
     elif case.all_nodes:
-        assessment.contradicts(0.6, "no node is cordoned any more")
+        assessment.contradicts("no node is cordoned any more")
     node_text = node_names(cordoned) or "some nodes"
     sentence = blocked_pods.because(f"{node_text} {verb(cordoned, 'is')} cordoned, and no other node fits")
     usable = [n for n in cordoned if (condition(n, "Ready") or {}).get("status") in (None, "True")]
@@ -378,14 +370,14 @@ def _of_node(case: Case) -> Hypothesis | None:
         "it may have been cordoned because it is broken",
     )
     sentence = f"{case.name} is cordoned, so no new pod is placed there"
-    assessment = Assessment().supports(0.8, "it is marked as unschedulable", f"{case.label} spec.unschedulable")
+    assessment = Assessment().proves("it is marked as unschedulable", f"{case.label} spec.unschedulable")
     return assessment.finding(sentence, advice)
 
 
 POD_AFFINITY_REASON = "didn't match pod affinity rules"
 
 
-@cause("No running pod matches the pod affinity", needs=SCHEDULING, explains=START_STALLS)
+@cause("No running pod matches the pod affinity", "scheduling", "mechanism", needs=SCHEDULING)
 def pod_affinity_unmatched(case: Case) -> Hypothesis | None:
     """The pod must run near other pods, but these do not run, or run where it cannot."""
     blocked_pods = find_unschedulable(case, POD_AFFINITY_REASON)
@@ -399,8 +391,7 @@ def pod_affinity_unmatched(case: Case) -> Hypothesis | None:
         running = [p for p in case.listed("pods") if pod_selector.matches(labels_of(p)) and p["spec"].get("nodeName")]
         detail = f"{text(term.get('labelSelector'))} in the same {term.get('topologyKey')}"
         if not running:
-            assessment.supports(
-                0.7,
+            assessment.suggests(
                 f"no pod with {text(term.get('labelSelector'))} runs in {case.namespace}",
                 f"{pod.label} spec.affinity.podAffinity",
             )
@@ -410,7 +401,7 @@ def pod_affinity_unmatched(case: Case) -> Hypothesis | None:
     return assessment.finding(sentence, advice)
 
 
-@cause("Scheduling gates hold the pod back", explains=START_STALLS)
+@cause("Scheduling gates hold the pod back", "scheduling")
 def scheduling_gated(case: Case) -> Hypothesis | None:
     """The pod has scheduling gates: a controller has to remove them before the pod is scheduled."""
     pods = case.in_stage("gated")
@@ -419,14 +410,11 @@ def scheduling_gated(case: Case) -> Hypothesis | None:
     pod = pods[0]
     gates = sorted({g["name"] for p in pods for g in p.spec.get("schedulingGates") or ()})
     age = case.lasting(pod.since)
-    assessment = Assessment().supports(
-        0.9,
-        f"{clause(pods, 'has')} the gate(s) {', '.join(gates)}{age}",
-        f"{pod.label} spec.schedulingGates",
-        pod.since,
+    assessment = Assessment().proves(
+        f"{clause(pods, 'has')} the gate(s) {', '.join(gates)}{age}", f"{pod.label} spec.schedulingGates", pod.since
     )
     if pod.reason == "SchedulingGated":
-        assessment.supports(0.6, "PodScheduled is False: SchedulingGated", f"{pod.label} condition PodScheduled")
+        assessment.suggests("PodScheduled is False: SchedulingGated", f"{pod.label} condition PodScheduled")
     sentence = f"{clause(pods, 'is')} ignored by the scheduler: it still has the gate(s) {', '.join(gates)}{age}"
     advice = Fix(
         f"The controller that sets {', '.join(gates)} has to remove it: check that it runs. If it no longer exists, remove the "
@@ -456,7 +444,7 @@ STATES = {
 """What the taints mean that Kubernetes sets itself."""
 
 
-@cause("The nodes have taints that the pod does not tolerate", needs=SCHEDULING, explains=START_STALLS)
+@cause("The nodes have taints that the pod does not tolerate", "scheduling", "mechanism", needs=SCHEDULING)
 def taints_untolerated(case: Case) -> Hypothesis | None:
     """The nodes have taints that the pod does not tolerate."""
     blocked_pods = find_unschedulable(case, *TAINT_REASONS)
@@ -488,12 +476,11 @@ def taints_untolerated(case: Case) -> Hypothesis | None:
     elif tainted:
         kinds = sorted({taint_text(t) for _, t in tainted})
         assessment.contradicts(
-            0.75,
             f"the taints are {', '.join(kinds)}: they show the state of a node or are permanent, and do not concern "
-            "this pod",
+            "this pod"
         )
     elif not unread:
-        assessment.contradicts(0.4, "no node has such a taint any more")
+        assessment.contradicts("no node has such a taint any more")
     sentence = blocked_pods.because(
         f"{'it does' if len(blocked_pods.pods) == 1 else 'they do'} not tolerate the taints of the "
         f"nodes{f' ({detail})' if detail else ''}"
@@ -501,7 +488,7 @@ def taints_untolerated(case: Case) -> Hypothesis | None:
     first = taint_text(deliberate[0][1]) if deliberate else "the taint"
     slip = next((t for _, taint in deliberate if (t := _nearly_tolerated(pod.pod, taint))), "")
     if slip:
-        assessment.supports(0.4, f"the toleration is {slip}, not {first}", f"{pod.label} spec.tolerations")
+        assessment.notes(f"the toleration is {slip}, not {first}", f"{pod.label} spec.tolerations")
         sentence += f"; the toleration is {slip}"
     advice = Fix(
         f"Correct the toleration {slip}: the taint is {first}"
@@ -592,7 +579,7 @@ def _in_a_state(blocked: UnschedulablePods, assessment: Assessment, state: str) 
 TOPOLOGY_SPREAD_REASON = "didn't match pod topology spread constraints"
 
 
-@cause("Topology spread excludes every node", needs=SCHEDULING, explains=START_STALLS)
+@cause("Topology spread excludes every node", "scheduling", "mechanism", needs=SCHEDULING)
 def topology_spread(case: Case) -> Hypothesis | None:
     """A topology spread constraint excludes every node: the spread would become too uneven."""
     blocked_pods = find_unschedulable(case, TOPOLOGY_SPREAD_REASON)
@@ -613,15 +600,14 @@ def topology_spread(case: Case) -> Hypothesis | None:
         count = f"{len(domain_values)} " if case.all_nodes else ""
         details.append(f"maxSkew {constraint.get('maxSkew', 1)} over {count}{key}")
         if not domain_values and case.all_nodes:
-            assessment.supports(0.7, f"no node has the label {key}", f"{pod.label} spec.topologySpreadConstraints")
+            assessment.suggests(f"no node has the label {key}", f"{pod.label} spec.topologySpreadConstraints")
         elif min_domains > len(domain_values) > 0:
-            assessment.supports(
-                0.7,
+            assessment.suggests(
                 f"it needs {min_domains} {key}, and there are {len(domain_values)}",
                 f"{pod.label} spec.topologySpreadConstraints",
             )
         else:
-            assessment.supports(0.2, details[-1], f"{pod.label} spec.topologySpreadConstraints")
+            assessment.notes(details[-1], f"{pod.label} spec.topologySpreadConstraints")
     sentence = blocked_pods.because(f"no node satisfies the spread constraints ({'; '.join(details) or 'not known'})")
     summary = "Add nodes in the missing domains, raise maxSkew, or use whenUnsatisfiable: ScheduleAnyway"
     if not case.all_nodes and (cordoned := blocked_pods.failure.count("were unschedulable")):
@@ -640,8 +626,9 @@ VOLUME_ZONE_REASONS = (
 
 @cause(
     "Volume node affinity conflict",
+    "scheduling",
+    "mechanism",
     needs=("pods", "nodes", "persistentvolumes", "persistentvolumeclaims", "events"),
-    explains=("progress-deadline", "bootstrap-deadlock"),
 )
 def volume_zone(case: Case) -> Hypothesis | None:
     """The pod's volume is pinned to a zone or node where the pod cannot run."""
@@ -654,18 +641,18 @@ def volume_zone(case: Case) -> Hypothesis | None:
     if pinned is None:
         assessment.missing("the volumes were not read, so their location is not known")
         if blocked_pods.failure.count(*AFTER_VOLUMES):
-            assessment.contradicts(0.5, "the scheduler names another reason for nodes on which its volume is")
+            assessment.contradicts("the scheduler names another reason for nodes on which its volume is")
         sentence = blocked_pods.because("its volume is not where the pod may run")
         return assessment.finding(sentence, _ADVICE)
     volume, place, nodes = name_of(pinned), volume_affinity_text(pinned), volume_nodes(case, pinned)
     claim = (pinned["spec"].get("claimRef") or {}).get("name")
     detail = f"claim {claim} is on volume {volume}, which needs {place}"
-    assessment.supports(0.5, detail, f"PersistentVolume/{volume} spec.nodeAffinity")
+    assessment.suggests(detail, f"PersistentVolume/{volume} spec.nodeAffinity")
     lost = lost_node(case, pinned)
     advice = _ADVICE
     if lost:
         where = f"node {lost} does not exist any more"
-        assessment.supports(0.7, where, f"Node/{lost}")
+        assessment.suggests(where, f"Node/{lost}")
         advice = Fix(
             f"Bring {lost} back under the same name: its disk has the data. Only if it is lost for good, restore the data from "
             "the peers or a backup into a new claim",
@@ -674,7 +661,7 @@ def volume_zone(case: Case) -> Hypothesis | None:
         )
     elif not nodes and (key := _label_of_no_node(case, pinned)):
         where = f"no node has the label {key} at all"
-        assessment.supports(0.5, where, "Node labels")
+        assessment.suggests(where, "Node labels")
         driver = (pinned["spec"].get("csi") or {}).get("driver")
         summary = (
             f"Get the node plugin of {driver} to run on the nodes: it sets this label. If it does not, "
@@ -688,7 +675,7 @@ def volume_zone(case: Case) -> Hypothesis | None:
         )
     elif not nodes and case.all_nodes:
         where = "no node is there"
-        assessment.supports(0.7, where, "Node labels")
+        assessment.suggests(where, "Node labels")
     elif not nodes:
         where = "the pod cannot run there"
         assessment.missing("the nodes were not read, so it is not known what keeps the pod from that place")

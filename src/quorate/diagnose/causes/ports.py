@@ -8,7 +8,7 @@ from dataclasses import replace
 from quorate.diagnose.advice.settings import correct_setting
 from quorate.diagnose.advice.steps import list_variables
 from quorate.diagnose.case import Case, clause
-from quorate.diagnose.causes import APPLICATION_FAILS, PODS_FAIL, cause
+from quorate.diagnose.causes import cause
 from quorate.diagnose.hypothesis import Assessment, EvidenceItem, Hypothesis, Severity, most_certain
 from quorate.diagnose.logs.problems import troubled_clients
 from quorate.diagnose.network.calls import (
@@ -71,19 +71,7 @@ USUAL = (80, 443)
 """Ports that a Service has although its pods listen on another one."""
 
 
-@cause(
-    "Connection to a port that the Service does not expose",
-    needs=("services", "configmaps", "pods"),
-    explains=(
-        *APPLICATION_FAILS,
-        "name-unresolved",
-        "crash-command",
-        "slow-start",
-        "readiness-probe-wrong",
-        "progress-deadline",
-        "server-unavailable",
-    ),
-)
+@cause("Connection to a port that the Service does not expose", "run", needs=("services", "configmaps", "pods"))
 def call_port_wrong(case: Case) -> Hypothesis | None:
     """A workload is configured to call a Service on a port that the Service does not have."""
     if case.kind == "Service":
@@ -104,15 +92,15 @@ def _renumbered(case: Case) -> Hypothesis | None:
     ]
     complaint = next((c for c in complaints if c is not None), None)
     names = ", ".join(c.name for c, _ in callers[:3])
-    assessment = Assessment().supports(
-        0.8, f"{names} call{'s' if len(callers) == 1 else ''} it on port {called}", callers[0][1].address.setting.holder
+    assessment = Assessment().proves(
+        f"{names} call{'s' if len(callers) == 1 else ''} it on port {called}", callers[0][1].address.setting.holder
     )
-    assessment.supports(0.5, f"its pods listen on {called}, too", f"{case.label} {port.field}.targetPort")
+    assessment.suggests(f"its pods listen on {called}, too", f"{case.label} {port.field}.targetPort")
     are_well = not any(c.unhealthy_pods for c, _ in callers)
     if complaint is not None:
-        assessment.cites(0.7, complaint)
+        assessment.suggests(complaint)
     elif are_well and any(logs_were_read(case.evidence, c.obj) for c, _ in callers):
-        assessment.contradicts(0.35, "their logs do not complain about it")
+        assessment.contradicts("their logs do not complain about it")
     sentence = f"Service {case.name} has port {port.number}, but {names} call{'s' if len(callers) == 1 else ''} it on {called}, on which its pods listen"
     advice = set_port(case, port, "port", called, f"Set the port of the Service to {called}")
     return assessment.finding(
@@ -194,23 +182,21 @@ def _assess(case: Case, call: Call) -> Hypothesis | None:
     listed = ", ".join(str(p.number) for p in ports)
     weight = 0.65 if call.address.implied else 0.85 if setting.holder == case.label else 0.75
     assessment = Assessment().supports(weight, f"{call.where} says {call.text}", setting.holder)
-    assessment.supports(
-        0.2, f"Service {call.name} has {plural(len(ports), 'port')}: {listed}", f"Service/{call.name} spec.ports"
+    assessment.notes(
+        f"Service {call.name} has {plural(len(ports), 'port')}: {listed}", f"Service/{call.name} spec.ports"
     )
     complaint = complaint_about(case.evidence, case.obj, call) or passed_on(
         case.evidence, case.obj, case.services, call
     )
-    if complaint is not None:
-        assessment.cites(0.7, complaint)
-    elif (complaint := hint_about(case.evidence, case.obj, call)) is not None:
-        assessment.cites(0.5, complaint)
+    if complaint is not None or (complaint := hint_about(case.evidence, case.obj, call)) is not None:
+        assessment.suggests(complaint)
     elif logs_were_read(case.evidence, case.obj) and not case.unhealthy_pods:
-        assessment.contradicts(0.35, "its log does not complain about it")
+        assessment.contradicts("its log does not complain about it")
     if complaint is None and not case.unhealthy_pods:
         # Such as the address for TLS, which is written beside the one that is used.
         used = next((c for c in case.calls if _is_right(case, c, call)), None)
         if used is not None:
-            assessment.contradicts(0.45, f"it also calls {used.text}, which exists", used.address.setting.holder)
+            assessment.contradicts(f"it also calls {used.text}, which exists", used.address.setting.holder)
     where = f" in {call.namespace}" if call.namespace != case.namespace else ""
     sentence = f"{case.label} calls {call.text}, as {call.where} says, but Service {call.name}{where} has port {listed}"
     right = str(ports[0].number) if len(ports) == 1 else ""
@@ -248,11 +234,7 @@ UNKNOWN = lazy_regex(r"\bunimplemented\b|unknown (?:service|method) [\w.]+", re.
 is_unknown = searcher(UNKNOWN)
 
 
-@cause(
-    "The container does not listen on its Service's port",
-    needs=("services", "pods", "replicasets"),
-    explains=(*PODS_FAIL, "startup-probe-wrong", "crash-signal", "requests-fail"),
-)
+@cause("The container does not listen on its Service's port", "run", needs=("services", "pods", "replicasets"))
 def port_unserved(case: Case) -> Hypothesis | None:
     """The pods behind a Service run, but do not serve its port: they run another program, or listen only for themselves."""
     forwards = case.events_of(case.obj, FORWARD_FAILED)
@@ -298,7 +280,7 @@ def _not_forwarded(case: Case, event: Event) -> Hypothesis | None:
     port = event.message
     where = case.label if case.kind == "Pod" else f"the pod behind {case.label}"
     message = f"port-forward reached the pod, and its port {port} refused the connection"
-    assessment = Assessment().supports(0.9, message, "the output of the command", event.last)
+    assessment = Assessment().proves(message, "the output of the command", event.last)
     advice = Fix(
         "Forward to the port on which the program listens, as its log or configuration says. If it is this one, the program is not up yet, or has stopped",
         (case.show_logs(case.resource),) if case.kind == "Pod" else (),
@@ -337,12 +319,12 @@ def _unserved_port(case: Case, pod: PodState, service: Obj, port: ServicePort) -
     if not is_known:
         found = [m for m in found if f"127.0.0.1:{number}" in m.text and not any(map(SERVED.search, log))]
         assessment.contradicts(
-            0.3, "no caller was seen to be refused, and some programs log this address whatever they listen on"
+            "no caller was seen to be refused, and some programs log this address whatever they listen on"
         )
         if not found:
             return None
     for item in refusals[:2]:
-        assessment.supports(item.weight, item.message, item.where, item.at)
+        assessment.notes(item.message, item.where, item.at)
     for mismatch in found:
         assessment.supports(mismatch.weight, f"container {container['name']} {mismatch.text}", mismatch.where)
     is_stranger = len(strangers) == len(refusals) > 0
@@ -373,12 +355,12 @@ def _refusals(case: Case, pod: PodState, container: Obj) -> Iterator[EvidenceIte
     for which in ("readiness", "liveness", "startup"):
         probe = probe_of(case, pod, which) if pod.container == container["name"] else None
         if probe is not None and probe.event is not None and NOT_LISTENING.search(probe.message):
-            yield EvidenceItem(probe.message.strip()[:240], 0.45, f"event on {pod.label}", probe.event.first)
+            yield EvidenceItem(probe.message.strip()[:240], f"event on {pod.label}", probe.event.first)
     for client, problem in troubled_clients(case, "refused"):
         message = problem.message
         if REFUSED.search(message.text) and not (message.at and pod.since and message.at < pod.since):
             text = f"{client.name} is refused: {message.text[:200]}"
-            yield EvidenceItem(text, 0.45, problem.where, message.since)
+            yield EvidenceItem(text, problem.where, message.since)
 
 
 def _taken_for_another(case: Case, service: Obj) -> Iterator[EvidenceItem]:
@@ -396,7 +378,7 @@ def _taken_for_another(case: Case, service: Obj) -> Iterator[EvidenceItem]:
                     name = name_of(pod)
                     answer = UNKNOWN.search(lines[-1].text)
                     quoted = lines[-1].text[max(0, answer.start() - 60) if answer is not None else 0 :][:200]
-                    yield EvidenceItem(f'{name} says: "{quoted}"', 0.4, f"log of {name}", lines[-1].at)
+                    yield EvidenceItem(f'{name} says: "{quoted}"', f"log of {name}", lines[-1].at)
 
 
 @remembered
@@ -455,11 +437,7 @@ _REFUSED = lazy_regex(
 """What proxies, kube-rbac-proxy, oauth2-proxy and nginx say when nothing listens behind them."""
 
 
-@cause(
-    "A sidecar forwards to the wrong application port",
-    needs=("pods", "replicasets"),
-    explains=(*PODS_FAIL, "startup-probe-wrong", "crash-signal", "localhost-refused", "requests-fail"),
-)
+@cause("A sidecar forwards to the wrong application port", "run", needs=("pods", "replicasets"))
 def sidecar_port_wrong(case: Case) -> Hypothesis | None:
     """A sidecar passes requests on to a port of its own pod on which the application does not listen."""
     for pod in case.in_stage("crashing", "unready", "ready")[:2]:
@@ -491,8 +469,8 @@ def _sidecar_port(case: Case, pod: PodState, sidecar: Obj, port: int, line: LogL
     right, name = next(iter(listening.items()))
     assessment = Assessment()
     where = f"log of {pod.label} ({sidecar['name']})"
-    assessment.supports(0.7, f"{sidecar['name']} says: {line.text[:300]}", where, line.at)
-    assessment.supports(0.7, f"{name} listens on {right}, not on {port}", f"{pod.label} spec.containers[{name}]")
+    assessment.suggests(f"{sidecar['name']} says: {line.text[:300]}", where, line.at)
+    assessment.suggests(f"{name} listens on {right}, not on {port}", f"{pod.label} spec.containers[{name}]")
     place, advice = _correct(case, pod, sidecar, port, right if len(listening) == 1 else 0)
     sentence = f"{pod.name}: container {sidecar['name']} expects the application on port {port}{place}, and {name} listens on {right}"
     return assessment.finding(sentence, advice, [case, pod], since=pod.since)
@@ -530,7 +508,7 @@ OF_ITS_OWN = lazy_regex(r"metrics|exporter|prometheus|https|tls|admin")
 """Names of ports for which the only other one is no substitute."""
 
 
-@cause("A Service names a port that no container has", needs=("services", "pods", "endpointslices"))
+@cause("A Service names a port that no container has", "requests", needs=("services", "pods", "endpointslices"))
 def target_port_name_missing(case: Case) -> Hypothesis | None:
     """A Service forwards to a port by a name that no container has, so it has addresses but no port, and no connection gets through."""
     ports, declared = forwarding(case)
@@ -539,14 +517,12 @@ def target_port_name_missing(case: Case) -> Hypothesis | None:
     if port is None or any(is_from_text(pod) for pod in case.listed("pods")):
         return None  # kubectl describe does not print the names of ports
     have = f"they have {port_names(declared)}" if declared else "they declare no ports"
-    assessment = Assessment().supports(
-        0.93,
-        f"no container of its pods has a port named {port.target}: {have}",
-        f"{case.label} {port.field}.targetPort",
+    assessment = Assessment().proves(
+        f"no container of its pods has a port named {port.target}: {have}", f"{case.label} {port.field}.targetPort"
     )
     slices = slices_of(case)
     if any(s.get("endpoints") and not s.get("ports") for s in slices):
-        assessment.supports(0.6, "its endpoints have addresses, but no port", f"EndpointSlice/{name_of(slices[0])}")
+        assessment.suggests("its endpoints have addresses, but no port", f"EndpointSlice/{name_of(slices[0])}")
     complains = add_complaints(assessment, case, 0.5, port=port)
     sentence = f"Service {case.name} forwards port {port.number} to the port named {port.target}, which no container of its pods has: {have}"
     same_number = [p for p in declared if p.number == port.number]
@@ -579,7 +555,7 @@ def target_port_name_missing(case: Case) -> Hypothesis | None:
 METRICS_PORT = lazy_regex(r"metric|prom|exporter|monitor|telemetry")
 
 
-@cause("A Service forwards to a port on which nothing listens", needs=("services", "pods"))
+@cause("A Service forwards to a port on which nothing listens", "requests", needs=("services", "pods"))
 def target_port_unserved(case: Case) -> Hypothesis | None:
     """A Service forwards to a port on which its pods do not listen, so connections are refused although all pods are ready."""
     ports, declared = forwarding(case)
@@ -609,7 +585,7 @@ def _to_metrics(case: Case, port: ServicePort, declared: list[ContainerPort]) ->
             case.evidence, caller, call, "no-such-path", "server-error", "refused"
         ) or hint_about(case.evidence, caller, call)
         if call.port == port.number and complaint is not None:
-            assessment.cites(0.6, complaint)
+            assessment.suggests(complaint)
     sentence = f"Service {case.name} forwards port {port.number} to {port_names([target])}, the port for metrics, not to {port_names([right])}"
     advice = set_port(case, port, "targetPort", right.number, f"Set the target port to {right.number}")
     return assessment.finding(sentence, advice, title="A Service forwards to the wrong port of its pods")
@@ -649,11 +625,9 @@ def _target_port(
                 None,
             )
             if own is not None:
-                assessment.supports(0.4, f"{own.place} says {own.value}", own.holder)
+                assessment.notes(f"{own.place} says {own.value}", own.holder)
     if right is not None and port.target == port.number in (80, 443) and len(ports) == 1 and _is_forgotten(case, right):
-        assessment.supports(
-            0.45, f"their probes are answered on {right.number}, to which no Service forwards", case.label
-        )
+        assessment.notes(f"their probes are answered on {right.number}, to which no Service forwards", case.label)
     if declared or case.ready_behind(case.obj):
         # A timeout has other causes, too, such as a NetworkPolicy: alone it does not show that nothing listens.
         add_complaints(assessment, case, 0.6, "" if declared else "refused", port)
@@ -663,18 +637,18 @@ def _target_port(
         if (
             problem := next((p for p in refused if pod_at(case.evidence, p.named("host")) is not None), None)
         ) is not None:
-            assessment.supports(
-                0.6, f"{problem.first.name} says: {problem.text[:300]}", problem.where, problem.message.since
+            assessment.suggests(
+                f"{problem.first.name} says: {problem.text[:300]}", problem.where, problem.message.since
             )
     for sign in dict.fromkeys(signs_of(case.evidence, case.obj, port.target)):  # type: ignore[arg-type]
-        assessment.contradicts(0.9, sign)
+        assessment.contradicts(sign)
         break
     sentence = f"Service {case.name} forwards port {port.number} to port {port.target}, on which its pods do not listen"
     number = right.number if right is not None else None
     if right is None and not declared and (logged := _logged_port(case)) is not None:
         number, pod = logged
         if assessment.supporting or port.target != port.number:
-            assessment.supports(0.6, f"by its log it listens on {number}", f"log of {pod}")
+            assessment.suggests(f"by its log it listens on {number}", f"log of {pod}")
     if number is None:
         advice = Fix(
             "Set the target port to that on which the containers listen; their logs mostly name it",
@@ -711,7 +685,7 @@ UDP_PORTS = frozenset(
 """Ports of servers that speak UDP: names, time, logs, statistics, traces, calls, tunnels."""
 
 
-@cause("Protocol mismatch between a Service and its pods", needs=("services", "pods"))
+@cause("Protocol mismatch between a Service and its pods", "requests", needs=("services", "pods"))
 def service_protocol_wrong(case: Case) -> Hypothesis | None:
     """A Service forwards UDP to a port on which the pods speak TCP, or the other way round."""
     ports, declared = forwarding(case)
@@ -725,8 +699,7 @@ def service_protocol_wrong(case: Case) -> Hypothesis | None:
         if not same or port.protocol in protocols or served & protocols:
             continue
         right = same[0].protocol
-        assessment = Assessment().supports(
-            0.88,
+        assessment = Assessment().proves(
             f"container {same[0].container} declares port {same[0].number} as {right}",
             f"{case.label} {port.field}.protocol",
         )
@@ -751,9 +724,7 @@ def _half(case: Case, ports: list[ServicePort], declared: list[ContainerPort]) -
         if len(lacking) != 1 or not add_complaints(assessment, case, 0.6, min(lacking).lower(), port):
             continue
         (protocol,) = lacking
-        assessment.supports(
-            0.7, f"its pods declare port {number} as {protocol}, too", f"{case.label} {port.field}.protocol"
-        )
+        assessment.suggests(f"its pods declare port {number} as {protocol}, too", f"{case.label} {port.field}.protocol")
         # Each of several ports needs a name.
         added = {
             "name": f"{protocol.lower()}-{port.number}",
@@ -785,7 +756,7 @@ def _undeclared(case: Case, port: ServicePort, ports: list[ServicePort]) -> Hypo
     containers = [c for spec in specs_behind(case.evidence, case.obj) for c in containers_in(spec)]
     assessment = Assessment()
     if is_known := any(runs_one_of(c, software) for c in containers):
-        assessment.supports(0.8, f"{software[0]} speaks TCP", f"{case.label} {port.field}.protocol")
+        assessment.proves(f"{software[0]} speaks TCP", f"{case.label} {port.field}.protocol")
     add_complaints(assessment, case, 0.6, "" if is_known else "tcp", port)
     sentence = (
         f"Service {case.name} forwards port {port.number} over {port.protocol}; its pods and their clients speak TCP"

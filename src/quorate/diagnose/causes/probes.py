@@ -4,7 +4,7 @@ import re
 from dataclasses import replace
 
 from quorate.diagnose.case import Case, clause, names
-from quorate.diagnose.causes import NEVER_READY, ROLLOUT_STALLS, START_STALLS, cause
+from quorate.diagnose.causes import cause
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.logs.messages import unfinished_work
 from quorate.diagnose.logs.problems import waiting
@@ -53,11 +53,7 @@ from quorate.model.wording import plural, verb
 # Causes in probes and readiness.
 
 
-@cause(
-    "The liveness probe kills the container",
-    needs=("pods", "events"),
-    explains=(*NEVER_READY, "crash-application", "crash-signal", "crash-out-of-memory"),
-)
+@cause("The liveness probe kills the container", "run", "mechanism", needs=("pods", "events"))
 def liveness_probe_wrong(case: Case) -> Hypothesis | None:
     """The liveness probe restarts a container that may be healthy: the probe is wrong, or the application does not answer it."""
     crash = largest_crash(case, lambda c: c.killed_by == "liveness") or _kills_between(case)
@@ -71,28 +67,24 @@ def liveness_probe_wrong(case: Case) -> Hypothesis | None:
     assessment = crash.assess(0.5)
     killing = [t for t in case.events_of(pod.pod, "Killing") if "liveness" in t.message]
     if killing:
-        assessment.supports(
-            0.7,
-            f"{killing[-1].message} ({plural(killing[-1].count, 'time')})",
-            f"event on {pod.label}",
-            killing[-1].first,
+        assessment.suggests(
+            f"{killing[-1].message} ({plural(killing[-1].count, 'time')})", f"event on {pod.label}", killing[-1].first
         )
     elif crash.exit is not None and crash.exit.duration is not None:
         after = human_duration(crash.exit.duration)
-        assessment.supports(
-            0.4,
+        assessment.notes(
             f"it was killed after {after}, about when its liveness probe reaches its failure threshold",
             f"{pod.status_path}.lastState",
         )
     if probe.event is not None:
-        assessment.supports(0.5, probe.message.strip()[:240], f"event on {pod.label}", probe.event.first)
+        assessment.suggests(probe.message.strip()[:240], f"event on {pod.label}", probe.event.first)
     if flaw is not None:
         where = f"{pod.label} spec.containers[{pod.container}].livenessProbe"
-        assessment.supports(0.6, f"the probe {flaw.text}", where)
+        assessment.suggests(f"the probe {flaw.text}", where)
     slow_start = _before_it_was_up(run_before_kill(crash), probe.time_to_failure)
     ready = has_condition(pod.pod, "Ready")
     if slow_start and flaw is None and not ready:
-        assessment.contradicts(0.25, "it is killed as early as the probe allows, so it may just be slow to start")
+        assessment.contradicts("it is killed as early as the probe allows, so it may just be slow to start")
     problem = flaw.text if flaw is not None else f"fails ({probe.message.strip() or probe.target})"
     often = "restarted repeatedly" if pod.restarts > 1 else "killed and restarted"
     sentence = f"{clause(crash.pods, 'is')} {often}: the liveness probe {problem}"
@@ -142,7 +134,7 @@ def _before_it_was_up(lasted: int | None, patience: int) -> bool:
     return lasted is not None and lasted <= patience * 3 // 2
 
 
-@cause("The readiness probe is misconfigured", needs=("pods", "events"), explains=(*NEVER_READY, "slow-start"))
+@cause("The readiness probe is misconfigured", "run", "mechanism", needs=("pods", "events"))
 def readiness_probe_wrong(case: Case) -> Hypothesis | None:
     """The readiness probe has the wrong port, path, scheme or command. The application may be healthy."""
     for pod in case.in_stage("unready"):
@@ -175,11 +167,7 @@ def readiness_probe_wrong(case: Case) -> Hypothesis | None:
     return None
 
 
-@cause(
-    "The startup probe kills the container",
-    needs=("pods", "events"),
-    explains=(*NEVER_READY, "crash-application", "crash-signal", "crash-out-of-memory", "init-stuck"),
-)
+@cause("The startup probe kills the container", "run", "mechanism", needs=("pods", "events"))
 def startup_probe_wrong(case: Case) -> Hypothesis | None:
     """The startup probe asks the wrong port, path or protocol, or gives a wrong password, so the container or sidecar is killed over and over."""
     crash = largest_crash(case, lambda c: c.killed_by == "startup")
@@ -192,9 +180,9 @@ def startup_probe_wrong(case: Case) -> Hypothesis | None:
     pod = crash.first
     kind = "sidecar" if pod.init else "container"
     assessment = crash.assess(0.5)
-    assessment.supports(0.8, f"the probe {flaw.text}", f"{pod.label} startupProbe of {kind} {pod.container}")
+    assessment.proves(f"the probe {flaw.text}", f"{pod.label} startupProbe of {kind} {pod.container}")
     if probe.event is not None:
-        assessment.supports(0.5, probe.message.strip()[:240], f"event on {pod.label}", probe.event.first)
+        assessment.suggests(probe.message.strip()[:240], f"event on {pod.label}", probe.event.first)
     sentence = f"{clause(crash.pods, 'does')} not start: the startup probe of {kind} {pod.container} {flaw.text}"
     advice = advice_with_rollback(
         case,
@@ -209,12 +197,12 @@ def _not_let_in(case: Case, crash: Crash, probe: Probe) -> Hypothesis | None:
     if meaning is None:
         return None
     sentence = f"{clause(crash.pods, 'is')} killed by the startup probe: {meaning.text}: {meaning.line}"
-    assessment = crash.assess(0.5).supports(0.7, meaning.line, f"event on {crash.first.label}")
+    assessment = crash.assess(0.5).suggests(meaning.line, f"event on {crash.first.label}")
     advice = Fix(meaning.advice, (log_command(case, crash.first),), "its data is whole: do not delete the claim")
     return assessment.finding(sentence, advice)
 
 
-@cause("A readiness gate is not met", explains=(*NEVER_READY, "readiness-probe-wrong"))
+@cause("A readiness gate is not met", "run")
 def readiness_gate(case: Case) -> Hypothesis | None:
     """The containers are ready, but a readiness gate is not met: its controller has not set the condition."""
     pods = [p for p in case.in_stage("unready") if _open(p.pod) and case.is_late(p)]
@@ -222,8 +210,7 @@ def readiness_gate(case: Case) -> Hypothesis | None:
         return None
     pod = pods[0]
     gates = _open(pod.pod)
-    assessment = Assessment().supports(
-        0.88,
+    assessment = Assessment().proves(
         f"{names(pods)}: the containers are ready, the gate(s) {', '.join(gates)} are not",
         f"{pod.label} spec.readinessGates",
         pod.since,
@@ -297,12 +284,7 @@ _ANSWERS = (
 """What the kubelet got from a probe, in words, and what to do."""
 
 
-@cause(
-    "A pod runs but does not become ready",
-    needs=("pods", "events"),
-    explains=(*ROLLOUT_STALLS, "budget-blocks"),
-    tells_why=False,
-)
+@cause("A pod runs but does not become ready", "run", "symptom", needs=("pods", "events"))
 def not_ready(case: Case) -> Hypothesis | None:
     """A pod runs but does not become ready, and no other cause explains it. An ordered rollout waits for it forever."""
     pods = [p for p in case.in_stage("unready") if case.is_late(p)]
@@ -310,8 +292,7 @@ def not_ready(case: Case) -> Hypothesis | None:
         return _now_and_then(case)
     pod = pods[0]
     since = case.lasting(pod.since)
-    assessment = Assessment().supports(
-        0.8,
+    assessment = Assessment().proves(
         f"{names(pods)}: container {pod.container} runs and has not been ready{since}",
         f"{pod.label} condition Ready",
         pod.since,
@@ -324,8 +305,7 @@ def not_ready(case: Case) -> Hypothesis | None:
     if not events and other is not None:
         events = unhealthy[-1:]
     if events:
-        assessment.supports(
-            0.4,
+        assessment.notes(
             f"{events[-1].message.strip()[:200]} ({plural(events[-1].count, 'time')})",
             f"event on {pod.label}",
             events[-1].first,
@@ -333,7 +313,7 @@ def not_ready(case: Case) -> Hypothesis | None:
     elif probe:
         assessment.missing("no event shows the result of the readiness probe")
     if case.usual_start is not None:
-        assessment.supports(0.2, f"its other pods took {human_duration(case.usual_start)} to become ready")
+        assessment.notes(f"its other pods took {human_duration(case.usual_start)} to become ready")
     cite_update(assessment, case, pods, 0.3, "are affected")
     waits = "; the rollout waits for it" if case.outdated or (case.ordered and case.missing) else ""
     # Only the output of a command is a message of the software itself.
@@ -396,7 +376,7 @@ def _now_and_then(case: Case) -> Hypothesis | None:
         if _READINESS.sub("", event.message).strip() and not TOO_SLOW.search(event.message):
             continue
         text = f"{event.message.strip()} ({plural(event.count, 'time')} in {human_duration(event.last - event.first)})"
-        assessment = Assessment().supports(0.8, text, f"event on {pod.label}", event.first)
+        assessment = Assessment().proves(text, f"event on {pod.label}", event.first)
         sentence = (
             f"{pod.name} is ready, and its readiness probe fails now and then: mostly a single answer takes longer than "
             "timeoutSeconds of the probe (1 second if it is not set)"
@@ -424,7 +404,7 @@ PREPARES = lazy_regex(r"init|wait|check|setup|migrat|install|copy|restore|bootst
 """Words in the names of init containers that are meant to end, also with the image of a server."""
 
 
-@cause("An init container runs a server and never exits", explains=(*NEVER_READY, "init-stuck"))
+@cause("An init container runs a server and never exits", "start")
 def init_never_ends(case: Case) -> Hypothesis | None:
     """A server or proxy is declared as an ordinary init container: the kubelet waits for its end, which never comes."""
     pods = [p for p in case.in_stage("init") if p.running_since is not None and case.is_late(p)]
@@ -437,7 +417,7 @@ def init_never_ends(case: Case) -> Hypothesis | None:
     if reason is None or not serves or messages_of(case.evidence, pod.pod, pod.container):
         return None
     assessment = Assessment().supports(*reason, f"{pod.label} spec.initContainers[{pod.container}]", pod.running_since)
-    assessment.supports(0.6, f"its log says: {serves}", f"log of {pod.label} ({pod.container})")
+    assessment.suggests(f"its log says: {serves}", f"log of {pod.label} ({pod.container})")
     index = pod.spec["initContainers"].index(container)
     declared = case.pod_spec.get("initContainers") or ()
     is_own = case.kind in WORKLOADS and [c["name"] for c in declared[index : index + 1]] == [pod.container]
@@ -459,9 +439,7 @@ TIMED_OUT = 124
 """How the program timeout ends when the time is over."""
 
 
-@cause(
-    "An init container is stuck", needs=("pods", "events"), explains=(*NEVER_READY, "budget-blocks"), tells_why=False
-)
+@cause("An init container is stuck", "run", "symptom", needs=("pods", "events"))
 def init_stuck(case: Case) -> Hypothesis | None:
     """An init container fails or does not finish, so the application is not started."""
     pods = [
@@ -476,23 +454,21 @@ def init_stuck(case: Case) -> Hypothesis | None:
     assessment = Assessment()
     if pod.running_since is not None and pod.exit is None:
         age = case.age(pod.running_since)
-        assessment.supports(
-            0.85,
+        assessment.proves(
             f"init container {pod.container} has run for {age} and has not finished",
             f"{pod.status_path}.state.running",
             pod.running_since,
         )
         state = f"has run for {age} and does not finish"
     else:
-        assessment.supports(
-            0.88,
+        assessment.proves(
             f"init container {pod.container} fails: {describe_exit(pod.exit)}, restarted {pod.restarts} times",
             pod.status_path,
             pod.since,
         )
         state = f"fails ({describe_exit(pod.exit)})"
     if log_lines:
-        assessment.supports(0.3, f"its last log line: {log_lines[-1]}", f"log of {pod.label} ({pod.container})")
+        assessment.notes(f"its last log line: {log_lines[-1]}", f"log of {pod.label} ({pod.container})")
     else:
         assessment.missing("its log was not read")
     last = f": {log_lines[-1]}" if log_lines else ""
@@ -501,7 +477,7 @@ def init_stuck(case: Case) -> Hypothesis | None:
     if job is not None:
         name = name_of(job)
         sentence += f". It waits for Job/{name}, which has not succeeded"
-        assessment.supports(0.3, f"Job/{name} prepares its application, and has not succeeded", f"Job/{name} status")
+        assessment.notes(f"Job/{name} prepares its application, and has not succeeded", f"Job/{name} status")
     hangs = pod.running_since is not None and pod.exit is None
     gave_up = pod.exit is not None and pod.exit.code == TIMED_OUT
     settings = [s for s in case.settings if s.container == pod.container]
@@ -546,19 +522,7 @@ def _add_startup_probe(case: Case, pod: PodState, probe: Probe) -> tuple[Step, .
     return (patch_pod_spec(case.ref, containers=[changed]),)
 
 
-@cause(
-    "The container is killed before it has started",
-    needs=("pods", "events"),
-    explains=(
-        *NEVER_READY,
-        "liveness-probe-wrong",
-        "crash-application",
-        "crash-signal",
-        "crash-out-of-memory",
-        "limit-reached",
-        "init-stuck",
-    ),
-)
+@cause("The container is killed before it has started", "run", "mechanism", needs=("pods", "events"))
 def slow_start(case: Case) -> Hypothesis | None:
     """The application needs longer to start than its probes allow, so it is killed before it has started."""
     crash = largest_crash(case, lambda c: c.killed_by in ("startup", "liveness"))
@@ -581,31 +545,27 @@ def slow_start(case: Case) -> Hypothesis | None:
         return None  # It had started, or its other pods start in time.
     assessment = crash.assess(0.5)
     if last_step:
-        assessment.supports(
-            0.6, f"its log ends amid the start, without an error: {last_step[:200]}", f"log of {pod.label}"
-        )
+        assessment.suggests(f"its log ends amid the start, without an error: {last_step[:200]}", f"log of {pod.label}")
     limit = resources_of(pod.container_spec(), "limits").get("cpu")
     throttled = next((s for s in signs_about(case) if s.kind == "cpu-throttled"), None)
     if throttled is not None:
-        assessment.supports(0.5, throttled.text, "metrics", throttled.since)
+        assessment.suggests(throttled.text, "metrics", throttled.since)
     is_low = bool(limit) and (throttled is not None or parse(str(limit)) <= LOW_CPU)
     if is_low:
-        assessment.supports(0.2, f"its cpu limit is {limit}", f"{pod.label} spec.containers[{pod.container}].resources")
-    assessment.supports(
-        0.6,
+        assessment.notes(f"its cpu limit is {limit}", f"{pod.label} spec.containers[{pod.container}].resources")
+    assessment.suggests(
         f"its {kind} probe allows {human_duration(probe.time_to_failure)} for the start",
         f"{pod.label} spec.containers[{pod.container}].{kind}Probe",
     )
     if probe.event is not None:
-        assessment.supports(0.4, probe.message.strip()[:240], f"event on {pod.label}", probe.event.first)
+        assessment.notes(probe.message.strip()[:240], f"event on {pod.label}", probe.event.first)
     if lasted is not None and lasted <= probe.time_to_failure * 3 // 2:
-        assessment.supports(
-            0.4,
+        assessment.notes(
             f"it was killed after {human_duration(lasted)}, as soon as the probe allowed it",
             f"{pod.status_path}.lastState",
         )
     if case.usual_start is not None and case.usual_start > probe.time_to_failure // 2:
-        assessment.supports(0.4, f"its other pods took {human_duration(case.usual_start)} to become ready")
+        assessment.notes(f"its other pods took {human_duration(case.usual_start)} to become ready")
     sentence = (
         f"{clause(crash.pods, 'is')} killed before the start is done: the {kind} probe waits "
         f"{human_duration(probe.time_to_failure)}, and the start takes longer{f' with a cpu limit of {limit}' if is_low else ''}"
@@ -631,8 +591,8 @@ def _amid_its_work(case: Case) -> Hypothesis | None:
         if killing is None or not work:
             continue
         event = case.events_of(pod.pod, "Killing")[-1]
-        assessment = Assessment().cites_event(0.8, event, pod)
-        assessment.supports(0.6, f"its log ends amid the start: {work[:200]}", f"log of {pod.label}")
+        assessment = Assessment().proves(event, pod.label)
+        assessment.suggests(f"its log ends amid the start: {work[:200]}", f"log of {pod.label}")
         probe = probe_of(case, pod, "startup" if killing[1] == "startup" else "liveness")
         advice = Fix(
             "Add a startupProbe whose periodSeconds x failureThreshold is longer than the slowest start, for a database many minutes. Or raise "
@@ -650,12 +610,7 @@ STEPS = ("SuccessfulAttachVolume", "Pulled", "Created")
 TELLING = ("FailedMount", "FailedAttachVolume", "FailedMapVolume", "FailedCreatePodSandBox", "Failed")
 
 
-@cause(
-    "The node does not start the pod",
-    needs=("pods", "events", "nodes"),
-    explains=(*START_STALLS, "budget-blocks"),
-    tells_why=False,
-)
+@cause("The node does not start the pod", "start", "symptom", needs=("pods", "events", "nodes"))
 def start_silent(case: Case) -> Hypothesis | None:
     """A pod is assigned to a node, but the node has not started it and reports no reason."""
     pods = [p for p in case.in_stage("creating") if p.in_stage_for(case.now, 2 * case.startup_limit(p))]
@@ -663,28 +618,28 @@ def start_silent(case: Case) -> Hypothesis | None:
         return None
     pod = pods[0]
     age = case.lasting(pod.since)
-    assessment = Assessment().supports(
-        0.65, f"{clause(pods, 'has')} a node and has not started{age}", f"{pod.label} status", pod.since
+    assessment = Assessment().suggests(
+        f"{clause(pods, 'has')} a node and has not started{age}", f"{pod.label} status", pod.since
     )
     events = case.evidence.events_of(pod.pod)
     if all(t.reason == "FailedScheduling" for t in events) and not case.was_read("events"):
         return None  # the node may well have reported a reason
     if events and events[-1].reason in STEPS and case.now - events[-1].last < 2 * MINUTE:
         sentence = f"{pod.name} is being started: {events[-1].message}"
-        step = Assessment().supports(0.8, events[-1].message, f"event on {pod.label}", events[-1].last)
+        step = Assessment().proves(events[-1].message, f"event on {pod.label}", events[-1].last)
         return step.finding(sentence, objects=[pod.label], severity="progress")
     if any(t.reason in TELLING for t in events):
-        assessment.contradicts(0.5, "the node reports a reason", f"event on {pod.label}")
+        assessment.contradicts("the node reports a reason", f"event on {pod.label}")
     pulling = [t for t in events if t.reason == "Pulling"]
     if pulling and not any(t.reason == "Pulled" and t.last >= pulling[-1].last for t in events):
         assessment.contradicts(
-            0.3, f"it is pulling an image: {pulling[-1].message}", f"event on {pod.label}", pulling[-1].last
+            f"it is pulling an image: {pulling[-1].message}", f"event on {pod.label}", pulling[-1].last
         )
     if not events:
         assessment.missing("no events about it are left: events expire after an hour")
     other_pods = [p for p in pods_on(case.evidence, pod.node) if name_of(p) != pod.name]
     if other_pods and not any(status_of(p).get("containerStatuses") for p in other_pods):
-        assessment.supports(0.3, f"no other pod on {pod.node} runs either", f"Node/{pod.node}")
+        assessment.notes(f"no other pod on {pod.node} runs either", f"Node/{pod.node}")
     sentence = f"{clause(pods, 'was')} assigned to {pod.node or 'a node'} but {verb(pods, 'has')} not started{age}; the node reports no reason"
     advice = Fix(
         f"Check the kubelet and the container runtime of {pod.node or 'its node'}",

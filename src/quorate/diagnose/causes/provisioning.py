@@ -7,7 +7,7 @@ from quorate.checks import misconfigurations
 from quorate.checks.misconfigurations import is_statically_provisioned
 from quorate.diagnose.advice.steps import as_advice
 from quorate.diagnose.case import Case, names
-from quorate.diagnose.causes import CLAIM_WAITS, ROLLOUT_STALLS, cause
+from quorate.diagnose.causes import cause
 from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.logs.messages import last_error
 from quorate.diagnose.nodes.scheduling import find_unschedulable
@@ -43,8 +43,9 @@ _EXTERNAL = lazy_regex(r"external provisioner [\"']([^\"']+)[\"']")
 
 @cause(
     "The storage provisioner does not respond",
+    "scheduling",
+    "mechanism",
     needs=("persistentvolumeclaims", "storageclasses", "events", "csidrivers"),
-    explains=("claim-pending", "start-silent", "progress-deadline", "bootstrap-deadlock"),
 )
 def provisioner_silent(case: Case) -> Hypothesis | None:
     """The claim waits for a provisioner that reports nothing: it does not run, or does not handle this class."""
@@ -60,29 +61,24 @@ def provisioner_silent(case: Case) -> Hypothesis | None:
     provisioner = _provisioner(claim)
     started = claim.newest_event("Provisioning")
     if waiting is not None:
-        assessment.supports(
-            0.5,
-            f"it waits for {provisioner} ({plural(waiting.count, 'time')})",
-            f"event on {claim.label}",
-            waiting.first,
+        assessment.suggests(
+            f"it waits for {provisioner} ({plural(waiting.count, 'time')})", f"event on {claim.label}", waiting.first
         )
     elif provisioner:
-        assessment.supports(
-            0.3, f"its class names the provisioner {provisioner}", f"StorageClass/{claim.class_name} provisioner"
+        assessment.notes(
+            f"its class names the provisioner {provisioner}", f"StorageClass/{claim.class_name} provisioner"
         )
     if started is not None:
-        assessment.contradicts(
-            0.15, f"{provisioner} has started: {started.message}", f"event on {claim.label}", started.last
-        )
+        assessment.contradicts(f"{provisioner} has started: {started.message}", f"event on {claim.label}", started.last)
     elif claim.events:
-        assessment.supports(
-            0.4, f"{provisioner or 'the provisioner'} has reported nothing about it", f"events on {claim.label}"
+        assessment.notes(
+            f"{provisioner or 'the provisioner'} has reported nothing about it", f"events on {claim.label}"
         )
     elif case.was_read("events"):
         # A provisioner that fails retries and emits an event each time.
         assessment.missing("no events about it are left, and only they would show a failure")
     else:
-        assessment.contradicts(0.5, "the events were not read, and only they would show that the provisioner fails")
+        assessment.contradicts("the events were not read, and only they would show that the provisioner fails")
     drivers = case.evidence.list("csidrivers.storage.k8s.io")
     driver_names = {name_of(d) for d in drivers}
     if (
@@ -91,7 +87,7 @@ def provisioner_silent(case: Case) -> Hypothesis | None:
         and case.evidence.was_read("csidrivers.storage.k8s.io")
         and provisioner not in driver_names
     ):
-        assessment.supports(0.5, f"no CSI driver {provisioner} is registered", f"CSIDriver/{provisioner}")
+        assessment.suggests(f"no CSI driver {provisioner} is registered", f"CSIDriver/{provisioner}")
     sentence = (
         f"claim {list_names(claims)} cannot be bound: {provisioner or 'the provisioner'} "
         f"{'has started but not finished' if started else 'does nothing: it is not installed, or does not run' if claim.events else 'has not created its volume'}"
@@ -111,7 +107,7 @@ def provisioner_silent(case: Case) -> Hypothesis | None:
     if error is not None:
         at = error.component
         sentence += f": {at.label} in {at.namespace} says: {error.text}"
-        assessment.supports(0.5, error.text, error.where)
+        assessment.suggests(error.text, error.where)
         objects = [at.label, *objects]
         advice = error.advice("creates the volume")
     return assessment.finding(
@@ -156,8 +152,9 @@ _MODES = lazy_regex(
 
 @cause(
     "Volume provisioning failed",
+    "scheduling",
+    "mechanism",
     needs=("persistentvolumeclaims", "storageclasses", "events"),
-    explains=(*CLAIM_WAITS, "start-silent", "progress-deadline"),
 )
 def provisioning_failed(case: Case) -> Hypothesis | None:
     """The provisioner tries to create the volume and fails."""
@@ -181,17 +178,16 @@ def provisioning_failed(case: Case) -> Hypothesis | None:
     assessment, where = claim.assess(0.3, f"claim {claim.name} is Pending"), f"event on {claim.label}"
     if event.reason == "Provisioning":
         # Each try emits two events, and the rate limit for events then suppresses the second one, which has the error.
-        assessment.supports(
-            0.75,
+        assessment.suggests(
             f"provisioning started {plural(event.count, 'time')} and never finished: every try fails",
             where,
             event.first,
         )
         assessment.missing("the error is not known: repeated events are suppressed, and events expire after an hour")
     else:
-        assessment.supports(0.9, event.message, where, event.first)
+        assessment.proves(event.message, where, event.first)
     if event.count > 1:
-        assessment.supports(0.3, f"reported {plural(event.count, 'time')}", f"event on {claim.label}", event.last)
+        assessment.notes(f"reported {plural(event.count, 'time')}", f"event on {claim.label}", event.last)
     provisioner = _named_provisioner(claim) or "the provisioner"
     waiting = [f for f, _ in found]
     sentence = f"claim {list_names(waiting)} cannot be bound: {provisioner} fails to create its volume"
@@ -225,9 +221,7 @@ _REASON = "did not have enough free storage"
 
 
 @cause(
-    "No node has enough free storage",
-    needs=("pods", "events", "csistoragecapacities", "storageclasses"),
-    explains=(*ROLLOUT_STALLS, "claim-pending", "provisioner-silent"),
+    "No node has enough free storage", "scheduling", needs=("pods", "events", "csistoragecapacities", "storageclasses")
 )
 def storage_capacity(case: Case) -> Hypothesis | None:
     """No node has enough free storage for the pod's claim, as far as the storage driver tells the scheduler."""
@@ -255,23 +249,21 @@ def storage_capacity(case: Case) -> Hypothesis | None:
     if known:
         largest = max(parse(str(c.get("capacity") or "0")) for c in known)
         sentence += f"; the most on one is {format_quantity('memory', largest)}"
-        assessment.supports(
-            0.5, f"{driver} reports at most {format_quantity('memory', largest)}", "CSIStorageCapacities"
-        )
+        assessment.suggests(f"{driver} reports at most {format_quantity('memory', largest)}", "CSIStorageCapacities")
         return assessment.finding(
             sentence, Fix("Free storage on a node, add some, or claim less", tuple(commands)), objects
         )
     summary = f"Let {driver} tell the scheduler how much is free: its controller publishes CSIStorageCapacities"
     if case.evidence.was_read(CAPACITIES):
         sentence += f", as {driver} publishes no capacity for it"
-        assessment.supports(0.6, f"there is no CSIStorageCapacity for class {claim.class_name}", "CSIStorageCapacities")
+        assessment.suggests(f"there is no CSIStorageCapacity for class {claim.class_name}", "CSIStorageCapacities")
     if component is not None:
         at = component.subject
         commands.append(logs(at.argument, at.namespace, all_containers=True))
         objects = [at.label, *objects]
     if error is not None:
         sentence += f": {error.component.label} in {error.component.namespace}, its driver, says: {error.text}"
-        assessment.supports(0.6, error.text, error.where)
+        assessment.suggests(error.text, error.where)
         summary = error.remedy
     return assessment.finding(
         sentence,
@@ -287,15 +279,8 @@ def _size(claim: PendingClaim) -> str:
 
 @cause(
     "The storage class does not exist",
+    "scheduling",
     needs=("persistentvolumeclaims", "persistentvolumes", "storageclasses", "events"),
-    explains=(
-        *CLAIM_WAITS,
-        "start-silent",
-        "provisioning-failed",
-        "no-matching-volume",
-        "claim-missing",
-        "progress-deadline",
-    ),
 )
 def storage_class_missing(case: Case) -> Hypothesis | None:
     """The claim names a storage class that does not exist."""
@@ -312,13 +297,11 @@ def storage_class_missing(case: Case) -> Hypothesis | None:
     claim, event, (meant, fix) = found[0]
     assessment = claim.assess(0.3, f"claim {claim.name} is Pending")
     if classes_read:
-        assessment.supports(
-            0.9, f"there is no storage class {claim.class_name}", f"{claim.label} spec.storageClassName"
-        )
+        assessment.proves(f"there is no storage class {claim.class_name}", f"{claim.label} spec.storageClassName")
     else:
         assessment.missing("the storage classes were not read, so it may exist by now")
     if event is not None:
-        assessment.cites_event(0.8, event, claim)
+        assessment.proves(event, claim.label)
     classes = [name_of(c) for c in case.evidence.list(CLASSES)]
     alternatives = f"; there {verb(classes, 'is')} {', '.join(classes)}" if classes else ""
     waiting = [f for f, *_ in found]
@@ -354,8 +337,9 @@ def _made_by_hand(case: Case, classes: list[str]) -> Obj | None:
 
 @cause(
     "The PVC has no storage class, so no volume is provisioned",
+    "scheduling",
+    "mechanism",
     needs=("persistentvolumeclaims", "storageclasses", "events"),
-    explains=(*CLAIM_WAITS, "progress-deadline"),
 )
 def storage_class_unset(case: Case) -> Hypothesis | None:
     """The claim has no storage class, so no provisioner creates a volume for it, and no existing volume fits it."""
@@ -380,12 +364,12 @@ def storage_class_unset(case: Case) -> Hypothesis | None:
     event = claim.newest_event("FailedBinding")
     assessment = claim.assess(0.4, f"claim {claim.name} is Pending and names no storage class")
     if event is not None:
-        assessment.cites_event(0.8, event, claim)
+        assessment.proves(event, claim.label)
     if all(status_of(p.obj).get("phase") and not has_class(p.obj) for p in claims):
         text = "a default class would have been set in it when it was created"
-        assessment.supports(0.5, text, f"{claim.label} spec.storageClassName")
+        assessment.suggests(text, f"{claim.label} spec.storageClassName")
     if classes_read and default is None:
-        assessment.supports(0.6, "no storage class is the default", "StorageClass annotations")
+        assessment.suggests("no storage class is the default", "StorageClass annotations")
     elif not classes_read:
         assessment.missing("the storage classes were not read")
     sentence = (

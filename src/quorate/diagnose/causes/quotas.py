@@ -5,7 +5,7 @@ from collections.abc import Iterator
 
 from quorate.diagnose.advice.steps import as_settings
 from quorate.diagnose.case import Case
-from quorate.diagnose.causes import CREATION_FAILS, ROLLOUT_STALLS, cause
+from quorate.diagnose.causes import cause
 from quorate.diagnose.cluster.admission import (
     StatusError,
     claim_limit_violations,
@@ -40,7 +40,7 @@ _MESSAGE = lazy_regex(
 _LIMIT = lazy_regex(r"spec\.containers\[(\d+)\]\.resources\.requests: .*must be less than or equal to (\S+) limit of")
 
 
-@cause("A LimitRange rejects the pods", needs=("limitranges", "events", "pods"), explains=CREATION_FAILS)
+@cause("A LimitRange rejects the pods", "creation", needs=("limitranges", "events", "pods"))
 def limit_range_refused(case: Case) -> Hypothesis | None:
     """A LimitRange refuses the pods: they request more or less than it allows."""
     failure = find_creation_failure(case, _MESSAGE) or _lowered(case)
@@ -109,11 +109,7 @@ _EXCEEDED = lazy_regex(r"exceeded quota: (\S+), requested: (.+?), used: (.+?), l
 _MUST = lazy_regex(r"failed quota: (\S+): must specify (.+)", re.S)
 
 
-@cause(
-    "Resource quota exceeded",
-    needs=("resourcequotas", "events", "pods"),
-    explains=(*ROLLOUT_STALLS, "claim-missing", "cronjob-not-started"),
-)
+@cause("Resource quota exceeded", "creation", needs=("resourcequotas", "events", "pods"))
 def quota_exceeded(case: Case) -> Hypothesis | None:
     """A ResourceQuota refuses the pods or claims that the controller tries to create."""
     return _refused(case) or _full(case) or _without_claim(case)
@@ -126,7 +122,7 @@ def _refused(case: Case) -> Hypothesis | None:
         exceeded, unspecified = _EXCEEDED.search(failure.message), _MUST.search(failure.message)
         if exceeded is None and unspecified is None:
             continue
-        assessment = Assessment().supports(0.93, failure.message.strip(), failure.where, failure.first)
+        assessment = Assessment().proves(failure.message.strip(), failure.where, failure.first)
         if unspecified is not None:
             sentence = f"quota {unspecified[1]} requires every pod to set {unspecified[2].strip()}, and the pods of {case.label} do not"
             return _unspecified(case, assessment, sentence, unspecified[1], unspecified[2])
@@ -134,23 +130,21 @@ def _refused(case: Case) -> Hypothesis | None:
         quota = case.find("resourcequotas", exceeded[1])
         if quota is None:
             if case.was_read("resourcequotas"):
-                assessment.contradicts(0.4, f"there is no quota {exceeded[1]} any more", f"ResourceQuota/{exceeded[1]}")
+                assessment.contradicts(f"there is no quota {exceeded[1]} any more", f"ResourceQuota/{exceeded[1]}")
             else:
                 assessment.missing("the quotas were not read, so their present use is not known")
         missing = _missing(exceeded[2], exceeded[3], exceeded[4])
         has_room = _has_room_now(quota, exceeded[2]) if quota is not None else None
         if has_room is False:
-            assessment.supports(
-                0.5, f"quota {exceeded[1]} has no room for it now", f"ResourceQuota/{exceeded[1]} status.used"
+            assessment.suggests(
+                f"quota {exceeded[1]} has no room for it now", f"ResourceQuota/{exceeded[1]} status.used"
             )
         elif has_room is True:
             gone = f"quota {exceeded[1]} has room by now"
             if (over := retried_soon(case, failure, gone, f"ResourceQuota/{exceeded[1]}")) is not None:
                 return over
             assessment.contradicts(
-                0.25,
-                f"quota {exceeded[1]} has room by now: the next try should succeed",
-                f"ResourceQuota/{exceeded[1]}",
+                f"quota {exceeded[1]} has room by now: the next try should succeed", f"ResourceQuota/{exceeded[1]}"
             )
         subject = (
             f"{failure.what} {failure.name}".strip()
@@ -189,12 +183,10 @@ def _full(case: Case) -> Hypothesis | None:
                     continue
                 named = ",".join(dict.fromkeys(re.findall(r"([\w./-]+) for: ", unset))) or unset
                 sentence = f"{case.label} has no pods, and quota {name} requires every pod to set {named}"
-                assessment = Assessment().supports(
-                    0.85, f"quota {name} limits {named}", f"ResourceQuota/{name} spec.hard"
-                )
+                assessment = Assessment().proves(f"quota {name} limits {named}", f"ResourceQuota/{name} spec.hard")
                 assessment.missing("the message of the refusal was not read")
                 return _unspecified(case, assessment, sentence, name, named)
-            assessment = Assessment().supports(0.85, f"quota {name} {message}", f"ResourceQuota/{name} status.used")
+            assessment = Assessment().proves(f"quota {name} {message}", f"ResourceQuota/{name} status.used")
             assessment.missing(
                 "no event shows the refusal: events expire after an hour, and repeated ones are suppressed"
             )
@@ -226,10 +218,10 @@ def _without_claim(case: Case) -> Hypothesis | None:
         ]
         if full:
             usage_text = f"{full[0]} {used[full[0]]} of {hard[full[0]]}"
-            assessment = Assessment().supports(
-                0.6, f"quota {name} is full: {usage_text}", f"ResourceQuota/{name} status.used"
+            assessment = Assessment().suggests(
+                f"quota {name} is full: {usage_text}", f"ResourceQuota/{name} status.used"
             )
-            assessment.supports(0.5, f"there is no claim {missing[0]}", f"{case.label} spec.volumes")
+            assessment.suggests(f"there is no claim {missing[0]}", f"{case.label} spec.volumes")
             assessment.missing("a refusal at kubectl apply leaves no event")
             sentence = f"claim {missing[0]} does not exist, and quota {name} allows no further one ({usage_text})"
             return _found(case, assessment, sentence, name, "")
@@ -265,7 +257,7 @@ def _found(case: Case, assessment: Assessment, sentence: str, quota: str, missin
     columns = ",".join(f"{r.upper()}:.spec.containers[*].resources.requests.{r}" for r in sorted(resources))
     unused = _unused_claims(case) if listed == "pvc" else []
     if unused:
-        assessment.supports(0.1, f"no pod uses {', '.join(unused[:4])}, which it counts, too", f"ResourceQuota/{quota}")
+        assessment.notes(f"no pod uses {', '.join(unused[:4])}, which it counts, too", f"ResourceQuota/{quota}")
         sentence += f". It also counts claims that no pod uses: {', '.join(unused[:4])}"
     advice = Fix(
         f"Raise quota {quota}{f' by {missing}' if missing else ''}, or free some of what it counts"
@@ -379,7 +371,7 @@ def _amounts(text: str) -> dict[str, str]:
 TYPES = {"services.loadbalancers": "LoadBalancer", "services.nodeports": "NodePort"}
 
 
-@cause("A quota rejected a required Service", needs=("resourcequotas", "services", "deployments"))
+@cause("A quota rejected a required Service", "requests", needs=("resourcequotas", "services", "deployments"))
 def service_quota_full(case: Case) -> Hypothesis | None:
     """A quota has no room for a Service that workloads call: the API server refused it when it was applied, which leaves no event."""
     evidence = case.evidence
@@ -402,8 +394,8 @@ def service_quota_full(case: Case) -> Hypothesis | None:
     if not callers:
         return _silent(case)
     name, callers_of_first = next(iter(callers.items()))
-    assessment = _service_quota(case).supports(
-        0.5, f"{callers_of_first[0]} calls Service {name}, which does not exist", f"Service/{name}"
+    assessment = _service_quota(case).suggests(
+        f"{callers_of_first[0]} calls Service {name}, which does not exist", f"Service/{name}"
     )
     sentence = f"quota {case.name} has no room for Service {name}, which {callers_of_first[0]} calls: the API server refuses to create it"
     if (kind := TYPES.get(_limit(case)[0])) is not None:
@@ -431,8 +423,8 @@ def _silent(case: Case) -> Hypothesis | None:
 
 def _service_quota(case: Case) -> Assessment:
     limit, hard, used = _limit(case)
-    return Assessment().supports(
-        0.85, f"quota {case.name} allows {hard} {limit}, and there are {used}", f"{case.label} status.used {limit}"
+    return Assessment().proves(
+        f"quota {case.name} allows {hard} {limit}, and there are {used}", f"{case.label} status.used {limit}"
     )
 
 

@@ -7,7 +7,7 @@ from quorate.checks import misconfigurations
 from quorate.diagnose.advice.settings import correct_setting
 from quorate.diagnose.advice.steps import as_advice
 from quorate.diagnose.case import Case, names
-from quorate.diagnose.causes import APPLICATION_FAILS, CALLERS, START_FAILS, cause
+from quorate.diagnose.causes import CALLERS, cause
 from quorate.diagnose.cluster.controllers import (
     MANAGER,
     OBSERVE_LIMIT,
@@ -50,8 +50,9 @@ from quorate.software.servers import runs_one_of
 
 @cause(
     "Bootstrap deadlock: the first pod waits for peers that OrderedReady has not created",
+    "run",
+    "mechanism",
     needs=("pods", "services", "controllerrevisions"),
-    explains=("not-ready", "name-unresolved"),
 )
 def bootstrap_deadlock(case: Case) -> Hypothesis | None:
     """The first pod waits for its peers, and the StatefulSet creates them only when the first pod is ready."""
@@ -79,22 +80,18 @@ def bootstrap_deadlock(case: Case) -> Hypothesis | None:
     ]
     if not (peers or log_lines) or (fix := misconfigurations.bootstrap_deadlock(case.scope, case.obj)) is None:
         return None
-    assessment = Assessment().supports(
-        0.5,
+    assessment = Assessment().suggests(
         f"{first.name} is not ready, and OrderedReady creates no later pod before it is",
         f"{case.label} spec.podManagementPolicy",
         first.since,
     )
     if peers:
-        assessment.supports(
-            0.75, f"its configuration names its peers {', '.join(peers[:3])}", f"{case.label} spec.template"
-        )
+        assessment.suggests(f"its configuration names its peers {', '.join(peers[:3])}", f"{case.label} spec.template")
     if log_lines:
-        assessment.supports(0.8, f"its log says: {log_lines[-1]}", f"log of {first.label}")
+        assessment.proves(f"its log says: {log_lines[-1]}", f"log of {first.label}")
     service = case.service_named(str(case.spec.get("serviceName") or ""))
     if service is not None and not service["spec"].get("publishNotReadyAddresses"):
-        assessment.supports(
-            0.3,
+        assessment.notes(
             f"Service {name_of(service)} publishes no DNS names for pods that are not ready",
             f"Service/{name_of(service)} spec.publishNotReadyAddresses",
         )
@@ -121,11 +118,7 @@ def _peers_named(case: Case) -> list[str]:
     return [n for n in case.missing if re.search(rf"\b{re.escape(n)}\b", whole)]
 
 
-@cause(
-    "The cluster needs a manual bootstrap",
-    needs=("pods", "persistentvolumeclaims"),
-    explains=(*START_FAILS, "slow-start", "liveness-probe-wrong", "startup-probe-wrong", "name-unresolved"),
-)
+@cause("The cluster needs a manual bootstrap", "run", needs=("pods", "persistentvolumeclaims"))
 def group_needs_bootstrap(case: Case) -> Hypothesis | None:
     """All members of a group were stopped, and each refuses to start the group again: the one with the newest data has to be chosen."""
     problem = logged(case, "no-bootstrap")
@@ -152,7 +145,7 @@ def group_needs_bootstrap(case: Case) -> Hypothesis | None:
     newest = max(positions, key=lambda name: positions[name], default="")
     if newest:
         known = ", ".join(f"{name} {number}" for name, number in positions.items())
-        assessment.supports(0.4, f"the last transactions of its members: {known}", "their logs")
+        assessment.notes(f"the last transactions of its members: {known}", "their logs")
     all_known = len(positions) == case.desired > 1
     which = (
         f"{newest} has the newest data (transaction {positions[newest]})"
@@ -184,7 +177,7 @@ def _each_waits(case: Case) -> Hypothesis | None:
     # If all ask the same one, the trouble is that one's.
     if len(waiting) < len(problems) or len(hosts) < 2 or {q.name for p in waiting for q in p.pods} != members:
         return None
-    assessment = waiting[0].assess().contradicts(0.2, "a wrong port for the members would look the same")
+    assessment = waiting[0].assess().contradicts("a wrong port for the members would look the same")
     sentence = (
         f"no member of {case.label} serves, and each waits for another one to start first: {waiting[0].message.text}"
     )
@@ -213,7 +206,7 @@ def _positions(case: Case, pattern: str) -> dict[str, int]:
     return out
 
 
-@cause("Frequent leader elections", tells_why=False)
+@cause("Frequent leader elections", "run", "symptom")
 def leader_churn(case: Case) -> Hypothesis | None:
     """An alert says that the members elect a new leader again and again. They may all be ready meanwhile."""
     sign = alert_about(case, "leader-churn")
@@ -223,7 +216,7 @@ def leader_churn(case: Case) -> Hypothesis | None:
         "Find out why the leader misses its heartbeats: its log names a slow disk or slow peers; else look at its CPU limit",
         (case.show_logs(case.resource, all_pods=True, since="30m", tail=None),),
     )
-    assessment = Assessment().supports(0.85, sign.text, "metrics", sign.since)
+    assessment = Assessment().proves(sign.text, "metrics", sign.since)
     sentence = f"{case.label}: {sign.text}; writes stall at each election"
     return assessment.finding(sentence, advice)
 
@@ -266,7 +259,7 @@ LEADS = lazy_regex(
 )
 
 
-@cause("Writes go to a read-only database", needs=CALLERS, explains=(*APPLICATION_FAILS, "progress-deadline"))
+@cause("Writes go to a read-only database", "run", needs=CALLERS)
 def read_only_endpoint(case: Case) -> Hypothesis | None:
     """Writes fail because the database takes none there: the workload calls the Service of its copies, or the database is set to read-only."""
     if (found := _became_a_copy(case)) is not None:
@@ -276,14 +269,12 @@ def read_only_endpoint(case: Case) -> Hypothesis | None:
     complaints = complaints or _failed_writes(case, calls)
     if not complaints:
         return None
-    assessment = Assessment().cites(0.6, complaints[0])
+    assessment = Assessment().suggests(complaints[0])
     for call in calls:
         writer = _writer(case, call)
         if writer:
-            assessment.supports(
-                0.8,
-                f"{call.where} says {call.host}, a read-only copy; {writer} takes writes",
-                call.address.setting.holder,
+            assessment.proves(
+                f"{call.where} says {call.host}, a read-only copy; {writer} takes writes", call.address.setting.holder
             )
             sentence = f"{case.label} writes to Service {call.name}, a read-only copy; writes belong to {writer}"
             advice = correct_setting(case, call.address.setting, call.host, call.host.replace(call.name, writer, 1))
@@ -299,7 +290,7 @@ def read_only_endpoint(case: Case) -> Hypothesis | None:
             setting = next((s for s in settings_of(case.evidence, server) if _is_on(s)), None)
             if setting is not None:
                 label = label_of(server)
-                assessment.supports(0.8, f"{setting.where} sets {setting.key} to {setting.value}", setting.holder)
+                assessment.proves(f"{setting.where} sets {setting.key} to {setting.value}", setting.holder)
                 place = setting.place if setting.holder == label else setting.where
                 sentence = (
                     f"{case.label} writes to {label}, which {place} sets to read-only ({setting.key}={setting.value})"
@@ -331,7 +322,7 @@ def _only_copies(case: Case, call: Call, assessment: Assessment) -> Hypothesis |
         return None
     key, writer, copy = roles
     text = f"Service {call.name} selects only {', '.join(name_of(p) for p in behind)} ({key}={copy})"
-    assessment.supports(0.85, text, f"Service/{call.name} spec.selector")
+    assessment.proves(text, f"Service/{call.name} spec.selector")
     sentence = f"{case.label} writes to a read-only copy: {text}, not the pod with {key}={writer}"
     services = case.evidence.list("services", call.namespace)
     right = next((name_of(s) for s in services if (s["spec"].get("selector") or {}).get(key) == writer), "")
@@ -365,7 +356,7 @@ def _both_selected(
     selected = ",".join(f"{k}={v}" for k, v in sorted(service["spec"]["selector"].items()))
     pods = [(name_of(p), p["metadata"]["labels"].get(key)) for p in case.ready_behind(service)]
     copies = ", ".join(name for name, value in pods if value != writer)
-    assessment.supports(0.85, f"{selected} selects {copies} ({key}={copy}), too", f"Service/{call.name} spec.selector")
+    assessment.proves(f"{selected} selects {copies} ({key}={copy}), too", f"Service/{call.name} spec.selector")
     return assessment.finding(
         f"Service {call.name}, to which {case.label} writes, selects the primary and its read-only copies alike: its selector lacks {key}={writer}",
         Fix(
@@ -418,7 +409,7 @@ def _copied(server: Case, client: Case, problem: LoggedProblem, by: ObjectRef | 
     assert turned is not None
     pod, line, of = turned
     assessment = problem.assess_complaint()
-    assessment.supports(0.8, f"{pod.name} says: {line.text[:200]}", f"log of {pod.label}", line.at)
+    assessment.proves(f"{pod.name} says: {line.text[:200]}", f"log of {pod.label}", line.at)
     call = called_server(client, problem.message)
     where = f"{call.where} of {client.name}" if call is not None else f"the address in {client.name}"
     summary = f"Decide which of the two takes the writes. If it is {of or 'the other one'}, let {where} name that one"
@@ -469,7 +460,7 @@ def _is_on(setting: Setting) -> bool:
     return bool(READ_ONLY.search(setting.key)) and setting.value.lower() in ("1", "on", "true", "yes")
 
 
-@cause("Replication has stopped", explains=(*APPLICATION_FAILS, "slow-start", "progress-deadline", "login-refused"))
+@cause("Replication has stopped", "run", "mechanism")
 def replication_stopped(case: Case) -> Hypothesis | None:
     """A copy of a database no longer follows its primary: it runs and answers, but with old data."""
     problem = logged(case, "left-behind")
@@ -488,8 +479,9 @@ def replication_stopped(case: Case) -> Hypothesis | None:
 
 @cause(
     "The controller's own writes are rejected",
+    "creation",
+    "origin",
     needs=("resourcequotas", "controllerrevisions", "replicasets", "events", "leases"),
-    explains=("controller-backlogged", "controller-down", "progress-deadline"),
 )
 def writes_rejected(case: Case) -> Hypothesis | None:
     """The controller's own writes are refused: a ControllerRevision or a ReplicaSet cannot be created, so nothing can start."""
@@ -497,10 +489,9 @@ def writes_rejected(case: Case) -> Hypothesis | None:
         return None
     for failure in case.creation_failures:
         if failure.what == "replicaset":
-            assessment = Assessment().supports(0.95, failure.message.strip(), failure.where, failure.first)
+            assessment = Assessment().proves(failure.message.strip(), failure.where, failure.first)
             if case.unobserved:
-                assessment.supports(
-                    0.3,
+                assessment.notes(
                     f"generation {case.generation}, observed {case.observed}: the controller fails before it marks the spec "
                     "as observed",
                     f"{case.label} status.observedGeneration",
@@ -518,7 +509,7 @@ def writes_rejected(case: Case) -> Hypothesis | None:
         hard, used = (status.get("hard") or {}).get(name), (status.get("used") or {}).get(name, "0")
         if hard is not None and compare(used, hard) >= 0:
             detail = f"quota {name_of(quota)} allows {hard} {name.removeprefix('count/')}, and {used} exist"
-            assessment.supports(0.9, detail, f"ResourceQuota/{name_of(quota)} status.used")
+            assessment.proves(detail, f"ResourceQuota/{name_of(quota)} status.used")
     leader = leader_of(case, MANAGER)
     if leader is not None and not leader.is_healthy:
         return None
@@ -526,19 +517,18 @@ def writes_rejected(case: Case) -> Hypothesis | None:
     if (processed or event is not None) and not detail:
         if processed:
             message = f"the controller works: it processed {processed[0]} since, but not this one"
-            assessment.supports(0.7, message, "managedFields of its status")
+            assessment.suggests(message, "managedFields of its status")
         elif event is not None:
             message = (
                 f"the controller works: it has reported an event about {event.regarding} since, but none about this one"
             )
-            assessment.supports(0.6, message, f"event on {event.regarding}", event.last)
+            assessment.suggests(message, f"event on {event.regarding}", event.last)
         assessment.missing(
             "the error is only in the log of the controller manager: it emits no event for a revision that it cannot create"
         )
     if not assessment.supporting:
         return None
-    assessment.supports(
-        0.3,
+    assessment.notes(
         f"generation {case.generation}, observed {case.observed}",
         f"{case.label} status.observedGeneration",
         case.spec_changed_at,

@@ -6,16 +6,7 @@ from fractions import Fraction
 
 from quorate.diagnose.advice.settings import correct_setting
 from quorate.diagnose.case import Case, clause, names
-from quorate.diagnose.causes import (
-    APPLICATION_FAILS,
-    NEVER_READY,
-    PODS_FAIL,
-    PROBES_FAIL,
-    ROLLOUT_STALLS,
-    SCHEDULING,
-    START_STALLS,
-    cause,
-)
+from quorate.diagnose.causes import SCHEDULING, cause
 from quorate.diagnose.cluster.admission import has_default_limit
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.logs.problems import LoggedProblem, logged
@@ -59,11 +50,7 @@ UNCONNECTED = lazy_regex(
 """The kernel accepts a connection, however little cpu the process gets."""
 
 
-@cause(
-    "CPU throttling: the CPU limit is too low",
-    needs=("pods", "events", "services"),
-    explains=(*PROBES_FAIL, *ROLLOUT_STALLS, "not-ready", "startup-probe-wrong", "crash-signal"),
-)
+@cause("CPU throttling: the CPU limit is too low", "run", needs=("pods", "events", "services"))
 def cpu_limit_low(case: Case) -> Hypothesis | None:
     """The cpu limit of a container is so low that it is throttled: probes and callers time out, though nothing else is wrong."""
     if not case.has_pods:
@@ -89,9 +76,9 @@ def cpu_limit_low(case: Case) -> Hypothesis | None:
                 0.7 if tiny else 0.4, f"container {name} may use {limit} of a cpu", place
             )
             if late:
-                assessment.supports(0.7, f"{late[-1].message.strip()[:200]}", f"event on {pod.label}", late[-1].first)
+                assessment.suggests(f"{late[-1].message.strip()[:200]}", f"event on {pod.label}", late[-1].first)
             for complaint in complaints[:1]:
-                assessment.cites(0.5, complaint)
+                assessment.suggests(complaint)
             advice = advice_with_rollback(
                 case,
                 "Raise or remove the cpu limit; kubectl top shows whether it is reached",
@@ -107,11 +94,7 @@ def _is_late(text: str) -> bool:
     return any(word in text.lower() for word in LATE) and not UNCONNECTED.search(text)
 
 
-@cause(
-    "The container runs out of memory",
-    needs=("pods", "events"),
-    explains=(*NEVER_READY, "heap-exhausted", "init-stuck", "crash-signal", "crash-application"),
-)
+@cause("The container runs out of memory", "run", "mechanism", needs=("pods", "events"))
 def crash_out_of_memory(case: Case) -> Hypothesis | None:
     """A container is killed repeatedly because it runs out of memory."""
     crash = largest_crash(
@@ -128,10 +111,10 @@ def crash_out_of_memory(case: Case) -> Hypothesis | None:
     if not killed:
         assessment.missing("SIGKILL without the reason OOMKilled: something else may have killed it")
     if logged(case, "out-of-memory") is not None:
-        assessment.supports(0.5, "its log mentions memory too", f"log of {pod.label}")
+        assessment.suggests("its log mentions memory too", f"log of {pod.label}")
     if limit:
-        assessment.supports(
-            0.2, f"its memory limit is {limit}", f"{pod.label} spec.containers[{pod.container}].resources.limits"
+        assessment.notes(
+            f"its memory limit is {limit}", f"{pod.label} spec.containers[{pod.container}].resources.limits"
         )
     sentence = (
         f"{clause(crash.pods, 'crashes')}: {'init ' if pod.init else ''}container {pod.container} uses more memory than "
@@ -160,7 +143,7 @@ def crash_out_of_memory(case: Case) -> Hypothesis | None:
     commands: tuple[Step, ...] = ()
     if limit and own is not None and leaves_too_little(own, limit):
         size, place = format_quantity("memory", Fraction(own.size)), own.setting.where
-        assessment.supports(0.5, f"{place} lets its {own.what} grow to {size} ({own.text})", own.setting.holder)
+        assessment.suggests(f"{place} lets its {own.what} grow to {size} ({own.text})", own.setting.holder)
         sentence += f", as its {own.what} may grow to {size} ({own.text} in {place})"
         if float(parse(more)) * SHARE < own.size:
             more = f"{own.size * 3 // 2 >> 20}Mi"
@@ -262,7 +245,7 @@ def _beside_the_heap(problem: LoggedProblem) -> Hypothesis | None:
     return assessment.finding(sentence, Fix(summary, commands), title=title)
 
 
-@cause("The application runtime is out of memory", explains=(*PODS_FAIL, "crash-signal"))
+@cause("The application runtime is out of memory", "run", "mechanism")
 def heap_exhausted(case: Case) -> Hypothesis | None:
     """The runtime of an application has no memory left, below the container's limit: the kernel does not kill it."""
     problem = logged(case, "out-of-memory")
@@ -275,8 +258,7 @@ def heap_exhausted(case: Case) -> Hypothesis | None:
     set_to = SETTING.search(" ".join(words))
     limit = resources_of(spec, "limits").get("memory")
     if set_to is not None:
-        assessment.supports(
-            0.3,
+        assessment.notes(
             f"its runtime may use no more than {set_to[0]}",
             f"{problem.first.label} spec.containers[{problem.container}]",
         )
@@ -299,11 +281,7 @@ RESOURCES = {"cpu-throttled": "cpu", "memory-nearly-full": "memory"}
 """Limits that many workloads touch without harm: they count if requests suffer at the same time."""
 
 
-@cause(
-    "A limit has been reached",
-    needs=("services", "pods", "persistentvolumeclaims"),
-    explains=(*APPLICATION_FAILS, "service-degraded"),
-)
+@cause("A limit has been reached", "run", "mechanism", needs=("services", "pods", "persistentvolumeclaims"))
 def limit_reached(case: Case) -> Hypothesis | None:
     """Alerts or metrics show that a workload has reached a limit: CPU, memory, its volume, or its connections."""
     signs = signs_about(case)
@@ -315,9 +293,9 @@ def limit_reached(case: Case) -> Hypothesis | None:
     degraded = [s for s in signs if s.kind in DEGRADED]
     callers = troubled_callers(case)
     if degraded:
-        assessment.supports(0.6, degraded[0].text, "metrics", degraded[0].since)
+        assessment.suggests(degraded[0].text, "metrics", degraded[0].since)
     if callers:
-        assessment.supports(0.5, f"others are slow or fail at the same time: {', '.join(callers[:3])}")
+        assessment.suggests(f"others are slow or fail at the same time: {', '.join(callers[:3])}")
     harmless = sign.kind in RESOURCES and not degraded and not callers and not case.unhealthy_pods
     container, limit = _limit(case, sign)
     sentence = (
@@ -376,20 +354,7 @@ OF_RUNTIME = lazy_regex(
 """Below this limit the runtime dies at any step, and its message names only that step."""
 
 
-@cause(
-    "The memory limit is too low to start the container",
-    needs=("pods", "events"),
-    explains=(
-        *START_STALLS,
-        "sandbox-failed",
-        "crash-command",
-        "crash-out-of-memory",
-        "crash-application",
-        "config-error",
-        "start-silent",
-        "init-stuck",
-    ),
-)
+@cause("The memory limit is too low to start the container", "start", needs=("pods", "events"))
 def memory_limit_too_low(case: Case) -> Hypothesis | None:
     """The memory limit is too low even to create the container or the pod's sandbox; mostly its unit is wrong."""
     for pod in case.in_stage("creating", "init", "config", "crashing"):
@@ -401,12 +366,12 @@ def memory_limit_too_low(case: Case) -> Hypothesis | None:
             continue
         assessment = Assessment()
         if events:
-            assessment.cites_event(0.9, events[-1], pod)
+            assessment.proves(events[-1], pod.label)
         else:
-            assessment.supports(0.9, stated, pod.status_path, pod.since)
+            assessment.proves(stated, pod.status_path, pod.since)
         if limit:
-            assessment.supports(
-                0.5, f"the memory limit of {container} is {limit}", f"{pod.label} spec.containers[{container}]"
+            assessment.suggests(
+                f"the memory limit of {container} is {limit}", f"{pod.label} spec.containers[{container}]"
             )
         sentence = f"{names([pod])} cannot start: the memory limit of {container}, {limit or 'not known'}, is too low to create it"
         likely = (
@@ -445,7 +410,7 @@ def _smallest(pod: PodState) -> tuple[str, str]:
 _ROOM = lazy_regex(r"enough (?:resource|capacity): (\w+), requested: (\d+)(?:, used: (\d+))?, capacity: (\d+)")
 
 
-@cause("A pod cannot be resized in place", needs=SCHEDULING)
+@cause("A pod cannot be resized in place", "upkeep", needs=SCHEDULING)
 def resize_pending(case: Case) -> Hypothesis | None:
     """A running pod was to get other resources in place, and its node cannot give them now, or never."""
     for pod in case.pods:
@@ -488,13 +453,11 @@ def _finding(
         problem, remedy = "its node fails to do it", "See what the kubelet says, and ask for what the pod had"
     if room is not None and room[1] == "cpu" and room[3]:
         remedy += f"; {int(room[4]) - int(room[3])}m CPU are left there"
-    assessment = Assessment().supports(
-        0.9, f"{reason}{f': {message}' if message else ''}", f"{pod.label} {field}", since
-    )
+    assessment = Assessment().proves(f"{reason}{f': {message}' if message else ''}", f"{pod.label} {field}", since)
     if present:
-        assessment.supports(0.3, f"it asks for {wanted}, and has {present}", f"{pod.label} status.containerStatuses")
+        assessment.notes(f"it asks for {wanted}, and has {present}", f"{pod.label} status.containerStatuses")
     for event in case.events_of(pod.pod, "ResizeDeferred", "ResizeInfeasible", "ResizeError")[-1:]:
-        assessment.supports(0.3, event.message.partition(": {")[0], f"event on {pod.label}", event.first)
+        assessment.notes(event.message.partition(": {")[0], f"event on {pod.label}", event.first)
     back = {"spec": {"containers": [{"name": n, "resources": c["actual"]} for n, c in changes.items()]}}
     commands: list[Step] = [describe("node", pod.node)]
     if changes:

@@ -5,7 +5,7 @@ from quorate.checks.misconfigurations import next_to_replace
 from quorate.diagnose.advice.source import change_above, field_above
 from quorate.diagnose.advice.steps import as_advice
 from quorate.diagnose.case import Case, clause, names
-from quorate.diagnose.causes import APPLICATION_FAILS, NO_ROOM, PROBES_FAIL, cause
+from quorate.diagnose.causes import cause
 from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity
 from quorate.diagnose.pods.crashes import find_churn
 from quorate.diagnose.rollouts import advice_with_rollback, last_healthy
@@ -25,52 +25,7 @@ from quorate.model.unknown_fields import is_from_text
 from quorate.model.wording import plural, verb
 
 
-@cause(
-    "A pod of a bad revision blocks the rollback",
-    needs=("pods", "controllerrevisions"),
-    explains=(
-        *APPLICATION_FAILS,
-        *PROBES_FAIL,
-        *NO_ROOM,
-        "crash-command",
-        "crash-out-of-memory",
-        "crash-signal",
-        "image-not-found",
-        "image-name-invalid",
-        "registry-refused",
-        "registry-unreachable",
-        "config-error",
-        "config-map-missing",
-        "secret-missing",
-        "config-key-missing",
-        "init-stuck",
-        "node-selector-unmatched",
-        "pull-secret-missing",
-        "node-affinity-unmatched",
-        "bootstrap-deadlock",
-        "taints-untolerated",
-        "on-delete-drift",
-        "image-never-pulled",
-        "mount-failed",
-        "file-missing",
-        "setting-wrong",
-        "wrong-architecture",
-        "image-platform",
-        "volume-permission",
-        "read-only-root",
-        "heap-exhausted",
-        "variable-unexpanded",
-        "port-taken",
-        "privilege-missing",
-        "file-too-open",
-        "startup-probe-wrong",
-        "memory-limit-too-low",
-        "mount-path-wrong",
-        "localhost-refused",
-        "host-port-taken",
-        "data-version",
-    ),
-)
+@cause("A pod of a bad revision blocks the rollback", "creation", "origin", needs=("pods", "controllerrevisions"))
 def broken_rollback(case: Case) -> Hypothesis | None:
     """The template is correct again, but a pod of the bad revision never became ready and blocks the ordered rollout.
 
@@ -86,26 +41,24 @@ def broken_rollback(case: Case) -> Hypothesis | None:
     if pod is None:
         return None
     revision = case.hash_of(pod)
-    assessment = Assessment().supports(
-        0.85,
+    assessment = Assessment().proves(
         f"{pod.name} is not ready and runs revision {revision}, not the newest, {case.update_hash}",
         f"{pod.label} metadata.labels[controller-revision-hash]",
         pod.since,
     )
-    assessment.supports(
-        0.4, "the controller replaces no pod before this one is ready", f"{case.label} spec.podManagementPolicy"
+    assessment.notes(
+        "the controller replaces no pod before this one is ready", f"{case.label} spec.podManagementPolicy"
     )
     template_changed_at, created = case.spec_changed_at, created_at(pod.pod)
     if template_changed_at is not None and created is not None and template_changed_at >= created:
-        assessment.supports(
-            0.5,
+        assessment.suggests(
             f"the template was changed {human_duration(template_changed_at - created)} after the pod was created",
             f"{case.label} metadata.managedFields",
             template_changed_at,
         )
     older = [p for p in case.pods if p.stage == "ready" and case.updated(p)]
     if older:
-        assessment.supports(0.2, f"pods of the newest revision are ready ({older[0].name})")
+        assessment.notes(f"pods of the newest revision are ready ({older[0].name})")
     sentence = (
         f"{pod.name}, of the abandoned revision {revision}, never became ready and blocks {case.label} from "
         f"rolling out {case.update_hash}"
@@ -130,10 +83,10 @@ def _never_replaced(case: Case) -> Hypothesis | None:
     good = [p for p in case.in_stage("ready") if case.updated(p)]
     if not stuck or not good or not _abandoned(case, stuck[0]):
         return None
-    assessment = Assessment().supports(
-        0.7, f"no pod of revision {case.hash_of(stuck[0])} is ready", stuck[0].label, stuck[0].since
+    assessment = Assessment().suggests(
+        f"no pod of revision {case.hash_of(stuck[0])} is ready", stuck[0].label, stuck[0].since
     )
-    assessment.supports(0.4, f"pods of the newest revision are ready ({good[0].name})")
+    assessment.notes(f"pods of the newest revision are ready ({good[0].name})")
     sentence = f"{names(stuck)} cannot start with an old revision, and under OnDelete {case.label} does not replace it by {case.update_hash}, which runs"
     advice = Fix(
         f"Delete {names(stuck)}: the new pods have the present template",
@@ -158,8 +111,8 @@ def _by_image(case: Case) -> Hypothesis | None:
             or (case.ready and pod.stage != "image")
         ):
             continue
-        assessment = Assessment().supports(
-            0.85, f"{pod.name} has the image {old}, and the template {new}", f"{case.label} spec.template"
+        assessment = Assessment().proves(
+            f"{pod.name} has the image {old}, and the template {new}", f"{case.label} spec.template"
         )
         sentence = (
             f"{pod.name} still has the image {old}, never became ready, and blocks {case.label} from rolling out {new}"
@@ -198,19 +151,17 @@ def _abandoned(case: Case, pod: PodState) -> bool:
     return not any(p.stage == "ready" and case.hash_of(p) == case.hash_of(pod) for p in case.pods)
 
 
-@cause("The Deployment is paused", needs=("deployments", "replicasets"), explains=("progress-deadline",))
+@cause("The Deployment is paused", "rollout", needs=("deployments", "replicasets"))
 def deployment_paused(case: Case) -> Hypothesis | None:
     """The Deployment is paused, so changes of its template are not rolled out."""
     if case.kind != "Deployment" or not case.spec.get("paused"):
         return None
-    assessment = Assessment().supports(0.85, "spec.paused is true", f"{case.label} spec.paused")
+    assessment = Assessment().proves("spec.paused is true", f"{case.label} spec.paused")
     progressing = condition(case.obj, "Progressing") or {}
     since = None
     if progressing.get("reason") == "DeploymentPaused":
         since = transition_at(progressing)
-        assessment.supports(
-            0.5, "Progressing is Unknown: DeploymentPaused", f"{case.label} condition Progressing", since
-        )
+        assessment.suggests("Progressing is Unknown: DeploymentPaused", f"{case.label} condition Progressing", since)
     has_changes = bool(case.outdated) or _unmade(case)
     severity: Severity = "problem"
     age = None if since is None else case.now - since
@@ -218,7 +169,7 @@ def deployment_paused(case: Case) -> Hypothesis | None:
         # A pause without a pending change has no effect.
         severity = "notice"
     elif age is not None and age < MINUTE:
-        assessment.contradicts(0.2, f"it was paused {human_duration(age)} ago, perhaps on purpose")
+        assessment.contradicts(f"it was paused {human_duration(age)} ago, perhaps on purpose")
     effect = "a changed template is not rolled out" if has_changes else "no change waits"
     sentence = f"{case.label} is paused" + (f" for {human_duration(age)}" if age is not None else "") + f": {effect}"
     advice = Fix(
@@ -237,7 +188,12 @@ def _unmade(case: Case) -> bool:
     return bool(case.pods) and not case.update_hash
 
 
-@cause("OnDelete: pods are updated only when they are deleted", needs=("pods", "controllerrevisions"))
+@cause(
+    "OnDelete: pods are updated only when they are deleted",
+    "rollout",
+    "mechanism",
+    needs=("pods", "controllerrevisions"),
+)
 def on_delete_drift(case: Case) -> Hypothesis | None:
     """The update strategy is OnDelete: pods keep their old revision until they are deleted."""
     if case.strategy != "OnDelete" or unfinished_change(case) is not None:  # A rollout chooses the pods itself.
@@ -247,23 +203,19 @@ def on_delete_drift(case: Case) -> Hypothesis | None:
     ) is None:
         return None
     outdated = [p for p in case.pods if p.pod in found[0]]
-    assessment = Assessment().supports(
-        0.8,
+    assessment = Assessment().proves(
         f"updateStrategy is OnDelete, and {clause(outdated, 'is')} not of the newest revision",
         f"{case.label} spec.updateStrategy.type",
     )
     since = case.spec_changed_at
     age = None if since is None else case.now - since
     if age is not None and age >= 30 * MINUTE:
-        assessment.supports(
-            0.4,
-            f"the newest template has waited for {human_duration(age)}",
-            f"{case.label} metadata.managedFields",
-            since,
+        assessment.notes(
+            f"the newest template has waited for {human_duration(age)}", f"{case.label} metadata.managedFields", since
         )
     elif age is not None:
         assessment.contradicts(
-            0.1, f"the template changed {human_duration(age)} ago: the pods may be deleted soon", at=since
+            f"the template changed {human_duration(age)} ago: the pods may be deleted soon", at=since
         )
     sentence = (
         f"{names(outdated)} {'runs' if len(outdated) == 1 else 'run'} an older revision: with "
@@ -276,7 +228,7 @@ def on_delete_drift(case: Case) -> Hypothesis | None:
     owner = owner_of_object(case.obj, case.evidence)
     field = field_above(case.evidence, case.obj, "on-delete-drift") if owner is not None else ""
     if owner is not None and field:
-        assessment.supports(0.5, f"{owner.label} asks for OnDelete", f"{owner.label} {field}", since)
+        assessment.suggests(f"{owner.label} asks for OnDelete", f"{owner.label} {field}", since)
         sentence += f", and {field} of {owner.label} asks for that"
         advice = Fix(
             f"Set {field} of {owner.label} to RollingUpdate, or delete the pods one at a time, and wait each time until the new pod is ready",
@@ -296,15 +248,14 @@ CANARY = 30 * MINUTE
 """How long a canary usually runs. A partition that stays longer is probably forgotten."""
 
 
-@cause("A partition holds the update back", needs=("pods", "controllerrevisions", "configmaps"))
+@cause("A partition holds the update back", "rollout", needs=("pods", "controllerrevisions", "configmaps"))
 def partition_forgotten(case: Case) -> Hypothesis | None:
     """A partition has kept the lower ordinals on an older revision for some time."""
     found = misconfigurations.partition_forgotten(case.obj, _living(case), case.update_hash) if case.partition else None
     if found is None or unfinished_change(case) is not None:
         return None
     held_back = [p for p in case.pods if p.pod in found[0]]
-    assessment = Assessment().supports(
-        0.8,
+    assessment = Assessment().proves(
         f"partition is {case.partition}, and {names(held_back)} below it {verb(held_back, 'is')} not of the "
         "newest revision",
         f"{case.label} spec.updateStrategy.rollingUpdate.partition",
@@ -314,19 +265,17 @@ def partition_forgotten(case: Case) -> Hypothesis | None:
     all_healthy = all(p.is_healthy for p in case.pods)
     updated = [p for p in case.pods if not case.held_back(p) and case.updated(p)]
     if updated and all(p.is_healthy for p in updated):
-        assessment.supports(0.3, f"{names(updated)} at or above it {verb(updated, 'is')} updated and ready")
+        assessment.notes(f"{names(updated)} at or above it {verb(updated, 'is')} updated and ready")
     elif case.partition >= case.desired:
-        assessment.supports(0.3, "it is above every ordinal, so no pod is updated", f"{case.label} spec.replicas")
+        assessment.notes("it is above every ordinal, so no pod is updated", f"{case.label} spec.replicas")
     if age is None:
         assessment.missing("its start is not known")
     elif age < CANARY:
-        assessment.contradicts(0.15, f"it has been set for only {human_duration(age)}, so it may be a canary", at=since)
+        assessment.contradicts(f"it has been set for only {human_duration(age)}, so it may be a canary", at=since)
     else:
-        assessment.supports(
-            0.5, f"it has been set for {human_duration(age)}", f"{case.label} metadata.managedFields", since
-        )
+        assessment.suggests(f"it has been set for {human_duration(age)}", f"{case.label} metadata.managedFields", since)
     if not all_healthy:
-        assessment.contradicts(0.2, "not all of its pods are ready: the update may be held back on purpose")
+        assessment.contradicts("not all of its pods are ready: the update may be held back on purpose")
     sentence = f"the partition of {case.partition} keeps {names(held_back)} on an older revision" + (
         f", for {human_duration(age)}" if age is not None else ""
     )
@@ -356,7 +305,9 @@ def _since(case: Case) -> Instant | None:
     return created_at(newest.obj) if newest is not None else None
 
 
-@cause("The rollout has exceeded its progress deadline", needs=("deployments", "replicasets", "pods"), tells_why=False)
+@cause(
+    "The rollout has exceeded its progress deadline", "rollout", "symptom", needs=("deployments", "replicasets", "pods")
+)
 def progress_deadline(case: Case) -> Hypothesis | None:
     """The rollout has exceeded progressDeadlineSeconds: its new pods do not become available, for some other reason."""
     if case.kind != "Deployment":
@@ -369,12 +320,12 @@ def progress_deadline(case: Case) -> Hypothesis | None:
         return None  # It goes on when their Job is done, however late that is.
     at = transition_at(progressing)
     seconds = case.spec.get("progressDeadlineSeconds", 600)
-    assessment = Assessment().supports(
-        0.8, progressing.get("message") or "ProgressDeadlineExceeded", f"{case.label} condition Progressing", at
+    assessment = Assessment().proves(
+        progressing.get("message") or "ProgressDeadlineExceeded", f"{case.label} condition Progressing", at
     )
     ready = [p for p in case.outdated if p.stage == "ready"]
     if ready:
-        assessment.supports(0.1, f"{plural(len(ready), 'pod')} of the previous revision still {verb(ready, 'serves')}")
+        assessment.notes(f"{plural(len(ready), 'pod')} of the previous revision still {verb(ready, 'serves')}")
     sentence = (
         f"the rollout of {case.label} has made no progress for {seconds} s; Kubernetes does not roll it back by itself"
     )
@@ -390,7 +341,12 @@ CREATION = 10 * SECOND
 """So long at most it takes until the first pod of a new ReplicaSet exists."""
 
 
-@cause("Nothing is wrong: a change is in progress", needs=("pods", "events", "controllerrevisions", "replicasets"))
+@cause(
+    "Nothing is wrong: a change is in progress",
+    "rollout",
+    "symptom",
+    needs=("pods", "events", "controllerrevisions", "replicasets"),
+)
 def rollout_in_progress(case: Case) -> Hypothesis | None:
     """Nothing is wrong: a change is in progress. The finding estimates how long it still takes."""
     if case.server_fixed:
@@ -408,7 +364,7 @@ def rollout_in_progress(case: Case) -> Hypothesis | None:
     jobs = [job for p in unhealthy if (job := case.awaited_job(p)) is not None]
     if jobs:
         name = name_of(jobs[0])
-        assessment.supports(0.85, f"{unhealthy[0].name} waits for Job/{name}, which runs", f"Job/{name} status")
+        assessment.proves(f"{unhealthy[0].name} waits for Job/{name}, which runs", f"Job/{name} status")
     elif last_change is not None:
         allowed = (
             max(2 * (pod_time or 0), max((case.startup_limit(p) for p in unhealthy), default=0), 30 * SECOND)
@@ -418,30 +374,28 @@ def rollout_in_progress(case: Case) -> Hypothesis | None:
             allowed = CREATION
         age = case.now - last_change.at
         if age <= allowed:
-            assessment.supports(
-                0.8, f"{last_change.message} {human_duration(age)} ago", last_change.regarding, last_change.at
-            )
+            assessment.proves(f"{last_change.message} {human_duration(age)} ago", last_change.regarding, last_change.at)
         else:
             assessment.contradicts(
-                0.7, f"nothing has changed for {human_duration(age)}", last_change.regarding, last_change.at
+                f"nothing has changed for {human_duration(age)}", last_change.regarding, last_change.at
             )
-            assessment.supports(0.3, f"{plural(left, 'pod')} {verb(left, 'is')} left")
+            assessment.notes(f"{plural(left, 'pod')} {verb(left, 'is')} left")
     if not assessment.supporting:
         return None
     starting = [p for p in unhealthy if p.stage in ("unready", "creating", "init") and not case.is_late(p)]
     if starting:
-        assessment.supports(0.4, f"{starting[0].name} is still within its normal start time")
+        assessment.notes(f"{starting[0].name} is still within its normal start time")
     becoming_available = [p for p in case.pods if case.is_becoming_available(p)]
     if becoming_available:
-        assessment.supports(
-            0.3, f"{becoming_available[0].name} is ready, and counts as available {case.min_ready // SECOND} s later"
+        assessment.notes(
+            f"{becoming_available[0].name} is ready, and counts as available {case.min_ready // SECOND} s later"
         )
     if any(p.stage in ("crashing", "image", "config", "failed", "lost") for p in unhealthy):
-        assessment.contradicts(0.6, "some of its pods fail")
+        assessment.contradicts("some of its pods fail")
     loop = find_churn(case)
     if loop is not None:
         assessment.contradicts(
-            0.7, f"{loop.pod} was re-created {loop.times} times: that is not progress", case.label, loop.since
+            f"{loop.pod} was re-created {loop.times} times: that is not progress", case.label, loop.since
         )
     done = case.desired - min(left, case.desired)
     time_left = f"; about {human_duration(pod_time * left)} left" if pod_time else ""
@@ -466,7 +420,7 @@ def rollout_in_progress(case: Case) -> Hypothesis | None:
 
 def _next_start(case: Case) -> Hypothesis | None:
     pods = case.unhealthy_pods
-    assessment = Assessment().supports(0.8, f"{case.server_fixed} since the last crash", pods[0].status_path)
+    assessment = Assessment().proves(f"{case.server_fixed} since the last crash", pods[0].status_path)
     sentence = f"{names(pods)} crashed for want of a server, and {case.server_fixed} since: the next start will tell whether that has helped"
     advice = Fix("Wait: the kubelet starts a container again within five minutes. Then diagnose it again")
     title = "Waiting for the next restart"
@@ -475,9 +429,9 @@ def _next_start(case: Case) -> Hypothesis | None:
 
 @cause(
     "The new pods do not become available, so the old ones stay",
+    "rollout",
+    "mechanism",
     needs=("deployments", "replicasets", "pods"),
-    explains=("progress-deadline",),
-    tells_why=False,
 )
 def unhealthy_surge(case: Case) -> Hypothesis | None:
     """The rollout is stuck: its new pods do not become available, so the old ones stay."""
@@ -491,14 +445,12 @@ def unhealthy_surge(case: Case) -> Hypothesis | None:
     ready = [p for p in case.outdated if p.stage == "ready"]
     if not unhealthy or not ready:
         return None
-    assessment = Assessment().supports(
-        0.55,
+    assessment = Assessment().suggests(
         f"{names(unhealthy)}, of the newest revision, {verb(unhealthy, 'is')} not available",
         f"{unhealthy[0].label} condition Ready",
         unhealthy[0].since,
     )
-    assessment.supports(
-        0.2,
+    assessment.notes(
         f"{plural(len(ready), 'pod')} of the previous revision still {verb(ready, 'serves')}",
         f"{case.label} status.availableReplicas",
     )

@@ -9,7 +9,7 @@ from functools import lru_cache
 from quorate.diagnose.advice.settings import correct_setting
 from quorate.diagnose.advice.steps import expansion
 from quorate.diagnose.case import Case
-from quorate.diagnose.causes import APPLICATION_FAILS, CALLERS, CALLS_FAIL, PROBES_FAIL, REQUESTS_FAIL, cause
+from quorate.diagnose.causes import CALLERS, cause
 from quorate.diagnose.hypothesis import Assessment, Hypothesis, most_certain
 from quorate.diagnose.logs.problems import (
     MANY,
@@ -111,17 +111,9 @@ class Change:
 
 @cause(
     "A server change broke its clients",
+    "run",
+    "origin",
     needs=("pods", "services", "replicasets", "controllerrevisions"),
-    explains=(
-        *CALLS_FAIL,
-        *REQUESTS_FAIL,
-        "login-refused",
-        "data-lost",
-        "migration-pending",
-        "data-name-wrong",
-        "client-version-wrong",
-        "init-stuck",
-    ),
 )
 def server_changed(case: Case) -> Hypothesis | None:
     """A server was changed while others used it, and these, which were not changed, can no longer use it.
@@ -221,9 +213,9 @@ def _finding(server: Case, client: Case | None, problem: LoggedProblem, *, is_se
         return None
     ago, name = server.age(change.since), client.label if client is not None else "its clients"
     assessment = problem.assess_complaint()
-    assessment.supports(0.6, change.what, change.where, change.since)
+    assessment.suggests(change.what, change.where, change.since)
     if client is not None:
-        assessment.supports(0.3, f"{name} is older than that, and has not been changed since", name)
+        assessment.notes(f"{name} is older than that, and has not been changed since", name)
     is_database = runs(server.obj, problem.phrase.servers)
     lost = next((k for p in server.pods if is_database and (k := volatile_place(p))), "")
     risk = f"{server.name} restarts"
@@ -293,7 +285,7 @@ SIZE = lazy_regex(r"(\d+)([kmgt]?i?b?)", re.I)
 DISK = lazy_regex(r"\b(?:disk|space|volume|watermark)\b", re.I)
 
 
-@cause("A server is full and rejects writes", needs=CALLERS, explains=CALLS_FAIL)
+@cause("A server is full and rejects writes", "run", needs=CALLERS)
 def server_full(case: Case) -> Hypothesis | None:
     """A server has no memory or disk left for further data and refuses writes, while its pods stay ready: a full cache, a queue with an alarm."""
     if not case.has_pods:
@@ -312,7 +304,7 @@ def server_full(case: Case) -> Hypothesis | None:
         return None
     assessment = problem.assess() if problem is not None else Assessment()
     for caller, complaint in complaints[:3]:
-        assessment.supports(0.8, f"{caller.label} cannot write to it: {complaint.message.text[:200]}", complaint.where)
+        assessment.proves(f"{caller.label} cannot write to it: {complaint.message.text[:200]}", complaint.where)
     text = (problem or complaints[0][1]).message.text
     if "shared memory" in text:
         complaint = problem or complaints[0][1]
@@ -321,7 +313,7 @@ def server_full(case: Case) -> Hypothesis | None:
     limit = _limit(case)
     objects, size = [case.label], ""
     if limit is not None:
-        assessment.supports(0.4, f"{limit.where} sets {limit.key} to {limit.value}", limit.holder)
+        assessment.notes(f"{limit.where} sets {limit.key} to {limit.value}", limit.holder)
         objects, size = [case.label, limit.holder], f" ({limit.key} is {limit.value})"
     looks = problem.log_command if problem is not None else case.show_logs(case.resource)
     advice = (problem or complaints[0][1]).advice(
@@ -372,19 +364,7 @@ def _with_key(setting: Setting) -> Setting:
     return setting if setting.key else replace(setting, key=key, value=value.strip())
 
 
-@cause(
-    "An upstream server is unavailable",
-    needs=("services", "pods", "configmaps"),
-    explains=(
-        *APPLICATION_FAILS,
-        *PROBES_FAIL,
-        "name-unresolved",
-        "crash-command",
-        "init-stuck",
-        "progress-deadline",
-        "start-silent",
-    ),
-)
+@cause("An upstream server is unavailable", "run", "mechanism", needs=("services", "pods", "configmaps"))
 def server_unavailable(case: Case) -> Hypothesis | None:
     """A workload does not reach a server that it calls, because that one has a problem itself."""
     # Name the server. The diagnosis then looks there, and drops this finding if nothing is wrong with it.
@@ -405,15 +385,15 @@ def _assess(case: Case, call: Call) -> Hypothesis | None:
         return _by_its_service(case, call) if waits else None
     assessment = Assessment()
     if hint is not None:
-        assessment.cites(0.6, hint)
+        assessment.suggests(hint)
     if complaint is not None:
-        assessment.cites(0.8, complaint)
+        assessment.proves(complaint)
     if is_down:
-        assessment.supports(
-            0.6, f"{call.where} says {call.text}, and no pod of Service {call.name} is ready", f"Service/{call.name}"
+        assessment.suggests(
+            f"{call.where} says {call.text}, and no pod of Service {call.name} is ready", f"Service/{call.name}"
         )
     if is_down and is_awaited_:
-        assessment.supports(0.6, "an init container waits for it", case.label)
+        assessment.suggests("an init container waits for it", case.label)
     server, service = (
         ObjectRef(o["kind"], call.namespace, name_of(o)) for o in (*servers[:1], call.service, call.service)[:2]
     )
@@ -431,7 +411,7 @@ def _by_its_service(case: Case, call: Call) -> Hypothesis | None:
     if logged_problems(case):
         return None
     service = ObjectRef("Service", call.namespace, call.name)
-    assessment = Assessment().supports(0.6, f"{call.where} says {call.text}", call.address.setting.holder)
+    assessment = Assessment().suggests(f"{call.where} says {call.text}", call.address.setting.holder)
     sentence = f"{case.label} does not reach {call.text}"
     return assessment.finding(sentence, objects=[case.label, service.label], caused_by=service)
 
@@ -449,18 +429,14 @@ def _on_node(case: Case) -> Hypothesis | None:
             continue
         name = name_of(server)
         assessment = problem.assess() if problem is not None else Assessment()
-        assessment.supports(0.7, f"{name}, which listens on port {port} of the node, is not ready", f"Pod/{name}")
+        assessment.suggests(f"{name}, which listens on port {port} of the node, is not ready", f"Pod/{name}")
         subject = ObjectRef("Pod", namespace_of(server), name)
         sentence = f"{pod.name} does not reach {name} on port {port}"
         return assessment.finding(sentence, objects=[pod.label, subject.label], caused_by=subject)
     return None
 
 
-@cause(
-    "An external service is failing",
-    needs=("pods", "services"),
-    explains=(*REQUESTS_FAIL, "logged-error", "not-ready", "readiness-probe-wrong"),
-)
+@cause("An external service is failing", "run", "mechanism", needs=("pods", "services"))
 def outside_service_fails(case: Case) -> Hypothesis | None:
     """A service outside of the cluster fails or does not answer, and an application that needs it fails with it."""
     outside = [
@@ -476,9 +452,9 @@ def outside_service_fails(case: Case) -> Hypothesis | None:
     hosts, status = list(dict.fromkeys(p.named("host") for p in outside)), problem.named("status")
     assessment = problem.assess()
     if status:
-        assessment.supports(0.4, f"{hosts[0]} has answered, with status {status}: it can be reached", problem.where)
+        assessment.notes(f"{hosts[0]} has answered, with status {status}: it can be reached", problem.where)
     elif len(hosts) > 1:
-        assessment.contradicts(0.3, f"{', '.join(hosts[1:4])} cannot be reached either")
+        assessment.contradicts(f"{', '.join(hosts[1:4])} cannot be reached either")
     what = f"answers with status {status}" if status else "does not answer"
     if status == "429":
         what = "refuses further requests for a while (429)"
@@ -535,7 +511,7 @@ PARTS = lazy_regex(r"[0-9a-f]{6,}|\d+|\"[^\"]*\"|'[^']*'", re.I)
 is_thrown, is_wrapped, is_answered = searcher(THROWN), searcher(WRAPPED), searcher(ANSWERED)
 
 
-@cause("The application returns server errors", needs=("pods", "services"))
+@cause("The application returns server errors", "requests", "symptom", needs=("pods", "services"))
 def requests_fail(case: Case) -> Hypothesis | None:
     """An application answers requests with errors of its own: its pods are ready, and only logs tell."""
     if case.kind not in WORKLOADS or case.unhealthy_pods or not case.pods:

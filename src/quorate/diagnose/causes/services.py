@@ -38,7 +38,7 @@ from quorate.software.configuration import image_name
 from quorate.software.servers import has_data
 
 
-@cause("Port names of a Service and its endpoints differ", needs=("services", "endpoints"), explains=("logged-error",))
+@cause("Port names of a Service and its endpoints differ", "requests", needs=("services", "endpoints"))
 def endpoints_unfit(case: Case) -> Hypothesis | None:
     """The endpoints that somebody wrote for a Service without a selector have ports of other names than the Service, so it leads nowhere."""
     endpoints = case.find("endpoints", case.name) if case.kind == "Service" else None
@@ -51,7 +51,7 @@ def endpoints_unfit(case: Case) -> Hypothesis | None:
             continue
         has, needs = (f"named {n}" if n else "without a name" for n in (names[0], wanted[0]))
         text = f"the port of its endpoints is {has}, and that of the Service {needs}"
-        assessment = Assessment().supports(0.93, text, f"Endpoints/{case.name} subsets[{number}].ports")
+        assessment = Assessment().proves(text, f"Endpoints/{case.name} subsets[{number}].ports")
         sentence = f"Service {case.name} leads nowhere: {text}. They belong together only if they have the same name"
         advice = Fix(
             f"Give the port of the endpoints the name {wanted[0]}"
@@ -63,7 +63,7 @@ def endpoints_unfit(case: Case) -> Hypothesis | None:
     return None
 
 
-@cause("High latency, errors or packet loss", needs=("services", "pods"), tells_why=False)
+@cause("High latency, errors or packet loss", "requests", "symptom", needs=("services", "pods"))
 def service_degraded(case: Case) -> Hypothesis | None:
     """Alerts or metrics show that a workload is slow, fails or loses packets, and nothing else shows why."""
     # Name the workload. If a server that it calls has trouble as well, the diagnosis looks there: the deepest is the suspect.
@@ -72,12 +72,12 @@ def service_degraded(case: Case) -> Hypothesis | None:
         return None
     assessment = Assessment()
     for sign in {s.text: s for s in signs}.values():
-        assessment.supports(0.75, sign.text, "metrics", sign.since)
+        assessment.suggests(sign.text, "metrics", sign.since)
     server = troubled_server(case)
     callers = troubled_callers(case)
     if callers and server is None:
-        assessment.supports(
-            0.5, f"its callers have trouble as well ({', '.join(callers[:3])}), and no server that it calls has"
+        assessment.suggests(
+            f"its callers have trouble as well ({', '.join(callers[:3])}), and no server that it calls has"
         )
     recent = case.show_logs(case.resource, all_containers=True, since="1h", tail=100)
     advice = Fix(
@@ -94,18 +94,7 @@ ROLE = lazy_regex(r"(?:role|Role|active|leader|primary|master)$")
 """Labels that members of a group get while they run."""
 
 
-@cause(
-    "A Service does not select the pods",
-    needs=("services", "pods", "endpointslices"),
-    explains=(
-        "dns-not-ready",
-        "not-ready",
-        "bootstrap-deadlock",
-        "logged-error",
-        "target-port-name-missing",
-        "target-port-unserved",
-    ),
-)
+@cause("A Service does not select the pods", "run", needs=("services", "pods", "endpointslices"))
 def service_selector_mismatch(case: Case) -> Hypothesis | None:
     """A Service selects none of the pods that it is for: its selector does not match their labels, or matches those of other pods."""
     if case.kind == "Service" and not case.spec.get("selector") and (found := _without_selector(case)) is not None:
@@ -123,17 +112,15 @@ def service_selector_mismatch(case: Case) -> Hypothesis | None:
     )
     others = pods_behind(case.evidence, service)
     if not others:
-        assessment.supports(0.4, f"no pod of {case.namespace} matches: it has no endpoints", f"Service/{name}")
+        assessment.notes(f"no pod of {case.namespace} matches: it has no endpoints", f"Service/{name}")
     else:
         other, pod = _with_own_service(case, service), name_of(others[0])
         if other:
-            assessment.supports(
-                0.5, f"it selects the pods of {other}, which has a Service of its own", f"Service/{name}"
-            )
+            assessment.suggests(f"it selects the pods of {other}, which has a Service of its own", f"Service/{name}")
         else:
-            assessment.contradicts(0.2 if governing else 0.7, f"it selects other pods, e.g. {pod}")
+            assessment.contradicts(f"it selects other pods, e.g. {pod}")
     for _, complaint in complaining_callers(case.evidence, service)[:1]:
-        assessment.cites(0.5, complaint)
+        assessment.suggests(complaint)
     key = next(k for k, v in selected.items() if labels.get(k) != v)
     selects = "selects none of the pods of" if workload["kind"] != "Pod" else "does not select"
     sentence = (
@@ -161,10 +148,10 @@ def _without_selector(case: Case) -> Hypothesis | None:
     is_read = evidence.was_read("endpointslices.discovery.k8s.io", case.namespace)
     if not complaints or (workload is None and not is_read):
         return None
-    assessment = Assessment().supports(
-        0.6, "it has no selector, and no endpoints were written for it", f"{case.label} spec.selector"
+    assessment = Assessment().suggests(
+        "it has no selector, and no endpoints were written for it", f"{case.label} spec.selector"
     )
-    assessment.cites(0.6, complaints[0][1])
+    assessment.suggests(complaints[0][1])
     sentence = f"Service {case.name} leads nowhere: it has no selector, and no endpoints"
     if workload is None:
         advice = Fix(
@@ -208,18 +195,18 @@ def _nothing_behind(case: Case) -> Hypothesis | None:
     ):
         return None
     text = _text(selected)
-    assessment = Assessment().supports(
-        0.7, f"no pod and no workload of {case.namespace} has {text}", f"{case.label} spec.selector"
+    assessment = Assessment().suggests(
+        f"no pod and no workload of {case.namespace} has {text}", f"{case.label} spec.selector"
     )
     sentence = f"nothing runs behind Service {case.name}: it selects {text}, and no workload has that. It was deleted, or never installed"
     summary = f"Install what {case.name} is for again, from where it came (manifest, chart, GitOps)"
     if complaint is not None:
-        assessment.cites(0.7, complaint)
+        assessment.suggests(complaint)
     else:
         sentence = f"no pod is behind Service {case.name}: it selects {text}, and no pod of {case.namespace} has that"
         summary = f"Correct its selector, or the labels of the pods that it is for. If there are none: {summary[0].lower()}{summary[1:]}"
     if waiting is not None:
-        assessment.supports(0.5, f"an init container of {label_of(waiting)} waits for it", label_of(waiting))
+        assessment.suggests(f"an init container of {label_of(waiting)} waits for it", label_of(waiting))
     if (group := _without_role(case)) is not None:
         workload, role = group
         sentence = f"no pod is behind Service {case.name}: it selects {role}, and no member of {label_of(workload)} has that role"
@@ -231,7 +218,7 @@ def _nothing_behind(case: Case) -> Hypothesis | None:
         title = "No member has the role that a Service selects"
         return assessment.finding(sentence, advice, [workload, case], title=title, suspect=ObjectRef.of(workload))
     if ingress is not None:
-        assessment.supports(0.3, f"Ingress {ingress} sends requests to it", f"Ingress/{ingress}")
+        assessment.notes(f"Ingress {ingress} sends requests to it", f"Ingress/{ingress}")
         sentence += f". Ingress {ingress} sends requests to it"
     advice = Fix(summary, (case.show("deployments,statefulsets,pods", show_labels=True),))
     objects = [case.label]
@@ -330,7 +317,7 @@ _VERSION = lazy_regex(r"-(?:v?\d+|blue|green|stable|canary|primary)$")
 COMPONENT = "app.kubernetes.io/component"
 
 
-@cause("A Service also selects the pods of another application", needs=("services", "pods"), explains=("logged-error",))
+@cause("A Service also selects the pods of another application", "requests", needs=("services", "pods"))
 def service_selector_too_wide(case: Case) -> Hypothesis | None:
     """A Service selects the pods of another application, too, so some of its requests go to the wrong one."""
     # Compare images: versions, shards and roles of one application may well share a Service.
@@ -354,8 +341,8 @@ def service_selector_too_wide(case: Case) -> Hypothesis | None:
         return None
     other = name_of(strangers[0])
     selected = _text(case.spec["selector"])
-    assessment = Assessment().supports(
-        0.85, f"{selected} also selects the pods of {other}, which {why}", f"{case.label} spec.selector"
+    assessment = Assessment().proves(
+        f"{selected} also selects the pods of {other}, which {why}", f"{case.label} spec.selector"
     )
     add_complaints(assessment, case, 0.4)
     right = dict(sorted(field_at(own["spec"], "selector", "matchLabels").items()))

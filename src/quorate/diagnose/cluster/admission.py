@@ -41,9 +41,9 @@ class StatusError:
 
     def assess(self, case: Case) -> Assessment:
         failure = self.failure
-        out = Assessment(*missing_pods(case)).supports(0.93, self.message, failure.where, failure.first)
+        out = Assessment(*missing_pods(case)).proves(self.message, failure.where, failure.first)
         if failure.count > 1:
-            out.supports(0.3, f"refused {plural(failure.count, 'time')}", failure.where, failure.last)
+            out.notes(f"refused {plural(failure.count, 'time')}", failure.where, failure.last)
         return out
 
 
@@ -66,8 +66,8 @@ def retried_soon(case: Case, failure: CreationFailure, gone: str, where: str) ->
     """Return that a refusal is over and the controller has only not tried again yet; None if it should have by now."""
     if failure.last is None or case.now - failure.last > LONGEST_RETRY:
         return None
-    assessment = Assessment().supports(0.85, gone, where)
-    assessment.supports(0.3, f"the last try: {failure.message.strip()}", failure.where, failure.last)
+    assessment = Assessment().proves(gone, where)
+    assessment.notes(f"the last try: {failure.message.strip()}", failure.where, failure.last)
     sentence = f"{case.label} waits for the next try of its controller: {gone}"
     advice = Fix("Wait: the pauses between its tries double, up to 17 minutes")
     title = "The cause of the rejected pods is fixed"

@@ -149,8 +149,8 @@ def _other_scope(case: Case) -> Hypothesis | None:
                 return finding
             continue
         label = f"Cluster{kind}/{name}"
-        assessment = Assessment().supports(0.85, f"{field} means {kind} {name}", f"{case.label} {field}")
-        assessment.supports(0.4, f"{label} exists, and no {kind} of this name", label)
+        assessment = Assessment().proves(f"{field} means {kind} {name}", f"{case.label} {field}")
+        assessment.notes(f"{label} exists, and no {kind} of this name", label)
         sentence = f"{case.label} asks for {kind} {name} of its namespace, and there is only {label}"
         commands = []
         if field.startswith("spec."):
@@ -166,7 +166,7 @@ def _other_name(case: Case, field: str, kind: str, name: str) -> Hypothesis | No
     present = [name_of(o) for r in resources for o in case.listed(r)]
     if not present or case.evidence.text or not complaints(case.obj):
         return None
-    assessment = Assessment().supports(0.85, f"{field} means {kind} {name}", f"{case.label} {field}")
+    assessment = Assessment().proves(f"{field} means {kind} {name}", f"{case.label} {field}")
     sentence = f"{case.label} asks for {kind} {name}, which does not exist; there is {', '.join(present[:3])}"
     advice = Fix(f"Correct the name in {field}, or create {kind} {name}", (case.show(resources[0]),))
     return assessment.finding(sentence, advice, title="A custom resource refers to one that does not exist")
@@ -183,7 +183,7 @@ def _own_pod(case: Case) -> Hypothesis | None:
                 port = re.search(r":(\d+)", value.rpartition("//")[2])
                 right = f"<service>.<namespace>.svc{f':{port[1]}' if port else ''}"
                 place = f"{key} of its trigger {trigger.get('type')}"
-                assessment = Assessment().supports(0.88, f"{place} is {value}", f"{case.label} spec.triggers")
+                assessment = Assessment().proves(f"{place} is {value}", f"{case.label} spec.triggers")
                 sentence = f"{case.label} cannot measure the load: {place} is {value}, which is the pod of KEDA itself"
                 advice = Fix(f"Give it the address of the server in the cluster: {right}", (get("svc", A=True),))
                 return assessment.finding(sentence, advice, title=TITLE)
@@ -216,8 +216,8 @@ def _not_taken(case: Case) -> Hypothesis | None:
     if not servers or len(selectors) < len(servers) or any(matches(s, labels) for s in selectors):
         return None
     server, wanted = f"Prometheus/{name_of(servers[0])}", text(selectors[0])
-    assessment = Assessment().supports(0.9, f"{field}: {wanted}", f"{server} spec.{field}")
-    assessment.supports(0.4, f"its labels: {_shown(labels)}", f"{case.label} metadata.labels")
+    assessment = Assessment().proves(f"{field}: {wanted}", f"{server} spec.{field}")
+    assessment.notes(f"its labels: {_shown(labels)}", f"{case.label} metadata.labels")
     sentence = f"No Prometheus takes {case.label}: {server} takes only those with {wanted}, and it has {_shown(labels)}"
     missing = {k: v for k, v in (selectors[0].get("matchLabels") or {}).items() if labels.get(k) != v}
     advice = Fix(
@@ -270,8 +270,8 @@ def _is_meant(service: Obj, case: Case, wanted: dict[str, Any]) -> bool:
 
 def _other_labels(case: Case, service: Obj, wanted: str) -> Hypothesis | None:
     label, has = f"Service/{name_of(service)}", _shown(labels_of(service))
-    assessment = Assessment().supports(0.88, f"it selects Services with {wanted}", f"{case.label} spec.selector")
-    assessment.supports(0.4, f"its labels: {has}", f"{label} metadata.labels")
+    assessment = Assessment().proves(f"it selects Services with {wanted}", f"{case.label} spec.selector")
+    assessment.notes(f"its labels: {has}", f"{label} metadata.labels")
     sentence = f"{case.label} finds no Service: it selects those with {wanted}, and {label} has {has}"
     advice = Fix(
         f"Give {label} itself these labels (metadata.labels, not spec.selector, which is about its pods), or select by the labels that it has",
@@ -284,8 +284,8 @@ def _other_port(case: Case, service: Obj, port: str) -> Hypothesis | None:
     label = f"Service/{name_of(service)}"
     names = _ports(service)
     has = f"only {', '.join(names)}" if names else "no names for its ports"
-    assessment = Assessment().supports(0.88, f"port: {port}", f"{case.label} spec.endpoints")
-    assessment.supports(0.4, f"it has {has}", f"{label} spec.ports")
+    assessment = Assessment().proves(f"port: {port}", f"{case.label} spec.endpoints")
+    assessment.notes(f"it has {has}", f"{label} spec.ports")
     sentence = f"{case.label} asks for the port {port}, and {label} has {has}"
     right = f"Write port: {names[0]} in {case.label}" if len(names) == 1 else f"Name the port of {label} {port}"
     advice = Fix(

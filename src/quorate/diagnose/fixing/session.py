@@ -144,10 +144,6 @@ def _owner(case: Case, step: PlanStep) -> Owner | None:
     return owner_of_object(step.expected) or (operator if resource == CLAIMS else None)
 
 
-MIN_CONFIDENCE = 0.6
-"""Below this confidence in the cause, the user has to name the remedy."""
-
-
 def select(result: DiagnosisResult, request: DiagnosisRequest, remedy: str) -> tuple[Diagnosis, str]:
     """Return the diagnosis to act on, and the label of the remedy's target. Raises RemedyError."""
     # A healthy Service or PDB stands for its workloads.
@@ -192,10 +188,8 @@ def plan_fix(
         return choose_named(Case(read, obj), diagnosis.findings, remedy, values, target)
     if finding is None:
         raise RemedyError(f"{diagnosis.headline}: without a cause there is no remedy")
-    if finding.confidence < MIN_CONFIDENCE:
-        raise RemedyError(
-            f"{finding.cause} is only {finding.likelihood} ({finding.confidence:.0%}): check it, then choose a remedy with --remedy"
-        )
+    if not finding.counts:
+        raise RemedyError(f"{finding.cause} is only a guess: check it, then choose a remedy with --remedy")
     needs = [w for act in remedies_for(case, finding) for w in REMEDIES[act.name].needs]
     return choose(Case(_read_more(evidence, writer, needs, diagnosis.namespace), obj), finding, values)
 
@@ -241,7 +235,6 @@ Agree = Callable[[FixResult], bool]
 
 DEFAULT_TIMEOUT: Duration = 5 * MINUTE
 DIAGNOSE_INTERVAL: Duration = 3 * SECOND
-CERTAIN = 0.95
 SETTLING_TIME: Duration = 30 * SECOND
 """How long another cause has to stay certain: pods that are replaced are briefly unhealthy."""
 REACTION_TIME: Duration = SECOND
@@ -382,7 +375,7 @@ def _wait_until_healthy(
         if (last is not None and last.verdict == "healthy") or target.writer.now >= until:
             return last
         first = last.first if last is not None else None
-        found = first.cause if first is not None and first.confidence >= CERTAIN and first.cause != cause else ""
+        found = first.cause if first is not None and first.grade == "confirmed" and first.cause != cause else ""
         if found != new_cause:
             new_cause, since = found, target.writer.now
         elif found and target.writer.now - since >= SETTLING_TIME:

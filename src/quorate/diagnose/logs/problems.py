@@ -262,11 +262,11 @@ class LoggedProblem:
                 if pod.exit is not None
                 else "it has not finished"
             )
-            out.supports(0.5, f"{self.state}: {ended}", pod.status_path, pod.since)
+            out.suggests(f"{self.state}: {ended}", pod.status_path, pod.since)
         elif pod.stage == "ready" and len(self.pods) > 1:
-            out.supports(0.3, f"{names(self.pods)} say the same", self.where)
+            out.notes(f"{names(self.pods)} say the same", self.where)
         elif pod.stage == "unready":
-            out.supports(0.3, f"{clause(self.pods, 'is')} not ready", f"{pod.label} condition Ready", pod.since)
+            out.notes(f"{clause(self.pods, 'is')} not ready", f"{pod.label} condition Ready", pod.since)
         return out
 
     def assess_complaint(self) -> Assessment:
@@ -692,7 +692,7 @@ def refusing_server(case: Case, kinds: tuple[str, ...]) -> Hypothesis | None:
     sentence = f"{problem.state}: {message.meaning if message.phrase.meaning else title[0].lower() + title[1:]}: {message.text}"
     summary, risk = _LOGIN if is_login else _HANDSHAKE
     assessment = problem.assess()
-    assessment.contradicts(0.15, "a client that calls the pod by its own address may be the one that is refused")
+    assessment.contradicts("a client that calls the pod by its own address may be the one that is refused")
     advice = Fix(summary, (problem.log_command,), risk)
     return assessment.finding(sentence, advice, title=problem.title(title))
 

@@ -336,8 +336,8 @@ def several_unreached(case: Case, problem: LoggedProblem) -> Hypothesis | None:
     others = [h for h in hosts if h != problem.named("host")]
     if problem not in found or len(hosts) < 2 or problem.first.stage != "unseen":
         return None
-    assessment = problem.assess().supports(
-        0.5, f"{', '.join(others)} {verb(others, 'does')} not answer either", problem.where
+    assessment = problem.assess().suggests(
+        f"{', '.join(others)} {verb(others, 'does')} not answer either", problem.where
     )
     if all(p.named("port") == "53" and p.phrase.software == "CoreDNS" for p in found):
         sentence = f"neither {' nor '.join(hosts[:3])} answers the DNS of the cluster: pods seem to reach nothing outside of the cluster"

@@ -264,21 +264,19 @@ class Blocked:
         policy, workload = f"NetworkPolicy/{name_of(self.policy)}", self.source
         pods = pods_of(evidence, workload)
         unready = [name_of(p) for p in pods if not is_ready(p)]
-        assessment = Assessment().supports(
-            0.6, f"no rule admits {self.text.replace(' from reaching ', ' to ')}", policy
-        )
+        assessment = Assessment().suggests(f"no rule admits {self.text.replace(' from reaching ', ' to ')}", policy)
         if self.slip is not None:
-            assessment.supports(0.5, self.slip.text, f"{policy} {self.slip.path[1:].replace('/', '.')}")
+            assessment.suggests(self.slip.text, f"{policy} {self.slip.path[1:].replace('/', '.')}")
         if self.complaint is not None:
-            assessment.cites(0.7, self.complaint)
+            assessment.suggests(self.complaint)
         elif unready:
-            assessment.supports(0.5, f"{', '.join(unready[:3])} {verb(unready, 'is')} not ready", f"Pod/{unready[0]}")
+            assessment.suggests(f"{', '.join(unready[:3])} {verb(unready, 'is')} not ready", f"Pod/{unready[0]}")
         elif logs_were_read(evidence, workload):
-            assessment.contradicts(0.6, f"the log of {name_of(workload)} does not complain about it")
+            assessment.contradicts(f"the log of {name_of(workload)} does not complain about it")
         made = created_at(self.policy)
         since = (self.complaint.message.at if self.complaint is not None else None) or evidence.now
         if made is not None and 0 <= since - made < HOUR:
-            assessment.supports(0.4, f"{policy} was made {human_duration(since - made)} before that", policy, made)
+            assessment.notes(f"{policy} was made {human_duration(since - made)} before that", policy, made)
         return assessment
 
 
@@ -495,12 +493,12 @@ def _own_namespace_only(case: Case) -> Hypothesis | None:
         text = ", ".join(f"{k}={v}" for k, v in sorted(labels.items()))
         if home is None and general is not None:
             other = f"NetworkPolicy/{name_of(general)}"
-            assessment = Assessment().supports(
-                0.7, f"{other} admits all pods of {case.namespace} already", f"{other} spec.ingress"
+            assessment = Assessment().suggests(
+                f"{other} admits all pods of {case.namespace} already", f"{other} spec.ingress"
             )
         else:
-            assessment = Assessment().supports(
-                0.8, f"pods with {text} mostly run in a namespace of their own", f"{case.label} spec.{field}"
+            assessment = Assessment().proves(
+                f"pods with {text} mostly run in a namespace of their own", f"{case.label} spec.{field}"
             )
         if not pods:
             assessment.missing("the pods were not read, so it is not known whether any has these labels")
@@ -529,8 +527,8 @@ def _without_dns(case: Case) -> Hypothesis | None:
     if message is None or not _closes_egress(case.obj) or any(map(_admits_dns, alike)):
         return None
     what = "lets its pods send to no port 53" if case.spec.get("egress") else "lets its pods send nothing"
-    assessment = Assessment().supports(0.8, f"it {what}", f"{case.label} spec.egress")
-    assessment.supports(0.4, f"the text mentions DNS ({message[0]})", "the text")
+    assessment = Assessment().proves(f"it {what}", f"{case.label} spec.egress")
+    assessment.notes(f"the text mentions DNS ({message[0]})", "the text")
     rule = {
         "to": [
             {
@@ -557,8 +555,8 @@ def _without_ingress_controller(case: Case) -> Hypothesis | None:
     if others or any("podSelector" not in p or "namespaceSelector" in p for p in peers):
         return None
     what = f"admits only pods of its own namespace {case.namespace}" if peers else "denies all ingress"
-    assessment = Assessment().supports(0.8, f"it {what}", f"{case.label} spec.ingress")
-    assessment.supports(0.4, f"the text mentions external clients ({message[0]})", "the text")
+    assessment = Assessment().proves(f"it {what}", f"{case.label} spec.ingress")
+    assessment.notes(f"the text mentions external clients ({message[0]})", "the text")
     rule = {
         "from": [{"namespaceSelector": {"matchLabels": {NAMESPACE_LABEL: placeholder("namespace-of-the-controller")}}}]
     }
@@ -584,10 +582,8 @@ def _unlabelled_namespace(case: Case) -> Hypothesis | None:
         )
         if match is None:
             continue
-        assessment = Assessment().supports(
-            0.75, f"it asks for namespaces with {key}={value}", f"{case.label} spec.ingress"
-        )
-        assessment.supports(0.4, f"the text says: {match[0]}", "the text")
+        assessment = Assessment().suggests(f"it asks for namespaces with {key}={value}", f"{case.label} spec.ingress")
+        assessment.notes(f"the text says: {match[0]}", "the text")
         sentence = (
             f"{case.label} admits namespaces with the label {key}={value}, which the pods have: labels of pods do not count for a namespaceSelector, so pods "
             f"of {case.namespace} itself are kept out as well, unless the namespace has it"

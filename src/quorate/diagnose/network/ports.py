@@ -145,7 +145,7 @@ def dead_address(case: Case) -> Hypothesis | None:
     event = case.last_event(BYPASSED)
     if event is None:
         return None
-    assessment = Assessment().supports(0.85, event.message, "the lookups in the text", event.last)
+    assessment = Assessment().proves(event.message, "the lookups in the text", event.last)
     if "on the same node" in event.message:
         sentence = (
             f"{event.message}: between pods of one node the answer comes back over the bridge, past the rules that give it the address of the Service, "

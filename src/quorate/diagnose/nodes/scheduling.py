@@ -213,8 +213,7 @@ class UnschedulablePods:
         )
         events = case.events_of(pod.pod, "FailedScheduling")
         if events:
-            out.supports(
-                0.2,
+            out.notes(
                 f"FailedScheduling was reported {plural(events[-1].count, 'time')}",
                 f"event on {pod.label}",
                 events[-1].first,

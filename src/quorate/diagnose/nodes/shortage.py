@@ -166,8 +166,7 @@ def shortage(case: Case, title: str, resource: str, reason: str = "") -> Hypothe
         whole = format_quantity(resource, node.allocatable)
         if request > node.free:
             detail = f", and {node.node}, {which}, has {format_quantity(resource, max(node.free, 0 * request))} of {whole} left"
-            assessment.supports(
-                0.5,
+            assessment.suggests(
                 f"{pod.name} requests {format_quantity(resource, request)} {resource}{detail}",
                 f"Node/{node.node} status.allocatable",
             )
@@ -195,7 +194,7 @@ def shortage(case: Case, title: str, resource: str, reason: str = "") -> Hypothe
     advice = _advice(case, pod, resource, node, place, never_fits)
     growth = None if never_fits else grown_workload(case, resource, blocked_pods.nodes, request)
     if growth is not None:
-        assessment.supports(0.3, growth.text, growth.subject.label)
+        assessment.notes(growth.text, growth.subject.label)
         sentence, advice = f"{sentence}. {growth.text}", growth.advice
         objects.append(growth.subject.label)
     meant = {name_of(n) for n in blocked_pods.nodes}
@@ -212,7 +211,7 @@ def shortage(case: Case, title: str, resource: str, reason: str = "") -> Hypothe
         name = name_of(scaler)
         label = f"VerticalPodAutoscaler/{name}"
         text = f"{label} has raised the request of its pods to {format_quantity(resource, request)} {resource}"
-        assessment.supports(0.6, text, f"{label} status.recommendation")
+        assessment.suggests(text, f"{label} status.recommendation")
         sentence, objects = f"{sentence}. {text}", [label, *objects]
         advice = Fix(
             f"Limit what {label} may request: maxAllowed in its resourcePolicy, no more than a node has. Or add larger nodes",
@@ -225,7 +224,7 @@ def shortage(case: Case, title: str, resource: str, reason: str = "") -> Hypothe
     if (defaults := _default_request(case, pod, resource)) is not None:
         label = f"LimitRange/{name_of(defaults)}"
         text = f"{label} has given it this request, as its template has none"
-        assessment.supports(0.5, text, f"{pod.label} metadata.annotations")
+        assessment.suggests(text, f"{pod.label} metadata.annotations")
         sentence, objects = f"{sentence}. {text}", [label, *objects]
         advice = Fix(
             f"Give {case.label} a request and a limit of its own, or let the owner of {label} lower the default",

@@ -180,19 +180,18 @@ def find_missing_object(case: Case, holder: Holder) -> Hypothesis | None:
             if not name:
                 name, where = reference.name, reference.where
                 if reference.name in reported:
-                    assessment.supports(
-                        0.85, _line(message, reference.name), f"{pod.label} ({pod.reason or 'FailedMount'})", pod.since
+                    assessment.proves(
+                        _line(message, reference.name), f"{pod.label} ({pod.reason or 'FailedMount'})", pod.since
                     )
                 if is_missing:
-                    assessment.supports(
-                        0.8,
+                    assessment.proves(
                         f"there is no {holder} {reference.name} in {case.namespace}",
                         f"{pod.label} {reference.where}",
                         pod.since,
                     )
                 elif objects_read:
                     assessment.contradicts(
-                        0.5, f"{holder} {reference.name} exists by now: the kubelet's next try should find it"
+                        f"{holder} {reference.name} exists by now: the kubelet's next try should find it"
                     )
                 else:
                     assessment.missing(f"{resource} were not read, so it may exist by now")
@@ -220,7 +219,7 @@ def find_missing_object(case: Case, holder: Holder) -> Hypothesis | None:
         )
     if (full := full_count(case.evidence, case.namespace, resource)) is not None:
         sentence += f", and {full.text}"
-        assessment.supports(0.1, full.text, f"{full.label} status.used")
+        assessment.notes(full.text, f"{full.label} status.used")
         remedy, objects = full.before(remedy), [full.label, *objects]
     maker, by = maker_of(case.evidence, case.namespace, name) if holder == "Secret" else None, None
     if maker is not None:
@@ -237,7 +236,7 @@ def find_missing_object(case: Case, holder: Holder) -> Hypothesis | None:
     elif holder == "Secret" and (other := maker_of_another(case.evidence, case.namespace, name)) is not None:
         source = label_of(other[0])
         sentence += f": {source} writes Secret {other[1]}"
-        assessment.supports(0.3, f"{source} writes Secret {other[1]}", f"{source} spec")
+        assessment.notes(f"{source} writes Secret {other[1]}", f"{source} spec")
         remedy = Fix(
             f"Name Secret {other[1]} in {where}: {name} is the name of the {other[0]['kind']}, not of what it writes",
             (case.show("secret", other[1]),),
@@ -263,16 +262,14 @@ def find_missing_key(case: Case) -> Hypothesis | None:
         pods = [p for p, s in pods_waiting_for_config(case) if key in s or p is pod]
         assessment = Assessment()
         if match:
-            assessment.supports(0.85, _line(message, key), f"{pod.label} ({pod.reason or 'FailedMount'})", pod.since)
+            assessment.proves(_line(message, key), f"{pod.label} ({pod.reason or 'FailedMount'})", pod.since)
         config = case.find(RESOURCES[holder], name)
         if config is not None:
             keys = sorted([*(config.get("data") or {}), *(config.get("binaryData") or {})])
             if key in keys:
-                assessment.contradicts(0.5, f"{holder} {name} has the key {key} by now")
+                assessment.contradicts(f"{holder} {name} has the key {key} by now")
             else:
-                assessment.supports(
-                    0.8, f"{holder} {name} has the keys {', '.join(keys) or 'none'}", f"{holder}/{name} data"
-                )
+                assessment.proves(f"{holder} {name} has the keys {', '.join(keys) or 'none'}", f"{holder}/{name} data")
         sentence = f"{names(pods)} cannot start: {holder} {name} has no key {key}"
         remedy = advice_with_rollback(
             case,

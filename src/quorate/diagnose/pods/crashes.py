@@ -73,14 +73,13 @@ class Crash:
             pod.since,
         )
         if self.exit is not None and self.exit.duration is not None:
-            out.supports(
-                0.1,
+            out.notes(
                 f"its last run lasted {self.exit.duration // SECOND} s",
                 f"{pod.status_path}.lastState",
                 self.exit.finished,
             )
         if self.log_lines:
-            out.supports(0.3, f"its last log line: {self.log_lines[-1]}", f"log of {pod.label} ({pod.container})")
+            out.notes(f"its last log line: {self.log_lines[-1]}", f"log of {pod.label} ({pod.container})")
         return out
 
 
@@ -211,7 +210,7 @@ def denied_huge_pages(case: Case, crash: Crash) -> Hypothesis | None:
     if not sizes or any(name.startswith("hugepages-") for name in limits):
         return None
     text = f"{pod.node} has {offered[sizes[0]]} of {sizes[0]}, and container {pod.container} requests none"
-    assessment = crash.assess(0.88).supports(0.6, text, f"Node/{pod.node} status.allocatable")
+    assessment = crash.assess(0.88).suggests(text, f"Node/{pod.node} status.allocatable")
     sentence = f"{clause(crash.pods, 'crashes')} with a bus error, as a program does that takes huge pages without a limit for them: {text}"
     advice = Fix(
         "Let the program do without huge pages (PostgreSQL: huge_pages = off, for the first start in postgresql.conf.sample of the image). "

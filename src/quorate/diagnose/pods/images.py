@@ -104,7 +104,7 @@ class FailingPull:
         detail = next((m for m in self.newest_first if not m.startswith(("Error: ", "Back-off"))), "")
         if detail and detail not in pod.message:
             is_same = pod.message.endswith(detail[-60:])
-            out.supports(0.4, "its events say the same" if is_same else _short(detail), f"event on {pod.label}")
+            out.notes("its events say the same" if is_same else _short(detail), f"event on {pod.label}")
         return out
 
 

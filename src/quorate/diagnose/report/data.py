@@ -71,6 +71,7 @@ def diagnosis(found: Diagnosis) -> Data:
 def _finding(found: Diagnosis, finding: Hypothesis) -> Data:
     assessment = {
         "state": finding.severity,
+        "grade": finding.grade,
         "for": [_evidence_item(item) for item in finding.evidence_for],
         "against": [_evidence_item(item) for item in finding.evidence_against],
         "missing": list(finding.missing),
@@ -84,7 +85,7 @@ def _finding(found: Diagnosis, finding: Hypothesis) -> Data:
 
 
 def _evidence_item(item: EvidenceItem) -> Data:
-    return {"message": item.message, "where": item.where, "weight": item.weight, "at": optional_time_text(item.at)}
+    return {"message": item.message, "where": item.where, "at": optional_time_text(item.at)}
 
 
 def _blast(blast: BlastRadius) -> Data:

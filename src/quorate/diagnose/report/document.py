@@ -1,4 +1,4 @@
-"""Diagnoses as a document. The first screen shows the problem, its start, cause and confidence, and the commands to type."""
+"""Diagnoses as a document. The first screen shows the problem, its start, cause and grade, and the commands to type."""
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
@@ -101,7 +101,7 @@ def _what_to_do(result: DiagnosisResult) -> Iterator[Block]:
             names = some([d.diagnosis.title for d in cause.dependents], MAX_NAMES)
             advice[cause.heading] = [Paragraph(f"It affects {names}."), *_advice(cause.finding)]
         elif (first := diagnosis.first) is not None and diagnosis.verdict == "problem":
-            heading = f"{diagnosis.title}{_in(diagnosis.namespace)}: {first.title} ({first.likelihood})"
+            heading = f"{diagnosis.title}{_in(diagnosis.namespace)}: {first.title} ({first.grade})"
             advice[heading] = [Paragraph(first.sentence), *_advice(first)]
     for diagnosis in (d for d in result.diagnoses if d.verdict == "unknown"):
         advice[f"{diagnosis.title}{_in(diagnosis.namespace)}: cause unknown"] = list(_state(diagnosis))
@@ -298,7 +298,7 @@ def _state(diagnosis: Diagnosis) -> Iterator[Block]:
 
 
 def _finding(number: int, finding: Hypothesis, diagnosis: Diagnosis, view: View) -> list[Block]:
-    certainty = Span(f", {finding.confidence:.0%}, {finding.likelihood}{finding.place})", "dim")
+    certainty = Span(f", {finding.grade}{finding.place})", "dim")
     title = (Span(finding.title, "strong"), Span(" (", "dim"), Span(finding.cause, "code"), certainty)
     blocks: list[Block] = [Paragraph(finding.sentence)] if finding.sentence != finding.title else []
     is_first = finding is _first(diagnosis)

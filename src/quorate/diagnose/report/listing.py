@@ -59,7 +59,7 @@ def explain_formats(name: str) -> Formats:
         similar = ", ".join(nearest(name, [*playbook.built_in_names(), *known]))
         hint = f"did you mean {similar}?" if similar else "see quorate diagnose --list -v"
         raise UsageError(f"no such playbook or cause: {name} ({hint})")
-    description, explains = " ".join(cause.description.split()), sorted(cause.explains)
+    description = " ".join(cause.description.split())
     blocks = [Gap(), Paragraph(description), Gap(), *labelled("Reads", ", ".join(cause.resources))]
     return Formats(
         kind="CauseDescription",
@@ -68,7 +68,8 @@ def explain_formats(name: str) -> Formats:
             "title": cause.title,
             "description": description,
             "reads": cause.resources,
-            "explains": explains,
+            "phase": cause.phase,
+            "depth": cause.depth,
         },
-        document=lambda _: Document(f"{name}: {cause.title}", [*blocks, *labelled("Explains", ", ".join(explains))]),
+        document=lambda _: Document(f"{name}: {cause.title}", blocks),
     )

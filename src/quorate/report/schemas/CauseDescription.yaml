@@ -4,4 +4,5 @@ properties:
   title: {type: string, description: The cause in a few words.}
   description: {type: string, description: What it is and how it is recognized.}
   reads: {ref: strings, description: The resources that it needs.}
-  explains: {ref: strings, description: The causes that can be its consequences.}
+  phase: {enum: [creation, scheduling, start, run, requests, rollout, deletion, upkeep], description: What it breaks.}
+  depth: {enum: [symptom, mechanism, reason, origin], description: "How far it gets. A deeper cause explains those of its own and of later phases."}

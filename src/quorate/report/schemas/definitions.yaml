@@ -52,7 +52,6 @@ proof:
       enum: [observed, simulated, refuted, not simulated]
       description: Observed in objects, events or logs; shown in a simulated cluster; shown there to be harmless; or unproven.
     text: {type: string, description: "What was seen, or why there is no proof."}
-    confidence: {type: number, nullable: true, minimum: 0, maximum: 1, description: Of an observation; else null.}
     drill: {type: string, description: "The drill that was simulated, if any."}
     before: {type: string, description: Its verdict without the fix.}
     after: {type: string, description: Its verdict with the fix.}
@@ -143,13 +142,15 @@ observations:
     properties:
       message: {type: string, description: The fact.}
       where: {type: string, description: "The object and field, event or log that shows it."}
-      weight: {type: number, minimum: 0, maximum: 1, description: The confidence that it gives alone.}
       at: {ref: time, nullable: true, description: "When it began, if known."}
 
 assessment:
   description: How a diagnosis has weighed a cause.
   properties:
     state: {enum: [problem, notice, progress], description: "notice: nothing is wrong yet. progress: a change is in progress."}
+    grade:
+      enum: [confirmed, likely, cause unknown]
+      description: "confirmed: the evidence states the reason. likely: it allows others. cause unknown: it only shows what happens."
     for: {ref: observations, description: The evidence for it.}
     against: {ref: observations, description: The evidence against it.}
     missing: {ref: strings, description: Evidence that was not available.}
