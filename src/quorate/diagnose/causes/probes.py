@@ -1,13 +1,11 @@
 """Causes for which a pod does not finish starting, or its probes fail."""
 
-import re
 from dataclasses import replace
 
 from quorate.diagnose.case import Case, clause, names
 from quorate.diagnose.causes import cause
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.logs.messages import unfinished_work
-from quorate.diagnose.logs.problems import waiting
 from quorate.diagnose.network.settings import addresses_in
 from quorate.diagnose.pods.containers import why_it_never_ends
 from quorate.diagnose.pods.crashes import (
@@ -20,11 +18,9 @@ from quorate.diagnose.pods.crashes import (
     run_before_kill,
 )
 from quorate.diagnose.pods.probes import (
-    TOO_SLOW,
     Probe,
     concerns,
     find_flaw,
-    group_probe,
     meaning_of_output,
     probe_of,
     refused_login,
@@ -36,18 +32,17 @@ from quorate.diagnose.rollouts import advice_with_rollback, cite_update
 from quorate.diagnose.telemetry import signs_about
 from quorate.diagnose.workload import ROLLED_OUT, pods_on
 from quorate.kube import Obj
-from quorate.kube.clock import HOUR, MINUTE, SECOND, Duration
+from quorate.kube.clock import MINUTE, SECOND, Duration
 from quorate.kube.objects import WORKLOADS, has_condition, name_of, resources_of, status_of
 from quorate.kube.pod import container_statuses
 from quorate.kube.quantity import parse
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.times import human_duration
-from quorate.model.command import describe, get, kubectl
+from quorate.model.command import describe, get
 from quorate.model.fix import Fix, Step, add_field, patch_pod_spec
-from quorate.model.logs.messages import is_probed, messages_of
+from quorate.model.logs.messages import messages_of
 from quorate.model.logs.recovery_messages import NOT, SERVING
 from quorate.model.pod_state import PodState, exit_of
-from quorate.model.unknown_fields import is_from_text
 from quorate.model.wording import plural, verb
 
 # Causes in probes and readiness.
@@ -227,175 +222,6 @@ def _open(pod: Obj) -> list[str]:
     """Return the readiness gates that are not True although the containers are ready."""
     gates = pod["spec"].get("readinessGates") or () if has_condition(pod, "ContainersReady") else ()
     return [g["conditionType"] for g in gates if not has_condition(pod, g["conditionType"])]
-
-
-_READINESS = lazy_regex(r"(?:\(combined from similar events\): )?Readiness probe (?:failed|errored): ?")
-_OTHER = lazy_regex(r"(Liveness|Startup) probe failed: ?")
-_ANSWER = lazy_regex(r"probe failed: (?:Get |dial |HTTP probe|timeout|command |OCI runtime )|probe errored", re.I)
-"""What the kubelet itself says of a probe."""
-NOT_READY_RECENT = 20
-"""So many lines tell how it fares now."""
-_WAITS = "Check what the application waits for"
-_IN_TIME = "Look at its log and its CPU limit. If it only needs longer for the answer, raise timeoutSeconds of the probe (1 second if it is not set)"
-_ANSWERS = (
-    (
-        r"(?:dial tcp |connect to )\S*?:(\d+)\b.*(?:refused|no route)",
-        ": nothing listens on port {}, which its readiness probe asks",
-        "Compare the port of the probe with the one on which the program listens, and check what the application waits for",
-    ),
-    (
-        r"server gave HTTP response to HTTPS client",
-        ": it answers its readiness probe in plain HTTP, and that asks by HTTPS",
-        "Leave scheme: HTTPS out of the probe",
-    ),
-    (
-        r"malformed HTTP response",
-        ": it answers its readiness probe, but not in HTTP: mostly the port wants TLS",
-        "Set scheme: HTTPS in httpGet of the probe, or ask only whether the port is open (tcpSocket)",
-    ),
-    (
-        r"exec: \"([^\"]+)\": (?:executable file not found|stat |permission denied)",
-        ": its readiness probe runs {}, which its image does not have",
-        "Let the probe run a program that is in the image, each word as an item of its own, or ask by httpGet or tcpSocket",
-    ),
-    (
-        r"statuscode: (404)",
-        ": it answers its readiness probe with status {}: it has no such path",
-        "Correct the path of the probe, also with the prefix under which the application serves",
-    ),
-    (
-        r"statuscode: (400)",
-        ": it refuses the request of its readiness probe (status {}): mostly the host name in it, which is the address of the pod, or its port wants TLS",
-        "Add the host to those that the application answers to (Nextcloud: trusted_domains, Django: ALLOWED_HOSTS), or let the probe send one that it knows "
-        "(httpHeaders with Host). If its log speaks of TLS, set scheme: HTTPS",
-    ),
-    (
-        r"statuscode: (401|403)",
-        ": it answers its readiness probe with status {}: this path wants a login",
-        "Let the probe ask a path that is open to all, such as the one for health, or only whether the port is open (tcpSocket)",
-    ),
-    (
-        r"Readiness probe failed:\s*()$",
-        ": its readiness probe fails without a word, mostly as it takes longer than its timeoutSeconds (1 second if it is not set)",
-        "Run the command of the probe in the container, and see how long it takes and how it ends. If it only needs longer, raise timeoutSeconds",
-    ),
-    (r"statuscode: (\d+)", ": it answers its readiness probe with status {}", _WAITS),
-)
-"""What the kubelet got from a probe, in words, and what to do."""
-
-
-@cause("A pod runs but does not become ready", "run", "symptom", needs=("pods", "events"))
-def not_ready(case: Case) -> Hypothesis | None:
-    """A pod runs but does not become ready, and no other cause explains it. An ordered rollout waits for it forever."""
-    pods = [p for p in case.in_stage("unready") if case.is_late(p)]
-    if not pods:
-        return _now_and_then(case)
-    pod = pods[0]
-    since = case.lasting(pod.since)
-    assessment = Assessment().proves(
-        f"{names(pods)}: container {pod.container} runs and has not been ready{since}",
-        f"{pod.label} condition Ready",
-        pod.since,
-    )
-    probe = pod.container_spec().get("readinessProbe")
-    unhealthy = case.events_of(pod.pod, "Unhealthy")
-    events = [t for t in unhealthy if _READINESS.match(t.message)]
-    # Of a pod that nothing but such an event tells of, the other probes are the reason.
-    other = next((m for t in unhealthy if (m := _OTHER.match(t.message))), None) if is_from_text(pod.pod) else None
-    if not events and other is not None:
-        events = unhealthy[-1:]
-    if events:
-        assessment.notes(
-            f"{events[-1].message.strip()[:200]} ({plural(events[-1].count, 'time')})",
-            f"event on {pod.label}",
-            events[-1].first,
-        )
-    elif probe:
-        assessment.missing("no event shows the result of the readiness probe")
-    if case.usual_start is not None:
-        assessment.notes(f"its other pods took {human_duration(case.usual_start)} to become ready")
-    cite_update(assessment, case, pods, 0.3, "are affected")
-    waits = "; the rollout waits for it" if case.outdated or (case.ordered and case.missing) else ""
-    # Only the output of a command is a message of the software itself.
-    output = "" if not events or _ANSWER.search(events[-1].message) else _READINESS.sub("", events[-1].message)
-    meaning = case.meaning_of(output) if output else None
-    answer, summary = _answer(events[-1].message) if events and meaning is None else ("", _WAITS)
-    server = waiting(pod) if meaning is None and not answer else None
-    lines = case.log_of(pod)
-    if (
-        meaning is None
-        and (work := unfinished_work(lines))
-        and not any(w.level in ("error", "fatal") for w in lines[-NOT_READY_RECENT:])
-    ):
-        answer, server = f": it is still at the work of its start: {work[:200]}", None
-        summary = "See in its log whether that work goes on, and let it finish: a restart would begin it again"
-    title = ""
-    if meaning is None and (shared := group_probe(case, pods)) is not None:
-        title, server = "The readiness probe checks the health of the whole cluster", None
-        answer = f": the readiness probe asks for the health of the whole group, so one member that is down or catches up makes all unready: {shared[0]}"
-        summary = (
-            "See in the logs which member the group misses, and let it come back: restart none of the others. Then let the probe ask only for the "
-            f"member itself ({shared[1]})"
-        )
-    if other is not None:
-        answer = answer.replace("readiness", other[1].lower())
-    sentence = (
-        f"{names(pods)} {'runs' if len(pods) == 1 else 'run'} but {verb(pods, 'does')} not "
-        f"become ready{since}{waits}{f': {meaning.text}: {meaning.line}' if meaning is not None else answer}"
-    )
-    ending = [line.text for line in lines if not is_probed(line.text)][-2:]
-    if meaning is None and summary == _WAITS and len(ending) == 2 and ending[0] == ending[1]:
-        sentence += f"; its log repeats: {ending[0][:200]}"
-    advice = advice_with_rollback(
-        case,
-        meaning.advice if meaning is not None and meaning.advice else summary,
-        case.show_logs(pod.name, pod.container),
-        case.describe("pod", pod.name),
-    )
-    if server is not None:
-        command = kubectl("exec", pod.name, n=case.namespace).running(*server.check)
-        advice = advice_with_rollback(case, server.advice, command)
-        return assessment.finding(f"{sentence}: {server.why}", advice, pods, title=server.title)
-    title = title if meaning is None else f"{meaning.text[0].upper()}{meaning.text[1:]}"
-    return assessment.finding(sentence, advice, pods, title=title)
-
-
-OFTEN, LONG = 100, 1 * HOUR
-
-
-def _now_and_then(case: Case) -> Hypothesis | None:
-    """Find a readiness probe that fails again and again for hours while the pod stays ready: single answers come too late.
-
-    This holds for pasted text, where somebody asks about it. In a whole cluster such events are too common.
-    """
-    for pod in case.in_stage("ready"):
-        events = [t for t in case.events_of(pod.pod, "Unhealthy") if _READINESS.match(t.message)]
-        event = events[-1] if events and is_from_text(pod.pod) else None
-        if event is None or event.count < OFTEN or event.last - event.first < LONG:
-            continue
-        if _READINESS.sub("", event.message).strip() and not TOO_SLOW.search(event.message):
-            continue
-        text = f"{event.message.strip()} ({plural(event.count, 'time')} in {human_duration(event.last - event.first)})"
-        assessment = Assessment().proves(text, f"event on {pod.label}", event.first)
-        sentence = (
-            f"{pod.name} is ready, and its readiness probe fails now and then: mostly a single answer takes longer than "
-            "timeoutSeconds of the probe (1 second if it is not set)"
-        )
-        advice = Fix(
-            "Raise timeoutSeconds of the readiness probe, say to 5, where the pod is defined: for pods of an operator in its custom resource. If the "
-            "answers became slower, look at the CPU limit. Keep the probe",
-            (case.describe("pod", pod.name),),
-        )
-        return assessment.finding(sentence, advice, [pod], title="The readiness probe fails now and then")
-    return None
-
-
-def _answer(message: str) -> tuple[str, str]:
-    """Return what the kubelet got from the readiness probe (": nothing listens on port 8080 ..."), and what to do about it."""
-    for pattern, text, advice in _ANSWERS:
-        if found := re.search(pattern, message):
-            return text.format(*found.groups()), advice
-    return (": it does not answer its readiness probe in time", _IN_TIME) if TOO_SLOW.search(message) else ("", _WAITS)
 
 
 # Causes for which a pod does not finish starting.

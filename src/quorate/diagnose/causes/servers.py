@@ -1,10 +1,8 @@
 """Causes at a server that the workload calls."""
 
 import re
-from collections import Counter
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, replace
-from functools import lru_cache
 
 from quorate.diagnose.advice.settings import correct_setting
 from quorate.diagnose.advice.steps import expansion
@@ -22,26 +20,17 @@ from quorate.diagnose.logs.problems import (
     server_of,
     stopped_consumer,
 )
-from quorate.diagnose.network.calls import (
-    Call,
-    all_callers_of,
-    is_awaited,
-    is_outside,
-    pod_serving,
-    servers_called,
-    uses_host_network,
-)
+from quorate.diagnose.network.calls import Call, is_awaited, is_outside, pod_serving, servers_called, uses_host_network
 from quorate.diagnose.network.complaints import complaint_about, hint_about
 from quorate.diagnose.network.settings import Setting, pod_spec
 from quorate.diagnose.pods.containers import volatile_place
 from quorate.diagnose.rollouts import TemplateChange, latest_changes, newest, undo_patch
 from quorate.diagnose.target import workloads
-from quorate.diagnose.workload import ROLLED_OUT, pods_of
-from quorate.kube import Obj
+from quorate.diagnose.workload import ROLLED_OUT
 from quorate.kube.claims import storage_class_name
 from quorate.kube.clock import HOUR, MINUTE, Instant
 from quorate.kube.names import repository
-from quorate.kube.objects import WORKLOADS, containers_in, name_of, namespace_of, resources_of, status_of, uid_of
+from quorate.kube.objects import name_of, namespace_of, resources_of, status_of, uid_of
 from quorate.kube.pod import claim_names, is_ready
 from quorate.kube.quantity import add, parse
 from quorate.kube.regexes import lazy_regex
@@ -49,9 +38,7 @@ from quorate.model.command import get, grep, kubectl
 from quorate.model.events import created_at
 from quorate.model.evidence import Evidence, remembered
 from quorate.model.fix import Fix, ObjectRef, Patch, Step, patch_container, set_resources
-from quorate.model.logs.lines import LogLine, searcher
-from quorate.model.logs.messages import ASIDE, is_probed, is_request, log_of, message_in, messages_of, phrases_for
-from quorate.software.log_phrases import built_in_files
+from quorate.model.logs.messages import messages_of
 from quorate.software.servers import runs_one_of
 
 _LOGIN = lazy_regex(r"auth|pass|pwd|user|acl|secur|cred|login|secret|token|\bimage\b", re.I)
@@ -470,138 +457,3 @@ def outside_service_fails(case: Case) -> Hypothesis | None:
         Fix(f"{summary}. {case.name} itself needs no change", (problem.log_command,)),
         [case, *problem.pods],
     )
-
-
-MAX_PODS = 2
-TIMES = 2
-"""A single error is what somebody typed."""
-REQUESTS_FAIL_STILL = 12
-"""So many other messages after the last error say that it is over."""
-FEW = 3
-"""One of so many errors may be of another kind."""
-TELLING = 16
-"""Shorter messages are found in others by chance."""
-REQUESTS_FAIL_MANY = 0.2
-"""With this share of its messages an error that nobody else complains about counts, too."""
-THROWN = lazy_regex(
-    r"\b[\w.$]*[a-z](?:Exception|Error)\b(?!\w)|\bpanic(?:ked)?\b|\bunhandled\b|\buncaught\b|\bsegfault\b", re.I
-)
-OF_OTHERS = lazy_regex(
-    r"rpc error|RpcException|StatusRuntimeException|RpcError|https?://|HTTP\S*Pool|upstream|status code|time(?:d )?.?out|connect|socket|"
-    r"broken pipe|ClientAbort|cancel|unauthori[sz]ed|forbidden|invalid (?:user|password|token|credential)|not found|validation|deprecat",
-    re.I,
-)
-"""Errors that a server or a client of the application causes."""
-NO_PAGE = lazy_regex(
-    r"RoutingError|No route matches|NoRouteFound|NotFoundHttpException|Http404|NoHandlerFoundException|NoResourceFoundException|"
-    r"No static resource|RouteNotFound|Cannot (?:GET|POST|HEAD) /"
-)
-"""Somebody asked for a page that there is not, as bots do all day."""
-WRAPPED = lazy_regex(
-    r"rpc error|RpcException|StatusRuntimeException|https?://|connect|refused|time(?:d )?.?out|no such host", re.I
-)
-"""The message of another server, passed on."""
-ANSWERED = lazy_regex(
-    r"\b50\d\b(?! ?m?s\b)|internal server error|server error|code = (?:Internal|Unknown)|\bINTERNAL\b|StatusCode\W+Internal",
-    re.I,
-)
-"""How a caller says that it was answered with an error."""
-PARTS = lazy_regex(r"[0-9a-f]{6,}|\d+|\"[^\"]*\"|'[^']*'", re.I)
-"""What differs when the same error happens again."""
-is_thrown, is_wrapped, is_answered = searcher(THROWN), searcher(WRAPPED), searcher(ANSWERED)
-
-
-@cause("The application returns server errors", "requests", "symptom", needs=("pods", "services"))
-def requests_fail(case: Case) -> Hypothesis | None:
-    """An application answers requests with errors of its own: its pods are ready, and only logs tell."""
-    if case.kind not in WORKLOADS or case.unhealthy_pods or not case.pods:
-        return None
-    complaints = [text for _, text in _error_answers(case)]
-    for pod in case.in_stage("ready")[:MAX_PODS]:
-        for container in pod.containers:
-            lines = case.log_of(pod, container["name"])
-            if not lines or runs_one_of(container, _servers()):
-                continue
-            found = _repeated_to_callers(lines, complaints) or _own_error(lines)
-            if found is not None:
-                return _failed_requests(case, pod.name, container["name"], *found)
-    return None
-
-
-@lru_cache(maxsize=1)
-def _servers() -> frozenset[str]:
-    return frozenset(name for file in built_in_files() for name in file.servers)
-
-
-def _repeated_to_callers(lines: Sequence[LogLine], complaints: list[str]) -> tuple[LogLine, int, float] | None:
-    """Return what the application says itself and its callers repeat as the error that they got: it began here."""
-    messages = [w for w in lines if not w.is_frame and len(w.text) >= TELLING and not is_wrapped(w.text)]
-    passed_on = [w for w in messages if any(w.text in complaint for complaint in complaints)]
-    return (passed_on[-1], len(passed_on), len(passed_on) / len(messages)) if passed_on else None
-
-
-def _own_error(lines: Sequence[LogLine]) -> tuple[LogLine, int, float] | None:
-    """Return the last error that repeats and that no other server is the reason of, how often it happened, and its share of the log."""
-    messages = [w for w in lines if not w.is_frame and not is_probed(w.text)]
-    errors = [
-        (i, w)
-        for i, w in enumerate(messages)
-        if (w.level in ("error", "fatal") or is_thrown(w.text)) and not NO_PAGE.search(w.text)
-    ]
-    errors = [(i, w) for i, w in errors if not ASIDE.search(w.text)]
-    others = [
-        w for _, w in errors[-REQUESTS_FAIL_STILL:] if OF_OTHERS.search(w.text) or message_in(w, phrases_for([w]))
-    ]
-    # What a server does to it may be the reason of all the rest. A few errors of clients are not.
-    if len(others) * FEW > len(errors[-REQUESTS_FAIL_STILL:]) or any(
-        is_wrapped(w.text) or message_in(w, phrases_for([w])) for w in others
-    ):
-        return None
-    errors = [(i, w) for i, w in errors if not OF_OTHERS.search(w.text)]
-    counts = Counter(PARTS.sub("", w.text) for _, w in errors)
-    repeated = [(i, w) for i, w in errors if counts[PARTS.sub("", w.text)] >= TIMES]
-    if not repeated or sum(not is_request(w.text) for w in messages[repeated[-1][0] + 1 :]) > REQUESTS_FAIL_STILL:
-        return None
-    # The exception says more than the line of the framework above it.
-    last = next((w for _, w in reversed(repeated) if is_thrown(w.text)), repeated[-1][1])
-    return last, counts[PARTS.sub("", last.text)], len(repeated) / len(messages)
-
-
-def _failed_requests(
-    case: Case, pod: str, container: str, error: LogLine, times: int, share: float
-) -> Hypothesis | None:
-    thrown = is_thrown(error.text) is not None
-    weight = (0.5 if thrown else 0.35) + (0.05 if thrown and share >= REQUESTS_FAIL_MANY else 0)
-    assessment = Assessment().supports(
-        weight, f"its log says {times} times: {error.text[:300]}", f"log of {pod} ({container})", error.at
-    )
-    for caller, text in list(_error_answers(case))[:2]:
-        named = any(re.search(rf"(?<![\w-]){re.escape(name_of(s))}(?![\w-])", text) for s in case.services)
-        name = name_of(caller)
-        assessment.supports(0.7 if named else 0.3, f"{name} is answered with errors: {text[:200]}", f"log of {name}")
-    advice = Fix(
-        f"This is for the developers of {case.name}. If it began with a new version or setting, go back to the one before",
-        (case.show_logs(pod, container, tail=100), kubectl("rollout", "history", case.resource, n=case.namespace)),
-    )
-    return assessment.finding(
-        f"{case.label} is ready, but requests fail in it: {error.text[:300]}", advice, [case, f"Pod/{pod}"]
-    )
-
-
-def _error_answers(case: Case) -> Iterator[tuple[Obj, str]]:
-    """Yield the callers that were answered with errors, with the last line that says so."""
-    callers = {uid_of(w): w for s in case.services for w, _ in all_callers_of(case.evidence, s) if w is not case.obj}
-    return ((caller, text) for caller in callers.values() if (text := _answered(case.evidence, caller)))
-
-
-@remembered
-def _answered(evidence: Evidence, caller: Obj) -> str:
-    """Return the last line of a caller that says that it was answered with an error; "" if there is none."""
-    lines = (
-        w.text
-        for pod in reversed(pods_of(evidence, caller)[:MAX_PODS])
-        for container in reversed(containers_in(pod["spec"]))
-        for w in reversed(log_of(evidence, pod, container["name"]))
-        if not w.is_frame and is_answered(w.text)
-    )
-    return next(lines, "")

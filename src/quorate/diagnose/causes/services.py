@@ -23,15 +23,13 @@ from quorate.diagnose.network.ports import add_complaints, ports_of, slices_of
 from quorate.diagnose.network.settings import pod_spec
 from quorate.diagnose.related import backend_names, labels_of_pods, selected_workloads
 from quorate.diagnose.target import workloads
-from quorate.diagnose.telemetry import DEGRADED, signs_about, troubled_callers, troubled_server
-from quorate.diagnose.workload import ROLLED_OUT, pods_of
+from quorate.diagnose.workload import pods_of
 from quorate.kube import Obj
 from quorate.kube.objects import WORKLOADS, containers_in, field_at, label_of, name_of, spec_of
 from quorate.kube.pod import is_ready
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.selectors import of_labels
 from quorate.kube.suggestions import nearest
-from quorate.model.command import kubectl
 from quorate.model.fix import Fix, ObjectRef, Patch, Step, Wait, add_field, patch_template
 from quorate.model.unknown_fields import NO_ENDPOINTS, is_from_text
 from quorate.software.configuration import image_name
@@ -61,32 +59,6 @@ def endpoints_unfit(case: Case) -> Hypothesis | None:
         )
         return assessment.finding(sentence, advice, [case, f"Endpoints/{case.name}"])
     return None
-
-
-@cause("High latency, errors or packet loss", "requests", "symptom", needs=("services", "pods"))
-def service_degraded(case: Case) -> Hypothesis | None:
-    """Alerts or metrics show that a workload is slow, fails or loses packets, and nothing else shows why."""
-    # Name the workload. If a server that it calls has trouble as well, the diagnosis looks there: the deepest is the suspect.
-    signs = [s for s in signs_about(case) if s.kind in DEGRADED] if case.template else []
-    if not signs:
-        return None
-    assessment = Assessment()
-    for sign in {s.text: s for s in signs}.values():
-        assessment.suggests(sign.text, "metrics", sign.since)
-    server = troubled_server(case)
-    callers = troubled_callers(case)
-    if callers and server is None:
-        assessment.suggests(
-            f"its callers have trouble as well ({', '.join(callers[:3])}), and no server that it calls has"
-        )
-    recent = case.show_logs(case.resource, all_containers=True, since="1h", tail=100)
-    advice = Fix(
-        "Compare its log with the time at which it began",
-        (recent, kubectl("rollout", "history", case.resource, n=case.namespace))
-        if case.kind in ROLLED_OUT
-        else (recent,),
-    )
-    return assessment.finding(f"{case.label}: {signs[0].text}", advice, suspect=server)
 
 
 KINDS = ("StatefulSet", "Deployment", "DaemonSet")
