@@ -8,8 +8,8 @@ import orjson
 import pytest
 
 from quorate.diagnose.diagnosing import diagnose_dump
-from quorate.diagnose.related import with_labels
 from quorate.diagnose.request import DiagnosisRequest
+from quorate.diagnose.selection import with_labels
 from quorate.kube.selectors import selector
 from quorate.kube.times import parse_time
 from quorate.model.evidence import Evidence, collect

@@ -21,7 +21,7 @@ from quorate.diagnose.pods.states import (
     is_standby,
     successful_retry,
 )
-from quorate.diagnose.related import services_selecting
+from quorate.diagnose.selection import services_selecting
 from quorate.diagnose.workload import Revision, desired_pods, made_from, pods_of, revisions_of
 from quorate.kube import Obj
 from quorate.kube.budgets import BUDGETS, Budget, budgets_selecting

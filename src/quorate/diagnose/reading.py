@@ -13,8 +13,8 @@ from quorate.diagnose.network.calls import callers_of, calls_of, servers_of
 from quorate.diagnose.network.complaints import UNREACHABLE, complaint_about, complaints_of
 from quorate.diagnose.network.policies import blocked_connections
 from quorate.diagnose.pods.configuration import config_references
-from quorate.diagnose.related import services_selecting
 from quorate.diagnose.request import DiagnosisRequest, cases_of
+from quorate.diagnose.selection import services_selecting
 from quorate.diagnose.symptoms import symptoms_of
 from quorate.diagnose.target import AmbiguousTargetError
 from quorate.diagnose.workload import CERTIFICATE_REQUESTS, KINDS

@@ -10,7 +10,7 @@ from quorate.diagnose.engine import diagnose_case
 from quorate.diagnose.network.complaints import complaints_of
 from quorate.diagnose.nodes.states import NodeSummary, summarize_node
 from quorate.diagnose.playbook import Playbook
-from quorate.diagnose.related import unique
+from quorate.diagnose.selection import unique
 from quorate.diagnose.shared_causes import SharedCause, by_importance, shared_causes
 from quorate.diagnose.target import UnreadTargetError, check_namespace, everything, hint_for, identify, resolve
 from quorate.diagnose.workload import ALONE, KINDS

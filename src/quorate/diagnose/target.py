@@ -3,9 +3,10 @@
 from collections.abc import Iterable
 from dataclasses import replace
 
+from quorate.diagnose.graph import concerned_objects
 from quorate.diagnose.kind_names import custom_resource, custom_resources
 from quorate.diagnose.network.calls import callers_of
-from quorate.diagnose.related import concerned_objects, unique
+from quorate.diagnose.selection import unique
 from quorate.diagnose.unfinished_change import change_of_set
 from quorate.diagnose.workload import ALONE, KINDS, OTHERS, claim_owner, has_succeeded_since, workload_of
 from quorate.kube import Obj

@@ -10,15 +10,7 @@ from quorate.diagnose.advice.steps import list_variables
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.causes import CALLERS, cause
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
-from quorate.diagnose.logs.problems import (
-    LoggedProblem,
-    failing_without_reason,
-    logged,
-    logged_problems,
-    runs,
-    server_of,
-    troubled_clients,
-)
+from quorate.diagnose.logs.problems import LoggedProblem, failing_without_reason, logged, logged_problems
 from quorate.diagnose.network.calls import (
     LOCAL,
     SIDE_PORTS,
@@ -30,6 +22,7 @@ from quorate.diagnose.network.calls import (
     uses_host_network,
 )
 from quorate.diagnose.network.ports import ports_of
+from quorate.diagnose.network.servers import runs, server_of, troubled_clients
 from quorate.diagnose.network.settings import (
     ADDRESS_WORDS,
     Setting,

@@ -10,18 +10,10 @@ from quorate.diagnose.case import Case
 from quorate.diagnose.causes import CALLERS, cause
 from quorate.diagnose.cluster.rbac import FORBIDDEN, GRANT, AccessFault, RefusedAccess, access_fault, grant_advice
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
-from quorate.diagnose.logs.problems import (
-    HANDSHAKES,
-    LOGINS,
-    LoggedProblem,
-    called_server,
-    logged,
-    refusing_server,
-    server_behind,
-    server_of,
-    troubled_clients,
-)
+from quorate.diagnose.logs.problems import LoggedProblem, logged
+from quorate.diagnose.logs.refusals import HANDSHAKES, LOGINS, refusing_server
 from quorate.diagnose.network.complaints import logs_were_read
+from quorate.diagnose.network.servers import called_server, server_behind, server_of, troubled_clients
 from quorate.diagnose.network.settings import pod_spec, words_of
 from quorate.diagnose.pods.configuration import maker_of
 from quorate.diagnose.pods.containers import volatile_place
@@ -37,8 +29,8 @@ from quorate.diagnose.pods.credentials import (
     write_password,
     write_without_line_break,
 )
-from quorate.diagnose.related import labels_of_pods, services_selecting
 from quorate.diagnose.rollouts import advice_with_rollback
+from quorate.diagnose.selection import labels_of_pods, services_selecting
 from quorate.diagnose.target import workloads
 from quorate.diagnose.workload import ROLLED_OUT, pods_of
 from quorate.kube import Obj

@@ -18,14 +18,16 @@ from quorate.diagnose.cluster.autoscaling import (
     target_of,
     target_subject,
 )
+from quorate.diagnose.graph import backend_names
 from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity
 from quorate.diagnose.kind_names import custom_resources
-from quorate.diagnose.logs.problems import full_broker, logged
+from quorate.diagnose.logs.problems import logged
+from quorate.diagnose.logs.refusals import full_broker
 from quorate.diagnose.network.complaints import complaining_callers, complaints_naming
 from quorate.diagnose.network.names import is_unserved
 from quorate.diagnose.network.settings import Setting, pod_spec
 from quorate.diagnose.nodes.scheduling import selector_text
-from quorate.diagnose.related import backend_names, labels_of_pods
+from quorate.diagnose.selection import labels_of_pods
 from quorate.diagnose.target import workloads
 from quorate.diagnose.workload import ROLLED_OUT, desired_pods
 from quorate.kube import Obj

@@ -9,15 +9,8 @@ from quorate.diagnose.advice.settings import correct_setting, patch_config_map
 from quorate.diagnose.case import LONG_RUNNING_KINDS, Case, clause, names
 from quorate.diagnose.causes import cause
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
-from quorate.diagnose.logs.problems import (
-    TOKEN,
-    LoggedProblem,
-    logged,
-    read_without_value,
-    server_of,
-    troubled_clients,
-    without_token,
-)
+from quorate.diagnose.logs.problems import TOKEN, LoggedProblem, logged, read_without_value, without_token
+from quorate.diagnose.network.servers import server_of, troubled_clients
 from quorate.diagnose.network.settings import Setting, pod_spec, setting_in, settings_of
 from quorate.diagnose.pods.configuration import find_missing_key, find_missing_object
 from quorate.diagnose.pods.files import MisplacedFile, given_file, is_hidden, misplaced_file, source_of

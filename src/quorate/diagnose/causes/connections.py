@@ -12,21 +12,17 @@ from quorate.diagnose.causes import CALLERS, cause
 from quorate.diagnose.cluster.autoscaling import AUTOSCALERS, scaled_up, target_of
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.logs.messages import own_frame
-from quorate.diagnose.logs.problems import (
-    MANY,
-    STILL,
-    LoggedProblem,
+from quorate.diagnose.logs.problems import MANY, STILL, LoggedProblem, logged, logged_problems
+from quorate.diagnose.network.calls import Call, callers_of
+from quorate.diagnose.network.complaints import complaints_of, repeated_error
+from quorate.diagnose.network.servers import (
     called_server,
-    logged,
-    logged_problems,
     possible_servers,
     runs,
     server_behind,
     server_of,
     troubled_callers,
 )
-from quorate.diagnose.network.calls import Call, callers_of
-from quorate.diagnose.network.complaints import complaints_of, repeated_error
 from quorate.diagnose.network.settings import Setting, settings_of, words_of
 from quorate.diagnose.nodes.scheduling import volumes_of
 from quorate.diagnose.pods.crashes import restarted_by_probe

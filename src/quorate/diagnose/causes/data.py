@@ -8,7 +8,8 @@ from quorate.diagnose.advice.steps import doubled_size, expansion
 from quorate.diagnose.case import Case, clause
 from quorate.diagnose.causes import CALLERS, cause
 from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity
-from quorate.diagnose.logs.problems import LoggedProblem, logged, runs, server_of, troubled_clients
+from quorate.diagnose.logs.problems import LoggedProblem, logged
+from quorate.diagnose.network.servers import runs, server_of, troubled_clients
 from quorate.diagnose.network.settings import Setting, settings_of, words_of
 from quorate.diagnose.pods.containers import volatile_place
 from quorate.diagnose.rollouts import advice_with_rollback

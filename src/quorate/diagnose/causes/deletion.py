@@ -12,9 +12,9 @@ from quorate.diagnose.advice.steps import as_advice
 from quorate.diagnose.case import Case, clause, names
 from quorate.diagnose.causes import SCHEDULING, cause
 from quorate.diagnose.cluster.api_servers import api_service
+from quorate.diagnose.graph import concerned_objects
 from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity
 from quorate.diagnose.nodes.states import node_states
-from quorate.diagnose.related import concerned_objects
 from quorate.diagnose.symptoms import overdue
 from quorate.kube import Obj
 from quorate.kube.api_resources import API_SERVICES

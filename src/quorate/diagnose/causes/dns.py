@@ -49,7 +49,7 @@ from quorate.diagnose.network.names import (
 )
 from quorate.diagnose.network.ports import dead_address
 from quorate.diagnose.network.settings import ADDRESS_WORDS, Setting, pod_spec, secret_settings, settings_of, words_of
-from quorate.diagnose.related import labels_of_pods
+from quorate.diagnose.selection import labels_of_pods
 from quorate.diagnose.target import workloads
 from quorate.diagnose.workload import ROLLED_OUT, workload_of
 from quorate.kube import Obj

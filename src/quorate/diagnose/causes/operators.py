@@ -10,12 +10,12 @@ from quorate.diagnose.causes import cause
 from quorate.diagnose.cluster.chaos import IN_PODS, ONCE, Experiment, experiments_of
 from quorate.diagnose.cluster.custom_resources import references, without_targets, wrong_reference
 from quorate.diagnose.cluster.rbac import grant_advice, refused_access
+from quorate.diagnose.graph import concerned_objects
 from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity
 from quorate.diagnose.kind_names import custom_resource
 from quorate.diagnose.logs.messages import OperatorError, operator_error
 from quorate.diagnose.logs.problems import logged_problems
 from quorate.diagnose.network.calls import pods_behind
-from quorate.diagnose.related import concerned_objects
 from quorate.diagnose.unfinished_change import unfinished_change
 from quorate.diagnose.workload import workload_of
 from quorate.kube import Obj

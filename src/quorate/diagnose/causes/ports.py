@@ -10,7 +10,6 @@ from quorate.diagnose.advice.steps import list_variables
 from quorate.diagnose.case import Case, clause
 from quorate.diagnose.causes import cause
 from quorate.diagnose.hypothesis import Assessment, EvidenceItem, Hypothesis, Severity, most_certain
-from quorate.diagnose.logs.problems import troubled_clients
 from quorate.diagnose.network.calls import (
     SIDE_PORTS,
     Call,
@@ -34,6 +33,7 @@ from quorate.diagnose.network.ports import (
     set_port,
     slices_of,
 )
+from quorate.diagnose.network.servers import troubled_clients
 from quorate.diagnose.network.settings import pod_spec, settings_of
 from quorate.diagnose.pods.containers import (
     LOOPBACK,

@@ -17,16 +17,10 @@ from quorate.diagnose.cluster.controllers import (
     unobserved_for,
 )
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
-from quorate.diagnose.logs.problems import (
-    OF_MEMBERS,
-    LoggedProblem,
-    called_server,
-    logged,
-    logged_problems,
-    possible_servers,
-)
+from quorate.diagnose.logs.problems import OF_MEMBERS, LoggedProblem, logged, logged_problems
 from quorate.diagnose.network.calls import Call, service_named
 from quorate.diagnose.network.complaints import Complaint, complaints_of, repeated_error
+from quorate.diagnose.network.servers import called_server, possible_servers
 from quorate.diagnose.network.settings import Setting, settings_of, words_of
 from quorate.diagnose.target import workloads
 from quorate.diagnose.telemetry import alert_about

@@ -9,19 +9,11 @@ from quorate.diagnose.advice.steps import expansion
 from quorate.diagnose.case import Case
 from quorate.diagnose.causes import CALLERS, cause
 from quorate.diagnose.hypothesis import Assessment, Hypothesis, most_certain
-from quorate.diagnose.logs.problems import (
-    MANY,
-    STILL,
-    LoggedProblem,
-    logged,
-    logged_problems,
-    possible_servers,
-    runs,
-    server_of,
-    stopped_consumer,
-)
+from quorate.diagnose.logs.problems import MANY, STILL, LoggedProblem, logged, logged_problems
+from quorate.diagnose.logs.refusals import stopped_consumer
 from quorate.diagnose.network.calls import Call, is_awaited, is_outside, pod_serving, servers_called, uses_host_network
 from quorate.diagnose.network.complaints import complaint_about, hint_about
+from quorate.diagnose.network.servers import possible_servers, runs, server_of
 from quorate.diagnose.network.settings import Setting, pod_spec
 from quorate.diagnose.pods.containers import volatile_place
 from quorate.diagnose.rollouts import TemplateChange, latest_changes, newest, undo_patch

@@ -7,6 +7,7 @@ from quorate.diagnose.advice.steps import as_advice
 from quorate.diagnose.case import Case
 from quorate.diagnose.causes import cause
 from quorate.diagnose.cluster.admission import full_count
+from quorate.diagnose.graph import backend_names
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.network.calls import (
     callers_of,
@@ -21,7 +22,7 @@ from quorate.diagnose.network.complaints import complaining_callers, complaint_a
 from quorate.diagnose.network.names import is_unserved
 from quorate.diagnose.network.ports import add_complaints, ports_of, slices_of
 from quorate.diagnose.network.settings import pod_spec
-from quorate.diagnose.related import backend_names, labels_of_pods, selected_workloads
+from quorate.diagnose.selection import labels_of_pods, selected_workloads
 from quorate.diagnose.target import workloads
 from quorate.diagnose.workload import pods_of
 from quorate.kube import Obj

@@ -9,21 +9,11 @@ from quorate.diagnose.case import Case, clause, names
 from quorate.diagnose.causes import cause
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.logs.messages import CONTRAST, unfinished_work
-from quorate.diagnose.logs.problems import (
-    OF_CLIENTS,
-    STILL,
-    LoggedProblem,
-    called_server,
-    logged,
-    logged_problems,
-    passes_on,
-    possible_servers,
-    runs,
-    server_of,
-    waiting,
-)
+from quorate.diagnose.logs.problems import OF_CLIENTS, STILL, LoggedProblem, logged, logged_problems
+from quorate.diagnose.logs.refusals import waiting
 from quorate.diagnose.network.calls import all_callers_of, service_named
 from quorate.diagnose.network.dns import several_unreached
+from quorate.diagnose.network.servers import called_server, passes_on, possible_servers, runs, server_of
 from quorate.diagnose.network.settings import pod_spec, setting_in
 from quorate.diagnose.nodes.states import lost_node_in
 from quorate.diagnose.pods.containers import words

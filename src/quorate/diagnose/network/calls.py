@@ -14,7 +14,7 @@ from quorate.diagnose.network.settings import (
     settings_of,
     words_of,
 )
-from quorate.diagnose.related import labels_of_pods, selected_workloads, services_selecting, with_labels
+from quorate.diagnose.selection import labels_of_pods, selected_workloads, services_selecting, with_labels
 from quorate.diagnose.workload import pods_of, workload_of
 from quorate.kube import Obj
 from quorate.kube.objects import WORKLOADS, containers_in, name_of, namespace_of, owners_of, status_of, uid_of

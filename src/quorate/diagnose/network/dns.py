@@ -9,14 +9,9 @@ from dataclasses import dataclass
 from quorate.diagnose.advice.settings import patch_config_map
 from quorate.diagnose.case import Case
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
-from quorate.diagnose.logs.problems import (
-    LoggedProblem,
-    failing_without_reason,
-    logged,
-    logged_problems,
-    troubled_callers,
-)
+from quorate.diagnose.logs.problems import LoggedProblem, failing_without_reason, logged, logged_problems
 from quorate.diagnose.network.calls import cluster_ips, service_named, workloads_that_call
+from quorate.diagnose.network.servers import troubled_callers
 from quorate.diagnose.network.settings import pod_spec
 from quorate.diagnose.workload import workload_of
 from quorate.kube import Obj

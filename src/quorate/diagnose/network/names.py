@@ -11,7 +11,7 @@ from quorate.diagnose.cluster.admission import full_count
 from quorate.diagnose.network.calls import Call, service_named, specs_behind
 from quorate.diagnose.network.dns import DOMAIN
 from quorate.diagnose.network.settings import addresses_in
-from quorate.diagnose.related import labels_of_pods, services_selecting
+from quorate.diagnose.selection import labels_of_pods, services_selecting
 from quorate.diagnose.workload import ROLLED_OUT, desired_pods
 from quorate.kube import Obj
 from quorate.kube.objects import WORKLOADS, containers_in, name_of, namespace_of

@@ -30,7 +30,7 @@ from quorate.diagnose.network.complaints import (
 )
 from quorate.diagnose.network.ports import ports_of
 from quorate.diagnose.network.settings import pod_spec, settings_of
-from quorate.diagnose.related import labels_of_pods, with_labels
+from quorate.diagnose.selection import labels_of_pods, with_labels
 from quorate.diagnose.target import workloads
 from quorate.diagnose.workload import desired_pods, pods_of, workload_of
 from quorate.kube import Obj

@@ -7,8 +7,8 @@ from dataclasses import dataclass
 from urllib.parse import unquote
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.logs.problems import runs
 from quorate.diagnose.network.names import is_slip
+from quorate.diagnose.network.servers import runs
 from quorate.diagnose.network.settings import Setting, pod_spec, settings_of, words_of
 from quorate.diagnose.target import workloads
 from quorate.diagnose.workload import REVISION_RESOURCES, ROLLED_OUT
