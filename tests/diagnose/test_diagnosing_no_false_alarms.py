@@ -6,7 +6,7 @@ import pytest
 from tests.diagnose.small_cluster import EARLIER, NOW, Cluster, runs
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.causes.crashes import crash_application
+from quorate.diagnose.causes.unexplained import crash_application
 from quorate.diagnose.diagnosis import Diagnosis
 from quorate.diagnose.engine import diagnose
 from quorate.diagnose.pods.containers import program_mismatches

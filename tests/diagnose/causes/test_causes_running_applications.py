@@ -7,7 +7,7 @@ import pytest
 from quorate.diagnose.case import Case
 from quorate.diagnose.causes.authentication import login_refused
 from quorate.diagnose.causes.connections import connection_stale, lock_held
-from quorate.diagnose.causes.crashes import logged_error
+from quorate.diagnose.causes.unexplained import logged_error
 from quorate.diagnose.causes.ingress import ingress_rewrite_wrong
 from quorate.diagnose.causes.network import network_policy_blocks
 from quorate.diagnose.causes.replication import read_only_endpoint

@@ -8,12 +8,12 @@ from dataclasses import dataclass, replace
 from functools import lru_cache
 
 from quorate.kube import Obj
-from quorate.kube.clock import Instant
+from quorate.kube.clock import Duration, Instant
 from quorate.kube.objects import uid_of
 from quorate.kube.regexes import lazy_regex
 from quorate.model.evidence import Evidence
 from quorate.model.logs.lines import KNOWN_LINES, Level, LogLine
-from quorate.model.logs.messages import log_of
+from quorate.model.logs.messages import log_of, longest_gap
 
 VALUE = "<*>"
 SIMILAR = 0.8
@@ -37,6 +37,7 @@ class Pattern:
     text         the last of them
     level        the severity that they state. Where they state none, "error" if their words report a failure
     first, last  the positions of the first and the last among the messages of the log, from 0
+    gap          the longest recent pause between two of them
     after        how many messages follow the last
     """
 
@@ -48,15 +49,12 @@ class Pattern:
     last: int
     first_at: Instant | None
     last_at: Instant | None
+    gap: Duration = 0
     after: int = 0
 
     @property
     def is_error(self) -> bool:
         return self.level in ("fatal", "error")
-
-    def is_among(self, others: Iterable["Pattern"]) -> bool:
-        """Whether another log has it, too."""
-        return any(o.level == self.level and _are_alike(self.template, o.template) for o in others)
 
 
 def fold(lines: Iterable[LogLine]) -> list[Pattern]:
@@ -77,7 +75,7 @@ def fold(lines: Iterable[LogLine]) -> list[Pattern]:
         old = found[known[form]]
         template = tuple(a if a == b else VALUE for a, b in zip(old.template, words, strict=True))
         found[known[form]] = Pattern(
-            template, line.text, level, old.count + 1, old.first, position, old.first_at, line.at or old.last_at
+            template, line.text, level, old.count + 1, old.first, position, old.first_at, line.at or old.last_at, longest_gap(old.gap, old.last_at, line.at)
         )
     return sorted((replace(p, after=len(messages) - 1 - p.last) for p in found), key=lambda p: p.last)
 
@@ -89,6 +87,11 @@ def patterns_of(evidence: Evidence, pod: Obj, container: str) -> Sequence[Patter
         evidence.cache[key] = fold(log_of(evidence, pod, container))
     found: Sequence[Pattern] = evidence.cache[key]
     return found
+
+
+def is_among(text: str, patterns: Iterable[Pattern]) -> bool:
+    """Whether a line has one of these patterns."""
+    return any(_are_alike(_form(text, "")[0], p.template) for p in patterns)
 
 
 @lru_cache(maxsize=KNOWN_LINES)

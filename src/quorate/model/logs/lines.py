@@ -22,12 +22,13 @@ Level = Literal["fatal", "error", "warning", "info", ""]
 
 
 class LogLine(NamedTuple):
-    """A message. `level` is "" if the line names none. `is_frame`: it is a stack frame."""
+    """A message. `level` is "" if the line names none. `is_frame`: it is a stack frame. `took`: a duration that it states, in seconds."""
 
     text: str
     level: Level = ""
     at: Instant | None = None
     is_frame: bool = False
+    took: float | None = None
 
 
 COLOUR = lazy_regex(r"\x1b\[[0-9;?]*[ -/]*[@-~]|\x1b\][^\x07]*\x07")
@@ -74,6 +75,14 @@ DETAIL = lazy_regex(r"(?:[\w-]+: )?(?:detail|hint): +|Code: \d{3}\. Errors:", re
 
 CONTINUED = lazy_regex(r"\s+\| ?|\s+error=\s*$")
 """How Vault, Consul and Nomad write an error of several lines below their message."""
+
+TOOK = lazy_regex(
+    r"""(?:\b(?:in|took)\ |(?:duration|latency|elapsed|took|(?:response|request)_?time)_?(?P<named>ms|us|ns|s|sec|seconds)?"?\ ?[=:]\ ?"?)
+    (?P<number>\d+(?:\.\d+)?)\ ?(?P<unit>ms|µs|us|ns|s|sec|seconds)?(?![\w.])""",
+    re.X | re.I,
+)
+"""The duration of a request, in text or in a field. It needs a unit, after the number or in the name of the field."""
+_SECONDS = {"ms": 1e-3, "µs": 1e-6, "us": 1e-6, "ns": 1e-9}
 
 LONGEST = 2000
 """The maximum characters read of a message: some programs print whole files in one line, which is slow to search."""
@@ -134,11 +143,19 @@ def parse_lines(lines: Iterable[str]) -> list[LogLine]:
                 out[-1] = out[-1]._replace(text=f"{out[-1].text} {_clean(text[more.end() :])}".rstrip()[:LONGEST])
             elif out and DETAIL.match(line.text):
                 out[-1] = out[-1]._replace(text=f"{out[-1].text}. {line.text}"[:LONGEST])
+            elif out and text[:1].isspace() and _continues(out[-1], line):
+                out[-1] = out[-1]._replace(text=f"{out[-1].text}; {line.text}")
             elif below or (at and not line.at):
-                out.append(LogLine(line.text, line.level, line.at or at, below or line.is_frame))
+                out.append(line._replace(at=line.at or at, is_frame=below or line.is_frame))
             else:
                 out.append(line)
     return out
+
+
+def _continues(error: LogLine, line: LogLine) -> bool:
+    """Whether an indented line belongs to the error above it."""
+    is_plain = not (line.level or line.is_frame or line.at or error.is_frame)
+    return is_plain and error.level in ("error", "fatal") and len(error.text) + len(line.text) < LONGEST // 4
 
 
 def _whole_lines(lines: Iterable[str]) -> Iterator[tuple[Instant | None, str]]:
@@ -194,7 +211,7 @@ def _messages(text: str) -> Iterator[LogLine]:
         at = instant(time.get("$date") if isinstance(time, dict) else time if isinstance(time, str) else None)
         texts = _texts(fields)
         about = _about(fields) if level in ("fatal", "error", "warning") else ""
-        yield LogLine(_clean(": ".join(t for t in texts if "\n" not in t) + about), level, at)
+        yield LogLine(_clean(": ".join(t for t in texts if "\n" not in t) + about), level, at, took=_took(text))
         # A stack trace in a field has several lines.
         lines = [w for t in texts if "\n" in t for w in t.split("\n") if w.strip()]
         yield from (LogLine(_clean(w), level, at, bool(FRAME.match(w))) for w in lines)
@@ -211,7 +228,14 @@ def _messages(text: str) -> Iterator[LogLine]:
         mark = "info" if found[2] and found[2] != "#" else ""
         text = text[found.end() :]
     logged_at = logged_at or named_time(line)
-    yield LogLine(_clean(LOGGER.sub("", text)), mark or _level(text[:60]), logged_at, bool(FRAME.match(text)))
+    yield LogLine(_clean(LOGGER.sub("", text)), mark or _level(text[:60]), logged_at, bool(FRAME.match(text)), _took(text))
+
+
+def _took(text: str) -> float | None:
+    found = TOOK.search(text[:LONGEST])
+    if found is None or not (unit := found["unit"] or found["named"]):
+        return None
+    return float(found["number"]) * _SECONDS.get(unit.lower(), 1)
 
 
 def _json(text: str) -> Any:

@@ -6,7 +6,7 @@ from dataclasses import dataclass, field, replace
 from itertools import takewhile
 
 from quorate.kube import Obj
-from quorate.kube.clock import MINUTE, Duration, Instant
+from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
 from quorate.kube.objects import status_of, uid_of
 from quorate.kube.pod import is_ready
 from quorate.kube.regexes import lazy_regex
@@ -30,6 +30,7 @@ class LogMessage:
     share      of all messages, 0 to 1
     at, first_at  when the last and the first of them were logged
     since      when its current run of repeats began
+    gap        the longest recent pause between two of them
     """
 
     kind: str
@@ -42,6 +43,7 @@ class LogMessage:
     at: Instant | None = None
     first_at: Instant | None = None
     since: Instant | None = None
+    gap: Duration = 0
 
     def named(self, what: str) -> str:
         """Return the host, port, user ... that the line names; "" if it names none."""
@@ -90,6 +92,8 @@ PEER_KINDS = frozenset(
     }
 )
 """Kinds of errors about a server that the program calls."""
+OF_REQUESTS = PEER_KINDS - {"gave-up"} | {"no-privilege", "missing-data", "locked", "pool-empty", "too-slow", "too-many-requests", "forbidden", "full", "disk-full"}
+"""Kinds that a program logs for each request that fails, as long as they do."""
 UNREACHED = ("refused", "connection-gone", "unresolved")
 """Kinds that clients log when a server is unreachable."""
 OWN_STATES = ("replication", "archive")
@@ -117,6 +121,8 @@ OVER = 4
 """A ready pod's problem is resolved if, at its rate, this many more messages would have followed by now,"""
 SILENCE: Duration = 30 * MINUTE
 """and none has been logged for this long."""
+QUIET: Duration = 20 * SECOND
+"""A message that came again and again is history if it pauses OVER times as long as before, at least this long, while work goes on."""
 PAUSE: Duration = 90 * MINUTE
 """A message that recurs after a longer pause starts a new occurrence."""
 UNTIL_RESTART = ("deadlock", "gave-up", "leak")
@@ -243,6 +249,7 @@ def messages_in(evidence: Evidence, lines: Sequence[LogLine], ready: bool) -> tu
                 at=at,
                 first_at=old.first_at,
                 since=old.since if old.at and at and at - old.at <= PAUSE else at,
+                gap=longest_gap(old.gap, old.at, at),
             )
         # A refused connection to localhost is a consequence of the pod's other problem.
         is_own = message.kind == "refused" and message.named("host") in LOOPBACK
@@ -352,6 +359,19 @@ def _address(text: str, host: str) -> dict[str, str]:
     return {}
 
 
+def longest_gap(gap: Duration, before: Instant | None, at: Instant | None) -> Duration:
+    """Return the longest recent pause between the repeats of a message after one more of them. Earlier pauses fade."""
+    return max(gap * 9 // 10, at - before) if at is not None and before is not None else gap
+
+
+def _is_history(message: LogMessage, later: Sequence[LogLine]) -> bool:
+    """Whether a repeated complaint has stopped, and the log has gone on without an error at its end."""
+    if message.count < 2 or message.at is None or message.kind not in OF_REQUESTS or len(later) < 2:
+        return False
+    is_well = not any(w.level in ("error", "fatal") or NOT.search(w.text) for w in later[-2:])
+    return is_well and (later[-1].at or 0) - message.at > max(OVER * message.gap, QUIET)
+
+
 def has_ended(message: LogMessage, now: Instant) -> bool:
     """Whether a recurring message has not been logged for a long time."""
     if message.count < OCCASIONAL or message.at is None or message.first_at is None:
@@ -372,6 +392,8 @@ def _is_of_the_start(before: Sequence[LogLine], later: Sequence[LogLine]) -> boo
 def _is_overcome(message: LogMessage, later: Sequence[LogLine], ready: bool) -> bool:
     if (ending := message.phrase.ending) is not None:
         return any(ending.names_in(w.text) is not None for w in later)
+    if ready and _is_history(message, later):
+        return True
     last = next((w.at for w in reversed(later) if w.at is not None), None)
     if ready and last is not None and message.kind not in UNTIL_RESTART and has_ended(message, last):
         # The log continues without it: requests succeed again, or there are none.
