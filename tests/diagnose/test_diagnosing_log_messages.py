@@ -5,7 +5,7 @@ from typing import Any
 import pytest
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.causes.servers import ANSWERED
+from quorate.diagnose.causes.requests import ANSWERED
 from quorate.diagnose.logs.problems import logged_problems
 from quorate.kube.clock import SECOND
 from quorate.kube.times import parse_time, time_text

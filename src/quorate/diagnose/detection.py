@@ -91,7 +91,7 @@ def _detect(case: Case) -> tuple[list[Hypothesis], list[str]]:
     for cause in () if is_done else load():
         try:
             # That it crashes or is late is no answer where the reason is known, and gone.
-            finding = cause.detect(case) if cause.depth != "symptom" or not case.server_fixed else None
+            finding = cause.detect(case) if cause.depth not in ("symptom", "message") or not case.server_fixed else None
         except MALFORMED as error:
             unexamined.append(f"{cause.id}: {type(error).__name__}: {error}")
             continue

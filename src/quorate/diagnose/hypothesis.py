@@ -22,9 +22,9 @@ Severity = Literal["problem", "notice", "progress"]
 Grade = Literal["confirmed", "likely", "cause unknown"]
 Phase = Literal["creation", "scheduling", "start", "run", "requests", "rollout", "deletion", "upkeep"]
 """What a cause breaks. Up to "rollout" each needs those before it. "upkeep" is what serves no request: autoscaling, backups."""
-Depth = Literal["symptom", "mechanism", "reason", "origin"]
-"""How far a cause gets: what happens (it exits), how (a probe kills it), why (a setting is wrong), or an event or a change
-from which such reasons follow (its node is lost)."""
+Depth = Literal["symptom", "message", "mechanism", "reason", "origin"]
+"""How far a cause gets: what happens (it exits), what the application says of it, how it comes about (a probe kills it), why
+(a setting is wrong), or an event or a change from which such reasons follow (its node is lost)."""
 
 
 class Strength(IntEnum):
@@ -126,10 +126,10 @@ class Hypothesis:
 
     @property
     def grade(self) -> Grade:
-        """A symptom is no cause, however well it is seen."""
+        """A symptom is no cause, however well it is seen, and a message that is only quoted confirms none."""
         if not self.counts or (self.depth == "symptom" and self.severity == "problem"):
             return "cause unknown"
-        return "confirmed" if self.strength == Strength.PROOF else "likely"
+        return "confirmed" if self.strength == Strength.PROOF and self.depth != "message" else "likely"
 
     @property
     def place(self) -> str:

@@ -29,7 +29,7 @@ def in_order(findings: Iterable[Hypothesis]) -> list[Hypothesis]:
             not f.counts,
             bool(f.explained_by),
             f.phase == "upkeep",
-            f.depth == "symptom",
+            -min(_depth(f), _DEPTHS.index("mechanism")),
             -f.reach,
             -f.strength,
             -_depth(f),
@@ -56,8 +56,8 @@ def _lies_behind(cause: Hypothesis, other: Hypothesis) -> bool:
     if earlier and (cause.phase in _APART or other.phase in _APART):
         return cause.depth == "origin" and other.phase == "deletion"
     if other.phase == "rollout" and earlier:
-        return other.depth in ("symptom", "mechanism")
-    return earlier >= 0 and (deeper > 0 or (deeper == 0 < earlier and other.depth == "symptom"))
+        return other.depth in ("symptom", "message", "mechanism")
+    return earlier >= 0 and (deeper > 0 or (deeper == 0 < earlier and other.depth in ("symptom", "message")))
 
 
 def _depth(finding: Hypothesis) -> int:

@@ -24,7 +24,7 @@ from quorate.model.status.answers import Answers
 from quorate.model.target import Target, TargetError
 from quorate.software.log_phrases import Phrase
 
-# The objects beside a workload that can be wrong while its pods are healthy: its Services and autoscalers, and the Services that it
+# The objects beside a workload that can be wrong while its pods are healthy: its Services and autoscalers, and the servers that it
 # calls.
 
 MAX_CALLERS = 5
@@ -37,7 +37,8 @@ def neighbours_of(case: Case) -> list[Case]:
         return []
     scalers = [s for s in case.listed(AUTOSCALERS) if target_of(s) == (case.kind, case.name)]
     called = [c.service for c in case.calls if c.service is not None and c.address.sure]
-    return [case.other(obj) for obj in unique([*case.services, *scalers, *called])]
+    servers = [server for service in called for server in case.servers_of(service)]
+    return [case.other(obj) for obj in unique([*case.services, *scalers, *called, *servers])]
 
 
 def complaining_callers_of(case: Case) -> list[Case]:

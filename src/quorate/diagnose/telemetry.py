@@ -172,24 +172,6 @@ def _concerns(case: Case, labels: Mapping[str, str]) -> bool:
     return any(label(name).rpartition("/")[2] in names for name in NAMES)
 
 
-def troubled_server(case: Case) -> ObjectRef | None:
-    """Return a server that the workload calls and that has trouble as well, not well in the API first; None if there is none.
-
-    Where no setting says whom it calls, as with a registry, it is the one that has reached a limit.
-    """
-    found = []
-    for server in case.called_servers():
-        other = case.other(server)
-        signs = signs_about(other)
-        if server is not case.obj and (signs or other.unhealthy_pods):
-            since = min((s.since for s in signs if s.since is not None), default=case.now)
-            found.append((not other.unhealthy_pods, since, other.ref))
-    if found:
-        return min(found, key=lambda f: f[:2])[2]
-    neighbour = limited_neighbour(case)
-    return None if neighbour is None else neighbour.ref
-
-
 def limited_neighbour(case: Case) -> Case | None:
     """Return the workload of the namespace that has reached a limit while this one is slow: that of which its log complains, or the only one."""
     slow = [s.since or 0 for s in signs_about(case) if s.kind in DEGRADED]

@@ -1,5 +1,7 @@
 """What the logs of a case's pods say is wrong."""
 
+from quorate.diagnose.compare import usual_patterns
+from quorate.diagnose.logs.patterns import is_among
 import re
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
@@ -352,6 +354,7 @@ def logged_problems(case: Case) -> list[LoggedProblem]:
                 and not waits_at_its_start(case, pod, m)
                 and not is_beside_the_point(case, pod, m)
                 and not is_one_of_many(case, pod, container, m)
+                and not _is_usual(case, pod, container, m)
                 and not server_came_back(case.evidence, pod, m)
             ]
             for i, message in enumerate(messages):
@@ -365,6 +368,13 @@ def logged_problems(case: Case) -> list[LoggedProblem]:
         if troubled or unknown or at[1] in ("full", "left-behind", *FOR_GOOD) or _is_repeated([m for _, m, _ in group])
     ]
     return sorted(found, key=lambda p: (not p.decides, -len(p.pods)))
+
+
+def _is_usual(case: Case, pod: PodState, container: str, message: LogMessage) -> bool:
+    """Whether healthy pods say the same as one that fails. The words with which a container ends count in any case."""
+    if pod.stage in ("ready", "unseen") or (pod.stage != "unready" and message.lines_after <= LAST_WORDS):
+        return False
+    return is_among(message.text, usual_patterns(case, pod, container))
 
 
 def _is_repeated(messages: list[LogMessage]) -> bool:
