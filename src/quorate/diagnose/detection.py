@@ -33,12 +33,9 @@ def findings_of(case: Case, callers: tuple[str, ...] = ()) -> tuple[list[Hypothe
     """
     found, unexamined = _detect(case)
     uid = uid_of(case.obj)
-    problems: dict[ObjectRef, Hypothesis] = {}
-    for subject in {s: None for f in found for s in (f.caused_by, f.suspect) if s is not None}:
-        problem = _problem_at(case.evidence, subject, (*callers, uid))
-        if problem is not None:
-            problems[subject] = problem
-    found = [replace(f, caused_by=f.suspect) if f.suspect in problems else f for f in found]
+    subjects = dict.fromkeys(subject for finding in found for subject in finding.leads)
+    problems = {s: problem for s in subjects if (problem := _problem_at(case.evidence, s, (*callers, uid)))}
+    found = [replace(f, caused_by=_culprit(f, problems)) for f in found]
     own = [f for f in found if f.caused_by is None or f.caused_by in problems]
     out = _without_unproven_blame(found, problems)
     for finding in rank_findings(own):
@@ -50,10 +47,17 @@ def findings_of(case: Case, callers: tuple[str, ...] = ()) -> tuple[list[Hypothe
     return in_order(out), unexamined
 
 
+def _culprit(finding: Hypothesis, problems: dict[ObjectRef, Hypothesis]) -> ObjectRef | None:
+    if finding.suspect in problems:
+        return finding.suspect
+    failing = [c for c in finding.candidates if c in problems and problems[c].phase not in ("rollout", "deletion", "upkeep")]
+    return finding.caused_by or min(failing, key=lambda c: problems[c].is_shallow, default=None)
+
+
 def culprits_of(case: Case) -> Iterator[Case]:
     """Yield the objects that its findings blame or suspect, such as the DNS, whether or not a problem is known there."""
     found = in_order(f for f in _detect(case)[0] if f.severity == "problem")
-    for subject in {s: None for f in found for s in (f.caused_by, f.suspect) if s is not None}:
+    for subject in dict.fromkeys(subject for finding in found for subject in finding.leads):
         if (obj := _object(case.evidence, subject)) is not None:
             yield case.other(obj)
 
@@ -68,7 +72,7 @@ def _object(evidence: Evidence, subject: ObjectRef) -> Obj | None:
 def _without_unproven_blame(found: Iterable[Hypothesis], problems: dict[ObjectRef, Hypothesis]) -> list[Hypothesis]:
     """Return the problems of other objects, no more certain than that they are to blame here."""
     blame = {f.caused_by: f.strength for f in sorted(found, key=lambda f: f.strength)}
-    out = {(p.cause, p.caused_by): replace(p, strength=min(p.strength, blame[s])) for s, p in problems.items()}
+    out = {(p.cause, p.caused_by): replace(p, strength=min(p.strength, blame[s])) for s, p in problems.items() if s in blame}
     return list(out.values())
 
 

@@ -112,6 +112,8 @@ class Hypothesis:
     caused_by: ObjectRef | None = None
     suspect: ObjectRef | None = None
     """Another object that may be the cause. If it has a problem, that comes first; if not, this finding stands alone."""
+    candidates: tuple[ObjectRef, ...] = ()
+    """Further suspects, such as all that it calls. The first counts that has a problem which keeps it from serving."""
 
     waits_for: tuple[str, ...] = ()
     """Pods ("Pod/web-0") without whose trouble it would not be: whatever is wrong with them explains it."""
@@ -123,6 +125,16 @@ class Hypothesis:
     def counts(self) -> bool:
         """Whether there is enough evidence for it to decide a verdict."""
         return self.strength > Strength.NOTE
+
+    @property
+    def leads(self) -> tuple[ObjectRef, ...]:
+        """The other objects at which the search goes on."""
+        return tuple(ref for ref in (self.caused_by, self.suspect, *self.candidates) if ref is not None)
+
+    @property
+    def is_shallow(self) -> bool:
+        """Whether it only says what happens, or repeats what the application says."""
+        return self.depth in ("symptom", "message")
 
     @property
     def grade(self) -> Grade:
@@ -228,6 +240,7 @@ class Assessment:
         severity: Severity = "problem",
         caused_by: ObjectRef | None = None,
         suspect: ObjectRef | None = None,
+        candidates: Sequence[ObjectRef] = (),
         waits_for: Sequence[str] = (),
         reach: float = 1,
         depth: Depth | None = None,
@@ -253,6 +266,7 @@ class Assessment:
             advice=replace(advice, title=readable(advice.title)) if advice is not None else Fix(""),
             caused_by=caused_by,
             suspect=suspect,
+            candidates=tuple(candidates),
             waits_for=tuple(waits_for),
             reach=reach,
             depth=depth,

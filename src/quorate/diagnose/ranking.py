@@ -57,7 +57,7 @@ def _lies_behind(cause: Hypothesis, other: Hypothesis) -> bool:
         return cause.depth == "origin" and other.phase == "deletion"
     if other.phase == "rollout" and earlier:
         return other.depth in ("symptom", "message", "mechanism")
-    return earlier >= 0 and (deeper > 0 or (deeper == 0 < earlier and other.depth in ("symptom", "message")))
+    return earlier >= 0 and (deeper > 0 or (deeper == 0 < earlier and other.is_shallow))
 
 
 def _depth(finding: Hypothesis) -> int:

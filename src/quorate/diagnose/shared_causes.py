@@ -78,7 +78,7 @@ def urgency(diagnosis: Diagnosis) -> tuple[object, ...]:
 
     Of equal ones that whose cause is more certain comes first. What is left over comes last.
     """
-    blast = diagnosis.blast_radius
+    first, blast = diagnosis.first, diagnosis.blast_radius
     # It is unknown whether the unnamed pod of a pasted log serves.
     unnamed = is_unnamed(diagnosis.name)
     return (
@@ -87,8 +87,10 @@ def urgency(diagnosis: Diagnosis) -> tuple[object, ...]:
         blast.ready > 0 or not blast.desired or unnamed,
         diagnosis.verdict != "problem",
         not blast.claims_at_risk,
+        first is None or first.is_shallow,
+        first is None or first.depth == "symptom",
         blast.ready >= blast.desired or unnamed,
-        -(diagnosis.first.strength if diagnosis.first is not None else 0),
+        -(first.strength if first is not None else 0),
         diagnosis.namespace,
         diagnosis.label,
     )

@@ -11,7 +11,6 @@ from quorate.diagnose.case import Case
 from quorate.diagnose.target import workloads
 from quorate.kube.clock import MINUTE, Instant
 from quorate.kube.objects import name_of, uid_of
-from quorate.model.fix import ObjectRef
 from quorate.model.measurements import Sign
 
 # What alerts and metrics say about workloads: slow or failing answers, loss, and limits that are reached.

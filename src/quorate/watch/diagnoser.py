@@ -125,9 +125,7 @@ def stands_alone(diagnosis: Diagnosis) -> bool:
     problems = [finding for finding in diagnosis.findings if finding.severity == "problem"]
     if not problems:
         return diagnosis.verdict != "unknown"
-    blamed = (
-        subject for finding in problems for subject in (finding.caused_by, finding.suspect) if subject is not None
-    )
+    blamed = (subject for finding in problems for subject in finding.leads)
     return problems[0].grade == "confirmed" and all(subject.kind == "Node" for subject in blamed)
 
 

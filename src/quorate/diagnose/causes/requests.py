@@ -36,13 +36,13 @@ UNANSWERED = lazy_regex(r"(?i)timed? ?out|no route to host|unreachable")
 """Packets are lost on the way. A refusal is the answer of a server."""
 
 
-def troubled_server(case: Case) -> ObjectRef | None:
-    """Return a server that it calls and that shows trouble too: by its pods or members first, then by its log or metrics."""
+def servers_called(case: Case) -> list[ObjectRef]:
+    """Return the Services that it calls and their workloads: first those with failing pods, then by their first alert."""
     servers = [case.other(server) for server in case.called_servers() if server is not case.obj]
-    down = (s for s in servers if s.unhealthy_pods or not s.desired or problems_of(s))
-    ailing = (s for s in servers if signs_about(s) or slowdown_of(s) or logged_problems(s) or _failure(s))
-    found = next(down, None) or min(ailing, key=_first_sign, default=None) or limited_neighbour(case)
-    return found.ref if found else None
+    servers.sort(key=lambda s: (not s.unhealthy_pods, _first_sign(s)))
+    services = [ObjectRef.of(service) for service in targets(case.evidence, case.obj, "calls")]
+    neighbour = limited_neighbour(case)
+    return [*dict.fromkeys((*(s.ref for s in servers), *services, *([neighbour.ref] if neighbour else ())))]
 
 
 def _first_sign(case: Case) -> int:
@@ -64,7 +64,7 @@ def requests_fail(case: Case) -> Hypothesis | None:
     summary = f"Look at what this line names. If it began with a new version or setting of {case.name}, go back to the one before"
     advice = Fix(summary, _look_into(case, case.show_logs(pod.name, container, tail=100)))
     sentence = f"{case.label} is ready, but its log repeats: {text[:400]}"
-    return assessment.finding(sentence, advice, [case, pod], suspect=troubled_server(case))
+    return assessment.finding(sentence, advice, [case, pod], candidates=servers_called(case))
 
 
 @per_case
@@ -122,12 +122,11 @@ def service_degraded(case: Case) -> Hypothesis | None:
         assessment.suggests(sign.text, "metrics", sign.since)
     if slowdown is not None:
         assessment.suggests(slowdown)
-    server, callers = troubled_server(case), troubled_callers(case)
-    if callers and server is None:
-        assessment.notes(f"its callers have trouble as well ({', '.join(callers[:3])}), and no server that it calls has")
+    if callers := troubled_callers(case):
+        assessment.notes(f"its callers have trouble as well: {', '.join(callers[:3])}")
     log = case.show_logs(case.resource, all_containers=True, since="1h", tail=100)
     advice = Fix("Find out what it waits for since then; more replicas of its callers will not help", _look_into(case, log))
-    return assessment.finding(f"{case.label}: {assessment.supporting[0].message}", advice, suspect=server)
+    return assessment.finding(f"{case.label}: {assessment.supporting[0].message}", advice, candidates=servers_called(case))
 
 
 @cause("Only the pods on one node reach no servers", "run", needs=("pods", "nodes"))

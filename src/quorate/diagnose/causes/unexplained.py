@@ -1,10 +1,14 @@
 """The general answers: what happens to the pods, what their logs say of it, and in what they differ from healthy ones."""
 
+from quorate.kube.clock import HOUR
+from quorate.model.events import created_at
+from quorate.kube.clock import MINUTE
+from quorate.model.unknown_fields import is_from_text
 import re
 
 from quorate.diagnose.case import Case, clause, names
 from quorate.diagnose.causes import cause
-from quorate.diagnose.causes.requests import troubled_server
+from quorate.diagnose.causes.requests import servers_called
 from quorate.diagnose.compare import node_differences, unusual_patterns
 from quorate.diagnose.hypothesis import Assessment, Depth, Hypothesis
 from quorate.diagnose.logs.messages import deciding_line, unfinished_work
@@ -14,7 +18,15 @@ from quorate.diagnose.network.dns import several_unreached
 from quorate.diagnose.network.servers import passes_on, runs, server_of
 from quorate.diagnose.network.settings import setting_in
 from quorate.diagnose.nodes.states import lost_node_in
-from quorate.diagnose.pods.crashes import Crash, crashes, denied_huge_pages, describe_exit, find_churn, largest_crash, log_command
+from quorate.diagnose.pods.crashes import (
+    Crash,
+    crashes,
+    denied_huge_pages,
+    describe_exit,
+    find_churn,
+    largest_crash,
+    log_command,
+)
 from quorate.diagnose.pods.files import given_file
 from quorate.diagnose.rollouts import advice_with_rollback, update_that_began_it
 from quorate.kube.objects import label_of
@@ -34,6 +46,17 @@ from quorate.software.log_phrases import ADVICE
 _PROBE = lazy_regex(r"(?:\(combined from similar events\): )?\w+ probe (?:failed|errored): ?")
 _OF_KUBELET = lazy_regex(r"(?i)probe failed: (?:Get |dial |HTTP probe|timeout|command |OCI runtime )|probe errored")
 """What the kubelet itself says of a probe. Only the output of a command is a message of the software."""
+_WAITS = "Check what the application waits for"
+_ANSWERS = (
+    (r"(?:dial tcp |connect to )\S*?:(\d+)\b.*(?:refused|no route)", "nothing listens on port {}, which its {probe} probe asks", f"{_WAITS}, and compare the port of the probe with its own"),
+    (r'exec: "([^"]+)": (?:executable file not found|stat |permission denied)', "its {probe} probe runs {}, which its image does not have", "Let the probe run a program of the image, or ask by httpGet or tcpSocket"),
+    (r"statuscode: (400)", "it refuses the request of its {probe} probe (status {}): mostly the host name in it, or its port wants TLS", "Let the probe send a Host header that the application knows, or set scheme: HTTPS"),
+    (r"statuscode: (\d+)", "it answers its {probe} probe with status {}", _WAITS),
+    (r"(?i)timed? ?out|deadline exceeded|failed:\s*$", "it does not answer its {probe} probe in time", "Look at its log and its CPU limit. If it only needs longer for the answer, raise timeoutSeconds of the probe"),
+    (r"probe (?:failed|errored): ?(.{1,200})", "its {probe} probe gets: {}", _WAITS),
+)
+"""What the kubelet got from a probe, in words, and what to do."""
+FLAPS, LATELY = 20, 5 * MINUTE
 
 
 def _ends_by_itself(crash: Crash) -> bool:
@@ -77,6 +100,7 @@ def crash_application(case: Case) -> Hypothesis | None:
         [*nodes, *crash.pods],
         title=title,
         depth="message" if (reason or title) and not known else None,
+        reach=1 - bool(known) / 2,  # Then the finding about that phrase says more.
     )
 
 
@@ -129,16 +153,16 @@ def logged_error(case: Case) -> Hypothesis | None:
     about = f" ({label_of(server)})" if server is not None and server is not case.obj else ""
     source = _source_of(case, problem.first, message.text) if not is_of_client else ""
     suspect = _suspect(case, problem) or (ObjectRef.of(server) if server is not None and about else None)
-    # Where the phrase has a meaning of its own, the software has said what is wrong with it.
-    depth: Depth = "mechanism" if message.phrase.meaning and problem.kind not in PEER_KINDS and problem.decides else "message"
+    services = [ObjectRef.of(s) for s in case.other(server).services] if server is not None and about else []
     return problem.assess().finding(
         f"{problem.state}: {message.meaning}{about}: {message.text}{source}",
         problem.advice(ADVICE.get(problem.kind, "Correct what this line of its log names"), problem.log_command),
         [*problem.labels, case, server, *re.findall(r"\b(?:Secret|ConfigMap)/[\w.-]+", source)],
         title=problem.title(message.meaning),
-        suspect=suspect or (troubled_server(case) if is_of_client else None),
+        suspect=suspect,
+        depth="symptom" if problem.kind == "refused" and not message.phrase.meaning else None,  # It does not say why.
+        candidates=services if about or not is_of_client else servers_called(case),
         severity="notice" if server is not None and _only_waits(case.other(server), problem) else "problem",
-        depth=depth,
     )
 
 
@@ -177,7 +201,7 @@ def not_ready(case: Case) -> Hypothesis | None:
     """A pod runs but does not become ready. It is compared with its ready peers: their logs, and their nodes."""
     pods = [p for p in case.in_stage("unready") if case.is_late(p)]
     if not pods:
-        return None
+        return _flapping(case)
     pod, lasting = pods[0], case.lasting(pods[0].since)
     fact = f"{names(pods)}: container {pod.container} runs and has not been ready{lasting}"
     assessment = Assessment().proves(fact, f"{pod.label} condition Ready", pod.since)
@@ -195,8 +219,28 @@ def not_ready(case: Case) -> Hypothesis | None:
         [*nodes, *pods],
         title=title,
         depth="message" if title else None,
-        suspect=troubled_server(case),
+        candidates=() if title else servers_called(case),
     )
+
+
+def _flapping(case: Case) -> Hypothesis | None:
+    """Find a pod that is ready now, but has lost its readiness again and again until lately."""
+    for pod in case.in_stage("ready"):
+        for event in (e for e in case.events_of(pod.pod, "Unhealthy") if "Readiness" in e.message and e.count >= FLAPS):
+            began = max(pod.running_since or 0, created_at(pod.pod) or 0)
+            is_lately = case.now - min(pod.since or 0, event.last) < LATELY and event.first > began + LATELY
+            if is_lately or (is_from_text(pod.pod) and event.last - event.first > HOUR):
+                answer, summary = _answer(event.message)
+                sentence = f"{pod.name} is ready, and its readiness probe fails now and then ({event.count} times): {answer}"
+                advice = Fix(summary, (case.describe("pod", pod.name),))
+                return Assessment(pod).proves(event).finding(sentence, advice, title="The readiness probe fails now and then")
+    return None
+
+
+def _answer(message: str) -> tuple[str, str]:
+    probe = next((p for p in ("liveness", "startup") if p in message[:60].lower()), "readiness")
+    found = ((re.search(pattern, message), text, advice) for pattern, text, advice in _ANSWERS)
+    return next(((text.format(*m.groups(), probe=probe), advice) for m, text, advice in found if m), ("", _WAITS))
 
 
 def _why_unready(case: Case, pod: PodState, event: Event | None) -> tuple[str, str, Fix]:
@@ -214,8 +258,8 @@ def _why_unready(case: Case, pod: PodState, event: Event | None) -> tuple[str, s
     if not errors and (server := waiting(pod)) is not None:
         command = kubectl("exec", pod.name, n=case.namespace).running(*server.check)
         return server.title, server.why, advice_with_rollback(case, server.advice, command)
-    advice = advice_with_rollback(case, "Check what the application waits for", *look)
-    answer = f"its readiness probe gets: {output[:200]}" if output else ""
+    answer, summary = _answer(event.message) if event is not None else ("", _WAITS)
+    advice = advice_with_rollback(case, summary, *look)
     has_peers = any(case.log_of(p, pod.container) for p in case.in_stage("ready")[:3])
     said = errors or [p for p in unusual if has_peers or (p.count > 1 and not p.after)]
     if not said:

@@ -1,15 +1,15 @@
 """What the logs of a case's pods say is wrong."""
 
-from quorate.diagnose.compare import usual_patterns
-from quorate.diagnose.logs.patterns import is_among
 import re
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from itertools import takewhile
 
 from quorate.diagnose.case import Case, clause, names, per_case
+from quorate.diagnose.compare import usual_patterns
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.logs.messages import deciding_line
+from quorate.diagnose.logs.patterns import is_among
 from quorate.diagnose.network.calls import configured_calls, is_outside
 from quorate.diagnose.network.complaints import logs_were_read
 from quorate.diagnose.pods.crashes import describe_exit, restarted_by_probe
