@@ -30,7 +30,7 @@ def usual_patterns(case: Case, pod: PodState, container: str) -> list[Pattern]:
 
     That is what its ready peers log, and what it logged itself long before it failed.
     """
-    peers = [p for p in case.in_stage("ready") if p is not pod][:MAX_PEERS]
+    peers = case.in_stage("ready")[:MAX_PEERS] if pod.stage != "ready" else []
     found = [pattern for peer in peers for pattern in patterns_of(case.evidence, peer.pod, container)]
     if pod.stage == "unready" and pod.was_ready and pod.since is not None:
         own = patterns_of(case.evidence, pod.pod, container)

@@ -1,5 +1,6 @@
 """The result of a diagnosis, as data for all output formats."""
 
+from quorate.diagnose.logs.digest import FoldedLog
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 from typing import Literal
@@ -43,6 +44,8 @@ class Diagnosis:
     remarks: tuple[str, ...] = field(default=())
     next_steps: tuple[Command, ...] = ()
     """Commands that would show more, if no cause was found."""
+    logs: tuple[FoldedLog, ...] = ()
+    """The patterns of its logs, if no cause was found beyond what happens."""
     resource: str = ""
     members: str = ""
     """Whether its members were asked, and what is not known of them; "" if its software has no queries."""

@@ -1,5 +1,6 @@
 """Run a diagnosis: symptoms, causes, ranking, blast radius, verdict, playbook."""
 
+from quorate.diagnose.logs.digest import folded_logs
 from collections.abc import Sequence
 from dataclasses import fields, is_dataclass, replace
 from typing import Any, TypeVar, cast
@@ -33,6 +34,7 @@ from quorate.model.pod_state import FEW_RESTARTS, SETTLED
 from quorate.model.unknown_fields import is_from_text, is_unnamed, without_unknown_names
 
 T = TypeVar("T")
+SHOWN_PATTERNS = 5
 
 
 def diagnose(evidence: Evidence, obj: Obj, book: Playbook | None = None, books: Sequence[Playbook] = ()) -> Diagnosis:
@@ -74,12 +76,13 @@ def diagnose_case(case: Case, book: Playbook | None = None, books: Sequence[Play
         unexamined=tuple(unexamined),
         remarks=case.evidence.remarks,
         members=coverage_of(case),
+        logs=folded_logs(case, SHOWN_PATTERNS) if _lacks_cause(verdict, findings) else (),
         next_steps=tuple(map(without_unknown_names, next_steps(case))) if _is_open(case, verdict) else (),
     )
     return _with_shown_names(diagnosis, case.evidence)
 
 
-_KEYS = ("name", "objects", "waits_for", "caused_by", "suspect", "blast_radius", "next_steps")
+_KEYS = ("name", "objects", "waits_for", "caused_by", "suspect", "blast_radius", "next_steps", "logs", "candidates")
 """Fields that are not text for people."""
 
 
@@ -102,6 +105,10 @@ def _with_shown_names(value: T, evidence: Evidence) -> T:
         }
         shown = replace(shown, **texts)
     return cast(T, shown)
+
+
+def _lacks_cause(verdict: Verdict, findings: list[Hypothesis]) -> bool:
+    return verdict == "unknown" or (verdict == "problem" and findings[0].is_shallow and findings[0].caused_by is None)
 
 
 def _is_open(case: Case, verdict: Verdict) -> bool:

@@ -9,7 +9,6 @@ from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.logs.patterns import Pattern, patterns_of
 from quorate.diagnose.logs.problems import logged_problems
 from quorate.diagnose.logs.trouble import lasting_errors, slowdown_of
-from quorate.diagnose.members import problems_of
 from quorate.diagnose.network.calls import all_callers_of
 from quorate.diagnose.selection import unique
 from quorate.diagnose.target import workloads

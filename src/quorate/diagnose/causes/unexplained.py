@@ -1,16 +1,12 @@
 """The general answers: what happens to the pods, what their logs say of it, and in what they differ from healthy ones."""
 
-from quorate.kube.clock import HOUR
-from quorate.model.events import created_at
-from quorate.kube.clock import MINUTE
-from quorate.model.unknown_fields import is_from_text
 import re
 
 from quorate.diagnose.case import Case, clause, names
 from quorate.diagnose.causes import cause
 from quorate.diagnose.causes.requests import servers_called
 from quorate.diagnose.compare import node_differences, unusual_patterns
-from quorate.diagnose.hypothesis import Assessment, Depth, Hypothesis
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.logs.messages import deciding_line, unfinished_work
 from quorate.diagnose.logs.problems import OF_CLIENTS, STILL, LoggedProblem, logged_problems
 from quorate.diagnose.logs.refusals import waiting
@@ -29,23 +25,26 @@ from quorate.diagnose.pods.crashes import (
 )
 from quorate.diagnose.pods.files import given_file
 from quorate.diagnose.rollouts import advice_with_rollback, update_that_began_it
+from quorate.kube.clock import HOUR, MINUTE
 from quorate.kube.objects import label_of
 from quorate.kube.regexes import lazy_regex
 from quorate.model.command import kubectl
 from quorate.model.components import network_down_on
-from quorate.model.events import Event
+from quorate.model.events import Event, created_at
 from quorate.model.fix import Fix, ObjectRef
 from quorate.model.logs.messages import PEER_KINDS, is_probed
 from quorate.model.logs.quoted_errors import deciding_error
 from quorate.model.pod_state import PodState
 from quorate.model.redaction import redact
-from quorate.model.unknown_fields import UNNAMED_CONTAINER
+from quorate.model.unknown_fields import UNNAMED_CONTAINER, is_from_text
 from quorate.model.wording import plural, verb
 from quorate.software.log_phrases import ADVICE
 
 _PROBE = lazy_regex(r"(?:\(combined from similar events\): )?\w+ probe (?:failed|errored): ?")
 _OF_KUBELET = lazy_regex(r"(?i)probe failed: (?:Get |dial |HTTP probe|timeout|command |OCI runtime )|probe errored")
 """What the kubelet itself says of a probe. Only the output of a command is a message of the software."""
+_SHELL = lazy_regex(r"(?:^|/)(?:busybox|alpine|ubuntu|debian|centos|fedora|bash|amazonlinux|rockylinux|almalinux)(?:[:@]\S*)?$")
+"""Images that run nothing but a shell."""
 _WAITS = "Check what the application waits for"
 _ANSWERS = (
     (r"(?:dial tcp |connect to )\S*?:(\d+)\b.*(?:refused|no route)", "nothing listens on port {}, which its {probe} probe asks", f"{_WAITS}, and compare the port of the probe with its own"),
@@ -81,10 +80,12 @@ def crash_application(case: Case) -> Hypothesis | None:
         assessment.missing("its log was not read")
     sentence = f"{clause(crash.pods, 'crashes')}: container {pod.container} ends with {describe_exit(crash.exit)}"
     summary, title = "Correct what this line of its log names", ""
-    if crash.exit is not None and crash.exit.code == 0 and not known:
-        command = redact(" ".join(str(w) for field in ("command", "args") for w in pod.container_spec().get(field) or ()))
+    command = redact(" ".join(str(w) for field in ("command", "args") for w in pod.container_spec().get(field) or ()))
+    code, image = crash.exit.code if crash.exit is not None else -1, _image_of(case, pod)
+    is_shell = code <= 0 and not command and not crash.log_lines and _SHELL.search(image)
+    if is_shell or (code == 0 and not known):
         sentence = f"{clause(crash.pods, 'crashes')}: container {pod.container} exits without an error, but should keep running"
-        sentence += f": its command `{command[:120]}` comes to an end" if command else ": it has no command of its own"
+        sentence += f": its command `{command[:120]}` comes to an end" if command else f": image {image} runs only a shell" if is_shell else ""
         summary = "Give it a command that keeps running. If its work is done once, or from time to time, make it a Job or a CronJob"
         title = "The container exits instead of staying up"
     elif reason:
@@ -102,6 +103,11 @@ def crash_application(case: Case) -> Hypothesis | None:
         depth="message" if (reason or title) and not known else None,
         reach=1 - bool(known) / 2,  # Then the finding about that phrase says more.
     )
+
+
+def _image_of(case: Case, pod: PodState) -> str:
+    pulled = (m[1] for e in case.events_of(pod.pod, "Pulling", "Pulled") if (m := re.search(r'image "([^"]+)"', e.message)))
+    return str(pod.container_spec().get("image") or next(pulled, ""))
 
 
 def _source_of(case: Case, pod: PodState, line: str) -> str:
@@ -145,6 +151,8 @@ def logged_error(case: Case) -> Hypothesis | None:
     problem = next(iter(logged_problems(case)), None)
     if problem is None:
         return _quoted(case)
+    if problem.first.stage == "init" and not (problem.phrase.advice or problem.kind in ADVICE):
+        return None  # The finding about the init container quotes the line.
     if (unreached := several_unreached(case, problem)) is not None:
         return unreached
     message = problem.message

@@ -1,5 +1,6 @@
 """Diagnoses as plain data. report/schemas/DiagnosisReport.yaml describes it."""
 
+from quorate.diagnose.logs.digest import FoldedLog
 from quorate.diagnose.diagnosis import Diagnosis, as_finding
 from quorate.diagnose.hypothesis import BlastRadius, EvidenceItem, Hypothesis
 from quorate.diagnose.playbook_run import PlaybookRun
@@ -60,12 +61,21 @@ def diagnosis(found: Diagnosis) -> Data:
             }
             for m in found.timeline
         ],
+        "logs": [log_data(log) for log in found.logs],
         "members": found.members,
         "notRead": list(found.unread),
         "notExamined": list(found.unexamined),
         "remarks": list(found.remarks),
         "next": list(shell_lines(found.next_steps)),
     }
+
+
+def log_data(log: FoldedLog) -> Data:
+    patterns = [
+        {"text": p.text, "count": p.count, "level": p.level, "first": optional_time_text(p.first_at), "last": optional_time_text(p.last_at)}
+        for p in log.patterns
+    ]
+    return {"pod": log.pod, "container": log.container, "patterns": patterns}
 
 
 def _finding(found: Diagnosis, finding: Hypothesis) -> Data:

@@ -1,5 +1,7 @@
 """Diagnoses as a document. The first screen shows the problem, its start, cause and grade, and the commands to type."""
 
+from quorate.diagnose.logs.digest import FoldedLog
+from quorate.model.unknown_fields import readable
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
@@ -270,6 +272,7 @@ def _diagnosis(diagnosis: Diagnosis, view: View, affected: Sequence[Diagnosis] =
         blocks.append(_line(f"It also affects {some([d.title for d in affected], MAX_NAMES)}"))
     for number, finding in enumerate(diagnosis.findings, 1):
         blocks += _finding(number, finding, diagnosis, view)
+    blocks += (_folded(log, diagnosis.at) for log in diagnosis.logs)
     if diagnosis.playbook is not None:
         blocks += _playbook(diagnosis.playbook, view.verbose or view.full)
     if view.verbose and diagnosis.timeline:
@@ -280,6 +283,14 @@ def _diagnosis(diagnosis: Diagnosis, view: View, affected: Sequence[Diagnosis] =
         blocks.append(Section("Timeline", [table((), rows, prose=20)], fold="closed", indent=2))
     blocks += (_line(f"not examined: {unexamined}", "warning") for unexamined in diagnosis.unexamined)
     return Section((head, _since(diagnosis.at, diagnosis.onset)), blocks)
+
+
+def _folded(log: FoldedLog, now: Instant) -> Section:
+    rows = [
+        (Span(f"{p.count}x", "dim"), Span("" if p.last_at is None else _ago(now, p.last_at), "dim"), p.text[:300])
+        for p in log.patterns
+    ]
+    return Section(readable(f"Log of {log.pod} ({log.container}), folded"), [table((), rows, prose=20)], indent=2)
 
 
 def _state(diagnosis: Diagnosis) -> Iterator[Block]:
