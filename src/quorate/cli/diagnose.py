@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 import sys
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
@@ -52,7 +53,7 @@ With --fix: 0 healthy now, 1 a problem remains, 2 the fix could not be applied.
 class Options:
     """The options that say how to diagnose. Times are in microseconds."""
 
-    requests: int
+    requests: int | None
     ask: bool
     save: Path | None
     now: int | None
@@ -121,7 +122,11 @@ def _playbooks_and_causes(typed: Typed) -> Iterable[str]:
     prometheus_option("for its alerts and metrics"),
     flag("--exec/--no-exec", "ask", default=True, help="Query the members through pods/exec and port-forwards."),
     option("--save", type=PATH, metavar="DIR", help="Save what was read, with secrets masked, for --dump."),
-    option("--requests", type=click.IntRange(min=20), default=25, help="Limit of API requests; more read more logs."),
+    option(
+        "--requests",
+        type=click.IntRange(min=20),
+        help="Make up to this many API requests, instead of reading for 15 seconds.",
+    ),
     option("--now", type=Parsed("time", _time, quotes=False), help="When the dump was taken (RFC 3339)."),
 )
 @section(
@@ -169,8 +174,8 @@ def diagnose(
     options.check(given)
     request = request_of(given, alert=alert, playbook=playbook, playbooks=playbooks)
     request = replace(request, ask=options.ask)
-    if given.is_live:
-        given.cluster.max_requests = options.requests
+    if given.is_live and options.requests is not None:
+        given.cluster.max_requests, request = options.requests, replace(request, seconds=math.inf)
     try:
         return _run(given, request, options)
     except AmbiguousTargetError as error:

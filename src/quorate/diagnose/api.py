@@ -10,6 +10,7 @@ from quorate.diagnose.diagnosis import Diagnosis, as_findings
 from quorate.diagnose.engine import diagnose_case
 from quorate.diagnose.from_input import diagnose_input
 from quorate.diagnose.playbook import Playbook
+from quorate.diagnose.report.graph import graph_text
 from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult
 from quorate.diagnose.storage import ATTACHMENTS
 from quorate.diagnose.telemetry import Alert, signs_of_alerts
@@ -30,6 +31,7 @@ __all__ = [
     "diagnose_cluster",
     "diagnose_input",
     "diagnose_world",
+    "graph_text",
     "object_of",
     "request_for",
 ]

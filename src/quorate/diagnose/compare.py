@@ -60,7 +60,9 @@ def node_differences(case: Case, failing: Sequence[PodState], healthy: Sequence[
     for field, name in NODE_FACTS.items() if here and there else ():
         own, usual = ({_fact(case, node, field) for node in nodes} for nodes in (here, there))
         if len(own) == len(usual) == 1 and own != usual and "" not in own | usual:
-            yield NodeDifference(tuple(here), f"{', '.join(here)} has {name} {own.pop()}, where the others have {usual.pop()}")
+            yield NodeDifference(
+                tuple(here), f"{', '.join(here)} has {name} {own.pop()}, where the others have {usual.pop()}"
+            )
 
 
 def _fact(case: Case, node: str, field: str) -> str:

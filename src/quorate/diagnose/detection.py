@@ -50,7 +50,9 @@ def findings_of(case: Case, callers: tuple[str, ...] = ()) -> tuple[list[Hypothe
 def _culprit(finding: Hypothesis, problems: dict[ObjectRef, Hypothesis]) -> ObjectRef | None:
     if finding.suspect in problems:
         return finding.suspect
-    failing = [c for c in finding.candidates if c in problems and problems[c].phase not in ("rollout", "deletion", "upkeep")]
+    failing = [
+        c for c in finding.candidates if c in problems and problems[c].phase not in ("rollout", "deletion", "upkeep")
+    ]
     return finding.caused_by or min(failing, key=lambda c: problems[c].is_shallow, default=None)
 
 
@@ -72,7 +74,11 @@ def _object(evidence: Evidence, subject: ObjectRef) -> Obj | None:
 def _without_unproven_blame(found: Iterable[Hypothesis], problems: dict[ObjectRef, Hypothesis]) -> list[Hypothesis]:
     """Return the problems of other objects, no more certain than that they are to blame here."""
     blame = {f.caused_by: f.strength for f in sorted(found, key=lambda f: f.strength)}
-    out = {(p.cause, p.caused_by): replace(p, strength=min(p.strength, blame[s])) for s, p in problems.items() if s in blame}
+    out = {
+        (p.cause, p.caused_by): replace(p, strength=min(p.strength, blame[s]))
+        for s, p in problems.items()
+        if s in blame
+    }
     return list(out.values())
 
 

@@ -1,16 +1,19 @@
 """Diagnose a dump, a live cluster, or a simulated cluster in this process."""
 
-from collections.abc import Sequence
+import math
+import time
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from pathlib import Path
 from typing import TYPE_CHECKING
 
 from quorate.diagnose import reading
+from quorate.diagnose.case import Case
 from quorate.diagnose.detection import MALFORMED
 from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult, ShowProgress, cases_of, diagnose_evidence
 from quorate.diagnose.target import UnreadTargetError
 from quorate.kube.clock import Instant
-from quorate.model.evidence import Evidence, ListRequest
+from quorate.model.evidence import Evidence, ListRequest, UnreadResource
 from quorate.model.status.calls import status_section
 from quorate.model.target import TargetError, unknown_kind
 from quorate.sources.dump.reader import Dump
@@ -22,6 +25,8 @@ if TYPE_CHECKING:
 
 AT_ONCE = 2
 """After so many requests it is decided again which are the most useful."""
+MOST_REQUESTS = 500
+"""So many are made at most while there is time left."""
 
 
 def diagnose_dump(
@@ -79,11 +84,24 @@ def diagnose_cluster(
     for next_requests in reading.STEPS:
         evidence = read(next_requests(evidence, request))
         on_progress(f"reading {cluster.source}")  # not before: the first request may ask the user to log in
-    subjects = subjects_of([case for case, _ in cases_of(evidence, request)], cluster.max_requests)
-    while (wanted := most_useful()) and cluster.requests_left > 0:
-        evidence = read(wanted[: min(at_once, cluster.requests_left)])
+    cases = [case for case, _ in cases_of(evidence, request)]
+    limit, deadline = cluster.max_requests, time.monotonic() + request.seconds
+    is_timed = 0 < request.seconds < math.inf
+    cluster.max_requests = max(limit, MOST_REQUESTS) if is_timed else limit
+    subjects = subjects_of(cases, cluster.max_requests)
+    try:
+        # However slow the cluster is, the client's own limit of requests is used up.
+        while (wanted := most_useful()) and cluster.requests_left > 0:
+            if cluster.requests >= limit and time.monotonic() > deadline:
+                break
+            batch = max(at_once, cluster.requests // 8 if request.seconds else 0)
+            evidence = read(wanted[: min(batch, cluster.requests_left)])
+    finally:
+        cluster.max_requests = limit
     if wanted:
-        evidence.remarks += (_limit_reached(wanted, cluster.max_requests),)
+        evidence.remarks += (_limit_reached(wanted, cluster.requests),)
+    if request.seconds:
+        evidence.unread = (*evidence.unread, *_unread_logs(evidence, cases))
     if request.ask or request.prometheus:
         evidence = _with_answers(cluster, evidence, request, subjects, on_progress)
     return diagnose_evidence(evidence, request, cluster.requests, on_progress)
@@ -108,6 +126,16 @@ def _with_answers(
     on_progress("asking the members")
     answers = Members.of(cluster).ask(applications) if request.ask else request.answers
     return completed(replace(evidence, answers=answers), applications, request.prometheus)
+
+
+def _unread_logs(evidence: Evidence, cases: Sequence[Case]) -> Iterator[UnreadResource]:
+    """Yield a gap for each workload with ready pods of which no log was read."""
+    read = {key[:2] for key in evidence.logs} if isinstance(evidence.logs, Mapping) else set()
+    named = {(unread.namespace, unread.resource) for unread in evidence.unread}
+    for case in cases:
+        pods = [pod.name for pod in case.in_stage("ready")] if case.has_pods else []
+        if pods and not any((case.namespace, p) in read or (case.namespace, f"log of {p}") in named for p in pods):
+            yield UnreadResource(f"log of {pods[0]}", case.namespace, "not allowed, or no time was left")
 
 
 def _name_of_list(request: ListRequest) -> str:

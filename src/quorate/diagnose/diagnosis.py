@@ -1,11 +1,11 @@
 """The result of a diagnosis, as data for all output formats."""
 
-from quorate.diagnose.logs.digest import FoldedLog
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 from typing import Literal
 
 from quorate.diagnose.hypothesis import BlastRadius, Hypothesis
+from quorate.diagnose.logs.digest import FoldedLog
 from quorate.diagnose.playbook_run import PlaybookRun
 from quorate.diagnose.symptoms import Symptom
 from quorate.diagnose.timeline import TimelineEntry

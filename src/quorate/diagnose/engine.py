@@ -1,6 +1,5 @@
 """Run a diagnosis: symptoms, causes, ranking, blast radius, verdict, playbook."""
 
-from quorate.diagnose.logs.digest import folded_logs
 from collections.abc import Sequence
 from dataclasses import fields, is_dataclass, replace
 from typing import Any, TypeVar, cast
@@ -9,6 +8,7 @@ from quorate.diagnose.case import Case
 from quorate.diagnose.detection import findings_of
 from quorate.diagnose.diagnosis import Diagnosis, Verdict
 from quorate.diagnose.hypothesis import EvidenceItem, Hypothesis
+from quorate.diagnose.logs.digest import folded_logs
 from quorate.diagnose.members import coverage_of
 from quorate.diagnose.playbook import Playbook, choose_playbook
 from quorate.diagnose.playbook_run import run_playbook
@@ -189,7 +189,7 @@ def _headline(case: Case, verdict: Verdict, symptoms: list[Symptom], findings: l
         return first.sentence
     if case.waits_for_earlier_pod:
         symptoms = sorted(symptoms, key=lambda s: s.id == "missing")
-    unknown = next((s for s in symptoms if s.id == "unseen"), None)
+    unknown = next((s for s in symptoms if s.id in ("unseen", "unread")), None)
     if unknown is not None:
         return unknown.message
     return f"{symptoms[0].message}, and the evidence does not show why" if symptoms else f"{name}: no cause was found"

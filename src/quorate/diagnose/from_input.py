@@ -18,6 +18,8 @@ from quorate.report.formats import Formats
 from quorate.sources.alerts import read_alert, read_playbooks
 from quorate.sources.dump.saved import check_folder, save
 
+READING_SECONDS = 15
+
 
 @dataclass(frozen=True, slots=True)
 class DiagnosisReport:
@@ -82,6 +84,7 @@ def request_of(
         phrases,
         everywhere=given.everywhere,
         selects=given.selects if given.selector else None,
+        seconds=READING_SECONDS,
     )
     if alert is None:
         return request

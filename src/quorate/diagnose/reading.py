@@ -326,8 +326,9 @@ class Progress:
 
     @property
     def suspects(self) -> list[Case]:
-        """Those in trouble, and the servers that they call."""
-        return [*self.troubled, *(server for case in self.troubled for server in _servers(case))]
+        """Those in trouble, and the servers that they and the subjects call: a client that hangs logs nothing."""
+        callers = (*self.troubled, *self.cases[:FOLLOWED])
+        return [*self.troubled, *(server for case in callers for server in _servers(case))]
 
     @cached_property
     def complaints(self) -> set[str]:
@@ -492,7 +493,10 @@ def _server_logs(progress: Progress) -> Iterator[Request]:
 
 
 def _further_logs(progress: Progress) -> Iterator[Request]:
-    yield from _logs((*progress.cases, *progress.callers))
+    yield from _logs((*progress.cases, *progress.callers, *progress.suspects))
+    for case in (c for c in progress.troubled if c.unhealthy_pods):  # What a healthy peer also logs is no cause.
+        container = case.unhealthy_pods[0].container
+        yield from ((case.namespace, p.name, container, False) for p in case.in_stage("ready")[:1] if container)
 
 
 def _rest(progress: Progress) -> Iterator[Request]:

@@ -69,6 +69,8 @@ class DiagnosisRequest:
     ask         whether the members in a live cluster are asked, through pods/exec and port-forwards
     answers     what members have answered already
     prometheus  the URL of a Prometheus, for members that give no answer
+    seconds     how long to read a live cluster; what is left unread then rules out "healthy". 0: only as far as the client's
+                limit of requests allows, for callers that diagnose again and again
     """
 
     targets: tuple[tuple[Target, Playbook | None], ...] = ()
@@ -85,6 +87,7 @@ class DiagnosisRequest:
     ask: bool = False
     answers: Answers = field(default_factory=dict)
     prometheus: str | None = None
+    seconds: float = 0
 
     def within(self, default: str) -> "DiagnosisRequest":
         """Return the request for a live cluster, whose context has the namespace `default`."""

@@ -34,7 +34,9 @@ from quorate.model.wording import verb
 
 @dataclass(frozen=True, slots=True)
 class Symptom:
-    """`id` is one of unseen, unobserved, missing, unready, not-rolled-out, terminating, claim-pending, deadline, failed, members."""
+    """`id` is one of unseen, unobserved, missing, unready, not-rolled-out, terminating, claim-pending, deadline, failed, members,
+    unread.
+    """
 
     id: str
     message: str
@@ -125,7 +127,21 @@ def symptoms_of(case: Case) -> list[Symptom]:
                     "claim-pending", f"PVC {name_of(claim)} is not bound", f"PersistentVolumeClaim/{name_of(claim)}"
                 )
             )
-    return [*out, *_of_members(case, out)]
+    out += _of_members(case, out)
+    return out or _unread(case)
+
+
+def _unread(case: Case) -> list[Symptom]:
+    """Ready pods do not show that they work: a workload is not healthy if its events or all its logs could not be read."""
+    logs = {f"log of {pod.name}" for pod in case.pods}
+    if not case.has_pods or not case.in_stage("ready"):
+        return []
+    gaps = [u for u in case.evidence.unread if u.namespace in ("", case.namespace) and u.resource in (*logs, "events")]
+    if not gaps or (
+        gaps[0].resource != "events" and any(case.log_of(p, c["name"]) for p in case.pods for c in p.containers)
+    ):
+        return []
+    return [Symptom("unread", f"{case.ready} of {case.desired} ready, but not read: {gaps[0].text()}", case.label)]
 
 
 def _of_members(case: Case, others: list[Symptom]) -> list[Symptom]:

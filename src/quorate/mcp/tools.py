@@ -113,17 +113,25 @@ class WhatIf(Call, frozen=True, kw_only=True):
 
 
 class Evidence(Call, frozen=True, kw_only=True):
-    """Show one object as YAML, its events, or a pod's logs. Secret values are masked, and Secrets are never shown."""
+    """Show one object as YAML, its events, or a pod's logs. Secret values are masked, and Secrets are never shown.
+
+    `graph` shows what it owns, selects, mounts, refers to, runs on and calls, and the logs along these edges folded into
+    patterns. Start there if `diagnose` finds no cause.
+    """
 
     target: Target
-    show: Literal["object", "events", "logs"] = "object"
+    show: Literal["object", "events", "logs", "graph"] = "object"
     previous: Annotated[bool, Meta(description="For logs: those from before the last restart.")] = False
 
     def run(self, given: Input, on_progress: Progress) -> Answer:
         from quorate.mcp import evidence
 
         obj = evidence.find(given)
-        if self.show == "logs":
+        if self.show == "graph":
+            from quorate.diagnose.api import diagnose_input, graph_text
+
+            text = graph_text(diagnose_input(given, on_progress=on_progress).result.evidence, obj)
+        elif self.show == "logs":
             text = evidence.logs(given, obj, self.previous)
         else:
             text = evidence.events(given, obj) if self.show == "events" else evidence.manifest(obj)

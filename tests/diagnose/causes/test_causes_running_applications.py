@@ -7,11 +7,11 @@ import pytest
 from quorate.diagnose.case import Case
 from quorate.diagnose.causes.authentication import login_refused
 from quorate.diagnose.causes.connections import connection_stale, lock_held
-from quorate.diagnose.causes.unexplained import logged_error
 from quorate.diagnose.causes.ingress import ingress_rewrite_wrong
 from quorate.diagnose.causes.network import network_policy_blocks
 from quorate.diagnose.causes.replication import read_only_endpoint
 from quorate.diagnose.causes.resources import heap_exhausted
+from quorate.diagnose.causes.unexplained import logged_error
 from quorate.kube.clock import MINUTE
 from quorate.kube.times import parse_time, time_text
 from quorate.model.evidence import Evidence, collect

@@ -76,7 +76,9 @@ def _failure(case: Case) -> tuple[Assessment, PodState, str, str] | None:
         # What it logs itself and its callers repeat has begun here, or has come through here.
         caller = next((name for name, text in answers if pattern.text in text), "")
         if caller and len(pattern.text) >= TELLING:
-            assessment = Assessment().suggests(f"its log says: {pattern.text[:300]}", f"log of {pod.label}", pattern.first_at)
+            assessment = Assessment().suggests(
+                f"its log says: {pattern.text[:300]}", f"log of {pod.label}", pattern.first_at
+            )
             return assessment.suggests(f"{caller} is answered with the same words"), pod, container, pattern.text
     error = next((e for e in lasting_errors(case) if e.stops_work or answers), None)
     if error is None:
@@ -124,8 +126,12 @@ def service_degraded(case: Case) -> Hypothesis | None:
     if callers := troubled_callers(case):
         assessment.notes(f"its callers have trouble as well: {', '.join(callers[:3])}")
     log = case.show_logs(case.resource, all_containers=True, since="1h", tail=100)
-    advice = Fix("Find out what it waits for since then; more replicas of its callers will not help", _look_into(case, log))
-    return assessment.finding(f"{case.label}: {assessment.supporting[0].message}", advice, candidates=servers_called(case))
+    advice = Fix(
+        "Find out what it waits for since then; more replicas of its callers will not help", _look_into(case, log)
+    )
+    return assessment.finding(
+        f"{case.label}: {assessment.supporting[0].message}", advice, candidates=servers_called(case)
+    )
 
 
 @cause("Only the pods on one node reach no servers", "run", needs=("pods", "nodes"))
@@ -152,11 +158,15 @@ def node_network_broken(case: Case) -> Hypothesis | None:
 @per_case
 def _cut_off(case: Case) -> list[PodState]:
     """Return its pods whose connections time out, if the log of a ready twin was read and says nothing of the kind."""
-    if not targets(case.evidence, case.obj, "calls") or not any(p.kind in ("refused", "unresolved") for p in logged_problems(case)):
+    if not targets(case.evidence, case.obj, "calls") or not any(
+        p.kind in ("refused", "unresolved") for p in logged_problems(case)
+    ):
         return []
     logs = {p.name: [c["name"] for c in p.containers if case.log_of(p, c["name"])] for p in case.pods[:10]}
     pods = [p for p in case.pods[:10] if logs[p.name]]
     failing = [
-        p for p in pods if any(UNANSWERED.search(m.text) for c in logs[p.name] for m in messages_of(case.evidence, p.pod, c))
+        p
+        for p in pods
+        if any(UNANSWERED.search(m.text) for c in logs[p.name] for m in messages_of(case.evidence, p.pod, c))
     ]
     return failing if any(p.stage == "ready" and p not in failing for p in pods) else []

@@ -43,15 +43,33 @@ from quorate.software.log_phrases import ADVICE
 _PROBE = lazy_regex(r"(?:\(combined from similar events\): )?\w+ probe (?:failed|errored): ?")
 _OF_KUBELET = lazy_regex(r"(?i)probe failed: (?:Get |dial |HTTP probe|timeout|command |OCI runtime )|probe errored")
 """What the kubelet itself says of a probe. Only the output of a command is a message of the software."""
-_SHELL = lazy_regex(r"(?:^|/)(?:busybox|alpine|ubuntu|debian|centos|fedora|bash|amazonlinux|rockylinux|almalinux)(?:[:@]\S*)?$")
+_SHELL = lazy_regex(
+    r"(?:^|/)(?:busybox|alpine|ubuntu|debian|centos|fedora|bash|amazonlinux|rockylinux|almalinux)(?:[:@]\S*)?$"
+)
 """Images that run nothing but a shell."""
 _WAITS = "Check what the application waits for"
 _ANSWERS = (
-    (r"(?:dial tcp |connect to )\S*?:(\d+)\b.*(?:refused|no route)", "nothing listens on port {}, which its {probe} probe asks", f"{_WAITS}, and compare the port of the probe with its own"),
-    (r'exec: "([^"]+)": (?:executable file not found|stat |permission denied)', "its {probe} probe runs {}, which its image does not have", "Let the probe run a program of the image, or ask by httpGet or tcpSocket"),
-    (r"statuscode: (400)", "it refuses the request of its {probe} probe (status {}): mostly the host name in it, or its port wants TLS", "Let the probe send a Host header that the application knows, or set scheme: HTTPS"),
+    (
+        r"(?:dial tcp |connect to )\S*?:(\d+)\b.*(?:refused|no route)",
+        "nothing listens on port {}, which its {probe} probe asks",
+        f"{_WAITS}, and compare the port of the probe with its own",
+    ),
+    (
+        r'exec: "([^"]+)": (?:executable file not found|stat |permission denied)',
+        "its {probe} probe runs {}, which its image does not have",
+        "Let the probe run a program of the image, or ask by httpGet or tcpSocket",
+    ),
+    (
+        r"statuscode: (400)",
+        "it refuses the request of its {probe} probe (status {}): mostly the host name in it, or its port wants TLS",
+        "Let the probe send a Host header that the application knows, or set scheme: HTTPS",
+    ),
     (r"statuscode: (\d+)", "it answers its {probe} probe with status {}", _WAITS),
-    (r"(?i)timed? ?out|deadline exceeded|failed:\s*$", "it does not answer its {probe} probe in time", "Look at its log and its CPU limit. If it only needs longer for the answer, raise timeoutSeconds of the probe"),
+    (
+        r"(?i)timed? ?out|deadline exceeded|failed:\s*$",
+        "it does not answer its {probe} probe in time",
+        "Look at its log and its CPU limit. If it only needs longer for the answer, raise timeoutSeconds of the probe",
+    ),
     (r"probe (?:failed|errored): ?(.{1,200})", "its {probe} probe gets: {}", _WAITS),
 )
 """What the kubelet got from a probe, in words, and what to do."""
@@ -85,7 +103,13 @@ def crash_application(case: Case) -> Hypothesis | None:
     is_shell = code <= 0 and not command and not crash.log_lines and _SHELL.search(image)
     if is_shell or (code == 0 and not known):
         sentence = f"{clause(crash.pods, 'crashes')}: container {pod.container} exits without an error, but should keep running"
-        sentence += f": its command `{command[:120]}` comes to an end" if command else f": image {image} runs only a shell" if is_shell else ""
+        sentence += (
+            f": its command `{command[:120]}` comes to an end"
+            if command
+            else f": image {image} runs only a shell"
+            if is_shell
+            else ""
+        )
         summary = "Give it a command that keeps running. If its work is done once, or from time to time, make it a Job or a CronJob"
         title = "The container exits instead of staying up"
     elif reason:
@@ -106,7 +130,9 @@ def crash_application(case: Case) -> Hypothesis | None:
 
 
 def _image_of(case: Case, pod: PodState) -> str:
-    pulled = (m[1] for e in case.events_of(pod.pod, "Pulling", "Pulled") if (m := re.search(r'image "([^"]+)"', e.message)))
+    pulled = (
+        m[1] for e in case.events_of(pod.pod, "Pulling", "Pulled") if (m := re.search(r'image "([^"]+)"', e.message))
+    )
     return str(pod.container_spec().get("image") or next(pulled, ""))
 
 
@@ -138,10 +164,14 @@ def _ends_at_once(case: Case) -> Hypothesis | None:
     loop = find_churn(case)
     if loop is None or crashes(case):
         return None
-    assessment = Assessment().suggests(f"{loop.pod} failed and was re-created {loop.times} times", loop.where, loop.since)
+    assessment = Assessment().suggests(
+        f"{loop.pod} failed and was re-created {loop.times} times", loop.where, loop.since
+    )
     assessment.missing("no failed pod was read, so the exit code is not known")
     sentence = f"{loop.pod} of {case.label} ends soon after each start and has been re-created {loop.times} times"
-    advice = advice_with_rollback(case, "Read what it logs before it ends", case.show_logs(case.resource, all_containers=True))
+    advice = advice_with_rollback(
+        case, "Read what it logs before it ends", case.show_logs(case.resource, all_containers=True)
+    )
     return assessment.finding(sentence, advice, [case, *(p.label for p in case.pods if p.name == loop.pod)])
 
 
@@ -186,7 +216,9 @@ def _suspect(case: Case, problem: LoggedProblem) -> ObjectRef | None:
 
 def _only_waits(server: Case, problem: LoggedProblem) -> bool:
     """Whether a ready pod is refused by a server whose pods are all in their first start, for no longer than their probes allow."""
-    is_starting = all(p.stage == "unready" and not (p.restarts or p.was_ready or server.is_late(p)) for p in server.pods)
+    is_starting = all(
+        p.stage == "unready" and not (p.restarts or p.was_ready or server.is_late(p)) for p in server.pods
+    )
     return problem.kind == "refused" and problem.first.stage == "ready" and bool(server.pods) and is_starting
 
 
@@ -216,7 +248,9 @@ def not_ready(case: Case) -> Hypothesis | None:
     probed = [e for e in case.events_of(pod.pod, "Unhealthy") if _PROBE.match(e.message)]
     event = next((e for e in reversed(probed) if "Readiness" in e.message), probed[-1] if probed else None)
     if event is not None:
-        assessment.notes(f"{event.message.strip()[:200]} ({plural(event.count, 'time')})", f"event on {pod.label}", event.first)
+        assessment.notes(
+            f"{event.message.strip()[:200]} ({plural(event.count, 'time')})", f"event on {pod.label}", event.first
+        )
     title, reason, advice = _why_unready(case, pod, event)
     differences, nodes = _compare_nodes(case, pods, assessment)
     waits = "the rollout waits for it" if case.outdated or (case.ordered and case.missing) else ""
@@ -239,9 +273,15 @@ def _flapping(case: Case) -> Hypothesis | None:
             is_lately = case.now - min(pod.since or 0, event.last) < LATELY and event.first > began + LATELY
             if is_lately or (is_from_text(pod.pod) and event.last - event.first > HOUR):
                 answer, summary = _answer(event.message)
-                sentence = f"{pod.name} is ready, and its readiness probe fails now and then ({event.count} times): {answer}"
+                sentence = (
+                    f"{pod.name} is ready, and its readiness probe fails now and then ({event.count} times): {answer}"
+                )
                 advice = Fix(summary, (case.describe("pod", pod.name),))
-                return Assessment(pod).proves(event).finding(sentence, advice, title="The readiness probe fails now and then")
+                return (
+                    Assessment(pod)
+                    .proves(event)
+                    .finding(sentence, advice, title="The readiness probe fails now and then")
+                )
     return None
 
 

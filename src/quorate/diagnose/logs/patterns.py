@@ -75,7 +75,15 @@ def fold(lines: Iterable[LogLine]) -> list[Pattern]:
         old = found[known[form]]
         template = tuple(a if a == b else VALUE for a, b in zip(old.template, words, strict=True))
         found[known[form]] = Pattern(
-            template, line.text, level, old.count + 1, old.first, position, old.first_at, line.at or old.last_at, longest_gap(old.gap, old.last_at, line.at)
+            template,
+            line.text,
+            level,
+            old.count + 1,
+            old.first,
+            position,
+            old.first_at,
+            line.at or old.last_at,
+            longest_gap(old.gap, old.last_at, line.at),
         )
     return sorted((replace(p, after=len(messages) - 1 - p.last) for p in found), key=lambda p: p.last)
 

@@ -28,7 +28,9 @@ OF_REQUESTS = lazy_regex(
 )
 """What single requests cause, as users and bots send them all day."""
 THROWN = lazy_regex(r"\b[\w.$]*[a-z](?:Exception|Error)\b|(?i:\b(?:panic(?:ked)?|unhandled|uncaught|segfault)\b)")
-DENIES = lazy_regex(r"(?i)\b(?:no|not|never|none|without|dropp\w+|lost|discard\w+|skipp\w+|stuck|stall\w+|blocked|waiting|retry\w*|timeout|full)\b")
+DENIES = lazy_regex(
+    r"(?i)\b(?:no|not|never|none|without|dropp\w+|lost|discard\w+|skipp\w+|stuck|stall\w+|blocked|waiting|retry\w*|timeout|full)\b"
+)
 """Words that report trouble only in a line that has taken the place of the usual one."""
 
 
@@ -77,7 +79,9 @@ def lasting_errors(case: Case) -> list[LastingError]:
         for container in pod.containers
         for error in _errors_of(case, pod, container["name"], runs_one_of(container, _servers()))
     ]
-    return sorted(found, key=lambda e: (not e.stops_work, not THROWN.search(e.pattern.text), -e.pattern.count, e.pattern.after))
+    return sorted(
+        found, key=lambda e: (not e.stops_work, not THROWN.search(e.pattern.text), -e.pattern.count, e.pattern.after)
+    )
 
 
 def _servers() -> frozenset[str]:

@@ -1,8 +1,8 @@
 """Diagnoses as plain data. report/schemas/DiagnosisReport.yaml describes it."""
 
-from quorate.diagnose.logs.digest import FoldedLog
 from quorate.diagnose.diagnosis import Diagnosis, as_finding
 from quorate.diagnose.hypothesis import BlastRadius, EvidenceItem, Hypothesis
+from quorate.diagnose.logs.digest import FoldedLog
 from quorate.diagnose.playbook_run import PlaybookRun
 from quorate.diagnose.request import DiagnosisResult
 from quorate.diagnose.shared_causes import SharedCause
@@ -72,7 +72,13 @@ def diagnosis(found: Diagnosis) -> Data:
 
 def log_data(log: FoldedLog) -> Data:
     patterns = [
-        {"text": p.text, "count": p.count, "level": p.level, "first": optional_time_text(p.first_at), "last": optional_time_text(p.last_at)}
+        {
+            "text": p.text,
+            "count": p.count,
+            "level": p.level,
+            "first": optional_time_text(p.first_at),
+            "last": optional_time_text(p.last_at),
+        }
         for p in log.patterns
     ]
     return {"pod": log.pod, "container": log.container, "patterns": patterns}

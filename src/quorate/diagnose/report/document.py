@@ -1,13 +1,12 @@
 """Diagnoses as a document. The first screen shows the problem, its start, cause and grade, and the commands to type."""
 
-from quorate.diagnose.logs.digest import FoldedLog
-from quorate.model.unknown_fields import readable
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 
 from quorate.diagnose.diagnosis import Diagnosis
 from quorate.diagnose.hypothesis import EvidenceItem, Hypothesis
+from quorate.diagnose.logs.digest import FoldedLog
 from quorate.diagnose.members import NOT_ASKED
 from quorate.diagnose.playbook_run import PlaybookRun
 from quorate.diagnose.report.data import report
@@ -20,6 +19,7 @@ from quorate.model.command import Command, quorate
 from quorate.model.evidence import UnreadResource
 from quorate.model.kubectl import shell_lines
 from quorate.model.not_judged import shown_name
+from quorate.model.unknown_fields import readable
 from quorate.model.wording import plural, some
 from quorate.report.coverage import not_judged_sections
 from quorate.report.document import (
@@ -120,7 +120,9 @@ def overview(
     its workloads are listed after it.
     """
     one, verbose = view.one and not about, view.verbose
-    shown = [d for d in diagnoses if one or verbose or about or d.verdict != "healthy" or d.findings]
+    shown = [
+        d for d in diagnoses if one or verbose or about or d.findings or not (d.verdict == "healthy" or _is_unread(d))
+    ]
     problems = by_importance([d for d in shown if d.verdict in ("problem", "unknown")])
     rest = [d for d in shown if d not in problems]
     has_table = not verbose and (len(shown) > 1 or (bool(rest) and not one))
@@ -164,7 +166,7 @@ def notes(remarks: Sequence[str], unread: Sequence[UnreadResource]) -> list[Bloc
     by_message: dict[str, list[str]] = {}
     for resource in unread:
         by_message.setdefault(resource.message, []).append(resource.resource + _in(resource.namespace))
-    reasons = (f"not read ({message}): {', '.join(names)}" for message, names in by_message.items())
+    reasons = (f"not read ({message}): {some(names, 2 * MAX_NAMES)}" for message, names in by_message.items())
     return [Paragraph(note, "dim") for note in (*remarks, *reasons)]
 
 
@@ -211,9 +213,16 @@ def _counts(diagnoses: Sequence[Diagnosis]) -> Paragraph:
     return Paragraph(f"{_counted(diagnoses)}: {summary}", status(diagnoses[0].verdict).style)
 
 
+def _is_unread(diagnosis: Diagnosis) -> bool:
+    return [symptom.id for symptom in diagnosis.symptoms] == ["unread"]
+
+
 def _healthy(hidden: Sequence[Diagnosis], adjective: str) -> Iterator[Block]:
-    if hidden:
-        yield Paragraph(f"{_counted(hidden, adjective)} healthy", "good")
+    if healthy := [d for d in hidden if not _is_unread(d)]:
+        yield Paragraph(f"{_counted(healthy, adjective)} healthy", "good")
+    if unread := [d for d in hidden if _is_unread(d)]:
+        names = some([d.title for d in unread], MAX_NAMES)
+        yield Paragraph(f"{_counted(unread, adjective)} ready, but unknown without logs or events: {names}", "warning")
     for members in dict.fromkeys(d.members for d in hidden if d.members):
         yield _line(f"{some([d.title for d in hidden if d.members == members], MAX_NAMES)}: {members}", "dim")
     if steps := next((d.next_steps for d in hidden if d.next_steps), ()):

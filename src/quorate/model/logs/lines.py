@@ -228,7 +228,9 @@ def _messages(text: str) -> Iterator[LogLine]:
         mark = "info" if found[2] and found[2] != "#" else ""
         text = text[found.end() :]
     logged_at = logged_at or named_time(line)
-    yield LogLine(_clean(LOGGER.sub("", text)), mark or _level(text[:60]), logged_at, bool(FRAME.match(text)), _took(text))
+    yield LogLine(
+        _clean(LOGGER.sub("", text)), mark or _level(text[:60]), logged_at, bool(FRAME.match(text)), _took(text)
+    )
 
 
 def _took(text: str) -> float | None:

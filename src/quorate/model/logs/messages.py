@@ -92,7 +92,17 @@ PEER_KINDS = frozenset(
     }
 )
 """Kinds of errors about a server that the program calls."""
-OF_REQUESTS = PEER_KINDS - {"gave-up"} | {"no-privilege", "missing-data", "locked", "pool-empty", "too-slow", "too-many-requests", "forbidden", "full", "disk-full"}
+OF_REQUESTS = PEER_KINDS - {"gave-up"} | {
+    "no-privilege",
+    "missing-data",
+    "locked",
+    "pool-empty",
+    "too-slow",
+    "too-many-requests",
+    "forbidden",
+    "full",
+    "disk-full",
+}
 """Kinds that a program logs for each request that fails, as long as they do."""
 UNREACHED = ("refused", "connection-gone", "unresolved")
 """Kinds that clients log when a server is unreachable."""

@@ -95,6 +95,21 @@ properties:
               source: {type: string, description: "Where it was read, e.g. event."}
               count: {type: integer, description: How often it happened.}
               warning: {type: boolean, description: Whether it indicates a problem.}
+        logs:
+          description: "If no cause was found beyond what happens: the patterns of the logs, without those that healthy peers also have."
+          items:
+            properties:
+              pod: {type: string, description: The name of the pod.}
+              container: {type: string, description: The name of the container.}
+              patterns:
+                description: "Lines that differ only in their values, in the order of their last one."
+                items:
+                  properties:
+                    text: {type: string, description: The last line.}
+                    count: {type: integer, description: How many lines have this pattern.}
+                    level: {enum: [fatal, error, warning, info, ""], description: Their severity; empty if they show none.}
+                    first: {ref: time, nullable: true, description: When the first was logged.}
+                    last: {ref: time, nullable: true, description: When the last was logged.}
         members: {type: string, description: "Whether the members of its database were asked, and what is not known of them. Empty if its software has no queries."}
         notRead: {ref: strings, description: "Resources that were not read, with the reasons."}
         notExamined: {ref: strings, description: Causes that were not checked because an object is malformed.}

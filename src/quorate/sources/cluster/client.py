@@ -32,7 +32,7 @@ Lines = list[str]
 Objs = list[Obj]
 
 MAX_REQUESTS = 25
-LOG_LINES, LOG_BYTES = 60, 32 << 10
+LOG_LINES, LOG_BYTES = 200, 128 << 10
 MAX_FAILED = 3
 """After this many failed requests, no more are made."""
 RETRIES, MAX_WAIT = 2, 5.0
