@@ -147,7 +147,7 @@ def test_the_node_with_a_gpu_is_meant_for_pods_that_request_one_although_it_has_
     pod["spec"].pop("nodeName")
     nodes = [node("plain", "0"), node("with-gpu", "2", taint)]
     (fit,) = meant_nodes(Evidence(collect([pod, *nodes]), AT), pod)
-    assert (fit.name, fit.reasons) == ("with-gpu", {UNTOLERATED})
+    assert (fit.node["metadata"]["name"], fit.reasons) == ("with-gpu", {UNTOLERATED})
 
 
 @pytest.mark.parametrize(("beside", "found"), [("oauth2-proxy", True), ("shop-exporter", False)])

@@ -1,710 +1,316 @@
-"""Causes for which the scheduling rules allow no node."""
-
-import re
-from collections.abc import Sequence
-from dataclasses import dataclass
+"""Constraints of the scheduler on where a pod may run. nodes/scheduling.py decides which of them is the cause."""
 
 from quorate.diagnose.case import Case, clause
 from quorate.diagnose.causes import SCHEDULING, cause
+from quorate.diagnose.causes.capacity import end_old_pod_first, kept_old_pods
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.nodes.scheduling import (
-    AFTER_VOLUMES,
-    SchedulingFailure,
+    CORDONED,
+    OTHER_LABELS,
+    VOLUME_ELSEWHERE,
+    Explanation,
     UnschedulablePods,
-    affinity_terms,
-    affinity_text,
     allowed_nodes,
-    anti_terms,
-    domains,
+    constraint,
+    expressions_text,
     find_unschedulable,
-    lost_node,
     node_names,
+    pinned_volume,
+    required_terms,
     selector_text,
-    taint_text,
-    term_for_own_pods,
-    untolerated_taints,
     volume_affinity_text,
-    volume_nodes,
-    volumes_of,
 )
-from quorate.diagnose.nodes.shortage import NO_SURGE
+from quorate.diagnose.nodes.states import UNWELL, is_control_plane, taint_text, untolerated_taints
 from quorate.diagnose.rollouts import advice_with_rollback
-from quorate.diagnose.workload import REVISION_RESOURCES, ROLLED_OUT
+from quorate.diagnose.workload import ROLLED_OUT
 from quorate.kube import Obj
-from quorate.kube.claims import reclaim_policy
-from quorate.kube.clock import SECOND, Instant
+from quorate.kube.claims import affinity_expressions, reclaim_policy
+from quorate.kube.clock import SECOND
 from quorate.kube.names import CONTROL_PLANE
-from quorate.kube.objects import annotations_of, controller_of, field_at, labels_of, name_of, spec_of
-from quorate.kube.pod import condition
+from quorate.kube.objects import labels_of, name_of, spec_of
 from quorate.kube.regexes import lazy_regex
-from quorate.kube.selectors import fits_node, matches_affinity, matches_selector, required_affinity, selector, text
+from quorate.kube.selectors import matches_selector, node_selector_matches, required_affinity, text
 from quorate.kube.suggestions import nearest
 from quorate.kube.taints import NODE_STATE_TAINTS
 from quorate.model.command import describe, get, kubectl, placeholder
 from quorate.model.disruption import gate
 from quorate.model.events import created_at
-from quorate.model.fix import (
-    Delete,
-    Fix,
-    Manual,
-    ObjectRef,
-    Patch,
-    Remedy,
-    Step,
-    cordon,
-    patch_pod_spec,
-    scale,
-    set_labels,
-)
+from quorate.model.fix import Delete, Fix, Manual, ObjectRef, Remedy, Step, cordon, patch_pod_spec, scale, set_labels
 from quorate.model.pod_state import PodState
 from quorate.model.unknown_fields import is_from_text
 from quorate.model.wording import verb
 
-RESTORED = "velero.io/restore-name"
-"""A label that Velero gives to what it restores."""
-REASONS = ("didn't match pod anti-affinity rules", "didn't satisfy existing pods anti-affinity rules")
+LABELS = get("nodes", show_labels=True)
+TAINTS = get("nodes", o="custom-columns=NAME:.metadata.name,TAINTS:.spec.taints")
 
 
-@cause("Anti-affinity excludes every node", "scheduling", "mechanism", needs=SCHEDULING)
-def anti_affinity(case: Case) -> Hypothesis | None:
-    """Required pod anti-affinity needs more nodes or zones than the cluster has."""
-    blocked_pods = find_unschedulable(case, *REASONS)
-    if blocked_pods is None:
-        return None
-    pod = blocked_pods.first
-    assessment = blocked_pods.assess(case)
-    shared = _shared_node(case, pod)
-    if shared is not None:
-        sentence = f"{pod.name} cannot be scheduled: {shared.text}, and anti-affinity keeps them apart"
-        assessment.proves(shared.text, f"PersistentVolume/{shared.volume} spec.nodeAffinity")
-        return assessment.finding(
-            sentence, _other_volume(case, pod, shared), [pod, f"PersistentVolumeClaim/{shared.claim}"]
-        )
-    term = term_for_own_pods(case, anti_terms(pod.pod) or anti_terms({"spec": case.pod_spec}))
-    key = str((term or {}).get("topologyKey") or "")
-    domain_values = domains(case, key) if key else set()
-    from quorate.diagnose.nodes.fit import meant_nodes  # With the scheduler, which few diagnoses need.
-
-    meant = {labels_of(f.node).get(key) for f in meant_nodes(case.evidence, pod.pod)}
-    domain_values &= meant or domain_values
-    were_read = bool(case.all_nodes)
-    # If its pods exclude as many nodes as it wants pods, the waiting one is one more.
-    is_more = not were_read and key == "kubernetes.io/hostname" and case.desired == _excluded(blocked_pods.failure)
-    count = case.desired if is_more else len(domain_values)
-    surges = _surges(case) and bool(case.outdated or is_more)
-    detail = ""
-    if key and (were_read or is_more):
-        detail = f"{case.desired + surges} pods need different {key} domains, and there are {count}"
-        if case.desired > count:
-            assessment.proves(detail, f"{pod.label} spec.affinity.podAntiAffinity")
-        elif case.desired + surges > count:
-            detail = f"a rollout creates 1 more pod than the {count} {key} domains can hold"
-            assessment.proves(detail, f"{case.label} spec.strategy.rollingUpdate.maxSurge")
-        else:
-            assessment.contradicts(f"{detail}: that is enough if all these nodes are available")
-    sentence = blocked_pods.because(f"anti-affinity: {detail or 'every node runs a pod that it must avoid'}")
-    commands: list[Step] = [get("nodes", L=key or "kubernetes.io/hostname")]
-    remedies: tuple[Remedy, ...] = ()
-    if 0 < count < case.desired and gate(case.evidence, [scale(case.ref, count)]):
-        commands.append(scale(case.ref, count))
-        remedies = (Remedy("scale", case.label, (("to", count),)),)
-    if surges and case.desired == count:
-        summary = (
-            "Let the rollout end an old pod before it creates a new one: set maxSurge to 0 and maxUnavailable to 1"
-        )
-        advice = Fix(summary, (Patch(case.ref, NO_SURGE, "strategic"),), "during a rollout one pod fewer serves")
-        return assessment.finding(sentence, advice)
-    advice = Fix(
-        "Add nodes (zones), run fewer replicas, or make the anti-affinity a preference (preferredDuringScheduling...)",
-        tuple(commands),
-        "before you scale down a quorum system, let the members leave the cluster",
-        remedies,
-    )
-    return assessment.finding(sentence, advice)
+def _patch(case: Case, **fields: object) -> tuple[Step, ...]:
+    """Return the step that changes the pod template; none for an object whose pods cannot be changed so."""
+    return (patch_pod_spec(case.ref, **fields),) if case.kind in ROLLED_OUT else ()
 
 
-def _excluded(failure: SchedulingFailure) -> int:
-    """Return how many nodes anti-affinity excludes. Kubernetes before 1.22 counts each for two reasons."""
-    return max(failure.count(reason) for reason in REASONS)
+def _fails_selector(case: Case, pod: PodState) -> bool:
+    """Whether its nodeSelector excludes the nodes, not its node affinity: the scheduler has one message for both."""
+    if required_affinity(pod.pod) is None:
+        return True
+    return bool(selector_text(pod.pod)) and not any(matches_selector(pod.pod, n) for n in case.all_nodes)
 
 
-def _surges(case: Case) -> bool:
-    """Whether a rollout creates a new pod before an old one ends."""
-    surge = field_at(case.spec, "strategy", "rollingUpdate").get("maxSurge")
-    return case.kind == "Deployment" and case.strategy == "RollingUpdate" and str(surge) not in ("0", "0%")
-
-
-@dataclass(frozen=True, slots=True)
-class _SharedNode:
-    """The volume of a waiting pod is where a pod runs that it must avoid. `is_new`: no pod has ever used the claim."""
-
-    claim: str
-    volume: str
-    text: str
-    is_new: bool
-
-
-def _shared_node(case: Case, pod: PodState) -> _SharedNode | None:
-    own = [p for p in case.pods if p.node and p.stage not in ("failed", "succeeded")]
-    for volume in volumes_of(case, pod.pod):
-        nodes = {name_of(n) for n in volume_nodes(case, volume)} if volume["spec"].get("nodeAffinity") else set()
-        there = [p for p in own if p.node in nodes]
-        if not nodes or len({p.node for p in there}) < len(nodes):
-            continue
-        name = str((volume["spec"].get("claimRef") or {}).get("name"))
-        claim = case.claim_named(name)
-        created = created_at(claim) if claim is not None else None
-        born = created_at(pod.pod)
-        # The StatefulSet controller creates a claim together with the first pod that uses it.
-        is_new = (
-            created is not None
-            and born is not None
-            and abs(born - created) < 5 * SECOND
-            and not _may_hold_data(claim or {}, volume, created)
-        )
-        text = f"the volume of its claim {name} is on {', '.join(sorted(nodes))}, where {clause(there, 'runs')}"
-        return _SharedNode(name, name_of(volume), text, is_new)
-    return None
-
-
-def _may_hold_data(claim: Obj, volume: Obj, created: Instant) -> bool:
-    """Whether a claim that no pod has used can have data: restored, copied from a source, or left on an older volume."""
-    spec = spec_of(claim)
-    labels = {**labels_of(claim), **labels_of(volume)}
-    made = created_at(volume)
-    is_older = made is not None and made < created - 5 * SECOND
-    return bool(
-        spec.get("dataSource")
-        or spec.get("dataSourceRef")
-        or RESTORED in labels
-        or (is_older and reclaim_policy(volume) != "Retain")
-    )
-
-
-def _other_volume(case: Case, pod: PodState, shared: _SharedNode) -> Fix:
-    class_hint = (
-        "A storage class with volumeBindingMode: WaitForFirstConsumer makes each volume where its pod can run, so that this does "
-        "not happen again"
-    )
-    if not shared.is_new:
-        return Fix(
-            f"Both members need a node of their own: copy the data of {shared.claim} to a volume elsewhere, or restore it there "
-            f"from the peers. {class_hint}",
-            (describe("pv", shared.volume),),
-            f"{shared.claim} may have data: do not delete it before the member has them elsewhere",
-        )
-    volume = case.volume_named(shared.volume) or {}
-    by_hand = "pv.kubernetes.io/provisioned-by" not in annotations_of(volume)
-    first = "Make a volume on another node. Then create" if by_hand else "Create"
-    return Fix(
-        f"{first} the claim {shared.claim} again: no pod has ever used it, so it is empty. {class_hint}",
-        (Delete(case.ref_to("PersistentVolumeClaim", shared.claim), wait=False), case.delete_pod(pod.name)),
-        "delete only this claim: those of the members that run have their data",
-    )
-
-
-AFFINITY_REASONS = ("didn't match Pod's node affinity/selector", "didn't satisfy plugin(s) [NodeAffinity]")
-
-
-@cause("No node matches the node affinity", "scheduling", "mechanism", needs=SCHEDULING)
-def node_affinity_unmatched(case: Case) -> Hypothesis | None:
-    """No node matches the pod's required node affinity."""
-    blocked_pods = find_unschedulable(case, *AFFINITY_REASONS)
-    if blocked_pods is None or required_affinity(blocked_pods.first.pod) is None:
-        return None
-    pod = blocked_pods.first
-    assessment, affinity = blocked_pods.assess(case), affinity_text(pod.pod)
-    nodes = case.all_nodes
-    fitting = [n for n in nodes if matches_affinity(pod.pod, n)]
-    if nodes and not fitting:
-        assessment.suggests(f"none of {len(nodes)} nodes matches {affinity}", f"{pod.label} spec.affinity.nodeAffinity")
-    elif fitting:
-        assessment.contradicts(f"{name_of(fitting[0])} matches {affinity}: it is rejected for another reason")
-    sentence = blocked_pods.because(
-        f"{'no' if not fitting else 'hardly any'} node matches its required affinity ({affinity})"
-    )
-    advice = advice_with_rollback(
-        case, "Add or label nodes that match, or correct the affinity", get("nodes", show_labels=True)
-    )
-    return assessment.finding(sentence, advice)
-
-
-_KIND_INGRESS = lazy_regex(r"provider/kind/|\bkind\b.{0,200}\bingress-ready\b", re.S)
-REASON = "didn't match Pod's node affinity/selector"
-
-IDENTITIES = (
-    "kubernetes.io/hostname",
-    "topology.kubernetes.io/zone",
-    "topology.kubernetes.io/region",
-    "kubernetes.io/arch",
-    "kubernetes.io/os",
-)
-"""Labels that say what a node is. To write another value does not make it so."""
-
-
-@cause("No node matches the node selector", "scheduling", "mechanism", needs=SCHEDULING)
-def node_selector_unmatched(case: Case) -> Hypothesis | None:
+@constraint("No node matches the node selector", OTHER_LABELS)
+def node_selector_unmatched(case: Case, blocked: UnschedulablePods) -> Explanation | None:
     """No node has the labels that the pod's nodeSelector requires."""
-    blocked_pods = find_unschedulable(case, REASON)
-    if blocked_pods is None:
+    pod, known = blocked.first, [labels_of(n) for n in case.all_nodes]
+    if not _fails_selector(case, pod):
         return None
-    pod = blocked_pods.first
-    selector = pod.spec.get("nodeSelector") or {}
-    if not selector or (is_from_text(pod.pod) and all(k.endswith("/os") and v == "linux" for k, v in selector.items())):
-        return _unread(case, blocked_pods)
-    assessment, labels = blocked_pods.assess(case), selector_text(pod.pod)
-    nodes = case.all_nodes
-    fitting = [n for n in nodes if matches_selector(pod.pod, n)]
-    if nodes and not fitting:
-        assessment.suggests(f"none of {len(nodes)} nodes has {labels}", f"{pod.label} spec.nodeSelector")
-    elif fitting:
-        assessment.contradicts(f"{name_of(fitting[0])} has {labels}: it is rejected for another reason")
+    wanted = pod.spec.get("nodeSelector") or {}
+    if not wanted or (is_from_text(pod.pod) and [*wanted.values()] == ["linux"]):
+        # `kubectl describe` prints a nodeSelector, but no affinity.
+        field = "node affinity" if any(c.get("image") for c in pod.containers) else "nodeSelector or node affinity"
+        shown = case.show("pod", pod.name, o="jsonpath={.spec.nodeSelector}{.spec.affinity}")
+        fix = Fix("Compare them with the labels of the nodes. Label a node, or correct the template", (shown, LABELS))
+        return Explanation(f"no node has the labels that its {field} asks for", fix)
+    key = min(wanted, key=lambda k: sum(labels.get(k) == wanted[k] for labels in known))
+    told = f"no node has the label(s) {selector_text(pod.pod)}"
+    if "kubernetes.io/" in key:  # Such a label says what a node is. To write another value does not make it so.
+        summary = f"There is no node with {key}={wanted[key]}: correct the nodeSelector, or take it out"
+        steps = _patch(case, nodeSelector={key: None})
+    elif similar := nearest(wanted[key], {labels[key] for labels in known if key in labels} - {wanted[key]}, 1):
+        told += f"; there are nodes with {key}={similar[0]}"
+        summary = f"Correct {key} in the nodeSelector: {similar[0]} exists"
+        steps = _patch(case, nodeSelector={key: similar[0]})
     else:
-        assessment.missing("the nodes were not read")
-    sentence = blocked_pods.because(f"{'no' if not fitting else 'hardly any'} node has the label(s) {labels}")
-    wanted = pod.spec["nodeSelector"]
-    known = [labels_of(n) for n in nodes]
-    key, value = next(
-        ((k, v) for k, v in wanted.items() if not any(n.get(k) == v for n in known)), next(iter(wanted.items()))
-    )
-    similar = nearest(value, {n[key] for n in known if key in n}, 1)
-    if key in IDENTITIES:
-        summary = f"There is no node with {key}={value}: correct the nodeSelector, or take it out"
-        command = _select(case, key, None)
-    elif similar:
-        sentence += f"; there are nodes with {key}={similar[0]}"
-        summary, command = (f"Correct {key} in the nodeSelector: {similar[0]} exists", _select(case, key, similar[0]))
-    else:
-        summary = f"Label a node with {labels}, or correct the nodeSelector"
-        command = set_labels(ObjectRef("Node", "", placeholder("node")), {key: value})
-    advice = advice_with_rollback(case, summary, get("nodes", show_labels=True), command)
-    return assessment.finding(sentence, advice)
+        summary = f"Label a node with {selector_text(pod.pod)}, or correct the nodeSelector"
+        steps = (set_labels(ObjectRef("Node", "", placeholder("node")), {key: wanted[key]}),)
+    return Explanation(told, advice_with_rollback(case, summary, LABELS, *steps))
 
 
-def _unread(case: Case, blocked_pods: UnschedulablePods) -> Hypothesis | None:
-    """Return what the scheduler says, if the spec of the pods was not read and so the labels are not known."""
-    pod = blocked_pods.first
-    is_described = any(c.get("image") for c in pod.containers)
-    if pod.spec.get("affinity") or (is_described and not is_from_text(pod.pod)):
+@constraint("No node matches the node affinity", OTHER_LABELS)
+def node_affinity_unmatched(case: Case, blocked: UnschedulablePods) -> Explanation | None:
+    """No node matches the pod's required node affinity."""
+    if _fails_selector(case, blocked.first):
         return None
-    # A DaemonSet binds each pod to its node by an affinity, so all other nodes are counted.
-    is_daemon = (controller_of(pod.pod) or {}).get("kind") == "DaemonSet"
-    if is_described and (is_daemon or blocked_pods.failure.count(REASON) < _nodes_for_pods(blocked_pods)):
-        return None
-    assessment = blocked_pods.assess(case)
-    unread = "kubectl describe prints no affinity" if is_described else "the spec of the pod was not read"
-    assessment.missing(f"{unread}, so the labels that it asks for are not known")
-    summary = "Compare the labels that it asks for (nodeSelector, or a required node affinity) with those of the nodes. Label a node, or correct the pod template"
-    commands: tuple[Step, ...] = (
-        case.show("pod", pod.name, o="jsonpath={.spec.nodeSelector}{.spec.affinity}"),
-        get("nodes", show_labels=True),
-    )
-    if _KIND_INGRESS.search(case.evidence.text):
-        summary = "The manifest of ingress-nginx for kind asks for a node with ingress-ready=true: create the cluster with that label, or label a node"
-        commands = (
-            get("nodes", show_labels=True),
-            set_labels(ObjectRef("Node", "", placeholder("node")), {"ingress-ready": "true"}),
-        )
-    share = "no node has" if blocked_pods.share >= 1 else "of the nodes with room none has"
-    field = "node affinity" if is_described else "nodeSelector or node affinity"
-    sentence = blocked_pods.because(f"{share} the labels that its {field} asks for")
-    return assessment.finding(sentence, Fix(summary, commands))
-
-
-def _nodes_for_pods(blocked_pods: UnschedulablePods) -> int:
-    """Return how many nodes neither a taint nor a cordon closes, and at least most of all: else what closes them may be the cause."""
-    failure = blocked_pods.failure
-    return max(failure.total - failure.count("taint", "were unschedulable"), failure.total // 2 + 1)
-
-
-def _select(case: Case, key: str, value: str | None) -> Step:
-    """Return the command that gives the nodeSelector another value, or takes it out; pods without a template cannot be changed so."""
-    if case.kind not in ROLLED_OUT:
-        return case.show_yaml()
-    return patch_pod_spec(case.ref, nodeSelector={key: value})
-
-
-CORDON_REASON = "were unschedulable"
+    terms = (required_affinity(blocked.first.pod) or {}).get("nodeSelectorTerms") or ()
+    wanted = " or ".join(expressions_text(t.get("matchExpressions") or t.get("matchFields") or ()) for t in terms)
+    fix = advice_with_rollback(case, "Add or label nodes that match, or correct the affinity", LABELS)
+    return Explanation(f"no node matches its required affinity ({wanted})", fix)
 
 
 @cause("Nodes are cordoned", "scheduling", "mechanism", needs=SCHEDULING)
 def nodes_cordoned(case: Case) -> Hypothesis | None:
     """Nodes are cordoned, and the pod fits on no other node."""
-    if case.kind == "Node":
-        return _of_node(case)
-    blocked_pods = find_unschedulable(case, CORDON_REASON)
-    if blocked_pods is None:
+    if case.kind == "Node" and case.spec.get("unschedulable"):
+        assessment = Assessment().proves("it is marked as unschedulable", f"{case.label} spec.unschedulable")
+        return assessment.finding(f"{case.name} is cordoned, so no new pod is placed there", _uncordon(case, case.obj))
+    blocked = find_unschedulable(case, CORDONED)
+    if blocked is None or blocked.share < 1:
         return None
-    others = [n for n, reason in blocked_pods.failure.reasons if CORDON_REASON not in reason]
-    if not case.all_nodes and max(others, default=0) > blocked_pods.failure.count(CORDON_REASON):
-        return None  # What keeps it from most nodes decides, and tells of these, too.
-    assessment = blocked_pods.assess(case)
-    nodes = blocked_pods.nodes or case.all_nodes
-    cordoned = [n for n in nodes if n["spec"].get("unschedulable")]
-    if cordoned:
-        assessment.suggests(
-            f"{node_names(cordoned)} {verb(cordoned, 'is')} cordoned", f"Node/{name_of(cordoned[0])} spec.unschedulable"
+    nodes = blocked.nodes or [n for n in case.all_nodes if n["spec"].get("unschedulable")]
+    if case.all_nodes and not nodes:
+        return None  # The message is older than the end of the maintenance.
+    told = f"{node_names(nodes) or 'some nodes'} {verb(nodes, 'is')} cordoned, and no other node fits"
+    return blocked.assess(case).finding(blocked.because(told), _uncordon(case, *nodes), [*blocked.pods, *nodes])
+
+
+def _uncordon(case: Case, *nodes: Obj) -> Fix:
+    """A control plane is cordoned on purpose, unless the cluster has no other nodes."""
+    workers = {name_of(n) for n in case.all_nodes if not is_control_plane(case.evidence, n)}
+    usable = [name for name in map(name_of, nodes) if name in workers or not workers][:3]
+    if nodes and not usable:
+        return Fix("Let the pods run on a worker: the control plane may be closed to them on purpose", (LABELS,))
+    return Fix(
+        "Uncordon a node when its maintenance is over, or add one",
+        tuple(cordon(name, False) for name in usable),
+        "it may have been cordoned because it is broken",
+        tuple(Remedy("uncordon", f"Node/{name}") for name in usable),
+    )
+
+
+_NAMED_TAINT = lazy_regex(r"taints? \{([^:}\s]+): ?([^}]*)\}")
+_UNTIL_SET_UP = ("/uninitialized", "/agent-not-ready", "/unregistered")
+"""Taints with which a node begins, and which a cloud controller, network plugin or driver takes away."""
+
+
+@constraint("The nodes have taints that the pod does not tolerate", "taint", UNWELL)
+def taints_untolerated(case: Case, blocked: UnschedulablePods) -> Explanation | None:
+    """The nodes have taints that the pod does not tolerate."""
+    pod, nodes = blocked.first, blocked.nodes
+    taints = [t for node in nodes or case.all_nodes for t in untolerated_taints(pod.pod, node)] or [
+        {"key": k, "value": v, "effect": "NoSchedule"} for k, v in _NAMED_TAINT.findall(blocked.failure.text)
+    ]
+    taints = [t for t in taints if t["key"].startswith(NODE_STATE_TAINTS) == (blocked.reason == UNWELL)]
+    texts = ", ".join(sorted({taint_text(t) for t in taints})) or "taints"
+    told = f"{node_names(nodes) or 'the nodes'} {verb(nodes, 'has')} {texts}"
+    if blocked.reason == UNWELL or (taints and all(t["key"].endswith(_UNTIL_SET_UP) for t in taints)):
+        fix = Fix(
+            "See at their conditions and events why the nodes are not ready for pods. The taint then goes by itself",
+            (describe("nodes", *map(name_of, nodes[:3])),),
+            "do not tolerate this taint or take it away: the pods would not work there",
         )
-    elif case.all_nodes:
-        assessment.contradicts("no node is cordoned any more")
-    node_text = node_names(cordoned) or "some nodes"
-    sentence = blocked_pods.because(f"{node_text} {verb(cordoned, 'is')} cordoned, and no other node fits")
-    usable = [n for n in cordoned if (condition(n, "Ready") or {}).get("status") in (None, "True")]
-    advice = Fix(
-        "Uncordon a node when its maintenance is over, or add one"
-        + ("" if usable or not cordoned else f": {node_text} cannot run pods now, as the kubelet is not ready"),
-        tuple(cordon(name_of(n), False) for n in usable[:3]),
-        "it may have been cordoned because it is broken",
-        tuple(Remedy("uncordon", f"Node/{name_of(n)}") for n in usable[:3]),
+        return Explanation(told, fix, nodes, "The nodes take no pods at present")
+    ordinary = [t for t in taints if t["key"] not in CONTROL_PLANE]
+    if taints and not ordinary:
+        return _of_control_plane(case, blocked, taints[0]["key"])
+    return _tolerate(case, pod, f"it does not tolerate the taints of the nodes ({told})", ordinary)
+
+
+def _tolerate(case: Case, pod: PodState, told: str, taints: list[Obj]) -> Explanation:
+    risk = "the taint keeps the nodes for others: ask who set it"
+    if not taints:
+        return Explanation(told, Fix("If these pods may run there, add a toleration to the template", (TAINTS,), risk))
+    taint = {k: v for k, v in taints[0].items() if k in ("key", "value", "effect") and v}
+    summary = f"If these pods may run there, add a toleration for {taint_text(taint)}. If not, add nodes without it"
+    if near := next((t for t in pod.spec.get("tolerations") or () if t.get("key") == taint["key"]), None):
+        told += f"; the toleration is {taint_text(near).removesuffix(':None')}"
+        summary = f"Correct the toleration: the taint is {taint_text(taint)}"
+    # A patch replaces the whole list.
+    tolerations = [*(t for t in case.pod_spec.get("tolerations") or () if t != near), taint]
+    return Explanation(told, Fix(summary, (TAINTS, *_patch(case, tolerations=tolerations)), risk))
+
+
+def _of_control_plane(case: Case, blocked: UnschedulablePods, key: str) -> Explanation:
+    nodes, keeps = blocked.nodes, f"the taint {key}, which keeps ordinary pods away from control planes"
+    if 0 < len(nodes) < len(case.all_nodes):
+        field = "nodeSelector" if selector_text(blocked.first.pod) else "affinity or volume"
+        fix = advice_with_rollback(case, f"Correct its {field}, unless it has to run on the control plane", LABELS)
+        told = f"its {field} allows only {node_names(nodes)}, with {keeps}"
+        return Explanation(told, fix, [case], "The pod asks for a node of the control plane")
+    fix = Fix(
+        "Add a worker node. If this cluster is meant to run everything on its control plane, remove the taint",
+        (Manual(kubectl("taint", "nodes", f"{key}:NoSchedule-", all=True)),),
+        "pods then share the machine with the API server and etcd, and can take memory from them",
     )
-    return assessment.finding(sentence, advice, [*blocked_pods.pods, *(f"Node/{name_of(n)}" for n in cordoned)])
+    which = f"{node_names(case.all_nodes)}, the only node," if len(case.all_nodes) == 1 else "every node"
+    return Explanation(f"{which} has {keeps}", fix, nodes, "The cluster has only control plane nodes")
 
 
-def _of_node(case: Case) -> Hypothesis | None:
-    """Assess a node of which no pods were seen."""
-    if not case.spec.get("unschedulable"):
-        return None
-    advice = Fix(
-        "Uncordon it if its maintenance is over: a drain or an upgrade that was interrupted leaves it so",
-        (cordon(case.name, False),),
-        "it may have been cordoned because it is broken",
+@constraint("Anti-affinity excludes every node", "anti-affinity rules")
+def anti_affinity(case: Case, blocked: UnschedulablePods) -> Explanation:
+    """Required pod anti-affinity needs more nodes or zones than the cluster has."""
+    pod = blocked.first
+    if blocked.nodes and (volume := pinned_volume(case, pod)) is not None:
+        return _beside_a_peer(case, blocked, volume)
+    terms = required_terms(pod.spec, "podAntiAffinity") or required_terms(case.pod_spec, "podAntiAffinity")
+    key = next((str(t.get("topologyKey")) for t in terms), "")
+    count = len({labels_of(n).get(key) for n in blocked.nodes} - {None})
+    if not blocked.nodes and key == "kubernetes.io/hostname":
+        count = blocked.failure.count(blocked.reason)
+    if count == case.desired and (kept_old_pods(case, pod) or (case.kind == "Deployment" and not blocked.nodes)):
+        told = f"anti-affinity: a rollout creates 1 more pod than the {count} {key} domains can hold"
+        return Explanation(told, end_old_pod_first(case, "add a node"))
+    told, fewer = "every node runs a pod that it must avoid", []
+    if 0 < count < case.desired:
+        told = f"{case.desired} pods need different {key} domains, and there are {count}"
+        fewer = [scale(case.ref, count)] if gate(case.evidence, [scale(case.ref, count)]) else []
+    fix = Fix(
+        "Add nodes (zones), run fewer replicas, or make the anti-affinity a preference (preferredDuringScheduling...)",
+        (get("nodes", L=key or "kubernetes.io/hostname"), *fewer),
+        "before you scale down a quorum system, let the members leave the cluster",
+        tuple(Remedy("scale", case.label, (("to", count),)) for _ in fewer),
     )
-    sentence = f"{case.name} is cordoned, so no new pod is placed there"
-    assessment = Assessment().proves("it is marked as unschedulable", f"{case.label} spec.unschedulable")
-    return assessment.finding(sentence, advice)
+    return Explanation(f"anti-affinity: {told}", fix)
 
 
-POD_AFFINITY_REASON = "didn't match pod affinity rules"
+def _beside_a_peer(case: Case, blocked: UnschedulablePods, volume: Obj) -> Explanation:
+    name = volume["spec"].get("claimRef", {}).get("name", "")
+    claim = case.ref_to("PersistentVolumeClaim", name)
+    told = f"the volume of its claim {name} is on {node_names(blocked.nodes)}, where a pod runs that it must avoid"
+    fix = Fix(
+        f"Add a node where {name} can be used, or copy its data to a volume elsewhere",
+        (describe("pv", name_of(volume)),),
+        f"{name} may have data: do not delete it before the member has them elsewhere",
+    )
+    if _is_empty(case.claim_named(name), volume, blocked.first):
+        fix = Fix(
+            f"Provide a volume elsewhere (volumeBindingMode: WaitForFirstConsumer does that), and create {name} again: "
+            "no pod has ever used it, so it is empty",
+            (Delete(claim, wait=False), case.delete_pod(blocked.first.name)),
+            "delete only this claim: those of the members that run have their data",
+        )
+    return Explanation(told, fix, [claim.label])
 
 
-@cause("No running pod matches the pod affinity", "scheduling", "mechanism", needs=SCHEDULING)
-def pod_affinity_unmatched(case: Case) -> Hypothesis | None:
+def _is_empty(claim: Obj | None, volume: Obj, pod: PodState) -> bool:
+    """Whether the claim was created with this pod, which never ran, and was neither restored nor given an older disk."""
+    created, born, made = claim and created_at(claim), created_at(pod.pod), created_at(volume)
+    if not claim or not created or not born or abs(born - created) >= 5 * SECOND:
+        return False
+    is_older = made is not None and made < created - 5 * SECOND and reclaim_policy(volume) != "Retain"
+    is_restored = "velero.io/restore-name" in {**labels_of(claim), **labels_of(volume)}
+    return not (is_older or is_restored or spec_of(claim).get("dataSource") or spec_of(claim).get("dataSourceRef"))
+
+
+@constraint("No running pod matches the pod affinity", "pod affinity rules")
+def pod_affinity_unmatched(case: Case, blocked: UnschedulablePods) -> Explanation:
     """The pod must run near other pods, but these do not run, or run where it cannot."""
-    blocked_pods = find_unschedulable(case, POD_AFFINITY_REASON)
-    if blocked_pods is None:
-        return None
-    pod = blocked_pods.first
-    assessment = blocked_pods.assess(case)
-    detail = ""
-    for term in affinity_terms(pod.pod):
-        pod_selector = selector(term.get("labelSelector"))
-        running = [p for p in case.listed("pods") if pod_selector.matches(labels_of(p)) and p["spec"].get("nodeName")]
-        detail = f"{text(term.get('labelSelector'))} in the same {term.get('topologyKey')}"
-        if not running:
-            assessment.suggests(
-                f"no pod with {text(term.get('labelSelector'))} runs in {case.namespace}",
-                f"{pod.label} spec.affinity.podAffinity",
-            )
-            break
-    sentence = blocked_pods.because(f"it must be near pods with {detail}, and no node satisfies that")
-    advice = advice_with_rollback(case, "Start the pods that it must be near, or make the affinity a preference")
-    return assessment.finding(sentence, advice)
+    terms = required_terms(blocked.first.spec, "podAffinity")
+    near = " and ".join(f"pods with {text(t.get('labelSelector'))} in the same {t.get('topologyKey')}" for t in terms)
+    fix = advice_with_rollback(case, "Start the pods that it must be near, or make the affinity a preference")
+    return Explanation(f"it must be near {near or 'other pods'}, and no node satisfies that", fix)
+
+
+@constraint("Topology spread excludes every node", "topology spread")
+def topology_spread(case: Case, blocked: UnschedulablePods) -> Explanation:
+    """A topology spread constraint excludes every node: the spread would become too uneven."""
+    details = []
+    for rule in blocked.first.spec.get("topologySpreadConstraints") or ():
+        key, least = str(rule.get("topologyKey")), rule.get("minDomains")
+        count = len({labels_of(n).get(key) for n in case.all_nodes} - {None})
+        if rule.get("whenUnsatisfiable") != "ScheduleAnyway":
+            skew = f"maxSkew {rule.get('maxSkew', 1)} over {f'{count} ' if count else ''}{key}"
+            details.append(f"no node has the label {key}" if case.all_nodes and not count else skew)
+            details += [f"minDomains {least}"] if least else []
+    summary = "Add nodes in the missing domains, raise maxSkew, or use whenUnsatisfiable: ScheduleAnyway"
+    told = f"no node satisfies the spread constraints ({'; '.join(details) or 'not known'})"
+    return Explanation(told, advice_with_rollback(case, summary, LABELS))
+
+
+_NAMES_NODE = lazy_regex(r"(node|host)(name)?$")
+"""Keys whose value is the name of a node. Drivers of local volumes have their own: topology.topolvm.io/node."""
+
+
+@constraint(
+    "Volume node affinity conflict",
+    VOLUME_ELSEWHERE,
+    "no available volume zone",
+    needs=("persistentvolumes", "persistentvolumeclaims"),
+)
+def volume_zone(case: Case, blocked: UnschedulablePods) -> Explanation:
+    """The pod's volume is pinned to a zone or node where the pod cannot run."""
+    risk = "a volume cannot move, and a new claim starts empty: keep the old one while its disk may come back"
+    where, summary = "the pod cannot run there", "Add a node where the volume is"
+    volume = pinned_volume(case, blocked.first)
+    if volume is None:
+        return Explanation("its volume is not where the pod may run", Fix(summary, (describe("pv"), LABELS), risk))
+    there = [n for n in case.all_nodes if node_selector_matches(volume["spec"]["nodeAffinity"].get("required"), n)]
+    wanted = next(iter(affinity_expressions(volume)), {})
+    key, values = str(wanted.get("key")), ", ".join(wanted.get("values") or ())
+    if there and not any(n in there for n in allowed_nodes(case, blocked.first.pod)):
+        where = f"only {node_names(there)} {verb(there, 'is')} there, which its own nodeSelector or affinity excludes"
+        summary = f"Let its nodeSelector and affinity allow {node_names(there)} again: its data is there"
+    elif case.all_nodes and not there and _NAMES_NODE.search(key):
+        where = f"node {values} does not exist any more"
+        summary = f"Bring {values} back under the same name: its disk has the data. Only if it is lost for good, restore the data from the peers or a backup into a new claim"
+    elif case.all_nodes and not any(key in labels_of(n) for n in case.all_nodes):
+        where = f"no node has the label {key} at all"
+        summary = (
+            "Get the node plugin of its driver to run, which sets this label, or label the nodes that can reach it"
+        )
+    elif case.all_nodes and not there:
+        where = "no node is there"
+    claim, name = volume["spec"].get("claimRef", {}).get("name"), name_of(volume)
+    told = f"claim {claim} is on volume {name}, which needs {volume_affinity_text(volume)}, and {where}"
+    return Explanation(told, Fix(summary, (describe("pv", name), LABELS), risk), [volume])
 
 
 @cause("Scheduling gates hold the pod back", "scheduling")
 def scheduling_gated(case: Case) -> Hypothesis | None:
     """The pod has scheduling gates: a controller has to remove them before the pod is scheduled."""
-    pods = case.in_stage("gated")
-    if not pods:
+    if not (pods := case.in_stage("gated")):
         return None
-    pod = pods[0]
-    gates = sorted({g["name"] for p in pods for g in p.spec.get("schedulingGates") or ()})
-    age = case.lasting(pod.since)
-    assessment = Assessment().proves(
-        f"{clause(pods, 'has')} the gate(s) {', '.join(gates)}{age}", f"{pod.label} spec.schedulingGates", pod.since
-    )
-    if pod.reason == "SchedulingGated":
-        assessment.suggests("PodScheduled is False: SchedulingGated", f"{pod.label} condition PodScheduled")
-    sentence = f"{clause(pods, 'is')} ignored by the scheduler: it still has the gate(s) {', '.join(gates)}{age}"
-    advice = Fix(
-        f"The controller that sets {', '.join(gates)} has to remove it: check that it runs. If it no longer exists, remove the "
-        "gate from the template",
+    gates = ", ".join(sorted({g["name"] for p in pods for g in p.spec.get("schedulingGates") or ()}))
+    told = f"{clause(pods, 'has')} the scheduling gate(s) {gates}{case.lasting(pods[0].since)}"
+    fix = Fix(
+        f"Check that the controller runs that removes {gates}. If it no longer exists, remove the gate from the template",
         (case.show(case.resource, o="jsonpath={.spec.template.spec.schedulingGates}"),),
     )
-    return assessment.finding(sentence, advice, pods)
-
-
-TAINT_REASONS = ("had untolerated taint", "had taint")
-NAMED = lazy_regex(r"taints? \{([^:}\s]+)")
-"""How the scheduler names a taint since 1.16: {key: value}."""
-"""Permanent taints: that they keep pods away is normal."""
-UNTIL_SET_UP = lazy_regex(r"/(?:uninitialized|agent-not-ready|unregistered)$")
-"""Taints with which a node begins, and which a cloud controller, network plugin or driver takes away."""
-CORDON = "node.kubernetes.io/unschedulable"
-STATES = {
-    "node.kubernetes.io/not-ready": "are not ready",
-    "node.kubernetes.io/unreachable": "do not answer",
-    "node.kubernetes.io/disk-pressure": "run short of disk space",
-    "node.kubernetes.io/memory-pressure": "run short of memory",
-    "node.kubernetes.io/pid-pressure": "run short of process ids",
-    "node.kubernetes.io/unschedulable": "are cordoned",
-    "node.kubernetes.io/network-unavailable": "have no network for pods yet",
-    "node.cloudprovider.kubernetes.io/uninitialized": "wait for the cloud controller manager",
-}
-"""What the taints mean that Kubernetes sets itself."""
-
-
-@cause("The nodes have taints that the pod does not tolerate", "scheduling", "mechanism", needs=SCHEDULING)
-def taints_untolerated(case: Case) -> Hypothesis | None:
-    """The nodes have taints that the pod does not tolerate."""
-    blocked_pods = find_unschedulable(case, *TAINT_REASONS)
-    if blocked_pods is None:
-        return None
-    pod = blocked_pods.first
-    assessment = blocked_pods.assess(case)
-    nodes = blocked_pods.nodes or case.all_nodes
-    tainted = [(n, t) for n in nodes for t in untolerated_taints(pod.pod, n)]
-    deliberate = [
-        (n, t)
-        for n, t in tainted
-        if not str(t.get("key")).startswith(NODE_STATE_TAINTS) and t.get("key") not in CONTROL_PLANE
-    ]
-    detail = ""
-    unread = all(is_from_text(n) and not n["spec"].get("taints") for n in nodes)
-    keys = set(NAMED.findall(blocked_pods.failure.text)) or {str(t.get("key")) for _, t in tainted}
-    own = {str(t.get("key")) for _, t in tainted} - {CORDON}
-    if own and own <= {*CONTROL_PLANE} and len(nodes) == len(allowed_nodes(case, pod.pod)) < len(case.all_nodes):
-        return _sent_to_control_planes(case, blocked_pods, assessment, min(own), nodes)
-    if blocked_pods.share >= 1 and keys and keys <= {*CONTROL_PLANE}:
-        return _only_control_planes(blocked_pods, assessment, sorted(keys), nodes)
-    if unread and blocked_pods.share >= 1 and (states := [STATES[k] for k in sorted(keys) if k in STATES]):
-        return _in_a_state(blocked_pods, assessment, " or ".join(states))
-    if deliberate:
-        taints = sorted({taint_text(t) for _, t in deliberate})
-        detail = f"{node_names([n for n, _ in deliberate])} {verb(deliberate, 'has')} {', '.join(taints)}"
-        assessment.supports(0.5 * blocked_pods.share, detail, f"Node/{name_of(deliberate[0][0])} spec.taints")
-    elif tainted:
-        kinds = sorted({taint_text(t) for _, t in tainted})
-        assessment.contradicts(
-            f"the taints are {', '.join(kinds)}: they show the state of a node or are permanent, and do not concern "
-            "this pod"
-        )
-    elif not unread:
-        assessment.contradicts("no node has such a taint any more")
-    sentence = blocked_pods.because(
-        f"{'it does' if len(blocked_pods.pods) == 1 else 'they do'} not tolerate the taints of the "
-        f"nodes{f' ({detail})' if detail else ''}"
-    )
-    first = taint_text(deliberate[0][1]) if deliberate else "the taint"
-    slip = next((t for _, taint in deliberate if (t := _nearly_tolerated(pod.pod, taint))), "")
-    if slip:
-        assessment.notes(f"the toleration is {slip}, not {first}", f"{pod.label} spec.tolerations")
-        sentence += f"; the toleration is {slip}"
-    advice = Fix(
-        f"Correct the toleration {slip}: the taint is {first}"
-        if slip
-        else f"If these pods may run there, add a toleration for {first} to the template. If not, add nodes without the taint",
-        (
-            get("nodes", o="custom-columns=NAME:.metadata.name,TAINTS:.spec.taints"),
-            *(_tolerate(case, deliberate[0][1]) if deliberate and not slip else ()),
-        ),
-        "the taint keeps the nodes for others: ask who set it",
-    )
-    if deliberate and all(UNTIL_SET_UP.search(str(t.get("key"))) for _, t in deliberate):
-        owner = str(deliberate[0][1].get("key")).partition("/")[0]
-        sentence += ": they are not set up yet"
-        advice = Fix(
-            f"See why the agent or controller behind {owner} does not set the nodes up: it then takes the taint away",
-            (get("daemonsets,deployments", n="kube-system"), advice.steps[0]),
-            "do not tolerate this taint or take it away: pods would start without network, volumes or the node's addresses",
-        )
-    return assessment.finding(sentence, advice)
-
-
-def _tolerate(case: Case, taint: Obj) -> tuple[Step, ...]:
-    """Return the command that adds a toleration to those of the template: a patch replaces the whole list."""
-    if case.kind not in REVISION_RESOURCES:
-        return ()
-    toleration = {k: v for k, v in taint.items() if k in ("key", "value", "effect")}
-    tolerations = [*(case.pod_spec.get("tolerations") or ()), toleration]
-    return (patch_pod_spec(case.ref, tolerations=tolerations),)
-
-
-def _nearly_tolerated(pod: Obj, taint: Obj) -> str:
-    """Return the toleration of a taint's key that has another value or effect; "" if there is none."""
-    own = (t for t in pod["spec"].get("tolerations") or () if t.get("key") == taint.get("key") and t.get("key"))
-    return next((taint_text(t) if t.get("effect") else f"{t['key']}={t.get('value', '')}" for t in own), "")
-
-
-def _sent_to_control_planes(
-    case: Case, blocked: UnschedulablePods, assessment: Assessment, key: str, nodes: Sequence[Obj]
-) -> Hypothesis | None:
-    """Say that a pod asks for the nodes of the control plane, while the cluster has others."""
-    field = "nodeSelector" if blocked.pods[0].spec.get("nodeSelector") else "node affinity"
-    sentence = blocked.because(
-        f"its {field} allows only {node_names(nodes)}, and the taint {key} keeps ordinary "
-        "pods away from the control plane"
-    )
-    advice = advice_with_rollback(
-        case,
-        f"Correct the {field}. Add a toleration only if it has to run on the control plane",
-        get("nodes", show_labels=True),
-    )
-    return assessment.finding(
-        sentence, advice, [*blocked.pods, case], title="The pod asks for a node of the control plane"
-    )
-
-
-def _only_control_planes(
-    blocked: UnschedulablePods, assessment: Assessment, keys: list[str], nodes: Sequence[Obj]
-) -> Hypothesis | None:
-    """Say that a cluster has no node for ordinary pods, as one that was made with a single machine."""
-    which = f"{node_names(list(nodes))}, the only {'node' if len(nodes) == 1 else 'nodes'}," if nodes else "every node"
-    sentence = blocked.because(
-        f"{which} has the taint {' or '.join(keys)}, which keeps ordinary pods away from control planes"
-    )
-    advice = Fix(
-        "Add a worker node. If this cluster is meant to run everything on its control plane, as one with a single machine does, remove the taint",
-        tuple(Manual(kubectl("taint", "nodes", f"{key}:NoSchedule-", all=True)) for key in keys),
-        "pods then share the machine with the API server and etcd, and can take memory from them",
-    )
-    return assessment.finding(
-        sentence,
-        advice,
-        [*blocked.pods, *(f"Node/{name_of(n)}" for n in nodes)],
-        title="The cluster has only control plane nodes",
-    )
-
-
-def _in_a_state(blocked: UnschedulablePods, assessment: Assessment, state: str) -> Hypothesis | None:
-    """Name the state of the nodes for which Kubernetes has set the taints, where only the scheduler's message was seen."""
-    sentence = blocked.because(f"all nodes {state}")
-    advice = Fix(
-        "Look why, at the conditions and events of the nodes. Kubernetes takes the taint away by itself when that is over",
-        (describe("nodes"),),
-    )
-    return assessment.finding(sentence, advice, blocked.pods, title="No node takes pods at present")
-
-
-TOPOLOGY_SPREAD_REASON = "didn't match pod topology spread constraints"
-
-
-@cause("Topology spread excludes every node", "scheduling", "mechanism", needs=SCHEDULING)
-def topology_spread(case: Case) -> Hypothesis | None:
-    """A topology spread constraint excludes every node: the spread would become too uneven."""
-    blocked_pods = find_unschedulable(case, TOPOLOGY_SPREAD_REASON)
-    if blocked_pods is None:
-        return None
-    pod = blocked_pods.first
-    assessment = blocked_pods.assess(case)
-    constraints = [
-        c for c in pod.spec.get("topologySpreadConstraints") or () if c.get("whenUnsatisfiable") != "ScheduleAnyway"
-    ]
-    details = []
-    for constraint in constraints:
-        key, domain_values = (
-            str(constraint.get("topologyKey")),
-            domains(case, str(constraint.get("topologyKey")), usable=False),
-        )
-        min_domains = int(constraint.get("minDomains") or 0)
-        count = f"{len(domain_values)} " if case.all_nodes else ""
-        details.append(f"maxSkew {constraint.get('maxSkew', 1)} over {count}{key}")
-        if not domain_values and case.all_nodes:
-            assessment.suggests(f"no node has the label {key}", f"{pod.label} spec.topologySpreadConstraints")
-        elif min_domains > len(domain_values) > 0:
-            assessment.suggests(
-                f"it needs {min_domains} {key}, and there are {len(domain_values)}",
-                f"{pod.label} spec.topologySpreadConstraints",
-            )
-        else:
-            assessment.notes(details[-1], f"{pod.label} spec.topologySpreadConstraints")
-    sentence = blocked_pods.because(f"no node satisfies the spread constraints ({'; '.join(details) or 'not known'})")
-    summary = "Add nodes in the missing domains, raise maxSkew, or use whenUnsatisfiable: ScheduleAnyway"
-    if not case.all_nodes and (cordoned := blocked_pods.failure.count("were unschedulable")):
-        sentence += f", and {cordoned} {'node is' if cordoned == 1 else 'nodes are'} cordoned"
-        summary = f"If a node is being drained, wait until it is uncordoned. Otherwise a{summary[1:]}"
-    advice = advice_with_rollback(case, summary, get("nodes", L="topology.kubernetes.io/zone"))
-    return assessment.finding(sentence, advice)
-
-
-VOLUME_ZONE_REASONS = (
-    "didn't match PersistentVolume's node affinity",
-    "had volume node affinity conflict",
-    "had no available volume zone",
-)
-
-
-@cause(
-    "Volume node affinity conflict",
-    "scheduling",
-    "mechanism",
-    needs=("pods", "nodes", "persistentvolumes", "persistentvolumeclaims", "events"),
-)
-def volume_zone(case: Case) -> Hypothesis | None:
-    """The pod's volume is pinned to a zone or node where the pod cannot run."""
-    blocked_pods = find_unschedulable(case, *VOLUME_ZONE_REASONS)
-    if blocked_pods is None:
-        return None
-    pod = blocked_pods.first
-    assessment = blocked_pods.assess(case)
-    pinned = next((v for v in volumes_of(case, pod.pod) if volume_affinity_text(v)), None)
-    if pinned is None:
-        assessment.missing("the volumes were not read, so their location is not known")
-        if blocked_pods.failure.count(*AFTER_VOLUMES):
-            assessment.contradicts("the scheduler names another reason for nodes on which its volume is")
-        sentence = blocked_pods.because("its volume is not where the pod may run")
-        return assessment.finding(sentence, _ADVICE)
-    volume, place, nodes = name_of(pinned), volume_affinity_text(pinned), volume_nodes(case, pinned)
-    claim = (pinned["spec"].get("claimRef") or {}).get("name")
-    detail = f"claim {claim} is on volume {volume}, which needs {place}"
-    assessment.suggests(detail, f"PersistentVolume/{volume} spec.nodeAffinity")
-    lost = lost_node(case, pinned)
-    advice = _ADVICE
-    if lost:
-        where = f"node {lost} does not exist any more"
-        assessment.suggests(where, f"Node/{lost}")
-        advice = Fix(
-            f"Bring {lost} back under the same name: its disk has the data. Only if it is lost for good, restore the data from "
-            "the peers or a backup into a new claim",
-            (describe("pv", volume), get("nodes")),
-            "a new claim starts empty: keep the old one while the disk may come back",
-        )
-    elif not nodes and (key := _label_of_no_node(case, pinned)):
-        where = f"no node has the label {key} at all"
-        assessment.suggests(where, "Node labels")
-        driver = (pinned["spec"].get("csi") or {}).get("driver")
-        summary = (
-            f"Get the node plugin of {driver} to run on the nodes: it sets this label. If it does not, "
-            if driver
-            else "Find out what set this label before; else "
-        )
-        advice = Fix(
-            f"{summary}label the nodes that can reach the volume",
-            (get("nodes", L=key), get("csinodes")),
-            "a volume cannot move between zones",
-        )
-    elif not nodes and case.all_nodes:
-        where = "no node is there"
-        assessment.suggests(where, "Node labels")
-    elif not nodes:
-        where = "the pod cannot run there"
-        assessment.missing("the nodes were not read, so it is not known what keeps the pod from that place")
-    else:
-        where = f"only {node_names(nodes)} {verb(nodes, 'is')} there"
-        if nodes and not any(fits_node(pod.pod, n) for n in nodes):
-            where += ", which the pod's own node selector or affinity excludes"
-            advice = Fix(
-                f"Let its nodeSelector and affinity allow {node_names(nodes)} again: its data is there",
-                (get("nodes", name_of(nodes[0]), show_labels=True),),
-                "elsewhere it would need a new claim, and its data from the peers or a backup",
-            )
-    sentence = blocked_pods.because(f"{detail}, and {where}")
-    return assessment.finding(sentence, advice, [*blocked_pods.pods, f"PersistentVolume/{volume}"])
-
-
-def _label_of_no_node(case: Case, volume: Obj) -> str:
-    """Return a label that the volume needs and that no node has, with whatever value; "" if there is none, or no labels were read."""
-    labels = {key for node in case.all_nodes for key in node["metadata"].get("labels") or ()}
-    terms = volume["spec"]["nodeAffinity"].get("required", {}).get("nodeSelectorTerms") or ()
-    keys = (e["key"] for term in terms for e in term.get("matchExpressions") or () if e.get("operator") == "In")
-    return next((str(key) for key in keys if key not in labels), "") if labels else ""
-
-
-_ADVICE = Fix(
-    "Add a node where the volume is. With a new volume elsewhere you have to restore the data from the peers or a backup",
-    (
-        get("pv", o="custom-columns=NAME:.metadata.name,CLAIM:.spec.claimRef.name,WHERE:.spec.nodeAffinity"),
-        get("nodes", L="topology.kubernetes.io/zone"),
-    ),
-    "a volume cannot move between zones; cluster autoscalers do not always add a node in the right one",
-)
+    return Assessment(*pods).proves(told, f"{pods[0].label} spec.schedulingGates", pods[0].since).finding(told, fix)

@@ -5,10 +5,11 @@ import re
 from collections.abc import Collection
 from dataclasses import dataclass
 
-from quorate.diagnose.nodes.scheduling import taint_text
+from quorate.diagnose.nodes.states import taint_text
 from quorate.diagnose.workload import pods_on
 from quorate.kube import Obj
 from quorate.kube.objects import WORKLOADS, labels_of, name_of, owners_of, uid_of
+from quorate.kube.selectors import fits_node
 from quorate.kube.taints import untolerated
 from quorate.model.command import describe
 from quorate.model.components import matches, pod_on, words_of
@@ -55,62 +56,44 @@ def missing_plugin(evidence: Evidence, node: str, words: Collection[str]) -> Mis
 
 def _missing(evidence: Evidence, name: str, daemon_sets: list[Obj]) -> MissingDaemon | None:
     node = evidence.get("nodes", "", name)
-    pods = pods_on(evidence, name)
-    owners = {r["uid"] for p in pods for r in owners_of(p)}
+    owners = {r["uid"] for p in pods_on(evidence, name) for r in owners_of(p)}
     if node is None or not evidence.was_read("pods") or any(uid_of(d) in owners for d in daemon_sets):
         return None
     # Others are for other systems or processors.
-    meant = [d for d in daemon_sets if _is_placeable(d, node)] or daemon_sets
-    return _reason(meant[0], node) if len(meant) == 1 else None
+    meant = [d for d in daemon_sets if fits_node(d["spec"]["template"], node)] or daemon_sets
+    if len(meant) != 1:
+        return None
+    explain = _by_taints if fits_node(meant[0]["spec"]["template"], node) else _by_labels
+    ref = ObjectRef.of(meant[0])
+    reason, advice = explain(ref, meant[0]["spec"]["template"]["spec"], node)
+    return MissingDaemon(ref.label, reason, f"{ref.label} spec.template.spec", advice)
 
 
-def _is_placeable(daemon_set: Obj, node: Obj) -> bool:
-    """Whether the node has the labels that the DaemonSet wants, whatever its taints are."""
-    from quorate.simulator.controllers.daemonset.snapshot import should_run_on  # Only a missing pod needs it.
+def _by_labels(ref: ObjectRef, spec: Obj, node: Obj) -> tuple[str, Fix]:
+    labels, name = labels_of(node), name_of(node)
+    lacking = {k: v for k, v in (spec.get("nodeSelector") or {}).items() if labels.get(k) != v}
+    wanted = ", ".join(f"{k}={v}" for k, v in lacking.items())
+    if not lacking or any("kubernetes.io/" in key for key in lacking):
+        advice = Fix(f"Let {ref.label} run on {name}, too, if it has a version for such nodes")
+    elif labels.keys().isdisjoint(lacking):
+        advice = Fix(f"Give {name} the label {wanted}", (set_labels(ObjectRef.of(node), lacking),))
+    else:  # Another value of the label says what else the node is for.
+        patch = patch_pod_spec(ref, nodeSelector=dict.fromkeys(lacking))
+        advice = Fix(f"Let {ref.label} run on all nodes, whatever their {', '.join(lacking)}", (patch,))
+    return f"runs only on nodes with {wanted or 'other labels'}, and {name} is none", advice
 
-    return should_run_on(daemon_set["spec"]["template"]["spec"], (), {**node, "spec": {}}).runs
 
-
-def _reason(daemon_set: Obj, node: Obj) -> MissingDaemon:
+def _by_taints(ref: ObjectRef, spec: Obj, node: Obj) -> tuple[str, Fix]:
     from quorate.simulator.controllers.daemonset.snapshot import tolerations  # Only a missing pod needs it.
 
-    spec, meta, name = daemon_set["spec"]["template"]["spec"], daemon_set["metadata"], name_of(node)
-    label, taints = f"DaemonSet/{meta['name']}", untolerated(node["spec"].get("taints") or (), tolerations(spec))
-    if not _is_placeable(daemon_set, node):
-        labels = labels_of(node)
-        lacking = {k: v for k, v in (spec.get("nodeSelector") or {}).items() if labels.get(k) != v}
-        wanted = ", ".join(f"{k}={v}" for k, v in lacking.items())
-        keys = {k for k in lacking if "kubernetes.io/" not in k}
-        summary, command = f"Let {label} run on {name}, too, if it has a version for such nodes", None
-        if lacking and keys == {*lacking} - {*labels}:
-            summary = f"Give {name} the label {wanted}"
-            command = set_labels(ObjectRef.of(node), lacking)
-        elif lacking and keys == {*lacking}:
-            # Another value of the label says what else the node is for.
-            summary = f"Let {label} run on all nodes, whatever their {', '.join(lacking)}"
-            command = patch_pod_spec(ObjectRef.of(daemon_set), nodeSelector=dict.fromkeys(lacking))
-        return MissingDaemon(
-            label,
-            f"runs only on nodes with {wanted or 'other labels'}, and {name} is none",
-            f"{label} spec.template.spec.{'nodeSelector' if lacking else 'affinity'}",
-            Fix(f"{summary}; else keep the pods that need it away", (command,) if command else ()),
-        )
+    name, taints = name_of(node), untolerated(node["spec"].get("taints") or (), tolerations(spec))
     if not taints:
-        return MissingDaemon(
-            label,
-            f"has no pod on {name}, though it should",
-            label,
-            Fix(f"See why {label} has no pod there", (describe("daemonset", meta["name"], n=meta["namespace"]),)),
-        )
+        advice = Fix(f"See why {ref.label} has no pod there", (describe(ref.argument, n=ref.namespace),))
+        return f"has no pod on {name}, though it should", advice
     names = ", ".join(map(taint_text, taints))
     more = [{"key": t["key"], "operator": "Exists", "effect": t["effect"]} for t in taints]
-    return MissingDaemon(
-        label,
-        f"does not tolerate the taint {names} of {name}",
-        f"{label} spec.template.spec.tolerations",
-        Fix(
-            f"Let {label} tolerate {names}: it then starts on {name}, and the waiting pods continue by themselves",
-            (patch_pod_spec(ObjectRef.of(daemon_set), tolerations=[*(spec.get("tolerations") or ()), *more]),),
-            "keep the taint: it reserves the node for the pods that are meant for it",
-        ),
+    return f"does not tolerate the taint {names} of {name}", Fix(
+        f"Let {ref.label} tolerate {names}: it then starts on {name}, and the waiting pods continue by themselves",
+        (patch_pod_spec(ref, tolerations=[*(spec.get("tolerations") or ()), *more]),),
+        "keep the taint: it reserves the node for the pods that are meant for it",
     )

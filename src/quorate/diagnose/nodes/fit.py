@@ -1,102 +1,93 @@
-"""Which nodes are meant for a pod, and every reason why it cannot run there, by the scheduler's own filters.
+"""Which nodes are meant for a pod, and every constraint that keeps it from them, by the scheduler's own filters.
 
-The scheduler's message names one reason for each node, the first, and counts nodes that were never meant for the pod: the
-cordoned node of the control plane, nodes for other purposes, nodes where its volume is not.
+The scheduler's message names only the first reason of each node, and counts nodes that were never meant for the pod.
 This module loads the scheduler, which few diagnoses need: import it where it is used.
 """
 
-from collections.abc import Callable, Iterable
-from dataclasses import dataclass
+from collections.abc import Callable, Sequence
+from typing import NamedTuple
 
-from quorate.diagnose.nodes.states import could_hold, is_device, offers
+from quorate.diagnose.nodes.states import UNWELL, could_hold, is_control_plane, is_device, offers, untolerated_taints
 from quorate.kube import Obj
-from quorate.kube.names import CONTROL_PLANE
-from quorate.kube.objects import labels_of, name_of
+from quorate.kube.objects import has_condition, name_of
 from quorate.kube.pod import totals
-from quorate.kube.taints import NODE_STATE_TAINTS, untolerated
+from quorate.kube.taints import NODE_STATE_TAINTS
 from quorate.model.evidence import Evidence, remembered
-from quorate.simulator.scheduler import framework
 from quorate.simulator.scheduler.cycle import PLACE, VOLUMES, obstacles
 from quorate.simulator.scheduler.filters import CORDONED
+from quorate.simulator.scheduler.framework import (
+    ANTI_AFFINITY,
+    SPREAD,
+    THEIR_ANTI_AFFINITY,
+    UNSCHEDULABLE,
+    UNTOLERATED,
+    VOLUME_MISSING,
+)
 from quorate.simulator.scheduler.podinfo import PodInfo
 from quorate.simulator.scheduler.view import Cluster, ClusterView
 from quorate.simulator.scheduler.volumes import unclaimed_class, volume_claim
 
-"""Labels and taints of the nodes that run the control plane."""
+_CLOSED = {UNSCHEDULABLE, UNTOLERATED, UNWELL}
+_APART = {ANTI_AFFINITY, THEIR_ANTI_AFFINITY, SPREAD}
 
 
-@dataclass(frozen=True, slots=True)
-class NodeFit:
-    """A node that is meant for the pod, and what keeps the pod away. No reason: the evidence does not show one."""
+class NodeFit(NamedTuple):
+    """A node, and the constraints that keep the pod from it, in the words of the scheduler."""
 
     node: Obj
     reasons: frozenset[str]
 
-    @property
-    def name(self) -> str:
-        return str(name_of(self.node))
 
+def meant_nodes(evidence: Evidence, pod: Obj, reported: Sequence[tuple[int, str]] = ()) -> list[NodeFit]:
+    """Return the nodes that are meant for the pod. `reported` are the scheduler's reasons, each with its number of nodes.
 
-@remembered
-def meant_nodes(evidence: Evidence, pod: Obj) -> list[NodeFit]:
-    """Return the nodes that are meant for the pod; empty if the nodes were not read.
-
-    Each step leaves out the nodes that are wrong in one respect. If none would be left, that respect is the reason.
+    Each step leaves out the nodes that are wrong for it in one respect, unless none would be left.
     """
-    by_node = obstacles(PodInfo(pod), _cluster(evidence))
-    volumes_read = _has_volumes(evidence)
-    tolerations = pod["spec"].get("tolerations")
-    left = []
-    for node in evidence.list("nodes"):
-        found = by_node.get(name_of(node), frozenset())
-        if not volumes_read:
-            found -= {*VOLUMES, framework.VOLUME_MISSING}
-        if all(t.get("key") == CORDONED["key"] for t in untolerated(node["spec"].get("taints") or (), tolerations)):
-            found -= {framework.UNTOLERATED}
-        left.append(NodeFit(node, found))
-
-    def is_reserved(fit: NodeFit) -> bool:
-        taints = untolerated(fit.node["spec"].get("taints") or (), tolerations)
-        return any(not str(t.get("key")).startswith(NODE_STATE_TAINTS) for t in taints)
-
-    def is_control_plane(fit: NodeFit) -> bool:
-        labels = labels_of(fit.node)
-        taints = [t.get("key") for t in fit.node["spec"].get("taints") or ()]
-        held = any(key in labels or key in taints for key in CONTROL_PLANE)
-        return held and (bool(fit.node["spec"].get("unschedulable")) or is_reserved(fit))
-
+    left = _with_reported(_computed(evidence, pod), reported)
+    for chosen in (PLACE, VOLUMES):
+        if not (allowed := [fit for fit in left if fit.reasons.isdisjoint(chosen)]):
+            return [NodeFit(fit.node, fit.reasons.intersection(chosen)) for fit in left]
+        left = allowed
+    left = _without(left, lambda f: bool(f.reasons & _CLOSED - {UNWELL}) and is_control_plane(evidence, f.node))
+    # Nodes with GPUs mostly have a taint, and are nevertheless the ones for a pod that requests a GPU.
     devices = [r for r in totals(pod["spec"], "requests") if is_device(r)]
-    steps: tuple[tuple[tuple[str, ...], Callable[[NodeFit], bool]], ...] = (
-        (PLACE, lambda fit: not fit.reasons.isdisjoint(PLACE)),
-        (VOLUMES, lambda fit: not fit.reasons.isdisjoint(VOLUMES)),
-        ((), is_control_plane),
-        # Nodes with GPUs mostly have a taint, and are nevertheless the ones for a pod that requests a GPU.
-        ((), lambda fit: not all(offers(fit.node, d) for d in devices)),
-        ((framework.UNTOLERATED,), is_reserved),
-        ((), lambda fit: not could_hold(fit.node, pod)),
-    )
-    for chosen, is_wrong in steps:
-        remaining = [fit for fit in left if not is_wrong(fit)]
-        if remaining:
-            left = remaining
-        elif chosen:
-            return [NodeFit(fit.node, fit.reasons & frozenset(chosen)) for fit in left]
-    return [NodeFit(fit.node, _to_repair(fit)) for fit in left]
+    left = _without(left, lambda fit: not all(offers(fit.node, d) for d in devices))
+    # A taint reserves a node for others. Beside nothing but cordoned nodes, the larger number decides.
+    if any(fit.reasons.isdisjoint((UNTOLERATED, UNSCHEDULABLE)) for fit in left):
+        left = _without(left, lambda fit: UNTOLERATED in fit.reasons)
+    left = _without(left, lambda fit: not could_hold(fit.node, pod))
+    # Pods that keep apart are meant for the nodes where none of them runs yet.
+    return _without(left, lambda fit: bool(fit.reasons & _APART))
 
 
-def is_decidable(evidence: Evidence, words: Iterable[str]) -> bool:
-    """Whether a reason with these words holds if and only if it is computed: no pod that was not read can change it."""
-    known = (framework.UNSCHEDULABLE, framework.UNTOLERATED, *PLACE, *(VOLUMES if _has_volumes(evidence) else ()))
-    return any(word in reason for word in words for reason in known)
+def _without(fits: list[NodeFit], is_wrong: Callable[[NodeFit], bool]) -> list[NodeFit]:
+    return [fit for fit in fits if not is_wrong(fit)] or fits
 
 
-def _has_volumes(evidence: Evidence) -> bool:
-    return evidence.was_read("persistentvolumes") or bool(evidence.list("persistentvolumes"))
+def _computed(evidence: Evidence, pod: Obj) -> list[NodeFit]:
+    by_node = obstacles(PodInfo(pod), _cluster(evidence))
+    has_volumes = evidence.was_read("persistentvolumes") or evidence.list("persistentvolumes")
+    ignored = {UNTOLERATED} if has_volumes else {UNTOLERATED, VOLUME_MISSING, *VOLUMES}
+    fits = []
+    for node in evidence.list("nodes"):
+        keys = {str(t.get("key")) for t in untolerated_taints(pod, node)} - {CORDONED["key"]}
+        reasons = {UNWELL if key.startswith(NODE_STATE_TAINTS) else UNTOLERATED for key in keys}
+        if has_condition(node, "Ready", "False") or has_condition(node, "Ready", "Unknown"):
+            reasons.add(UNWELL)
+        fits.append(NodeFit(node, by_node.get(name_of(node), frozenset()) - ignored | reasons))
+    return fits
 
 
-def _to_repair(fit: NodeFit) -> frozenset[str]:
-    """Return what has to change before the pod can run on the node. A cordon matters only if nothing else is in the way."""
-    return fit.reasons - {framework.UNSCHEDULABLE} or fit.reasons
+def _with_reported(fits: list[NodeFit], reported: Sequence[tuple[int, str]]) -> list[NodeFit]:
+    """Give the nodes that seem to fit what the scheduler reports beyond our result: it has seen all pods and volumes."""
+    reasons = [set(fit.reasons) for fit in fits]
+    unexplained = [own for own in reasons if not own]
+    for count, reason in reported:
+        if "taint" not in reason and reason not in (UNSCHEDULABLE, *PLACE):
+            more = count - sum(reason in own for own in reasons if own.isdisjoint((*_CLOSED, *PLACE)))
+            for own in sorted(unexplained, key=len)[: max(more, 0)]:
+                own.add(reason)
+    return [NodeFit(fit.node, frozenset(own)) for fit, own in zip(fits, reasons, strict=True)]
 
 
 @remembered

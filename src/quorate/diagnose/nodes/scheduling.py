@@ -1,23 +1,33 @@
-"""Why the scheduler found no node for a pod, from its messages and the nodes."""
+"""Why a pod is Pending: the constraints that exclude its nodes, and how many nodes the removal of each would free."""
 
 import re
-from collections.abc import Iterable
+from collections import defaultdict
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, replace
-from functools import lru_cache
+from functools import lru_cache, wraps
 
-from quorate.diagnose.case import Case, names
-from quorate.diagnose.hypothesis import Assessment
+from quorate.diagnose.case import Case, names, per_case
+from quorate.diagnose.causes import SCHEDULING, Cause, cause
+from quorate.diagnose.hypothesis import Assessment, Concerned, Hypothesis, Strength
+from quorate.diagnose.nodes.states import UNWELL
 from quorate.kube import Obj
 from quorate.kube.claims import affinity_expressions
-from quorate.kube.objects import field_at, labels_of, name_of, spec_of, status_of
+from quorate.kube.clock import HOUR
+from quorate.kube.names import CONTROL_PLANE
+from quorate.kube.objects import field_at, name_of, spec_of, status_of
 from quorate.kube.pod import claim_names, condition
 from quorate.kube.regexes import lazy_regex
-from quorate.kube.selectors import fits_node, node_selector_matches, required_affinity, selector
-from quorate.kube.taints import untolerated
-from quorate.model.events import transition_at
+from quorate.kube.selectors import fits_node
+from quorate.kube.taints import NODE_STATE_TAINTS
+from quorate.model.events import Event, transition_at
+from quorate.model.fix import Fix, ObjectRef
 from quorate.model.pod_state import PodState
 from quorate.model.unknown_fields import is_from_text
-from quorate.model.wording import plural, some
+from quorate.model.wording import plural, some, verb
+
+CORDONED = "node(s) were unschedulable"
+OTHER_LABELS = "node(s) didn't match Pod's node affinity/selector"
+VOLUME_ELSEWHERE = "node(s) didn't match PersistentVolume's node affinity"
 
 # Messages of the scheduler, also of older versions, with their reasons in the words of the newest.
 
@@ -33,22 +43,17 @@ _OF_POD = lazy_regex(
 """Reasons that concern the pod on every node."""
 _OLD = {
     "Insufficient pods": "Too many pods",
-    "node(s) didn't match node selector": "node(s) didn't match Pod's node affinity/selector",
-    "node(s) didn't match Pod's node affinity": "node(s) didn't match Pod's node affinity/selector",
-    "node(s) were not ready": "node(s) had untolerated taint {node.kubernetes.io/not-ready: }",
-    "MatchNodeSelector": "node(s) didn't match Pod's node affinity/selector",
+    "node(s) didn't match node selector": OTHER_LABELS,
+    "node(s) didn't match Pod's node affinity": OTHER_LABELS,
+    "node(s) were not ready": UNWELL,
+    "node(s) had volume node affinity conflict": VOLUME_ELSEWHERE,
+    "MatchNodeSelector": OTHER_LABELS,
     "PodToleratesNodeTaints": "node(s) had taints that the pod didn't tolerate",
     "MatchInterPodAffinity": "node(s) didn't match pod anti-affinity rules",
-    "PodFitsHostPorts": "node(s) didn't have free ports for the requested pod ports",
-    "NoVolumeZoneConflict": "node(s) had no available volume zone",
-    "NoVolumeNodeConflict": "node(s) had volume node affinity conflict",
-    "MaxVolumeCount": "node(s) exceed max volume count",
-    "NodeUnschedulable": "node(s) were unschedulable",
-    "NodeNotReady": "node(s) had untolerated taint {node.kubernetes.io/not-ready: }",
-    "NodeUnderDiskPressure": "node(s) had untolerated taint {node.kubernetes.io/disk-pressure: }",
-    "NodeUnderMemoryPressure": "node(s) had untolerated taint {node.kubernetes.io/memory-pressure: }",
+    "NoVolumeNodeConflict": VOLUME_ELSEWHERE,
+    "NodeUnschedulable": CORDONED,
 }
-"""Reasons up to 1.20, and names of predicates up to 1.8, with the words of today."""
+"""Earlier reasons, and names of predicates up to 1.8, with the words of today."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -84,52 +89,168 @@ def parse(message: str) -> SchedulingFailure | None:
     return SchedulingFailure(int(head[2]), parts, of_pod if parts else rest, message)
 
 
-# Which nodes satisfy the nodeSelector, affinity and volumes of a pod.
+def scheduling_failure(case: Case, pod: PodState) -> SchedulingFailure | None:
+    """Return the scheduling failure from the pod's condition, or from its last FailedScheduling event."""
+    events = reversed(case.events_of(pod.pod, "FailedScheduling"))
+    failure = parse(pod.message) or next(filter(None, (parse(event.message) for event in events)), None)
+    either = "pod affinity/anti-affinity"  # Up to 1.21 there was one reason for both.
+    if failure is None or not failure.count(either) or failure.count("affinity rules"):
+        return failure
+    is_near = required_terms(pod.spec, "podAffinity") and not required_terms(pod.spec, "podAntiAffinity")
+    exact = "pod affinity rules" if is_near else "pod anti-affinity rules"
+    return replace(failure, reasons=tuple((n, r.replace(either, exact)) for n, r in failure.reasons))
 
-_NAMES_NODE = lazy_regex(r"(node|host|^metadata\.)(name)?$")
-"""Keys whose value is the name of a node. Drivers of local volumes have their own: topology.topolvm.io/node."""
+
+# The analysis.
+
+
+@dataclass(frozen=True, slots=True)
+class UnschedulablePods:
+    """Pods that the same constraint excludes, in the scheduler's words (`reason`).
+
+    nodes   those that its removal would free for the first pod; empty if only the scheduler's message is known
+    share   their number against that of the constraint that frees most, 0 to 1
+    """
+
+    pods: list[PodState]
+    failure: SchedulingFailure
+    reason: str
+    share: float = 1
+    nodes: tuple[Obj, ...] = ()
+
+    @property
+    def first(self) -> PodState:
+        return self.pods[0]
+
+    def assess(self, case: Case) -> Assessment:
+        """Only the constraint that frees most nodes is proven to be the cause."""
+        pod, strength = self.first, Strength.PROOF if self.share == 1 else Strength.INDICATION
+        said = self.failure.text.partition(" preemption:")[0]
+        at = transition_at(condition(pod.pod, "PodScheduled"))
+        out = Assessment(*self.pods).add(strength, said, f"{pod.label} condition PodScheduled", at)
+        if self.nodes:
+            out.notes(f"of the nodes that are meant for it, {node_names(self.nodes)}: {self.reason}", case.label)
+        return out
+
+    def because(self, reason: str) -> str:
+        """Return the sentence of a finding."""
+        return f"{names(self.pods)} cannot be scheduled: {reason}"
+
+
+def find_unschedulable(case: Case, *words: str) -> UnschedulablePods | None:
+    """Return the pods that a constraint with one of these words or patterns excludes; None if there are none."""
+    found = [one for one in _constraints(case) if any(w in one.reason or re.search(w, one.reason) for w in words)]
+    if not found:
+        return None
+    best = max(found, key=lambda one: one.share)
+    return replace(best, pods=[*{one.first.name: one.first for one in (best, *found)}.values()])
+
+
+@per_case
+def _constraints(case: Case) -> list[UnschedulablePods]:
+    found = []
+    for pod in case.in_stage("unscheduled"):
+        if (failure := scheduling_failure(case, pod)) is None:
+            continue
+        if failure.pod_reason:
+            found.append(UnschedulablePods([pod], failure, failure.pod_reason))
+            continue
+        freed = _freed_nodes(case, pod, failure)
+        # At equal numbers, what has closed a node that fits otherwise is the cause.
+        counts = {r: len(nodes) + (r in (CORDONED, UNWELL)) / 2 for r, nodes in freed.items()} or _counted(failure)
+        for reason, count in counts.items():
+            share = count / max(counts.values())
+            found.append(UnschedulablePods([pod], failure, reason, share, tuple(freed.get(reason, ()))))
+    return found
+
+
+def _freed_nodes(case: Case, pod: PodState, failure: SchedulingFailure) -> dict[str, list[Obj]]:
+    """Return the nodes that the removal of each constraint frees, or brings nearest; empty if the objects do not tell."""
+    from quorate.diagnose.nodes.fit import meant_nodes
+
+    # A table of nodes tells neither their taints nor their room.
+    if sum(not is_from_text(n) or bool(status_of(n).get("allocatable")) for n in case.all_nodes) < max(
+        failure.total, 1
+    ):
+        return {}
+    fits = meant_nodes(case.evidence, pod.pod, failure.reasons)
+    fewest = min(len(fit.reasons) for fit in fits)
+    freed = defaultdict(list)
+    for node, reasons in fits:
+        # To uncordon a node helps only if nothing else is in the way.
+        for reason in sorted(reasons - {CORDONED} or reasons) if len(reasons) == fewest else ():
+            freed[reason].append(node)
+    return freed
+
+
+def _counted(failure: SchedulingFailure) -> dict[str, float]:
+    """Count the nodes in the scheduler's message, without those that are not meant for the pod.
+
+    It names the first filter that a node fails: taints, labels, room, volumes, then other pods. So a node with a later
+    reason has passed the earlier ones, and one that is closed may not fit anyway.
+    """
+    counts: dict[str, float] = defaultdict(float)
+    for count, reason in failure.reasons:
+        is_closed = reason == CORDONED or "taint" in reason
+        if not any(key in reason for key in CONTROL_PLANE) or count == failure.total:
+            counts[UNWELL if NODE_STATE_TAINTS in reason else reason] += count - is_closed / 2
+    if failure.count("affinity rules", "topology spread"):
+        counts.pop(VOLUME_ELSEWHERE, None)
+    if failure.count("Insufficient", "Too many", "ports", "olume", "affinity rules", "topology spread"):
+        counts.pop(OTHER_LABELS, None)
+    return counts
+
+
+@dataclass(frozen=True, slots=True)
+class Explanation:
+    """What a constraint means for the pods. `objects` are at fault besides them."""
+
+    text: str
+    fix: Fix
+    objects: Sequence[Concerned] = ()
+    title: str = ""
+    suspect: ObjectRef | None = None
+
+
+Explain = Callable[[Case, UnschedulablePods], Explanation | None]
+
+
+def constraint(title: str, *words: str, needs: tuple[str, ...] = ()) -> Callable[[Explain], Cause]:
+    """Declare the cause for the constraint that the scheduler names with one of these words."""
+
+    def declare(explain: Explain) -> Cause:
+        @wraps(explain)
+        def detect(case: Case) -> Hypothesis | None:
+            blocked = find_unschedulable(case, *words)
+            if blocked is None or (told := explain(case, blocked)) is None:
+                return None
+            sentence, objects = blocked.because(told.text), [*told.objects, *blocked.pods]
+            if not case.all_nodes and (cordoned := blocked.failure.count(CORDONED)):
+                sentence += f"; {plural(cordoned, 'further node')} {verb(cordoned, 'is')} cordoned"
+            return blocked.assess(case).finding(
+                sentence, told.fix, objects, title=told.title, suspect=told.suspect, reach=blocked.share
+            )
+
+        return cause(title, "scheduling", "mechanism", needs=(*SCHEDULING, *needs))(detect)
+
+    return declare
+
+
+# The constraints of a pod and of its volumes.
 
 
 def selector_text(pod: Obj) -> str:
     return ",".join(f"{k}={v}" for k, v in sorted((pod["spec"].get("nodeSelector") or {}).items()))
 
 
-def affinity_text(pod: Obj) -> str:
-    terms = (required_affinity(pod) or {}).get("nodeSelectorTerms") or ()
-    texts = []
-    for term in terms:
-        parts = (*(term.get("matchExpressions") or ()), *(term.get("matchFields") or ()))
-        texts.append(
-            " and ".join(f"{e.get('key')} {e.get('operator')} {','.join(e.get('values') or ())}".strip() for e in parts)
-        )
-    return " or ".join(texts)
+def required_terms(spec: Obj, kind: str) -> list[Obj]:
+    """Return the required terms of its "podAffinity" or "podAntiAffinity"."""
+    return list(field_at(spec, "affinity", kind).get("requiredDuringSchedulingIgnoredDuringExecution") or ())
 
 
-def anti_terms(pod: Obj) -> list[Obj]:
-    found = field_at(pod["spec"], "affinity", "podAntiAffinity")
-    return list(found.get("requiredDuringSchedulingIgnoredDuringExecution") or ())
-
-
-def affinity_terms(pod: Obj) -> list[Obj]:
-    found = field_at(pod["spec"], "affinity", "podAffinity")
-    return list(found.get("requiredDuringSchedulingIgnoredDuringExecution") or ())
-
-
-def term_for_own_pods(case: Case, terms: Iterable[Obj]) -> Obj | None:
-    """Return the term that selects the workload's own pods; None if there is none."""
-    return next((t for t in terms if selector(t.get("labelSelector")).matches(case.pod_labels)), None)
-
-
-def domains(case: Case, key: str, usable: bool = True) -> set[str]:
-    """Return the values of a topology label on the nodes; if `usable`, only on nodes that the template's selector and affinity allow."""
-    nodes = allowed_nodes(case, {"spec": case.pod_spec}) if usable else case.all_nodes
-    return {value for node in nodes if (value := labels_of(node).get(key)) is not None}
-
-
-def volume_nodes(case: Case, volume: Obj) -> list[Obj]:
-    """Return the nodes on which a volume can be used."""
-    required = ((volume["spec"].get("nodeAffinity") or {}).get("required")) or None
-    return [n for n in case.all_nodes if required is None or node_selector_matches(required, n)]
+def allowed_nodes(case: Case, pod: Obj) -> list[Obj]:
+    """Return the nodes that its nodeSelector and its required node affinity allow."""
+    return [n for n in case.all_nodes if fits_node(pod, n)]
 
 
 def volumes_of(case: Case, pod: Obj) -> list[Obj]:
@@ -138,152 +259,29 @@ def volumes_of(case: Case, pod: Obj) -> list[Obj]:
     return [v for claim in claims if (v := case.volume_named(spec_of(claim).get("volumeName") or "")) is not None]
 
 
-def lost_node(case: Case, volume: Obj) -> str:
-    """Return the name of the node to which the volume is local, if that does not exist any more; else ""."""
-    if volume_nodes(case, volume) or not case.all_nodes:
-        return ""
-    terms = field_at(volume["spec"], "nodeAffinity", "required").get("nodeSelectorTerms") or ()
-    expressions = [e for t in terms for field in ("matchExpressions", "matchFields") for e in t.get(field) or ()]
-    names_ = [n for e in expressions if _NAMES_NODE.search(str(e.get("key"))) for n in e.get("values") or ()]
-    return str(names_[0]) if len(names_) == 1 else ""
+def pinned_volume(case: Case, pod: PodState) -> Obj | None:
+    """Return a volume of the pod that only some nodes can use."""
+    return next((v for v in volumes_of(case, pod.pod) if v["spec"].get("nodeAffinity")), None)
 
 
 def volume_affinity_text(volume: Obj) -> str:
     """Return the node affinity of a volume as text: "topology.kubernetes.io/zone in zone-a"; "" if it has none."""
-    parts = affinity_expressions(volume)
-    return " and ".join(
-        f"{e.get('key')} {str(e.get('operator')).lower()} {', '.join(e.get('values') or ())}" for e in parts
-    )
+    return expressions_text(affinity_expressions(volume))
 
 
-AFTER_VOLUMES = ("pod affinity", "anti-affinity", "topology spread")
-"""The scheduler names the first reason of each node, and tries these after the volumes."""
-EITHER = "pod affinity/anti-affinity"
-"""Up to 1.21 the scheduler had one reason for both."""
+def expressions_text(expressions: Iterable[Obj]) -> str:
+    texts = (f"{e.get('key')} {str(e.get('operator')).lower()} {', '.join(e.get('values') or ())}" for e in expressions)
+    return " and ".join(text.strip() for text in texts)
 
 
-def scheduling_failure(case: Case, pod: PodState) -> SchedulingFailure | None:
-    """Return the scheduling failure from the pod's condition, or from its last FailedScheduling event."""
-    failure = parse(pod.message)
-    if failure is None:
-        events = reversed(case.events_of(pod.pod, "FailedScheduling"))
-        failure = next(filter(None, (parse(event.message) for event in events)), None)
-    return _which_affinity(failure, pod.pod) if failure is not None and failure.count(EITHER) else failure
-
-
-def _which_affinity(failure: SchedulingFailure, pod: Obj) -> SchedulingFailure:
-    """Return a failure with the kind of affinity that the pod has, where the scheduler names both and no more."""
-    if failure.count("pod affinity rules", "pod anti-affinity rules", "pods anti-affinity rules"):
-        return failure
-    kind = "affinity" if affinity_terms(pod) and not anti_terms(pod) else "anti-affinity"
-    exact = f"node(s) didn't match pod {kind} rules"
-    return replace(failure, reasons=tuple((n, exact if EITHER in r else r) for n, r in failure.reasons))
-
-
-@dataclass(frozen=True, slots=True)
-class UnschedulablePods:
-    """Pods that are unschedulable for the same reason.
-
-    `share` is the share of the nodes meant for them with that reason, 0 to 1. `nodes` are these nodes for the first pod, and
-    `reason` is the scheduler's message for them; empty if the nodes were not read.
-    """
-
-    pods: list[PodState]
-    failure: SchedulingFailure
-    share: float
-    nodes: tuple[Obj, ...] = ()
-    reason: str = ""
-    words: tuple[str, ...] = ()
-    """Those by which the reason was found."""
-
-    def assess(self, case: Case) -> Assessment:
-        """Assess the scheduler's message: its weight grows with the share of nodes."""
-        weight = 0.95 if self.share >= 1 else 0.45 + 0.4 * self.share
-        pod = self.pods[0]
-        reason = next(
-            (f"{n} {r}" for n, r in self.failure.reasons if any(w in r for w in self.words)),
-            self.failure.pod_reason or f"{node_names(self.nodes)}: {self.reason}",
-        )
-        at = transition_at(condition(pod.pod, "PodScheduled"))
-        out = Assessment(*self.pods).supports(
-            weight,
-            f"the scheduler found no node for {names(self.pods)}: {reason}",
-            f"{pod.label} condition PodScheduled",
-            at,
-        )
-        events = case.events_of(pod.pod, "FailedScheduling")
-        if events:
-            out.notes(
-                f"FailedScheduling was reported {plural(events[-1].count, 'time')}",
-                f"event on {pod.label}",
-                events[-1].first,
-            )
-        return out
-
-    @property
-    def first(self) -> PodState:
-        return self.pods[0]
-
-    def because(self, reason: str) -> str:
-        """Return the sentence of a finding."""
-        return f"{names(self.pods)} cannot be scheduled: {reason}"
-
-
-def find_unschedulable(case: Case, *words: str) -> UnschedulablePods | None:
-    """Return the unscheduled pods with one of these words in a reason; None if there are none."""
-    pods: list[PodState] = []
-    best: UnschedulablePods | None = None
-    for pod in case.in_stage("unscheduled"):
-        failure = scheduling_failure(case, pod)
-        found = None if failure is None else _blocked(case, pod, failure, words)
-        if found is None:
-            continue
-        pods.append(pod)
-        if best is None or found.share > best.share:
-            best = found
-    return replace(best, pods=pods, words=words) if best is not None else None
-
-
-def _blocked(case: Case, pod: PodState, failure: SchedulingFailure, words: tuple[str, ...]) -> UnschedulablePods | None:
-
-    from quorate.diagnose.nodes.fit import is_decidable, meant_nodes
-
-    if any(w in failure.pod_reason for w in words):
-        return UnschedulablePods([pod], failure, 1.0)
-    count = failure.count(*words)
-    # A table of nodes tells neither their taints nor their room.
-    nodes = [n for n in case.all_nodes if not is_from_text(n) or status_of(n).get("allocatable")]
-    fits = meant_nodes(case.evidence, pod.pod) if failure.reasons and len(nodes) >= failure.total else []
-    if not fits:
-        is_late = any(late in word for word in words for late in AFTER_VOLUMES)
-        elsewhere = failure.count("volume node affinity", "PersistentVolume's node affinity") if is_late else 0
-        return UnschedulablePods([pod], failure, min(1.0, count / max(1, failure.total - elsewhere))) if count else None
-    found = [(f, r) for f in fits for r in f.reasons if any(w in r for w in words)]
-    affected = {f.name: f.node for f, _ in found}
-    unexplained = [f for f in fits if not f.reasons]
-    is_silent = len(unexplained) == len(fits) and count == failure.total
-    if unexplained and count > len(affected) and (is_silent or not is_decidable(case.evidence, words)):
-        # Pods of other namespaces may not have been read, or a part of what was: the message knows more.
-        affected |= {f.name: f.node for f in unexplained[: count - len(affected)]}
-    if not affected:
-        return None
-    reason = found[0][1] if found else ""
-    return UnschedulablePods([pod], failure, len(affected) / len(fits), tuple(affected.values()), reason)
-
-
-def allowed_nodes(case: Case, pod: Obj) -> list[Obj]:
-    """Return the nodes that its nodeSelector and its required node affinity allow."""
-    return [n for n in case.all_nodes if fits_node(pod, n)]
-
-
-def untolerated_taints(pod: Obj, node: Obj) -> list[Obj]:
-    """Return the taints of the node that keep the pod away."""
-    return untolerated(node["spec"].get("taints") or (), pod["spec"].get("tolerations"))
-
-
-def taint_text(taint: Obj) -> str:
-    value = f"={taint['value']}" if taint.get("value") else ""
-    return f"{taint.get('key')}{value}:{taint.get('effect')}"
+def events_of_its_pods(case: Case, reason: str) -> list[Event]:
+    """Return the events of the last hour about its pods, also about those that were replaced since."""
+    own = {*case.missing, *(p.name for p in case.pods)}
+    generated = {f"{name_of(r.obj)}-" for r in case.revisions} if case.kind == "Deployment" else set()
+    generated |= {f"{case.name}-"} if case.kind in ("ReplicaSet", "DaemonSet", "Job") else set()
+    named = (e for e in case.evidence.events_in(case.namespace, reason) if e.name in own or e.name[:-5] in generated)
+    events = dict.fromkeys((*named, *(e for p in case.pods for e in case.events_of(p.pod, reason))))
+    return sorted((e for e in events if e.kind == "Pod" and case.now - e.last < HOUR), key=lambda e: e.last)
 
 
 def node_names(nodes: Iterable[Obj]) -> str:

@@ -77,7 +77,7 @@ phrases:
   advice: 'Create it once: aws iam create-service-linked-role --aws-service-name spot.amazonaws.com'
   examples: 'ServiceLinkedRoleCreationNotPermitted: The provided credentials do not have permission to create the service-linked role for EC2 Spot Instances.'
 - kind: no-room
-  pattern: 'max node group size reached'
+  pattern: 'max (?:node group size|cluster \w+ limit|limit) reached'
   meaning: 'the autoscaler of the cluster has as many nodes as its groups allow'
   advice: 'Raise the largest size of the node group, if the cluster may grow, or lower the requests of the pod'
   examples: "pod didn't trigger scale-up: 1 max node group size reached"
@@ -115,3 +115,34 @@ phrases:
   advice: 'Compare the name of the group in its arguments (--nodes=MIN:MAX:NAME) with that in the cloud, letter by letter, and take the version of the autoscaler that fits the cluster. A group without a node needs one first'
   command: 'kubectl get nodes -o custom-columns=NAME:.metadata.name,ID:.spec.providerID'
   examples: 'Failed to scale up: Could not compute total resources: No node info for: workers'
+- kind: cloud-quota
+  pattern: 'scale.?up.{0,200}(?:quota exceeded|exceed\w* (?:\w+ )?quota|QuotaExceeded|VcpuLimitExceeded|exceeding approved)'
+  meaning: 'a node group gets no more machines: a quota of the cloud is used up'
+  advice: 'Ask the cloud provider for a higher quota, or free what is no longer needed'
+  examples: 'Node scale up in zones europe-west1-b associated with this pod failed: GCE quota exceeded. Pod is at risk of not being scheduled.'
+- kind: no-room
+  pattern: 'in backoff after failed scale-up|scale.?up.{0,200}out of resources'
+  meaning: 'a node group fails to create machines'
+  advice: 'Read in the status of the autoscaler why the last scale-up failed. If the cloud has no such machines left, allow further types or zones'
+  command: 'kubectl get configmap cluster-autoscaler-status -n kube-system -o yaml'
+  examples: "pod didn't trigger scale-up: 1 in backoff after failed scale-up"
+- kind: not-applied
+  pattern: 'trigger scale-up.{0,300}volume node affinity conflict'
+  meaning: 'the autoscaler would add nodes only where the volume of the pod cannot be used, mostly as it is in another zone'
+  advice: 'See to which zone its volume belongs (nodeAffinity of the PersistentVolume), and let a node group there grow. A group for each zone avoids this'
+  examples: "pod didn't trigger scale-up: 2 node(s) had volume node affinity conflict"
+- kind: not-applied
+  pattern: 'trigger scale-up.{0,300}match (?:Pod.s )?node (?:affinity|selector)'
+  meaning: 'the autoscaler would add only nodes without the labels that the pod asks for'
+  advice: 'Compare nodeSelector and node affinity of the pod with the labels of the node groups. Of a group without a node the autoscaler knows only the labels in its tags'
+  examples: "pod didn't trigger scale-up: 2 node(s) didn't match Pod's node affinity/selector"
+- kind: not-applied
+  pattern: 'trigger scale-up.{0,300}had (?:untolerated )?taint'
+  meaning: 'the autoscaler would add only nodes with a taint that the pod does not tolerate'
+  advice: 'Give the pod a toleration if it is meant to run there, or add a node group without the taint'
+  examples: "pod didn't trigger scale-up: 1 node(s) had untolerated taint {gpu: true}"
+- kind: not-applied
+  pattern: 'trigger scale-up.{0,300}Insufficient (?:cpu|memory|ephemeral-storage)'
+  meaning: 'the autoscaler would add only nodes that are too small for the pod'
+  advice: 'Lower the requests of the pod to what it needs, or add a node group with larger machines'
+  examples: "pod didn't trigger scale-up: 1 Insufficient memory"

@@ -4,7 +4,7 @@ from typing import Any
 
 import pytest
 
-from quorate.diagnose.nodes.states import largest_consumer
+from quorate.diagnose.causes.nodes import largest_consumer
 from quorate.model.evidence import Evidence, collect
 
 
@@ -36,4 +36,4 @@ def evicted(name: str, used: str, request: str) -> dict[str, Any]:
 )
 def test_largest_consumer(pods: list[dict[str, Any]], expected: str | None) -> None:
     found = largest_consumer(Evidence(collect(pods), 0), "node-1")
-    assert (found.label if found is not None else None) == expected
+    assert (found.workload.label if found is not None else None) == expected
