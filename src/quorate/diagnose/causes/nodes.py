@@ -61,7 +61,9 @@ def node_lost(case: Case) -> Hypothesis | None:
 def _is_on_lost_node(case: Case, pod: PodState) -> bool:
     """Its pods may still look ready. If the nodes were not read, the marks of the node controller tell."""
     if pod.stage == "lost" or pod.node in case.unreachable_nodes:
-        return not is_finished(pod.pod) and (pod.stage != "ready" or case.node_named(pod.node) is not None)
+        # One that crashes has its own trouble, and may be what the kubelet misses.
+        is_apart = is_finished(pod.pod) or pod.stage in ("crashing", "init", "image", "config")
+        return not is_apart and (pod.stage != "ready" or case.node_named(pod.node) is not None)
     is_deleted = (condition(pod.pod, "DisruptionTarget") or {}).get("reason") == "DeletionByTaintManager"
     return is_deleted and pod.node not in case.ready_nodes and marked_by_node_controller(pod.pod)
 
@@ -235,7 +237,7 @@ def _assess(case: Case, evictions: list[Eviction], goes_on: bool) -> tuple[Asses
     times = [e.at for e in evictions if e.at is not None and e.at >= changed]
     repeats = len(times) > 1 and times[-1] - times[0] > MINUTE / 2 and case.now - times[-1] < HOUR
     active = [p for p in case.pods if p.stage not in ("failed", "unscheduled", "terminating")]
-    is_missed = len(active) < case.desired and not case.retry
+    is_missed = not case.retry if case.kind == "Pod" else len(active) < case.desired
     told = f"{some(pods)} {verb(pods, 'was')} evicted" + (
         f" {len(evictions)} times" if len(evictions) > len(pods) else ""
     )
