@@ -103,12 +103,12 @@ def run(capsys: pytest.CaptureFixture[str]) -> Run:
 
 @pytest.fixture
 def requests(monkeypatch: pytest.MonkeyPatch) -> list[tuple[str, str]]:
-    """(method, path) of every request that reaches the server."""
+    """(method, path) of every request that reaches the server. A dry run has the method "DRY"."""
     out: list[tuple[str, str]] = []
     handle = WorldApi.handle
 
     def counted(self: WorldApi, request: Any, *rest: Any) -> Any:
-        out.append((request.method, request.path))
+        out.append(("DRY" if request.query.get("dryRun") == "All" else request.method, request.path))
         return handle(self, request, *rest)
 
     monkeypatch.setattr(WorldApi, "handle", counted)
@@ -122,9 +122,10 @@ TARGETS = [*(f"{o['kind'].lower()}/{o['metadata']['name']}" for o in ILL), "node
 def test_a_diagnosis_makes_few_requests(ill: Cluster, run: Run, requests: list[tuple[str, str]], target: str) -> None:
     code, out, err = run(ill.kubeconfig, target, "-o", "json")
     assert code == 1, err
-    assert 10 <= len(requests) <= 25, requests
-    assert {method for method, _ in requests} == {"GET"}
-    assert len(set(requests)) == len(requests), "nothing is asked for twice"
+    reads = [request for request in requests if request[0] != "DRY"]
+    assert 10 <= len(reads) <= 25 and len(requests) - len(reads) <= 6, requests
+    assert {method for method, _ in reads} == {"GET"}
+    assert len(set(reads)) == len(reads), "nothing is asked for twice"
     assert "left out" not in out or target == "-A"
     assert json.loads(out)["diagnoses"]
 

@@ -193,7 +193,10 @@ def _run(given: Input, request: DiagnosisRequest, options: Options) -> int:
         from quorate.diagnose.watching import follow
         from quorate.kube.clock import SECOND
 
-        return follow(lambda: diagnose_input(given, request, verbose=options.verbose), max(0.1, options.every / SECOND))
+        return follow(
+            lambda: diagnose_input(given, request, verbose=options.verbose, check_fixes=False),
+            max(0.1, options.every / SECOND),
+        )
     with progress() as on_progress:
         report = diagnose_input(
             given, request, now=options.now, verbose=options.verbose, save_in=options.save, on_progress=on_progress

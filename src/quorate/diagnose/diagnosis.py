@@ -91,7 +91,7 @@ def as_finding(diagnosis: Diagnosis, hypothesis: Hypothesis) -> Finding:
         severity="error" if hypothesis.severity == "problem" else "note",
         message=hypothesis.sentence,
         evidence=tuple(item.message for item in hypothesis.evidence_for),
-        proof=Observed(hypothesis.grade),
+        proof=Observed(hypothesis.grade, hypothesis.check.helps),
         fix=hypothesis.advice,
         caused_by=hypothesis.caused_by,
         title=hypothesis.title,

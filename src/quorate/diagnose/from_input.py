@@ -4,6 +4,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path
 
+from quorate.diagnose.advice.checking import with_checked_fixes
 from quorate.diagnose.alerts import alerts_in, read_signs, targets_of_alerts
 from quorate.diagnose.diagnosing import diagnose_cluster, diagnose_dump
 from quorate.diagnose.playbook import Playbook, built_in, built_in_names, parse_folder
@@ -34,12 +35,14 @@ def diagnose_input(
     now: Instant | None = None,
     verbose: bool = False,
     save_in: Path | None = None,
+    check_fixes: bool = True,
     on_progress: ShowProgress = lambda _: None,
 ) -> DiagnosisReport:
     """Diagnose the input, by default as `request_of` asks. Raises QuorateError.
 
-    now       the time of a dump
-    save_in   a folder in which the evidence of a live cluster is saved as a dump
+    now           the time of a dump
+    save_in       a folder in which the evidence of a live cluster is saved as a dump
+    check_fixes   whether fixes are tried by a dry run and in a simulated copy: too much for a diagnosis that is repeated
     """
     if save_in is not None:
         check_folder(save_in)
@@ -57,6 +60,8 @@ def diagnose_input(
     else:
         on_progress("applying the manifests to a simulated cluster")
         result = diagnose_evidence(given.snapshot, request, on_progress=on_progress)
+    if check_fixes:
+        result = with_checked_fixes(result, given.cluster if given.is_live else None)
     view = View(
         one=any(target.kind != "Namespace" for target, _ in request.targets),
         verbose=verbose,

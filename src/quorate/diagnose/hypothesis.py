@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 from enum import IntEnum
-from typing import Literal, Protocol
+from typing import ClassVar, Literal, Protocol
 
 from quorate.kube import Obj
 from quorate.kube.clock import Instant
@@ -88,6 +88,32 @@ class BlastRadius:
 
 
 @dataclass(frozen=True, slots=True)
+class FixCheck:
+    """What was checked of a fix before it was printed.
+
+    passed      what the dry run and the simulated copy have shown
+    skipped     why one of them was not made
+    objection   why its commands are not given; `is_refused` if that is the answer of an API server
+    helps       whether the copy had the same cause, and the fix has ended it
+    """
+
+    passed: tuple[str, ...] = ()
+    skipped: str = ""
+    objection: str = ""
+    is_refused: bool = False
+    helps: bool = False
+
+    ACCEPTED: ClassVar[str] = "accepted by a simulated API server"
+
+    @property
+    def text(self) -> str:
+        """One line; "" if there is nothing to say beside the advice."""
+        if self.passed:
+            return f"Checked: {'; '.join(self.passed)}" + f" ({self.skipped})" * bool(self.skipped)
+        return f"Not checked: {self.skipped}" if self.skipped and not self.objection else ""
+
+
+@dataclass(frozen=True, slots=True)
 class Hypothesis:
     """A possible cause. `cause` is the id of its `Cause`.
 
@@ -120,6 +146,7 @@ class Hypothesis:
     reach: float = 1
     phase: Phase = "run"
     depth: Depth | None = None
+    check: FixCheck = FixCheck()
 
     @property
     def counts(self) -> bool:

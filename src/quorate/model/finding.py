@@ -22,9 +22,13 @@ def is_at_least(severity: Severity, threshold: Severity) -> bool:
 
 @dataclass(frozen=True, slots=True)
 class Observed:
-    """The objects, events or logs show it. Of a diagnosis, `text` is its grade."""
+    """The objects, events or logs show it. Of a diagnosis, `text` is its grade.
+
+    `fix_helps`: a simulated copy had the same cause, and the fix has ended it.
+    """
 
     text: str
+    fix_helps: bool = False
 
     kind: ClassVar[str] = "observed"
 
@@ -140,7 +144,7 @@ class Finding:
     @property
     def fix_helps(self) -> bool:
         """Whether a simulation has shown that its fix helps."""
-        return isinstance(self.proof, Simulated) and self.proof.fix_helps
+        return not isinstance(self.proof, Unknown) and self.proof.fix_helps
 
     @property
     def has_simulated_fix(self) -> bool:

@@ -6,7 +6,7 @@ from collections.abc import Iterable
 from dataclasses import replace
 from functools import lru_cache
 
-from quorate.diagnose.advice.steps import changed_container, corrects_template, is_complete, logs_first
+from quorate.diagnose.advice.steps import changed_container, corrects_template, is_complete, logs_first, withheld
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.rollouts import (
     blocking_pods,
@@ -253,10 +253,7 @@ def safe(evidence: Evidence, advice: Fix) -> Fix:
     if decision:
         is_mentioned = decision.reason in advice.risk
         return advice if is_mentioned else replace(advice, risk="; ".join(filter(None, (advice.risk, decision.reason))))
-    # Half of a fix may do harm, too.
-    shown = tuple(step for step in advice.steps if isinstance(step, Command))
-    title = f"{advice.title}. Not now, so no command is given: {decision.reason}"
-    return replace(advice, title=title, steps=shown, remedies=(), withheld=True)
+    return withheld(advice, f"Not now, so no command is given: {decision.reason}")
 
 
 def _with_warning(case: Case, advice: Fix) -> Fix:

@@ -43,6 +43,12 @@ def is_complete(step: Step) -> bool:
     return all(command.is_complete for command in commands_for([step]))
 
 
+def withheld(advice: Fix, why: str) -> Fix:
+    """Return the advice with only its read-only commands: half of a fix may do harm, too."""
+    shown = tuple(step for step in advice.steps if isinstance(step, Command))
+    return replace(advice, title=f"{advice.title}. {why}", steps=shown, remedies=(), withheld=True)
+
+
 def logs_first(steps: Iterable[Step]) -> tuple[Step, ...]:
     """Return the steps, each once, with those first that show logs: these go with the pods that a change replaces."""
     return tuple(

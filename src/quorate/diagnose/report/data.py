@@ -93,6 +93,7 @@ def _finding(found: Diagnosis, finding: Hypothesis) -> Data:
         "missing": list(finding.missing),
         "objects": list(finding.objects),
         "explainedBy": finding.explained_by or None,
+        "fixCheck": finding.check.text or finding.check.objection or None,
         "remedies": [
             {"name": r.name, "target": r.target, "parameters": dict(r.parameters)} for r in finding.advice.remedies
         ],

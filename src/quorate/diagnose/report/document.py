@@ -354,6 +354,7 @@ def _advice(finding: Hypothesis, offer: Sequence[Command] = ()) -> list[Block]:
         *labelled("Do", advice.title),
         *code((*shell_lines(advice.steps), *offer)),
         *labelled("Risk", advice.risk, "warning"),
+        *([Paragraph(finding.check.text, "dim", hang=2)] if finding.check.text else []),
     ]
 
 

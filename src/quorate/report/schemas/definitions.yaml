@@ -156,6 +156,7 @@ assessment:
     missing: {ref: strings, description: Evidence that was not available.}
     objects: {ref: concerned}
     explainedBy: {type: string, nullable: true, description: Another cause of which this one is a consequence.}
+    fixCheck: {type: string, nullable: true, description: "What a dry run and a simulated copy have shown of its fix, or why it was not checked."}
     remedies:
       description: What --fix tries, in order.
       items:

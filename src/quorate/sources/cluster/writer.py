@@ -39,7 +39,11 @@ EXTERNAL = {
     )
 }
 """Custom resources that changes use. Not every cluster serves them: a request is then answered with 404."""
-PATCHES = {"merge": "application/merge-patch+json", "json": "application/json-patch+json"}
+PATCHES = {
+    "merge": "application/merge-patch+json",
+    "json": "application/json-patch+json",
+    "strategic": "application/strategic-merge-patch+json",
+}
 
 
 class Transport(Protocol):
