@@ -42,6 +42,22 @@ ADVICE: Mapping[str, str] = {kind: entry["advice"] for kind, entry in _KINDS.ite
 KINDS: Mapping[str, str] = {kind: entry["meaning"] for kind, entry in _KINDS.items()}
 """What can be wrong, and what each kind means."""
 
+
+class Kind(NamedTuple):
+    """An entry of kinds.yaml, which describes the fields."""
+
+    meaning: str
+    advice: str = ""
+    about: str = ""
+    says: str = ""
+    settings: str = ""
+    changes: str = ""
+    fix: str = ""
+    risk: str = ""
+
+
+KIND_ENTRIES: Mapping[str, Kind] = {kind: Kind(**entry) for kind, entry in _KINDS.items()}
+
 NAMES: Mapping[str, str] = {
     "host": r"\[[0-9a-f:.]+\]|::1|[a-z0-9_](?:[\w.-]*[a-z0-9_])?",
     "port": r"\d{1,5}",

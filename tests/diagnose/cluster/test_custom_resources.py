@@ -59,14 +59,15 @@ GROUP = "rbac.authorization.k8s.io"
 @pytest.mark.parametrize(
     ("account", "group", "verbs", "expected"),
     [
-        ({"name": "app", "namespace": "staging"}, "", ["list"], ("/subjects/0/namespace", "shop")),
-        ({"name": "application", "namespace": "shop"}, "", ["list"], ("/subjects/0/name", "app")),
-        ({"name": "app", "namespace": "shop"}, "apps", ["list"], ("/rules/0/apiGroups/-", "")),
-        ({"name": "app", "namespace": "shop"}, "", ["get"], ("/rules/0/verbs/-", "list")),
+        ({"name": "app", "namespace": "staging"}, "", ["list"], "service account app of namespace staging instead"),
+        ({"name": "application", "namespace": "shop"}, "", ["list"], "account application of namespace shop instead"),
+        ({"name": "app", "namespace": "shop"}, "apps", ["list"], "on pods of API groups ['apps']"),
+        ({"name": "app"}, "", ["get"], "allows only get on pods"),
+        ({"name": "app"}, "", ["list"], None),
         ({"name": "other", "namespace": "shop"}, "", ["list"], None),
     ],
 )
-def test_access_fault(account: Obj, group: str, verbs: list[str], expected: tuple[str, str] | None) -> None:
+def test_access_fault(account: Obj, group: str, verbs: list[str], expected: str | None) -> None:
     rules = [{"apiGroups": [group], "resources": ["pods"], "verbs": verbs}]
     role = {
         "apiVersion": f"{GROUP}/v1",
@@ -88,4 +89,4 @@ def test_access_fault(account: Obj, group: str, verbs: list[str], expected: tupl
     found = access_fault(
         Evidence(collect([role, binding, *others]), 0), RefusedAccess("app", "shop", "list", "pods", "", "shop")
     )
-    assert (found.patch if found is not None else None) == expected
+    assert found is None if expected is None else found is not None and found.text.endswith(expected)

@@ -1,20 +1,19 @@
 """Causes at a server that the workload calls."""
 
 import re
-from collections.abc import Callable, Iterator, Mapping
-from dataclasses import dataclass, replace
+from collections.abc import Iterator, Mapping
 
 from quorate.diagnose.advice.settings import correct_setting
 from quorate.diagnose.advice.steps import expansion
 from quorate.diagnose.case import Case
 from quorate.diagnose.causes import CALLERS, cause
+from quorate.diagnose.cluster.autoscaling import scaled_up
 from quorate.diagnose.hypothesis import Assessment, Hypothesis, most_certain
-from quorate.diagnose.logs.problems import MANY, STILL, LoggedProblem, logged, logged_problems
-from quorate.diagnose.logs.refusals import stopped_consumer
+from quorate.diagnose.logs.faults import Fault, complaints_about, fault_of, faults_of, repeated
+from quorate.diagnose.logs.problems import logged, logged_problems
 from quorate.diagnose.network.calls import Call, is_awaited, is_outside, pod_serving, servers_called, uses_host_network
 from quorate.diagnose.network.complaints import complaint_about, hint_about
-from quorate.diagnose.network.servers import possible_servers, runs, server_of
-from quorate.diagnose.network.settings import Setting, pod_spec
+from quorate.diagnose.network.servers import runs
 from quorate.diagnose.pods.containers import volatile_place
 from quorate.diagnose.rollouts import TemplateChange, latest_changes, newest, undo_patch
 from quorate.diagnose.target import workloads
@@ -22,70 +21,101 @@ from quorate.diagnose.workload import ROLLED_OUT
 from quorate.kube.claims import storage_class_name
 from quorate.kube.clock import HOUR, MINUTE, Instant
 from quorate.kube.names import repository
-from quorate.kube.objects import name_of, namespace_of, resources_of, status_of, uid_of
-from quorate.kube.pod import claim_names, is_ready
+from quorate.kube.objects import annotations_of, containers_in, name_of, resources_of, uid_of
+from quorate.kube.pod import is_ready
 from quorate.kube.quantity import add, parse
 from quorate.kube.regexes import lazy_regex
-from quorate.model.command import get, grep, kubectl
 from quorate.model.events import created_at
 from quorate.model.evidence import Evidence, remembered
-from quorate.model.fix import Fix, ObjectRef, Patch, Step, patch_container, set_resources
-from quorate.model.logs.messages import messages_of
-from quorate.software.servers import runs_one_of
+from quorate.model.fix import Fix, ObjectRef, Patch, Step, scale, set_annotations, set_resources
+from quorate.model.logs.messages import log_of, may_say
+from quorate.software.log_phrases import KIND_ENTRIES
 
-_LOGIN = lazy_regex(r"auth|pass|pwd|user|acl|secur|cred|login|secret|token|\bimage\b", re.I)
-_DATA = lazy_regex(r"\bimage\b|database|(?:^|[ _-])db(?:$|[ _-])|init|schema|data|volume|mount|auto.?create", re.I)
-_VERSION = lazy_regex(r"\bimage\b", re.I)
-_ADDRESS = lazy_regex(r"port|bind|listen|address|auth|pass|tls|ssl|protected|secur", re.I)
-TOUCHES: Mapping[str, re.Pattern[str]] = {
-    "login-denied": _LOGIN,
-    "no-privilege": _LOGIN,
-    "missing-data": _DATA,
-    "migration": _DATA,
-    "other-release": _VERSION,
-    "refused": _ADDRESS,
-    "read-only": lazy_regex(r"replicaof|slaveof|read.?only", re.I),
-}
-"""Which changes of a server can lead to such a complaint of its clients."""
-WHAT: Mapping[str, str] = {
-    "login-denied": "it refuses the login of {client}",
-    "no-privilege": "it no longer allows {client} what that does",
-    "missing-data": "it lacks the data that {client} asks for",
-    "migration": "it lacks the tables that {client} asks for",
-    "other-release": "it does not understand {client}",
-    "refused": "{client} cannot connect to it",
-    "read-only": "it takes no writes of {client}",
-}
-_ANEW = "If {server} is to stay as it is, let {client} log in and connect as it now wants"
-_MAKE = "If {server} is to stay as it is, make there what {client} needs, such as its tables or topics"
-FOLLOW: Mapping[str, str] = {
-    "login-denied": _ANEW,
-    "no-privilege": _ANEW,
-    "refused": _ANEW,
-    "read-only": "If {server} is to stay a copy, let {client} write to the server that it copies",
-    "missing-data": _MAKE,
-    "migration": _MAKE,
-    "other-release": "If {server} is to stay as it is, give {client} a driver that fits it",
-}
-"""What lets the clients go on without taking the change back."""
-PROBE = lazy_regex(r"(?:liveness|readiness|startup)Probe\b")
-SLACK = MINUTE
-"""An old connection may break before the new pod counts as made."""
+_UNSERVED = ("refused", "unresolved", "no-leader", "too-many-connections")
+_LASTING = ("refused", "connection-gone", "no-leader", "read-only", "server-error", "pool-empty")
+"""What clients say of a server in trouble, whatever that is."""
 
 
-FLOATING = lazy_regex(r"^[^:@]*(?::\d+/[^:@]*)?(?::latest)?$")
-"""An image without a fixed tag."""
+@cause("An upstream server is unavailable", "run", "mechanism", needs=CALLERS)
+def server_unavailable(case: Case) -> Hypothesis | None:
+    """A workload does not reach a server that it calls, because that one has a problem itself."""
+    # Name the server. The diagnosis then looks there, and drops this finding if nothing is wrong with it.
+    by_call = most_certain(*(_along(case, call) for call in case.service_calls), _on_node(case))
+    fault = next((f for f in faults_of(case) if f.problem.kind in _LASTING and f.server is not None), None)
+    if fault is None or fault.server is None or (by_call is not None and by_call.caused_by == fault.server.ref):
+        return by_call
+    sentence = f"{case.label} fails in what it asks of {fault.server.label}: {fault.problem.text[:300]}"
+    by_log = fault.problem.assess().finding(sentence, objects=[case, fault.server], caused_by=fault.server.ref)
+    return most_certain(by_call, by_log)
 
 
-@dataclass(frozen=True, slots=True)
-class Change:
-    """What changed a server and when, where that is seen, and the command that takes it back, "" if there is none."""
+def _along(case: Case, call: Call) -> Hypothesis | None:
+    assert call.service is not None
+    complaint = complaint_about(case.evidence, case.obj, call, *_UNSERVED)
+    hint = hint_about(case.evidence, case.obj, call) if complaint is None else None
+    service = ObjectRef("Service", call.namespace, call.name)
+    server = next((ObjectRef.of(s) for s in case.servers_of(call.service) if s is not case.obj), service)
+    is_needed = is_awaited(case.evidence, case.obj, call) and call.service["spec"].get("selector")
+    is_down = (server != service or is_needed) and not case.ready_behind(call.service)
+    waits, assessment = case.in_stage("unready", "crashing", "init"), Assessment()
+    if complaint is not None:
+        assessment.proves(complaint)
+    elif hint is not None:
+        assessment.suggests(hint)
+    elif not waits or (not is_down and logged_problems(case)):
+        return None
+    elif not is_down:
+        server = service  # Where no log gives a reason, only a Service that leads nowhere is one.
+    down = f", and no pod of Service {call.name} is ready" if is_down else ""
+    assessment.suggests(f"{call.where} says {call.text}{down}", service.label)
+    # The Service comes first: a wrong port there explains why ready pods are not reached. Else they may fail themselves.
+    return assessment.finding(
+        f"{case.label} {'fails in what it asks of' if hint and not is_down else 'does not reach'} {call.text}",
+        objects=[case, (server if is_down else service).label],
+        caused_by=server,
+        suspect=None if is_down else service,
+    )
 
-    since: Instant
-    what: str
-    where: str
-    undo: Patch | None
-    is_image: bool
+
+def _on_node(case: Case) -> Hypothesis | None:
+    """Name the server that fails on the network of the node: etcd for the API server, which the scheduler and others need."""
+    for pod in [p for p in case.in_stage("crashing", "unready", "init") if uses_host_network(p.pod)][:1]:
+        named = [p for p in logged_problems(case) if p.kind in _UNSERVED and p.named("port")]
+        addresses = [(p.named("host"), int(p.named("port")), p.assess()) for p in named]
+        addresses += [(host, port, Assessment()) for host, port in servers_called(case.evidence, pod.pod)]
+        for host, port, assessment in addresses:
+            server = pod_serving(case.evidence, pod.pod, host, port)
+            if server is not None and not is_ready(server):
+                ref = ObjectRef.of(server)
+                assessment.suggests(f"{ref.name}, which listens on port {port} of the node, is not ready", ref.label)
+                sentence = f"{pod.name} does not reach {ref.name} on port {port}"
+                return assessment.finding(sentence, objects=[pod, server], caused_by=ref)
+    return None
+
+
+_AT_STATUS = {"429": "Ask it less often, or let its owner raise the limit", "402": "Look at the bill of the account"}
+
+
+@cause("An external service is failing", "run", "mechanism", needs=("pods", "services"))
+def outside_service_fails(case: Case) -> Hypothesis | None:
+    """A service outside of the cluster fails or does not answer, and an application that needs it fails with it."""
+    problems, kinds = logged_problems(case), ("server-error", "refused")
+    outside = [p for p in problems if p.kind in kinds and is_outside(case.evidence, p.named("host"), case.namespace)]
+    problem = min(outside, key=lambda p: (not p.decides, p.kind != "server-error"), default=None)
+    if problem is None or problem.phrase.meaning or any(p.decides and p.kind not in kinds for p in problems):
+        return None
+    host, status, assessment = problem.named("host"), problem.named("status"), problem.assess()
+    if not status and (others := sorted({p.named("host") for p in outside} - {host})):
+        assessment.contradicts(f"{', '.join(others[:3])} cannot be reached either")
+    what, summary = f"answers with status {status}", f"Look at the status page of {host}, or ask its owner"
+    if not status:
+        what = "does not answer"
+        summary = f"Look whether {host} answers elsewhere. If so, look at the way out: proxy, firewall, NAT gateway"
+    fix = Fix(f"{_AT_STATUS.get(status, summary)}. {case.name} itself needs no change", (problem.log_command,))
+    return assessment.finding(f"{host}, outside of the cluster, {what}, and {case.label} needs it", fix)
+
+
+_CHANGED = tuple(kind for kind, entry in KIND_ENTRIES.items() if entry.changes)
 
 
 @cause(
@@ -99,353 +129,200 @@ def server_changed(case: Case) -> Hypothesis | None:
 
     A new image lacks the database that the old one made at its start, a password is asked for or is another one, a port has moved.
     """
-    # Find it at the server, and at the clients that complain.
-    if case.kind not in ROLLED_OUT:
+    faults = [f for f in faults_of(case) if f.problem.kind in _CHANGED]
+    if latest_changes(case):
+        faults += complaints_about(case, *_CHANGED)
+        faults += [
+            Fault(case, p, case) for p in repeated(case, "login-denied", times=5) if runs(case.obj, p.phrase.servers)
+        ]
+    return next(filter(None, (_since_the_change(f, f.server) for f in faults if f.server is not None)), None)
+
+
+def _since_the_change(fault: Fault, server: Case) -> Hypothesis | None:
+    problem, since, first = fault.problem, _revised_at(server), fault.problem.message.first_at
+    changes = [c for c in latest_changes(server) if _can_cause(c, problem.kind)]
+    is_older = fault.client is server or (_revised_at(fault.client) or since) < since
+    is_soon = first is None or since - MINUTE <= first <= since + 2 * HOUR or problem.log[0].text == problem.text
+    if not changes or not is_older or not is_soon:
         return None
-    problem = logged(case, *TOUCHES)
-    server = _changed_server(case, problem) if problem is not None else None
-    if problem is not None and server is not None:
-        return _finding(server, case, problem, is_server=False)
-    if not any(_change(case, kind) for kind in TOUCHES):
-        return None
-    complaints = (
-        *_clients_by_server(case.evidence, _changed_server, *TOUCHES).get(uid_of(case.obj), ()),
-        *_refusals(case),
-    )
-    return next((f for client, p in complaints if (f := _finding(case, client, p, is_server=True)) is not None), None)
-
-
-def _changed_server(client: Case, problem: LoggedProblem) -> Case | None:
-    """Return the server that a client complains about since that was changed."""
-    found = [
-        server
-        for obj in possible_servers(client, problem.message)
-        if obj is not client.obj and obj["kind"] in ROLLED_OUT
-        if _finding(server := client.other(obj), client, problem, is_server=False) is not None
-    ]
-    return found[0] if len(found) == 1 else None
-
-
-@remembered
-def _clients_by_server(
-    evidence: Evidence, find: Callable[[Case, LoggedProblem], Case | None], *kinds: str
-) -> dict[str, list[tuple[Case, LoggedProblem]]]:
-    """Return the workloads with such complaints, by the uid of their server. Their settings need not name it: an address may be built in."""
-    found: dict[str, list[tuple[Case, LoggedProblem]]] = {}
-    for client in (Case(evidence, w) for w in workloads(evidence)):
-        problem = logged(client, *kinds)
-        if problem is not None and (server := find(client, problem)) is not None:
-            found.setdefault(uid_of(server.obj), []).append((client, problem))
-    return found
-
-
-def _other_server(client: Case, problem: LoggedProblem) -> Case | None:
-    server = server_of(client, problem.message)
-    return None if server is None or server is client.obj else client.other(server)
-
-
-def _refusals(server: Case) -> Iterator[tuple[None, LoggedProblem]]:
-    """Yield what its own log says of clients whose logs do not say why they fail, or were not read."""
-    for pod in server.in_stage("ready"):
-        for container in pod.spec["containers"]:
-            for message in messages_of(server.evidence, pod.pod, container["name"]):
-                is_of_client = message.kind == "login-denied" and runs_one_of(container, message.phrase.servers)
-                if is_of_client and message.count >= MANY and message.lines_after <= STILL:
-                    yield None, LoggedProblem(server, [pod], container["name"], message, True)
-
-
-def _change(server: Case, kind: str) -> Change | None:
-    """Return the last change of a server if it can lead to such complaints."""
-    revision = newest(server)
-    since = created_at(revision.obj) if revision is not None else None
-    if revision is None or since is None:
-        return None
-    if found := [c for c in latest_changes(server) if _touches(c, kind)]:
-        what = f"revision {revision.number} {', '.join(c.text for c in found)}"
-        undo = undo_patch(server, server.revisions[-2])
-        return Change(since, what, f"revisions of {server.label}", undo, any(c.what.startswith("image") for c in found))
-    for pod in server.in_stage("ready") if kind == "other-release" else ():
-        made, image = created_at(pod.pod), pod.spec["containers"][0].get("image")  # a table shows none
-        if image and made is not None and made > since + 10 * MINUTE and FLOATING.search(image):
-            what = f"its new pod {pod.name} took what image {image} is now, as the image has no fixed tag"
-            return Change(made, what, pod.label, None, True)
-    return None
-
-
-def _touches(change: TemplateChange, kind: str) -> bool:
-    # Probes ask a server; they do not change what it offers.
-    if PROBE.match(change.what) or not TOUCHES[kind].search(f"{change.what} {change.new} {change.old}"):
-        return False
-    # A newer tag of the same image has the same login, and makes the same database.
-    same_image = change.what.partition(" ")[0] == "image" and _repository(change.old) == _repository(change.new)
-    return kind == "other-release" or not same_image
-
-
-def _repository(image: str) -> str:
-    return re.sub(r"(:[^/:]*)?(@.*)?$", "", image)
-
-
-def _finding(server: Case, client: Case | None, problem: LoggedProblem, *, is_server: bool) -> Hypothesis | None:
-    kind = problem.kind
-    change = _change(server, kind)
-    if change is None or not _began_then(client, problem, change.since):
-        return None
-    ago, name = server.age(change.since), client.label if client is not None else "its clients"
-    assessment = problem.assess_complaint()
-    assessment.suggests(change.what, change.where, change.since)
-    if client is not None:
-        assessment.notes(f"{name} is older than that, and has not been changed since", name)
+    keep = fault.fill("If {server} is to stay as it is, adapt {client} to it, or make there what that needs")
     is_database = runs(server.obj, problem.phrase.servers)
-    lost = next((k for p in server.pods if is_database and (k := volatile_place(p))), "")
-    risk = f"{server.name} restarts"
-    if lost:
-        risk = (
-            f"{server.name} keeps its data in {lost}: each new pod begins empty. Copy first what it has taken in since"
-        )
-    # A newer version may have changed the data on its volume, so that the older one cannot read it.
-    may_go_back = not (is_database and change.is_image and not lost)
-    back = "take it back" if change.undo else "give its image the tag that it had"
-    command = change.undo or _earlier_image(server)
-    follow = FOLLOW[kind].format(client=name, server=server.name)
-    if may_go_back:
-        advice = Fix(f"{follow}. Until then, {back}", (command,), risk)
-    else:
-        advice = Fix(
-            f"{follow}. Go back to the image before only with a backup from before the change",
-            risk=f"the newer version may have changed the data of {server.name} so that the older one cannot read it",
-        )
-    sentence = f"{server.label} was changed {ago} ago ({change.what}), and since then {WHAT[kind].format(client=name)}"
-    labels = [server.label, *(p.label for p in server.pods), *problem.labels]
+    lost = next(filter(None, map(volatile_place, server.pods)), "") if is_database else ""
+    risk = f"{server.name} keeps its data in {lost}: each new pod begins empty. Copy first what it has taken in since"
+    undo = undo_patch(server, server.revisions[-2])
+    fix = Fix(f"{keep}. Until then, take the change back", (undo,), risk if lost else f"{server.name} restarts")
+    if is_database and not lost and any(c.what.startswith("image") for c in changes):
+        risk = f"the newer version may have changed the data of {server.name} so that the older one cannot read it"
+        fix = Fix(f"{keep}. Go back to the image before only with a backup from before the change", risk=risk)
+    what = ", ".join(c.text for c in changes)
+    assessment = Assessment(server, *server.pods, fault.client, *problem.pods)
+    assessment.suggests(f"{problem.first.name} says: {problem.text[:300]}", problem.where, first)
+    assessment.suggests(f"its last revision {what}", f"revisions of {server.label}", since)
     return assessment.finding(
-        f"{sentence}: {problem.text[:300]}",
-        advice,
-        [*labels, *([name] if client is not None else [])],
-        since=change.since,
-        caused_by=None if is_server else server.ref,
+        f"{server.label} {what} {server.age(since)} ago, and since then {fault.fill(fault.kind.says)}: {problem.text[:300]}",
+        fix,
+        caused_by=None if server is fault.case else server.ref,
     )
 
 
-def _earlier_image(server: Case) -> Step:
-    """Return the command that gives a server the image that its tag had before: the other one that its nodes still have."""
-    container = pod_spec(server.obj)["containers"][0]
-    name = repository(container["image"])
-    present = {str(s.get("imageID")) for p in server.pods for s in p.pod["status"].get("containerStatuses") or ()}
-    images = (i for n in server.all_nodes for i in status_of(n).get("images") or ())
-    stored = {str(n) for i in images for n in i.get("names") or () if str(n).startswith(f"{name}@")}
-    old = [image for image in stored if not any(p.endswith(image.partition("@")[2]) for p in present)]
-    if len(old) == 1:
-        return patch_container(server.obj, container["name"], image=old[0])
-    return get("nodes", o='jsonpath={range .items[*].status.images[*]}{.names}{"\\n"}{end}') | grep(name)
+def _revised_at(case: Case) -> Instant:
+    revision = newest(case)
+    return created_at(revision.obj if revision is not None else case.obj) or 0
 
 
-def _began_then(client: Case | None, problem: LoggedProblem, since: Instant) -> bool:
-    """Whether the trouble began with the change: not before, and the client had run before with the same template."""
-    first = problem.message.first_at
-    if first is not None and first < since - SLACK:
+def _can_cause(change: TemplateChange, kind: str) -> bool:
+    # Probes do not change what a server offers, and a newer tag of its image has the same login and data.
+    if "Probe" in change.what or not re.search(
+        KIND_ENTRIES[kind].changes, f"{change.what} {change.new} {change.old}", re.I
+    ):
         return False
-    if client is None:
-        return first is not None and first <= since + HOUR
-    if first is not None and first > since + 2 * HOUR:
-        # A log that says that all went well meanwhile tells of another cause.
-        lines = problem.log
-        if any(w.at is not None and since + HOUR < w.at < first - HOUR for w in lines):
-            return False
-    present = newest(client)
-    changed = created_at(present.obj if present is not None else client.obj)
-    return changed is not None and changed < since
+    is_new_tag = change.what.split()[0] == "image" and repository(change.old) == repository(change.new)
+    return kind == "other-release" or not is_new_tag
 
 
-LIMIT = lazy_regex(
-    r"(^|[._-])(max[_-]?memory|memory[_-]limit|disk_free_limit(\.\w+)?|vm_memory_high_watermark(\.\w+)?|quota-backend-bytes)$",
-    re.I,
-)
-"""Settings that say how much a server may hold."""
-SIZE = lazy_regex(r"(\d+)([kmgt]?i?b?)", re.I)
-DISK = lazy_regex(r"\b(?:disk|space|volume|watermark)\b", re.I)
+_SIZE = lazy_regex(r"(?i)(\d+)([kmgt]?)(i?b?)")
+_DISK = lazy_regex(r"(?i)\b(?:disk|volume|watermark|no space)\b")
 
 
 @cause("A server is full and rejects writes", "run", needs=CALLERS)
 def server_full(case: Case) -> Hypothesis | None:
     """A server has no memory or disk left for further data and refuses writes, while its pods stay ready: a full cache, a queue with an alarm."""
-    if not case.has_pods:
+    fault = fault_of(case, "full")
+    if fault is None or fault.server is None:
         return None
-    problem = logged(case, "full")
-    is_own = problem is not None and runs(case.obj, problem.phrase.servers)
-    if problem is not None and not is_own:
-        server = server_of(case, problem.message)
-        if server is None:
-            return None
-        subject = ObjectRef.of(server)
-        sentence = f"{case.label} cannot write to {subject.label}, which is full: {problem.text}"
-        return problem.assess().finding(sentence, objects=[case.label, subject.label], caused_by=subject)
-    complaints = _clients_by_server(case.evidence, _other_server, "full").get(uid_of(case.obj), [])
-    if problem is None and not complaints:
-        return None
-    assessment = problem.assess() if problem is not None else Assessment()
-    for caller, complaint in complaints[:3]:
-        assessment.proves(f"{caller.label} cannot write to it: {complaint.message.text[:200]}", complaint.where)
-    text = (problem or complaints[0][1]).message.text
-    if "shared memory" in text:
-        complaint = problem or complaints[0][1]
-        sentence = f"{case.label} fails at queries: {complaint.message.meaning}: {text}"
-        return assessment.finding(sentence, complaint.advice(""), [case], title=complaint.title())
-    limit = _limit(case)
-    objects, size = [case.label], ""
-    if limit is not None:
-        assessment.notes(f"{limit.where} sets {limit.key} to {limit.value}", limit.holder)
-        objects, size = [case.label, limit.holder], f" ({limit.key} is {limit.value})"
-    looks = problem.log_command if problem is not None else case.show_logs(case.resource)
-    advice = (problem or complaints[0][1]).advice(
-        "Let it hold more, by its limit and the memory or disk below it, and find out what fills it: keys that never expire, messages that "
-        "nobody consumes, old indices",
-        looks,
-        *_enlarge(case, text),
-        risk="what was only in its memory is gone after a restart. An eviction policy is for mere caches: it deletes queues and sessions, too",
-    )
-    consumer = stopped_consumer(case)
-    return assessment.finding(
-        f"{case.label} is full{size} and refuses writes: {text}",
-        advice,
-        objects,
-        suspect=ObjectRef.of(consumer) if consumer is not None else None,
-    )
+    server = fault.server
+    stopped = [c for s in server.services for w, _ in server.callers_of(s) if not (c := server.other(w)).desired]
+    because = "".join(f"{c.label}, which may be what empties it, is scaled to 0" for c in stopped[:1])
+    fix = fault.fix(*_enlarge(fault, server))
+    return fault.finding("", fix, [server, *server.pods], because=because)
 
 
-def _limit(case: Case) -> Setting | None:
-    """Return the setting that says how much the server may hold."""
-    return next((s for s in map(_with_key, case.settings) if LIMIT.search(s.key)), None)
-
-
-def _enlarge(case: Case, text: str) -> list[Step]:
-    """Return the commands that double its volume, or its own limit and that of its container."""
-    limit, container = _limit(case), (pod_spec(case.obj).get("containers") or [{}])[0]
-    if DISK.search(text):
-        names = dict.fromkeys(n for p in case.pods for n in claim_names(p.pod))
-        claims = [c for n in names if (c := case.claim_named(n)) is not None]
-        classes = [case.class_named(storage_class_name(c)) for c in claims]
-        commands: list[Step] = [c for claim, of in zip(claims, classes, strict=True) for c in expansion(claim, of)]
-        return commands or [kubectl("exec", case.resource, n=case.namespace).running("df", "-h")]
-    commands, new, size = [], 0, SIZE.fullmatch(limit.value) if limit is not None else None
-    if limit is not None and size is not None:
-        value = next(s for s in case.settings if _with_key(s) == limit)
-        commands += correct_setting(case, value, limit.value, f"{2 * int(size[1])}{size[2]}").steps
-        new = 2 * int(size[1]) << 10 * " kmgt".index(size[2][:1].lower() or " ")
+def _enlarge(fault: Fault, server: Case) -> list[Step]:
+    """Return the steps that double its volumes, or its own limit and, if need be, that of its container."""
+    if _DISK.search(fault.problem.text):
+        return [step for c in server.claims for step in expansion(c, server.class_named(storage_class_name(c)))]
+    limit, container = fault.setting, next(iter(containers_in(server.pod_spec)), {})
+    if limit is None or not (size := _SIZE.fullmatch(limit.value)):
+        return []
+    written = next(s for s in server.settings if s.where == limit.where and limit.value in s.value)
+    steps = [*correct_setting(server, written, limit.value, f"{2 * int(size[1])}{size[2]}{size[3]}").steps]
     memory = resources_of(container, "limits").get("memory")
-    # A server needs more than its data does.
-    if memory and (not new or parse(memory) < 1.5 * new):
-        commands.insert(0, set_resources(case.obj, container["name"], limits={"memory": add(memory, memory)}))
-    return commands or [kubectl("top", "pod", n=case.namespace, containers=True)]
+    # A server needs half as much again as its data.
+    if memory and parse(memory) < 3 * int(size[1]) << 10 * " kmgt".index(size[2].lower() or " "):
+        steps.insert(0, set_resources(server.obj, container["name"], limits={"memory": add(memory, memory)}))
+    return steps
 
 
-def _with_key(setting: Setting) -> Setting:
-    """Return a line such as "maxmemory 512mb" with its first word as key."""
-    key, _, value = setting.value.partition(" ")
-    return setting if setting.key else replace(setting, key=key, value=value.strip())
-
-
-@cause("An upstream server is unavailable", "run", "mechanism", needs=("services", "pods", "configmaps"))
-def server_unavailable(case: Case) -> Hypothesis | None:
-    """A workload does not reach a server that it calls, because that one has a problem itself."""
-    # Name the server. The diagnosis then looks there, and drops this finding if nothing is wrong with it.
-    return most_certain(*(_assess(case, c) for c in case.service_calls), _on_node(case))
-
-
-def _assess(case: Case, call: Call) -> Hypothesis | None:
-    assert call.service is not None
-    complaint = complaint_about(
-        case.evidence, case.obj, call, "refused", "unresolved", "no-leader", "too-many-connections"
-    )
-    servers = [s for s in case.servers_of(call.service) if s is not case.obj]
-    is_awaited_ = is_awaited(case.evidence, case.obj, call) and bool(call.service["spec"].get("selector"))
-    is_down = (bool(servers) or is_awaited_) and not case.ready_behind(call.service)
-    waits = bool(case.in_stage("unready", "crashing", "init"))
-    hint = hint_about(case.evidence, case.obj, call) if complaint is None else None
-    if complaint is None and hint is None and not (is_down and waits):
-        return _by_its_service(case, call) if waits else None
-    assessment = Assessment()
-    if hint is not None:
-        assessment.suggests(hint)
-    if complaint is not None:
-        assessment.proves(complaint)
-    if is_down:
-        assessment.suggests(
-            f"{call.where} says {call.text}, and no pod of Service {call.name} is ready", f"Service/{call.name}"
-        )
-    if is_down and is_awaited_:
-        assessment.suggests("an init container waits for it", case.label)
-    server, service = (
-        ObjectRef(o["kind"], call.namespace, name_of(o)) for o in (*servers[:1], call.service, call.service)[:2]
-    )
-    # The Service comes first: a wrong port there explains why ready pods are not reached. Else they may fail themselves.
-    return assessment.finding(
-        f"{case.label} {'fails in what it asks of' if hint is not None and not is_down else 'does not reach'} {call.text}",
-        objects=[case.label, (server if is_down else service).label],
-        caused_by=server,
-        suspect=None if is_down else service,
-    )
-
-
-def _by_its_service(case: Case, call: Call) -> Hypothesis | None:
-    """Suspect the Service, where the log does not say in known words why the pods fail: it holds only if that leads nowhere."""
-    if logged_problems(case):
+@cause("Requests are rate-limited by a server", "run", needs=CALLERS)
+def rate_limited(case: Case) -> Hypothesis | None:
+    """A server of the cluster refuses requests, because its own settings allow only so many."""
+    fault = fault_of(case, "too-many-requests")
+    if fault is None or fault.setting is None or fault.server is None:
         return None
-    service = ObjectRef("Service", call.namespace, call.name)
-    assessment = Assessment().suggests(f"{call.where} says {call.text}", call.address.setting.holder)
-    sentence = f"{case.label} does not reach {call.text}"
-    return assessment.finding(sentence, objects=[case.label, service.label], caused_by=service)
+    return fault.finding(fix=fault.fix(fault.server.show(fault.setting.holder.lower(), o="yaml")))
 
 
-def _on_node(case: Case) -> Hypothesis | None:
-    """Name the server that fails on the network of the node: etcd for the API server, which the scheduler and others need."""
-    pod = next((p for p in case.in_stage("crashing", "unready", "init") if uses_host_network(p.pod)), None)
-    if pod is None:
+_LOAD = lazy_regex(r"(?i)users|clients|concurren|rate\b|rps|qps|threads|workers|connections|vus\b|requests|parallel")
+"""Settings that say how much a client does at once."""
+_STRAINED = ("too-many-files", "too-many-connections", "pool-empty", "too-many-requests", "out-of-memory")
+_MORE = 4
+"""A client that does so many times as much counts."""
+
+
+@cause("A client floods its server with requests", "run", "origin", needs=("pods", "services", "events", "replicasets"))
+def client_floods(case: Case) -> Hypothesis | None:
+    """A client sends its server far more requests than before, since it was changed or scaled up, and the server no longer keeps up."""
+    if case.kind not in ROLLED_OUT:
         return None
-    logged = [p for p in logged_problems(case) if p.kind in ("refused", "no-leader") and p.named("port")]
-    addresses = [(p.named("host"), int(p.named("port")), p) for p in logged]
-    for host, port, problem in (*addresses, *((h, n, None) for h, n in servers_called(case.evidence, pod.pod))):
-        server = pod_serving(case.evidence, pod.pod, host, port)
-        if server is None or is_ready(server):
-            continue
-        name = name_of(server)
-        assessment = problem.assess() if problem is not None else Assessment()
-        assessment.suggests(f"{name}, which listens on port {port} of the node, is not ready", f"Pod/{name}")
-        subject = ObjectRef("Pod", namespace_of(server), name)
-        sentence = f"{pod.name} does not reach {name} on port {port}"
-        return assessment.finding(sentence, objects=[pod.label, subject.label], caused_by=subject)
+    suffers = case.unhealthy_pods or logged(case, *_STRAINED)
+    for client in map(case.other, workloads(case.evidence, case.namespace)) if suffers else [case]:
+        for since, what, undo in _rises(client):
+            for server in (s for s in _behind(client) if case.obj is client.obj or case.obj is s.obj):
+                if strain := _strain(server, since):
+                    assessment = Assessment(client, server, *server.pods).suggests(what, client.label, since)
+                    summary = (
+                        f"Let {client.name} do less again. If it is to stay so, give {server.name} more replicas first"
+                    )
+                    return assessment.suggests(strain, server.label).finding(
+                        f"{client.label} floods {server.label}: {what} {case.age(since)} ago, and since then {strain}",
+                        Fix(summary, (undo,)),
+                        caused_by=None if client.obj is case.obj else client.ref,
+                    )
     return None
 
 
-@cause("An external service is failing", "run", "mechanism", needs=("pods", "services"))
-def outside_service_fails(case: Case) -> Hypothesis | None:
-    """A service outside of the cluster fails or does not answer, and an application that needs it fails with it."""
-    outside = [
-        p
-        for p in logged_problems(case)
-        if p.kind in ("server-error", "refused")
-        and not p.phrase.meaning  # it says more exactly what that means
-        and is_outside(case.evidence, p.named("host"), case.namespace)
+def _rises(client: Case) -> Iterator[tuple[Instant, str, Patch]]:
+    """Yield since when a client does many times as much, why, and what takes that back."""
+    for change in latest_changes(client):
+        is_number = change.old.isdecimal() and change.new.isdecimal()
+        if is_number and _LOAD.search(change.what) and 0 < _MORE * int(change.old) <= int(change.new):
+            yield _revised_at(client), f"it {change.text}", undo_patch(client, client.revisions[-2])
+    if (scaled := scaled_up(client)) and 0 < _MORE * scaled[0] <= scaled[1]:
+        yield scaled[2], f"it was scaled up from {scaled[0]} to {scaled[1]} pods", scale(client.ref, scaled[0])
+
+
+def _behind(client: Case) -> list[Case]:
+    """Return its servers, and then theirs: the one that does not keep up may be further back."""
+    found, seen = [client], {uid_of(client.obj)}
+    for case in found:  # It grows.
+        new = {uid_of(w): w for w in case.called_servers() if uid_of(w) not in seen}
+        found += map(case.other, new.values())
+        seen |= new.keys()
+    return found[1:]
+
+
+def _strain(server: Case, since: Instant) -> str:
+    """Say how a server shows, since soon after then, that it does not keep up; "" if it does not."""
+    signs: list[tuple[Instant | None, str]] = [
+        (event.first, f"{pod.name} no longer answers its probes in time")
+        for pod in server.unhealthy_pods
+        for event in server.events_of(pod.pod, "Unhealthy")
+        if re.search("deadline exceeded|timeout", event.message)
     ]
-    problem = min(outside, key=lambda p: (not p.decides, p.kind != "server-error"), default=None)
-    if problem is None or any(p.decides for p in logged_problems(case) if p.kind not in ("server-error", "refused")):
-        return None
-    hosts, status = list(dict.fromkeys(p.named("host") for p in outside)), problem.named("status")
-    assessment = problem.assess()
-    if status:
-        assessment.notes(f"{hosts[0]} has answered, with status {status}: it can be reached", problem.where)
-    elif len(hosts) > 1:
-        assessment.contradicts(f"{', '.join(hosts[1:4])} cannot be reached either")
-    what = f"answers with status {status}" if status else "does not answer"
-    if status == "429":
-        what = "refuses further requests for a while (429)"
-        summary = "Ask it less often, or let its owner raise the limit"
-    elif status == "402":
-        summary = "Look at the bill and the quota of the account there"
-    elif status:
-        summary = f"Look at the status page of {hosts[0]}, or ask its owner. Until it is back, queue what it is needed for, or use another"
-    else:
-        summary = f"Look whether {hosts[0]} answers elsewhere. If it does, look at the way out of the cluster: proxy, firewall, NAT gateway"
-    return assessment.finding(
-        f"{hosts[0]}, outside of the cluster, {what}, and {case.label} needs it",
-        Fix(f"{summary}. {case.name} itself needs no change", (problem.log_command,)),
-        [case, *problem.pods],
-    )
+    if (problem := logged(server, *_STRAINED)) is not None:
+        signs.append((problem.message.first_at, f"{problem.first.name} says: {problem.text[:200]}"))
+    return next((text for at, text in signs if at and since - MINUTE <= at <= since + 2 * HOUR), "")
+
+
+_LIMITS = {
+    "client intended to send too large body": "proxy-body-size",
+    "upstream sent too big header": "proxy-buffer-size",
+}
+"""What an ingress controller logs, and the annotation with the limit."""
+_HOST = lazy_regex(r'\b(?:host: "|server: )([\w.-]+)')
+
+
+@cause("Requests are larger than the Ingress allows", "requests", needs=("ingresses", "pods"))
+def request_too_large(case: Case) -> Hypothesis | None:
+    """An ingress controller refuses requests of an Ingress, because they or the answers are larger than it allows."""
+    hosts = [str(rule.get("host")) for rule in case.spec.get("rules") or ()] if case.kind == "Ingress" else []
+    for host, name in ((host, name) for host in hosts for name in _LIMITS.values()):
+        lines = _too_large(case.evidence).get((host, name), [])
+        if len(lines) < 3:  # A single one may be somebody's mistake.
+            continue
+        annotation = f"nginx.ingress.kubernetes.io/{name}"
+        assessment = Assessment().proves(f"{lines[-1][:300]} ({len(lines)} times)", "log of the ingress controller")
+        if limit := annotations_of(case.obj).get(annotation):
+            assessment.contradicts(f"somebody has set the limit to {limit}: it may be meant so", case.label)
+        largest = max(map(int, re.findall(r"body: (\d+) bytes", " ".join(lines))), default=0)
+        size = f"{2 * largest // 10**6 + 1}m" if largest else "16k"
+        fix = Fix(
+            f"Raise {name} to what the application itself allows", (set_annotations(case.ref, {annotation: size}),)
+        )
+        sentence = f"the ingress controller refuses what is too large for {host}: {name} is {limit or 'not set'}"
+        return assessment.finding(sentence, fix)
+    return None
+
+
+@remembered
+def _too_large(evidence: Evidence) -> Mapping[tuple[str, str], list[str]]:
+    """Return the lines of all ingress controllers that say so, by host and annotation."""
+    found: dict[tuple[str, str], list[str]] = {}
+    for pod, container in ((p, c) for p in evidence.list("pods") for c in containers_in(p["spec"])):
+        if "ingress" in f"{name_of(pod)} {container.get('image')}" and may_say(
+            evidence, pod, container["name"], _LIMITS
+        ):
+            for text in (line.text for line in log_of(evidence, pod, container["name"])):
+                for key in {(h, name) for said, name in _LIMITS.items() if said in text for h in _HOST.findall(text)}:
+                    found.setdefault(key, []).append(text)
+    return found

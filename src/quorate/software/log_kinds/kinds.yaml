@@ -2,53 +2,131 @@
 #
 # meaning  what a message of this kind says
 # advice   what to do about it; only for kinds that no cause of their own is about
+#
+# For diagnose/logs/faults.py, which follows a message to the object at fault:
+#
+# about     `call` if it is about a server that the program calls; `server` if that server is also where the remedy begins
+# says      the cause in a sentence, with {client}, {server} and {user}
+# settings  a pattern for the names of the settings that decide it: the server's if it is about `server`, else the program's
+# changes   a pattern for the changes of a server that can make its clients say so
+# fix, risk what its cause advises, with the same names, where the phrase has no advice of its own
 
 refused:
   meaning: connection refused or timed out
   advice: >-
     Check that the server runs, that it listens on this port, and that no NetworkPolicy or firewall is between them
+  about: call
+  says: "{client} cannot connect to {server}"
+  changes: 'port|bind|listen|address|auth|pass|tls|ssl|protected|secur'
 unresolved:
   meaning: DNS lookup failed
 login-denied:
   meaning: authentication failed
+  about: call
+  says: "{server} refuses the login of {user}"
+  changes: 'auth|pass|pwd|user|acl|secur|cred|login|secret|token|\bimage\b'
+  fix: >-
+    Find out whether the password of {user} was changed in {server} or where {client} takes it from, correct the one
+    that is wrong, and restart {client}. Most databases read their password only when they start with an empty volume:
+    if only the setting was changed, put the old password back, or give the user the new one in the database
+  risk: "a new volume would lose the data: do not delete the claim for this"
 signature:
   meaning: token signature verification failed
+  says: it refuses tokens, as they were signed with another key
+  fix: >-
+    Compare the key that signs the tokens with the one that checks them, and restart whoever has read it before it was
+    changed
 forbidden:
   meaning: the Kubernetes API denies its service account (Forbidden)
+  fix: Allow it with a role and a binding, or name the right serviceAccountName in the pod template
+  risk: "grant no more than it needs: not cluster-admin"
 no-privilege:
   meaning: permission denied by a server
+  about: server
+  says: "{server} lets {client} in, but the rights of {user} do not suffice"
+  changes: 'auth|pass|pwd|user|acl|secur|cred|login|secret|token|\bimage\b'
+  fix: >-
+    Grant {user} the right in {server}. Which rights it may have is for the owner of the data to decide
+  risk: nothing has to be restarted
 too-many-connections:
   meaning: too many connections to a server
+  about: server
+  says: "{server} takes no further connections"
+  settings: 'max.?(?:user.|client.|incoming.?)?conn|max.?client|connection.?limit'
+  fix: >-
+    Let each pod open fewer connections and close idle ones, run fewer pods (with an autoscaler, lower its maxReplicas),
+    or put a pooler between them; or let the server take more, if its memory suffices for that
+  risk: a server that takes more connections may have to be restarted, which ends the present ones
 pool-empty:
   meaning: its connection pool is exhausted
   advice: Look for slow queries and connections that are not given back, before you enlarge the pool
+  about: call
 connection-gone:
   meaning: its connection was closed, and it does not reconnect
+  about: call
+  says: it still uses a connection to {server} that was closed
+  fix: >-
+    Restart {client}, not {server}: it does not connect again by itself. Its developers should let it reconnect
 gave-up:
   meaning: it has stopped retrying to connect
+  about: call
+  says: it has stopped trying to connect to {server}
+  fix: >-
+    Restart {client}, not {server}: it does not connect again by itself. Its developers should let it reconnect
 leak:
   meaning: connection leak
+  fix: >-
+    Close the connections where the stack trace of the leak says, whatever happens there. Until then a restart gives
+    them back; a larger pool only delays it
 deadlock:
   meaning: thread deadlock
+  says: its threads wait for each other for ever
+  fix: >-
+    Restart it: a deadlock does not end by itself. Its developers should take the locks in the same order everywhere
+  risk: keep the thread dump in its log before the restart
 server-error:
   meaning: a server returns an internal error
   advice: Read the log of that server at the same time
+  about: call
 read-only:
   meaning: a server is a replica or read-only, and rejects writes
   advice: >-
     Let it write to the server that takes writes: the primary
+  about: call
+  says: "{server} takes no writes of {client}"
+  changes: 'replicaof|slaveof|read.?only'
 full:
   meaning: a server is out of memory or disk, and rejects writes
   advice: Give the server more memory or disk, and find out what fills it
+  about: server
+  says: "{server} is full and refuses writes"
+  settings: '(?:^|[._-])(?:max[_-]?memory|memory[_-]limit|disk_free_limit(?:\.\w+)?|vm_memory_high_watermark(?:\.\w+)?|quota.backend.bytes)$'
+  fix: >-
+    Let it hold more, by its limit and the memory or disk below it, and find out what fills it: keys that never expire,
+    messages that nobody consumes, old indices
+  risk: >-
+    what was only in its memory is gone after a restart. An eviction policy is for mere caches: it deletes queues and
+    sessions, too
 certificate:
   meaning: a certificate has expired, or has the wrong name or an unknown authority
+  about: call
+  risk: "do not turn the verification off: then anybody can answer in the server's place"
 tls-mismatch:
   meaning: "TLS mismatch: only one side uses TLS"
+  about: call
+  says: "{client} wants TLS, and {server} does not speak it on this port"
+  settings: '^(?!.*(?:cert|key|ca|store|crt|pem|password|cipher|file|path|dir)s?$).*(?:ssl|tls|secure_transport|encrypt|security[._]protocol)'
+  fix: Let {client} connect in the way that {server} wants
 auth-method:
   meaning: the client does not support the server's authentication method
+  about: call
+  says: "{server} and {client} have no login method in common"
+  settings: 'auth\w*[._-]?(?:method|plugin|mech)|sasl|password_encryption|scram|mechanism'
+  fix: Let {client} log in in a way that {server} offers, or give it a newer driver
 no-leader:
   meaning: no leader is elected, or quorum is lost
   advice: Bring back enough members of the group for a majority
+  about: call
 no-bootstrap:
   meaning: all members were stopped, and the cluster needs a manual bootstrap
 dns-loop:
@@ -85,10 +163,21 @@ not-set-up:
 missing-data:
   meaning: a database, table, topic or bucket does not exist
   advice: Create it, or correct its name where it is configured
+  about: call
+  says: "{server} lacks the data that {client} asks for"
+  changes: '\bimage\b|database|(?:^|[ _-])db(?:$|[ _-])|init|schema|data|volume|mount|auto.?create'
 migration:
   meaning: a database migration is pending
+  about: call
+  says: "{server} lacks the tables that {client} asks for"
+  changes: '\bimage\b|database|(?:^|[ _-])db(?:$|[ _-])|init|schema|data|volume|mount|auto.?create'
 locked:
   meaning: another process holds a lock
+  about: call
+  fix: >-
+    Find out who has the lock and whether it still works. If it does, let it finish; if it hangs, end it; if it is gone,
+    release its lock where it is kept
+  risk: a lock that is taken from a process at work can damage the data
 old-data:
   meaning: the data is from an incompatible software version
 corrupt:
@@ -129,10 +218,15 @@ read-only-files:
     volume; then delete the pod, so that it is mounted again
 missing-setting:
   meaning: a required setting, variable or key is missing
+  says: a setting is missing
+  fix: Give it the setting that the log names
 invalid-setting:
   meaning: a flag, setting or configuration file is invalid
+  says: a setting is not valid
+  fix: Correct the setting that the log names
 missing-file:
   meaning: a file, library or module does not exist
+  fix: Correct the path, build an image that has the file, or mount it
 port-taken:
   meaning: the port is already in use
 exec-format:
@@ -141,6 +235,7 @@ old-processor:
   meaning: the program needs a newer processor
 wrong-runtime:
   meaning: the program needs another version of its runtime or of a library
+  fix: Build the image on the runtime that the program was made for
 out-of-memory:
   meaning: its runtime is out of memory
 memory-limit:
@@ -153,6 +248,12 @@ too-many-files:
 too-many-requests:
   meaning: requests are rate-limited by a server
   advice: Wait until it is allowed again, and ask less often; a login or a higher limit may help
+  about: server
+  says: "{server} refuses requests of {client}, as it allows only so many"
+  settings: 'rps|qps|rate.?limit|limit.?rate|throttl|requests.?per'
+  fix: >-
+    Raise the limit, unless it is meant to protect the server: then let its clients ask less often
+  risk: a server that does not read its files again by itself has to be restarted then
 too-large:
   meaning: a request or response is too large
   advice: >-
@@ -163,6 +264,10 @@ unreadable-record:
   advice: Look at that record, and have it put aside, or skip this one record
 key-refused:
   meaning: "a provider rejects its API key or token: expired, revoked or invalid"
+  says: a provider refuses the key of {client}
+  fix: >-
+    Make a new key at the provider, put it where {client} takes it from, and restart all that use it
+  risk: "what has failed meanwhile may have to be repeated: delete no queue"
 missing-object:
   meaning: a required object or kind is not in the cluster
   advice: >-
@@ -226,6 +331,10 @@ fixed-layout:
   meaning: its data layout does not match the configured number of members, drives or tokens
 other-release:
   meaning: client and server versions are incompatible
+  about: call
+  says: the programs of {client} do not fit the version of {server}
+  changes: '\bimage\b'
+  fix: Run it from an image whose client programs fit the version of the server
 unfinished:
   meaning: a prerequisite task has not finished
   advice: >-
@@ -249,6 +358,11 @@ too-slow:
   advice: Let it do less at a time, or give it more time, and find out what it waits for
 no-identity:
   meaning: cloud IAM denies its service account
+  says: the cloud does not let {client} in
+  fix: >-
+    Give its ServiceAccount an identity in the cloud that trusts it (namespace and name) and may do what the message
+    names. Then replace the pods: they are given it when they are created
+  risk: "allow it no more than it needs: what the role of the nodes may do, all their pods may"
 wrong-key:
   meaning: its data was encrypted with a different key
   advice: >-

@@ -5,7 +5,7 @@ phrases:
   pattern: 'password authentication failed for user "{user}"'
   examples: 'FATAL:  password authentication failed for user "app"'
 - kind: login-denied
-  pattern: 'no pg_hba\.conf entry for (?:replication connection from )?host "[^"]+", user "{user}"(?!.*(?:no encryption|SSL off))'
+  pattern: 'no pg_hba\.conf entry for (?:replication connection from )?host "[^"]+", user "{user}"'
   meaning: 'no line of pg_hba.conf lets this user ({user}) in from its address: PostgreSQL has not looked at the password'
   advice: 'Add a line for this user, this database and the network of the pods to pg_hba.conf, with scram-sha-256, and let PostgreSQL read it again. If the user or database is misspelt, correct that instead'
   risk: 'the method trust would let anybody in'
