@@ -35,9 +35,9 @@ _NO_ROLE = lazy_regex(r'RBAC: \[?(cluster)?role\.rbac\.authorization\.k8s\.io \\
 def api_access_refused(case: Case) -> Hypothesis | None:
     """The Kubernetes API refuses what an application wants to do: no role allows it to the service account of its pods."""
     fault = fault_of(case, "forbidden")
-    # Many programs do without some right. It matters once their clients fail, however much else they log.
-    if fault is None and complaints_about(case, *KIND_ENTRIES):
-        fault = next((Fault(case, p) for p in repeated(case, "forbidden", times=2)), None)
+    # Many programs do without some right. It matters once they or their clients fail, however much else they log.
+    if fault is None and (case.in_stage("unready") or complaints_about(case, *KIND_ENTRIES)):
+        fault = next((Fault(case, p) for p in repeated(case, "forbidden", times=3)), None)
     if fault is None:
         return None
     if absent := _NO_ROLE.search(fault.problem.text):

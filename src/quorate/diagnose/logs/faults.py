@@ -11,7 +11,7 @@ from functools import cached_property
 from quorate.diagnose.case import Case, per_case
 from quorate.diagnose.hypothesis import Assessment, Concerned, Depth, Hypothesis
 from quorate.diagnose.logs.problems import LoggedProblem, logged_problems
-from quorate.diagnose.network.servers import runs, server_of
+from quorate.diagnose.network.servers import possible_servers, runs, server_of
 from quorate.diagnose.network.settings import Setting, setting_in
 from quorate.diagnose.pods.configuration import changes_before
 from quorate.diagnose.target import workloads
@@ -176,12 +176,12 @@ def _server(problem: LoggedProblem) -> Case | None:
     if about == "server" and (runs(case.obj, software) or is_only_named):
         return case
     server = server_of(case, problem.message) if about else None
-    if server is None and about == "server" and not problem.named("host"):
-        # Of the servers that it calls, only one may have such a limit.
-        limited = [
-            s for s in case.called_servers() if setting_named(case.other(s), KIND_ENTRIES[problem.kind].settings)
-        ]
-        server = limited[0] if len({*map(uid_of, limited)}) == 1 else None
+    if server is None and about and not problem.named("host"):
+        # Only one of the servers may run this software, or have such a limit.
+        limit = KIND_ENTRIES[problem.kind].settings if about == "server" else ""
+        limited = [s for s in case.called_servers() if setting_named(case.other(s), limit)]
+        found = possible_servers(case, problem.message) or limited
+        server = found[0] if len({*map(uid_of, found)}) == 1 else None
     return None if server is None or server is case.obj else case.other(server)
 
 
