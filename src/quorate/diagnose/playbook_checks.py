@@ -432,9 +432,7 @@ def _probes(case: Case) -> Observation:
             probe = probe_of(case, pod, which)
             if probe is None:
                 continue
-            lines.append(
-                f"{pod.name} {which}: {probe.target}: {probe.message.strip() or probe.config_error or 'no result reported'}"
-            )
+            lines.append(f"{pod.name} {which}: {probe.target}: {probe.message or 'no result reported'}")
             if probe.event is not None:
                 signals.append(Signal(probe.event.first, f"{which} probe of {pod.name} failed", probe.event.last))
         if not any(line.startswith(f"{pod.name} ") for line in lines):

@@ -1,300 +1,203 @@
-"""Causes for which an image cannot be pulled."""
+"""Causes for which an image cannot be pulled: one row for each error of the kubelet."""
 
-from collections.abc import Iterator, Mapping
+import re
+from collections.abc import Callable
+from dataclasses import replace
 
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.causes import cause
 from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.kind_names import custom_objects
 from quorate.diagnose.nodes.scheduling import allowed_nodes
-from quorate.diagnose.pods.images import (
-    NEVER_PUSHED,
-    FailingPull,
-    PullError,
-    cloud_login,
-    failing_pulls,
-    is_unknown_repository,
-    login_command,
-    moved_image,
-    pods_running_image,
-    pull_error,
-    similar_registry,
-    similar_repository,
-)
+from quorate.diagnose.pods.images import FailingPull, architecture_advice, architecture_of, cloud_login, failing_pulls
 from quorate.diagnose.rollouts import advice_with_rollback
-from quorate.diagnose.workload import ROLLED_OUT
-from quorate.kube import Obj
-from quorate.kube.names import registry, registry_host
-from quorate.kube.objects import WORKLOADS, field_at, labels_of
-from quorate.kube.regexes import lazy_regex
-from quorate.model.command import get, kubectl, placeholder
-from quorate.model.evidence import Evidence
-from quorate.model.fix import Fix, Manual, ObjectRef, Step, patch_container, patch_pod_spec
-from quorate.model.unknown_fields import UNNAMED_CONTAINER
+from quorate.kube.names import full_name, registry, registry_host
+from quorate.kube.objects import WORKLOADS, name_of
+from quorate.model.command import Command, kubectl, placeholder
+from quorate.model.fix import Fix, Manual, ObjectRef, patch_container, patch_pod_spec
+
+ROWS = {
+    "name": ("'{image}' is not a valid image name", "Write the image as registry/repository:tag, in lower case"),
+    "never": (
+        "{image} is not on {nodes}, and imagePullPolicy is Never",
+        "Allow the pull, or load the image onto every node (minikube image load, kind load docker-image)",
+    ),
+    "not-found": ("image {image} does not exist in its registry", "Set an image that exists instead of {image}"),
+    "damaged": ("image {image} is damaged or of an unknown format", "Build and push {image} again, or set another"),
+    "": ("image {image} cannot be pulled", "Check the name and the tag of {image}"),
+    "platform": ("image {image} is not published for {architecture}, which {nodes} is", ""),
+    "unauthorized": ("the registry refuses the pull of {image}", "{login} that may pull {image}"),
+    "ambiguous": (
+        "the registry refuses the pull of {image}: the repository is private, or does not exist",
+        "{login} that may pull {image}, if the repository is private. Else correct its name, or push it",
+    ),
+    "unresolved": (
+        "{host} cannot be resolved by {nodes}",
+        "Make the name known to the DNS of the nodes, or correct it",
+    ),
+    "unreachable": ("{host} cannot be reached from {nodes}", "Check the connection: DNS, proxy, firewall"),
+    "plain-http": (
+        "{host} answers in plain HTTP, and HTTPS is expected by {nodes}",
+        "Give the registry a certificate, or allow plain HTTP for it in the container runtime of each node (/etc/containerd/certs.d/HOST/hosts.toml)",
+    ),
+    "certificate": (
+        "{host} has a certificate that is not trusted by {nodes}",
+        "Renew the certificate of the registry if it has expired. If its authority is your own, install that on each node",
+    ),
+    "limited": ("{host} limits the number of pulls from {nodes}", "Pull with credentials or through a mirror"),
+}
+"""By error: what is wrong, and what to do."""
+TITLES = {
+    "plain-http": "The registry speaks plain HTTP, and the node expects HTTPS",
+    "certificate": "The node does not trust the certificate of the registry",
+    "limited": "The registry allows no further pulls for now",
+}
+MOVED = {"docker.io/bitnami/": "docker.io/bitnamilegacy/", "k8s.gcr.io/": "registry.k8s.io/"}
+PULLS = ("pods", "events")
+
+
+def _finding(case: Case, advise: Callable[[Case, FailingPull, str], Fix], *errors: str) -> Hypothesis | None:
+    pull = next((p for p in failing_pulls(case) if p.error in errors), None)
+    if pull is None:
+        return None
+    fields = {
+        "image": pull.image,
+        "nodes": ", ".join(sorted({p.node for p in pull.pods} - {""})) or "its node",
+        "host": f"the proxy {proxy} of the container runtime" if (proxy := _proxy(pull)) else registry(pull.image),
+        "architecture": architecture_of(case, pull.first.node) or "the architecture",
+        "login": f"Put credentials into {pull.secrets[0]}" if pull.secrets else "Give the pod an imagePullSecret",
+    }
+    problem, summary = (text.format(**fields) for text in ROWS[pull.error])
+    assessment, title = pull.assess(), TITLES.get(pull.error, "")
+    if not pull.error:
+        assessment.missing("the kubelet does not say why the pull fails; a wrong name or tag is the usual reason")
+    if pull.run_by:
+        assessment.notes(f"{pull.run_by} runs this image, so it exists or did exist")
+    if pull.error == "not-found" and (other := pull.meant or _moved(pull.image)):
+        problem += (
+            f": perhaps {other} is meant, by what other pods run"
+            if pull.meant
+            else f" any more: it was moved to {other}"
+        )
+    if pull.error in ("", "damaged") and (meaning := case.meaning_of(pull.message)) and meaning.is_exact:
+        title, summary = meaning.title(), meaning.advice or summary
+    certificates = custom_objects(case.evidence, "certificate") if pull.error == "certificate" else ()
+    own = (ObjectRef.of(c) for c in certificates if _host(pull) in (c["spec"].get("dnsNames") or ()))
+    sentence = f"{names(pull.pods)} cannot start: {problem}"
+    return assessment.finding(sentence, advise(case, pull, summary), title=title, suspect=next(own, None))
 
 
 @cause("Invalid image name", "start")
 def image_name_invalid(case: Case) -> Hypothesis | None:
     """The image's name is not a valid reference."""
-    for pull, _ in _pulls(case, "name"):
-        sentence = f"{names(pull.pods)} cannot start: {pull.image!r} is not a valid image name"
-        command = patch_container(case.obj, pull.first.container, image=placeholder("image:tag"))
-        advice = advice_with_rollback(case, "Write the image as registry/repository:tag, in lower case", command)
-        return pull.assess(0.96).finding(sentence, advice)
-    return None
+    return _finding(case, _set_image, "name")
+
+
+@cause("The image cannot be found", "start", needs=PULLS)
+def image_not_found(case: Case) -> Hypothesis | None:
+    """The image, or its tag, is not in its registry."""
+    found = _finding(case, _set_image, "not-found", "damaged")
+    return found or ((unknown := _finding(case, _set_image, "")) and replace(unknown, depth="mechanism"))
 
 
 @cause("The image is not on the node, and imagePullPolicy is Never", "start")
 def image_never_pulled(case: Case) -> Hypothesis | None:
     """The pull policy is Never, and the node does not have the image."""
-    for pull, _ in _pulls(case, "never"):
-        node = pull.first.node or "the node"
-        sentence = f"{names(pull.pods)} cannot start: {pull.image} is not on {node}, and imagePullPolicy is Never"
-        advice = Fix(
-            "Allow the pull (imagePullPolicy: IfNotPresent), or load the image onto every node. What docker build has made on your machine is not there by "
-            "itself: minikube image load, kind load docker-image, k3d image import",
-            (patch_pod_spec(case.ref, containers=[{"name": pull.first.container, "imagePullPolicy": "IfNotPresent"}]),)
-            if case.kind in WORKLOADS and pull.first.container != UNNAMED_CONTAINER
-            else (),
-        )
-        return pull.assess(0.96).finding(sentence, advice)
-    return None
+    return _finding(case, _allow_pull, "never")
 
 
-@cause("The image cannot be found", "start", "mechanism", needs=("pods", "events"))
-def image_not_found(case: Case) -> Hypothesis | None:
-    """The image, or its tag, is not in its registry."""
-    for pull, kind in _pulls(case, "not-found", "damaged", ""):
-        assessment = pull.assess(0.93 if kind else 0.7)
-        if not kind:
-            assessment.missing("the kubelet does not say why the pull fails; a wrong name or tag is the usual reason")
-        running = pods_running_image(case, pull)
-        if running:
-            assessment.contradicts(f"{running[0]} runs this image, so it exists or did exist")
-        misspelt = similar_registry(case, pull)
-        similar = misspelt or similar_repository(case, pull)
-        if similar:
-            seen = f"pull from {misspelt.partition('/')[0]}" if misspelt else f"run {similar}"
-            assessment.notes(f"other pods {seen}, whose name is almost the same")
-        moved = moved_image(pull.image) if kind == "not-found" and not similar else ""
-        hint = (
-            f". Perhaps {similar} is meant"
-            if similar
-            else f". Its makers have moved such images to {moved}"
-            if moved
-            else ""
-        )
-        similar = similar or moved
-        if not similar and is_unknown_repository(pull):
-            hint = f". {NEVER_PUSHED}"
-        # Where the registry has the image, the runtime says what else is wrong.
-        meaning = None
-        if kind != "not-found":
-            found = (case.meaning_of(m) for m in pull.newest_first)
-            meaning = next((m for m in found if m is not None and m.is_exact), None)
-        advice = advice_with_rollback(
-            case,
-            meaning.advice
-            if meaning is not None and meaning.advice
-            else f"Set an image that exists instead of {pull.image}{hint}",
-            patch_container(case.obj, pull.first.container, image=similar or placeholder("image:tag")),
-        )
-        image = pull.image if pull.image.startswith("its ") else f"image {pull.image}"
-        problem = {"not-found": "does not exist in its registry", "damaged": "is damaged or of an unknown format"}
-        sentence = f"{names(pull.pods)} cannot start: {image} {problem.get(kind, 'cannot be pulled')}"
-        if misspelt:
-            sentence = f"{names(pull.pods)} cannot start: the registry in {image} is misspelt: other pods pull from {misspelt.partition('/')[0]}"
-        sentence += f" any more: it was moved to {moved}" if moved else ""
-        title = "" if meaning is None else meaning.title()
-        return assessment.finding(sentence, advice, title=title)
-    return None
-
-
-ARCHITECTURE = "kubernetes.io/arch"
-
-
-@cause("The image does not match the node's architecture", "start", needs=("pods", "events", "nodes"))
+@cause("The image does not match the node's architecture", "start", needs=(*PULLS, "nodes"))
 def image_platform(case: Case) -> Hypothesis | None:
     """The image exists, but not for the architecture or the operating system of the node."""
-    for pull, _ in _pulls(case, "platform"):
-        assessment = pull.assess(0.95)
-        node = case.node_named(pull.first.node)
-        architecture = _architecture(node) if node is not None else ""
-        kind = architecture or "the architecture of its node"
-        if architecture:
-            assessment.notes(f"{pull.first.node} is {architecture}", f"Node/{pull.first.node} status.nodeInfo")
-        # Another selector may tie the pods to nodes like this one.
-        usable = allowed_nodes(case, pull.first.pod)
-        others = sorted({a for n in usable if (a := _architecture(n)) and a != architecture})
-        summary = f"Publish the image for {kind}, too"
-        commands: list[Step] = [get("nodes", L=ARCHITECTURE)]
-        if not others:
-            summary += ", or let it run on nodes for which it is made"
-        elif architecture:
-            summary += f", or run it only on nodes for which it is made, such as {others[0]}"
-            if case.kind in ROLLED_OUT:
-                commands.append(patch_pod_spec(case.ref, nodeSelector={ARCHITECTURE: others[0]}))
-        sentence = f"{names(pull.pods)} cannot start: image {pull.image} is not published for {kind}, which {pull.first.node} is"
-        return assessment.finding(
-            sentence, Fix(summary, tuple(commands), "ask the image's makers for which architectures it is published")
-        )
-    return None
+    return _finding(case, _use_other_nodes, "platform")
 
 
-def _architecture(node: Obj) -> str:
-    return str(labels_of(node).get(ARCHITECTURE) or field_at(node, "status", "nodeInfo").get("architecture") or "")
-
-
-@cause("An image pull secret is missing", "start", needs=("pods", "events", "secrets"))
-def pull_secret_missing(case: Case) -> Hypothesis | None:
-    """A pod names an imagePullSecret that does not exist."""
-    for pull in failing_pulls(case):
-        if pull_error(case, pull) in ("name", "never"):
-            continue
-        secrets = [str(s.get("name")) for s in pull.first.spec.get("imagePullSecrets") or ()]
-        events = case.events_of(pull.first.pod, "FailedToRetrieveImagePullSecret")
-        missing = [n for n in secrets if case.find("secrets", n) is None]
-        secrets_read = case.was_read("secrets")
-        if not missing or not (secrets_read or events):
-            continue
-        assessment = pull.assess(0.5)
-        if secrets_read:
-            assessment.proves(
-                f"there is no secret {', '.join(missing)} in {case.namespace}",
-                f"{pull.first.label} spec.imagePullSecrets",
-            )
-        else:
-            assessment.missing("the secrets were not read: only the event shows that it is missing")
-        if events:
-            assessment.suggests(events[-1], pull.first.label)
-        sentence = f"{names(pull.pods)} cannot pull {pull.image}: its pull secret {', '.join(missing)} does not exist"
-        command = login_command(pull, missing[0], case.namespace)
-        return assessment.finding(
-            sentence,
-            Fix(f"Create the secret {missing[0]}, or name one that exists", (command,)),
-            [*pull.pods, *(f"Secret/{n}" for n in missing)],
-        )
-    return None
-
-
-@cause("The registry denies the image pull", "start", needs=("pods", "events", "serviceaccounts", "secrets"))
+@cause("The registry denies the image pull", "start", "mechanism", needs=(*PULLS, "serviceaccounts", "secrets"))
 def registry_refused(case: Case) -> Hypothesis | None:
     """The registry refuses the pull: wrong or missing credentials, or no access to the repository."""
-    for pull, kind in _pulls(case, "unauthorized", "ambiguous"):
-        assessment = pull.assess(0.9)
-        if kind == "ambiguous":
-            assessment.missing("a repository that does not exist gets the same answer: check its name")
-        secrets = [s.get("name") for s in pull.first.spec.get("imagePullSecrets") or ()]
-        if secrets:
-            assessment.notes(
-                f"it pulls with the secret(s) {', '.join(map(str, secrets))}",
-                f"{pull.first.label} spec.imagePullSecrets",
-            )
-            summary = f"Check that {', '.join(map(str, secrets))} holds credentials that may pull {pull.image}"
-        else:
-            assessment.notes(
-                "it pulls without credentials: no imagePullSecrets", f"{pull.first.label} spec.imagePullSecrets"
-            )
-            summary = f"Give the pod an imagePullSecret that may pull {pull.image}"
-        doubt = ""
-        if kind == "ambiguous" and not secrets and not pods_running_image(case, pull):
-            assessment.contradicts("nothing shows that the repository exists")
-            doubt = ": the repository is private, or does not exist"
-            summary += ", if the repository is private. Else correct its name, or push it"
-        if not secrets and (role := cloud_login(pull.image)) is not None:
-            sentence = f"{names(pull.pods)} cannot start: the registry refuses the pull of {pull.image}"
-            return assessment.finding(sentence, role)
-        secret = str(secrets[0]) if secrets else "registry-login"
-        # Of an existing Secret the login is replaced, and the kubelet tries again by itself.
-        commands = (
-            Manual(
-                login_command(pull, secret, case.namespace).followed_by("--dry-run=client", "-o", "yaml")
-                | kubectl("apply", f="-")
-            ),
-            *(
-                (patch_pod_spec(case.ref, imagePullSecrets=[{"name": secret}]),)
-                if not secrets and case.kind in WORKLOADS
-                else ()
-            ),
-        )
-        sentence = f"{names(pull.pods)} cannot start: the registry refuses the pull of {pull.image}{doubt}"
-        return assessment.finding(sentence, Fix(summary, commands))
-    return None
+    return _finding(case, _log_in, "unauthorized", "ambiguous")
 
 
-PROBLEMS = {
-    "unresolved": (
-        "cannot be resolved by",
-        "Make the name of the registry known to the DNS of the nodes, or correct it in the image",
-    ),
-    "plain-http": (
-        "answers in plain HTTP, and HTTPS is expected by",
-        "Give the registry a certificate, or allow plain HTTP for it in the container runtime of each node (containerd: "
-        "/etc/containerd/certs.d/HOST/hosts.toml; k3s: an endpoint with http:// in /etc/rancher/k3s/registries.yaml), and restart that",
-    ),
-    "certificate": (
-        "has a certificate that is not trusted by",
-        "Renew the certificate of the registry if it has expired. If its authority is your own, install that on each node",
-    ),
-    "limited": ("limits the number of pulls from", "Pull with credentials or through a mirror"),
-    "unreachable": (
-        "cannot be reached from",
-        "Check the connection to the registry: DNS, proxy, firewall, certificate",
-    ),
-}
-
-
-_PROXY = lazy_regex(r"proxyconnect tcp: dial tcp:? (?:lookup )?([\w.-]+)")
-
-
-TITLES: Mapping[str, str] = {
-    "plain-http": "The registry speaks plain HTTP, and the node expects HTTPS",
-    "certificate": "The node does not trust the certificate of the registry",
-    "limited": "The registry allows no further pulls for now",
-}
-"""It can be reached then."""
-
-
-@cause("The registry cannot be reached", "start", needs=("pods", "events"))
+@cause("The registry cannot be reached", "start", needs=PULLS)
 def registry_unreachable(case: Case) -> Hypothesis | None:
     """The registry does not answer: name resolution, network, certificate, or a rate limit."""
-    for pull, kind in _pulls(case, *PROBLEMS):
-        problem, summary = PROBLEMS[kind]
-        assessment = pull.assess(0.9)
-        if pods_running_image(case, pull):
-            assessment.notes("other pods run this image, so its name is correct")
-        nodes = sorted({p.node for p in pull.pods} - {""})
-        name, host = registry(pull.image), registry_host(pull.image).partition(":")[0]
-        # The image for the check must come from another registry.
-        tools = "registry.k8s.io/e2e-test-images/busybox:1.29-4" if name == "docker.io" else "busybox"
-        sentence = f"{names(pull.pods)} cannot start: {name} {problem} {', '.join(nodes) or 'its node'}"
-        proxy = next((m[1] for text in pull.newest_first if (m := _PROXY.search(text))), "")
-        if proxy:
-            host = proxy
-            summary = f"Correct the proxy of the container runtime on the nodes (HTTPS_PROXY), or put {name} into its NO_PROXY"
-            sentence = f"{names(pull.pods)} cannot start: the proxy {proxy}, through which images are pulled, {problem} {', '.join(nodes) or 'its node'}"
-        checks = kind in ("unresolved", "unreachable")
-        advice = Fix(
-            summary,
-            (
-                kubectl("debug", f"node/{nodes[0] if nodes else placeholder('node')}", it=True, image=tools).running(
-                    "nslookup", host
-                ),
-            )
-            if checks
-            else (),
+    return _finding(case, _check_connection, "unresolved", "unreachable", *TITLES)
+
+
+@cause("An image pull secret is missing", "start", needs=(*PULLS, "secrets"))
+def pull_secret_missing(case: Case) -> Hypothesis | None:
+    """A pod names an imagePullSecret that does not exist."""
+    # Charts name secrets that no public image needs, so the error must be one that a login would end.
+    for pull in (p for p in failing_pulls(case) if p.error in ("unauthorized", "ambiguous", "limited", "")):
+        events = case.events_of(pull.first.pod, "FailedToRetrieveImagePullSecret")
+        missing = next((name for name in pull.secrets if case.find("secrets", name) is None), "")
+        if not missing or not (events or case.was_read("secrets")):
+            continue
+        assessment = pull.assess()
+        assessment.proves(
+            events[-1] if events else f"there is no secret {missing} in {case.namespace}", pull.first.label
         )
-        certificate = _certificate_for(case.evidence, host) if kind == "certificate" else None
-        return assessment.finding(sentence, advice, title=TITLES.get(kind, ""), suspect=certificate)
+        sentence = f"{names(pull.pods)} cannot pull {pull.image}: its pull secret {missing} does not exist"
+        advice = Fix(f"Create the secret {missing}, or name one that exists", (_create_secret(case, pull, missing),))
+        return assessment.finding(sentence, advice, [*pull.pods, f"Secret/{missing}"])
     return None
 
 
-def _certificate_for(evidence: Evidence, host: str) -> ObjectRef | None:
-    """Return the Certificate of cert-manager for a host, if the registry runs in this cluster."""
-    found = (c for c in custom_objects(evidence, "certificate") if host in (c["spec"].get("dnsNames") or ()))
-    return next(map(ObjectRef.of, found), None)
+def _moved(image: str) -> str:
+    name = full_name(image)
+    return next((new + name.removeprefix(old) for old, new in MOVED.items() if name.startswith(old)), "")
 
 
-def _pulls(case: Case, *kinds: str) -> Iterator[tuple[FailingPull, PullError]]:
-    """Yield the pulls that fail with one of these errors."""
-    return ((pull, kind) for pull in failing_pulls(case) if (kind := pull_error(case, pull)) in kinds)
+def _proxy(pull: FailingPull) -> str:
+    return next(iter(re.findall(r"proxyconnect tcp: dial tcp:? (?:lookup )?([\w.-]+)", pull.message)), "")
+
+
+def _host(pull: FailingPull) -> str:
+    return _proxy(pull) or registry_host(pull.image).partition(":")[0]
+
+
+def _set_image(case: Case, pull: FailingPull, summary: str) -> Fix:
+    known = pull.meant or _moved(pull.image) if pull.error == "not-found" else ""
+    if "does not exist or may require" in pull.message and not known:
+        summary += ". If it was only built on your machine, push it to a registry, or load it into the nodes (kind load docker-image, minikube image load)"
+    patch = patch_container(case.obj, pull.first.container, image=known or placeholder("image:tag"))
+    return advice_with_rollback(case, summary, patch)
+
+
+def _allow_pull(case: Case, pull: FailingPull, summary: str) -> Fix:
+    patch = patch_container(case.obj, pull.first.container, imagePullPolicy="IfNotPresent")
+    return Fix(summary, (patch,) if case.kind in WORKLOADS else ())
+
+
+def _use_other_nodes(case: Case, pull: FailingPull, _: str) -> Fix:
+    wrong = architecture_of(case, pull.first.node)
+    others = {architecture_of(case, name_of(node)) for node in allowed_nodes(case, pull.first.pod)} - {"", wrong}
+    return architecture_advice(case, wrong, min(others, default="") if wrong else "")
+
+
+def _log_in(case: Case, pull: FailingPull, summary: str) -> Fix:
+    if not pull.secrets and (role := cloud_login(pull.image)):
+        return role
+    secret = next(iter(pull.secrets), "registry-login")
+    login = _create_secret(case, pull, secret).followed_by("--dry-run=client", "-o", "yaml") | kubectl("apply", f="-")
+    use = (
+        []
+        if pull.secrets or case.kind not in WORKLOADS
+        else [patch_pod_spec(case.ref, imagePullSecrets=[{"name": secret}])]
+    )
+    return advice_with_rollback(case, summary, Manual(login), *use)
+
+
+def _create_secret(case: Case, pull: FailingPull, secret: str) -> Command:
+    server = registry(pull.image).replace("docker.io", "https://index.docker.io/v1/")
+    login = {f"docker_{field}": placeholder(word) for field, word in (("username", "user"), ("password", "password"))}
+    return kubectl("create", "secret", "docker-registry", secret, n=case.namespace, docker_server=server, **login)
+
+
+def _check_connection(case: Case, pull: FailingPull, summary: str) -> Fix:
+    if _proxy(pull):
+        summary = f"Correct HTTPS_PROXY of the container runtime on the nodes, or put {registry(pull.image)} into its NO_PROXY"
+    # The image for the check must come from another registry.
+    tools = "registry.k8s.io/e2e-test-images/busybox:1.29-4" if registry(pull.image) == "docker.io" else "busybox"
+    debug = kubectl("debug", f"node/{pull.first.node or placeholder('node')}", it=True, image=tools)
+    return Fix(summary, () if pull.error in TITLES else (debug.running("nslookup", _host(pull)),))

@@ -1,20 +1,19 @@
-"""Causes in Jobs and CronJobs."""
+"""Causes in Jobs and CronJobs. Each leads on to the Job whose pods show the reason."""
 
-import re
-from typing import Any
+from zoneinfo import available_timezones
 
 from quorate.diagnose.advice.steps import run_now
 from quorate.diagnose.case import Case
 from quorate.diagnose.causes import cause
 from quorate.diagnose.cluster.controllers import MANAGER, leader_of
-from quorate.diagnose.cluster.cron_runs import MAX_MISSED, CronRuns
-from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity
+from quorate.diagnose.cluster.cron_runs import CronRuns, runs_of
+from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.pods.containers import why_it_never_ends
 from quorate.diagnose.pods.crashes import crashes
 from quorate.diagnose.workload import outcome
 from quorate.kube import Obj, cron
-from quorate.kube.clock import DAY, HOUR, MINUTE, SECOND, Duration
-from quorate.kube.objects import annotations_of, labels_of, name_of, status_of
+from quorate.kube.clock import DAY, HOUR, MINUTE, SECOND
+from quorate.kube.objects import annotations_of, field_at, labels_of, name_of, status_of
 from quorate.kube.pod import condition
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.suggestions import nearest
@@ -22,311 +21,211 @@ from quorate.kube.times import human_duration, time_text
 from quorate.model.command import get, kubectl, placeholder
 from quorate.model.events import created_at, instant, transition_at
 from quorate.model.fix import Delete, Fix, Manual, Patch
-from quorate.model.logs.recovery_messages import SERVING
 from quorate.model.pod_state import PodState, containers_done
 from quorate.model.unknown_fields import is_from_text
 from quorate.model.wording import plural, verb
 
-MIN_DEADLINE = 10
-"""Seconds. The controller may look at a CronJob only every ten seconds, and a shorter deadline has then passed (Kubernetes' documentation)."""
-_TOO_MANY = lazy_regex(r"too many missed start times?", re.I)
-
-
-@cause("A CronJob misses its schedule", "rollout", "symptom", needs=("cronjobs", "events", "leases"))
-def cronjob_not_started(case: Case) -> Hypothesis | None:
-    """Runs of a CronJob were due and did not start: their starting deadline passed first, or no controller manager works."""
-    if case.kind != "CronJob" or case.spec.get("suspend"):
-        return None
-    runs = CronRuns(case)
-    if not runs.missed or runs.running or case.status.get("active") or case.creation_failures:
-        return None
-    count = f"{'more than ' if runs.missed == MAX_MISSED else ''}{plural(runs.missed, 'run')}"
-    if "schedule" not in case.spec:
-        count = "more than 100 runs"  # as the message of the controller says
-    since = f" since {case.age(runs.last)} ago" if runs.last is not None else ""
-    assessment = Assessment().suggests(
-        f"{count} {'was' if runs.missed == 1 else 'were'} due{since}, and none started",
-        f"{case.label} status.lastScheduleTime",
-        runs.last,
-    )
-    deadline = case.spec.get("startingDeadlineSeconds")
-    events = case.events_of(case.obj, "MissSchedule", "TooManyMissedTimes", "FailedNeedsStart")
-    for event in events[-1:]:
-        assessment.suggests(event, case.label)
-    leader = leader_of(case, MANAGER)
-
-    if deadline is not None and int(deadline) < MIN_DEADLINE:
-        assessment.proves(
-            f"startingDeadlineSeconds is {deadline}: it has passed before the controller looks", f"{case.label} spec"
-        )
-        reason = f"its startingDeadlineSeconds of {deadline} s is shorter than the time in which the controller reacts"
-        advice = Fix(
-            "Give the runs some minutes to start", (Patch(case.ref, {"spec": {"startingDeadlineSeconds": 300}}),)
-        )
-    elif any(_TOO_MANY.search(e.message) for e in events) and deadline is None:
-        reason = "more than 100 runs were missed, and older controllers then start none"
-        advice = Fix(
-            "Set a startingDeadlineSeconds: the controller then counts only the runs since that long ago",
-            (Patch(case.ref, {"spec": {"startingDeadlineSeconds": 600}}),),
-        )
-    elif leader is not None and not leader.is_healthy:
-        assessment.proves(f"no instance renews the Lease {MANAGER}", f"{leader.label} spec.renewTime", leader.renewed)
-        reason = "the controller manager does not work"
-        advice = Fix(
-            "Bring the controller manager back", (get("pods", n="kube-system", l=f"component={MANAGER}", o="wide"),)
-        )
-    else:
-        if runs.missed < 2 and case.now - (runs.last or 0) < 5 * MINUTE:
-            return None
-        assessment.missing("no event says why: events expire after an hour")
-        reason = (
-            "the evidence does not show why"
-            if deadline is None
-            else f"each missed its starting deadline of {deadline} s"
-        )
-        advice = Fix(
-            "See whether the controller manager works, and whether the clocks of the control plane agree",
-            (case.describe(case.resource), get("lease", MANAGER, n="kube-system")),
-        )
-    sentence = f"{count} of {case.label} {'has' if runs.missed == 1 else 'have'} not started: {reason}"
-    return assessment.finding(sentence, advice)
-
-
+RUNS = ("cronjobs", "jobs", "pods", "events")
 MANY = 3
 """So many missed or parallel runs are no longer a slow one."""
+RESUME = "Whoever suspended it may have had a reason, such as a migration: ask first, then resume it"
 
 
-@cause("A CronJob's Job does not finish", "creation", needs=("cronjobs", "jobs", "pods", "events"))
-def cronjob_run_unfinished(case: Case) -> Hypothesis | None:
-    """A run of a CronJob has not ended when the next ones are due: they do not start, pile up, or replace each other."""
-    if case.kind != "CronJob":
-        return None
-    runs, policy = CronRuns(case), str(case.spec.get("concurrencyPolicy") or "Allow")
-    active = runs.running or ([] if runs.jobs else list(case.status.get("active") or ()))
-    names = [str((j.get("metadata") or j).get("name")) for j in active]
-    if not names:
-        return None
-    oldest = active[0]
-    started = instant(status_of(oldest).get("startTime")) or runs.last
-    age = case.now - started if started is not None else 0
-    usual = runs.longest
-    if policy == "Forbid":
-        count, effect = runs.missed, "concurrencyPolicy Forbid holds the next ones back"
-        fact = f"{'more than ' if count == MAX_MISSED else ''}{plural(count, 'run')} {'was' if count == 1 else 'were'} due since then"
-    elif policy == "Allow":
-        count, effect = len(names) - 1, f"{len(names)} run at the same time"
-        fact = f"{plural(len(names), 'run')} of it have not ended, and concurrencyPolicy Allow starts further ones"
-    else:
-        successful = instant(case.status.get("lastSuccessfulTime")) or created_at(case.obj)
-        count = 0 if successful is None or not runs.interval else (case.now - successful) // runs.interval - 1
-        effect = "each is replaced by the next"
-        fact = f"no run has succeeded for {plural(count, 'interval')}, and each is replaced"
-    if count < 1 or (usual is not None and age <= 2 * usual and count < MANY):
-        return None
-    slow: Severity = "problem" if count >= MANY or (usual is not None and age > 3 * usual) else "notice"
-    assessment = Assessment().supports(0.6 if slow == "notice" else 0.8, fact, f"{case.label} status", started)
-    assessment.suggests(
-        f"{names[0]} has been running for {human_duration(age)}", f"Job/{names[0]} status.active", started
-    )
-    if usual is not None:
-        assessment.notes(f"successful runs took up to {human_duration(usual)}", "status of its Jobs")
-    for event in case.events_of(case.obj, "JobAlreadyActive")[-1:]:
-        assessment.suggests(event, case.label)
-    pods = case.evidence.owned("pods", oldest) if runs.running else ()
-    for pod in pods[:1]:
-        lines = [line for c in pod["spec"]["containers"] for line in case.evidence.log(pod, c["name"])]
-        if lines:
-            assessment.notes(f"its last log line: {lines[-1]}", f"log of Pod/{name_of(pod)}")
-    sentence = f"run {names[0]} of {case.label} has not ended for {human_duration(age)}, and {effect}"
-    return assessment.finding(
-        sentence,
-        _advice(case, runs, names[0], policy),
-        [case, *(f"Job/{n}" for n in names)],
-        severity=slow,
-        since=started,
-        suspect=case.ref_to("Job", names[0]),
-    )
-
-
-def _advice(case: Case, runs: CronRuns, job: str, policy: str) -> Fix:
-    """A deadline ends the next runs that hang. The present one a person has to end."""
-    if policy == "Replace":
-        return Fix(
-            "Let a run end before the next one begins: concurrencyPolicy Forbid, or a schedule with more time between two runs. "
-            f"If {job} should long be done, see what it waits for",
-            (
-                case.show_logs(f"job/{job}", all_containers=True),
-                Patch(case.ref, {"spec": {"concurrencyPolicy": "Forbid"}}),
-            ),
-            "runs that are due meanwhile are left out",
-        )
-    deadline = max(10 * MINUTE, runs.interval or 0, 3 * (runs.longest or 0)) // SECOND
-    spec: Obj = {"jobTemplate": {"spec": {"activeDeadlineSeconds": deadline}}}
-    forbid = policy == "Allow"
-    if forbid:
-        spec = {"concurrencyPolicy": "Forbid", **spec}
-    others = len(runs.running) - 1
-    then = (
-        f", and so the other {others}: a deadline holds only for new runs"
-        if others > 1
-        else ": the next run then starts"
-    )
-    return Fix(
-        f"See what {job} waits for, and end it if it will not end by itself{then}. "
-        f"Give the runs an activeDeadlineSeconds{', and let no two run together' if forbid else ''}, so that it does not happen again",
-        (
-            case.show_logs(f"job/{job}", all_containers=True),
-            Patch(case.ref, {"spec": spec}),
-            Delete(case.ref_to("Job", job)),
-            *([case.show("jobs")] if others > 1 else []),
-        ),
-        "a run that is ended half-way may leave its work half done: whoever knows the job decides. Two runs side by side "
-        "(concurrencyPolicy Allow) are only safe if it was written for that",
-    )
-
-
-@cause("A CronJob's Jobs fail", "rollout", "mechanism", needs=("cronjobs", "jobs", "pods", "events"))
-def cronjob_runs_fail(case: Case) -> Hypothesis | None:
-    """The last runs of a CronJob have failed."""
-    if case.kind != "CronJob":
-        return None
-    runs = CronRuns(case)
-    ended = [j for j in runs.jobs if outcome(j) is not None]
-    if ended:
-        failed = []
-        while ended and outcome(ended[-1]) == "Failed":
-            failed.append(ended.pop())
-        return _failed(case, [name_of(j) for j in failed]) if failed else None
-    return _no_success(case, runs)
-
-
-def _failed(case: Case, names: list[str]) -> Hypothesis | None:
-    assessment = Assessment().proves(
-        f"its last {'run has' if len(names) == 1 else f'{len(names)} runs have'} failed: {', '.join(names[:3])}",
-        f"Job/{names[0]} condition Failed",
-    )
-    advice = Fix(
-        "Find out why its pods fail. The next run starts at its scheduled time, or by hand",
-        (case.show_logs(f"job/{names[0]}", all_containers=True), run_now(case.ref, f"{case.name[:40]}-by-hand")),
-        "start one by hand only if a run outside of the schedule does no harm",
-    )
-    sentence = f"{plural(len(names), 'run')} of {case.label} {verb(names, 'has')} failed, the last one as {names[0]}"
-    return assessment.finding(sentence, advice, [case, f"Job/{names[0]}"], suspect=case.ref_to("Job", names[0]))
-
-
-def _no_success(case: Case, runs: CronRuns) -> Hypothesis | None:
-    """Detect it by the status alone: failed Jobs are deleted at once if none may be kept."""
-    succeeded = instant(case.status.get("lastSuccessfulTime"))
-    if runs.last is None or runs.running or case.status.get("active") or case.now - runs.last < 5 * MINUTE:
-        return None
-    # Clusters before 1.21 do not record successes.
-    if succeeded is None or succeeded >= runs.last:
-        return None
-    assessment = Assessment().suggests(
-        f"its last run began at {time_text(runs.last)}, and no run has succeeded since",
-        f"{case.label} status.lastSuccessfulTime",
-        runs.last,
-    )
-    assessment.missing("its Job is not there any more, with its pods and logs")
-    spec = {"spec": {"failedJobsHistoryLimit": 3, "jobTemplate": {"spec": {"ttlSecondsAfterFinished": None}}}}
-    advice = Fix("Keep failed Jobs, so that the next one shows its error", (Patch(case.ref, spec),))
-    sentence = (
-        f"the last run of {case.label} has not succeeded, and its Job was deleted before anybody could read its log"
-    )
-    return assessment.finding(sentence, advice)
-
-
-REASONS = ("UnknownTimeZone", "UnparseableSchedule", "UnParseableCronJobSchedule", "InvalidSchedule")
+def _patch(case: Case, **spec: object) -> Patch:
+    return Patch(case.ref, {"spec": spec})
 
 
 @cause("A CronJob's schedule never fires", "creation", needs=("cronjobs", "events"))
 def cronjob_schedule_invalid(case: Case) -> Hypothesis | None:
     """The schedule of a CronJob can never start a run: it cannot be parsed, its time zone does not exist, or no day matches it."""
-    if case.kind != "CronJob" or "schedule" not in case.spec:  # not seen: the API demands one
+    if case.kind != "CronJob" or "schedule" not in case.spec or case.spec.get("suspend"):
         return None
-    if case.spec.get("suspend"):
-        return None  # A day that never comes is the usual schedule of what is only run by hand.
-    schedule, zone = str(case.spec.get("schedule") or ""), str(case.spec.get("timeZone") or "")
-    runs, assessment, change = CronRuns(case), Assessment(), {"schedule": placeholder("schedule")}
+    schedule, zone = str(case.spec["schedule"]), str(case.spec.get("timeZone") or "")
+    change = _patch(case, schedule=placeholder("schedule"))
     try:
-        cron.parse(schedule, zone)
+        problem = "" if cron.parse(schedule, zone).next(case.now) else f"no day matches its schedule {schedule!r}"
     except cron.ScheduleError as error:
         problem = f"its schedule {schedule!r} is invalid: {error}"
         if zone and cron.zone(zone) is None:
-            from zoneinfo import available_timezones
-
-            found = nearest(zone, available_timezones(), 1)
-            problem = f"there is no time zone {zone}{f' (did you mean {found[0]}?)' if found else ''}"
-            change = {"timeZone": found[0] if found else placeholder("zone")}
-        assessment.proves(problem, f"{case.label} spec")
-    else:
-        problem = f"no day matches its schedule {schedule!r}"
-        if runs.schedule is not None and runs.schedule.next(case.now) is None:
-            assessment.proves(problem, f"{case.label} spec.schedule")
-    changed = case.spec_changed_at or 0
-    events = [e for e in case.events_of(case.obj, *REASONS) if e.last > changed]
-    if events:
-        # The controller manager may know other time zones than this machine.
-        problem = problem if assessment.supporting else events[-1].message
-        assessment.proves(events[-1], case.label)
+            meant = "".join(nearest(zone, available_timezones(), 1))
+            problem = f"there is no time zone {zone}{meant and f' (did you mean {meant}?)'}"
+            change = _patch(case, timeZone=meant or placeholder("zone"))
+    # The controller manager may know other time zones than this machine.
+    event = case.last_event("UnknownTimeZone", "UnparseableSchedule", "UnParseableCronJobSchedule", "InvalidSchedule")
+    problem = problem or (event.message if event and event.last > (case.spec_changed_at or 0) else "")
     advice = Fix(
-        "Correct its schedule. Times without a time zone are those of the controller manager, mostly UTC",
-        (Patch(case.ref, {"spec": change}),),
+        "Correct its schedule. Times without a time zone are those of the controller manager, mostly UTC", (change,)
     )
-    return assessment.finding(f"{case.label} never runs: {problem}", advice)
+    sentence = f"{case.label} never runs: {problem}"
+    return Assessment().proves(problem, f"{case.label} spec").finding(sentence, advice) if problem else None
 
 
-LONG = 21 * DAY
-"""A pause that nobody has ended for so long is hardly an oversight,"""
-_UNNOTICED = lazy_regex(r"back-?up|dump|snapshot|renew|rotat|prune|clean", re.I)
-"""except for work that is missed only when it is too late."""
+_UNNOTICED = lazy_regex(r"(?i)back-?up|dump|snapshot|renew|rotat|prune|clean")
+"""Work that is missed only when it is too late."""
 _MEANT = lazy_regex(
-    r"\b(?:finished|completed|done|retired|deprecated|obsolete|replaced by|superseded|no longer|not needed|kept for|for reference|one-?off|"
-    r"on purpose|intentional\w*|disabled|archived|by hand|manual(?:ly)?|on demand)\b",
-    re.I,
+    r"(?i)\b(?:finished|done|retired|deprecated|replaced by|no longer|kept for|on purpose|intentional|disabled|by hand|manual)"
 )
-"""What notes at a CronJob say that need not run."""
 
 
 @cause("A CronJob is suspended", "creation", needs=("cronjobs",))
 def cronjob_suspended(case: Case) -> Hypothesis | None:
     """A CronJob is suspended and starts no runs."""
-    if case.kind != "CronJob" or not case.spec.get("suspend"):
+    runs = runs_of(case)
+    if not runs.missed or not case.spec.get("suspend"):
         return None
-    runs = CronRuns(case)
-    if not runs.missed:
-        return None
-    count = f"{'more than ' if runs.missed == MAX_MISSED else ''}{plural(runs.missed, 'run')}"
     assessment = Assessment().suggests(
-        f"it is suspended, and {count} would have been due", f"{case.label} spec.suspend"
+        f"{runs.missed_text} would have been due", f"{case.label} spec.suspend", runs.last
     )
-    if runs.last is not None:
-        # One that never ran may be a template for runs that people start.
-        assessment.notes(f"it ran until {time_text(runs.last)}", f"{case.label} status.lastScheduleTime", runs.last)
-    sentence = f"{case.label} starts no runs, because it is suspended" + (
-        f"; the last one was due at {time_text(runs.last)}" if runs.last is not None else ""
+    sentence = f"{case.label} starts no runs, because it is suspended"
+    risk = (
+        ""
+        if "startingDeadlineSeconds" in case.spec
+        else "without a startingDeadlineSeconds the run that was due last starts at once"
     )
-    late = case.spec.get("startingDeadlineSeconds") is None
+    advice = Fix(RESUME, (_patch(case, suspend=False),), risk)
+    if runs.last is None:  # It may be a template for runs that people start.
+        return assessment.finding(sentence, advice, severity="notice")
+    notes = " ".join(
+        str(text) for key, text in annotations_of(case.obj).items() if "kubernetes.io/last-applied" not in key
+    )
+    is_meant = _MEANT.search(notes) or (case.now - runs.last > 21 * DAY and not _UNNOTICED.search(case.name))
+    sentence += f"; the last one was due at {time_text(runs.last)}"
+    return assessment.finding(sentence, advice, severity="notice" if is_meant else "problem")
+
+
+@cause("A CronJob misses its schedule", "rollout", "symptom", needs=("cronjobs", "events", "leases"))
+def cronjob_not_started(case: Case) -> Hypothesis | None:
+    """Runs of a CronJob were due and did not start: their starting deadline passed first, or no controller manager works."""
+    runs, deadline = runs_of(case), case.spec.get("startingDeadlineSeconds")
+    event = (
+        case.last_event("MissSchedule", "TooManyMissedTimes", "FailedNeedsStart") if case.kind == "CronJob" else None
+    )
+    is_told = event is not None and "schedule" not in case.spec
+    if not (runs.missed or is_told) or runs.running or case.spec.get("suspend") or case.creation_failures:
+        return None
+    count = runs.missed_text if runs.missed else "runs"
+    assessment = Assessment().suggests(
+        f"{count} were due, and none started", f"{case.label} status.lastScheduleTime", runs.last
+    )
+    if event is not None:
+        assessment.suggests(event, case.label)
+    lead = f"{count} of {case.label} {'has' if runs.missed == 1 else 'have'} not started"
     advice = Fix(
-        "Whoever suspended it may have had a reason, such as a migration: ask first, then resume it",
-        (Patch(case.ref, {"spec": {"suspend": False}}),),
-        "without a startingDeadlineSeconds the run that was due last starts at once" if late else "",
+        "Give the runs some minutes to start (startingDeadlineSeconds)", (_patch(case, startingDeadlineSeconds=300),)
     )
-    severity: Severity = "notice" if runs.last is None or _is_on_purpose(case, case.now - runs.last) else "problem"
-    return assessment.finding(sentence, advice, severity=severity)
+    if deadline is not None and int(deadline) < 10:  # The controller may look only every ten seconds.
+        reason = f"its startingDeadlineSeconds of {deadline} s is shorter than the time in which the controller reacts"
+        return assessment.finding(f"{lead}: {reason}", advice, depth="reason")
+    if deadline is None and event is not None and "too many missed" in event.message.lower():
+        return assessment.finding(
+            f"{lead}: more than 100 runs were missed, and older controllers then start none", advice, depth="reason"
+        )
+    advice = Fix(
+        "See whether the controller manager works",
+        (case.describe(case.resource), get("lease", MANAGER, n="kube-system")),
+    )
+    if (leader := leader_of(case, MANAGER)) and not leader.is_healthy:
+        assessment.proves(f"no instance renews the Lease {MANAGER}", f"{leader.label} spec.renewTime", leader.renewed)
+        return assessment.finding(f"{lead}: the controller manager does not work", advice, depth="mechanism")
+    if runs.missed < 2 and case.now - (runs.last or 0) < 5 * MINUTE:
+        return None
+    return assessment.missing("no event says why: events expire after an hour").finding(lead, advice)
 
 
-def _is_on_purpose(case: Case, pause: Duration) -> bool:
-    """Whether a note says why it is suspended, or it has been for so long that somebody must want it."""
-    notes = annotations_of(case.obj)
-    if any(_MEANT.search(str(text)) for name, text in notes.items() if not name.startswith("kubectl.kubernetes.io/")):
-        return True
-    return pause > LONG and not _UNNOTICED.search(case.name)
+@cause("A CronJob's Job does not finish", "creation", needs=RUNS)
+def cronjob_run_unfinished(case: Case) -> Hypothesis | None:
+    """A run of a CronJob has not ended when the next ones are due: they do not start, pile up, or replace each other."""
+    runs, policy = runs_of(case), str(case.spec.get("concurrencyPolicy") or "Allow")
+    if not runs.running:
+        return None
+    job = runs.running[0]
+    started = instant(status_of(case.find("jobs.batch", job) or {}).get("startTime")) or runs.last
+    succeeded = instant(case.status.get("lastSuccessfulTime")) or created_at(case.obj) or case.now
+    behind, effect = {
+        "Forbid": (runs.missed, "concurrencyPolicy Forbid holds the next ones back"),
+        "Replace": (runs.interval and (case.now - succeeded) // runs.interval - 1, "each is replaced by the next"),
+    }.get(policy, (len(runs.running) - 1, f"{len(runs.running)} run at the same time"))
+    age = case.now - (started or case.now)
+    if behind < 1 or (behind < MANY and age <= 2 * runs.longest):
+        return None
+    assessment = Assessment(case, *(f"Job/{name}" for name in runs.running))
+    assessment.suggests(
+        f"{plural(behind, 'further run')} became due, and {job} has not ended", f"{case.label} status", started
+    )
+    if runs.longest:
+        assessment.notes(f"successful runs took up to {human_duration(runs.longest)}", "status of its Jobs")
+    for pod in case.other(found).pods[:1] if (found := case.find("jobs.batch", job)) else ():
+        for line in case.log_of(pod, pod.containers[0]["name"])[-1:]:
+            assessment.notes(f"its last log line: {line.text}", f"log of {pod.label}")
+    return assessment.finding(
+        f"run {job} of {case.label} has not ended for {human_duration(age)}, and {effect}",
+        _end_runs(case, runs, policy),
+        severity="problem" if behind >= MANY or age > 3 * runs.longest > 0 else "notice",
+        suspect=case.ref_to("Job", job),
+    )
 
 
-ADVICE = {
-    "DeadlineExceeded": "Give it more time (activeDeadlineSeconds), or find what it waited for: the deadline also runs while its "
-    "pods are not scheduled",
+def _end_runs(case: Case, runs: CronRuns, policy: str) -> Fix:
+    """A deadline ends the next runs that hang. The present one a person has to end."""
+    job = runs.running[0]
+    log = case.show_logs(f"job/{job}", all_containers=True)
+    if policy == "Replace":
+        summary = f"Let a run end before the next one begins (concurrencyPolicy Forbid). If {job} should long be done, see what it waits for"
+        return Fix(summary, (log, _patch(case, concurrencyPolicy="Forbid")), "runs that are due meanwhile are left out")
+    deadline = max(10 * MINUTE, runs.interval, 3 * runs.longest) // SECOND
+    limit = _patch(case, concurrencyPolicy="Forbid", jobTemplate={"spec": {"activeDeadlineSeconds": deadline}})
+    others = f", and so the other {len(runs.running) - 1}" if runs.running[1:] else ""
+    return Fix(
+        f"See what {job} waits for, and end it if it will not end by itself{others}. Give new runs an activeDeadlineSeconds, and let no two run together",
+        (log, limit, Delete(case.ref_to("Job", job))),
+        "a run that is ended half-way may leave its work half done: whoever knows the job decides",
+    )
+
+
+@cause("A CronJob's Jobs fail", "rollout", "mechanism", needs=RUNS)
+def cronjob_runs_fail(case: Case) -> Hypothesis | None:
+    """The last runs of a CronJob have failed, or the pods of its present one do."""
+    runs, failed = runs_of(case), list[str]()
+    for job in filter(outcome, runs.jobs):
+        failed = [name_of(job), *failed] if outcome(job) == "Failed" else []
+    blocked = [name_of(j) for j in runs.jobs[-1:] if not outcome(j) and _cannot_work(case.other(j))]
+    if not (names := failed or blocked):
+        return _without_a_trace(case, runs)
+    sentence = f"{plural(len(failed), 'run')} of {case.label} {verb(failed, 'has')} failed, the last one as {names[0]}"
+    sentence = sentence if failed else f"the pods of run {names[0]} of {case.label} fail"
+    advice = Fix(
+        "Find out why its pods fail. The next run starts at its scheduled time, or by hand",
+        (case.show_logs(f"job/{names[0]}", all_containers=True), run_now(case.ref, f"{case.name[:40]}-by-hand")),
+        "start one by hand only if a run outside of the schedule does no harm",
+    )
+    assessment = Assessment(case, f"Job/{names[0]}").suggests(
+        f"not succeeded: {', '.join(names[:3])}", f"Job/{names[0]} status"
+    )
+    return assessment.finding(sentence, advice, suspect=case.ref_to("Job", names[0]), depth="symptom")
+
+
+def _cannot_work(job: Case) -> bool:
+    """Whether a Job that has not failed yet has tried more than once, or has a pod that does not get to run."""
+    stuck = any(job.is_late(p) for p in job.in_stage("image", "config", "unscheduled"))
+    return stuck or sum(max(p.restarts, 1) for p in job.in_stage("failed", "crashing")) > 1
+
+
+def _without_a_trace(case: Case, runs: CronRuns) -> Hypothesis | None:
+    """Detect a failure by the status alone: failed Jobs are deleted at once if none may be kept."""
+    succeeded = instant(case.status.get("lastSuccessfulTime"))
+    if runs.running or runs.last is None or succeeded is None or not succeeded < runs.last < case.now - 5 * MINUTE:
+        return None
+    text = f"its last run began at {time_text(runs.last)}, and no run has succeeded since"
+    assessment = Assessment().suggests(text, f"{case.label} status.lastSuccessfulTime", runs.last)
+    keep = _patch(case, failedJobsHistoryLimit=3, jobTemplate={"spec": {"ttlSecondsAfterFinished": None}})
+    sentence = (
+        f"the last run of {case.label} has not succeeded, and its Job was deleted before anybody could read its log"
+    )
+    return assessment.finding(sentence, Fix("Keep failed Jobs, so that the next one shows its error", (keep,)))
+
+
+FAILURES = {
+    "DeadlineExceeded": "Give it more time (activeDeadlineSeconds), or find what it waited for: the deadline also runs while its pods are not scheduled",
     "BackoffLimitExceeded": "Find out why its pods failed, and run it again. A larger backoffLimit only allows more retries",
     "PodFailurePolicy": "A rule of its podFailurePolicy made this failure final: check the rule and the exit code",
 }
@@ -335,45 +234,32 @@ ADVICE = {
 @cause("The Job has failed", "rollout", "symptom", needs=("jobs", "pods", "events"))
 def job_failed(case: Case) -> Hypothesis | None:
     """A Job has failed: it exceeded its deadline, or none of its pods is left to show the error."""
-    failed = case.condition_failed or _reported(case)
-    if failed is None:
+    failed = case.condition_failed
+    if (
+        case.kind == "Job"
+        and is_from_text(case.obj)
+        and not case.status.get("succeeded")
+        and (event := case.last_event(*FAILURES))
+    ):
+        failed = failed or {"reason": event.reason, "message": event.message}  # A description shows no conditions.
+    if failed is None or ((reason := str(failed.get("reason") or "")) != "DeadlineExceeded" and crashes(case)):
         return None
-    reason = str(failed.get("reason") or "")
-    if reason != "DeadlineExceeded" and crashes(case):
-        return None  # The crash of its pods explains more.
-    at = transition_at(failed)
     failure = f"{reason}: {failed.get('message') or ''}".strip(": ")
-    assessment = Assessment().proves(failure, f"{case.label} condition Failed", at)
-    limit = case.spec.get("activeDeadlineSeconds" if reason == "DeadlineExceeded" else "backoffLimit")
-    if limit is not None:
-        assessment.notes(
-            f"it may {'run for' if reason == 'DeadlineExceeded' else 'fail'} {limit}"
-            f"{' s' if reason == 'DeadlineExceeded' else ' times'}",
-            f"{case.label} spec",
-        )
+    assessment = Assessment().proves(failure, f"{case.label} condition Failed", transition_at(failed))
     if not case.pods:
         assessment.missing("none of its pods is left to show the error")
+    # kubectl waits for a pod that has not started.
+    logs = [case.show_logs(case.resource, all_containers=True)] if any(p.node for p in case.pods) else []
+    summary = FAILURES.get(reason, "Check its pods, fix the error, and run it again")
     advice = Fix(
-        ADVICE.get(reason, "Check its pods, fix the error, and run it again"),
-        (
-            case.describe(case.resource),
-            # kubectl waits for a pod that has not started.
-            *((case.show_logs(case.resource, all_containers=True),) if any(p.node for p in case.pods) else ()),
-        ),
-        "a failed Job does not restart: delete it and create it again",
+        summary, (case.describe(case.resource), *logs), "a failed Job does not restart: delete it and create it again"
     )
+    if reason == "DeadlineExceeded" and (seconds := case.spec.get("activeDeadlineSeconds")):
+        sentence = f"{case.label} has failed: {failure} (activeDeadlineSeconds is {seconds})"
+        return assessment.finding(sentence, advice, depth="mechanism")
     return assessment.finding(f"{case.label} has failed: {failure}", advice)
 
 
-def _reported(case: Case) -> Obj | None:
-    """Return the condition that follows from the last event of a Job: a description does not show conditions."""
-    if case.kind != "Job" or case.status.get("succeeded") or not is_from_text(case.obj):
-        return None
-    event = case.last_event(*ADVICE)
-    return {"reason": event.reason, "message": event.message} if event is not None else None
-
-
-NATIVE_SINCE = "1.29"
 QUIT = {"istio-proxy": ("pilot-agent", "request", "POST", "quitquitquit")}
 """Commands by which a proxy ends with code 0, so that the pod counts as succeeded."""
 
@@ -381,92 +267,63 @@ QUIT = {"istio-proxy": ("pilot-agent", "request", "POST", "quitquitquit")}
 @cause("A container that never exits keeps the Job from completing", "rollout", needs=("pods", "jobs"))
 def job_kept_open(case: Case) -> Hypothesis | None:
     """The work of a Job has ended, but another ordinary container of its pod runs on, so the Job never completes."""
-    for pod in case.in_stage("ready", "unready"):
-        done = containers_done(pod.pod)
-        if done and (finding := _kept(case, pod, done)) is not None:
-            return finding
-    return None
-
-
-def _patience(case: Case, pod: PodState, running: list[dict[str, Any]]) -> Duration:
-    """Return how long containers of unknown use may run on. Those of another program whose logs show no progress get less time."""
-    images = [c.get("image") for c in pod.spec["containers"]]
-    ends = ([w.text for w in case.log_of(pod, c["name"])[-3:]] for c in running)
-    is_idle = all(lines and ((len(lines) > 1 and len(set(lines)) == 1) or SERVING.search(lines[-1])) for lines in ends)
-    return 10 * MINUTE if is_idle and len(set(images)) == len(images) else HOUR
-
-
-def _kept(case: Case, pod: PodState, done: list[dict[str, object]]) -> Hypothesis | None:
-    names = {str(s["name"]) for s in done}
-    running = [c for c in pod.spec["containers"] if c["name"] not in names]
-    template = case.pod_spec if case.kind == "Job" else {}
-    reasons = [why_it_never_ends(c, template) for c in running]
-    ended = max((instant(s["state"]["terminated"].get("finishedAt")) or 0 for s in done), default=0)  # type: ignore[index]
-    age = case.now - ended if ended else 0
-    known = [r for r in reasons if r is not None]
-    # Several containers may share the work, and some take longer.
-    # Who pastes it has waited.
-    if (
-        not running
-        or (age < 2 * MINUTE and not case.evidence.text)
-        or (len(known) < len(running) and age < _patience(case, pod, running))
-    ):
-        return None
-    work, kept = ", ".join(sorted(names)), ", ".join(c["name"] for c in running)
-    when = f"ended with exit code 0 {human_duration(age)} ago" if ended else "has ended, and its pod still runs"
-    assessment = Assessment().notes(f"{work} {when}", f"{pod.label} status.containerStatuses", ended or None)
-    assessment.notes(
-        f"{kept} still runs, and a pod succeeds only when all its ordinary containers have", f"{pod.label} status"
+    found = (
+        _kept_open(case, pod, done) for pod in case.in_stage("ready", "unready") if (done := containers_done(pod.pod))
     )
-    for weight, reason in known:
-        assessment.supports(weight, reason, f"{pod.label} spec.containers")
-    if len(known) < len(running):
-        assessment.missing(f"whether {kept} still has work to do")
-    quit_ = [
-        Manual(kubectl("exec", pod.name, n=case.namespace, c=c["name"]).running(*QUIT[c["name"]]))
-        for c in running
-        if c["name"] in QUIT
+    return next(filter(None, found), None)
+
+
+def _kept_open(case: Case, pod: PodState, done: list[Obj]) -> Hypothesis | None:
+    names = sorted(str(s["name"]) for s in done)
+    running = {c["name"]: why_it_never_ends(c, case.pod_spec) for c in pod.containers if c["name"] not in names}
+    ended = max(instant(field_at(s, "state", "terminated").get("finishedAt")) or 0 for s in done) or None
+    # Several containers may share the work, and some take longer. Who pastes it has waited.
+    patience = HOUR if not all(running.values()) else 0 if case.evidence.text else 2 * MINUTE
+    if not running or case.now - (ended or case.now) < patience:
+        return None
+    work, kept = ", ".join(names), ", ".join(running)
+    assessment = Assessment(case, pod).suggests(
+        f"{work} ended with exit code 0, and {kept} still runs", f"{pod.label} status", ended
+    )
+    for name, reason in running.items():
+        assessment = (
+            assessment.notes(reason, f"{pod.label} spec.containers")
+            if reason
+            else assessment.missing(f"whether {name} still has work to do")
+        )
+    stop = [
+        Manual(kubectl("exec", pod.name, n=case.namespace, c=name).running(*QUIT[name]))
+        for name in running
+        if name in QUIT
     ]
     advice = Fix(
-        f"Declare {kept} as a sidecar: an init container with restartPolicy: Always (Kubernetes {NATIVE_SINCE} and later), which ends "
-        f"with the work. If a webhook injects it, let it inject a native sidecar, or none into Jobs. Or let the work tell it to end",
-        (case.show_logs(pod.name, sorted(names)[0]), *quit_),
+        f"Declare {kept} as a sidecar: an init container with restartPolicy: Always (Kubernetes 1.29 and later), which ends with the work. "
+        "If a webhook injects it, let it inject a native sidecar, or none into Jobs. Or let the work tell it to end",
+        (case.show_logs(pod.name, names[0]), *stop),
         "see in its log that the work is done before you delete the Job: one that is created again does the work again",
     )
-    has = "has done its work" if len(names) == 1 else "have done their work"
-    sentence = f"{work} {has}, and {kept}, an ordinary container, runs on and keeps {case.label} open"
-    return assessment.finding(sentence, advice, [case, pod], since=ended or None)
-
-
-QUEUE = "kueue.x-k8s.io/queue-name"
+    has = "have done their work" if names[1:] else "has done its work"
+    return assessment.finding(
+        f"{work} {has}, and {kept}, an ordinary container, runs on and keeps {case.label} open", advice
+    )
 
 
 @cause("A Job is suspended", "creation", needs=("jobs",))
 def job_suspended(case: Case) -> Hypothesis | None:
     """A Job is suspended and starts no pods: a person or a queue such as Kueue holds it back."""
-    if case.kind != "Job" or not case.spec.get("suspend") or case.status.get("completionTime") or case.condition_failed:
+    if case.kind != "Job" or not case.spec.get("suspend") or outcome(case.obj):
         return None
-    found = condition(case.obj, "Suspended") or {}
-    since = transition_at(found) or created_at(case.obj)
-    age = case.now - since if since is not None else 10 * MINUTE
-    queue = labels_of(case.obj).get(QUEUE)
-    assessment = Assessment().proves(
-        f"it has been suspended for {human_duration(age)}", f"{case.label} spec.suspend", since
+    since = transition_at(condition(case.obj, "Suspended")) or created_at(case.obj)
+    assessment = Assessment().proves(f"it has been suspended{case.lasting(since)}", f"{case.label} spec.suspend", since)
+    sentence, advice = (
+        f"{case.label} starts no pods, because it is suspended",
+        Fix(RESUME, (_patch(case, suspend=False),)),
     )
-    if queue:
-        assessment.suggests(
-            f"it waits in queue {queue}, which starts it when there is room", f"{case.label} metadata.labels"
-        )
-        advice = Fix(
-            f"See why queue {queue} does not admit it: mostly its quota is used up. Do not resume it by hand: the queue would suspend it again",
-            (case.show("workloads.kueue.x-k8s.io"), case.describe("localqueue", queue)),
-        )
-    else:
-        advice = Fix(
-            "Whoever suspended it may have had a reason: ask first, then resume it",
-            (Patch(case.ref, {"spec": {"suspend": False}}),),
-        )
-    # A queue holds a Job back for minutes, as a matter of course, and people create Jobs that are to start later.
-    severity: Severity = "notice" if age < 10 * MINUTE else "problem"
-    sentence = f"{case.label} starts no pods, because it is suspended{f': it waits in queue {queue}' if queue else ''}"
-    return assessment.finding(sentence, advice, severity=severity)
+    if queue := labels_of(case.obj).get("kueue.x-k8s.io/queue-name"):
+        sentence += f": it waits in queue {queue}"
+        summary = f"See why queue {queue} does not admit it: mostly its quota is used up. Do not resume it by hand: the queue would suspend it again"
+        advice = Fix(summary, (case.show("workloads.kueue.x-k8s.io"), case.describe("localqueue", queue)))
+    # A queue holds a Job back for minutes, and people create Jobs that are to start later.
+    return assessment.finding(
+        sentence, advice, severity="notice" if case.now - (since or 0) < 10 * MINUTE else "problem"
+    )

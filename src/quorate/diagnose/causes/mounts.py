@@ -152,7 +152,7 @@ def mount_path_wrong(case: Case) -> Hypothesis | None:
         return None
     path, volume = match["path"], _VOLUME.search(match["source"])
     name = f"volume {volume[1] or volume[2]}" if volume else "a volume"
-    assessment = crash.assess(0.9)
+    assessment = crash.assess()
     assessment.suggests(match[0][:300], crash.first.status_path)
     sentence = f"{names(crash.pods)} cannot start: {name} is mounted at {path}, and one of the two is a file, the other a directory"
     advice = Fix(
@@ -249,7 +249,7 @@ def read_only_root(case: Case) -> Hypothesis | None:
     if not (is_set or path):
         return None
     folder = dirname(path) if path.count("/") > 1 else path
-    assessment = crash.assess(0.6).suggests(f"its log says: {line}", f"log of {pod.label} ({pod.container})")
+    assessment = crash.assess().suggests(f"its log says: {line}", f"log of {pod.label} ({pod.container})")
     if is_set:
         where = f"{pod.label} spec.containers[{pod.container}].securityContext"
         assessment.suggests("readOnlyRootFilesystem is true", where)
@@ -280,7 +280,7 @@ def _of_volume(case: Case, crash: Crash, line: str, path: str, volume: Obj) -> H
     is_set = mount.get("readOnly") or (volume.get("persistentVolumeClaim") or {}).get("readOnly")
     if not is_set or not volume.keys() & {"persistentVolumeClaim", "emptyDir", "ephemeral", "hostPath"}:
         return None
-    assessment = crash.assess(0.6).suggests(f"its log says: {line}", f"log of {pod.label} ({pod.container})")
+    assessment = crash.assess().suggests(f"its log says: {line}", f"log of {pod.label} ({pod.container})")
     assessment.suggests(
         f"{path} is mounted with readOnly", f"{pod.label} spec.containers[{pod.container}].volumeMounts"
     )

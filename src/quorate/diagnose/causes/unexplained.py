@@ -17,7 +17,6 @@ from quorate.diagnose.nodes.states import lost_node_in
 from quorate.diagnose.pods.crashes import (
     Crash,
     crashes,
-    denied_huge_pages,
     describe_exit,
     find_churn,
     largest_crash,
@@ -77,10 +76,7 @@ FLAPS, LATELY = 20, 5 * MINUTE
 
 
 def _ends_by_itself(crash: Crash) -> bool:
-    if crash.killed_by or crash.first.reason in ("RunContainerError", "StartError", "ContainerCannotRun"):
-        return False
-    code, reason = (crash.exit.code, crash.exit.reason) if crash.exit is not None else (1, "")
-    return code not in (126, 127) and not 128 < code < 160 and reason not in ("OOMKilled", "StartError")
+    return crash.ended_by == "itself" and (crash.exit is None or crash.exit.code not in (126, 127))
 
 
 @cause("The application exits with an error", "run", "symptom", needs=("pods", "events"))
@@ -89,9 +85,7 @@ def crash_application(case: Case) -> Hypothesis | None:
     crash = largest_crash(case, _ends_by_itself)
     if crash is None:
         return _ends_at_once(case)
-    if (denied := denied_huge_pages(case, crash)) is not None:
-        return denied
-    pod, assessment = crash.first, crash.assess(0.9)
+    pod, assessment = crash.first, crash.assess()
     known = [p.text for p in logged_problems(case) if p.decides and p.first in crash.pods]
     reason = known[0] if known else deciding_line(case.log_of(pod))
     if not crash.log_lines:

@@ -1,80 +1,69 @@
-"""The runs of a CronJob: when they were due, which Jobs they made, and how these ended."""
+"""The runs of a CronJob: when they were due, which Jobs they made, and how these fare."""
 
 from dataclasses import dataclass
-from functools import cached_property
 
-from quorate.diagnose.case import Case
+from quorate.diagnose.case import Case, per_case
 from quorate.diagnose.workload import outcome
 from quorate.kube import Obj, cron
 from quorate.kube.clock import MINUTE, Duration, Instant
-from quorate.kube.objects import status_of
+from quorate.kube.objects import name_of, status_of
 from quorate.kube.pod import is_terminating
 from quorate.model.events import created_at, instant
+from quorate.model.wording import plural
 
-JOBS = "jobs.batch"
 MAX_MISSED = 200
-"""So many missed runs are counted; a schedule of every minute misses 1440 a day."""
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, slots=True)
 class CronRuns:
-    """The runs of a CronJob as they are known from its schedule, its status and the Jobs that are left."""
+    """What the schedule, the status and the remaining Jobs of a CronJob tell.
 
-    case: Case
+    jobs      oldest first
+    running   the names of those that have not ended
+    last      when a run was last started
+    missed    how many were due since then, up to MAX_MISSED
+    interval  between the next two runs; 0 if there are none
+    longest   of the successful runs; 0 if none is left
+    """
 
-    @cached_property
-    def schedule(self) -> cron.Schedule | cron.ConstantDelaySchedule | None:
-        """The schedule in its time zone; None if it cannot be parsed."""
-        try:
-            return cron.parse(str(self.case.spec.get("schedule") or ""), str(self.case.spec.get("timeZone") or ""))
-        except cron.ScheduleError:
-            return None
+    jobs: list[Obj]
+    running: list[str]
+    last: Instant | None
+    missed: int
+    interval: Duration
+    longest: Duration
 
-    @cached_property
-    def jobs(self) -> list[Obj]:
-        """The Jobs that are left, oldest first."""
-        return jobs_of(self.case)
-
-    @cached_property
-    def running(self) -> list[Obj]:
-        return [j for j in self.jobs if outcome(j) is None and not is_terminating(j)]
-
-    @cached_property
-    def last(self) -> Instant | None:
-        """When a run was last due and started; None if none ever was."""
-        return instant(self.case.status.get("lastScheduleTime"))
-
-    @cached_property
-    def missed(self) -> int:
-        """How many runs have been due since the last one, up to MAX_MISSED. One that was due within the last minute may still start."""
-        if "schedule" not in self.case.spec:  # only its events were read
-            return MAX_MISSED if self.case.events_of(self.case.obj, "TooManyMissedTimes", "FailedNeedsStart") else 0
-        after, count = self.last or created_at(self.case.obj), 0
-        while after is not None and self.schedule is not None and count < MAX_MISSED:
-            after = self.schedule.next(after)
-            if after is None or after > self.case.now - MINUTE:
-                break
-            count += 1
-        return count
-
-    @cached_property
-    def interval(self) -> Duration | None:
-        """The time between the next two runs; None if there are none."""
-        first = self.schedule.next(self.case.now) if self.schedule is not None else None
-        second = self.schedule.next(first) if self.schedule is not None and first is not None else None
-        return None if first is None or second is None else second - first
-
-    @cached_property
-    def longest(self) -> Duration | None:
-        """How long the longest successful run took that is left; None if none is left."""
-        times = []
-        for job in self.jobs:
-            started, ended = (instant(status_of(job).get(f)) for f in ("startTime", "completionTime"))
-            if started is not None and ended is not None:
-                times.append(ended - started)
-        return max(times, default=None)
+    @property
+    def missed_text(self) -> str:
+        return f"{'more than ' if self.missed == MAX_MISSED else ''}{plural(self.missed, 'run')}"
 
 
-def jobs_of(case: Case) -> list[Obj]:
-    """Return the Jobs of a CronJob, oldest first."""
-    return sorted(case.evidence.owned(JOBS, case.obj), key=lambda j: str(j["metadata"].get("creationTimestamp") or ""))
+@per_case
+def runs_of(case: Case) -> CronRuns:
+    """Return the runs of a CronJob; none for other objects."""
+    if case.kind != "CronJob":
+        return CronRuns([], [], None, 0, 0, 0)
+    jobs = sorted(case.evidence.owned("jobs.batch", case.obj), key=lambda j: created_at(j) or 0)
+    running = [name_of(j) for j in jobs if outcome(j) is None and not is_terminating(j)]
+    listed = [str(ref.get("name")) for ref in case.status.get("active") or ()]
+    last = instant(case.status.get("lastScheduleTime"))
+    # A run that was due within the last minute may still start.
+    missed = sum(at <= case.now - MINUTE for at in _due(case, last or created_at(case.obj) or case.now, MAX_MISSED))
+    coming = _due(case, case.now, 2)
+    times = [(instant(status_of(j).get("startTime")), instant(status_of(j).get("completionTime"))) for j in jobs]
+    longest = max((end - start for start, end in times if start and end), default=0)
+    return CronRuns(
+        jobs, running if jobs else listed, last, missed, coming[1] - coming[0] if coming[1:] else 0, longest
+    )
+
+
+def _due(case: Case, after: Instant, count: int) -> list[Instant]:
+    """Return so many times of the schedule, but only two that are still to come."""
+    try:
+        schedule = cron.parse(str(case.spec.get("schedule") or ""), str(case.spec.get("timeZone") or ""))
+    except cron.ScheduleError:
+        return []
+    times = [after]
+    while len(times) <= count and times[-2:][0] <= case.now and (at := schedule.next(times[-1])) is not None:
+        times.append(at)
+    return times[1:]

@@ -260,27 +260,20 @@ def only_watches(container: Obj) -> bool:
     return _WATCHES.search(f"{container.get('name')} {container.get('image')}".lower()) is not None
 
 
-def why_it_never_ends(container: Obj, template: Obj) -> tuple[float, str] | None:
-    """Return how certainly the container never ends by itself, and why; None if it may.
-
-    `template` is the spec of the pod template: what admission has added to it is a proxy or an agent.
-    """
+def why_it_never_ends(container: Obj, template: Obj) -> str:
+    """Say why a container never ends by itself; "" if it may. `template`: the pod's spec before admission, if it is known."""
     name, image = str(container.get("name")), str(container.get("image") or "").rpartition("/")[2]
-    if template and name not in {c.get("name") for c in containers_in(template)}:
-        return 0.8, f"{name} was injected into the pod, and is not in its template"
-    if found := _HELPERS.search(name.lower()) or _HELPERS.search(image.lower()):
-        return (
-            0.75,
-            f"{name}{f' ({image})' if image else ''} is a helper ({found[0]}), which serves until it is stopped",
-        )
     command = " ".join(map(str, command_words(container)))
+    if template and name not in {c.get("name") for c in containers_in(template)}:
+        return f"{name} was injected into the pod, and is not in its template"
     if found := _ENDLESS.search(command):
-        return 0.8, f"the command of {name} does not end by itself: {found[0]}"
-    if not command and has_data(container):
-        return 0.75, f"{name} ({image}) is a server, which runs until it is stopped"
-    if container.get("ports") or any(container.get(f"{p}Probe") for p in ("liveness", "readiness")):
-        return 0.65, f"{name} has ports or probes: it is a server, which runs until it is stopped"
-    return None
+        return f"the command of {name} does not end by itself: {found[0]}"
+    if found := _HELPERS.search(f"{name} {image}".lower()):
+        return f"{name} is a helper ({found[0]}), which serves until it is stopped"
+    is_server = (not command and has_data(container)) or any(
+        map(container.get, ("ports", "readinessProbe", "livenessProbe"))
+    )
+    return f"{name} is a server, which runs until it is stopped" if is_server else ""
 
 
 # How much memory a runtime or database takes for itself, by its own settings, compared with the limit of its container.
@@ -302,37 +295,29 @@ _SETTINGS = (
     ("heap", "", rf"(?:heap[._]+max[._]+size|MAX_HEAP_SIZE)\W+{_SIZE}\b"),
 )
 """(what it limits, its unit if none is written, how it is written): of Java, Node.js, Go, Redis, MongoDB, PostgreSQL, MySQL, Neo4j, Cassandra."""
-PATTERNS = tuple((what, unit, lazy_regex(pattern, re.I)) for what, unit, pattern in _SETTINGS)
 
 
 @dataclass(frozen=True, slots=True)
 class RuntimeLimit:
-    """What a runtime may use: `what` up to `size` bytes, by `text` in a setting. `percentage` of the limit, if so written."""
+    """What a runtime may use: `what` up to `size` bytes, by the `number` in this `text` of a setting."""
 
     what: str
     size: int
     text: str
+    number: str
     setting: Setting
-    percentage: str = ""
+    is_share: bool
 
 
 def runtime_limit(settings: Iterable[Setting], limit: str) -> RuntimeLimit | None:
     """Return the largest amount that a runtime was told to take; None if nothing tells. `limit`: of the container."""
-    found = []
+    found, units = [], {**UNITS, "%": float(parse(limit or "0")) / 100}
     for setting in settings:
-        written = f"{setting.key} {setting.value}"
-        for what, default, pattern in PATTERNS:
-            for match in pattern.finditer(written):
-                unit = match["unit"].lower() or default
-                factor = float(parse(limit)) / 100 if unit == "%" else UNITS[unit]
-                size = int(float(match["size"]) * factor)
-                found.append(RuntimeLimit(what, size, match[0].strip(), setting, match["size"] if unit == "%" else ""))
+        for what, default, pattern in _SETTINGS:
+            for match in re.finditer(pattern, f"{setting.key} {setting.value}", re.I):
+                size = int(float(match["size"]) * units[match["unit"].lower() or default])
+                found.append(RuntimeLimit(what, size, match[0].strip(), match["size"], setting, default == "%"))
     return max(found, key=lambda r: r.size, default=None)
-
-
-def leaves_too_little(runtime: RuntimeLimit, limit: str) -> bool:
-    """Whether the runtime may fill the container, so that the kernel kills it before it frees memory itself."""
-    return runtime.size > SHARE * float(parse(limit))
 
 
 # Where a pod keeps its data if no volume outlives it.
