@@ -219,6 +219,11 @@ def _wrong_port(case: Case, pod: PodState, probe: Probe, log: list[str]) -> Prob
     if isinstance(port, str):
         is_unknown = is_from_text(pod.pod) and not any(p.get("name") for p in ports)  # Descriptions omit the names.
         return None if is_unknown else ProbeFlaw("port", f"has the wrong port: the container has no port named {port}")
+    grpc = [p.get("containerPort") for p in ports if probe.handler == "grpc" and p.get("name") == "grpc"]
+    if grpc and port not in grpc:
+        return ProbeFlaw(
+            "port", f"asks port {port}; the port named grpc is {grpc[0]}", {"grpc": {"port": grpc[0]}}, is_certain=False
+        )
     if port is None or any(str(port) in LISTENS.findall(line) for line in log):
         return None
     declared, logged = {int(p["containerPort"]) for p in ports if p.get("containerPort")}, own_ports(log)
