@@ -14,14 +14,7 @@ from quorate.diagnose.network.dns import several_unreached
 from quorate.diagnose.network.servers import passes_on, runs, server_of
 from quorate.diagnose.network.settings import setting_in
 from quorate.diagnose.nodes.states import lost_node_in
-from quorate.diagnose.pods.crashes import (
-    Crash,
-    crashes,
-    describe_exit,
-    find_churn,
-    largest_crash,
-    log_command,
-)
+from quorate.diagnose.pods.crashes import Crash, crashes, describe_exit, find_churn, largest_crash, log_command
 from quorate.diagnose.pods.files import given_file
 from quorate.diagnose.rollouts import advice_with_rollback, update_that_began_it
 from quorate.kube.clock import HOUR, MINUTE
