@@ -1,24 +1,25 @@
-"""How often the answers of a diagnosis are right, by the certainty that they state: over recorded clusters with an expert's answer."""
+"""How often the answers of a diagnosis are right, by their grade: over recorded clusters with an expert's answer."""
 
-import itertools
 import json
 from collections.abc import Iterable, Iterator
 from concurrent.futures import Executor
 from pathlib import Path
+from typing import get_args
 
 from click.testing import CliRunner
 from scenarios.catalogue import SCENARIOS
 from scenarios.record import recorded
 
 from quorate.cli.main import app
+from quorate.diagnose.hypothesis import Grade
 
 CASES = Path(__file__).parents[1] / "tests" / "diagnose" / "cases"
 PROGRESS = ("rollout-in-progress", "grace-period-running")
 """Causes that mean that nothing is wrong."""
-EDGES = (0.5, 0.6, 0.7, 0.8, 0.85, 0.9, 0.95, 1.01)
+GRADES = (*get_args(Grade), "")
 
-Answer = tuple[float, bool, str]
-"""The stated certainty of a first answer, 0 if none was given; whether it is right; and what it was, to look it up."""
+Answer = tuple[str, bool, str]
+"""The grade of a first answer, "" if none was given; whether it is right; and what it was, to look it up."""
 Question = tuple[str, list[str], frozenset[str], str | None]
 """The name of a case, the arguments of `quorate diagnose`, the causes that are right (none if nothing is wrong), and alerts."""
 
@@ -30,8 +31,8 @@ def answer_to(question: Question) -> Answer:
     diagnoses = json.loads(result.stdout)["diagnoses"] if result.stdout.startswith("{") else []
     found = [f for d in diagnoses if d["verdict"] == "problem" for f in d["findings"] if f["severity"] == "error"]
     if not found:
-        return 0.0, not accepted, f"{name}: nothing"
-    return found[0]["proof"]["confidence"], found[0]["check"] in accepted, f"{name}: {found[0]['check']}"
+        return "", not accepted, f"{name}: nothing"
+    return found[0]["assessment"]["grade"], found[0]["check"] in accepted, f"{name}: {found[0]['check']}"
 
 
 def questions(folder: Path | None) -> Iterator[Question]:
@@ -58,18 +59,9 @@ def answers(folder: Path | None, pool: Executor) -> list[Answer]:
 
 
 def table(answers: Iterable[Answer]) -> Iterator[str]:
-    """Yield the lines of a table: of what was said with this certainty, how much was right."""
-    all_answers = list(answers)
-    given = [a for a in all_answers if a[0] >= EDGES[0]]
-    yield f"{'stated':>10} {'answers':>8} {'mean':>6} {'right':>6}"
-    for low, high in itertools.pairwise(EDGES):
-        within = [a for a in given if low <= a[0] < high]
-        if not within:
-            continue
-        mean, right = sum(a[0] for a in within) / len(within), sum(a[1] for a in within) / len(within)
-        wrong = "; ".join(a[2] for a in within if not a[1])
-        yield f"{low:>5.0%}-{min(high, 1):<4.0%} {len(within):8} {mean:6.1%} {right:6.1%}{f'   ({wrong[:200]})' if wrong else ''}"
-    silent = [a for a in all_answers if a[0] < EDGES[0]]
-    if silent:
-        wrong = "; ".join(a[2] for a in silent if not a[1])
-        yield f"{'no cause':>10} {len(silent):8} {'':6} {sum(a[1] for a in silent) / len(silent):6.1%}{f'   ({wrong[:200]})' if wrong else ''}"
+    """Yield the lines of a table: of the answers with each grade, how many were right."""
+    given = list(answers)
+    for grade in GRADES:
+        if within := [a for a in given if a[0] == grade]:
+            wrong = "; ".join(a[2] for a in within if not a[1])
+            yield f"{grade or 'no problem':>14} {sum(a[1] for a in within):4} of {len(within):4}   {wrong[:200]}".rstrip()

@@ -7,7 +7,7 @@ WORLDS=50 python -m bench diagnosis  fewer
 FIRST=1000 python -m bench diagnosis other seeds: from this one on
 CASES=DIR python -m bench diagnosis  also recorded clusters in this folder: NAME/dump and NAME/expected.json
 
-The last tables compare the certainty that answers state with how often they are right: of what is said at 90 %, nine in ten should be.
+The last tables show how often the answers of each grade are right. Of the confirmed ones 98 % should be.
 """
 
 import os
@@ -104,7 +104,7 @@ def run_world(seed: int) -> Result:
         rank = next((i for i, cause in enumerate(causes, 1) if cause in correct), 0)
         named = f"{seed}: {causes[0] if causes else 'nothing'}"
         result.faults.append((scenario.cause, rank, named))
-        result.answers.append((findings[0].confidence if findings else 0.0, rank == 1, named))
+        result.answers.append((findings[0].grade if findings else "", rank == 1, named))
     for scenario, target in healthy:
         if not wide:
             result.healthy.append((scenario.healthy_variant.__name__, _reported_problem(cluster, target)))
@@ -193,7 +193,7 @@ def main() -> None:
     for name, problem in wrong[:10]:
         print(f"   wrong: {name}: {problem}")
     for source, given in {"these worlds": [a for r in results for a in r.answers], **recorded}.items():
-        print(f"\nStated certainty and truth, {source}:", *table(given), sep="\n")
+        print(f"\nRight answers by grade, {source}:", *table(given), sep="\n")
 
 
 if __name__ == "__main__":

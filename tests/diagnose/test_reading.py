@@ -1,11 +1,14 @@
 """With its few requests, a live diagnosis finds what a whole dump shows."""
 
+from dataclasses import replace
 from typing import Any
+from unittest.mock import Mock
 
 import pytest
 from scenarios.recorded_cluster import CASES, RecordedCluster, questions_about
 
 from quorate.diagnose.diagnosing import diagnose_cluster
+from quorate.sources.cluster.connection import RequestError
 
 FAR_AWAY = {
     "the log of a server that is ready": "app-cache-full",
@@ -49,3 +52,21 @@ def test_what_was_listed_in_one_namespace_is_not_known_in_another() -> None:
     cluster: Any = RecordedCluster(question.evidence)
     evidence = diagnose_cluster(cluster, question.request).evidence
     assert evidence.was_read("services", question.request.namespace) and not evidence.was_read("services", "another")
+
+
+def test_while_there_is_time_it_reads_beyond_the_limit() -> None:
+    question = next(questions_about(CASES / "kube-proxy-down-on-a-node.json"))
+    cluster: Any = RecordedCluster(question.evidence)
+    result = diagnose_cluster(cluster, replace(question.request, seconds=3600))
+    assert result.requests > cluster.max_requests == 25 and not result.evidence.remarks
+    assert diagnose_cluster(cluster, replace(question.request, seconds=1e-9)).requests < result.requests
+
+
+def test_a_workload_whose_logs_cannot_be_read_is_not_healthy(monkeypatch: pytest.MonkeyPatch) -> None:
+    question = next(questions_about(CASES / "ok-one-restart.json"))
+    cluster: Any = RecordedCluster(question.evidence)
+    request = replace(question.request, seconds=3600)
+    assert diagnose_cluster(cluster, request).exit_code == 0
+    monkeypatch.setattr(cluster, "log", Mock(side_effect=RequestError("forbidden")))
+    result = diagnose_cluster(cluster, request)
+    assert result.exit_code == 2 and "not read: log of" in result.diagnoses[0].headline

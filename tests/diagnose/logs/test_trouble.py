@@ -1,0 +1,69 @@
+"""A ready pod is judged by the course of its log, in words that no phrase knows."""
+
+from collections.abc import Sequence
+from pathlib import Path
+
+import pytest
+from tests.diagnose.small_cluster import Cluster, runs
+
+GOOD, BAD = "INFO parcel {} sorted", "ERROR parcel {} is stranded at gate Q"
+REFUSED = "ERROR parcel {}: dial tcp 10.9.9.9:5432: connect: connection refused"
+
+
+def cause_of(folder: Path, lines: Sequence[str]) -> str:
+    """The lines are five seconds apart, and end now."""
+    cluster = Cluster()
+    cluster.members("sorter", runs())
+    times = range(3600 - 5 * len(lines), 3600, 5)
+    cluster.logs["sorter-0", "main"] = "".join(
+        f"2026-03-01T11:{at // 60:02}:{at % 60:02}Z {line.format(at)}\n" for at, line in zip(times, lines, strict=True)
+    )
+    first = cluster.first(folder, "sts/sorter")
+    return first.cause if first else ""
+
+
+@pytest.mark.parametrize(
+    ("lines", "cause"),
+    [
+        ([GOOD] * 20 + [BAD] * 8, "requests-fail"),
+        ([GOOD] * 40 + [GOOD, GOOD, BAD] * 6, "requests-fail"),
+        ([GOOD] * 20 + ["parcel {} dropped, no gate is open"] * 8, "requests-fail"),
+        ([GOOD] * 20 + [REFUSED] * 8, "logged-error"),
+        ([GOOD] * 20 + [BAD] * 8 + [GOOD] * 6, ""),
+        ([GOOD] * 20 + [REFUSED] * 8 + [GOOD] * 6, ""),
+        ([GOOD] * 20 + [BAD] + [GOOD], ""),
+        ([GOOD, GOOD, GOOD, BAD] * 10, ""),
+        ([GOOD] * 40 + [GOOD, GOOD, "ERROR parcel {} fails validation"] * 6, ""),
+        ([GOOD] * 20 + ["INFO no parcels, waiting"] * 8, ""),
+    ],
+    ids=[
+        "instead of work",
+        "new beside work",
+        "without a level",
+        "known",
+        "over",
+        "known and over",
+        "once",
+        "always there",
+        "of single requests",
+        "idle",
+    ],
+)
+def test_an_error_counts_while_it_goes_on(tmp_path: Path, lines: list[str], cause: str) -> None:
+    assert cause_of(tmp_path, lines) == cause
+
+
+@pytest.mark.parametrize(
+    "line", ["INFO sorted in {} ms", '{{{{"msg": "sorted", "duration_ms": {}}}}}', "msg=sorted latency={}ms"]
+)
+@pytest.mark.parametrize(
+    ("times", "cause"),
+    [
+        ([12] * 10 + [3000] * 5, "service-degraded"),
+        ([12] * 10 + [3000, 12] * 3, ""),
+        ([3000] * 15, ""),
+        ([2] * 10 + [90] * 5, ""),
+    ],
+)
+def test_requests_are_slow_compared_with_earlier_ones(tmp_path: Path, line: str, times: list[int], cause: str) -> None:
+    assert cause_of(tmp_path, [line.format(took) for took in times]) == cause
