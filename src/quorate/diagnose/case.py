@@ -360,6 +360,8 @@ def _may_be_missing(case: "Case", pod: str) -> bool:
 
 UNREADY_TOLERANCE: Duration = 20 * SECOND
 """How long a pod that was ready may be unready before that counts: it may have missed a probe."""
+LONGEST_START: Duration = 30 * MINUTE
+"""A peer that seems to have needed longer has lost its readiness in between."""
 LONG_RUNNING_KINDS = ("StatefulSet", "Deployment", "DaemonSet", "ReplicaSet", "ReplicationController")
 """Kinds whose pods run forever: a pod that has succeeded ended too early."""
 
@@ -566,7 +568,7 @@ class Case(DiagnosedObject):
             probes = max(
                 probes, time_to_failure(startup) + (int((ready or {}).get("initialDelaySeconds") or 0)) * SECOND
             )
-        min_ = MINUTE if usual is None else max(30 * SECOND, 3 * usual)
+        min_ = MINUTE if usual is None else max(30 * SECOND, min(3 * usual, LONGEST_START))
         return max(min_, probes)
 
     def is_late(self, pod: PodState) -> bool:

@@ -20,6 +20,7 @@ from quorate.diagnose.symptoms import (
     next_steps,
     onset_of,
     symptoms_of,
+    unread_evidence,
     unread_parts,
 )
 from quorate.diagnose.timeline import shorten, timeline_of
@@ -46,6 +47,8 @@ def diagnose_case(case: Case, book: Playbook | None = None, books: Sequence[Play
     """Diagnose a case with the playbook `book`. Without one the symptoms choose it, from `books` first."""
     symptoms = symptoms_of(case)
     findings, unexamined = findings_of(case)
+    if _verdict(symptoms, findings) == "healthy":
+        symptoms = unread_evidence(case)
     verdict = _verdict(symptoms, findings)
     findings = _relevant(verdict, findings)
     if verdict == "problem":

@@ -46,8 +46,8 @@ def explains(cause: Hypothesis, other: Hypothesis) -> bool:
     """Whether one finding is why there is the other: it concerns the same pods, and lies deeper or breaks an earlier phase."""
     if cause.cause == other.cause or cause.severity != "problem" or not cause.counts:
         return False
-    if not cause.waits_for and not set(other.waits_for).isdisjoint(cause.objects):
-        return not _lies_behind(other, cause)
+    if not cause.waits_for and (awaited := set(other.waits_for).intersection(cause.objects)):
+        return not _lies_behind(other, cause) or any(label.startswith("Pod/") for label in awaited)
     return _lies_behind(cause, other) and _share_a_pod(cause, other) and set(cause.waits_for).isdisjoint(other.objects)
 
 

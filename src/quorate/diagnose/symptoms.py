@@ -127,11 +127,10 @@ def symptoms_of(case: Case) -> list[Symptom]:
                     "claim-pending", f"PVC {name_of(claim)} is not bound", f"PersistentVolumeClaim/{name_of(claim)}"
                 )
             )
-    out += _of_members(case, out)
-    return out or _unread(case)
+    return [*out, *_of_members(case, out)]
 
 
-def _unread(case: Case) -> list[Symptom]:
+def unread_evidence(case: Case) -> list[Symptom]:
     """Ready pods do not show that they work: a workload is not healthy if its events or all its logs could not be read."""
     logs = {f"log of {pod.name}" for pod in case.pods}
     if not case.has_pods or not case.in_stage("ready"):
