@@ -1,506 +1,243 @@
-"""Causes for which the API server refuses an object."""
+"""Causes for which the API server refuses an object. cluster/admission.py decides which of them it is."""
 
 import re
-from dataclasses import replace
+from collections.abc import Callable
+from functools import wraps
 
 from quorate.diagnose.case import Case, CreationFailure
-from quorate.diagnose.causes import cause
-from quorate.diagnose.cluster.admission import (
-    advice_for,
-    find_creation_failure,
-    missing_pods,
-    refused_fields,
-    retried_soon,
-)
-from quorate.diagnose.hypothesis import Assessment, Hypothesis
+from quorate.diagnose.causes import Cause, cause
+from quorate.diagnose.cluster.admission import MESSAGES, Refusal, refusal_of
+from quorate.diagnose.hypothesis import Assessment, Depth, Hypothesis
 from quorate.diagnose.network.policies import closed_from_outside
 from quorate.diagnose.network.ports import ports_of
+from quorate.diagnose.nodes.scheduling import Explanation
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE
-from quorate.kube.objects import all_containers_in, label_of, labels_of, name_of, namespace_of
-from quorate.kube.regexes import lazy_regex
+from quorate.kube.objects import label_of, name_of
 from quorate.kube.suggestions import nearest
-from quorate.model.command import VALUE, command, get, grep, placeholder
+from quorate.model.command import VALUE, get, grep
 from quorate.model.events import CHANGED, REFUSED, WEBHOOK_FAILED
-from quorate.model.fix import Create, Delete, Fix, Manual, ObjectRef, Patch, Step
+from quorate.model.fix import Create, Delete, Fix, ObjectRef, Patch, new_object
 
-KNOWN_MESSAGES = (
-    "quota",
-    " per Container",
-    " per Pod",
-    "per PersistentVolumeClaim",
-    "webhook",
-    "PodSecurity",
-    "service account",
-    "PriorityClass",
-    "ValidatingAdmissionPolicy",
-    "max limit to request",
-)
+Explain = Callable[[Case, Refusal], Explanation | str]
+"""Returns what a refusal means, or in words that its reason is gone."""
+LONGEST_RETRY = 17 * MINUTE
+"""The longest pause of a controller between two tries that fail."""
 
 
-@cause("The API server rejects the pods", "creation", "mechanism", needs=("events",))
-def creation_refused(case: Case) -> Hypothesis | None:
-    """The API server refuses what the controller tries to create, for a reason that no other cause covers."""
-    for refusal in case.creation_failures:
-        if refusal.what == "replicaset" or any(w in refusal.message for w in KNOWN_MESSAGES):
-            continue
-        if not refusal.message.strip():
-            return _without_details(case, refusal)
-        assessment = Assessment().proves(refusal.message.strip(), refusal.where, refusal.first)
-        if fields := refused_fields(refusal.message):
-            account = str(case.pod_spec.get("serviceAccountName") or "")
-            sentence = f"OpenShift allows its pods no {' and no '.join(fields[:3])}: no SecurityContextConstraints that their service account may use does"
-            title = "OpenShift SecurityContextConstraints reject the pods"
-            advice = advice_for(fields, case.namespace, account)
-            return assessment.finding(sentence, advice, missing_pods(case), title=title)
-        what = f"{refusal.what} {refusal.name}".strip() if refusal.name else "its pods"
-        advice = Fix("Correct the template as the message says", (case.describe(case.resource),))
-        sentence = f"{what} cannot be created: {refusal.message.strip()}"
-        return assessment.finding(sentence, advice, missing_pods(case))
-    return None
+def refusal(title: str, *needs: str, depth: Depth = "reason") -> Callable[[Explain], Cause]:
+    """Declare the cause for the message that MESSAGES has under the name of the function."""
+
+    def declare(explain: Explain) -> Cause:
+        @wraps(explain)
+        def detect(case: Case) -> Hypothesis | None:
+            found = refusal_of(case) or _of_client(case)
+            if found is None or found.cause != explain.__name__:
+                return None
+            failure, told = found.failure, explain(case, found)
+            assessment = Assessment().proves(found.message or "FailedCreate", failure.where, failure.first)
+            if isinstance(told, str):
+                if failure.last is None or case.now - failure.last > LONGEST_RETRY:
+                    return None
+                fix = Fix("Wait: the pauses between its tries double, up to 17 minutes")
+                sentence = f"{case.label} waits for the next try of its controller: {told}"
+                return assessment.finding(sentence, fix, title="The refusal is over", severity="progress")
+            if not found.is_stated:
+                assessment.missing("the message of the API server was not seen: events expire after an hour")
+            objects = [*(told.objects or [case]), *(f"Pod/{n}" for n in case.missing)]
+            return assessment.finding(told.text, told.fix, objects, title=told.title, suspect=told.suspect)
+
+        return cause(title, "creation", depth, needs=("events", "pods", *needs))(detect)
+
+    return declare
 
 
-def _without_details(case: Case, refusal: CreationFailure) -> Hypothesis | None:
-    """Say where the reason stands, if only the condition was read."""
-    assessment = Assessment().suggests("its pods cannot be created (FailedCreate)", refusal.where, refusal.first)
-    assessment.missing("the message of the refusal was not read")
-    advice = Fix(
-        "Read the reason in the events of its ReplicaSet. Often it is a quota, a LimitRange, a Pod Security level or a webhook",
-        (case.describe("replicasets"), case.show("resourcequotas,limitranges")),
-    )
-    sentence = f"the API server refuses the pods of {case.label}, and the reason was not read"
-    return assessment.finding(sentence, advice, missing_pods(case))
-
-
-RETRIES = 30 * MINUTE
-"""A controller that is still refused has tried again within this time."""
-EVICTION = "disruption budget"
-OTHER_FIELDS = "updates to statefulset spec for fields other than"
-
-
-@cause("The API server rejects a change", "creation", "mechanism", needs=("events",))
-def change_refused(case: Case) -> Hypothesis | None:
-    """The API server refuses a change of an object, as the output of kubectl or Helm says, while the object itself runs on.
-
-    Or it refuses that a controller deletes an old pod.
-    """
-    event = case.last_event(REFUSED)
+def _of_client(case: Case) -> Refusal | None:
+    """Return that a client printed that a webhook could not be called. Helm leaves out the beginning of the message."""
+    event = case.last_event(WEBHOOK_FAILED)
     if event is None:
-        return _of_controller(case)
-    if EVICTION in event.message:
-        return None  # The budget is a cause of its own.
-    meaning = case.meaning_of(event.message)
-    assessment = Assessment().proves(event.message, "the output of the command", event.last)
-    why = f"{meaning.text}: " if meaning is not None else ""
-    commands: tuple[Step, ...] = (case.show_yaml(),)
-    if OTHER_FIELDS in event.message:
-        commands = (Delete(case.ref, orphan=True),)
-    advice = Fix(
-        meaning.advice
-        if meaning is not None and meaning.advice
-        else "Correct what the message names, and apply it again",
-        commands,
-    )
-    change = next(iter(case.events_of(case.obj, CHANGED)), None)
-    if change is not None:
-        assessment.notes(f"the diff changes {change.message}", "the diff")
-    what = f" ({change.message})" if change is not None else ""
-    sentence = f"a change of {case.label}{what} is refused, so it stays as it was: {why}{event.message}"
-    return assessment.finding(sentence, advice)
-
-
-def _of_controller(case: Case) -> Hypothesis | None:
-    """Find a rollout or a scale-down that waits because the controller may not delete a pod."""
-    if not case.outdated and len(case.pods) <= case.desired:
         return None
-    events = [
-        e for e in case.events if e.reason == "FailedDelete" and ("denied" in e.message or "webhook" in e.message)
-    ]
-    if not events or case.now - events[-1].last > RETRIES:
-        return None
-    event = events[-1]
-    assessment = Assessment().proves(event)
-    advice = Fix(
-        "Find out from the owner of this webhook or policy what it protects, and meet its condition, or get it to answer. The controller tries again by itself",
-        (get("validatingwebhookconfigurations"),),
-        "operators refuse it while a member must not stop: do not remove the webhook",
-    )
-    sentence = f"{case.label} cannot remove an old pod: {event.message}"
-    return assessment.finding(sentence, advice, title="The API server refuses to delete a pod")
+    match = re.search(MESSAGES["webhook_unreachable"], event.message, re.S) or re.match("()(.*)", event.message, re.S)
+    failure = CreationFailure("pod", "", event.message, "the output of the command", event.last)
+    return match and Refusal("webhook_unreachable", match, failure, True)
 
 
-ENFORCE = "pod-security.kubernetes.io/enforce"
-_MESSAGE = lazy_regex(r'violates PodSecurity "([^"]+)": (.*)', re.S)
+@refusal("The API server rejects the pods", depth="mechanism")
+def creation_refused(case: Case, refused: Refusal) -> Explanation:
+    """The API server refuses what the controller tries to create, for a reason that no other cause covers."""
+    if "security context constraint" in refused.message:
+        # It lists what each constraint says, most of which does not concern the pods.
+        fields = re.findall(r'(\w+): Invalid value: (?:\[\]int64\{)?"?([\w./-]+)', refused.message)
+        told = " and no ".join(dict.fromkeys(map(" ".join, fields))) or "such security context"
+        summary = "Take these fields out of the template, or let its service account use a SecurityContextConstraints that allows them"
+        return Explanation(f"OpenShift allows its pods no {told}", Fix(summary, (get("scc"),)))
+    fix = Fix("Correct the template as the message says", (case.show("events", field_selector="reason=FailedCreate"),))
+    return Explanation(f"{refused.subject} cannot be created: {refused.message or 'the reason was not read'}", fix)
 
 
-@cause("Pod Security rejects the pods", "creation", needs=("events", "namespaces", "pods"))
-def pod_security_refused(case: Case) -> Hypothesis | None:
+@refusal("Pod Security rejects the pods", "namespaces")
+def pod_security_refused(case: Case, refused: Refusal) -> Explanation:
     """Pod Security refuses the pods: their namespace enforces a level that they do not meet."""
-    failure = find_creation_failure(case, _MESSAGE)
-    namespace = case.evidence.get("namespaces", "", case.namespace)
-    level = labels_of(namespace or {"metadata": {}}).get(ENFORCE)
-    if failure is not None:
-        assessment, message = failure.assess(case), failure.match[2].strip()
-        level = level or failure.match[1].partition(":")[0]
-    else:
-        violated = violations(case.pod_spec, str(level or "privileged"))
-        if not violated or not case.missing_count or case.waits_for_earlier_pod or case.creation_failures:
-            return None
-        assessment = Assessment().proves(f"the template has {violated[0]}", f"{case.label} spec.template")
-        message = ", ".join(violated)
-        assessment.missing("no event shows the refusal: events expire after an hour, and repeated ones are suppressed")
-    if namespace is not None and level:
-        assessment.notes(f"namespace {case.namespace} enforces {level}", f"Namespace/{case.namespace} metadata.labels")
-    sentence = f"Pod Security ({level}) refuses {failure.subject if failure else 'its pods'}: {message}"
-    advice = Fix(
+    level, violations = refused.match.groups()
+    fix = Fix(
         f"Give the pods the security context that {level} requires, or label the namespace with a level that allows them",
         (case.show_yaml(), get("namespace", case.namespace, show_labels=True)),
         "a weaker level applies to every pod of the namespace: whoever answers for its security decides",
     )
-    return assessment.finding(sentence, advice, missing_pods(case))
+    return Explanation(f"Pod Security ({level}) refuses {refused.subject}: {violations.strip()}", fix)
 
 
-def violations(spec: Obj, level: str) -> list[str]:
-    """Return what the pod spec has and the level forbids. Covers the common rules, not all."""
-    if level not in ("baseline", "restricted"):
-        return []
-    out = [f"{field}: true" for field in ("hostNetwork", "hostPID", "hostIPC") if spec.get(field)]
-    out += [f"a hostPath volume {v.get('name')}" for v in spec.get("volumes") or () if v.get("hostPath")]
-    whole = spec.get("securityContext") or {}
-    for container in all_containers_in(spec):
-        own = container.get("securityContext") or {}
-        name = container.get("name")
-        if own.get("privileged"):
-            out.append(f"a privileged container {name}")
-        out += [f"a hostPort in container {name}" for p in container.get("ports") or () if p.get("hostPort")]
-        if level != "restricted":
-            continue
-        if own.get("allowPrivilegeEscalation") is not False:
-            out.append(f"allowPrivilegeEscalation in container {name}")
-        if own.get("runAsNonRoot") is not True and whole.get("runAsNonRoot") is not True:
-            out.append(f"no runAsNonRoot for container {name}")
-        if "ALL" not in ((own.get("capabilities") or {}).get("drop") or ()):
-            out.append(f"capabilities that container {name} does not drop")
-        if not (own.get("seccompProfile") or whole.get("seccompProfile")):
-            out.append(f"no seccompProfile for container {name}")
-    return out
-
-
-_POLICY_DENIAL = lazy_regex(r"ValidatingAdmissionPolicy '([^']+)' with binding '([^']+)' denied request: (.*)", re.S)
-
-
-@cause("An admission policy rejects the pods", "creation", needs=("events",))
-def policy_refused(case: Case) -> Hypothesis | None:
+@refusal("An admission policy rejects the pods")
+def policy_refused(case: Case, refused: Refusal) -> Explanation:
     """A ValidatingAdmissionPolicy refuses what the controller tries to create."""
-    failure = find_creation_failure(case, _POLICY_DENIAL)
-    if failure is None:
-        return None
-    sentence = f"policy {failure.match[1]} refuses {failure.subject}: {failure.match[3].strip()}"
-    advice = Fix(
-        "Change the template as the policy requires, or change the policy's binding",
-        (get("validatingadmissionpolicy", failure.match[1], o="yaml"),),
-    )
-    return failure.assess(case).finding(sentence, advice)
+    name, reason = refused.match.groups()
+    shown = get("validatingadmissionpolicy", name, o="yaml")
+    fix = Fix("Change the template as the policy requires, or change the policy's binding", (shown,))
+    return Explanation(f"policy {name} refuses {refused.subject}: {reason.strip()}", fix)
 
 
-CLASSES = "priorityclasses.scheduling.k8s.io"
-_NO_PRIORITY_CLASS = lazy_regex(r"no PriorityClass with name (\S+) was found")
-
-
-@cause("The priority class does not exist", "creation", needs=("events", "priorityclasses"))
-def priority_class_missing(case: Case) -> Hypothesis | None:
+@refusal("The priority class does not exist", "priorityclasses")
+def priority_class_missing(case: Case, refused: Refusal) -> Explanation:
     """The pods name a PriorityClass that does not exist."""
-    failure = find_creation_failure(case, _NO_PRIORITY_CLASS)
-    name = failure.match[1] if failure is not None else str(case.pod_spec.get("priorityClassName") or "")
-    is_missing = bool(name) and case.evidence.was_read(CLASSES) and case.evidence.get(CLASSES, "", name) is None
-    if failure is None and (not is_missing or not case.missing_count or case.waits_for_earlier_pod):
-        return None
-    assessment = failure.assess(case) if failure is not None else Assessment()
-    if is_missing:
-        assessment.proves(f"there is no priority class {name}", f"{case.label} spec.template.spec.priorityClassName")
-    sentence = f"{failure.subject if failure else 'its pods'} cannot be created: priority class {name} does not exist"
-    advice = Fix(
-        f"Create the priority class {name}, or name one that exists",
-        (
-            get("priorityclass"),
-            Create.of(
-                {
-                    "apiVersion": "scheduling.k8s.io/v1",
-                    "kind": "PriorityClass",
-                    "metadata": {"name": name},
-                    "value": VALUE,
-                }
-            ),
-        ),
-    )
-    return assessment.finding(sentence, advice, missing_pods(case))
+    name = refused.match[1]
+    create = Create.of(new_object("scheduling.k8s.io/v1", "PriorityClass", name, value=VALUE))
+    fix = Fix(f"Create the priority class {name}, or name one that exists", (get("priorityclass"), create))
+    return Explanation(f"{refused.subject} cannot be created: priority class {name} does not exist", fix)
 
 
-_NO_ACCOUNT = lazy_regex(r'error looking up service account \S+?/(\S+): serviceaccount "?([^" ]+)"? not found')
-
-
-@cause("The service account does not exist", "creation", needs=("events", "serviceaccounts"))
-def service_account_missing(case: Case) -> Hypothesis | None:
+@refusal("The service account does not exist", "serviceaccounts")
+def service_account_missing(case: Case, refused: Refusal) -> Explanation | str:
     """The pods run as a ServiceAccount that does not exist."""
-    failure = find_creation_failure(case, _NO_ACCOUNT)
-    spec = case.pod_spec
-    name = failure.match[2] if failure is not None else str(spec.get("serviceAccountName") or "default")
-    accounts_read = case.was_read("serviceaccounts")
-    is_missing = accounts_read and case.find("serviceaccounts", name) is None
-    if failure is None and (not is_missing or not case.missing_count or case.waits_for_earlier_pod):
-        return None
-    assessment = failure.assess(case) if failure is not None else Assessment()
-    if is_missing:
-        assessment.proves(
-            f"there is no service account {name} in {case.namespace}",
-            f"{case.label} spec.template.spec.serviceAccountName",
-        )
-    elif accounts_read:
-        gone, where = f"service account {name} exists by now", f"ServiceAccount/{name}"
-        if failure is not None and (over := retried_soon(case, failure.failure, gone, where)) is not None:
-            return over
-        assessment.contradicts(
-            f"service account {name} exists by now: the next try should succeed", f"ServiceAccount/{name}"
-        )
-    suggestions = nearest(name, (name_of(s) for s in case.listed("serviceaccounts")), 1)
-    sentence = f"{failure.subject if failure else 'its pods'} cannot be created: service account {name} does not exist"
-    advice = Fix(
-        f"Create the service account {name}"
-        + (f", or name {suggestions[0]}" if suggestions else ", or name one that exists"),
-        (
-            Create.of(
-                {"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": name, "namespace": case.namespace}}
-            ),
-        ),
-    )
-    return assessment.finding(sentence, advice, [*missing_pods(case), f"ServiceAccount/{name}"])
+    name = refused.match[1]
+    if case.find("serviceaccounts", name) is not None:
+        return f"service account {name} exists by now"
+    other = next(iter(nearest(name, map(name_of, case.listed("serviceaccounts")), 1)), "one that exists")
+    create = Create.of(new_object("v1", "ServiceAccount", name, case.namespace))
+    told = f"{refused.subject} cannot be created: service account {name} does not exist"
+    fix = Fix(f"Create the service account {name}, or name {other}", (create,))
+    return Explanation(told, fix, [case, f"ServiceAccount/{name}"])
 
 
-_WEBHOOK_DENIAL = lazy_regex(r'admission webhook "([^"]+)" denied the request(?: without explanation)?:? ?(.*)', re.S)
-
-
-@cause("An admission webhook denies the pods", "creation", needs=("events", "validatingwebhookconfigurations"))
-def webhook_refused(case: Case) -> Hypothesis | None:
-    """An admission webhook refuses what the controller tries to create."""
-    failure = find_creation_failure(case, _WEBHOOK_DENIAL)
-    if failure is None:
-        return None
-    webhook, message = failure.match[1], failure.match[2].strip()
-    sentence = f"webhook {webhook} refuses {failure.subject}: {message or 'it gives no reason'}"
-    advice = Fix(
-        f"Change the template as {webhook} requires, or ask its owner to allow it",
-        (get("validatingwebhookconfigurations,mutatingwebhookconfigurations", o="yaml") | grep(webhook, B=20),),
-    )
-    return failure.assess(case).finding(sentence, advice)
-
-
-_FAILED_CALL = lazy_regex(r'failed calling webhook "([^"]+)": (.*)', re.S)
-_CALL = lazy_regex(r'()(Post "?https://.*)', re.S)
-"""The same without its beginning, which Helm and some logs leave out."""
-_SERVICE = lazy_regex(r"https://([a-z0-9-]+)\.([a-z0-9-]+)\.svc")
-
-
-_PROBLEMS = (
-    (
-        r"current time \S+ is before",
-        "has a certificate that is not valid yet",
-        "Compare the clocks of the control plane and of whoever issued it",
-    ),
-    (
-        "certificate has expired",
-        "has a certificate that has expired",
-        "Renew its certificate, and see why that did not happen by itself",
-    ),
-    (
-        "unknown authority",
-        "has a certificate that the API server does not trust",
-        "Put the authority that signed its certificate into caBundle of its configuration; cert-manager's cainjector or its operator does that",
-    ),
-    (
-        "certificate is (not )?valid for|doesn't contain any IP SANs|not valid for any names|relies on legacy Common Name",
-        "has a certificate for another name",
-        "Issue its certificate for SERVICE.NAMESPACE.svc",
-    ),
-    ("no endpoints available|connection refused", "has no ready pod", "Bring {where} back"),
-    (
-        'service "[^"]+" not found',
-        "names a Service that does not exist",
-        "Install {where} again, or remove its configuration if it is not used any more",
-    ),
-    (
-        "could not find the requested resource|status code 404|404 page not found",
-        "answers on another path",
-        "Correct the path in clientConfig of its configuration",
-    ),
-    (
-        "deadline exceeded|timeout|timed out",
-        "does not answer in time: most often the control plane cannot reach the port of its pod",
-        "Let the control plane reach the port on which the pods of {where} listen (its targetPort): on private GKE by a firewall rule, as only 443 and "
-        "10250 are open; on EKS in the security group of the nodes; with a network of its own for pods by hostNetwork. See as well that they run, and "
-        "that no NetworkPolicy is in the way",
-    ),
-)
-"""What the API server says, what it means, and what to do."""
-GKE = lazy_regex(r"\bGKE\b|Google Kubernetes Engine")
-ALLOW = Manual(
-    command(
-        "gcloud",
-        "compute",
-        "firewall-rules",
-        "create",
-        "allow-webhooks",
-        allow=f"tcp:{placeholder('port-of-the-pod')}",
-        source_ranges=placeholder("range-of-the-control-plane"),
-        target_tags=placeholder("tag-of-the-nodes"),
-        network=placeholder("network"),
-    )
-)
-CONFIGURATIONS = ("validatingwebhookconfigurations", "mutatingwebhookconfigurations")
-
-
-@cause(
-    "An admission webhook is unreachable",
-    "creation",
-    needs=("events", "validatingwebhookconfigurations", "services", "pods"),
-)
-def webhook_unreachable(case: Case) -> Hypothesis | None:
-    """An admission webhook cannot be called, and nothing is created without its answer."""
-    failure = find_creation_failure(case, _FAILED_CALL)
-    if failure is not None:
-        assessment, match, subject = failure.assess(case), failure.match, f"{failure.subject} cannot be created"
-    else:
-        event = case.last_event(WEBHOOK_FAILED)
-        found_message = _FAILED_CALL.search(event.message) or _CALL.search(event.message) if event is not None else None
-        if event is None or found_message is None:
-            return None
-        match = found_message
-        assessment = Assessment().proves(event.message, "the output of the command", event.last)
-        subject = "what it checks can be neither created nor changed"
-    message = match[2].strip()
-    service = _SERVICE.search(message)
-    name = match[1] or (f"of Service {service[1]}" if service else "")
-    where = f"service {service[2]}/{service[1]}" if service else "its server"
-    problem, summary = next(
-        ((text, help_) for pattern, text, help_ in _PROBLEMS if re.search(pattern, message, re.I)),
-        ("does not answer", "Bring {where} back"),
-    )
-    called = case.evidence.get("services", service[2], service[1]) if service else None
-    if problem == "has no ready pod" and called is not None and case.ready_behind(called):
-        problem = "refuses the connection, although its pods are ready"
-        summary = "Let {where} forward to the port on which they listen"
-    found = [
-        c
-        for resource in CONFIGURATIONS
-        for c in case.evidence.list(f"{resource}.admissionregistration.k8s.io")
-        if any(w.get("name") == name for w in c.get("webhooks") or ())
-    ]
-    commands: list[Step] = [get(c["kind"].lower(), name_of(c), o="yaml") for c in found] or [
-        get(",".join(CONFIGURATIONS), o="yaml") | grep(match[1] or (service[1] if service else ""), B=20)
-    ]
-    if problem.startswith("does not answer in time") and GKE.search(case.evidence.text):
-        commands = [ALLOW, get("nodes", o="wide")]
-    if service:
-        commands.insert(0, get("endpoints,pods", n=service[2]) | grep(service[1]))
-    sentence = f"webhook {name} {problem}, so {subject}: {message}"
-    objects = [*(missing_pods(case) if failure is not None else [case.label]), *(label_of(c) for c in found)]
-    suspect = _server(case, service[2], service[1]) if service else None
-    if (
-        failure is not None
-        and suspect is not None
-        and (suspect.kind, suspect.namespace, suspect.name) == (case.kind, case.namespace, case.name)
-    ):
-        return _of_itself(case, name, found, assessment)
-    advice = Fix(
-        summary.format(where=where),
-        tuple(commands),
-        "whether pods may be created without its check meanwhile (failurePolicy: Ignore) is for its owner to decide",
-    )
-    title = f"Webhook {name} {problem}"
-    if (
-        called is not None
-        and problem.startswith("does not answer")
-        and (closed := _closed_by(case, called)) is not None
-    ):
-        label, port = f"NetworkPolicy/{name_of(closed[0])}", closed[1]
-        title, namespace = "A NetworkPolicy blocks the API server's calls to a webhook", namespace_of(called)
-        sentence = f"{label} in {namespace} does not let the API server reach webhook {name} on port {port}, so {subject}: {message}"
-        advice = replace(
-            advice,
-            title=f"Admit port {port} of its pods from the addresses of the control plane (ipBlock), which no selector of pods means",
-            steps=(get(label.lower(), n=namespace, o="yaml"), get("endpointslice", "kubernetes", n="default")),
-        )
-        objects = [label, *objects]
-    return assessment.finding(sentence, advice, objects, title=title, suspect=suspect)
-
-
-def _closed_by(case: Case, service: Obj) -> tuple[Obj, int] | None:
-    """Return the policy that admits no address outside of the pods to the port of a webhook, and that port."""
-    for pod in case.ready_behind(service)[:1]:
-        for port in ports_of(service)[:1]:
-            number = port.number_at(pod)
-            if number is not None and (policy := closed_from_outside(case.evidence, pod, number)) is not None:
-                return policy, number
-    return None
-
-
-def _server(case: Case, namespace: str, name: str) -> ObjectRef | None:
-    """Return the workload that answers the webhook, or its Service if that selects none; None if neither was read."""
-    service = case.evidence.get("services", namespace, name)
-    if service is None:
-        return None
-    # If its pods are ready, the Service may lead to the wrong port.
-    server = service if case.ready_behind(service) else next(iter(case.servers_of(service)), service)
-    return ObjectRef(server["kind"], namespace, name_of(server))
-
-
-def _of_itself(case: Case, webhook: str, found: list[Obj], assessment: Assessment) -> Hypothesis | None:
-    """Explain a webhook that keeps its own pods from being created: nobody is left who could admit them."""
-    sentence = f"{case.label} answers webhook {webhook}, which also concerns its own pods: as none of them runs, none can be created"
-    commands = [Patch(ObjectRef.of(c), ("failurePolicy: Fail", "failurePolicy: Ignore"), "text") for c in found]
-    advice = Fix(
-        f"Let the webhook pass what it cannot check (failurePolicy: Ignore) until {case.label} runs, then set it back. To prevent it, exclude "
-        f"namespace {case.namespace} in its namespaceSelector",
-        tuple(commands),
-        "meanwhile everything is created without its check: that is for its owner to decide",
-    )
-    return assessment.finding(sentence, advice, [case, *found])
-
-
-_TOO_LONG = lazy_regex(r'Invalid value: "([^"]+)": must be no more than (\d+) (?:bytes|characters)')
-_HOST_NAME = lazy_regex(r'spec\.hostname: Invalid value: "([^".]+\.[^"]+)"')
-HASH = 11
-"""Length of the hash, with its hyphen, that the StatefulSet controller appends for the label controller-revision-hash."""
-
-
-@cause("The workload's name is too long", "creation", needs=("events",))
-def name_too_long(case: Case) -> Hypothesis | None:
-    """The name of the workload is too long: the API server refuses the labels or names that its controller makes from it."""
-    failure = find_creation_failure(case, _TOO_LONG, pods_only=False)
-    if failure is None or not failure.match[1].startswith(case.name[:40]):
-        return _with_dot(case)
-    value, max_ = failure.match[1], int(failure.match[2])
-    longest = max_ - max(len(value) - len(case.name), HASH if case.kind == "StatefulSet" else 0)
-    sentence = (
-        f"the name of {case.label} has {len(case.name)} characters, and {failure.subject} cannot be created: {value}, which is made "
-        f"from it, has {len(value)}, and {max_} are allowed"
-    )
-    advice = Fix(
-        f"Create the {case.kind} again with a name of at most {longest} characters: a name cannot be changed",
+@refusal("The workload's name is too long")
+def name_too_long(case: Case, refused: Refusal) -> Explanation:
+    """The name of the workload is too long or has a dot: the API server refuses the labels or names that are made from it."""
+    value, limit = refused.match.groups()
+    told = f"{refused.subject} cannot be created: {refused.message}"
+    if not value.startswith(case.name[:40]):
+        return Explanation(told, Fix(f"Correct {value} in the template"), title="A value in the template is not valid")
+    # The StatefulSet controller appends a hash of 11 characters for the label controller-revision-hash.
+    added = max(len(value) - len(case.name), 11 if case.kind == "StatefulSet" else 0)
+    fix = Fix(
+        f"Create the {case.kind} again with a name {f'of at most {int(limit) - added} characters' if limit else 'without dots'}: a name cannot be changed",
         (case.show_yaml(),),
         "claims are named after their StatefulSet: keep those that have data until it is moved",
     )
-    return failure.assess(case).finding(sentence, advice)
-
-
-def _with_dot(case: Case) -> Hypothesis | None:
-    """Find a name that is valid for the workload, but not as the host name of its pods."""
-    failure = find_creation_failure(case, _HOST_NAME, pods_only=False)
-    if failure is None or not failure.match[1].startswith(case.name):
-        return None
-    sentence = f"the name of {case.label} has a dot, and {failure.subject} cannot be created: its host name {failure.match[1]} must have none"
-    advice = Fix(
-        f"Create the {case.kind} again with a name without dots, such as {case.name.replace('.', '-')}: a name cannot be changed",
-        (case.show_yaml(),),
+    flaw = f"{len(case.name)} characters" if limit else "a dot"
+    return Explanation(
+        f"the name of {case.label} has {flaw}, and {told}", fix, title="" if limit else "The workload's name has a dot"
     )
-    title = "The workload's name is not a valid host name"
-    return failure.assess(case).finding(sentence, advice, title=title)
+
+
+WEBHOOKS = ("validatingwebhookconfigurations", "mutatingwebhookconfigurations")
+
+
+def _configurations(case: Case, webhook: str) -> list[Obj]:
+    found = (c for resource in WEBHOOKS for c in case.evidence.list(f"{resource}.admissionregistration.k8s.io"))
+    return [c for c in found if any(w.get("name") == webhook for w in c.get("webhooks") or ())]
+
+
+@refusal("An admission webhook denies the pods", WEBHOOKS[0])
+def webhook_refused(case: Case, refused: Refusal) -> Explanation:
+    """An admission webhook refuses what the controller tries to create."""
+    name, reason = refused.match.groups()
+    shown = get(",".join(WEBHOOKS), o="yaml") | grep(name, B=20)
+    fix = Fix(f"Change the template as {name} requires, or ask its owner to allow it", (shown,))
+    told = f"webhook {name} refuses {refused.subject}: {reason.strip() or 'it gives no reason'}"
+    return Explanation(told, fix, [case, *_configurations(case, name)])
+
+
+_FAILED_CALLS = {
+    "is before": (
+        "has a certificate that is not valid yet",
+        "Compare the clocks of the control plane and of its issuer",
+    ),
+    "has expired": (
+        "has a certificate that has expired",
+        "Renew its certificate, and see why that did not happen by itself",
+    ),
+    "unknown authority": ("has a certificate that the API server does not trust", "Put its authority into caBundle"),
+    "x509": ("has a certificate for another name", "Issue its certificate for SERVICE.NAMESPACE.svc"),
+    "no endpoints": ("has no ready pod", "Bring its server back"),
+    "connection refused": ("refuses the connection", "Bring its server back, or correct the targetPort of its Service"),
+    'service "': (
+        "names a Service that does not exist",
+        "Install it again, or remove its configuration if it is unused",
+    ),
+    "deadline|time(d )?out": (
+        "does not answer in time: most often the control plane cannot reach the port of its pod",
+        "See that its pods run, and that no firewall or NetworkPolicy keeps the control plane from their port",
+    ),
+    "": ("does not answer", "Bring its server back, or correct clientConfig of its configuration"),
+}
+"""What the API server says, what it means, and what to do."""
+
+
+@refusal("An admission webhook is unreachable", WEBHOOKS[0], "services")
+def webhook_unreachable(case: Case, refused: Refusal) -> Explanation:
+    """An admission webhook cannot be called, and nothing is created without its answer."""
+    name, message = refused.match.groups()
+    address = re.search(r"https://([a-z0-9-]+)\.([a-z0-9-]+)\.svc", message)
+    service = case.evidence.get("services", address[2], address[1]) if address else None
+    name, found = name or (address[1] if address else ""), _configurations(case, name)
+    reason = re.sub(r"https://\S+", "", message)
+    problem, summary = next(told for pattern, told in _FAILED_CALLS.items() if re.search(pattern, reason, re.I))
+    steps = [get(",".join(WEBHOOKS), o="yaml") | grep(name, B=20)]
+    steps += [get("endpoints,pods", n=address[2]) | grep(address[1])] if address else []
+    risk = "whether pods may be created without its check meanwhile (failurePolicy: Ignore) is for its owner to decide"
+    # If its pods are ready, the Service may lead to the wrong port.
+    server = service and (service if case.ready_behind(service) else next(iter(case.servers_of(service)), service))
+    if server and ObjectRef.of(server) == case.ref and case.creation_failures:
+        told = f"{case.label} answers webhook {name}, which also concerns its own pods: as none of them runs, none can be created"
+        summary = f"Set failurePolicy to Ignore until it runs, and exclude {case.namespace} in the namespaceSelector"
+        patches = (Patch(ObjectRef.of(c), ("failurePolicy: Fail", "failurePolicy: Ignore"), "text") for c in found)
+        return Explanation(told, Fix(summary, tuple(patches), risk), [case, *found])
+    if service and problem.startswith("does not answer") and (policy := _closed_by(case, service)):
+        problem, found = f"is closed to the API server by {label_of(policy)}", [policy, *found]
+        summary = (
+            f"Let {label_of(policy)} admit the addresses of the control plane (ipBlock) to the port of the webhook"
+        )
+    told = f"webhook {name} {problem}, so {refused.subject} cannot be created: {message.strip()}"
+    suspect = ObjectRef.of(server) if server else None
+    return Explanation(told, Fix(summary, tuple(steps), risk), [case, *found], f"Webhook {name} {problem}", suspect)
+
+
+def _closed_by(case: Case, service: Obj) -> Obj | None:
+    """Return the policy that admits no address outside of the pods to the port of a webhook."""
+    for pod, port in zip(case.ready_behind(service), ports_of(service), strict=False):
+        return closed_from_outside(case.evidence, pod, port.number_at(pod) or 0)
+    return None
+
+
+@cause("The API server rejects a change", "creation", "mechanism", needs=("events",))
+def change_refused(case: Case) -> Hypothesis | None:
+    """The API server refuses a change of an object, as the output of kubectl or Helm says, or that its controller deletes an old pod."""
+    event = case.last_event(REFUSED)
+    if event is not None and "disruption budget" not in event.message:  # The budget is a cause of its own.
+        meaning, change = case.meaning_of(event.message), case.last_event(CHANGED)
+        is_immutable = "updates to statefulset spec for fields other than" in event.message
+        summary = (meaning and meaning.advice) or "Correct what the message names, and apply it again"
+        fix = Fix(summary, (Delete(case.ref, orphan=True) if is_immutable else case.show_yaml(),))
+        what, why = f" ({change.message})" if change else "", f"{meaning.text}: " if meaning else ""
+        sentence = f"a change of {case.label}{what} is refused, so it stays as it was: {why}{event.message}"
+        return Assessment().proves(event.message, "the output of the command", event.last).finding(sentence, fix)
+    denials = [e for e in case.events if e.reason == "FailedDelete" and re.search("denied|webhook", e.message)]
+    if not denials or case.now - denials[-1].last > LONGEST_RETRY or not (case.outdated or case.pods[case.desired :]):
+        return None
+    fix = Fix(
+        "Find out what this webhook or policy protects, and meet its condition. The controller tries again by itself",
+        (get(WEBHOOKS[0]),),
+        "operators refuse it while a member must not stop: do not remove the webhook",
+    )
+    return (
+        Assessment().proves(denials[-1]).finding(f"{case.label} cannot remove an old pod: {denials[-1].message}", fix)
+    )

@@ -1,31 +1,45 @@
-"""Why the API server refuses an object: LimitRanges, quotas and SecurityContextConstraints."""
+"""Why the API server refuses what a controller creates: by its message, or by running its admission on the objects."""
 
 import re
+from collections.abc import Iterator
 from dataclasses import dataclass, replace
 
-from quorate.diagnose.case import Case, CreationFailure
-from quorate.diagnose.hypothesis import Assessment, Hypothesis
+from quorate.diagnose.case import Case, CreationFailure, per_case
 from quorate.kube import Obj
-from quorate.kube.clock import SECOND, Duration
-from quorate.kube.objects import annotations_of, containers_in, name_of, resources_of, status_of
-from quorate.kube.pod import totals
-from quorate.kube.quantity import compare, parse
-from quorate.kube.regexes import lazy_regex
-from quorate.model.command import VALUE, command, placeholder
+from quorate.kube.claims import default_class, has_class
+from quorate.kube.objects import annotations_of, labels_of, name_of, status_of
+from quorate.kube.pod import claim_names
+from quorate.kube.quantity import add, parse
+from quorate.kube.quota import matches_scopes, scopes_of, unspecified_resources, usage
+from quorate.model.command import VALUE
 from quorate.model.evidence import Evidence
-from quorate.model.fix import Fix, Manual, ObjectRef, Patch
-from quorate.model.wording import plural
+from quorate.model.fix import Fix, ObjectRef, Patch
+from quorate.model.unknown_fields import UNNAMED_CONTAINER
 
-# Creation failures, distinguished by the message of the API server.
-
-LONGEST_RETRY: Duration = 1000 * SECOND
-"""The longest pause of a controller between two tries that fail."""
+CLAIMS, CLASSES = "persistentvolumeclaims", "priorityclasses.scheduling.k8s.io"
+MESSAGES = {
+    "webhook_refused": r'admission webhook "([^"]+)" denied the request(?: without explanation)?:? ?(.*)',
+    "webhook_unreachable": r'failed calling webhook "([^"]+)": (.*)',
+    "policy_refused": r"ValidatingAdmissionPolicy '([^']+)' with binding '[^']+' denied request: (.*)",
+    "pod_security_refused": r'violates PodSecurity "([^":]+)[^"]*": (.*)',
+    "quota_exceeded": r"(?:exceeded|failed) quota: ([^\s,:]+)(?:: must specify (.+)|, requested: (.+?), used: (.+?), limited: (.+))",
+    "limit_range_refused": r"(?:usage|ratio) per (?:Container|Pod|Persistent)|requests: .*must be less than or equal to \S+ limit",
+    "service_account_missing": r'serviceaccount "?([^" ]+)"? not found',
+    "priority_class_missing": r"no PriorityClass with name (\S+) was found",
+    "name_too_long": r'Invalid value: "([^"]+)": must (?:be no more than (\d+) (?:bytes|characters)|not contain dots)',
+    "creation_refused": "",
+}
+"""The cause that each message of the API server names. The first that fits counts."""
 
 
 @dataclass(frozen=True, slots=True)
-class StatusError:
-    failure: CreationFailure
+class Refusal:
+    """The last refusal. `is_stated`: the API server has said so; else it follows from the objects."""
+
+    cause: str
     match: re.Match[str]
+    failure: CreationFailure
+    is_stated: bool
 
     @property
     def message(self) -> str:
@@ -33,63 +47,102 @@ class StatusError:
 
     @property
     def subject(self) -> str:
-        if self.failure.name:
-            return f"{self.failure.what} {self.failure.name}"
-        return {"pod": "its pods", "claim": "its PVCs", "replicaset": "its new ReplicaSet", "job": "its next run"}[
-            self.failure.what
-        ]
-
-    def assess(self, case: Case) -> Assessment:
-        failure = self.failure
-        out = Assessment(*missing_pods(case)).proves(self.message, failure.where, failure.first)
-        if failure.count > 1:
-            out.notes(f"refused {plural(failure.count, 'time')}", failure.where, failure.last)
-        return out
+        unnamed = {"job": "its next run", "claim": "its PVCs"}.get(self.failure.what, "its pods")
+        return f"{self.failure.what} {self.failure.name}" if self.failure.name else unnamed
 
 
-def find_creation_failure(case: Case, pattern: re.Pattern[str], *, pods_only: bool = True) -> StatusError | None:
-    """Return the latest creation failure whose message matches."""
-    for failure in case.creation_failures:
-        if pods_only and failure.what == "replicaset":
-            continue
-        match = pattern.search(failure.message)
-        if match is not None:
-            return StatusError(failure, match)
-    return None
-
-
-def missing_pods(case: Case) -> list[str]:
-    return [case.label, *(f"Pod/{n}" for n in case.missing)]
-
-
-def retried_soon(case: Case, failure: CreationFailure, gone: str, where: str) -> Hypothesis | None:
-    """Return that a refusal is over and the controller has only not tried again yet; None if it should have by now."""
-    if failure.last is None or case.now - failure.last > LONGEST_RETRY:
+@per_case
+def refusal_of(case: Case) -> Refusal | None:
+    """Return why pods, claims or runs of the object are refused; None if nothing shows that they are."""
+    failures = [f for f in case.creation_failures if f.what != "replicaset"]
+    stated = next((f for f in failures if f.message.strip()), None)
+    failure = stated or next(_predicted(case), None) or next(iter(failures), None)
+    if failure is None:
         return None
-    assessment = Assessment().proves(gone, where)
-    assessment.notes(f"the last try: {failure.message.strip()}", failure.where, failure.last)
-    sentence = f"{case.label} waits for the next try of its controller: {gone}"
-    advice = Fix("Wait: the pauses between its tries double, up to 17 minutes")
-    title = "The cause of the rejected pods is fixed"
-    return assessment.finding(sentence, advice, title=title, severity="progress")
+    matches = ((cause, re.search(pattern, failure.message, re.S)) for cause, pattern in MESSAGES.items())
+    return next(Refusal(cause, match, failure, stated is not None) for cause, match in matches if match)
 
 
-# Check pods and PVCs against a LimitRange, as the API server does.
+def _predicted(case: Case) -> Iterator[CreationFailure]:
+    """Yield what the API server would say: events expire, and what is refused at `kubectl apply` leaves none."""
+    if not (wanted := wanted_objects(case)):
+        return
+    resource, obj = wanted[0]
+    said = [*(_against_pod(case, obj) if resource == "pods" else ()), *_against_amounts(case, wanted[0], wanted[-1])]
+    for message, where in said:
+        yield CreationFailure("pod" if resource == "pods" else "claim", name_of(obj), message, where, None)
 
 
-def limit_violations(limit_range: Obj, pod: Obj) -> list[str]:
-    """Return every limit that the pod or one of its containers violates: "container app requests 2 cpu, the maximum is 1"."""
-    violations: list[str] = []
-    for item in limit_range["spec"].get("limits") or ():
-        if item.get("type") == "Container":
-            for container in containers_in(pod["spec"]):
-                resources = container.get("resources") or {}
-                requests = {**(item.get("defaultRequest") or {}), **(resources.get("requests") or {})}
-                limits = {**(item.get("default") or {}), **(resources.get("limits") or {})}
-                violations += _bounds(f"container {container.get('name')}", item, requests, limits)
-        elif item.get("type") == "Pod":
-            violations += _bounds("the pod", item, totals(pod["spec"], "requests"), totals(pod["spec"], "limits"))
-    return violations
+def _against_pod(case: Case, pod: Obj) -> Iterator[tuple[str, str]]:
+    from quorate.simulator.apiserver.admission import pod_security  # Few diagnoses need it.
+
+    account, priority = pod["spec"].get("serviceAccountName") or "default", pod["spec"].get("priorityClassName")
+    if case.was_read("serviceaccounts") and case.find("serviceaccounts", account) is None:
+        yield f'serviceaccount "{account}" not found', case.label
+    if priority and case.evidence.was_read(CLASSES) and case.evidence.get(CLASSES, "", priority) is None:
+        yield f"no PriorityClass with name {priority} was found", case.label
+    namespace = case.evidence.get("namespaces", "", case.namespace) or {"metadata": {}}
+    standard = pod_security.policy_of(dict(labels_of(namespace)))[0].enforce
+    if violations := pod_security.violations(standard, pod):
+        yield f'violates PodSecurity "{standard}": {pod_security.details(violations)}', f"Namespace/{case.namespace}"
+
+
+def _against_amounts(case: Case, *wanted: tuple[str, Obj]) -> Iterator[tuple[str, str]]:
+    from quorate.simulator.apiserver.admission.limits import claim_errors, pod_errors
+
+    for resource, obj in wanted:
+        for ranges in case.listed("limitranges") if obj["spec"] != _UNKNOWN_CLAIM else ():
+            check = pod_errors if resource == "pods" else claim_errors
+            yield from ((e, f"LimitRange/{name_of(ranges)}") for e in check(obj, ranges["spec"].get("limits") or []))
+        for quota in (q for q in case.listed("resourcequotas") if matches_scopes(resource, obj, scopes_of(q))):
+            name, (hard, used), asked = name_of(quota), amounts_of(quota), usage(resource, obj)
+            if resource == "pods" and (unset := unspecified_resources(obj, hard)):
+                yield f"failed quota: {name}: must specify {unset}", f"ResourceQuota/{name}"
+            if over := needed_limits(quota, asked):
+                parts = [",".join(f"{n}={amounts.get(n, 0)}" for n in over) for amounts in (asked, used, hard)]
+                yield (
+                    "exceeded quota: {}, requested: {}, used: {}, limited: {}".format(name, *parts),
+                    f"ResourceQuota/{name}",
+                )
+
+
+_UNKNOWN_CLAIM = {"resources": {"requests": {"storage": "1"}}}
+
+
+def wanted_objects(case: Case) -> list[tuple[str, Obj]]:
+    """Return the pods and claims that should exist and do not, each with its resource, as admission would see them."""
+    lacking = {n: _UNKNOWN_CLAIM for p in case.in_stage("unscheduled") for n in claim_names(p.pod)}
+    pods = []
+    if (case.missing_count and not case.waits_for_earlier_pod) or case.creation_failures:
+        pods = [("pods", _next_pod(case))] * max(case.missing_count, 1)
+        default = default_class(case.evidence.list("storageclasses.storage.k8s.io"))
+        for template in case.spec.get("volumeClaimTemplates") or ():
+            of_class = {"storageClassName": name_of(default)} if default and not has_class(template) else {}
+            lacking |= {f"{name_of(template)}-{pod}": template["spec"] | of_class for pod in case.missing}
+    claims = [{"metadata": {"name": n}, "spec": spec} for n, spec in lacking.items() if case.claim_named(n) is None]
+    return [*pods, *((CLAIMS, claim) for claim in claims if case.was_read(CLAIMS))]
+
+
+def _next_pod(case: Case) -> Obj:
+    from quorate.simulator.apiserver.admission.limits import apply_defaults
+
+    unread = [{"name": UNNAMED_CONTAINER}] if case.creation_failures else []
+    pod = {"metadata": {"name": ""}, "spec": {**case.pod_spec, "containers": case.pod_spec.get("containers") or unread}}
+    for ranges in case.listed("limitranges"):
+        pod = apply_defaults(pod, ranges)
+    return pod
+
+
+def amounts_of(quota: Obj) -> tuple[Obj, Obj]:
+    """Return what a quota allows, and what is used."""
+    return status_of(quota).get("hard") or quota["spec"].get("hard") or {}, status_of(quota).get("used") or {}
+
+
+def needed_limits(quota: Obj, asked: dict[str, str]) -> dict[str, str]:
+    """Return the entries of a quota that have no room for these further amounts, each with the limit that would have."""
+    hard, used = amounts_of(quota)
+    totals = {n: add(str(used.get(n, 0)), amount) for n, amount in asked.items() if n in hard}
+    return {n: total for n, total in totals.items() if parse(total) > parse(str(hard[n]))}
 
 
 def has_default_limit(pod: Obj, container: str, resource: str) -> bool:
@@ -97,32 +150,6 @@ def has_default_limit(pod: Obj, container: str, resource: str) -> bool:
     note = str(annotations_of(pod).get("kubernetes.io/limit-ranger") or "")
     parts = (part.strip().partition(" limit for ") for part in note.removeprefix("LimitRanger plugin set:").split(";"))
     return any(resource in given.split(", ") and whose.split()[-1:] == [container] for given, _, whose in parts)
-
-
-def claim_limit_violations(limit_range: Obj, claim: Obj) -> list[str]:
-    """Return every limit that a PVC or volumeClaimTemplate violates."""
-    requests = resources_of(claim["spec"], "requests")
-    violations: list[str] = []
-    for item in limit_range["spec"].get("limits") or ():
-        if item.get("type") == "PersistentVolumeClaim":
-            violations += _bounds(f"PVC {claim['metadata'].get('name')}", item, requests, {})
-    return violations
-
-
-def _bounds(subject: str, item: Obj, requests: dict[str, str], limits: dict[str, str]) -> list[str]:
-    violations = []
-    for name, min_ in (item.get("min") or {}).items():
-        amount = requests.get(name) or limits.get(name)
-        if amount is not None and compare(amount, min_) < 0:
-            violations.append(f"{subject} requests {amount} {name}, the minimum is {min_}")
-    for name, max_ in (item.get("max") or {}).items():
-        amount = limits.get(name) or requests.get(name)
-        if amount is not None and compare(amount, max_) > 0:
-            violations.append(f"{subject} requests {amount} {name}, the maximum is {max_}")
-    return violations
-
-
-# Quotas that have no room for another object. The API server tells that only to the client that creates one: no event does.
 
 
 @dataclass(frozen=True, slots=True)
@@ -144,65 +171,16 @@ class FullQuota:
 
     def before(self, advice: Fix) -> Fix:
         """Return the advice to create the object, with the step that makes room for it."""
-        meta, more = self.quota["metadata"], str(int(self.used) + 1) if self.used.isdecimal() else VALUE
-        command = Patch(
-            ObjectRef("ResourceQuota", meta["namespace"], meta["name"]), {"spec": {"hard": {self.limit: more}}}
-        )
-        return replace(
-            advice,
-            title=f"Raise {self.limit} in quota {meta['name']}, or ask its owner to. {advice.title}",
-            steps=(command, *advice.steps),
-        )
+        more = str(int(self.used) + 1) if self.used.isdecimal() else VALUE
+        patch = Patch(ObjectRef.of(self.quota), {"spec": {"hard": {self.limit: more}}})
+        title = f"Raise {self.limit} in quota {name_of(self.quota)}, or ask its owner to. {advice.title}"
+        return replace(advice, title=title, steps=(patch, *advice.steps))
 
 
 def full_count(evidence: Evidence, namespace: str, resource: str, *others: str) -> FullQuota | None:
     """Return a quota that allows no more objects of a resource, or has used up one of these other entries."""
     for quota in evidence.list("resourcequotas", namespace):
-        status = status_of(quota)
-        hard, used = status.get("hard") or quota["spec"].get("hard") or {}, status.get("used") or {}
-        for name in (resource, f"count/{resource}", *others):
-            if name in hard and name in used and parse(str(used[name])) >= parse(str(hard[name])):
-                return FullQuota(quota, name, str(hard[name]), str(used[name]))
+        hard, used = amounts_of(quota)
+        for name in needed_limits(quota, {n: "1" for n in (resource, f"count/{resource}", *others) if n in used}):
+            return FullQuota(quota, name, str(hard[name]), str(used[name]))
     return None
-
-
-# What OpenShift forbids to pods: its message lists what each SecurityContextConstraints says, most of which does not concern
-# them.
-
-_REFUSED = lazy_regex(r"unable to validate against any security context constraint: *\[(.*)", re.S)
-_FIELD = lazy_regex(r"([A-Za-z]\w*(?:\[\d+\])?): Invalid value: ((?:\[\]int64)?\S+?): ")
-_HOST = lazy_regex(r"host|privileged|hostPath", re.I)
-
-
-def refused_fields(message: str) -> list[str] | None:
-    """Return the fields that no constraint allows ("fsGroup 1000"); [] if the message names none; None if it is another message."""
-    found = _REFUSED.search(message)
-    if found is None:
-        return None
-    fields = []
-    for name, value in _FIELD.findall(found[1]):
-        number = re.fullmatch(r"\[\]int64\{(\d+)\}", value)
-        fields.append(f"{name} {number[1] if number is not None else value}")
-    return list(dict.fromkeys(fields))
-
-
-def advice_for(fields: list[str], namespace: str, account: str) -> Fix:
-    """Return how pods with such fields become possible."""
-
-    def allow(constraint: str) -> Manual:
-        user = account or placeholder("serviceaccount")
-        return Manual(command("oc", "adm", "policy", "add-scc-to-user", constraint, z=user, n=namespace))
-
-    if any(_HOST.search(field) for field in fields):
-        return Fix(
-            "They want to use their node itself. If that is their purpose (agents, drivers), let their service account use a constraint that allows it",
-            (allow("privileged"),),
-            "with it the pods can do everything on their node: ask the cluster's security team",
-        )
-    constraint = "anyuid" if any(re.search(r" 0$", f) for f in fields) else "nonroot-v2"
-    return Fix(
-        "Take these fields out of the securityContext (charts mostly have a value for it): OpenShift then sets a user and group of the namespace itself. If the "
-        f"image needs its own user, let the service account use the constraint {constraint}",
-        (allow(constraint),),
-        "it holds for all pods of that service account",
-    )

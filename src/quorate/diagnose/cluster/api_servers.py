@@ -1,31 +1,14 @@
-"""The servers of the API that run in the cluster: the control plane, and APIServices such as metrics-server."""
+"""APIServices: API groups that are served by servers in the cluster, such as metrics-server."""
 
 from dataclasses import dataclass
 
 from quorate.kube import Obj
 from quorate.kube.api_resources import API_SERVICES
 from quorate.kube.clock import Instant
-from quorate.kube.objects import annotations_of, controller_of, name_of
+from quorate.kube.objects import name_of
 from quorate.kube.pod import condition
 from quorate.model.events import transition_at
 from quorate.model.evidence import Evidence
-
-# The pods of the control plane that a kubelet runs by itself.
-
-
-def is_static(pod: Obj) -> bool:
-    """Whether a kubelet made the pod from a file: changes by the API have no effect."""
-    annotations = annotations_of(pod)
-    return (controller_of(pod) or {}).get("kind") == "Node" or "kubernetes.io/config.mirror" in annotations
-
-
-def control_plane_pods(evidence: Evidence, component: str) -> list[Obj]:
-    """Return the pods of "etcd", "kube-apiserver" ... in kube-system; empty if the cluster hides them."""
-    found = evidence.list("pods", "kube-system")
-    return [p for p in found if name_of(p).startswith(f"{component}-") and is_static(p)]
-
-
-# APIServices: API groups that are served by servers in the cluster, such as metrics-server.
 
 
 @dataclass(frozen=True, slots=True)

@@ -6,7 +6,8 @@ from quorate.diagnose.case import Case, DiagnosedObject
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
 from quorate.kube.names import LEASES
-from quorate.kube.objects import key_text, name_of, uid_of
+from quorate.kube.objects import key_text, uid_of
+from quorate.kube.times import human_duration
 from quorate.model.events import Event, instant, parse_event
 from quorate.model.evidence import Evidence, remembered
 from quorate.model.external_owners import managed_fields_of, spec_writes
@@ -29,6 +30,13 @@ class Leader:
     def is_healthy(self) -> bool:
         return bool(self.holder) and not self.overdue
 
+    @property
+    def text(self) -> str:
+        if self.is_healthy:
+            return f"{self.holder} renews {self.label}"
+        late = f"{self.holder} has not renewed {self.label} for {human_duration(self.overdue)} past its duration"
+        return late if self.holder else f"no instance holds {self.label}"
+
 
 def leader_of(case: Case, component: str) -> Leader | None:
     """Return the leader of the component; None without a Lease, since some clusters hide their control plane."""
@@ -50,25 +58,9 @@ class Peers:
     processed_after: list[str]
 
 
-MANAGER_CONTROLLERS = frozenset(
-    {
-        "statefulset-controller",
-        "deployment-controller",
-        "daemonset-controller",
-        "replicaset-controller",
-        "job-controller",
-        "cronjob-controller",
-        "persistentvolume-controller",
-        "node-controller",
-        "taint-eviction-controller",
-        "disruption-controller",
-        "horizontal-pod-autoscaler",
-        "attachdetach-controller",
-        "endpoint-slice-controller",
-        "resource-quota-controller",
-    }
-)
-"""The controllers of the controller manager, by the names in their events."""
+_CONTROLLERS = ("statefulset", "deployment", "daemonset", "replicaset", "job", "cronjob", "node", "persistentvolume")
+MANAGER_CONTROLLERS = frozenset(f"{name}-controller" for name in _CONTROLLERS)
+"""Controllers of the controller manager, by the names in their events."""
 WATCHED = {"StatefulSet": "statefulsets.apps", "Deployment": "deployments.apps", "DaemonSet": "daemonsets.apps"}
 
 
@@ -91,40 +83,13 @@ def _observed_specs(evidence: Evidence, resource: str) -> list[tuple[Obj, Instan
 
 def processed_at(obj: Obj) -> Instant:
     """Return when its controller last wrote the status, or when the spec was last written if that is later."""
-    status_writes = [
-        w.at for w in managed_fields_of(obj) if w.subresource == "status" and w.manager == MANAGER and w.at is not None
-    ]
-    spec_writes_ = [w.at for w in spec_writes(obj) if w.at is not None]
-    return max([*status_writes, *spec_writes_], default=0)
+    writes = [w for w in managed_fields_of(obj) if w.subresource == "status" and w.manager == MANAGER]
+    return max((w.at or 0 for w in (*writes, *spec_writes(obj))), default=0)
 
 
 def unobserved_for(case: Case) -> Duration | None:
     """Return how long its newest spec has been unobserved; None if the time of the write is not known."""
     return None if case.spec_changed_at is None else case.now - case.spec_changed_at
-
-
-def manager_writes_after(case: Case, after: Instant) -> list[str]:
-    """Return the objects of the namespace that the controller manager has written after this time."""
-    out = []
-    for resource in ("pods", "replicasets.apps", "statefulsets.apps", "deployments.apps", "persistentvolumeclaims"):
-        for obj in case.listed(resource):
-            for entry in managed_fields_of(obj):
-                if entry.manager == MANAGER and entry.at is not None and entry.at > after:
-                    out.append(f"{obj.get('kind')}/{name_of(obj)}")
-                    break
-    return out
-
-
-def missing_since(case: Case) -> Instant | None:
-    """Return the time of the last deletion event of the first missing pod; None if there is none."""
-    if not case.missing:
-        return None
-    deletions = [
-        t.last
-        for t in case.evidence.events_named("Pod", case.namespace, case.missing[0])
-        if t.reason in ("Killing", "TaintManagerEviction")
-    ]
-    return max(deletions, default=None)
 
 
 RECENT: Duration = 2 * MINUTE

@@ -31,12 +31,12 @@ def check(attributes: AdmissionAttributes, reader: Reader) -> None:
         return
     for limit_range in reader.list("limitranges", attributes.namespace):
         items: list[Obj] = spec_of(limit_range).get("limits") or []
-        errors = _pod_errors(obj, items) if attributes.group_resource == "pods" else _claim_errors(obj, items)
+        errors = pod_errors(obj, items) if attributes.group_resource == "pods" else claim_errors(obj, items)
         if errors:
             raise new_forbidden(attributes, aggregate(errors))
 
 
-def _pod_errors(pod: Obj, items: list[Obj]) -> list[str]:
+def pod_errors(pod: Obj, items: list[Obj]) -> list[str]:
     spec, errors = pod["spec"], []
     for item in items:
         if item.get("type") == "Container":
@@ -80,7 +80,7 @@ def _ratio_errors(kind: str, name: str, max_: str, request: str | None, limit: s
     return [f"{bound}, but provided ratio is {float(ratio):f}"] if ratio > parse(max_) else []
 
 
-def _claim_errors(claim: Obj, items: list[Obj]) -> list[str]:
+def claim_errors(claim: Obj, items: list[Obj]) -> list[str]:
     """Check a PVC, which has requests but no limits."""
     amounts = {"request": resources_of(claim["spec"], "requests")}
     of_claims = (item for item in items if item.get("type") == "PersistentVolumeClaim")
@@ -97,11 +97,11 @@ def admit(attributes: AdmissionAttributes, reader: Reader) -> Obj | None:
     if pod is None or attributes.subresource:
         return pod
     for limit_range in reader.list("limitranges", attributes.namespace):
-        pod = _apply_defaults(pod, limit_range)
+        pod = apply_defaults(pod, limit_range)
     return pod
 
 
-def _apply_defaults(pod: Obj, limit_range: Obj) -> Obj:
+def apply_defaults(pod: Obj, limit_range: Obj) -> Obj:
     limits: dict[str, str] = {}
     requests: dict[str, str] = {}
     for item in spec_of(limit_range).get("limits") or ():
