@@ -1,210 +1,23 @@
-"""PVCs that are not bound, and volumes that are not attached or mounted."""
+"""The path from a pod to its data: PVC, StorageClass, PersistentVolume, attachment and mount. `causes/volumes.py` walks it."""
 
-import re
 from dataclasses import dataclass
 
-from quorate.diagnose.case import Case
-from quorate.diagnose.hypothesis import Assessment, Hypothesis
+from quorate.diagnose.case import Case, per_case
+from quorate.diagnose.hypothesis import Assessment
 from quorate.kube import Obj
-from quorate.kube.claims import has_class, storage_class_name, volume_name, waits_for_consumer
-from quorate.kube.clock import MINUTE, Instant
-from quorate.kube.objects import annotations_of, name_of, status_of
+from quorate.kube.claims import SELECTED_NODE, storage_class_name, volume_name, volume_of, waits_for_consumer
+from quorate.kube.clock import Duration, Instant
+from quorate.kube.objects import annotations_of, name_of
 from quorate.kube.pod import claim_names
 from quorate.kube.regexes import lazy_regex
-from quorate.model.command import describe, get, grep, placeholder
-from quorate.model.events import Event, created_at, deleted_at
-from quorate.model.fix import Delete, Fix, ObjectRef, Patch, Step
+from quorate.model.events import Event, created_at
 from quorate.model.pod_state import PodState
-from quorate.model.wording import some
-
-# PVCs that are not bound, with their storage classes and events.
+from quorate.model.unknown_fields import is_from_text
 
 CLASSES = "storageclasses.storage.k8s.io"
-NO_PROVISIONER = "kubernetes.io/no-provisioner"
-"""The provisioner of a class whose volumes people create."""
-
-
-@dataclass(frozen=True, slots=True)
-class PendingClaim:
-    """A PVC that is not bound. `storage_class` is None if it does not exist or was not read, or if the PVC names none."""
-
-    obj: Obj
-    class_name: str
-    storage_class: Obj | None
-    events: list[Event]
-    since: Instant | None
-
-    @property
-    def name(self) -> str:
-        return name_of(self.obj)
-
-    @property
-    def label(self) -> str:
-        return f"PersistentVolumeClaim/{self.name}"
-
-    @property
-    def volume_name(self) -> str:
-        """The volume that the PVC names, or "". Such a PVC binds to no other volume and is not provisioned."""
-        return volume_name(self.obj)
-
-    def newest_event(self, *reasons: str) -> Event | None:
-        """Return the newest event with one of these reasons."""
-        return next((t for t in reversed(self.events) if t.reason in reasons), None)
-
-    @property
-    def delayed(self) -> bool:
-        """Whether its class binds PVCs only when a pod is scheduled (WaitForFirstConsumer)."""
-        return waits_for_consumer(self.storage_class) or self.newest_event("WaitForFirstConsumer") is not None
-
-    def assess(self, weight: float, text: str) -> Assessment:
-        return Assessment().supports(weight, text, f"{self.label} status.phase", self.since)
-
-
-def pending_claims(case: Case) -> list[PendingClaim]:
-    """Return the PVCs of the case that are not bound, by name."""
-    classes = ((claim, storage_class_name(claim)) for claim in case.pending_claims)
-    return [PendingClaim(c, name, case.class_named(name), case.events_of(c), created_at(c)) for c, name in classes]
-
-
-OFTEN = 4
-
-
-def repeated_provisioning(claim: PendingClaim) -> Event | None:
-    """Return the event of a provisioner that has started repeatedly: a successful one starts only once."""
-    event = claim.newest_event("Provisioning")
-    return event if event is not None and event.count >= OFTEN else None
-
-
-def has_class_name(claim: Obj) -> bool:
-    return has_class(claim) and bool(storage_class_name(claim))
-
-
-def waits_for_node(claim: PendingClaim) -> bool:
-    """Whether the PVC waits for its pod to be scheduled, which is normal for its class."""
-    if not claim.delayed or claim.volume_name:
-        return False
-    return not annotations_of(claim.obj).get("volume.kubernetes.io/selected-node")
-
-
-def concerned_objects(case: Case, claims: list[PendingClaim]) -> list[str]:
-    users = [p.label for f in claims for p in case.pods_using(f.obj)]
-    return [*(f.label for f in claims), *users]
-
-
-def list_names(claims: list[PendingClaim]) -> str:
-    return some([claim.name for claim in claims], 3)
-
-
-# Advice that gives another storage class to a PVC that was never bound. The field is immutable.
-
-LIST_CLASSES = get("storageclass")
-
-
-def change_class(case: Case, claim: PendingClaim, other: str, first_choice: str) -> Fix:
-    """Return the advice `first_choice`, and else to re-create the PVC with the class `other` ("": none is known)."""
-    summary = f"{first_choice}. A PVC's class is immutable: to use another one, "
-    source = claim.obj["spec"].get("dataSource") or claim.obj["spec"].get("dataSourceRef")
-    commands: tuple[Step, ...] = ()
-    if not _is_from_template(case, claim):
-        summary += "replace the PVC with one that names it"
-        commands = (Patch(ObjectRef.of(claim.obj), {"spec": {"storageClassName": other}}, recreate="cascade"),)
-        risk = "the PVC was never bound, so it holds no data"
-    elif source:
-        summary += "re-create the PVC with its source, at a time when its pod does not exist"
-        risk = f"do not just delete the PVC: {case.label} would make one from its template, maybe empty, not from {source.get('name')}"
-    else:
-        summary += (
-            "delete the empty PVC, and correct the template by re-creating the StatefulSet without deleting its pods"
-        )
-        alike = sorted({claim.name, *(c.name for c in pending_claims(case) if _is_alike(case, c, claim))})
-        lines = tuple(f"storageClassName: {name}\n" for name in (claim.class_name or '""', other))
-        commands = (
-            Patch(case.ref, lines, "text", recreate="orphan"),
-            *(Delete(case.ref_to("PersistentVolumeClaim", name)) for name in alike),
-        )
-        risk = (
-            "volumeClaimTemplates are immutable, so the StatefulSet is deleted and created again; its pods stay, and a PVC that was "
-            "never bound holds no data"
-        )
-    return Fix(summary, (LIST_CLASSES, *(commands if other else ())), risk)
-
-
-def _is_alike(case: Case, other: PendingClaim, claim: PendingClaim) -> bool:
-    """Whether it waits for the same class, and nothing is lost with it."""
-    has_data = other.volume_name or other.obj["spec"].get("dataSource") or other.obj["spec"].get("dataSourceRef")
-    return other.class_name == claim.class_name and not has_data and _is_from_template(case, other)
-
-
-def _is_from_template(case: Case, claim: PendingClaim) -> bool:
-    """Whether a StatefulSet re-creates the PVC after a deletion. By its name: a dump may lack the templates."""
-    volumes = case.pod_spec.get("volumes") or ()
-    is_named = any((v.get("persistentVolumeClaim") or {}).get("claimName") == claim.name for v in volumes)
-    return case.kind == "StatefulSet" and not is_named and bool(re.search(rf"-{re.escape(case.name)}-\d+$", claim.name))
-
-
-# Attachments of a pod's volumes that are being deleted, and do not go: the driver does not detach the volume.
-
 ATTACHMENTS = "volumeattachments.storage.k8s.io"
-DETACHING = 2 * MINUTE
-"""Drivers report errors, and try again, while a cloud is still at a detachment that will succeed."""
-
-
-def failed_detachment(case: Case, pod: PodState) -> Hypothesis | None:
-    """Find an attachment that stays with an error. Until it is gone, no node gets the volume, not even the same one."""
-    claims = (case.claim_named(n) for n in claim_names(pod.pod))
-    volumes = {c["spec"].get("volumeName") for c in claims if c is not None} - {None}
-    for attachment in case.evidence.list(ATTACHMENTS):
-        spec, since = attachment["spec"], deleted_at(attachment)
-        volume, node = (spec.get("source") or {}).get("persistentVolumeName"), spec.get("nodeName")
-        error = (status_of(attachment).get("detachError") or {}).get("message")
-        if volume not in volumes or not error or since is None or case.now - since < DETACHING:
-            continue
-        if node in case.unreachable_nodes or (node != pod.node and _is_shared(case, str(volume))):
-            continue
-        label = f"VolumeAttachment/{name_of(attachment)}"
-        text = f"{label} has been in deletion for {case.age(since)}"
-        assessment = Assessment().proves(text, f"{label} metadata.deletionTimestamp", since)
-        assessment.proves(f"the detachment fails: {error}", f"{label} status.detachError")
-        sentence = f"{pod.name} cannot start: {text}, as {spec.get('attacher')} does not detach volume {volume} from {node}: {error}"
-        title = "The volume cannot be detached"
-        return assessment.finding(sentence, _advice(attachment), [label, pod], title=title)
-    return None
-
-
-def _is_shared(case: Case, name: str) -> bool:
-    """Whether several nodes can have the volume, so that one which keeps it holds no other up."""
-    volume = case.volume_named(name) or {"spec": {}}
-    return any(mode.endswith("Many") for mode in volume["spec"].get("accessModes") or ())
-
-
-def _advice(attachment: Obj) -> Fix:
-    spec = attachment["spec"]
-    return Fix(
-        f"Read in the log of the controller of {spec.get('attacher')} (container csi-attacher) why it fails, and see at the storage whether "
-        f"{spec.get('nodeName')} still has the volume. Once the driver has detached it, the attachment goes and the pod gets a new one",
-        (describe("volumeattachment", name_of(attachment)), get("pods", A=True, o="wide") | grep("csi", i=True)),
-        "keep the PVC, and the finalizer of the attachment: without it the volume counts as detached while the node may still have it",
-    )
-
-
-# Pods that wait for their volumes, with the events about attaching and mounting them.
-
-MULTI_ATTACH = lazy_regex(
-    r"Multi-Attach error|already (?:exclusively )?attached to (?:one|another) node|already used by pod|attached to (?:a )?different node"
-    r"|RESOURCE_IN_USE_BY_ANOTHER_RESOURCE|is already being used by|already attached to (?:node|an instance)|VolumeInUse|vol-\w+ is not 'available'",
-    re.I,
-)
-_HOLDER = lazy_regex(
-    r"(?:attached to (?:a )?different node |already attached to node[ (\"']*|being used by '?[^\s']*/instances/)([a-z0-9][\w.-]*\w)",
-    re.I,
-)
-DENIED = lazy_regex(r"permission denied|operation not permitted|access denied|EACCES|applyFSGroup failed", re.I)
-TIMED_OUT = lazy_regex(r"^Unable to (?:attach or )?mount volumes|timeout expired waiting for volumes", re.I)
-"""What the kubelet says besides, while it waits: it does not give the reason."""
-UNREGISTERED = lazy_regex(
-    r"driver name (\S+) not found in the list of registered CSI drivers|CSINode \S+ does not contain driver (\S+)"
-)
-MISSING_OBJECT = lazy_regex(r"(configmap|secret)s? \"|references non-existent", re.I)
+DRIVERS = "csidrivers.storage.k8s.io"
+_NOT_FOUND = lazy_regex(r'persistentvolumeclaim "([^"]+)" not found')
 
 
 @dataclass(frozen=True, slots=True)
@@ -217,44 +30,99 @@ class WaitingPod:
 
     @property
     def newest(self) -> Event | None:
-        return max([*self.attach, *self.mount], key=lambda t: t.last, default=None)
+        return max([*self.attach, *self.mount], key=lambda event: event.last, default=None)
 
 
-def holder_in(message: str) -> str:
-    """Return the node to which a volume is still attached according to an event; "" if it does not name it."""
-    found = _HOLDER.search(message)
-    return found[1] if found is not None else ""
-
-
-def unregistered_driver(message: str) -> str:
-    """Return the CSI driver that is not registered on the node according to an event; "" if it says no such thing."""
-    found = UNREGISTERED.search(message)
-    return (found[1] or found[2]) if found is not None else ""
-
-
-def start_driver(node: str, driver: str) -> Fix:
-    """Return the advice for a driver that does not run on a node."""
-    on = node or "the node"
-    return Fix(
-        f"Let the node plugin of {driver} run on {on}: its DaemonSet must tolerate the taints of the node and fit on it",
-        (
-            get("csinode", node or placeholder("node"), o="yaml"),
-            get("daemonsets", A=True) | grep("csi", i=True),
-            describe("node", node),
-        ),
-    )
-
-
+@per_case
 def pods_waiting_for_volumes(case: Case) -> list[WaitingPod]:
-    out = []
+    """Return the pods with failures to attach or mount that no success has followed."""
+    found = []
     for pod in case.in_stage("creating", "init"):
-        attach = case.events_of(pod.pod, "FailedAttachVolume")
-        mount = case.events_of(pod.pod, "FailedMount", "FailedMapVolume")
         successes = case.events_of(pod.pod, "SuccessfulAttachVolume", "Pulling", "Pulled")
-        last_success = max((t.last for t in successes), default=0)
-        # Failures before the last success no longer matter.
-        attach = [t for t in attach if t.last >= last_success]
-        mount = [t for t in mount if t.last >= last_success]
+        success = max((event.last for event in successes), default=0)
+        attach = [e for e in case.events_of(pod.pod, "FailedAttachVolume") if e.last >= success]
+        mount = [e for e in case.events_of(pod.pod, "FailedMount", "FailedMapVolume") if e.last >= success]
         if attach or mount:
-            out.append(WaitingPod(pod, attach, mount))
-    return out
+            found.append(WaitingPod(pod, attach, mount))
+    return found
+
+
+class VolumePath:
+    """A PVC with the pods that use it and what it leads to. An object is empty if it does not exist or was not read.
+
+    `name` is "" for a pod whose PVCs are not known: only the scheduler and the kubelet tell of its volumes then.
+    """
+
+    def __init__(self, case: Case, name: str, pods: list[PodState]) -> None:
+        self.case, self.name, self.pods = case, name, pods
+        self.label = f"PersistentVolumeClaim/{name}"
+        self.claim: Obj = (case.obj if case.label == self.label else case.claim_named(name)) or {}
+        self.spec: Obj = self.claim.get("spec") or {}
+        self.class_name = storage_class_name(self.claim) if self.claim else ""
+        self.storage_class: Obj = case.class_named(self.class_name) or {}
+        self.volume_name = volume_name(self.claim) if self.claim else ""
+        self.volume: Obj = case.volume_named(self.volume_name) or {}
+        self.events = case.events_of(self.claim) if self.claim else []
+        self.since: Instant | None = created_at(self.claim) if self.claim else None
+        self.phase: str = (self.claim.get("status") or {}).get("phase", "Pending") if self.claim else ""
+
+    def event(self, *reasons: str) -> Event | None:
+        """Return the newest event on the PVC with one of these reasons."""
+        return next((event for event in reversed(self.events) if event.reason in reasons), None)
+
+    def is_older(self, than: Duration) -> bool:
+        return self.since is None or self.case.now - self.since >= than
+
+    @property
+    def needs_volume(self) -> bool:
+        """Whether it is Pending, and names no volume of its own."""
+        return self.phase == "Pending" and not self.volume_name
+
+    @property
+    def source(self) -> Obj:
+        """The snapshot or PVC from which it is to be filled."""
+        return self.spec.get("dataSource") or self.spec.get("dataSourceRef") or {}
+
+    @property
+    def attachments(self) -> list[Obj]:
+        return [a for a in self.case.evidence.list(ATTACHMENTS) if self.volume_name and volume_of(a) == self.volume_name]
+
+    @property
+    def waiting(self) -> WaitingPod | None:
+        return next((w for w in pods_waiting_for_volumes(self.case) if any(w.pod.name == p.name for p in self.pods)), None)
+
+    def unscheduled(self, words: str) -> list[PodState]:
+        """Return the pods of which the scheduler says this."""
+        return [p for p in self.pods if p.stage == "unscheduled" and words in p.message]
+
+    def assess(self) -> Assessment:
+        """Begin an assessment that concerns the PVC and its pods."""
+        assessment = Assessment(self.label if self.name else None, *self.pods)
+        if self.phase == "Pending":
+            text = f"claim {self.name} is Pending{self.case.lasting(self.since)}"
+            assessment.notes(text, f"{self.label} status.phase", self.since)
+        return assessment
+
+
+@per_case
+def volume_paths(case: Case) -> list[VolumePath]:
+    """Return a path for each PVC, and for each pod that has not started and names none."""
+    users: dict[str, list[PodState]] = {name_of(claim): [] for claim in case.claims}
+    unknown = []
+    for pod in case.pods:
+        names = claim_names(pod.pod) or (_NOT_FOUND.findall(pod.message) if is_from_text(pod.pod) else [])
+        for name in dict.fromkeys(names):
+            users.setdefault(name, []).append(pod)
+        if not names and pod.stage in ("unscheduled", "creating", "config", "init"):
+            unknown.append(VolumePath(case, "", [pod]))
+    return [*(VolumePath(case, name, pods) for name, pods in users.items()), *unknown]
+
+
+def pending_claims(case: Case) -> list[VolumePath]:
+    return [path for path in volume_paths(case) if path.phase == "Pending"]
+
+
+def waits_for_node(path: VolumePath) -> bool:
+    """Whether the PVC waits for its pod to be scheduled, which is normal for its class (WaitForFirstConsumer)."""
+    is_delayed = waits_for_consumer(path.storage_class or None) or path.event("WaitForFirstConsumer") is not None
+    return is_delayed and path.needs_volume and not annotations_of(path.claim).get(SELECTED_NODE)

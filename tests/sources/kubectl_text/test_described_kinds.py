@@ -4,7 +4,6 @@ from typing import Any
 
 import pytest
 
-from quorate.sources.kubectl_text.problem_reports import reported_problem
 from quorate.sources.kubectl_text.reader import read_text
 
 Obj = dict[str, Any]
@@ -126,7 +125,3 @@ def test_the_underlining_in_a_traceback_does_not_end_a_log() -> None:
     assert found.strip() == log
 
 
-def test_pages_of_output_tell_no_trouble_by_their_words() -> None:
-    question = "Lookups in the DNS sometimes take 5 seconds.\n"
-    output = "Name:  web\nArgs:\n  --dns=on\n  --latency=5s\n" + "Labels:  a=b\n" * 400
-    assert reported_problem(question + output) is not None and reported_problem(output) is None

@@ -1,6 +1,6 @@
 """The causes that a diagnosis can find, in one module for each subject.
 
-A cause is a function under `@cause`. `load()` finds them, and adds those of members.yaml.
+A cause is a function under `@cause`. `load()` finds them, and adds those of `volumes.WALK` and members.yaml.
 """
 
 from collections.abc import Callable
@@ -71,7 +71,7 @@ def load() -> tuple[Cause, ...]:
     """Return all causes, sorted by id."""
     modules = [import_module(f"{__name__}.{module.name}") for module in iter_modules(__path__)]
     causes = {value for module in modules for value in vars(module).values() if isinstance(value, Cause)}
-    by_id = {one.id: one for one in causes}
+    by_id = {one.id: one for one in (*causes, *import_module(f"{__name__}.volumes").CAUSES)}
     for answered in import_module(f"{__name__}.members").CAUSES:
         by_id[answered.id] = _combined(by_id[answered.id], answered) if answered.id in by_id else answered
     return tuple(one for _, one in sorted(by_id.items()))

@@ -100,7 +100,6 @@ member-missing:
   risk: it counts towards the quorum; remove a member only while all others are healthy
 not-a-member:
   title: A pod is not a member of the group
-  description: A pod runs the server, but the group does not count it as a member.
   do: Find out in its log whether it was removed or has never joined. Add it to the group as the manual of the software says
   risk: a member that joins replaces its data with that of the group; back it up if clients have written to it
   follows: member

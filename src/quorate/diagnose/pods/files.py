@@ -12,8 +12,6 @@ from quorate.kube import Obj
 from quorate.kube.objects import all_containers_in, command_words, containers_in, label_of
 from quorate.kube.regexes import lazy_regex
 
-# Files of an image that a volume hides, because it is mounted on the folder in which they are.
-
 PROGRAM = lazy_regex(
     r"\.(?:[cm]?js|ts|py|pyc|rb|php|pl|jar|war|class|dll|exe|so|sh|wasm|beam)$|/(?:bin|sbin|node_modules|vendor)/"
 )
@@ -68,7 +66,13 @@ def source_of(volume: Obj) -> str:
     return f"volume {volume.get('name')}"
 
 
-# Files that a container is given at another path than where its program looks for them.
+def files_in(case: Case, volume: Obj) -> list[str]:
+    """Return the files of a ConfigMap volume; none for other volumes, and if the ConfigMap was not read."""
+    ref = volume.get("configMap") or {}
+    config = case.config_map_named(str(ref.get("name") or "")) or {}
+    paths = {str(item["key"]): str(item["path"]) for item in ref.get("items") or ()}
+    keys = (*(config.get("data") or ()), *(config.get("binaryData") or ()))
+    return [paths.get(key, key) for key in keys if not paths or key in paths]
 
 
 @dataclass(frozen=True, slots=True)
@@ -113,10 +117,7 @@ def _mounted(case: Case, spec: Obj, container: Obj) -> dict[str, tuple[str, str]
     found: dict[str, tuple[str, str]] = {}
     for mount in container.get("volumeMounts") or ():
         volume = volumes.get(mount.get("name")) or {}
-        ref = volume.get("configMap") or {}
-        config = case.config_map_named(str(ref.get("name") or "")) or {}
-        keys = {str(i["key"]): str(i["path"]) for i in ref.get("items") or ()}
-        files = [keys.get(k, k) for k in config.get("data") or {} if not keys or k in keys]
+        files = files_in(case, volume)
         if part := mount.get("subPath"):
             files = [f for f in files if f == part]
             # A single file may have another name where it is mounted.

@@ -1,6 +1,27 @@
 software: volumes
 phrases:
+# What drivers answer when they are to create, attach or expand a volume
+- kind: invalid-setting
+  pattern: 'MULTI_NODE_\w+.{0,40}not supported|provision.{0,300}(?:access ?modes?.{0,60}(?:not supported|unsupported|invalid)|only supports? .{0,60}access|(?:not support|unsupported|invalid).{0,40}(?:access ?mode|ReadWriteMany|volume capabilit))'
+  meaning: 'the driver does not support the access mode of the claim'
+  advice: 'Create the claim again, where it comes from, with ReadWriteOnce if one node is enough for its pods, or with a class of shared files (NFS, CephFS, EFS, Azure Files, Filestore): its access modes cannot be changed'
+  examples: ['Volume capabilities MULTI_NODE_MULTI_WRITER not supported', 'failed to provision volume: Only support ReadWriteOnce access mode']
+- kind: no-room
+  pattern: 'Attachment ?Limit ?Exceeded|attachment limit|maximum (?:number|limit) of (?:\w+ )?(?:disks|volumes)|too many (?:disks|volumes) attached'
+  meaning: 'the node has as many volumes as it can attach'
+  advice: 'Let the pod run on another node, or add one. If this comes back, the driver counts on more room than the node has: tell it how many attachments are taken by disks and network interfaces of the machine'
+  examples: ['AttachmentLimitExceeded: you cannot attach more volumes', 'The maximum number of data disks allowed to be attached to a VM of this size is 4']
+- kind: too-many-requests
+  pattern: 'ModificationRateExceeded|modification rate per volume'
+  meaning: 'the cloud changes a volume only once in some hours'
+  advice: 'Wait: the resizer tries again by itself. If the disk is full before that, free space on it'
+  examples: 'VolumeModificationRateExceeded: wait at least 6 hours'
 # Mounts of file servers, as the kubelet passes them on
+- kind: refused
+  pattern: 'mount\.(?:nfs4?|cifs).{0,100}(?:timed out|no route to host|connection refused|unreachable)|mount error\((?:110|111|112|113)\)'
+  meaning: 'the file server does not answer'
+  advice: 'Bring the file server back, or let the nodes reach it (NFS: port 2049, SMB: port 445): the kubelet then mounts the volume by itself'
+  examples: ['mount.nfs: Connection timed out', 'mount error(113): could not connect']
 - kind: login-denied
   pattern: 'mount error\(13\)'
   meaning: 'the file server refuses the user and key, or the address of the node'

@@ -49,7 +49,6 @@ from quorate.sources.kubectl_text.events import (
 from quorate.sources.kubectl_text.fields import bare_pod, kind_named, new_object, parse_age
 from quorate.sources.kubectl_text.loose_logs import take_loose_log
 from quorate.sources.kubectl_text.manifests import described_part, parse_manifest, whole
-from quorate.sources.kubectl_text.problem_reports import reported_problem
 from quorate.sources.kubectl_text.sentences import (
     apply_stated_completion,
     apply_stated_phases,
@@ -362,8 +361,5 @@ def read_text(text: str, *, now: Instant | None, written: Instant, namespace: st
     out.logs = {(space or only, pod, name, previous): log for (space, pod, name, previous), log in out.logs.items()}
     known = {(o["metadata"].get("namespace"), name_of(o)) for o in out.objects if o["kind"] == "Pod"}
     out.objects += [bare_pod(*key) for key in dict.fromkeys(key[:2] for key in out.logs) if key not in known]
-    has_subject = any(o["kind"] in ("Pod", *LEADING) and name_of(o) != "kubernetes" for o in out.objects)
-    if alone and not has_subject and reported_problem(out.text) is not None:
-        out.objects.append(bare_pod(only, UNNAMED))
     adopt(out.objects)
     return out
