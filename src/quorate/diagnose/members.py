@@ -97,7 +97,11 @@ def keepers_of(problem: LoggedProblem) -> list[str]:
     if group := group_of(case):
         is_split = any(p.id in ("split-brain", "cluster-ids-differ", "partitioned") for p in group.problems)
         leaders = group.leaders or [m for m in group.members if m.writable and m.in_sync]
-        return [m.name for m in leaders] if group.writable and not is_split and failing.isdisjoint(m.name for m in leaders) else []
+        return (
+            [m.name for m in leaders]
+            if group.writable and not is_split and failing.isdisjoint(m.name for m in leaders)
+            else []
+        )
     roles, application = roles_of(case), case.application
     if application is None or application.software.leadership == "separate" or any(roles.get(name) for name in failing):
         return []

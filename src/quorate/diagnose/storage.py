@@ -65,6 +65,8 @@ class VolumePath:
         self.events = case.events_of(self.claim) if self.claim else []
         self.since: Instant | None = created_at(self.claim) if self.claim else None
         self.phase: str = (self.claim.get("status") or {}).get("phase", "Pending") if self.claim else ""
+        if self.claim and is_from_text(self.claim) and not self.claim.get("status") and any(p.node for p in pods):
+            self.phase = "Bound"  # Only events tell of it, and its pod was scheduled.
 
     def event(self, *reasons: str) -> Event | None:
         """Return the newest event on the PVC with one of these reasons."""
@@ -85,11 +87,15 @@ class VolumePath:
 
     @property
     def attachments(self) -> list[Obj]:
-        return [a for a in self.case.evidence.list(ATTACHMENTS) if self.volume_name and volume_of(a) == self.volume_name]
+        return [
+            a for a in self.case.evidence.list(ATTACHMENTS) if self.volume_name and volume_of(a) == self.volume_name
+        ]
 
     @property
     def waiting(self) -> WaitingPod | None:
-        return next((w for w in pods_waiting_for_volumes(self.case) if any(w.pod.name == p.name for p in self.pods)), None)
+        return next(
+            (w for w in pods_waiting_for_volumes(self.case) if any(w.pod.name == p.name for p in self.pods)), None
+        )
 
     def unscheduled(self, words: str) -> list[PodState]:
         """Return the pods of which the scheduler says this."""

@@ -123,5 +123,3 @@ def test_the_underlining_in_a_traceback_does_not_end_a_log() -> None:
     log = 'Traceback (most recent call last):\n  File "a.py", line 1\n    connect()\n    ~~~~~~~^^\nOSError: no route'
     (found,) = read(f"$ kubectl logs web-0 -n mill\n{log}\n").logs.values()
     assert found.strip() == log
-
-

@@ -32,7 +32,9 @@ _MULTI_ATTACH = lazy_regex(
     r"|attached to (?:a )?different node|RESOURCE_IN_USE_BY_ANOTHER_RESOURCE|VolumeInUse|vol-\w+ is not 'available'"
 )
 _HOLDER = lazy_regex(r"(?i)(?:different node |already attached to node[ (\"']*|/instances/)([a-z0-9][\w.-]*\w)")
-_UNREGISTERED = lazy_regex(r"driver name (\S+) not found in the list of registered|CSINode \S+ does not contain driver (\S+)")
+_UNREGISTERED = lazy_regex(
+    r"driver name (\S+) not found in the list of registered|CSINode \S+ does not contain driver (\S+)"
+)
 _ATTACHER = lazy_regex(r"timed out waiting for external-attacher of (\S+)")
 _TIMED_OUT = lazy_regex(r"(?i)^Unable to (?:attach or )?mount volumes|timeout expired waiting for volumes")
 """What the kubelet says besides, while it waits: it does not give the reason."""
@@ -60,7 +62,10 @@ def with_driver(path: VolumePath, found: Hypothesis | None, driver: str, then: s
 
 def volume_in_use(path: VolumePath) -> Hypothesis | None:
     """Only one pod may use the claim (ReadWriteOncePod), and another pod uses it."""
-    if not (pods := path.unscheduled("ReadWriteOncePod")) or path.spec.get("accessModes") not in (None, ["ReadWriteOncePod"]):
+    if not (pods := path.unscheduled("ReadWriteOncePod")) or path.spec.get("accessModes") not in (
+        None,
+        ["ReadWriteOncePod"],
+    ):
         return None
     users = (name_of(p) for p in path.case.pods_with_claim(path.name) if p["spec"].get("nodeName"))
     assessment = Assessment(*pods).proves(pods[0].message, f"{pods[0].label} condition PodScheduled", pods[0].since)
@@ -75,8 +80,14 @@ def _stuck_detachment(path: VolumePath) -> Obj | None:
     is_shared = any(mode.endswith("Many") for mode in path.spec.get("accessModes") or ())
     for attachment in path.attachments:
         since, node = deleted_at(attachment), node_of(attachment)
-        is_stuck = field_at(attachment, "status", "detachError") and since is not None and path.case.now - since >= DETACHING
-        if is_stuck and node not in path.case.unreachable_nodes and (not is_shared or any(p.node == node for p in path.pods)):
+        is_stuck = (
+            field_at(attachment, "status", "detachError") and since is not None and path.case.now - since >= DETACHING
+        )
+        if (
+            is_stuck
+            and node not in path.case.unreachable_nodes
+            and (not is_shared or any(p.node == node for p in path.pods))
+        ):
             return attachment
     return None
 
@@ -103,7 +114,10 @@ def volume_multi_attach(path: VolumePath) -> Hypothesis | None:
         # The command names no node: only a person can see that it has no power.
         advice = Fix(
             f"{holder} does not answer: fix that first. If it is certainly shut down, and stays so, the out-of-service taint frees the volume at once",
-            (*advice.steps, Manual(kubectl("taint", "nodes", placeholder("node"), f"{OUT_OF_SERVICE}=nodeshutdown:NoExecute"))),
+            (
+                *advice.steps,
+                Manual(kubectl("taint", "nodes", placeholder("node"), f"{OUT_OF_SERVICE}=nodeshutdown:NoExecute")),
+            ),
             "the taint is only for a node without power: one that still writes would damage the volume",
         )
     there = [p.label for p in case.pods if is_lost and p.node == holder]
@@ -120,12 +134,17 @@ def _running_user(path: VolumePath, pod: PodState, event: Event) -> PodState | N
     case, named = path.case, re.findall(r"[\w.-]+", event.message.partition("used by pod(s)")[2])
     others = (*filter(None, (case.find("pods", name) for name in named)), *case.pods_with_claim(path.name))
     states = (state_of(other, case.now, case.unreachable_nodes) for other in others)
-    return next((s for s in states if s.stage in ("ready", "unready", "crashing") and (not s.node or s.node != pod.node)), None)
+    return next(
+        (s for s in states if s.stage in ("ready", "unready", "crashing") and (not s.node or s.node != pod.node)), None
+    )
 
 
 def _shared_with(case: Case, pod: PodState, user: PodState, assessment: Assessment) -> Hypothesis | None:
     """Blame that two pods share a volume which one node can have: waiting does not end that."""
-    owner, start = label_of(workload_of(case.evidence, user.pod)), f"{pod.name} cannot start on {pod.node or 'its node'}"
+    owner, start = (
+        label_of(workload_of(case.evidence, user.pod)),
+        f"{pod.name} cannot start on {pod.node or 'its node'}",
+    )
     assessment.notes(f"{user.name} runs with it", user.label)
     if case.kind == "Deployment" and case.strategy == "RollingUpdate" and user.name in (p.name for p in case.outdated):
         advice = Fix(
@@ -138,7 +157,9 @@ def _shared_with(case: Case, pod: PodState, user: PodState, assessment: Assessme
     do = "Run one replica (a Deployment with strategy Recreate), give each a claim of its own (volumeClaimTemplates), or use ReadWriteMany"
     if owner != case.label:
         do = f"Let {owner} end if it should, or run both on one node (podAffinity), or give {case.label} a claim of its own"
-    advice = Fix(do, (case.show("pod", user.name, pod.name, o="wide"),), "two servers on one data directory damage the data")
+    advice = Fix(
+        do, (case.show("pod", user.name, pod.name, o="wide"),), "two servers on one data directory damage the data"
+    )
     sentence = f"{start}: {user.name} of {owner} uses its volume on {user.node or 'another node'}, and only one node can have it (ReadWriteOnce)"
     return assessment.finding(sentence, advice, [pod, user, owner], title="Another pod uses the volume")
 
@@ -157,11 +178,20 @@ def volume_attach_failed(path: VolumePath) -> Hypothesis | None:
             "keep the PVC, and the finalizer of the attachment: without it the volume counts as detached while the node may still have it",
         )
         assessment = Assessment(label, pod).proves(why, f"{label} status.detachError", deleted_at(stuck))
-        return assessment.finding(f"{pod.name} cannot start: {label} stays in deletion, as {why}", advice, title="The volume cannot be detached")
+        return assessment.finding(
+            f"{pod.name} cannot start: {label} stays in deletion, as {why}",
+            advice,
+            title="The volume cannot be detached",
+        )
     if not waiting.attach:
         return None
-    advice = Fix("Check the CSI driver: its controller attaches volumes, its node plugin mounts them", (get("volumeattachments"), CSI_PODS))
-    found = _reported(path.case, pod, waiting.attach[-1], f"its volume cannot be attached to {pod.node or 'its node'}", advice)
+    advice = Fix(
+        "Check the CSI driver: its controller attaches volumes, its node plugin mounts them",
+        (get("volumeattachments"), CSI_PODS),
+    )
+    found = _reported(
+        path.case, pod, waiting.attach[-1], f"its volume cannot be attached to {pod.node or 'its node'}", advice
+    )
     if (found and found.title) or _UNREGISTERED.search(waiting.attach[-1].message):
         return found
     driver = "".join(_ATTACHER.findall(waiting.attach[-1].message)[:1]) or driver_of(path.volume or {"spec": {}})
@@ -177,7 +207,8 @@ def _reported(case: Case, pod: PodState, event: Event, what: str, advice: Fix) -
         down = pod_down_on(case.evidence, pod.node, {"csi", *words_of(driver)})
         if pod.node and (missing := missing_driver(case.evidence, pod.node, driver)):
             assessment.suggests(missing.text, missing.where)
-            return assessment.finding(f"{sentence}: {missing.text}", missing.advice, [missing, pod], suspect=down)
+            objects = (missing.label, pod.label, f"Node/{node}")
+            return assessment.finding(f"{sentence}: {missing.text}", missing.advice, objects, suspect=down)
         do = f"Let the node plugin of {driver} run on {node}: its DaemonSet must tolerate the taints of the node and fit on it"
         steps = (get("csinode", pod.node, o="yaml"), get("daemonsets", A=True) | grep("csi", i=True))
         return assessment.finding(f"{sentence}, or has not registered there", Fix(do, steps), suspect=down)
@@ -206,7 +237,11 @@ def slow_ownership(path: VolumePath) -> Hypothesis | None:
 
 def _work_on_every_file(path: VolumePath, pod: PodState, assessment: Assessment) -> str:
     """Return who goes through the volume before the pod starts, and add the evidence; "" if nobody does."""
-    case, files, context = path.case, f"every file on {path.name or 'its volume'}", pod.spec.get("securityContext") or {}
+    case, files, context = (
+        path.case,
+        f"every file on {path.name or 'its volume'}",
+        pod.spec.get("securityContext") or {},
+    )
     by_kubelet = f"the kubelet has changed the owner of {files} to fsGroup {context.get('fsGroup', '')}".rstrip()
     for event in reversed(case.events_of(pod.pod, "VolumePermissionChangeInProgress", "Failed")):
         if event.reason != "Failed" and not pod.restarts:
@@ -218,12 +253,19 @@ def _work_on_every_file(path: VolumePath, pod: PodState, assessment: Assessment)
             return f"CRI-O has given {files} its SELinux label"
     command = _RECURSIVE.search(" ".join(map(str, command_words(pod.container_spec()))))
     if pod.stage == "init" and command and pod.running_since is not None and not pod.restarts and case.is_late(pod):
-        assessment.suggests(f"init container {pod.container} runs {command[0]}, and has not ended", pod.status_path, pod.running_since)
+        assessment.suggests(
+            f"init container {pod.container} runs {command[0]}, and has not ended", pod.status_path, pod.running_since
+        )
         return f"init container {pod.container} has gone through {files} ({command[0]})"
     # Before 1.33 no event tells of it: the volume is attached, and the kubelet only says that it has waited in vain.
     changes_all = "fsGroup" in context and context.get("fsGroupChangePolicy") != "OnRootMismatch"
     only_waits = path.waiting and all(_TIMED_OUT.search(event.message) for event in path.waiting.mount)
-    if changes_all and only_waits and case.events_of(pod.pod, "SuccessfulAttachVolume") and not _is_named_twice(path, pod):
+    if (
+        changes_all
+        and only_waits
+        and case.events_of(pod.pod, "SuccessfulAttachVolume")
+        and not _is_named_twice(path, pod)
+    ):
         assessment.suggests("its volume is attached, and no event names an error of the mount", f"event on {pod.label}")
         assessment.missing(f'the log of the kubelet of {pod.node}, which would say "Setting volume ownership"')
         return by_kubelet
@@ -244,8 +286,13 @@ def mount_failed(path: VolumePath) -> Hypothesis | None:
     event = max(own, key=lambda e: bool((m := case.meaning_of(e.message)) and m.is_exact), default=None)
     if event is None:
         return None
-    what, do = "its node cannot mount its volume", "Fix what the message reports: the file system, the driver on the node, or the network to the storage"
+    what, do = (
+        "its node cannot mount its volume",
+        "Fix what the message reports: the file system, the driver on the node, or the network to the storage",
+    )
     if not telling and _is_named_twice(path, pod):
         what = f"two of its volumes name the same claim {path.name}, which the kubelet mounts only once for a pod"
         do = "Let only one volume name the claim, and use that in all its volumeMounts, each with its own subPath"
-    return _reported(case, pod, event, what, Fix(do, (case.describe("pod", pod.name), show_pods_on(pod.node) | grep("csi", i=True))))
+    return _reported(
+        case, pod, event, what, Fix(do, (case.describe("pod", pod.name), show_pods_on(pod.node) | grep("csi", i=True)))
+    )

@@ -39,20 +39,30 @@ def _unbound(path: VolumePath, assessment: Assessment, why: str, advice: Fix, *o
 
 def _scheduler_says(path: VolumePath, words: str) -> Assessment | None:
     pods = path.unscheduled(words)
-    return path.assess().proves(pods[0].message, f"{pods[0].label} condition PodScheduled", pods[0].since) if pods else None
+    return (
+        path.assess().proves(pods[0].message, f"{pods[0].label} condition PodScheduled", pods[0].since)
+        if pods
+        else None
+    )
 
 
 def _reserved_volumes(path: VolumePath) -> list[Obj]:
     """Return the volumes whose claimRef has the name of the PVC."""
     refs = ((volume, volume["spec"].get("claimRef") or {}) for volume in path.case.all_volumes)
-    return [volume for volume, ref in refs if (ref.get("namespace"), ref.get("name")) == (path.case.namespace, path.name)]
+    return [
+        volume for volume, ref in refs if (ref.get("namespace"), ref.get("name")) == (path.case.namespace, path.name)
+    ]
 
 
 def _is_from_template(path: VolumePath) -> bool:
     """Whether a StatefulSet creates the PVC again after a deletion. By its name: a dump may lack the templates."""
     case = path.case
     named = [(v.get("persistentVolumeClaim") or {}).get("claimName") for v in case.pod_spec.get("volumes") or ()]
-    return case.kind == "StatefulSet" and path.name not in named and bool(re.search(rf"-{re.escape(case.name)}-\d+$", path.name))
+    return (
+        case.kind == "StatefulSet"
+        and path.name not in named
+        and bool(re.search(rf"-{re.escape(case.name)}-\d+$", path.name))
+    )
 
 
 def claim_missing(path: VolumePath) -> Hypothesis | None:
@@ -62,7 +72,9 @@ def claim_missing(path: VolumePath) -> Hypothesis | None:
         return None
     assessment = _scheduler_says(path, f'"{path.name}" not found') or Assessment()
     if case.was_read("persistentvolumeclaims"):
-        assessment.proves(f"there is no claim {path.name} in {case.namespace}", f"{pods[0].label} spec.volumes", pods[0].since)
+        assessment.proves(
+            f"there is no claim {path.name} in {case.namespace}", f"{pods[0].label} spec.volumes", pods[0].since
+        )
     else:
         assessment.missing("the claims were not read, so it may exist by now")
     sentence = f"{names(pods)} cannot start: claim {path.name} does not exist"
@@ -77,8 +89,12 @@ def claim_missing(path: VolumePath) -> Hypothesis | None:
         do = f"see the status of {owner.label} and the log of its operator. A member with a new claim copies the data from its peers"
         steps.append(case.describe(owner.resource))
     else:
-        unused = [name for name in map(name_of, case.listed("persistentvolumeclaims")) if not case.pods_with_claim(name)]
-        do = "create it" + "".join(f", or name {c}" for c in nearest(path.name, unused, 1) if not re.search(r"-\d+$", c))
+        unused = [
+            name for name in map(name_of, case.listed("persistentvolumeclaims")) if not case.pods_with_claim(name)
+        ]
+        do = "create it" + "".join(
+            f", or name {c}" for c in nearest(path.name, unused, 1) if not re.search(r"-\d+$", c)
+        )
     risk = "a new claim gets a new, empty volume. The claim of another member is no substitute: two would write to one volume"
     advice, objects = Fix(f"Claim {path.name}: {do}", tuple(steps), risk), [*(p.label for p in pods), path.label]
     if full := full_count(case.evidence, case.namespace, "persistentvolumeclaims", "requests.storage"):
@@ -91,7 +107,9 @@ def claim_lost(path: VolumePath) -> Hypothesis | None:
     case = path.case
     is_gone = case.evidence.was_read("persistentvolumes") and case.all_volumes and path.volume_name and not path.volume
     if path.phase == "Lost" or (path.phase == "Bound" and is_gone):
-        assessment = path.assess().proves(f"claim {path.name} is {path.phase}, and its volume {path.volume_name} does not exist", path.label)
+        assessment = path.assess().proves(
+            f"claim {path.name} is {path.phase}, and its volume {path.volume_name} does not exist", path.label
+        )
     elif not path.claim and (said := _scheduler_says(path, "bound to non-existent ")):
         assessment = said
     else:
@@ -102,7 +120,9 @@ def claim_lost(path: VolumePath) -> Hypothesis | None:
         (case.show("pvc", path.name, o="yaml"), get("pv")),
         "if you delete the claim, the pod gets an empty volume: for a member of a quorum do that only while the others are healthy",
     )
-    return assessment.finding(f"{_subject(path)} has lost its volume: its data can no longer be reached through the cluster", advice)
+    return assessment.finding(
+        f"{_subject(path)} has lost its volume: its data can no longer be reached through the cluster", advice
+    )
 
 
 def _subject(path: VolumePath) -> str:
@@ -124,7 +144,10 @@ def claim_terminating(path: VolumePath) -> Hypothesis | None:
     advice = Fix(
         "A deletion cannot be undone. To keep the data, set the reclaim policy of its volume to Retain now, before the pod ends. "
         "Then let the claim be deleted, and bind the volume to the new claim",
-        (Patch(volume, {"spec": {"persistentVolumeReclaimPolicy": "Retain"}}, "strategic"), case.show("pvc", path.name, o="yaml")),
+        (
+            Patch(volume, {"spec": {"persistentVolumeReclaimPolicy": "Retain"}}, "strategic"),
+            case.show("pvc", path.name, o="yaml"),
+        ),
         "removing the finalizers by hand deletes the claim (and, with the policy Delete, its data) while a pod still writes to it",
     )
     namespace = case.evidence.get("namespaces", "", case.namespace)
@@ -145,11 +168,20 @@ def claim_outdated(path: VolumePath) -> Hypothesis | None:
     is_unlisted = node and case.evidence.was_read("nodes") and case.all_nodes and not case.node_named(node)
     if node and (is_unlisted or any(f'"{node}" not found' in event.message for event in path.events)):
         why = f"the scheduler chose {node} for it, and that node is gone"
-        advice = Fix("Take that choice out of the claim: the scheduler then makes a new one", (set_annotations(ref, {claims.SELECTED_NODE: None}),))
+        advice = Fix(
+            "Take that choice out of the claim: the scheduler then makes a new one",
+            (set_annotations(ref, {claims.SELECTED_NODE: None}),),
+        )
         return _unbound(path, path.assess().proves(why, f"{path.label} annotation {claims.SELECTED_NODE}"), why, advice)
     templates = case.spec.get("volumeClaimTemplates") or ()
-    wanted = next((claims.storage_class_name(t) for t in templates if path.name.startswith(f"{name_of(t)}-{case.name}-")), "")
-    if wanted in ("", path.class_name) or waits_for_node(path) or (case.evidence.was_read(CLASSES) and not case.class_named(wanted)):
+    wanted = next(
+        (claims.storage_class_name(t) for t in templates if path.name.startswith(f"{name_of(t)}-{case.name}-")), ""
+    )
+    if (
+        wanted in ("", path.class_name)
+        or waits_for_node(path)
+        or (case.evidence.was_read(CLASSES) and not case.class_named(wanted))
+    ):
         return None
     has = f"class {path.class_name}" if path.class_name else "no class"
     why = f"it is of an earlier template and has {has}, while {case.label} now asks for {wanted}"
@@ -161,7 +193,11 @@ def claim_outdated(path: VolumePath) -> Hypothesis | None:
 def no_matching_volume(path: VolumePath) -> Hypothesis | None:
     """No volume fits the claim: its size, access modes, class or labels do not match, or it is reserved for another claim."""
     case, said = path.case, _scheduler_says(path, "didn't find available persistent volumes")
-    wants = f" ({claims.requested_storage(path.claim)}, {'/'.join(path.spec.get('accessModes') or ())}, class {path.class_name or 'none'})" if path.claim else ""
+    wants = (
+        f" ({claims.requested_storage(path.claim)}, {'/'.join(path.spec.get('accessModes') or ())}, class {path.class_name or 'none'})"
+        if path.claim
+        else ""
+    )
     advice = Fix(
         f"Create a volume that fits the claim{wants}, or use a class with a provisioner in a new claim",
         (get("pv"), case.describe("pvc", path.name), get("storageclass")),
@@ -169,7 +205,10 @@ def no_matching_volume(path: VolumePath) -> Hypothesis | None:
     )
     if not path.claim and said and not case.was_read("persistentvolumeclaims"):
         said.missing("the claims and volumes were not read, so the mismatch is not known")
-        return said.finding(f"{names(path.pods)} cannot be scheduled: on no node is a volume that fits the claim, and its class makes none", advice)
+        return said.finding(
+            f"{names(path.pods)} cannot be scheduled: on no node is a volume that fits the claim, and its class makes none",
+            advice,
+        )
     if path.phase != "Pending" or not (path.volume_name or _is_static(path)):
         return None
     if released := next((v for v in _reserved_volumes(path) if _is_released_for(path, v)), None):
@@ -183,7 +222,11 @@ def no_matching_volume(path: VolumePath) -> Hypothesis | None:
         why = _why_none_fits(path)
         assessment.proves(why, "PersistentVolumes")
     else:
-        why = (event.message if event else "") if path.volume_name else "no volume fits it, and its class has no provisioner"
+        why = (
+            (event.message if event else "")
+            if path.volume_name
+            else "no volume fits it, and its class has no provisioner"
+        )
         assessment.suggests(why, path.label).missing("the volumes were not read, so the mismatch is not known")
     return _unbound(path, assessment, why, advice) if why else None
 
@@ -236,12 +279,18 @@ def _why_none_fits(path: VolumePath) -> str:
 def _mismatch(claim: Obj, volume: Obj) -> tuple[int, str]:
     """Return how many tests a volume passes, and the first that it fails: one that is only too small is the closest."""
     has, wants = claims.storage_class_name(volume) or "none", claims.storage_class_name(claim) or "none"
-    labels, modes = claim["spec"].get("selector") or {}, ["/".join(o["spec"].get("accessModes") or ()) for o in (volume, claim)]
+    labels, modes = (
+        claim["spec"].get("selector") or {},
+        ["/".join(o["spec"].get("accessModes") or ()) for o in (volume, claim)],
+    )
     size, request = claims.capacity(volume), claims.requested_storage(claim)
     tests = (
         (has == wants, f"it has class {has}, the claim wants {wants}"),
         (selector(labels).matches(labels_of(volume)), f"it does not have the labels {text(labels)}"),
-        (claims.volume_mode(volume) == claims.volume_mode(claim), f"it is a {claims.volume_mode(volume)}, the claim is not"),
+        (
+            claims.volume_mode(volume) == claims.volume_mode(claim),
+            f"it is a {claims.volume_mode(volume)}, the claim is not",
+        ),
         (claims.access_modes_match(claim, volume), f"it allows {modes[0]}, the claim wants {modes[1]}"),
         (compare(size, request) >= 0, f"it has {size}, the claim wants {request}"),
     )
@@ -267,14 +316,16 @@ def storage_class_missing(path: VolumePath) -> Hypothesis | None:
     else:
         assessment.missing("the storage classes were not read, so it may exist by now")
     classes = [name_of(c) for c in case.evidence.list(CLASSES)]
-    why = f"storage class {path.class_name} does not exist" + (f"; there {verb(classes, 'is')} {', '.join(classes)}" if classes else "")
+    why = f"storage class {path.class_name} does not exist" + (
+        f"; there {verb(classes, 'is')} {', '.join(classes)}" if classes else ""
+    )
     return _unbound(path, assessment, why, _change_class(path, missing[0], as_advice(missing[1]).title))
 
 
 def storage_class_unset(path: VolumePath) -> Hypothesis | None:
     """The claim has no storage class, so no provisioner creates a volume for it, and no existing volume fits it."""
     case = path.case
-    if not path.needs_volume or path.class_name or waits_for_node(path):
+    if not path.needs_volume or path.class_name or waits_for_node(path) or _provisioner(path):
         return None
     assessment = path.assess().suggests("it names no storage class", f"{path.label} spec.storageClassName")
     if event := path.event("FailedBinding"):
@@ -328,7 +379,10 @@ def _provisioner(path: VolumePath) -> str:
 
 def provisioning_failed(path: VolumePath) -> Hypothesis | None:
     """The provisioner tries to create the volume and fails."""
-    last, started = path.event("ProvisioningFailed", "ProvisioningCleanupFailed", "ProvisioningSucceeded"), path.event("Provisioning")
+    last, started = (
+        path.event("ProvisioningFailed", "ProvisioningCleanupFailed", "ProvisioningSucceeded"),
+        path.event("Provisioning"),
+    )
     if path.phase != "Pending" or (last and (last.reason == "ProvisioningSucceeded" or _class_not_found(last.message))):
         return None
     case, driver, assessment = path.case, _provisioner(path) or "the provisioner", path.assess()
@@ -342,7 +396,11 @@ def provisioning_failed(path: VolumePath) -> Hypothesis | None:
         why += f": {last.message}" + (f" (it asks for {modes})" if modes else "")
     elif started is not None and started.count >= 4:
         # Each try emits two events, and the rate limit for events then suppresses the second one, which has the error.
-        assessment.suggests(f"provisioning started {plural(started.count, 'time')} and never finished: every try fails", f"event on {path.label}", started.first)
+        assessment.suggests(
+            f"provisioning started {plural(started.count, 'time')} and never finished: every try fails",
+            f"event on {path.label}",
+            started.first,
+        )
         assessment.missing("the error is not known: repeated events are suppressed, and events expire after an hour")
     else:
         return None
@@ -356,7 +414,11 @@ def storage_capacity(path: VolumePath) -> Hypothesis | None:
     assessment = _scheduler_says(path, "did not have enough free storage")
     if assessment is None or path.phase == "Bound":
         return None
-    need = f"{claims.requested_storage(path.claim)} free for class {path.class_name}" if path.claim else "enough free storage"
+    need = (
+        f"{claims.requested_storage(path.claim)} free for class {path.class_name}"
+        if path.claim
+        else "enough free storage"
+    )
     advice = Fix(
         "Free storage on a node, add some, or claim less. If no CSIStorageCapacity is listed for the class, its driver publishes none",
         (get("csistoragecapacities", A=True),),
@@ -368,15 +430,25 @@ def storage_capacity(path: VolumePath) -> Hypothesis | None:
 def provisioner_silent(path: VolumePath) -> Hypothesis | None:
     """The claim waits for a provisioner that reports nothing: it does not run, or does not handle this class."""
     case, driver, started = path.case, _provisioner(path), path.event("Provisioning")
-    if not path.needs_volume or waits_for_node(path) or driver in ("", NO_PROVISIONER) or not path.is_older(3 * MINUTE if started else 45 * SECOND):
+    if (
+        not path.needs_volume
+        or waits_for_node(path)
+        or driver in ("", NO_PROVISIONER)
+        or not path.is_older(3 * MINUTE if started else 45 * SECOND)
+    ):
         return None
-    assessment = path.assess().suggests(f"it waits for {driver}, which has reported no result", f"events on {path.label}")
+    assessment = path.assess().suggests(
+        f"it waits for {driver}, which has reported no result", f"events on {path.label}"
+    )
     if not path.events:
         assessment.missing("no events about it are known, and only they would show a failure")
     if "/" not in driver and case.evidence.was_read(DRIVERS) and not case.evidence.get(DRIVERS, "", driver):
         assessment.suggests(f"no CSI driver {driver} is registered", f"CSIDriver/{driver}")
     silent = "does nothing: it is not installed, or does not run" if path.events else "has not created its volume"
-    advice = Fix(f"Check that {driver} runs, and read its log", (get("csidrivers"), get("pods", A=True) | grep("csi|provisioner", i=True, E=True)))
+    advice = Fix(
+        f"Check that {driver} runs, and read its log",
+        (get("csidrivers"), get("pods", A=True) | grep("csi|provisioner", i=True, E=True)),
+    )
     found = _unbound(path, assessment, f"{driver} {'has started but not finished' if started else silent}", advice)
     return with_driver(path, found, driver, "creates the volume")
 
@@ -384,11 +456,15 @@ def provisioner_silent(path: VolumePath) -> Hypothesis | None:
 def claim_pending(path: VolumePath) -> Hypothesis | None:
     """A claim is not bound, so its pod cannot be scheduled; no other cause explains it."""
     case = path.case
-    pods = [p for p in path.unscheduled("unbound immediate PersistentVolumeClaims") if p.in_stage_for(case.now, 30 * SECOND)]
+    pods = [
+        p for p in path.unscheduled("unbound immediate PersistentVolumeClaims") if p.in_stage_for(case.now, 30 * SECOND)
+    ]
     is_late = path.phase == "Pending" and not waits_for_node(path) and path.is_older(30 * SECOND)
     if not is_late and (path.claim or not pods):
         return None
-    assessment = path.assess().suggests(f"the scheduler reports: {pods[0].message}" if pods else "it has no volume yet", path.label)
+    assessment = path.assess().suggests(
+        f"the scheduler reports: {pods[0].message}" if pods else "it has no volume yet", path.label
+    )
     if not case.was_read("persistentvolumeclaims"):
         assessment.missing("the claims were not read")
     if not case.evidence.was_read(CLASSES):
@@ -398,7 +474,11 @@ def claim_pending(path: VolumePath) -> Hypothesis | None:
         (case.describe("pvc", path.name), get("storageclass")),
     )
     # A table of pods does not show their volumes.
-    pending = [] if path.name else [c for c in case.listed("persistentvolumeclaims") if status_of(c).get("phase") == "Pending"]
+    pending = (
+        []
+        if path.name
+        else [c for c in case.listed("persistentvolumeclaims") if status_of(c).get("phase") == "Pending"]
+    )
     suspect = ObjectRef.of(pending[0]) if len(pending) == 1 else None
     return assessment.finding(f"{_subject(path)} is not bound, so its pod cannot be scheduled", advice, suspect=suspect)
 
@@ -412,15 +492,21 @@ def volume_resize_pending(path: VolumePath) -> Hypothesis | None:
         return None
     has, since = (status.get("capacity") or {}).get("storage"), next(map(transition_at, conditions.values()), None)
     size = f"to {claims.requested_storage(path.claim)}" if claims.is_growing(path.claim) else f"beyond {has}"
-    assessment = Assessment(path.label).suggests(f"claim {path.name} has {has}, and asks for more", f"{path.label} status", since)
+    assessment = Assessment(path.label).suggests(
+        f"claim {path.name} has {has}, and asks for more", f"{path.label} status", since
+    )
     steps: tuple[Step, ...] = (case.describe("pvc", path.name),)
     driver, is_new = _provisioner(path) or "its driver", False
     if failed := path.event("VolumeResizeFailed", "FileSystemResizeFailed"):
         assessment.proves(failed, path.label)
         why, meaning = f"the driver fails: {failed.message}", case.meaning_of(failed.message)
-        do = (meaning and meaning.advice) or f"A size that the storage cannot give can be lowered again, to any above {has}"
+        do = (
+            meaning and meaning.advice
+        ) or f"A size that the storage cannot give can be lowered again, to any above {has}"
     elif "FileSystemResizePending" in conditions:
-        why = "its file system grows when the node mounts it next" + ("" if path.pods or not case.pods_read else ", and no pod uses it")
+        why = "its file system grows when the node mounts it next" + (
+            "" if path.pods or not case.pods_read else ", and no pod uses it"
+        )
         do = "Restart its pod if this lasts, or mount the claim once in any pod. Do not delete the claim: it has the data"
     elif path.storage_class and not path.storage_class.get("allowVolumeExpansion"):
         why = f"its class {path.class_name} does not allow expansion"
@@ -429,5 +515,7 @@ def volume_resize_pending(path: VolumePath) -> Hypothesis | None:
     else:
         why, is_new = f"{driver} has not done it yet", since is not None and case.now - since < PATIENCE
         do, steps = f"See whether {driver} runs with a resizer (csi-resizer), and what that logs", (*steps, CSI_PODS)
-    found = assessment.finding(f"claim {path.name} has not grown {size}: {why}", Fix(do, steps), severity="notice" if is_new else "problem")
+    found = assessment.finding(
+        f"claim {path.name} has not grown {size}: {why}", Fix(do, steps), severity="notice" if is_new else "problem"
+    )
     return found if failed else with_driver(path, found, _provisioner(path), "expands the volume")

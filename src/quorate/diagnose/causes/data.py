@@ -9,8 +9,9 @@ from quorate.diagnose.advice.steps import doubled_size, expansion
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.causes import CALLERS, cause
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
-from quorate.diagnose.logs.problems import LoggedProblem, logged, server_of, troubled_clients
+from quorate.diagnose.logs.problems import LoggedProblem, logged
 from quorate.diagnose.members import keepers_of
+from quorate.diagnose.network.servers import server_of, troubled_clients
 from quorate.diagnose.network.settings import settings_of
 from quorate.diagnose.pods.containers import volatile_place
 from quorate.diagnose.rollouts import advice_with_rollback
@@ -61,7 +62,9 @@ def place_of(problem: LoggedProblem) -> Place:
     file = problem.named("file")
     mounts = [file] if file.startswith("/") else [m["mountPath"] for m in problem.spec.get("volumeMounts") or ()]
     found = (problem.volume_at(path) for path in mounts)
-    places = [Place(at, v, (v.get("persistentVolumeClaim") or {}).get("claimName", "")) for at, v in filter(None, found)]
+    places = [
+        Place(at, v, (v.get("persistentVolumeClaim") or {}).get("claimName", "")) for at, v in filter(None, found)
+    ]
     unmounted = Place("", {}, "" if problem.spec.get("volumeMounts") else "".join(claim_names(problem.first.pod)[:1]))
     return next((p for p in places if p.claim or file.startswith("/")), unmounted)
 
@@ -92,8 +95,15 @@ def _keeping_data(problem: LoggedProblem, advice: Fix) -> Fix:
         return advice
     case = problem.case
     if keepers := keepers_of(problem):
-        return replace(advice, title=f"Keep the data of {join_words(keepers)}, and change only {names(problem.pods)}. {advice.title}")
-    rest = [s for s in re.split(r"(?<=\w\.|\)\.) (?=[A-Z])", advice.title) if not DISCARDS.search(s) and not s.startswith("Then")]
+        return replace(
+            advice,
+            title=f"Keep the data of {join_words(keepers)}, and change only {names(problem.pods)}. {advice.title}",
+        )
+    rest = [
+        s
+        for s in re.split(r"(?<=\w\.|\)\.) (?=[A-Z])", advice.title)
+        if not DISCARDS.search(s) and not s.startswith("Then")
+    ]
     first = "Discard no data yet: no other member is known to have all of it. Copy the volume, and find such a member, or a backup."
     status = (quorate("status", case.ref.argument, n=case.namespace),) if case.application else ()
     return Fix(" ".join((first, *rest)).rstrip("."), (*advice.steps, *status), advice.risk)
@@ -172,7 +182,10 @@ def layout_fixed(case: Case) -> Hypothesis | None:
     if (problem := logged(case, "fixed-layout")) is None:
         return None
     given, stored = problem.named("value"), problem.named("expected")
-    says, settings = f"its data is laid out for {stored}, and it is given {given}", [s for s in case.settings if s.value == given]
+    says, settings = (
+        f"its data is laid out for {stored}, and it is given {given}",
+        [s for s in case.settings if s.value == given],
+    )
     if len(settings) == 1:
         advice = replace(set_value(case, settings[0], stored), risk=WHOLE)
         return from_log(problem, f"{says} by {settings[0].where}", advice, settings[0].holder)
@@ -190,7 +203,11 @@ def data_version(case: Case) -> Hypothesis | None:
     of = f"{'' if software == GENERAL else software} {version}".strip() if version else "another version"
     says = f"{place_of(problem).data} is of {of}, and {image.rpartition('/')[2] or 'its image'} does not read it"
     # A bare number of an unknown program is that of its format, which no image has as its tag.
-    tagged = re.fullmatch(r"(.+):[^/:]+", image.partition("@")[0]) if version and (software != GENERAL or "." in version) else None
+    tagged = (
+        re.fullmatch(r"(.+):[^/:]+", image.partition("@")[0])
+        if version and (software != GENERAL or "." in version)
+        else None
+    )
     older = f"{tagged[1]}:{version}" if tagged else placeholder("image of that version")
     exact = problem.advice(
         "Go back to an image of the version that wrote the data. Then update as the software requires it, with its upgrade program, "
@@ -213,11 +230,15 @@ def volume_full(case: Case) -> Hypothesis | None:
         who = f"{problem.phrase.software}{f' ({label_of(server)})' if server else ''}"
         advice = Fix("Free space on the volume of the server, or expand its claim", (problem.log_command,))
         found = from_log(problem, f"the disk of {who} is full", advice)
-        return found and replace(found, title="The disk of an upstream server is full", suspect=ObjectRef.of(server) if server else None)
+        return found and replace(
+            found, title="The disk of an upstream server is full", suspect=ObjectRef.of(server) if server else None
+        )
     place = place_of(problem)
     path = VolumePath(case, place.claim, problem.pods)
     if path.claim:
-        return from_log(problem, f"its volume ({path.name}, {requested_storage(path.claim)}) is full", _expand(problem, path))
+        return from_log(
+            problem, f"its volume ({path.name}, {requested_storage(path.claim)}) is full", _expand(problem, path)
+        )
     unmounted = f"the disk of {problem.first.node}" if problem.first.node and problem.spec.get("image") else "its disk"
     where = f"its volume {place.claim}" if place.claim else f"the volume at {place.mount}" if place.mount else unmounted
     do = "Give it a claim, or a larger one, where it writes, or free space with the means of the application. Delete none of its files by hand"
@@ -227,19 +248,28 @@ def volume_full(case: Case) -> Hypothesis | None:
 def _expand(problem: LoggedProblem, path: VolumePath) -> Fix:
     """Advise to double the PVC, and those in its place in the other pods that say the same."""
     case, place = path.case, claim_names(problem.first.pod).index(path.name)
-    full = [c for pod in problem.pods for name in claim_names(pod.pod)[place : place + 1] if (c := case.claim_named(name))]
+    full = [
+        c for pod in problem.pods for name in claim_names(pod.pod)[place : place + 1] if (c := case.claim_named(name))
+    ]
     grown = path.event("FileSystemResizeSuccessful", "VolumeResizeSuccessful")
-    is_enlarged = is_growing(path.claim) or (grown and problem.message.at is not None and grown.last > problem.message.at)
+    is_enlarged = is_growing(path.claim) or (
+        grown and problem.message.at is not None and grown.last > problem.message.at
+    )
     if is_enlarged and len(set(map(requested_storage, full))) == 1:  # To double it again could not be taken back.
         do = f"{path.name} has been enlarged since. Do not enlarge it again yet: see whether the error comes back at the new size"
         return Fix(do, (case.describe("pvc", path.name), problem.log_command))
     do, to_set = "Free space on it, or expand the claim", (f"size={doubled_size(path.claim)}",)
     is_fixed = path.storage_class and not path.storage_class.get("allowVolumeExpansion")
     if is_fixed:
-        do += f". Its class {path.class_name} does not allow that: if its driver can expand volumes, allow it there first"
+        do += (
+            f". Its class {path.class_name} does not allow that: if its driver can expand volumes, allow it there first"
+        )
     return Fix(
         do,
-        (*dict.fromkeys(step for claim in full for step in expansion(claim, path.storage_class or None)), problem.log_command),
+        (
+            *dict.fromkeys(step for claim in full for step in expansion(claim, path.storage_class or None)),
+            problem.log_command,
+        ),
         "a claim cannot shrink again; the template of the StatefulSet keeps the old size",
         (Remedy("expand", path.label, to_set=None if is_fixed else to_set),),
     )
@@ -260,7 +290,9 @@ def data_name_wrong(case: Case) -> Hypothesis | None:
     settings = settings_of(case.evidence, server) if server else ()
     own = (s.value for s in settings for e in catalogue().values() if has_pattern(s.key, e.server.database_variable))
     right = next((value for value in own if value != name), "")
-    says = f"{setting.where} names {name}, which does not exist" + (f"; {label_of(server)} has {right}" if server and right else "")
+    says = f"{setting.where} names {name}, which does not exist" + (
+        f"; {label_of(server)} has {right}" if server and right else ""
+    )
     advice = correct_setting(case, setting, name, right)
     return from_log(problem, says, advice, setting.holder, facts=[(f"{setting.where} says {name}", setting.holder)])
 
@@ -268,15 +300,24 @@ def data_name_wrong(case: Case) -> Hypothesis | None:
 @cause("A database migration is pending", "run", "mechanism", needs=("pods", "jobs"))
 def migration_pending(case: Case) -> Hypothesis | None:
     """The schema of a database is not that which the application expects: its migrations have not run, or have failed."""
-    if (problem := logged(case, "migration")) is None:
-        return None
+    problem = logged(case, "migration")
+    if problem is None or (problem.first.init and not re.search("wait|check", problem.container)):
+        return None  # An init container that says so is the migration itself, unless it waits for that.
     says = problem.message.meaning if problem.phrase.meaning else "the migrations of its database have not run"
     unfinished = (name_of(job) for job in case.listed("jobs.batch") if not status_of(job).get("succeeded"))
-    if job := next((name for name in unfinished if re.search("migrat|schema|upgrade|flyway|liquibase|alembic", name)), ""):
-        advice = Fix(f"See why Job/{job} does not complete, and correct that", (case.show_logs(f"job/{job}", all_containers=True),))
+    if job := next(
+        (name for name in unfinished if re.search("migrat|schema|upgrade|flyway|liquibase|alembic", name)), ""
+    ):
+        advice = Fix(
+            f"See why Job/{job} does not complete, and correct that",
+            (case.show_logs(f"job/{job}", all_containers=True),),
+        )
         found = from_log(problem, f"{says}; Job/{job} has not completed", advice)
         return found and replace(found, objects=(*found.objects, f"Job/{job}"), suspect=case.ref_to("Job", job))
-    exact = problem.advice("Run the migrations of this version, as its documentation says, before its pods start", risk="copy the database first")
+    exact = problem.advice(
+        "Run the migrations of this version, as its documentation says, before its pods start",
+        risk="copy the database first",
+    )
     return from_log(problem, says, advice_with_rollback(case, exact.title, problem.log_command, risk=exact.risk))
 
 
@@ -287,7 +328,9 @@ def data_lost(case: Case) -> Hypothesis | None:
     if problem is not None and (server := server_of(case, problem.message)) is not None:
         found = _began_empty(case.other(server), problem)
         return found and replace(found, caused_by=ObjectRef.of(server))
-    return next(filter(None, (_began_empty(case, p) for _, p in troubled_clients(case, "migration", "missing-data"))), None)
+    return next(
+        filter(None, (_began_empty(case, p) for _, p in troubled_clients(case, "migration", "missing-data"))), None
+    )
 
 
 def _began_empty(server: Case, problem: LoggedProblem) -> Hypothesis | None:
@@ -305,11 +348,18 @@ def _began_empty(server: Case, problem: LoggedProblem) -> Hypothesis | None:
                 f"each new pod of {server.name} is empty again until then",
             )
             assessment = problem.assess_complaint().suggests(says, pod.label, began)
-            return assessment.finding(f"{says}, and {client.label} misses what it had there", advice, [server, pod, client], since=began)
+            return assessment.finding(
+                f"{says}, and {client.label} misses what it had there", advice, [server, pod, client], since=began
+            )
     return None
 
 
-@cause("A renamed StatefulSet began on empty volumes", "run", "origin", needs=(*CLAIMS, "persistentvolumes", "statefulsets", "events"))
+@cause(
+    "A renamed StatefulSet began on empty volumes",
+    "run",
+    "origin",
+    needs=(*CLAIMS, "persistentvolumes", "statefulsets", "events"),
+)
 def set_renamed(case: Case) -> Hypothesis | None:
     """The name of a StatefulSet, of its volumeClaimTemplate or of its release has changed. Its pods got new PVCs, and the
     data is still in the old ones.
@@ -321,7 +371,9 @@ def set_renamed(case: Case) -> Hypothesis | None:
             text = f"its PVCs are {case.age(rename.since)} old. Older ones are unused, and {rename.likeness}"
             assessment = Assessment(rename.owner, *old).suggests(text, old[0], rename.since)
             # Who has worked on the new volumes for a week has probably moved the data, or does not miss it.
-            return assessment.finding(rename.sentence, rename.fix, severity="problem" if case.now - rename.since < 7 * DAY else "notice")
+            return assessment.finding(
+                rename.sentence, rename.fix, severity="problem" if case.now - rename.since < 7 * DAY else "notice"
+            )
     return None
 
 
@@ -334,12 +386,18 @@ def _renames(evidence: Evidence, namespace: str) -> list[Rename]:
 def backup_old(case: Case) -> Hypothesis | None:
     """An alert says that no backup has succeeded for more than a day: of a claim of the workload, or of a schedule of this Velero."""
     schedules = (s for s in case.evidence.signs if s.kind == "backup-old" and s.labels.get("schedule"))
-    own = (s for s in schedules if "velero" in case.name and s.labels.get("namespace", case.namespace) == case.namespace)
+    own = (
+        s for s in schedules if "velero" in case.name and s.labels.get("namespace", case.namespace) == case.namespace
+    )
     sign = next(own, None) or alert_about(case, "backup-old")
     if sign is None or not case.template:
         return None
     schedule = sign.labels.get("schedule")
     what = f"the schedule {schedule}" if schedule else f"the claim {sign.labels.get('persistentvolumeclaim', '')}"
     command = case.describe("backups.velero.io" if schedule else "volumesnapshots")
-    advice = Fix("Read why the newest backups have failed; if there are none, repair or resume their schedule", (command,))
-    return Assessment().proves(sign.text, "metrics", sign.since).finding(f"{case.label}: {sign.text} for {what}", advice)
+    advice = Fix(
+        "Read why the newest backups have failed; if there are none, repair or resume their schedule", (command,)
+    )
+    return (
+        Assessment().proves(sign.text, "metrics", sign.since).finding(f"{case.label}: {sign.text} for {what}", advice)
+    )

@@ -25,7 +25,9 @@ from quorate.software.servers import runs_one_of
 
 FILLED = {"secret", "configMap", "projected", "downwardAPI"}
 """Volumes that the kubelet fills: their files belong to root, and no container can change them."""
-_REFUSED = lazy_regex(r'(?s)mounting "[^"]+" to rootfs (?:"[^"]+" )?at "(?:[^"]*/merged(?=/))?([^"]+)".*(?:not|is) a directory')
+_REFUSED = lazy_regex(
+    r'(?s)mounting "[^"]+" to rootfs (?:"[^"]+" )?at "(?:[^"]*/merged(?=/))?([^"]+)".*(?:not|is) a directory'
+)
 
 
 @cause("A volume is mounted at the wrong path", "start", needs=("pods", "configmaps"))
@@ -42,7 +44,11 @@ def mount_path_wrong(case: Case) -> Hypothesis | None:
         if refused := _REFUSED.search(said):
             do = f"To put a single file at {refused[1]}, name its key in subPath of the volumeMount. Otherwise mount the volume at a directory"
             sentence = f"{names(pods)} cannot start: a volume is mounted at {refused[1]}, and one of the two is a file, the other a directory"
-            return Assessment(*pods).proves(refused[0][:300], pod.status_path, pod.since).finding(sentence, Fix(do, (case.show_yaml(),)))
+            return (
+                Assessment(*pods)
+                .proves(refused[0][:300], pod.status_path, pod.since)
+                .finding(sentence, Fix(do, (case.show_yaml(),)))
+            )
     return None
 
 
@@ -60,8 +66,13 @@ def _unknown_sub_path(case: Case, pod: PodState, said: str, assessment: Assessme
             right = next(iter([f for f in files if path.endswith(f"/{f}")] or nearest(part, files, 1) or files))
             mounts = [{"mountPath": path, "subPath": right}]
             steps = (patch_container(case.obj, pod.container, volumeMounts=mounts),) if case.kind in WORKLOADS else ()
-            assessment.proves(why, f"{pod.label} volumeMounts").suggests(complaint.strip()[:300], pod.status_path, pod.since)
-            return assessment.finding(f"{pod.name} cannot start: {why}, so a directory is mounted there", Fix(f"Set subPath to {right}", steps))
+            assessment.proves(why, f"{pod.label} volumeMounts").suggests(
+                complaint.strip()[:300], pod.status_path, pod.since
+            )
+            return assessment.finding(
+                f"{pod.name} cannot start: {why}, so a directory is mounted there",
+                Fix(f"Set subPath to {right}", steps),
+            )
     return None
 
 
@@ -87,7 +98,9 @@ def file_too_open(case: Case) -> Hypothesis | None:
         "its data is not damaged: delete no volume, and open nothing further",
     )
     if FILLED & place_of(problem).volume.keys():
-        advice = Fix(f"Let an init container copy {file} to an emptyDir, with its own user as owner and mode 0400, and use the copy")
+        advice = Fix(
+            f"Let an init container copy {file} to an emptyDir, with its own user as owner and mode 0400, and use the copy"
+        )
     return from_log(problem, f"{says}, and container {problem.container} refuses that", advice)
 
 
@@ -100,7 +113,9 @@ def read_only_root(case: Case) -> Hypothesis | None:
     if mounted := problem.volume_at(file):
         return _read_only_mount(problem, *mounted)
     # A description has the mounts, but not the security context.
-    is_described = file and is_from_text(problem.first.pod) and problem.spec.get("volumeMounts") and not _security(problem)
+    is_described = (
+        file and is_from_text(problem.first.pod) and problem.spec.get("volumeMounts") and not _security(problem)
+    )
     if not (_security(problem).get("readOnlyRootFilesystem") or is_described):
         return None
     folder = dirname(file) if file.count("/") > 1 else file
@@ -122,13 +137,20 @@ def read_only_root(case: Case) -> Hypothesis | None:
 def _read_only_mount(problem: LoggedProblem, path: str, volume: Obj) -> Hypothesis | None:
     mount = next(m for m in problem.spec["volumeMounts"] if m["mountPath"] == path)
     if FILLED & volume.keys():
-        do, why = "Let an init container copy these files to an emptyDir, and use the copy", ", and which is always read-only"
+        do, why = (
+            "Let an init container copy these files to an emptyDir, and use the copy",
+            ", and which is always read-only",
+        )
     elif mount.get("readOnly") or (volume.get("persistentVolumeClaim") or {}).get("readOnly"):
         do, why = "Take readOnly out, if this data is its own", " with readOnly: true"
     else:
         return None  # A disk becomes read-only after errors.
-    advice = advice_with_rollback(problem.case, do, problem.log_command, risk="if another pod writes there, two writers may damage the data")
-    found = from_log(problem, f"container {problem.container} writes to {source_of(volume)}, which it mounts at {path}{why}", advice)
+    advice = advice_with_rollback(
+        problem.case, do, problem.log_command, risk="if another pod writes there, two writers may damage the data"
+    )
+    found = from_log(
+        problem, f"container {problem.container} writes to {source_of(volume)}, which it mounts at {path}{why}", advice
+    )
     return found and replace(found, title="The container mounts its volume read-only")
 
 
@@ -140,26 +162,43 @@ def volume_permission(case: Case) -> Hypothesis | None:
     if (problem := logged(case, "not-permitted")) is None:
         return None
     file, place = problem.named("file"), place_of(problem)
-    may_be_volume = not file.startswith("/") and (problem.spec.get("volumeMounts") or (file and is_from_text(problem.first.pod)))
+    is_unknown = is_from_text(problem.first.pod) and (file or "root dir" in problem.text)
+    may_be_volume = not file.startswith("/") and (problem.spec.get("volumeMounts") or is_unknown)
     # Clients of the Kubernetes API call its 403 "Permission denied", too.
     if not (place.mount or may_be_volume) or (not file and logged(case, "forbidden")):
         return None
-    says = problem.message.meaning if problem.phrase.meaning else f"container {problem.container} may not use its volume"
+    says = (
+        problem.message.meaning if problem.phrase.meaning else f"container {problem.container} may not use its volume"
+    )
     return from_log(problem, says, _save_first(problem, place) or _grant_access(problem, place))
 
 
 def _grant_access(problem: LoggedProblem, place: Place) -> Fix:
     case, security = problem.case, _security(problem)
-    group, source = security.get("runAsGroup") or security.get("runAsUser"), VolumePath(case, place.claim, []).volume.get("spec") or place.volume
+    group, source = (
+        security.get("runAsGroup") or security.get("runAsUser"),
+        VolumePath(case, place.claim, []).volume.get("spec") or place.volume,
+    )
     chown = "Change the owner where the files are kept, or by an init container that runs as root (chown)"
     if kind := next((kind for kind in ("nfs", "hostPath") if kind in source), ""):
-        return Fix(f"fsGroup has no effect on a volume of type {kind}. {chown}", (problem.log_command,), "others may use the same directory")
+        return Fix(
+            f"fsGroup has no effect on a volume of type {kind}. {chown}",
+            (problem.log_command,),
+            "others may use the same directory",
+        )
     if "fsGroup" in security and group in (None, security["fsGroup"]):
-        return problem.advice(f"fsGroup is {security['fsGroup']} already, and does not make it the owner. {chown}", problem.log_command)
+        return problem.advice(
+            f"fsGroup is {security['fsGroup']} already, and does not make it the owner. {chown}", problem.log_command
+        )
     do = f"Set securityContext.fsGroup to {f'{group}, ' if group else ''}the group that the application runs as (or runAsUser to the owner of the data)"
-    risk = "a change of fsGroup on a large volume makes the next start slow, unless fsGroupChangePolicy is OnRootMismatch"
+    risk = (
+        "a change of fsGroup on a large volume makes the next start slow, unless fsGroupChangePolicy is OnRootMismatch"
+    )
     if re.search(r"\bchown\b", problem.text):
-        return problem.advice(f"Only root may change the owner of files, and on NFS not even root: switch that step off. {do}", problem.log_command)
+        return problem.advice(
+            f"Only root may change the owner of files, and on NFS not even root: switch that step off. {do}",
+            problem.log_command,
+        )
     if group and case.kind in WORKLOADS:
         return Fix(do, (patch_pod_spec(case.ref, securityContext={"fsGroup": group}),), risk)
     return problem.advice(do, case.show(case.resource, o="jsonpath={.spec..securityContext}"), risk=risk)
@@ -168,16 +207,29 @@ def _grant_access(problem: LoggedProblem, place: Place) -> Fix:
 def _save_first(problem: LoggedProblem, place: Place) -> Fix | None:
     """Advise to save before any restart, if the newest data is only in the memory of a server that cannot save it when it stops."""
     variables = {"", *(variable["name"] for variable in problem.spec.get("env") or ())}
-    saves = (s for e in catalogue().values() for s in e.storage.save if s.if_set in variables and runs_one_of(problem.spec, e.images))
+    saves = (
+        s
+        for e in catalogue().values()
+        for s in e.storage.save
+        if s.if_set in variables and runs_one_of(problem.spec, e.images)
+    )
     if not problem.is_running or (save := next(saves, None)) is None:
         return None
-    pod, namespace, path = problem.first.name, problem.case.namespace, place.mount or problem.spec["volumeMounts"][0]["mountPath"]
+    pod, namespace, path = (
+        problem.first.name,
+        problem.case.namespace,
+        place.mount or problem.spec["volumeMounts"][0]["mountPath"],
+    )
     owner = str(_security(problem).get("runAsUser") or placeholder("user id of the server"))
     in_pod = kubectl("exec", pod, n=namespace, c=problem.container)
     debug = kubectl("debug", pod, n=namespace, image="busybox", target=problem.container, profile="sysadmin")
     return Fix(
         f"Do not restart it yet. Make {path} writable in the running pod, and let it save. Only when that has succeeded, set "
         f"securityContext.fsGroup in {problem.case.label}, so that the volume stays writable",
-        (Manual(debug.running("chown", "-R", owner, f"/proc/1/root{path}")), Manual(in_pod.running(*save.run)), in_pod.running(*save.check)),
+        (
+            Manual(debug.running("chown", "-R", owner, f"/proc/1/root{path}")),
+            Manual(in_pod.running(*save.run)),
+            in_pod.running(*save.check),
+        ),
         "any restart before a save succeeds loses all that was written since the last one, also that by a change of its template",
     )

@@ -6,14 +6,21 @@ from quorate.checks.finalizers import finalizer_owner
 from quorate.diagnose.case import Case
 from quorate.diagnose.causes import cause
 from quorate.diagnose.cluster.chaos import Experiment, experiments_of
-from quorate.diagnose.cluster.controllers import MANAGER, OBSERVE_LIMIT, last_controller_event, leader_of, peers, unobserved_for
+from quorate.diagnose.cluster.controllers import (
+    MANAGER,
+    OBSERVE_LIMIT,
+    last_controller_event,
+    leader_of,
+    peers,
+    unobserved_for,
+)
 from quorate.diagnose.cluster.custom_resources import references, spec_error
+from quorate.diagnose.graph import concerned_objects
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.kind_names import custom_resource
 from quorate.diagnose.logs.messages import operator_error
 from quorate.diagnose.logs.problems import logged_problems
 from quorate.diagnose.network.calls import pods_behind
-from quorate.diagnose.related import concerned_objects
 from quorate.diagnose.unfinished_change import unfinished_change
 from quorate.diagnose.workload import REVISION_RESOURCES
 from quorate.kube.api_resources import resource_of
@@ -49,29 +56,50 @@ def _reported(case: Case) -> Hypothesis | None:
     """Return what its status says, with the best explanation: a known phrase, an object that it needs, or the log of its operator."""
     created = created_at(case.obj)
     is_young = created is not None and case.now - created < LATELY
-    found = [c for c in complaints(case.obj) if c.kind == "failed" or not (is_young or (c.since and case.now - c.since <= LATELY))]
+    found = [
+        c
+        for c in complaints(case.obj)
+        if c.kind == "failed" or not (is_young or (c.since and case.now - c.since <= LATELY))
+    ]
     if not found:
         return None
-    first, texts, assessment = found[0], [f"{c.name} ({c.message})".removesuffix(" ()") for c in found], Assessment(case)
-    (assessment.proves if first.kind == "failed" and first.message else assessment.suggests)(texts[0], f"{case.label} {first.where}", first.since)
+    first, texts, assessment = (
+        found[0],
+        [f"{c.name} ({c.message})".removesuffix(" ()") for c in found],
+        Assessment(case),
+    )
+    (assessment.proves if first.kind == "failed" and first.message else assessment.suggests)(
+        texts[0], f"{case.label} {first.where}", first.since
+    )
     events = [event for event in case.events_of(case.obj) if event.warning][-1:]
     for event in events:
         assessment.notes(event, case.label)
     # An event says what has just failed, a condition often only that something has.
-    meaning = next(filter(None, map(case.meaning_of, (*(e.message for e in events), *(c.message for c in found)))), None)
+    meaning = next(
+        filter(None, map(case.meaning_of, (*(e.message for e in events), *(c.message for c in found)))), None
+    )
     sentence, title, troubled = f"{case.label} fails: {texts[0]}", "", _troubled(case)
     steps = (case.describe(case.ref.argument),)
-    advice = Fix("Do what its message says: correct the custom resource, or what it refers to. The operator then tries again by itself", steps)
+    advice = Fix(
+        "Do what its message says: correct the custom resource, or what it refers to. The operator then tries again by itself",
+        steps,
+    )
     if meaning is not None and meaning.advice:
         sentence, title = f"{case.label} fails: {meaning.text}: {texts[0]}", meaning.title()
-        advice = Fix(meaning.advice, tuple(c.filled({"namespace": case.namespace}) for c in meaning.commands) or steps, meaning.risk)
+        advice = Fix(
+            meaning.advice,
+            tuple(c.filled({"namespace": case.namespace}) for c in meaning.commands) or steps,
+            meaning.risk,
+        )
     elif troubled is None and (error := operator_error(case.evidence, case.obj)):
         assessment.notes(error.text, error.where)
         sentence += f"; its operator logs: {error.text}"
         advice = Fix("Correct what its operator names: it then tries again by itself", (error.command,))
     # Without a time nobody can tell whether work has only begun. Who pastes it has waited.
     is_new = first.kind == "busy" and first.since is None and not is_from_text(case.obj)
-    return assessment.finding(sentence, advice, title=title, since=first.since, severity="notice" if is_new else "problem", suspect=troubled)
+    return assessment.finding(
+        sentence, advice, title=title, since=first.since, severity="notice" if is_new else "problem", suspect=troubled
+    )
 
 
 def _is_past_run(case: Case) -> bool:
@@ -84,7 +112,9 @@ def _is_past_run(case: Case) -> bool:
 
 def _troubled(case: Case) -> ObjectRef | None:
     """Return an object that it refers to and that is in trouble itself, workloads first: that is mostly the reason."""
-    others = [case.other(o) for o in (*references(case.evidence, case.obj), *concerned_objects(case.evidence, case.obj))]
+    others = [
+        case.other(o) for o in (*references(case.evidence, case.obj), *concerned_objects(case.evidence, case.obj))
+    ]
     signs = (
         (c for c in others if c.has_pods and c.pods_read and (c.unhealthy_pods or c.missing_count)),
         (c for c in others if c.kind == "PersistentVolumeClaim" and (c.pending_claims or c.status.get("conditions"))),
@@ -109,15 +139,24 @@ def _ignored(case: Case) -> Hypothesis | None:
     at = operator.controller and operator.controller.subject
     step: Command = logs(at.argument, at.namespace, tail=100) if at else get("deployments", A=True)
     text = f"generation is {case.generation}, and its operator has observed {observed}"
-    return Assessment().suggests(text, f"{case.label} status.observedGeneration", changed).finding(
-        f"{case.label} was changed {case.age(changed)} ago, and its operator has not processed that; {operator.text}",
-        Fix("See whether its operator runs, and what it logs", (step,)),
-        title="The operator of a custom resource does not work",
-        suspect=operator.down,
+    return (
+        Assessment()
+        .suggests(text, f"{case.label} status.observedGeneration", changed)
+        .finding(
+            f"{case.label} was changed {case.age(changed)} ago, and its operator has not processed that; {operator.text}",
+            Fix("See whether its operator runs, and what it logs", (step,)),
+            title="The operator of a custom resource does not work",
+            suspect=operator.down,
+        )
     )
 
 
-@cause("The controller's own writes are rejected", "creation", "origin", needs=("resourcequotas", "controllerrevisions", "replicasets", "events", "leases"))
+@cause(
+    "The controller's own writes are rejected",
+    "creation",
+    "origin",
+    needs=("resourcequotas", "controllerrevisions", "replicasets", "events", "leases"),
+)
 def writes_rejected(case: Case) -> Hypothesis | None:
     """The controller's own writes are refused: a ControllerRevision or a ReplicaSet cannot be created, so nothing can start."""
     assessment = Assessment()
@@ -143,7 +182,11 @@ def _why_no_revision(case: Case, assessment: Assessment) -> str:
         return ""
     if (leader := leader_of(case, MANAGER)) is not None and not leader.is_healthy:
         return ""
-    assessment.notes(f"generation {case.generation}, observed {case.observed}", f"{case.label} status.observedGeneration", case.spec_changed_at)
+    assessment.notes(
+        f"generation {case.generation}, observed {case.observed}",
+        f"{case.label} status.observedGeneration",
+        case.spec_changed_at,
+    )
     resource = REVISION_RESOURCES[case.kind]
     for quota in case.listed("resourcequotas"):
         hard, used = ((status_of(quota).get(key) or {}).get(f"count/{resource}") for key in ("hard", "used"))
@@ -154,7 +197,9 @@ def _why_no_revision(case: Case, assessment: Assessment) -> str:
     if not peers(case).processed_after and last_controller_event(case, own=True) is None:
         return ""
     assessment.suggests("the controller has processed other objects since, but not this one")
-    assessment.missing("the error is only in the log of the controller manager: it emits no event for a revision that it cannot create")
+    assessment.missing(
+        "the error is only in the log of the controller manager: it emits no event for a revision that it cannot create"
+    )
     return "the controller works, so most likely its new revision is refused"
 
 
@@ -167,7 +212,13 @@ def owner_fights(case: Case) -> Hypothesis | None:
     last = next((w.at for w in case.spec_writes if w.manager == owner.manager), None)
     other = next((w for w in case.spec_writes if w.manager not in (owner.manager, *SYSTEM_MANAGERS)), None)
     # A manager that loses a field also loses its managedFields entry for it: only the times show the conflict.
-    if last is None or other is None or other.at is None or not 0 <= last - other.at <= LATELY or case.now - last > LATELY:
+    if (
+        last is None
+        or other is None
+        or other.at is None
+        or not 0 <= last - other.at <= LATELY
+        or case.now - last > LATELY
+    ):
         return None
     text = f"{owner.name} wrote its spec {human_duration(last - other.at)} after {other.manager} did"
     advice = Fix(
@@ -175,7 +226,11 @@ def owner_fights(case: Case) -> Hypothesis | None:
         (case.show(case.resource, o="yaml", show_managed_fields=True),),
         "direct changes do not last",
     )
-    assessment = Assessment().suggests(text, f"{case.label} metadata.managedFields", last).notes(f"{owner.name} owns it", owner.where)
+    assessment = (
+        Assessment()
+        .suggests(text, f"{case.label} metadata.managedFields", last)
+        .notes(f"{owner.name} owns it", owner.where)
+    )
     return assessment.finding(f"{owner.name} reverts what {other.manager} changes in {case.label}", advice)
 
 
@@ -216,7 +271,9 @@ def experiment_running(case: Case) -> Hypothesis | None:
     do = f"Ask who runs the experiment, and {experiment.end[0]} if it is not needed any more: the application needs no change"
     assessment = Assessment(subject, case)
     # That a flag does harm is only inferred from its name.
-    (assessment.suggests if subject.kind == "ConfigMap" else assessment.proves)(sentence, subject.label, experiment.since)
+    (assessment.suggests if subject.kind == "ConfigMap" else assessment.proves)(
+        sentence, subject.label, experiment.since
+    )
     found = assessment.finding(sentence, Fix(do, (experiment.end[1],)))
     is_read = subject.kind in (*WORKLOADS, "ConfigMap") or custom_resource(case.evidence, subject.kind) is not None
     return found and replace(found, caused_by=subject if is_read and subject.label != case.label else None)
@@ -232,8 +289,13 @@ def _suffers(case: Case, experiment: Experiment) -> bool:
         return is_troubled or experiment.lasts
     if not is_troubled:
         return False
-    services = (*(call.service for call in case.calls), *(case.service_of_host(p.named("host")) for p in logged_problems(case)))
-    return any(experiment.disturbs(pod) for service in filter(None, services) for pod in pods_behind(case.evidence, service))
+    services = (
+        *(call.service for call in case.calls),
+        *(case.service_of_host(p.named("host")) for p in logged_problems(case)),
+    )
+    return any(
+        experiment.disturbs(pod) for service in filter(None, services) for pod in pods_behind(case.evidence, service)
+    )
 
 
 @cause("A rollout or resize by Quorate is unfinished", "rollout", needs=("configmaps",))
@@ -243,12 +305,17 @@ def change_unfinished(case: Case) -> Hypothesis | None:
         return None
     do, step = f"If nobody runs it any more, go on with it, or go back: {change.go_back}", change.go_on
     if case.unhealthy_pods:
-        do, step = f"If nobody runs it any more, go back ({change.go_back}), or go on once its pods are well: {change.go_on}", change.go_back
+        do, step = (
+            f"If nobody runs it any more, go back ({change.go_back}), or go on once its pods are well: {change.go_on}",
+            change.go_back,
+        )
     if change.kind == "rollout" and case.strategy == "OnDelete" and case.outdated:
         pause = command("quorate", "rollout", "pause", change.label.lower(), n=case.namespace)
         do += f". Until then lost members come back with the new template; to end that: {pause}"
     age = f", begun {case.age(change.since)} ago" if change.since is not None else ""
-    assessment = Assessment().proves(f"{change.record} records a {change.kind} that has not ended", change.record, change.since)
+    assessment = Assessment().proves(
+        f"{change.record} records a {change.kind} that has not ended", change.record, change.since
+    )
     sentence = f"a {change.kind} of {change.label} is under way or was interrupted{age}"
     # Beside a problem only notices are shown.
     return assessment.finding(sentence, Fix(do, (step,)), severity="notice" if case.unhealthy_pods else "progress")

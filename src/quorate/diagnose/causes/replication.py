@@ -10,9 +10,10 @@ from quorate.diagnose.case import Case
 from quorate.diagnose.causes import CALLERS, cause
 from quorate.diagnose.causes.data import from_phrase
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
-from quorate.diagnose.logs.problems import LoggedProblem, logged, possible_servers
+from quorate.diagnose.logs.problems import LoggedProblem, logged
 from quorate.diagnose.members import PRIMARY, REPLICA, group_of, is_refuted, members_of, roles_of
 from quorate.diagnose.network.calls import Call
+from quorate.diagnose.network.servers import server_of
 from quorate.diagnose.telemetry import alert_about
 from quorate.kube.objects import labels_of, name_of
 from quorate.kube.regexes import lazy_regex
@@ -25,7 +26,12 @@ READ_ONLY = lazy_regex(r"(?i)(^|[._-])(super[_-])?(default_transaction_)?read[_-
 OFF = {"1": "0", "on": "off", "true": "false", "yes": "no"}
 
 
-@cause("Bootstrap deadlock: the first pod waits for peers that OrderedReady has not created", "run", "mechanism", needs=("pods", "services"))
+@cause(
+    "Bootstrap deadlock: the first pod waits for peers that OrderedReady has not created",
+    "run",
+    "mechanism",
+    needs=("pods", "services"),
+)
 def bootstrap_deadlock(case: Case) -> Hypothesis | None:
     """The first pod waits for its peers, and the StatefulSet creates them only when the first pod is ready."""
     if not case.ordered or len(case.pods) != 1 or not case.missing or (first := case.pods[0]).ordinal != case.start:
@@ -44,7 +50,11 @@ def bootstrap_deadlock(case: Case) -> Hypothesis | None:
     if not (said or is_configured) or (fix := misconfigurations.bootstrap_deadlock(case.scope, case.obj)) is None:
         return None
     sentence = f"{first.name} waits for {', '.join(case.missing[:2])}, which {case.label} creates only once {first.name} is ready"
-    assessment = Assessment(first, case).suggests("OrderedReady creates no later pod before the first is ready", f"{case.label} spec.podManagementPolicy", first.since)
+    assessment = Assessment(first, case).suggests(
+        "OrderedReady creates no later pod before the first is ready",
+        f"{case.label} spec.podManagementPolicy",
+        first.since,
+    )
     if said:
         assessment.proves(f"its log says: {said[-1]}", f"log of {first.label}")
     risk = "podManagementPolicy is immutable, so the StatefulSet is deleted and created again; its pods and claims stay"
@@ -59,8 +69,12 @@ def group_needs_bootstrap(case: Case) -> Hypothesis | None:
     if case.ready:
         do = "Let it reach the others on all ports of the group, by the names in its configuration. Found no new group"
         sentence = f"{problem.state}: it does not reach the other members, of which {case.ready} serve: {problem.text}"
-        return problem.assess().finding(sentence, Fix(do, (problem.log_command,)), title="A member does not reach its group", depth="mechanism")
-    entries = (e for e in catalogue().values() if any(set(problem.phrase.servers) & set(sign.images) for sign in e.recognise))
+        return problem.assess().finding(
+            sentence, Fix(do, (problem.log_command,)), title="A member does not reach its group", depth="mechanism"
+        )
+    entries = (
+        e for e in catalogue().values() if any(set(problem.phrase.servers) & set(sign.images) for sign in e.recognise)
+    )
     bootstrap = next(filter(None, (entry.members.bootstrap for entry in entries)), None)
     positions = _positions(problem, bootstrap.position) if bootstrap else {}
     do = f"Start no member by force before the one with the newest data is known{f': {bootstrap.newest}' if bootstrap else ''}"
@@ -77,7 +91,9 @@ def _positions(problem: LoggedProblem, pattern: str) -> dict[str, int]:
     found = {}
     for pod in problem.case.pods:
         lines = (line.text for container in pod.containers for line in problem.case.log_of(pod, container["name"]))
-        if numbers := [int(m[1]) for text in lines for m in re.finditer(pattern, text, re.I) if (m[1] or "").isdecimal()]:
+        if numbers := [
+            int(m[1]) for text in lines for m in re.finditer(pattern, text, re.I) if (m[1] or "").isdecimal()
+        ]:
             found[pod.name] = max(numbers)
     return found
 
@@ -91,7 +107,11 @@ def leader_churn(case: Case) -> Hypothesis | None:
         "Find out why the leader misses its heartbeats: its log names a slow disk or slow peers; else look at its CPU limit",
         (case.show_logs(case.resource, all_pods=True, since="30m", tail=None),),
     )
-    return Assessment().proves(sign.text, "metrics", sign.since).finding(f"{case.label}: {sign.text}; writes stall at each election", advice)
+    return (
+        Assessment()
+        .proves(sign.text, "metrics", sign.since)
+        .finding(f"{case.label}: {sign.text}; writes stall at each election", advice)
+    )
 
 
 @cause("Replication has stopped", "run")
@@ -103,7 +123,9 @@ def replication_stopped(case: Case) -> Hypothesis | None:
     roles = roles_of(case)
     problem = replace(problem, pods=[pod for pod in problem.pods if not roles.get(pod.name)])
     found = from_phrase(problem) if problem.pods and not is_refuted(problem) else None
-    return found and replace(found, sentence=found.sentence.replace("but requests fail", "but replication has stopped", 1))
+    return found and replace(
+        found, sentence=found.sentence.replace("but requests fail", "but replication has stopped", 1)
+    )
 
 
 @cause("Writes go to a read-only database", "run", needs=CALLERS)
@@ -111,12 +133,15 @@ def read_only_endpoint(case: Case) -> Hypothesis | None:
     """Writes fail because the database takes none there: the workload calls a replica, or the database is set to read-only."""
     if (problem := logged(case, "read-only")) is None:
         return None
-    servers = [case.other(server) for server in possible_servers(case, problem.message)]
-    calls = [(call, case.other(server)) for call in case.service_calls for server in case.servers_of(call.service or {})]
-    calls = [pair for pair in calls if any(pair[1].obj is server.obj for server in servers)] or calls
+    calls = [
+        (call, case.other(server)) for call in case.service_calls for server in case.servers_of(call.service or {})
+    ]
+    named = server_of(case, problem.message)
+    calls = [(call, server) for call, server in calls if named is None or named is server.obj]
+    servers = [case.other(named)] if named else [server for _, server in calls]
     found = (
         *(_calls_replica(problem, call, server) for call, server in calls),
-        *(_set_read_only(problem, server) for server in servers or [server for _, server in calls]),
+        *(_set_read_only(problem, server) for server in servers),
         *(_calls_service_for_reads(problem, call) for call in case.service_calls),
         *(_without_primary(problem, server) for server in servers),
     )
@@ -138,14 +163,22 @@ def _calls_replica(problem: LoggedProblem, call: Call, server: Case) -> Hypothes
     sentence = f"{case.label} writes to a read-only replica: {setting.where} says {call.host}, which leads to {replicas}; the primary is {primaries[0]}"
     if right:
         host = call.host.removeprefix(f"{pinned}." if pinned in roles else "").replace(call.name, right, 1)
-        return assessment.finding(f"{sentence}, behind Service {right}", correct_setting(case, setting, call.host, host), [setting.holder, case])
+        return assessment.finding(
+            f"{sentence}, behind Service {right}",
+            correct_setting(case, setting, call.host, host),
+            [setting.holder, case],
+        )
     primary = next(pod for pod in members_of(server) if name_of(pod) == primaries[0])
     role = {key: value for key, value in labels_of(primary).items() if PRIMARY.search(str(value))}
     if pinned in roles or not role:
         do = "Let it ask the group for the primary, or call a Service that follows the primary"
-        advice = problem.advice(do, risk="the name of a pod is wrong again after the next failover; leave the replicas read-only")
+        advice = problem.advice(
+            do, risk="the name of a pod is wrong again after the next failover; leave the replicas read-only"
+        )
         return assessment.finding(sentence, advice, [setting.holder, case])
-    others = {key: None for key, value in service["spec"].get("selector", {}).items() if labels_of(primary).get(key) != value}
+    others = {
+        key: None for key, value in service["spec"].get("selector", {}).items() if labels_of(primary).get(key) != value
+    }
     advice = Fix(
         f"If Service {call.name} is meant for writes, let it select only the primary, by {', '.join(f'{k}={v}' for k, v in role.items())}. Leave the replicas read-only",
         (Patch(ObjectRef.of(service), {"spec": {"selector": others | role}}),),
@@ -163,7 +196,9 @@ def _set_read_only(problem: LoggedProblem, server: Case) -> Hypothesis | None:
     advice = correct_setting(server, setting, setting.value, OFF[setting.value.lower()])
     advice = replace(advice, title=f"Turn {setting.key} off, unless {server.label} is meant to be a replica")
     assessment = problem.assess().proves(fact, setting.holder)
-    return assessment.finding(f"{problem.case.label} writes to {server.label}, which {fact}", advice, [server, setting.holder, problem.case])
+    return assessment.finding(
+        f"{problem.case.label} writes to {server.label}, which {fact}", advice, [server, setting.holder, problem.case]
+    )
 
 
 def _calls_service_for_reads(problem: LoggedProblem, call: Call) -> Hypothesis | None:
@@ -186,6 +221,10 @@ def _without_primary(problem: LoggedProblem, server: Case) -> Hypothesis | None:
     roles, group = roles_of(server), group_of(server)
     if not roles or any(roles.values()) or (group and group.writable):
         return None
-    advice = Fix(f"Find out in its log why {server.label} has no primary", (server.show_logs(server.resource, all_pods=True),))
-    sentence = f"{problem.case.label} cannot write, as all members of {server.label} are read-only replicas: {problem.text}"
+    advice = Fix(
+        f"Find out in its log why {server.label} has no primary", (server.show_logs(server.resource, all_pods=True),)
+    )
+    sentence = (
+        f"{problem.case.label} cannot write, as all members of {server.label} are read-only replicas: {problem.text}"
+    )
     return problem.assess().finding(sentence, advice, [server, problem.case], suspect=server.ref, depth="mechanism")

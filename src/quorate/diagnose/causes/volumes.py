@@ -25,7 +25,12 @@ WALK: tuple[tuple[Rule, str, Phase, Depth], ...] = (
     (claims.provisioner_silent, "The storage provisioner does not respond", "scheduling", "mechanism"),
     (claims.claim_pending, "A PVC is not bound", "scheduling", "symptom"),
     (attachments.volume_in_use, "Another pod uses the PVC", "scheduling", "reason"),
-    (attachments.volume_multi_attach, "Multi-Attach error: the volume is still attached to another node", "start", "reason"),
+    (
+        attachments.volume_multi_attach,
+        "Multi-Attach error: the volume is still attached to another node",
+        "start",
+        "reason",
+    ),
     (attachments.volume_attach_failed, "The volume cannot be attached", "start", "mechanism"),
     (attachments.slow_ownership, "A recursive volume ownership change is slow", "start", "reason"),
     (attachments.mount_failed, "The volume cannot be mounted", "start", "mechanism"),

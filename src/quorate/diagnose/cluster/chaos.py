@@ -15,7 +15,17 @@ from quorate.diagnose.target import workloads
 from quorate.diagnose.workload import pods_of
 from quorate.kube import Obj
 from quorate.kube.clock import HOUR, MINUTE, Instant
-from quorate.kube.objects import controller_of, has_condition, key_of, key_text, labels_of, name_of, namespace_of, spec_of, status_of
+from quorate.kube.objects import (
+    controller_of,
+    has_condition,
+    key_of,
+    key_text,
+    labels_of,
+    name_of,
+    namespace_of,
+    spec_of,
+    status_of,
+)
 from quorate.kube.regexes import lazy_regex
 from quorate.model.events import created_at
 from quorate.model.evidence import Evidence, remembered
@@ -28,8 +38,12 @@ LATELY = 10 * MINUTE
 """How long a pod that was killed can still be missed."""
 RUNNING = lazy_regex(r"(?i)(partially)?(running|injected|active|in.?progress|started|initialized|ongoing|executing)")
 STATES = ("phase", "state", "status", "injectionStatus", "runStatus", "engineStatus")
-HARM = lazy_regex(r"fail(s|ures?)?|leak|unreachable|unavailable|floods?|overloads?|crash(es)?|chaos|faults?|slow|delay|latency|problems?|broken")
-INJECTS = lazy_regex(r"(?i)^(?:fails?|break|crash|delay|slow\w*|overloads?|flood|triggers?|injects?|simulates?|causes?)\b")
+HARM = lazy_regex(
+    r"fail(s|ures?)?|leak|unreachable|unavailable|floods?|overloads?|crash(es)?|chaos|faults?|slow|delay|latency|problems?|broken"
+)
+INJECTS = lazy_regex(
+    r"(?i)^(?:fails?|break|crash|delay|slow\w*|overloads?|flood|triggers?|injects?|simulates?|causes?)\b"
+)
 CARE = lazy_regex(r"report\w*|handl\w+|retry|recovery|detection|logging|tracking|alert|page|over|no|fix")
 """A word of its name, or its description, says that a flag does harm, unless another word says that it deals with that."""
 
@@ -62,7 +76,9 @@ def experiments_of(evidence: Evidence) -> tuple[Experiment, ...]:
     """Return the experiments that run."""
     resources = [r for r in custom_resources(evidence) if GROUPS.search(r.partition(".")[2])]
     readers = {"chaos-mesh.org": _of_chaos_mesh, "networking.istio.io": _of_route}
-    found = (readers.get(r.partition(".")[2], _of_any_tool)(evidence, obj) for r in resources for obj in evidence.list(r))
+    found = (
+        readers.get(r.partition(".")[2], _of_any_tool)(evidence, obj) for r in resources for obj in evidence.list(r)
+    )
     return (*filter(None, found), *_of_flags(evidence), *(() if resources else _of_events(evidence)))
 
 
@@ -91,9 +107,13 @@ def _of_any_tool(evidence: Evidence, obj: Obj) -> Experiment | None:
     spec, status, subject = spec_of(obj), status_of(obj), ObjectRef.of(obj)
     if not any(RUNNING.fullmatch(str(status.get(key))) for key in STATES) or spec.get("engineState") == "stop":
         return None
-    effects = [v for k, v in fields_in(spec.get("experiments") or spec) if k in ("name", "target", "action", "type", "attack")]
+    effects = [
+        v for k, v in fields_in(spec.get("experiments") or spec) if k in ("name", "target", "action", "type", "attack")
+    ]
     effect = " ".join(e for e in effects if isinstance(e, str) and not e.isupper()) or obj["kind"]
-    words = {word for _, value in fields_in([spec, status]) if isinstance(value, str) for word in re.split(r"[/, ]", value)}
+    words = {
+        word for _, value in fields_in([spec, status]) if isinstance(value, str) for word in re.split(r"[/, ]", value)
+    }
     named = frozenset(key_text(pod) for pod in evidence.list("pods") if name_of(pod) in words)
     step = Patch(subject, {"spec": {"engineState": "stop"}}) if obj["kind"] == "ChaosEngine" else Delete(subject)
     return Experiment(subject, effect, created_at(obj), named or _selected(evidence, obj, words), ("end it", step))
@@ -102,13 +122,17 @@ def _of_any_tool(evidence: Evidence, obj: Obj) -> Experiment | None:
 def _selected(evidence: Evidence, obj: Obj, nodes: set[str] | None = None) -> frozenset[str]:
     """Return the pods with the labels and in the namespaces that a spec names at any depth; without labels, those on the nodes."""
     fields, labels = list(fields_in(spec_of(obj))), dict[str, Any]()
-    namespaces = [v for k, v in fields if re.fullmatch(r"(?i)(app|target)?_?(ns|namespaces?)", k)] or [namespace_of(obj)]
+    namespaces = [v for k, v in fields if re.fullmatch(r"(?i)(app|target)?_?(ns|namespaces?)", k)] or [
+        namespace_of(obj)
+    ]
     for value in (v for k, v in fields if re.search(r"(?i)selectors?$|labels?$", k)):
         pairs = value.items() if isinstance(value, dict) else re.findall(r"([^=,\s]+)=([^,\s]+)", str(value))
         labels |= {k: v for k, v in pairs if isinstance(v, str)}
     if not labels:
         return frozenset(key_text(p) for p in evidence.list("pods") if spec_of(p).get("nodeName") in (nodes or ()))
-    return frozenset(key_text(p) for n in namespaces for p in evidence.list("pods", str(n)) if labels.items() <= labels_of(p).items())
+    return frozenset(
+        key_text(p) for n in namespaces for p in evidence.list("pods", str(n)) if labels.items() <= labels_of(p).items()
+    )
 
 
 def _of_route(evidence: Evidence, obj: Obj) -> Experiment | None:
@@ -123,7 +147,11 @@ def _of_route(evidence: Evidence, obj: Obj) -> Experiment | None:
     fields, subject = list(fields_in(list(faulty.values()))), ObjectRef.of(obj)
     services = (service_of_host(evidence, str(host), namespace_of(obj)) for key, host in fields if key == "host")
     pods = frozenset(key_text(pod) for service in filter(None, services) for pod in pods_behind(evidence, service))
-    effects = {"fixedDelay": "delays requests by", "httpStatus": "ends requests with", "grpcStatus": "ends requests with"}
+    effects = {
+        "fixedDelay": "delays requests by",
+        "httpStatus": "ends requests with",
+        "grpcStatus": "ends requests with",
+    }
     effect = " and ".join(f"{effects[key]} {value}" for key, value in fields if key in effects)
     removal = Patch(subject, [{"op": "remove", "path": f"/spec/http/{i}/fault"} for i in faulty], "json")
     return Experiment(subject, effect, None, pods, ("remove fault from its routes", removal))
@@ -135,20 +163,30 @@ def _of_flags(evidence: Evidence) -> Iterator[Experiment]:
         for key, text in (config_map.get("data") or {}).items():
             try:
                 document = json.loads(text) if '"defaultVariant"' in text else {}
-                yield from filter(None, [_of_flag(evidence, config_map, key, document, name) for name in document.get("flags", ())])
+                yield from filter(
+                    None, [_of_flag(evidence, config_map, key, document, name) for name in document.get("flags", ())]
+                )
             except (ValueError, TypeError, AttributeError):
                 continue  # not a file of flags
 
 
 def _of_flag(evidence: Evidence, config_map: Obj, key: str, document: Obj, name: str) -> Experiment | None:
     flag, words = document["flags"][name], words_of(name)
-    variant, variants, description = flag.get("defaultVariant"), flag.get("variants") or {}, flag.get("description") or ""
+    variant, variants, description = (
+        flag.get("defaultVariant"),
+        flag.get("variants") or {},
+        flag.get("description") or "",
+    )
     off = next((v for v, value in variants.items() if v == "off" or not value), variant)
     harms = (any(map(HARM.fullmatch, words)) and not any(map(CARE.fullmatch, words))) or INJECTS.search(description)
     if not harms or variant == off or flag.get("state", "ENABLED") != "ENABLED":
         return None
     # productCatalogFailure is about product-catalog, imageSlowLoad about image-provider.
-    fits = [(_common_start(words, name_of(w)), key_text(p)) for w in workloads(evidence, namespace_of(config_map)) for p in pods_of(evidence, w)]
+    fits = [
+        (_common_start(words, name_of(w)), key_text(p))
+        for w in workloads(evidence, namespace_of(config_map))
+        for p in pods_of(evidence, w)
+    ]
     best = max((fit for fit, _ in fits), default=0)
     pods = frozenset(pod for fit, pod in fits if fit == best > 0)
     turned_off = {**document, "flags": {**document["flags"], name: {**flag, "defaultVariant": off}}}
@@ -167,7 +205,9 @@ def _common_start(words: tuple[str, ...], name: str) -> int:
 def _of_events(evidence: Evidence) -> Iterator[Experiment]:
     """Yield the experiments of Chaos Mesh that were not read, but have reported that they disturb pods, and not yet their end."""
     applied: dict[ObjectRef, dict[str, Instant]] = {}
-    for event in sorted((*evidence.events_in(None, "Applied"), *evidence.events_in(None, "Recovered")), key=lambda e: e.last):
+    for event in sorted(
+        (*evidence.events_in(None, "Applied"), *evidence.events_in(None, "Recovered")), key=lambda e: e.last
+    ):
         if event.kind.endswith("Chaos") and (pod := re.search(r"chaos for ([^/\s]+/[^/\s]+)", event.message)):
             pods = applied.setdefault(ObjectRef(event.kind, event.namespace, event.name), {})
             pods.pop(pod[1], None)

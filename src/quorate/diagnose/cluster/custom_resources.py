@@ -61,7 +61,9 @@ def references(evidence: Evidence, obj: Obj) -> list[Obj]:
 
 def _named(evidence: Evidence, message: str, namespace: str) -> Iterator[Obj]:
     """Yield the objects that a message names with their kind: "HelmChart 'flux/app' is not ready", "Deployment/shop/web"."""
-    words = [w.rstrip(".") for w in re.findall(r"[A-Za-z0-9][\w.-]*", message) if w not in ("source", "named", "resource")]
+    words = [
+        w.rstrip(".") for w in re.findall(r"[A-Za-z0-9][\w.-]*", message) if w not in ("source", "named", "resource")
+    ]
     for word, first, second in zip(words, words[1:], [*words[2:], ""], strict=False):
         kind = word.partition(".")[0]
         if found := _find(evidence, kind, namespace, first) or _find(evidence, kind, first, second):
@@ -88,12 +90,16 @@ def _find(evidence: Evidence, kind: str, namespace: str, name: str, group: str =
 
 def spec_error(case: Case) -> Hypothesis | None:
     """Return the first place where the spec of a custom resource contradicts itself, or the objects that it refers to."""
-    return _above_limit(case) or _wrong_reference(case) or _monitor_without_targets(case)
+    return _above_limit(case) or _wrong_reference(case) or _asks_localhost(case) or _monitor_without_targets(case)
 
 
 def _wrong(case: Case, sentence: str, do: str, *steps: Step, other: str | None = None) -> Hypothesis | None:
     assessment = Assessment(case, other).proves(sentence, f"{case.label} spec")
-    return assessment.finding(sentence, Fix(do, steps or (case.show(case.ref.argument, o="yaml"),)), title="The spec of a custom resource cannot work")
+    return assessment.finding(
+        sentence,
+        Fix(do, steps or (case.show(case.ref.argument, o="yaml"),)),
+        title="The spec of a custom resource cannot work",
+    )
 
 
 def _above_limit(case: Case) -> Hypothesis | None:
@@ -114,16 +120,29 @@ def _wrong_reference(case: Case) -> Hypothesis | None:
         if not (isinstance(ref, dict) and ref.get("name") and (kinds := _kinds(key, ref, case.kind))):
             continue
         kind, name = kinds[0], str(ref["name"])
-        if built_in_resource(kind) or any(_find(case.evidence, k, str(ref.get("namespace") or case.namespace), name) for k in kinds):
+        if built_in_resource(kind) or any(
+            _find(case.evidence, k, str(ref.get("namespace") or case.namespace), name) for k in kinds
+        ):
             continue
         if name in map(name_of, custom_objects(case.evidence, f"cluster{kind}".lower())):
             sentence = f"{case.label} asks for {kind} {name} of its namespace, and there is only Cluster{kind}/{name}"
             patch = Patch(case.ref, {"spec": {key: {"kind": f"Cluster{kind}"}}})
             return _wrong(case, sentence, f"Write kind: Cluster{kind} in {key}", patch, other=f"Cluster{kind}/{name}")
-        present = [name_of(o) for r in kinds_of_custom_resources(case.evidence).get(kind.lower(), ()) for o in case.listed(r)]
+        present = [
+            name_of(o) for r in kinds_of_custom_resources(case.evidence).get(kind.lower(), ()) for o in case.listed(r)
+        ]
         if present and name not in present and complaints(case.obj) and not case.evidence.text:
             sentence = f"{case.label} asks for {kind} {name}, which does not exist; there is {', '.join(present[:3])}"
             return _wrong(case, sentence, f"Correct the name in spec.{key}, or create {kind} {name}")
+    return None
+
+
+def _asks_localhost(case: Case) -> Hypothesis | None:
+    """Find a trigger of an autoscaler that asks localhost, which is the pod of its operator."""
+    for key, value in fields_in(case.spec.get("triggers")):
+        if isinstance(value, str) and re.search(r"(?:^|//|@)(?:localhost|127\.0\.0\.1)\b", value):
+            sentence = f"{case.label} cannot measure the load: {key} is {value}, which is the pod of KEDA itself"
+            return _wrong(case, sentence, "Give it the address of the server in the cluster: <service>.<namespace>.svc")
     return None
 
 
@@ -136,21 +155,38 @@ def _monitor_without_targets(case: Case) -> Hypothesis | None:
     if selectors and all(isinstance(s, dict) and not matches(s, labels_of(case.obj)) for s in selectors):
         server, wanted = f"Prometheus/{name_of(servers[0])}", spec_of(servers[0])[field]
         sentence = f"No Prometheus takes {case.label}: {server} takes only those with {text(wanted)}, and it has {_labels(case.obj)}"
-        return _wrong(case, sentence, f"Give it the labels that {server} asks for", set_labels(case.ref, wanted.get("matchLabels") or {}), other=server)
+        return _wrong(
+            case,
+            sentence,
+            f"Give it the labels that {server} asks for",
+            set_labels(case.ref, wanted.get("matchLabels") or {}),
+            other=server,
+        )
     wanted, where = case.spec.get("selector"), case.spec.get("namespaceSelector") or {}
     if case.kind != "ServiceMonitor" or not isinstance(wanted, dict):
         return None
-    services = [s for s in case.evidence.list("services") if where.get("any") or namespace_of(s) in (where.get("matchNames") or [case.namespace])]
+    services = [
+        s
+        for s in case.evidence.list("services")
+        if where.get("any") or namespace_of(s) in (where.get("matchNames") or [case.namespace])
+    ]
     selected = [s for s in services if matches(wanted, labels_of(s))]
     meant = next((s for s in services if s["spec"].get("selector") and matches(wanted, s["spec"]["selector"])), None)
     if meant and not selected:
         sentence = f"{case.label} finds no Service: it selects those with {text(wanted)}, and {label_of(meant)} has {_labels(meant)}"
-        return _wrong(case, sentence, f"Give {label_of(meant)} itself these labels (metadata.labels, not spec.selector)", other=label_of(meant))
+        return _wrong(
+            case,
+            sentence,
+            f"Give {label_of(meant)} itself these labels (metadata.labels, not spec.selector)",
+            other=label_of(meant),
+        )
     names = [p["name"] for s in selected for p in s["spec"].get("ports") or () if p.get("name")]
     ports = [endpoint.get("port") for endpoint in case.spec.get("endpoints") or ()]
     if names and ports and all(port and port not in names for port in ports):
         sentence = f"{case.label} asks for the port {ports[0]}, and {label_of(selected[0])} has only {', '.join(names)}"
-        return _wrong(case, sentence, "Write the name that the Service gives its port, not a number", other=label_of(selected[0]))
+        return _wrong(
+            case, sentence, "Write the name that the Service gives its port, not a number", other=label_of(selected[0])
+        )
     return None
 
 

@@ -227,7 +227,13 @@ phrases:
   pattern: 'SSL is not enabled on the server'
   examples: 'pq: SSL is not enabled on the server'
 - kind: left-behind
-  pattern: 'requested WAL segment {file} has already been removed'
+  pattern: '^ERROR: +requested WAL segment {file} has already been removed'
+  routine: true # The primary says so, and is well.
+  meaning: 'a standby asks it for write-ahead log that it has removed, so that one stays behind for good'
+  advice: 'Look at the standby that logs the same. Let this primary keep more log (a replication slot, or wal_keep_size)'
+  examples: 'ERROR:  requested WAL segment 000000010000000000000005 has already been removed'
+- kind: left-behind
+  pattern: ': +ERROR: +requested WAL segment {file} has already been removed'
   over: 'started streaming WAL from primary'
   meaning: 'its primary no longer has the write-ahead log that this copy needs next, so it stays behind for good'
   advice: 'Build the copy again from its primary (pg_basebackup; with Patroni patronictl reinit), and let clients read from the primary until then. Then let the primary keep more of it (a replication slot, or wal_keep_size)'

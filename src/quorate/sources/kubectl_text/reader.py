@@ -49,13 +49,7 @@ from quorate.sources.kubectl_text.events import (
 from quorate.sources.kubectl_text.fields import bare_pod, kind_named, new_object, parse_age
 from quorate.sources.kubectl_text.loose_logs import take_loose_log
 from quorate.sources.kubectl_text.manifests import described_part, parse_manifest, whole
-from quorate.sources.kubectl_text.sentences import (
-    apply_stated_completion,
-    apply_stated_phases,
-    apply_stated_readiness,
-    copied_messages,
-    refusals,
-)
+from quorate.sources.kubectl_text.sentences import copied_messages, refusals
 from quorate.sources.kubectl_text.tables import (
     custom_row,
     kind_of_table,
@@ -299,8 +293,6 @@ _INSTALLED = lazy_regex(r"\bhelm [^\n|;&]{0,300}?\s(?:--namespace[ =]|-n[ =])([a
 """The namespace of a release, used if the text names no other."""
 _CONSEQUENCES = ("BackOff", "Unhealthy")
 """Event reasons that give no cause; a line of the same text may."""
-LEADING = ("Ingress", "Service", "NetworkPolicy")
-"""Kinds on which a problem is reported that only prose describes."""
 _UNSERVED = lazy_regex(r"^\s*Endpoints:\s+<none>", re.M)
 
 
@@ -338,11 +330,8 @@ def read_text(text: str, *, now: Instant | None, written: Instant, namespace: st
     out.objects = without_twins(out.objects)
     out.objects += add_warnings(out.objects, out.custom)
     of_events = objects_of_events(out.objects, out.listed, out.now)
-    apply_stated_readiness(of_events, out.text)
     out.objects += of_events
     add_probes(out.objects)
-    apply_stated_phases(out.objects, out.text)
-    apply_stated_completion(out.objects, out.text)
     kinds = {o["kind"] for o in out.objects}
     for missing in {kind for kind, *_ in implied(out.objects)} - kinds:  # what `get all` printed of them was cut off
         for found_kind in (*kind_named(missing), *kind_named("ReplicaSet")):

@@ -1,14 +1,13 @@
 """The prose between outputs: quoted event messages, client errors, and object states that the user describes."""
 
 import re
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
 from quorate.kube import Obj
 from quorate.kube.api_resources import APIResource
 from quorate.kube.clock import Instant
-from quorate.kube.objects import name_of, spec_of, status_of
-from quorate.kube.pod import container_statuses
+from quorate.kube.objects import name_of, spec_of
 from quorate.kube.regexes import lazy_regex
 from quorate.model.events import (
     BYPASSED,
@@ -21,12 +20,12 @@ from quorate.model.events import (
     WEBHOOK_FAILED,
 )
 from quorate.model.redaction import may_be_secret
-from quorate.model.unknown_fields import UNNAMED, UNNAMED_CONTAINER
+from quorate.model.unknown_fields import UNNAMED
 from quorate.sources.kubectl_text.blocks import LOG_LINE, Block
 from quorate.sources.kubectl_text.commands import parse_command
 from quorate.sources.kubectl_text.content import base_name
 from quorate.sources.kubectl_text.events import event, is_kubelet_line, pod_in
-from quorate.sources.kubectl_text.fields import kind_named, new_object, of_kind
+from quorate.sources.kubectl_text.fields import kind_named, new_object
 
 # Event messages copied without their row: the wording identifies the source and the reason.
 
@@ -307,78 +306,3 @@ def _forwarded(blocks: Iterable[Block], known: dict[tuple[str, str], Obj]) -> Ob
             kind, name = command.kinds[-1], command.names[0]
             return known.get((kind.kind, name)) or new_object(kind.kind, name, command.namespace or "default")
     return new_object("Pod", UNNAMED, "default")
-
-
-# Object states from prose, where tables show an earlier state or none: "the volume is Released".
-
-_RELEASED = lazy_regex(
-    r"\b(?:persistent ?volumes?|volumes?|pvs?)\b[^.\n]{0,60}"
-    r"\b(?:is|are|as|in|stays?|remains?|becomes?|shows?)\W+(?:in )?(?:the )?\W*released\b",
-    re.I,
-)
-_WAITS = lazy_regex(r"\b(?:stuck|stays?|remains?|status|still|is)\b[^.\n]{0,30}\bpending\b|\bunable to bind\b", re.I)
-_READY = lazy_regex(
-    r"(?<!not )(?<!never )(?<!n't )\b(?:still|stays?|remains?)\s+(?:(?:marked|shown|reported)\s+)?(?:as\s+)?[`'\"*]*ready\b",
-    re.I,
-)
-
-
-_OF_CRON_JOB = lazy_regex(r"-(?:1[4-9]\d{8}|2[4-9]\d{6})-[a-z0-9]{5}$")
-"""The suffix of a CronJob's pod names: the time of the run, and five characters."""
-_PROXIES = (
-    (lazy_regex(r"\bistio\b", re.I), "istio-proxy"),
-    (lazy_regex(r"\blinkerd\b", re.I), "linkerd-proxy"),
-    (lazy_regex(r"\bcloud[ _-]?sql[ _-]?(?:auth[ _-])?proxy\b", re.I), "cloud-sql-proxy"),
-    (lazy_regex(r"\bdapr\b", re.I), "daprd"),
-)
-"""Mentions of a sidecar proxy, and the name of its container."""
-
-
-def apply_stated_completion(objects: Sequence[Obj], text: str) -> None:
-    """Name the containers of partly running CronJob pods if the text mentions a proxy: only the job container exits.
-
-    A table only counts containers, and Job pods rarely have readiness probes, so one that is not ready has exited.
-    """
-    proxy = next((name for words, name in _PROXIES if words.search(text)), "")
-    for pod in objects if proxy else ():
-        statuses = container_statuses(pod)
-        running = [s for s in statuses if s["ready"]]
-        is_table = all(s["name"] == UNNAMED_CONTAINER and "running" in s["state"] for s in statuses)
-        if pod["kind"] != "Pod" or not _OF_CRON_JOB.search(name_of(pod)) or not is_table:
-            continue
-        if len(running) != 1 or len(statuses) != 2:
-            continue
-        running[0]["name"] = proxy
-        for status in statuses:
-            if not status["ready"]:
-                status["state"] = {"terminated": {"exitCode": 0, "reason": "Completed", "finishedAt": None}}
-        pod["spec"] |= {"restartPolicy": "Never", "containers": [{"name": s["name"]} for s in statuses]}
-
-
-def apply_stated_readiness(objects: Sequence[Obj], text: str) -> None:
-    """Mark the only pod known from events as ready if a sentence says so, despite its failing probe."""
-    pods = of_kind(objects, "Pod")
-    if len(pods) != 1 or not _READY.search(text):
-        return
-    for condition in status_of(pods[0]).get("conditions") or ():
-        condition["status"] = "True"
-    for status in container_statuses(pods[0]):
-        if "running" in status["state"]:
-            status["ready"] = True
-
-
-def apply_stated_phases(objects: Sequence[Obj], text: str) -> None:
-    """Set the phases of the only PV and the only PVC if a sentence says that they are Released and Pending.
-
-    The tables in such a text show the state before the PVC was deleted.
-    """
-    volumes = of_kind(objects, "PersistentVolume")
-    claims = of_kind(objects, "PersistentVolumeClaim")
-    if len(volumes) != 1 or len(claims) != 1 or not _RELEASED.search(text) or not _WAITS.search(text):
-        return
-    meta = claims[0]["metadata"]
-    former = {"kind": "PersistentVolumeClaim", "namespace": meta.get("namespace") or "default", "name": meta["name"]}
-    volumes[0].setdefault("spec", {}).setdefault("claimRef", former)
-    volumes[0]["status"] = {"phase": "Released"}
-    claims[0].setdefault("spec", {}).pop("volumeName", None)
-    claims[0]["status"] = {"phase": "Pending"}
