@@ -65,8 +65,8 @@ class VolumePath:
         self.events = case.events_of(self.claim) if self.claim else []
         self.since: Instant | None = created_at(self.claim) if self.claim else None
         self.phase: str = (self.claim.get("status") or {}).get("phase", "Pending") if self.claim else ""
-        if self.claim and is_from_text(self.claim) and not self.claim.get("status") and any(p.node for p in pods):
-            self.phase = "Bound"  # Only events tell of it, and its pod was scheduled.
+        if self.phase == "Pending" and is_from_text(self.claim) and any(pod.node for pod in pods):
+            self.phase = "Bound"  # Its pod has been scheduled since the text told of it.
 
     def event(self, *reasons: str) -> Event | None:
         """Return the newest event on the PVC with one of these reasons."""

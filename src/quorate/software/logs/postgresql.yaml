@@ -50,6 +50,9 @@ phrases:
   pattern: 'no more connections allowed \(max_client_conn\)'
   examples: 'ERROR: no more connections allowed (max_client_conn)'
 - kind: read-only
+  pattern: '\b(?:code|sql ?state)\W{1,4}25006\b'
+  examples: 'could not save order: SQLSTATE 25006'
+- kind: read-only
   pattern: 'cannot execute [A-Z ]+ in a read-only transaction'
   examples: 'ERROR:  cannot execute INSERT in a read-only transaction'
 - kind: read-only
