@@ -13,7 +13,7 @@ from quorate.diagnose.pods.images import architecture_advice, architecture_of
 from quorate.diagnose.pods.probes import events_about
 from quorate.diagnose.rollouts import advice_with_rollback
 from quorate.kube.clock import SECOND
-from quorate.kube.objects import field_at
+from quorate.kube.objects import field_at, resources_of
 from quorate.kube.regexes import lazy_regex
 from quorate.model.command import get
 from quorate.model.fix import Fix
@@ -74,7 +74,7 @@ def _why_not_run(case: Case, crash: Crash, stated: str) -> tuple[str, str, str]:
 
 SIGNAL_ADVICE = {
     6: "The program aborted, perhaps after a failed assertion: its log says why",
-    7: "The program touched memory that it may not have: huge pages without a limit for them, or a full /dev/shm",
+    7: "See whether /dev/shm is full. If the node has huge pages, let the program do without them, or give it a limit for them",
     9: "Something killed it: look for the OOM killer in the log of the node (dmesg), and for a script or tool that does it",
     11: "The program accesses invalid memory: report it with a core dump. A build for another architecture fails so too",
     15: "Something outside stopped the container: look for a liveness probe, a script or a sidecar that does it",
@@ -93,7 +93,17 @@ def crash_signal(case: Case) -> Hypothesis | None:
     summary = SIGNAL_ADVICE.get(signal, "A signal ended the program: its log may say why")
     advice = advice_with_rollback(case, summary, log_command(case, crash.first))
     last = f": {crash.log_lines[-1]}" if crash.log_lines and signal == 6 else ""
+    if signal == 7 and _lacks_huge_pages(case, crash.first):
+        last = f": {crash.first.node} has huge pages, and the container has no limit that lets it use them"
     return crash.assess().finding(f"{clause(crash.pods, 'crashes')}: {describe_exit(crash.exit)}{last}", advice)
+
+
+def _lacks_huge_pages(case: Case, pod: PodState) -> bool:
+    offered = field_at(case.node_named(pod.node) or {}, "status", "allocatable")
+    limits = resources_of(pod.container_spec(), "limits")
+    return any(
+        name.startswith("hugepages-") and str(size) != "0" and name not in limits for name, size in offered.items()
+    )
 
 
 @cause("The postStart hook of a container fails", "start", needs=("pods", "events"))

@@ -2,57 +2,26 @@
 
 import re
 from collections.abc import Callable
-from dataclasses import replace
 
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.causes import cause
-from quorate.diagnose.hypothesis import Hypothesis
+from quorate.diagnose.hypothesis import Depth, Hypothesis
 from quorate.diagnose.kind_names import custom_objects
 from quorate.diagnose.nodes.scheduling import allowed_nodes
-from quorate.diagnose.pods.images import FailingPull, architecture_advice, architecture_of, cloud_login, failing_pulls
+from quorate.diagnose.pods.images import (
+    KNOWN,
+    FailingPull,
+    architecture_advice,
+    architecture_of,
+    cloud_login,
+    failing_pulls,
+)
 from quorate.diagnose.rollouts import advice_with_rollback
 from quorate.kube.names import full_name, registry, registry_host
 from quorate.kube.objects import WORKLOADS, name_of
 from quorate.model.command import Command, kubectl, placeholder
 from quorate.model.fix import Fix, Manual, ObjectRef, patch_container, patch_pod_spec
 
-ROWS = {
-    "name": ("'{image}' is not a valid image name", "Write the image as registry/repository:tag, in lower case"),
-    "never": (
-        "{image} is not on {nodes}, and imagePullPolicy is Never",
-        "Allow the pull, or load the image onto every node (minikube image load, kind load docker-image)",
-    ),
-    "not-found": ("image {image} does not exist in its registry", "Set an image that exists instead of {image}"),
-    "damaged": ("image {image} is damaged or of an unknown format", "Build and push {image} again, or set another"),
-    "": ("image {image} cannot be pulled", "Check the name and the tag of {image}"),
-    "platform": ("image {image} is not published for {architecture}, which {nodes} is", ""),
-    "unauthorized": ("the registry refuses the pull of {image}", "{login} that may pull {image}"),
-    "ambiguous": (
-        "the registry refuses the pull of {image}: the repository is private, or does not exist",
-        "{login} that may pull {image}, if the repository is private. Else correct its name, or push it",
-    ),
-    "unresolved": (
-        "{host} cannot be resolved by {nodes}",
-        "Make the name known to the DNS of the nodes, or correct it",
-    ),
-    "unreachable": ("{host} cannot be reached from {nodes}", "Check the connection: DNS, proxy, firewall"),
-    "plain-http": (
-        "{host} answers in plain HTTP, and HTTPS is expected by {nodes}",
-        "Give the registry a certificate, or allow plain HTTP for it in the container runtime of each node (/etc/containerd/certs.d/HOST/hosts.toml)",
-    ),
-    "certificate": (
-        "{host} has a certificate that is not trusted by {nodes}",
-        "Renew the certificate of the registry if it has expired. If its authority is your own, install that on each node",
-    ),
-    "limited": ("{host} limits the number of pulls from {nodes}", "Pull with credentials or through a mirror"),
-}
-"""By error: what is wrong, and what to do."""
-TITLES = {
-    "plain-http": "The registry speaks plain HTTP, and the node expects HTTPS",
-    "certificate": "The node does not trust the certificate of the registry",
-    "limited": "The registry allows no further pulls for now",
-}
-MOVED = {"docker.io/bitnami/": "docker.io/bitnamilegacy/", "k8s.gcr.io/": "registry.k8s.io/"}
 PULLS = ("pods", "events")
 
 
@@ -67,8 +36,9 @@ def _finding(case: Case, advise: Callable[[Case, FailingPull, str], Fix], *error
         "architecture": architecture_of(case, pull.first.node) or "the architecture",
         "login": f"Put credentials into {pull.secrets[0]}" if pull.secrets else "Give the pod an imagePullSecret",
     }
-    problem, summary = (text.format(**fields) for text in ROWS[pull.error])
-    assessment, title = pull.assess(), TITLES.get(pull.error, "")
+    row = KNOWN.errors[pull.error]
+    problem, summary = row.problem.format(**fields), row.advice.format(**fields)
+    assessment, title = pull.assess(), row.title
     if not pull.error:
         assessment.missing("the kubelet does not say why the pull fails; a wrong name or tag is the usual reason")
     if pull.run_by:
@@ -84,7 +54,8 @@ def _finding(case: Case, advise: Callable[[Case, FailingPull, str], Fix], *error
     certificates = custom_objects(case.evidence, "certificate") if pull.error == "certificate" else ()
     own = (ObjectRef.of(c) for c in certificates if _host(pull) in (c["spec"].get("dnsNames") or ()))
     sentence = f"{names(pull.pods)} cannot start: {problem}"
-    return assessment.finding(sentence, advise(case, pull, summary), title=title, suspect=next(own, None))
+    depth: Depth | None = None if pull.error else "mechanism"
+    return assessment.finding(sentence, advise(case, pull, summary), title=title, suspect=next(own, None), depth=depth)
 
 
 @cause("Invalid image name", "start")
@@ -96,8 +67,7 @@ def image_name_invalid(case: Case) -> Hypothesis | None:
 @cause("The image cannot be found", "start", needs=PULLS)
 def image_not_found(case: Case) -> Hypothesis | None:
     """The image, or its tag, is not in its registry."""
-    found = _finding(case, _set_image, "not-found", "damaged")
-    return found or ((unknown := _finding(case, _set_image, "")) and replace(unknown, depth="mechanism"))
+    return _finding(case, _set_image, "not-found", "damaged", "")
 
 
 @cause("The image is not on the node, and imagePullPolicy is Never", "start")
@@ -121,7 +91,7 @@ def registry_refused(case: Case) -> Hypothesis | None:
 @cause("The registry cannot be reached", "start", needs=PULLS)
 def registry_unreachable(case: Case) -> Hypothesis | None:
     """The registry does not answer: name resolution, network, certificate, or a rate limit."""
-    return _finding(case, _check_connection, "unresolved", "unreachable", *TITLES)
+    return _finding(case, _check_connection, "unresolved", "unreachable", "plain-http", "certificate", "limited")
 
 
 @cause("An image pull secret is missing", "start", needs=(*PULLS, "secrets"))
@@ -145,7 +115,7 @@ def pull_secret_missing(case: Case) -> Hypothesis | None:
 
 def _moved(image: str) -> str:
     name = full_name(image)
-    return next((new + name.removeprefix(old) for old, new in MOVED.items() if name.startswith(old)), "")
+    return next((new + name.removeprefix(old) for old, new in KNOWN.moved.items() if name.startswith(old)), "")
 
 
 def _proxy(pull: FailingPull) -> str:
@@ -158,8 +128,6 @@ def _host(pull: FailingPull) -> str:
 
 def _set_image(case: Case, pull: FailingPull, summary: str) -> Fix:
     known = pull.meant or _moved(pull.image) if pull.error == "not-found" else ""
-    if "does not exist or may require" in pull.message and not known:
-        summary += ". If it was only built on your machine, push it to a registry, or load it into the nodes (kind load docker-image, minikube image load)"
     patch = patch_container(case.obj, pull.first.container, image=known or placeholder("image:tag"))
     return advice_with_rollback(case, summary, patch)
 
@@ -200,4 +168,6 @@ def _check_connection(case: Case, pull: FailingPull, summary: str) -> Fix:
     # The image for the check must come from another registry.
     tools = "registry.k8s.io/e2e-test-images/busybox:1.29-4" if registry(pull.image) == "docker.io" else "busybox"
     debug = kubectl("debug", f"node/{pull.first.node or placeholder('node')}", it=True, image=tools)
-    return Fix(summary, () if pull.error in TITLES else (debug.running("nslookup", _host(pull)),))
+    return Fix(
+        summary, (debug.running("nslookup", _host(pull)),) if pull.error in ("unresolved", "unreachable") else ()
+    )

@@ -91,20 +91,6 @@ def crash_out_of_memory(case: Case) -> Hypothesis | None:
     return assessment.finding(sentence, advice, objects, depth="reason" if crash.ended_by == "memory" else "mechanism")
 
 
-_THREADS = lazy_regex(r"(?i)(?:create|start) (?:a |any )?(?:new |native )*thread|pthread_create")
-_AREAS = {
-    "Metaspace": "-XX:MaxMetaspaceSize",
-    "Direct buffer memory": "-XX:MaxDirectMemorySize",
-    "Compressed class space": "-XX:CompressedClassSpaceSize",
-}
-"""Parts of Java's memory that a larger heap does not enlarge."""
-_FLAGS = {
-    "Java": "-Xmx or -XX:MaxRAMPercentage in JAVA_TOOL_OPTIONS",
-    "Node.js": "--max-old-space-size in NODE_OPTIONS",
-    "PHP": "memory_limit in php.ini",
-}
-
-
 @cause("The application runtime is out of memory", "run", "mechanism")
 def heap_exhausted(case: Case) -> Hypothesis | None:
     """The runtime of an application has no memory left, or one of its processes is killed for it, while the container is not."""
@@ -117,21 +103,10 @@ def heap_exhausted(case: Case) -> Hypothesis | None:
             return found
         advice = _raise_memory(case, pod, found.advice.title)
         return replace(found, sentence=f"{found.sentence} (the limit is {limit})", advice=advice, depth="reason")
-    title = summary = ""
-    if _THREADS.search(problem.text):
-        title = "The application has too many threads"
-        summary = "Find out why it has so many threads, and limit them; also look at podPidsLimit of the kubelet. Do not enlarge the heap: the stacks of threads need memory beside it"
-    elif area := next((a for a in _AREAS if a.lower() in problem.text.lower()), ""):
-        title = f"{area} of the runtime is full"
-        summary = f"Raise {_AREAS[area]}, and the memory limit by as much. Do not enlarge the heap, which is beside it"
-    if title:
-        return problem.assess().finding(
-            f"{problem.state}: {problem.text}", Fix(summary, (problem.log_command,)), title=title
-        )
     own, software = _runtime(case, problem.spec), problem.phrase.software
     bounds = ", ".join(filter(None, (own and own.text, limit and f"memory limit {limit}")))
     sentence = f"{problem.state}: {'its runtime' if software == GENERAL else software} in container {pod.container} is out of memory{bounds and f' ({bounds})'}"
-    summary = f"Give the runtime more memory ({_FLAGS.get(software, 'its own setting')}), and the container a limit above that. If its use only grows, it has a leak"
+    summary = "Give the runtime more memory (such as by -Xmx or --max-old-space-size), and the container a limit above that. If its use only grows, it has a leak"
     steps = _raise_memory(case, pod, summary).steps[:1]
     if own is not None and not own.is_share:
         doubled = correct_setting(

@@ -159,11 +159,13 @@ def _was_killed_by(case: Case, pod: PodState, which: str) -> bool:
     kills = [e for e in events_about(case, pod, "Killing") if f"failed {which} probe" in e.message]
     if ended is None or ended.duration is None or not probe:
         return bool(kills)
+    if kills and kills[-1].last > (ended.started or 0):
+        return True
     if ended.duration < earliest_kill(probe) * 2 // 3:
         return False
     if kills:
         # The kubelet drops events that repeat, so the last kill may have none.
-        return kills[-1].last >= (ended.started or 0) or ended.code in STOPPED or 2 * kills[-1].count > pod.restarts
+        return ended.code in STOPPED or 2 * kills[-1].count > pod.restarts
     if ended.code not in (137, 143):
         return False
     if events := events_about(case, pod, "Unhealthy", "Killing", "BackOff"):

@@ -2,34 +2,41 @@
 
 import re
 from dataclasses import dataclass
+from pathlib import Path
+
+import msgspec
 
 from quorate.diagnose.case import Case, clause, per_case
 from quorate.diagnose.hypothesis import Assessment
 from quorate.diagnose.network.names import is_slip
 from quorate.diagnose.workload import ROLLED_OUT
+from quorate.kube import go_yaml
 from quorate.kube.names import full_name, repository
 from quorate.kube.objects import containers_in, field_at, labels_of, name_of
 from quorate.kube.pod import is_ready
 from quorate.kube.regexes import lazy_regex
-from quorate.model.command import command, get, placeholder
+from quorate.model.command import Command, get
 from quorate.model.fix import Fix, Manual, patch_pod_spec
 from quorate.model.pod_state import PodState
 
-ERRORS = {
-    "platform": r"no match for platform|no matching manifest for|no image found in (manifest list|image index)|does not match the (specified|detected host) platform|operating system cannot be used on this platform",
-    "disk-full": r"no space left on device|disk quota exceeded|not enough space on the disk",
-    "plain-http": r"server gave HTTP response to HTTPS client|first record does not look like a TLS handshake",
-    "certificate": r"x509:|certificate (has expired|signed by unknown|is not valid)|tls: (failed|bad|unknown|internal|handshake failure)",
-    "limited": r"toomanyrequests|429 too many|rate limit|pull QPS exceeded|quota exceeded",
-    "unresolved": r"no such host|server misbehaving|temporary failure in name resolution|name or service not known|lookup \S+( on \S+)?: (i/o timeout|read udp|dial udp)",
-    "damaged": r"unexpected commit digest|digest (mismatch|did not match)|invalid checksum|failed size validation|unsupported manifest|unsupported media type|invalid tar header|content digest \S+ not found|no longer supported since containerd|manifest (schema|type) .*(not supported|unsupported)|schema 1",
-    "ambiguous": r"repository does not exist or may require|repository \S+ not found: does not exist or no pull access|requested access to the resource is denied|name unknown.*(unauthorized|denied)",
-    "unauthorized": r"unauthorized|authentication required|\b40[13]\b|forbidden|access denied|denied:|insufficient_scope|no basic auth credentials|authorization failed|authorization token has expired|permission .*denied|no credentials",
-    "not-found": r"not found|manifest unknown|does not exist|name unknown|\b404\b|manifest invalid",
-    "unreachable": r"timeout|timed out|connection refused|connection reset|network is unreachable|no route to host|deadline exceeded|EOF|\b50[0-4]\b|dial tcp|RegistryUnavailable|context canceled|proxyconnect",
-}
-"""What containerd, CRI-O and Docker say, the most specific first. ambiguous: the repository is private, or does not exist."""
-REASONS = {"InvalidImageName": "name", "ErrImageNeverPull": "never", "RegistryUnavailable": "unreachable"}
+
+class PullError(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
+    reason: str = ""
+    pattern: str = ""
+    title: str = ""
+    problem: str = ""
+    advice: str = ""
+
+
+class Registries(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
+    """The content of images.yaml."""
+
+    errors: dict[str, PullError]
+    moved: dict[str, str]
+    clouds: dict[str, str]
+
+
+KNOWN = msgspec.convert(go_yaml.load(Path(__file__).with_suffix(".yaml").read_bytes()), Registries)
 NAMED_IMAGE = lazy_regex(r"image \"([^\"]+)\"")
 ARCHITECTURE = "kubernetes.io/arch"
 
@@ -38,7 +45,7 @@ ARCHITECTURE = "kubernetes.io/arch"
 class FailingPull:
     """Pods that wait for the same image.
 
-    error    a key of ERRORS or a value of REASONS; "" if the kubelet does not say why
+    error    a key of `KNOWN.errors`; "" if the kubelet does not say why
     message  the newest that tells
     meant    the image whose name is almost the same, and that other pods run
     run_by   a pod that runs this very image
@@ -85,7 +92,8 @@ def _messages(case: Case, pods: list[PodState]) -> list[str]:
 
 def _read(case: Case, image: str, pods: list[PodState]) -> FailingPull:
     message = next((m for m in _messages(case, pods) if kind_of_error(m, image)), pods[0].message)
-    error = REASONS.get(pods[0].reason) or kind_of_error(message, image)
+    by_reason = (kind for kind, row in KNOWN.errors.items() if row.reason and row.reason == pods[0].reason)
+    error = next(by_reason, "") or kind_of_error(message, image)
     running = {
         str(c.get("image")): name_of(p) for p in case.listed("pods") if is_ready(p) for c in containers_in(p["spec"])
     }
@@ -113,7 +121,7 @@ def kind_of_error(message: str, image: str) -> str:
     """Return the kind of an error of the container runtime; "" if it tells none."""
     # The name of the image may contain any of the words.
     text = message.replace(full_name(image), "").replace(image, "")
-    return next((kind for kind, pattern in ERRORS.items() if re.search(pattern, text, re.I)), "")
+    return next((kind for kind, row in KNOWN.errors.items() if row.pattern and re.search(row.pattern, text, re.I)), "")
 
 
 def architecture_of(case: Case, node: str) -> str:
@@ -130,17 +138,8 @@ def architecture_advice(case: Case, wrong: str, right: str) -> Fix:
 
 def cloud_login(image: str) -> Fix | None:
     """Return how nodes get to pull from a registry of their own cloud, which needs no Secret; None for other registries."""
-    name, nodes = full_name(image), placeholder("identity-of-the-nodes")
-    if re.match(r"\d+\.dkr\.ecr\.", name):
-        policy = "arn:aws:iam::aws:policy/AmazonEC2ContainerRegistryReadOnly"
-        allow = command("aws", "iam", "attach-role-policy", role_name=nodes, policy_arn=policy)
-    elif azure := re.match(r"(\w+)\.azurecr\.io/", name):
-        cluster, group = placeholder("cluster"), placeholder("group")
-        allow = command("az", "aks", "update", name=cluster, resource_group=group, attach_acr=azure[1])
-    elif google := re.match(r"(?:(?:\w+\.)?gcr\.io|[\w-]+-docker\.pkg\.dev)/([a-z0-9-]+)/", name):
-        member, role = f"serviceAccount:{nodes}", "roles/artifactregistry.reader"
-        allow = command("gcloud", "projects", "add-iam-policy-binding", google[1], member=member, role=role)
-    else:
-        return None
-    summary = "Let the identity of the nodes read from the registry, and check that the tag exists. Outside of that cloud the pod needs an imagePullSecret"
-    return Fix(summary, (Manual(allow),))
+    summary = "Let the nodes read from the registry, and check the tag. Outside of that cloud the pod needs an imagePullSecret"
+    for pattern, template in KNOWN.clouds.items():
+        if found := re.match(pattern, full_name(image)):
+            return Fix(summary, (Manual(Command.from_template(template).filled(found.groupdict())),))
+    return None

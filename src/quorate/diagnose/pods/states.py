@@ -1,31 +1,20 @@
 """What the status of a pod does not tell: it waits for a Job, stands by or has recovered, and since when it crashes."""
 
 import re
-from collections.abc import Iterable, Mapping
-from typing import Any
+from collections.abc import Iterable
 
 from quorate.diagnose.network.calls import pods_behind, service_of_host
-from quorate.diagnose.workload import container_named, pods_of, workload_of
+from quorate.diagnose.workload import container_named, outcome, pods_of, workload_of
 from quorate.kube import Obj
 from quorate.kube.clock import HOUR, MINUTE, SECOND, Duration, Instant
 from quorate.kube.names import LEASES
-from quorate.kube.objects import (
-    annotations_of,
-    containers_in,
-    controller_of,
-    field_at,
-    has_condition,
-    labels_of,
-    name_of,
-    namespace_of,
-    status_of,
-)
-from quorate.kube.pod import condition, is_ready, phase
+from quorate.kube.objects import containers_in, controller_of, labels_of, name_of, namespace_of
+from quorate.kube.pod import is_ready, phase
 from quorate.kube.regexes import lazy_regex
-from quorate.model.events import Event, created_at, instant, transition_at
+from quorate.model.events import Event, created_at
 from quorate.model.evidence import Evidence
 from quorate.model.external_owners import spec_writes
-from quorate.model.logs.lines import LogLine, parse_lines
+from quorate.model.logs.lines import parse_lines
 from quorate.model.logs.messages import (
     CONNECTED,
     NOT,
@@ -43,330 +32,207 @@ from quorate.software.servers import images_where, is_named_after
 
 # The Job for which pods wait before they start: a migration or setup of their application.
 
-WAITS = lazy_regex(r"wait|depend|migrat|schema|until|not (?:yet )?ready|pending|initiali[sz]", re.I)
-"""How init containers are called, and what they log, that wait for the work of another pod."""
-PREPARES = lazy_regex(
-    r"migrat|schema|setup|set-up|init|upgrad|update|seed|bootstrap|provision|install|create-?(?:db|user)|config", re.I
-)
-"""How Jobs are called that prepare the database or the configuration of an application."""
+_WAITS = lazy_regex(r"(?i)wait|depend|migrat|schema|until|not (?:yet )?ready|pending|initiali[sz]")
+_PREPARES = lazy_regex(r"migrat|schema|set-?up|init|up(?:grad|date)|seed|bootstrap|provision|install|create|config")
 RELEASE = ("app.kubernetes.io/instance", "release", "app.kubernetes.io/part-of")
 
 
+def _unfinished_jobs(evidence: Evidence, obj: Obj) -> list[Obj]:
+    jobs = evidence.list("jobs.batch", namespace_of(obj))
+    return [j for j in jobs if outcome(j) in (None, "Failed") and not j["spec"].get("suspend") and not controller_of(j)]
+
+
 def preparing_job(evidence: Evidence, obj: Obj, created: Instant | None) -> Obj | None:
-    """Return the unfinished Job that prepares the application of an object for a change that was `created` then; None if there is none."""
-    for job in evidence.list("jobs.batch", namespace_of(obj)):
-        if _is_unfinished(job) and PREPARES.search(name_of(job)) and _is_of_one_application(obj, job):
-            began = created_at(job)
-            # An older one, or one that came much later, belongs to another change.
-            if began is None or created is None or abs(began - created) < HOUR:
-                return job
+    """Return the unfinished Job of an object's release that prepares a change which was `created` then."""
+    releases = {labels_of(obj).get(key) for key in RELEASE} - {None} or {name_of(obj).partition("-")[0]}
+    for job in _unfinished_jobs(evidence, obj):
+        is_own = any(name_of(job).startswith(f"{r}-") or r in map(labels_of(job).get, RELEASE) for r in releases)
+        began = created_at(job)
+        if is_own and _PREPARES.search(name_of(job)) and (not began or not created or abs(began - created) < HOUR):
+            return job
     return None
 
 
 def awaited_job(evidence: Evidence, pod: Obj, container: str) -> Obj | None:
     """Return the unfinished Job for which an init container waits; None if it is not known to wait for one."""
-    meta = pod["metadata"]
-    spec = next((c for c in pod["spec"].get("initContainers") or () if c.get("name") == container), None)
-    if spec is None or spec.get("restartPolicy") == "Always":
+    spec = container_named(pod["spec"].get("initContainers") or (), container)
+    if not spec or spec.get("restartPolicy") == "Always":
         return None
-    settings = " ".join(map(str, (container, spec.get("command"), spec.get("args"), spec.get("env"))))
-    log = [line for p in (False, True) for line in evidence.log(pod, container, p)[-20:]]
-    text = "\n".join((settings, *log))
-    for job in evidence.list("jobs.batch", meta.get("namespace", "")):
-        if _is_unfinished(job) and re.search(rf"(?<![\w-]){re.escape(name_of(job))}(?![\w-])", text):
-            return job
-    if not WAITS.search(text) or any(m.kind != "migration" for m in messages_of(evidence, pod, container)):
-        return None  # What it lacks is something else, such as a server that does not answer.
-    return preparing_job(evidence, pod, instant(meta.get("creationTimestamp")))
+    log = [line.text for line in log_of(evidence, pod, container)[-20:]]
+    text = " ".join(map(str, (*map(spec.get, ("name", "command", "args", "env")), *log)))
+    named = next((j for j in _unfinished_jobs(evidence, pod) if name_of(j) in re.findall(r"[\w-]+", text)), None)
+    if named or not _WAITS.search(text) or any(m.kind != "migration" for m in messages_of(evidence, pod, container)):
+        return named
+    return preparing_job(evidence, pod, created_at(pod))
 
 
 def is_at_work(evidence: Evidence, job: Obj) -> bool:
     """Whether the pods of a Job run, and none of them fails or says that something is wrong."""
-    pods = pods_of(evidence, job)
-    if any(messages_of(evidence, p, c["name"]) for p in pods for c in containers_in(p["spec"])):
-        return False
-    statuses = [status_of(p) for p in pods]
-    containers = [c for s in statuses for c in s.get("containerStatuses") or ()]
-    waits = (field_at(c, "state", "waiting").get("reason") for c in containers)
-    fails = any(w not in (None, "ContainerCreating", "PodInitializing") for w in waits) or any(
-        c.get("restartCount") for c in containers
-    )
-    return any(s.get("phase") == "Running" for s in statuses) and not fails and not job["status"].get("failed")
-
-
-def _is_unfinished(job: Obj) -> bool:
-    status = status_of(job)
-    ended = status.get("completionTime") or has_condition(job, "Complete")
-    return not ended and not job["spec"].get("suspend") and controller_of(job) is None
-
-
-def _is_of_one_application(obj: Obj, job: Obj) -> bool:
-    """Whether a Job and a workload belong to one release, by their labels, or by the name of the release before that of the Job."""
-    labels, of_job = (labels_of(o) for o in (obj, job))
-    releases = [labels[key] for key in RELEASE if labels.get(key)]
-    if any(of_job.get(key) in releases for key in RELEASE if of_job.get(key)):
-        return True
-    names = releases or [name_of(obj).partition("-")[0]]
-    return any(name_of(job).startswith(f"{name}-") for name in names)
+    pods = [state_of(p, evidence.now) for p in pods_of(evidence, job)]
+    fails = any(p.restarts or messages_of(evidence, p.pod, c["name"]) for p in pods for c in p.containers)
+    return any(p.stage in ("ready", "unready") for p in pods) and not fails and not job["status"].get("failed")
 
 
 # When a crash loop began. The Ready condition cannot tell: it changes at every restart.
 
-FIRST_WAIT: Duration = 10 * SECOND
-LONGEST_WAIT: Duration = 5 * MINUTE
-"""The kubelet's crash back-off doubles after every crash, from the first to the longest wait."""
-_WAIT = lazy_regex(r"\bback-off (?:(\d+)m)?(?:(\d+)s)? restarting failed")
+BACK_OFF = [min(10 * SECOND << crashes, 5 * MINUTE) for crashes in range(6)]
+
+
+def _loop_time(crashes: int, run: Duration) -> Duration:
+    return sum(BACK_OFF[:crashes]) + max(0, crashes - len(BACK_OFF)) * BACK_OFF[-1] + crashes * run
 
 
 def crash_loop_start(pod: PodState, back_offs: Iterable[Event]) -> Instant | None:
-    """Return when the loop began, from the kubelet's BackOff events about the pod; None if they do not show it.
-
-    An event keeps counting even after hours without a crash. So a start that would imply more restarts than there were
-    belongs to an earlier loop.
-    """
-    if pod.stage not in ("crashing", "init") or pod.restarts < 1:
+    """Return when the loop began by the BackOff events; None if they do not show it, or count an earlier loop, too."""
+    if pod.exit is None or pod.exit.finished is None or not pod.restarts:
         return None
-    last_end = pod.exit.finished if pod.exit is not None else None
-    if last_end is None:
-        return None
-    started = min((e.first for e in back_offs if _about(e, pod)), default=None)
-    if started is None or started >= last_end or last_end - started > _longest(pod):
-        return None
-    return started if pod.since is None else min(started, pod.since)
+    about = rf"restarting failed container(?: {re.escape(pod.container)}(?: |$)| in |$)"
+    started = min((e.first for e in back_offs if re.search(about, e.message)), default=pod.exit.finished)
+    run = (pod.exit.duration or 0) * 3 // 2 + BACK_OFF[0]
+    return (
+        min(started, pod.since or started)
+        if 0 < pod.exit.finished - started <= _loop_time(pod.restarts, run) + run
+        else None
+    )
 
 
 def estimated_start(pod: PodState) -> Instant | None:
-    """Return about when the loop began if no event tells: events expire after an hour. None if nothing tells.
-
-    The present wait says how many crashes followed each other. At the longest one all restarts count, but none before the pod began.
-    """
-    wait, ended = _WAIT.search(pod.message), pod.exit.finished if pod.exit is not None else None
-    if wait is None or ended is None or pod.exit is None or pod.exit.duration is None:
+    """Return about when the loop began by the present wait, which doubles with each crash; None if that is not known."""
+    wait = re.search(r"\bback-off (?:(\d+)m)?(?:(\d+)s)? restarting failed", pod.message)
+    if wait is None or pod.exit is None or pod.exit.finished is None or pod.exit.duration is None:
         return None
     present = int(wait[1] or 0) * MINUTE + int(wait[2] or 0) * SECOND
-    crashes = next((i for i in range(10) if FIRST_WAIT << i == present), pod.restarts)
-    waits = _back_off(min(crashes, pod.restarts))
-    created = instant(status_of(pod.pod).get("startTime") or pod.pod["metadata"].get("creationTimestamp"))
-    start = max(ended - waits - crashes * pod.exit.duration, created or 0)
-    return start if pod.since is None else min(start, pod.since)
+    crashes = min(BACK_OFF.index(present), pod.restarts) if present in BACK_OFF[:-1] else pod.restarts
+    start = max(pod.exit.finished - _loop_time(crashes, pod.exit.duration), created_at(pod.pod) or 0)
+    return min(start, pod.since or start)
 
 
-def _back_off(crashes: int) -> Duration:
-    return sum(min(FIRST_WAIT << min(i, 10), LONGEST_WAIT) for i in range(crashes))
-
-
-def _about(event: Event, pod: PodState) -> bool:
-    # "Back-off restarting failed container NAME in pod ..."; older kubelets name no container.
-    words = event.message.partition("restarting failed container")[2].split()
-    return "restarting failed container" in event.message and (not words or words[0] in (pod.container, "in"))
-
-
-def _longest(pod: PodState) -> Duration:
-    """Return the longest time that the loop can have taken with its restarts. Each run counts 1.5 times the last one."""
-    waits = _back_off(pod.restarts)
-    run_time = pod.exit.duration if pod.exit is not None and pod.exit.duration is not None else 0
-    return waits + (pod.restarts + 1) * (run_time * 3 // 2 + FIRST_WAIT)
-
-
-# Complaints and crashes that are over: the server that they are about is back, or the program has got further since.
+# Complaints and crashes that are over, as the server that they are about is back.
 
 QUIET: Duration = 10 * MINUTE
-"""Who still does not reach it would have said so again by then,"""
-LEAST_QUIET: Duration = 20 * SECOND
-"""and sooner, but not before this, if it has said so every few seconds."""
-SLACK = MINUTE
-"""The last clients learn of a new pod a little later."""
+"""Who still does not reach it would have said so again by then."""
+
+
+def _repairs(evidence: Evidence, pod: PodState, message: LogMessage) -> dict[str, Instant]:
+    """Return what has happened on the way to the server that a message misses, and when; nothing while it has no ready pod."""
+    service = (
+        service_of_host(evidence, message.named("host"), namespace_of(pod.pod)) if message.kind in UNREACHED else None
+    )
+    servers = [state_of(p, evidence.now) for p in pods_behind(evidence, service)] if service else []
+    ready = [p.since or 0 for p in servers if p.stage == "ready"]
+    if service is None or not ready:
+        return {}
+    found = {f"Service/{name_of(service)} was created": created_at(service) or 0}
+    if message.kind == "unresolved" and pod.stage != "ready":
+        return found
+    # A server that is ready again and again is no remedy for a crash, but its cause.
+    if pod.stage == "ready" or all(p.restarts < FEW_RESTARTS for p in servers):
+        found[f"Service/{name_of(service)} has got a ready pod"] = max(ready) if pod.stage == "ready" else min(ready)
+    namespaces = sorted({namespace_of(pod.pod), namespace_of(service)})
+    for obj in (service, *(p for n in namespaces for p in evidence.list("networkpolicies.networking.k8s.io", n))):
+        found[f"{obj['kind']}/{name_of(obj)} was changed"] = max(
+            [created_at(obj) or 0, *(w.at or 0 for w in spec_writes(obj))]
+        )
+    return found
 
 
 def server_came_back(evidence: Evidence, pod: PodState, message: LogMessage) -> bool:
-    """Whether a ready pod has not reached a server only until that became ready or the way to it was changed, and has been silent since."""
-    if pod.stage != "ready" or message.kind not in UNREACHED or message.at is None:
+    """Whether a ready pod has missed a server only until that was back, and has been silent since."""
+    if pod.stage != "ready" or message.at is None or not (repairs := [*_repairs(evidence, pod, message).values()]):
         return False
+    if message.kind == "unresolved" and message.at < repairs[0]:
+        return True
     silence, pause = evidence.now - message.at, QUIET
     if message.count >= OCCASIONAL and message.first_at is not None:
         pause = (message.at - message.first_at) // (message.count - 1)
-    service = _service(evidence, pod, message)
-    if service is None or not (ready := _ready_since(evidence, service)):
-        return False
-    if message.kind == "unresolved" and message.at < (created_at(service) or 0):
-        return True
-    if silence < min(QUIET, max(LEAST_QUIET, 2 * pause)):
-        return False
-    fixed = max(*ready, *map(_written, (service, *_policies(evidence, pod, service))))
-    # Who has complained after that, too, has to be silent for longer.
-    return message.at - (SLACK if silence >= min(QUIET, OVER * pause) else SECOND) <= fixed
-
-
-def has_recovered(evidence: Evidence, pod: PodState) -> bool:
-    """Whether a container is ready after crashes for want of a server, and has reached that since, or that has only come since.
-
-    The time cannot tell so soon: a run that waits for a server in vain may take minutes.
-    """
-    message = _ended_with(evidence, pod) if pod.running_since is not None and is_ready(pod.pod) else None
-    if message is None:
-        return False
-    present = parse_lines(evidence.timed_log(pod.pod, pod.container))
-    if messages_in(evidence, present, ready=True):
-        return False
-    if fixed_since(evidence, pod):
-        return True
-    # Who connects at each start, and loses the server later, has not got further.
-    before, host = parse_lines(evidence.timed_log(pod.pod, pod.container, True)), message.named("host").split(".")[0]
-    return bool(host and before) and _connects(present, host) and not _connects(before, host)
-
-
-def fixed_since(evidence: Evidence, pod: PodState) -> str:
-    """Return what has changed, after a container last ended for want of a server, on the way to that server; "" if nothing has."""
-    message = _ended_with(evidence, pod)
-    service = _service(evidence, pod, message) if message is not None else None
-    ended = pod.exit.finished if pod.exit is not None else None
-    if message is None or service is None or ended is None or not (ready := _ready_since(evidence, service)):
-        return ""
-    if pod.running_since is not None and messages_in(
-        evidence, parse_lines(evidence.timed_log(pod.pod, pod.container)), False
-    ):
-        return ""
-    if pod.running_since is None and evidence.now - ended > QUIET:
-        return ""  # The kubelet should have started it again by now.
-    label = f"Service/{name_of(service)}"
-    if (created_at(service) or 0) > ended:
-        return f"{label} was created"
-    if message.kind == "unresolved":
-        return ""
-    # A server that is ready again and again is no remedy, but the cause.
-    restarts = (state_of(p, evidence.now).restarts for p in pods_behind(evidence, service))
-    if min(ready) > ended and max(restarts) < FEW_RESTARTS:
-        return f"{label} has got a ready pod"
-    changed = next((o for o in (service, *_policies(evidence, pod, service)) if _written(o) > ended), None)
-    return f"{changed['kind']}/{name_of(changed)} was changed" if changed is not None else ""
+    # The last clients learn of a new pod a little later, and then have to be silent for longer.
+    slack = MINUTE if silence >= min(QUIET, OVER * pause) else SECOND
+    return silence >= min(QUIET, max(20 * SECOND, 2 * pause)) and message.at - slack <= max(repairs)
 
 
 def _ended_with(evidence: Evidence, pod: PodState) -> LogMessage | None:
-    """Return the message with which a container has ended by itself, if it is that a server was not reached."""
+    """Return the message with which a container has ended for want of a server, unless its present run complains, too."""
     if pod.stage not in ("crashing", "init") or pod.exit is None or not 0 < pod.exit.code < 128:
         return None
-    return next((m for m in messages_of(evidence, pod.pod, pod.container)[:1] if m.kind in UNREACHED), None)
+    present = parse_lines(evidence.timed_log(pod.pod, pod.container)) if pod.running_since else []
+    ended = next((m for m in messages_of(evidence, pod.pod, pod.container)[:1] if m.kind in UNREACHED), None)
+    return None if messages_in(evidence, present, is_ready(pod.pod)) else ended
 
 
-def _policies(evidence: Evidence, pod: PodState, service: Obj) -> list[Obj]:
-    namespaces = dict.fromkeys(namespace_of(o) for o in (pod.pod, service))
-    return [p for n in namespaces for p in evidence.list("networkpolicies.networking.k8s.io", n)]
+def fixed_since(evidence: Evidence, pod: PodState) -> str:
+    """Return what has changed since a container ended for want of a server; "" if nothing has."""
+    message, ended = _ended_with(evidence, pod), pod.exit and pod.exit.finished
+    if message is None or not ended or (pod.running_since is None and evidence.now - ended > QUIET):
+        return ""
+    return next((what for what, at in _repairs(evidence, pod, message).items() if at > ended), "")
 
 
-def _connects(log: list[LogLine], host: str) -> bool:
-    return any(host in w.text and CONNECTED.search(w.text) and not NOT.search(w.text) for w in log)
+def has_recovered(evidence: Evidence, pod: PodState) -> bool:
+    """Whether a container is ready after crashes for want of a server, which is back or which it has reached for the first time."""
+    message = _ended_with(evidence, pod) if pod.running_since is not None and is_ready(pod.pod) else None
+    if message is None:
+        return False
+    host = message.named("host").split(".")[0]
+    logs = (evidence.log(pod.pod, pod.container, previous) for previous in (True, False))
+    connects = [any(host in w and CONNECTED.search(w) and not NOT.search(w) for w in log) for log in logs if log]
+    return bool(fixed_since(evidence, pod) or (host and connects == [False, True]))
 
 
-def _service(evidence: Evidence, pod: PodState, message: LogMessage) -> Obj | None:
-    return service_of_host(evidence, message.named("host"), namespace_of(pod.pod))
+# Workflow engines create a new pod for each try of a task.
 
-
-def _ready_since(evidence: Evidence, service: Obj) -> list[Instant]:
-    """Return since when the pods behind a Service are ready; without those that are only between two crashes."""
-    pods = [p for p in pods_behind(evidence, service) if state_of(p, evidence.now).stage == "ready"]
-    return [transition_at(condition(p, "Ready")) or 0 for p in pods]
-
-
-def _written(obj: Obj) -> Instant:
-    """Return when an object was made, or its spec last changed; 0 if that is not known."""
-    return max(created_at(obj) or 0, 0, *(w.at or 0 for w in spec_writes(obj)))
-
-
-# Pods that do once more what a failed pod has tried: workflow engines create a new one for each try of a task.
-
-OF_TRY = lazy_regex(r"(?:^|[/_.-])(?:try|retry|retries|attempt)(?:$|[_.-])|hash$|uid$|job[-_]?id$", re.I)
-"""Labels and annotations in which the tries of one task differ."""
-NUMBER = lazy_regex(r"[-_.]?(?:retry|try|attempt)[-_.]?\d+$|\(\d+\)$|-[a-z0-9]{5,12}$", re.I)
-"""What follows the name of a task in the names of its tries."""
+_OF_TRY = lazy_regex(r"(?i)(?:^|[/_.-])(?:try|retry|retries|attempt)(?:$|[_.-])|hash$|uid$|job[-_]?id$")
+_SUFFIX = lazy_regex(r"[-_.]?(?:retry|try|attempt)[-_.]?\d+$|-[a-z0-9]{5,12}$")
 
 
 def successful_retry(evidence: Evidence, pod: Obj) -> Obj | None:
     """Return the later pod that has done, or does, the work of a failed pod; None if there is none."""
-    meta = pod["metadata"]
-    created = str(meta.get("creationTimestamp") or "")
-    if phase(pod) != "Failed" or not meta.get("labels"):
-        return None
-    for other in evidence.list("pods", meta.get("namespace", "")):
-        is_later = str(other["metadata"].get("creationTimestamp") or "") > created
-        if is_later and (phase(other) == "Succeeded" or is_ready(other)) and _task(other) == _task(pod):
-            return other
-    return None
+    pods = evidence.list("pods", namespace_of(pod)) if phase(pod) == "Failed" and labels_of(pod) else ()
+    later = (p for p in pods if (created_at(p) or 0) > (created_at(pod) or 0) and _task(p) == _task(pod))
+    return next((p for p in later if phase(p) == "Succeeded" or is_ready(p)), None)
 
 
 def _task(pod: Obj) -> tuple[object, ...]:
-    """Return what all tries of a task have in common."""
-    meta, owner = pod["metadata"], controller_of(pod) or {}
-    notes = {k: NUMBER.sub("", str(v)) for k, v in _same(meta.get("annotations") or {}).items() if k.endswith("-name")}
-    images = tuple(str(c.get("image")) for c in containers_in(pod["spec"]))
-    return NUMBER.sub("", str(meta["name"])), _same(meta.get("labels") or {}), notes, images, owner.get("uid")
-
-
-def _same(values: Mapping[str, Any]) -> dict[str, Any]:
-    return {k: v for k, v in values.items() if not OF_TRY.search(k)}
-
-
-# Pods that are not ready as they are meant to be: the standby of a pair answers no requests until it leads.
-
-RECENT = 20
-"""So many lines tell how it fares now."""
-_STANDBY = lazy_regex(
-    r"\b(standby|stand-by|passive|non-?leader|follower)\b|\bnot (?:the )?(?:current )?(?:leader|active)\b|"
-    r"\banother (?:instance|replica|pod|node|member) is (?:the )?(?:leader|active|leading)\b",
-    re.I,
-)
-_WAITS = lazy_regex(r"\b(?:attempt|wait|try)\w* (?:to |for )?.{0,30}\b(?:lease|leader\w*|lock)\b", re.I)
-_LEADS = lazy_regex(
-    r"\b(?:became|become|elected|acquired|promoted to|(?:serving|running|acting) as)\b.{0,20}\b(?:leader|active|primary|lease|lock)\b",
-    re.I,
-)
-_TROUBLE = lazy_regex(
-    r"\b(?:fail\w*|errors?|cannot|can't|could not|unable|refused|time[sd]? ?out|not in sync|out of sync|corrupt\w*|panic)\b",
-    re.I,
-)
-_BY_DESIGN = lazy_regex(
-    r"\b(?:standby|passive|leader|active)\b.*\b(?:by design|on purpose|intended|expected)\b|\bonly the (?:leader|active)\b",
-    re.I,
-)
-
-
-def is_standby(evidence: Evidence, pod: Obj, container: str) -> bool:
-    """Whether a pod is not ready by design: another one of its workload leads, and its log, a Lease or a note says that it stands by."""
-    workload = workload_of(evidence, pod)
-    leaders = [name_of(p) for p in pods_of(evidence, workload) if p is not pod and is_ready(p)]
-    spec = container_named(containers_in(pod["spec"]), container)
-    would_be_ready = is_named_after(image_name(spec), images_where(lambda entry: entry.health.ready_as_replica))
-    if not leaders or would_be_ready or messages_of(evidence, pod, container):
-        return False
-    lines = [line for line in log_of(evidence, pod, container) if not line.is_frame]
-    if any(line.level in ("fatal", "error") or _TROUBLE.search(line.text) for line in lines[-RECENT:]):
-        return False
-    notes = {**annotations_of(workload), **annotations_of(pod)}
+    labels = {key: value for key, value in labels_of(pod).items() if not _OF_TRY.search(key)}
     return (
-        _role(lines) == "standby"
-        or any(_BY_DESIGN.search(str(note)) for note in notes.values())
-        or (_role(lines) == "waits" and _holds_lease(evidence, namespace_of(pod), leaders))
+        _SUFFIX.sub("", name_of(pod)),
+        labels,
+        controller_of(pod),
+        [c.get("image") for c in containers_in(pod["spec"])],
     )
 
 
+# The standby of a pair is not ready until it leads.
+
+_ROLE = lazy_regex(
+    r"(?i)\b(?:(?P<standby>stand-?by|passive|non-?leader|follower|not (?:the )?(?:current )?(?:leader|active)|another \w+ is (?:the )?(?:leader|active))"
+    r"|(?P<leads>(?:bec[ao]me|elected|acquired|promoted to|(?:serving|running|acting) as)\b.{0,20}\b(?:leader|active|primary|lease|lock))"
+    r"|(?P<waits>(?:attempt|wait|try)\w* .{0,34}\b(?:lease|leader\w*|lock)))\b"
+)
+_TROUBLE = lazy_regex(
+    r"(?i)\b(?:fail\w*|errors?|cannot|can't|could not|unable|refused|time[sd]? ?out|(?:not in|out of) sync)\b"
+)
+
+
+def _role(evidence: Evidence, pod: Obj, container: str) -> re.Match[str] | None:
+    """Return the last thing that a log says of its role; None if it reports trouble."""
+    lines = log_of(evidence, pod, container)
+    if any(line.level in ("fatal", "error") or _TROUBLE.search(line.text) for line in lines[-20:]):
+        return None
+    return next((found for line in reversed(lines) if (found := _ROLE.search(line.text))), None)
+
+
+def is_standby(evidence: Evidence, pod: Obj, container: str) -> bool:
+    """Whether a pod is not ready by design: another one of its workload leads, and its log or a Lease says that it stands by."""
+    leaders = tuple(name_of(p) for p in pods_of(evidence, workload_of(evidence, pod)) if is_ready(p))
+    image = image_name(container_named(containers_in(pod["spec"]), container))
+    role = _role(evidence, pod, container) if leaders and not messages_of(evidence, pod, container) else None
+    if role is None or is_named_after(image, images_where(lambda entry: entry.health.ready_as_replica)):
+        return False
+    holders = (str(lease["spec"].get("holderIdentity")) for lease in evidence.list(LEASES, namespace_of(pod)))
+    return bool(role["standby"] or (role["waits"] and any(holder.startswith(leaders) for holder in holders)))
+
+
 def waits_to_lead(evidence: Evidence, pod: Obj, container: str) -> str:
-    """Return the line in which a container says that it waits while another one leads; "" if it does not, or also fails otherwise."""
-    lines = [line for line in log_of(evidence, pod, container) if not line.is_frame]
-    if any(line.level in ("fatal", "error") or _TROUBLE.search(line.text) for line in lines[-RECENT:]):
-        return ""
-    is_last = bool(lines) and _role(lines[-2:]) in ("standby", "waits")
-    return next(w.text for w in reversed(lines) if _role([w])) if is_last else ""
-
-
-def _role(lines: list[LogLine]) -> str:
-    """Return the last thing that a log says of its role: "standby", "waits" for a lease, "leads"; "" if it says nothing."""
-    for line in reversed(lines):
-        for role, words in (("standby", _STANDBY), ("leads", _LEADS), ("waits", _WAITS)):
-            if words.search(line.text):
-                return role
-    return ""
-
-
-def _holds_lease(evidence: Evidence, namespace: str, names: list[str]) -> bool:
-    """Whether one of these pods holds a Lease of the namespace. Its identity may have a suffix."""
-    holders = [str(lease["spec"].get("holderIdentity") or "") for lease in evidence.list(LEASES, namespace)]
-    return any(holder.startswith(name) for holder in holders for name in names)
+    """Return the line with which a log ends if it says that the container waits while another one leads; else ""."""
+    role, last = _role(evidence, pod, container), [line.text for line in log_of(evidence, pod, container)[-2:]]
+    return role.string if role is not None and not role["leads"] and role.string in last else ""

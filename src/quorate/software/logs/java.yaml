@@ -46,8 +46,18 @@ phrases:
   pattern: 'Waiting for changelog lock'
   examples: 'liquibase.lockservice: Waiting for changelog lock....'
 - kind: out-of-memory
+  pattern: 'OutOfMemoryError: unable to create (?:new )?native thread'
+  meaning: 'it can start no further thread'
+  advice: 'Find out why it has so many threads, and limit them; also look at podPidsLimit of the kubelet. Do not enlarge the heap: the stacks of threads need memory beside it'
+  examples: 'java.lang.OutOfMemoryError: unable to create native thread: possibly out of memory or process/resource limits reached'
+- kind: out-of-memory
+  pattern: 'OutOfMemoryError: (?P<name>Metaspace|Direct buffer memory|Compressed class space)'
+  meaning: 'an area of memory beside the heap is full ({name})'
+  advice: 'Raise the size of that area (-XX:MaxMetaspaceSize, -XX:MaxDirectMemorySize, -XX:CompressedClassSpaceSize), and the memory limit by as much. Do not enlarge the heap. If its use only grows, it has a leak'
+  examples: 'java.lang.OutOfMemoryError: Metaspace'
+- kind: out-of-memory
   pattern: 'java\.lang\.OutOfMemoryError(?:: {name})?'
-  examples: ['java.lang.OutOfMemoryError: Java heap space', 'java.lang.OutOfMemoryError: Metaspace']
+  examples: 'java.lang.OutOfMemoryError: Java heap space'
 - kind: out-of-memory
   pattern: 'Could not reserve enough space for|insufficient memory for the Java Runtime Environment|GC overhead limit exceeded'
   examples: 'Error occurred during initialization of VM: Could not reserve enough space for 4194304KB object heap'
