@@ -74,7 +74,7 @@ def _why_not_run(case: Case, crash: Crash, stated: str) -> tuple[str, str, str]:
 
 SIGNAL_ADVICE = {
     6: "The program aborted, perhaps after a failed assertion: its log says why",
-    7: "See whether /dev/shm is full. If the node has huge pages, let the program do without them, or give it a limit for them",
+    7: "See whether /dev/shm is full",
     9: "Something killed it: look for the OOM killer in the log of the node (dmesg), and for a script or tool that does it",
     11: "The program accesses invalid memory: report it with a core dump. A build for another architecture fails so too",
     15: "Something outside stopped the container: look for a liveness probe, a script or a sidecar that does it",
@@ -84,6 +84,10 @@ SIGNAL_ADVICE = {
 @cause("The container is killed by a signal", "run", "symptom", needs=("pods", "events"))
 def crash_signal(case: Case) -> Hypothesis | None:
     """A signal ends the container: the program is faulty, or something outside kills it."""
+    if crash := largest_crash(case, lambda c: _lacks_huge_pages(case, c)):
+        sentence = f"{clause(crash.pods, 'crashes')} with a bus error: {crash.first.node} has huge pages, and the container has no limit that lets it use them"
+        advice = Fix("Let the program do without huge pages, or give its container a limit for them")
+        return crash.assess().finding(sentence, advice, depth="reason")
     crash = largest_crash(case, lambda c: c.ended_by == "signal")
     if crash is None:
         return None
@@ -93,12 +97,13 @@ def crash_signal(case: Case) -> Hypothesis | None:
     summary = SIGNAL_ADVICE.get(signal, "A signal ended the program: its log may say why")
     advice = advice_with_rollback(case, summary, log_command(case, crash.first))
     last = f": {crash.log_lines[-1]}" if crash.log_lines and signal == 6 else ""
-    if signal == 7 and _lacks_huge_pages(case, crash.first):
-        last = f": {crash.first.node} has huge pages, and the container has no limit that lets it use them"
     return crash.assess().finding(f"{clause(crash.pods, 'crashes')}: {describe_exit(crash.exit)}{last}", advice)
 
 
-def _lacks_huge_pages(case: Case, pod: PodState) -> bool:
+def _lacks_huge_pages(case: Case, crash: Crash) -> bool:
+    pod = crash.first
+    if signal_of(pod.exit) != 7 and "Bus error" not in "".join(crash.log_lines):
+        return False
     offered = field_at(case.node_named(pod.node) or {}, "status", "allocatable")
     limits = resources_of(pod.container_spec(), "limits")
     return any(
