@@ -130,14 +130,6 @@ def test_the_pod_of_a_deleted_claim_goes_only_if_no_volume_is_left(tmp_path: Pat
     assert ("kubectl delete pod db-0 -n shop" in shell_lines(found(cluster, tmp_path).advice.steps)) is is_so
 
 
-@both
-def test_the_host_ports_of_a_load_balancer_of_k3s(tmp_path: Path, is_so: bool) -> None:
-    cluster = Cluster()
-    (pod,) = cluster.members("db", runs("rancher/klipper-lb:v0.4.9" if is_so else "shop:1", ports=[{"hostPort": 53}]))
-    cluster.unscheduled(pod, "3 node(s) didn't have free ports for the requested pod ports")
-    assert ("Use a Service" in found(cluster, tmp_path).advice.title) is not is_so
-
-
 @pytest.mark.parametrize(
     ("line", "shown"), [('secrets "till" already exists', "secret: secrets"), ("secrets4me", "secret: ***")]
 )

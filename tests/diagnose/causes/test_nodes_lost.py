@@ -22,12 +22,12 @@ def node(name: str, ready: str, machine: str) -> dict[str, Any]:
     return {"apiVersion": "v1", "kind": "Node", "metadata": {"name": name, "uid": name}, "spec": {}, "status": status}
 
 
-@pytest.mark.parametrize(("machine", "deletes"), [("a", True), ("b", False), ("", False)])
-def test_a_node_is_only_deleted_if_its_machine_is_known_to_be_another_node_now(machine: str, deletes: bool) -> None:
+@pytest.mark.parametrize("machine", ["a", "b", ""])
+def test_a_silent_node_is_not_deleted(machine: str) -> None:
     """One that is only disconnected still runs its pods, and they write."""
     lost = node("node-1", "Unknown", "a" if machine else "")
     objects = [lost, node("node-2", "True", machine)]
     now = 1_767_229_200_000_000
     result = diagnose(Evidence(collect(objects), now, read=frozenset({"nodes", "pods"})), lost)
     advice = result.findings[0].advice
-    assert advice is not None and ("kubectl delete node node-1" in shell_lines(advice.steps)) == deletes
+    assert not any("delete" in line or "taint" in line for line in shell_lines(advice.steps))

@@ -1,8 +1,7 @@
-"""Two members whose volumes are on one node: a claim is only given up if it cannot hold data."""
+"""Two members whose volumes are on one node: no claim is given up, as it may hold data."""
 
 from typing import Any
 
-import pytest
 from scenarios.cluster import NAMESPACE, ScenarioCluster
 from scenarios.targets import parse_target
 
@@ -25,8 +24,7 @@ def disk(name: str) -> Obj:
     }
 
 
-@pytest.mark.parametrize("restored", [False, True])
-def test_only_an_empty_claim_is_deleted(restored: bool) -> None:
+def test_no_claim_is_deleted() -> None:
     cluster = ScenarioCluster(1)
     cluster.client.create(
         "storageclasses.storage.k8s.io",
@@ -51,13 +49,9 @@ def test_only_an_empty_claim_is_deleted(restored: bool) -> None:
         pod={"affinity": {"podAntiAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": [apart]}}},
     )
     cluster.run(2 * MINUTE)
-    if restored:
-        labels = {"velero.io/restore-name": "after-the-flood"}
-        cluster.client.patch("persistentvolumeclaims", NAMESPACE, f"data-{name}-1", {"metadata": {"labels": labels}})
     evidence = cluster.evidence()
     target = parse_target([f"statefulset/{name}"], NAMESPACE)
     assert target is not None
     first = diagnose(evidence, resolve(evidence, target)[0]).first
     assert first is not None and first.cause == "anti-affinity", first
-    deletions = [c for c in shell_lines(first.advice.steps) if "delete pvc" in c]
-    assert deletions == ([] if restored else [f"kubectl delete pvc data-{name}-1 -n {NAMESPACE} --wait=false"])
+    assert not any("delete" in line for line in shell_lines(first.advice.steps))

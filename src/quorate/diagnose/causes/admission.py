@@ -1,23 +1,29 @@
 """Causes for which the API server refuses an object. cluster/admission.py decides which of them it is."""
 
 import re
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from functools import wraps
 
+from quorate.diagnose.advice.steps import as_settings
 from quorate.diagnose.case import Case, CreationFailure
 from quorate.diagnose.causes import Cause, cause
-from quorate.diagnose.cluster.admission import MESSAGES, Refusal, refusal_of
+from quorate.diagnose.cluster.admission import MESSAGES, Refusal, full_count, needed_limits, refusal_of, wanted_objects
 from quorate.diagnose.hypothesis import Assessment, Depth, Hypothesis
+from quorate.diagnose.network.calls import calls_of
+from quorate.diagnose.network.names import unserved_workload
 from quorate.diagnose.network.policies import closed_from_outside
 from quorate.diagnose.network.ports import ports_of
 from quorate.diagnose.nodes.scheduling import Explanation
+from quorate.diagnose.target import workloads
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE
-from quorate.kube.objects import label_of, name_of
+from quorate.kube.objects import WORKLOADS, containers_in, label_of, name_of, resources_of
+from quorate.kube.quantity import add, parse, subtract
+from quorate.kube.quota import matches_scopes, scopes_of, usage
 from quorate.kube.suggestions import nearest
 from quorate.model.command import VALUE, get, grep
 from quorate.model.events import CHANGED, REFUSED, WEBHOOK_FAILED
-from quorate.model.fix import Create, Delete, Fix, ObjectRef, Patch, new_object
+from quorate.model.fix import Create, Delete, Fix, ObjectRef, Patch, Remedy, new_object, set_resources
 
 Explain = Callable[[Case, Refusal], Explanation | str]
 """Returns what a refusal means, or in words that its reason is gone."""
@@ -65,12 +71,6 @@ def _of_client(case: Case) -> Refusal | None:
 @refusal("The API server rejects the pods", depth="mechanism")
 def creation_refused(case: Case, refused: Refusal) -> Explanation:
     """The API server refuses what the controller tries to create, for a reason that no other cause covers."""
-    if "security context constraint" in refused.message:
-        # It lists what each constraint says, most of which does not concern the pods.
-        fields = re.findall(r'(\w+): Invalid value: (?:\[\]int64\{)?"?([\w./-]+)', refused.message)
-        told = " and no ".join(dict.fromkeys(map(" ".join, fields))) or "such security context"
-        summary = "Take these fields out of the template, or let its service account use a SecurityContextConstraints that allows them"
-        return Explanation(f"OpenShift allows its pods no {told}", Fix(summary, (get("scc"),)))
     fix = Fix("Correct the template as the message says", (case.show("events", field_selector="reason=FailedCreate"),))
     return Explanation(f"{refused.subject} cannot be created: {refused.message or 'the reason was not read'}", fix)
 
@@ -138,6 +138,104 @@ def name_too_long(case: Case, refused: Refusal) -> Explanation:
     )
 
 
+# ResourceQuotas and LimitRanges.
+
+
+@refusal("A LimitRange rejects the pods", "limitranges")
+def limit_range_refused(case: Case, refused: Refusal) -> Explanation:
+    """A LimitRange refuses the pods: they request more or less than it allows, or more than its default limit."""
+    ranges, changes = case.listed("limitranges"), [*_within_bounds(case)]
+    fix = Fix(
+        "Give the containers requests and limits that the LimitRange allows, or change the LimitRange",
+        (case.describe("limitrange"), *changes),
+        "a change of the template restarts all pods. If the application needs more than the LimitRange allows, its owner decides",
+        (Remedy("resources", case.label, to_set=as_settings(changes[0]) if len(changes) == 1 else None),),
+    )
+    which = " or ".join(map(name_of, ranges)) or "of the namespace"
+    return Explanation(f"LimitRange {which} refuses {refused.subject}: {refused.message}", fix, [case, *ranges])
+
+
+def _within_bounds(case: Case) -> Iterator[Patch]:
+    """Yield a patch for each container whose requests or limits are outside of what a LimitRange allows for containers."""
+    items = [i for r in case.listed("limitranges") for i in r["spec"].get("limits") or () if i["type"] == "Container"]
+    for container in containers_in(case.pod_spec) if case.kind in WORKLOADS else ():
+        new: dict[str, dict[str, str]] = {}
+        for kind in ("limits", "requests"):
+            for name, amount in resources_of(container, kind).items():
+                lows, highs = ([i[side][name] for i in items if name in i.get(side, ())] for side in ("min", "max"))
+                if (allowed := min([max([amount, *lows], key=parse), *highs], key=parse)) != amount:
+                    new.setdefault(kind, {})[name] = allowed
+        if new:
+            yield set_resources(case.obj, container["name"], **new)
+
+
+@refusal("Resource quota exceeded", "resourcequotas")
+def quota_exceeded(case: Case, refused: Refusal) -> Explanation | str:
+    """A ResourceQuota refuses the pods or claims that the controller tries to create."""
+    name, unset, *texts = refused.match.groups()
+    if unset:
+        return _unspecified(case, name, unset)
+    asked, used, hard = (dict(re.findall(r"([\w./-]+)=([\w.]+)", text)) for text in texts)
+    quota, ref = case.find("resourcequotas", name), case.ref_to("ResourceQuota", name)
+    if case.was_read("resourcequotas") and quota is None:
+        return f"there is no quota {name} any more"
+    if quota is not None and not needed_limits(quota, asked):
+        return f"quota {name} has room by now"
+    over = needed_limits({"spec": {"hard": hard}, "status": {"used": used}}, asked)
+    missing = ", ".join(f"{n}={subtract(total, hard[n])}" for n, total in over.items())
+    # The new limits let everything in that is missing, not only the next pod.
+    total: dict[str, str] = {}
+    for resource, obj in wanted_objects(case):
+        if quota is not None and matches_scopes(resource, obj, scopes_of(quota)):
+            total |= {n: add(total.get(n, "0"), amount) for n, amount in usage(resource, obj).items()}
+    total |= {n: max(amount, total.get(n, "0"), key=parse) for n, amount in asked.items()}
+    patches = [Patch(ref, {"spec": {"hard": needed_limits(quota, total)}})] if quota is not None else []
+    fix = Fix(
+        f"Raise quota {name} by {missing}, or free some of what it counts",
+        (case.describe("resourcequota", name), *patches),
+        "the quota may be there to protect other tenants: ask its owner",
+        (Remedy("quota", ref.label, (("namespace", case.namespace), ("missing", missing))),),
+    )
+    subject = refused.subject.replace("its pods", f"further pods of {case.label}")
+    told = f"quota {name} refuses {subject} ({texts[0]}): used {texts[1]} of {texts[2].strip()}; {missing} more would be enough"
+    return Explanation(told, fix, [ref.label])
+
+
+def _unspecified(case: Case, quota: str, text: str) -> Explanation:
+    """The quota has room, but counts only pods that say how much they need."""
+    unset = dict.fromkeys(re.findall(r"\b(?:(limits|requests)\.)?(cpu|memory)\b(?!-)", text))
+    kinds: dict[str, dict[str, str]] = {}
+    for kind, resource in unset:
+        kinds.setdefault(kind or "requests", {})[resource] = {"cpu": "100m", "memory": "256Mi"}[resource]
+    named = ",".join(f"{kind}.{resource}" for kind, amounts in kinds.items() for resource in amounts)
+    fix = Fix(
+        f"Let the containers of {case.label} say what they need: {named}. Begin with what they use on average",
+        (case.describe("resourcequota", quota), set_resources(case.obj, "", **kinds)),
+        "a container that uses more memory than its limit is killed",
+    )
+    told = f"quota {quota} requires every pod to set {named}, and the pods of {case.label} do not"
+    return Explanation(told, fix, [f"ResourceQuota/{quota}"], "A resource quota demands requests or limits")
+
+
+@cause("A quota rejected a required Service", "requests", needs=("resourcequotas", "services", "deployments"))
+def service_quota_full(case: Case) -> Hypothesis | None:
+    """A quota has no room for a Service that workloads call: the API server refused it when it was applied, which leaves no event."""
+    if case.kind != "ResourceQuota" or not case.was_read("services"):
+        return None
+    evidence = case.evidence
+    full = full_count(evidence, case.namespace, "services", "services.loadbalancers", "services.nodeports")
+    if full is None or full.quota is not case.obj:
+        return None
+    for caller, call in ((w, c) for w in workloads(evidence, case.namespace) for c in calls_of(evidence, w)):
+        if call.service is None and call.namespace == case.namespace and unserved_workload(evidence, call):
+            told = f"Service {call.name}, which {name_of(caller)} calls, does not exist, and {full.text}"
+            assessment = Assessment(case, f"Service/{call.name}").suggests(told, f"{case.label} status.used")
+            return assessment.finding(told, full.before(Fix(f"Then apply Service {call.name} again")))
+    return None
+
+
+# Webhooks, and changes.
+
 WEBHOOKS = ("validatingwebhookconfigurations", "mutatingwebhookconfigurations")
 
 
@@ -171,7 +269,7 @@ _FAILED_CALLS = {
     "connection refused": ("refuses the connection", "Bring its server back, or correct the targetPort of its Service"),
     'service "': (
         "names a Service that does not exist",
-        "Install it again, or remove its configuration if it is unused",
+        "Install its server again, or delete the webhook configuration if it is a leftover",
     ),
     "deadline|time(d )?out": (
         "does not answer in time: most often the control plane cannot reach the port of its pod",
@@ -191,7 +289,7 @@ def webhook_unreachable(case: Case, refused: Refusal) -> Explanation:
     name, found = name or (address[1] if address else ""), _configurations(case, name)
     reason = re.sub(r"https://\S+", "", message)
     problem, summary = next(told for pattern, told in _FAILED_CALLS.items() if re.search(pattern, reason, re.I))
-    steps = [get(",".join(WEBHOOKS), o="yaml") | grep(name, B=20)]
+    steps = [get(ObjectRef.of(c).argument, o="yaml") for c in found] or [get(",".join(WEBHOOKS))]
     steps += [get("endpoints,pods", n=address[2]) | grep(address[1])] if address else []
     risk = "whether pods may be created without its check meanwhile (failurePolicy: Ignore) is for its owner to decide"
     # If its pods are ready, the Service may lead to the wrong port.

@@ -23,9 +23,9 @@ from quorate.diagnose.workload import pods_on, workload_of
 from quorate.kube import Obj
 from quorate.kube.clock import HOUR
 from quorate.kube.objects import containers_in, controller_of, field_at, label_of, name_of, namespace_of
-from quorate.kube.pod import condition, is_finished, totals
+from quorate.kube.pod import condition, is_finished
 from quorate.kube.regexes import lazy_regex
-from quorate.model.command import VALUE, describe, get
+from quorate.model.command import VALUE, describe, get, logs
 from quorate.model.components import component_down
 from quorate.model.events import created_at
 from quorate.model.fix import Fix, ObjectRef, Patch, Remedy, Step, remove_field, set_resources
@@ -55,11 +55,21 @@ def insufficient_other(case: Case, blocked: UnschedulablePods) -> Explanation:
         told = "every node that could take it already runs as many pods as it may, however much CPU and memory is free"
         return Explanation(told, fix, title="The nodes are full: too many pods")
     if is_device(resource) and case.all_nodes and not any(offers(n, resource) for n in case.all_nodes):
-        plugin = next((d for d in case.evidence.list("daemonsets.apps") if _is_plugin(d, resource)), None)
-        summary = f"Add a node with such a device, and see that the device plugin for {resource} runs there"
-        fix = Fix(summary, (get("daemonsets", A=True), describe("nodes")))
-        return Explanation(f"no node offers {resource}", fix, suspect=ObjectRef.of(plugin) if plugin else None)
+        return _no_device(case, resource)
     return _shortage(case, blocked, resource)
+
+
+def _no_device(case: Case, resource: str) -> Explanation:
+    """Suspect the DaemonSet of that vendor which registers devices with the kubelet."""
+    words = ("device-plugin", resource.partition(".")[0])
+    plugins = [d for d in case.evidence.list("daemonsets.apps") if all(w in str(d["spec"]) for w in words)]
+    if not plugins:
+        fix = Fix(f"Add a node with such a device, and install the device plugin for {resource}", (describe("nodes"),))
+        return Explanation(f"no node offers {resource}", fix)
+    ref = ObjectRef.of(plugins[0])
+    summary = f"See whether {ref.label} runs on the nodes with such devices, and finds them: it needs their driver"
+    fix = Fix(summary, (logs(ref.argument, ref.namespace),))
+    return Explanation(f"no node offers {resource}, which {ref.label} should register", fix, plugins, suspect=ref)
 
 
 def _shortage(case: Case, blocked: UnschedulablePods, resource: str) -> Explanation:
@@ -249,32 +259,6 @@ def preempted(case: Case) -> Hypothesis | None:
     )
     sentence = f"{who} preempted {victim}{rank}; {case.label} has priority {own}"
     return assessment.finding(sentence, fix, [by, *victims, *waiting])
-
-
-def _is_plugin(daemon_set: Obj, resource: str) -> bool:
-    """Whether it registers with the kubelet, or says that it does, and is of the vendor of the resource."""
-    text = f"{name_of(daemon_set)} {daemon_set['spec'].get('template')}"
-    return "device-plugin" in text and resource.partition(".")[0] in text
-
-
-@cause("A device plugin finds no devices", "scheduling", needs=("daemonsets", "nodes", "pods"))
-def devices_not_found(case: Case) -> Hypothesis | None:
-    """A device plugin runs, but finds no device on its nodes, so pods that request one wait for ever."""
-    if case.kind != "DaemonSet" or not _is_plugin(case.obj, ""):
-        return None
-    nodes = [n for p in case.in_stage("ready") if (n := case.node_named(p.node))]
-    waiting = (p for p in case.evidence.list("pods") if not p["spec"].get("nodeName"))
-    for resource in sorted({r for p in waiting for r in totals(p["spec"], "requests") if is_device(r)}):
-        if nodes and _is_plugin(case.obj, resource) and not any(offers(n, resource) for n in nodes):
-            told = f"{case.label} finds no device on {node_names(nodes)}, so the node offers no {resource}"
-            assessment = Assessment(case, *nodes).suggests(told, f"Node/{name_of(nodes[0])} status.allocatable")
-            for line in case.log_of(case.pods[0], case.pods[0].containers[0]["name"])[-3:]:
-                assessment.notes(line.text, f"log of {case.pods[0].label}")
-            summary = (
-                "Check the driver on the nodes, and whether the plugin needs a runtimeClassName to see the devices"
-            )
-            return assessment.finding(told, Fix(summary, (case.show_logs(case.resource), get("runtimeclasses"))))
-    return None
 
 
 _REJECTIONS = (

@@ -142,31 +142,6 @@ def api_service_down(case: Case) -> Hypothesis | None:
     return assessment.finding(told, fix, suspect=suspect)
 
 
-@cause("etcd database space exceeded", "creation", "origin", needs=("pods", "events"))
-def etcd_full(case: Case) -> Hypothesis | None:
-    """etcd has raised the alarm NOSPACE: its database has reached its quota, so the API server can write nothing more."""
-    is_server = case.kind == "Pod" and case.namespace == "kube-system" and case.name.startswith("etcd-")
-    if not (is_server or case.unhealthy_pods or case.missing_count or case.unobserved):
-        return None
-    said = [(e.message, f"event on {e.regarding}") for e in case.events if e.warning]
-    if is_server or case.evidence.text or case.namespace == "kube-system":
-        said += [
-            (w.text, f"log of {p.label}") for p in case.pods for c in p.containers for w in case.log_of(p, c["name"])
-        ]
-    alarms = [(text, where) for text, where in said if "space exceeded" in text or "alarm disarmed" in text]
-    if not alarms or "database space exceeded" not in alarms[-1][0]:
-        return None
-    server = find_component(case.evidence, ["etcd"])
-    suspect = server.subject if server and server.subject.namespace == "kube-system" and not is_server else None
-    fix = Fix(
-        "Save a snapshot first. Then compact the history, defragment one member after the other, and disarm the alarm "
-        "(etcdctl compact, defrag, alarm disarm). See what fills it, such as events or Secrets of old releases",
-        risk="a member does not answer while it is defragmented; a restart of the API server does not help",
-    )
-    told = f"etcd takes no more writes, as its database has reached its quota: {alarms[-1][0]}"
-    return Assessment(suspect and suspect.label, case).proves(*alarms[-1]).finding(told, fix, suspect=suspect)
-
-
 _WITHOUT_CERTIFICATE = {
     "kubernetes.io/kubelet-serving": "kubectl logs and exec fail there, and metrics-server gets no values",
     "kubernetes.io/kube-apiserver-client-kubelet": "the node does not join the cluster, or loses it",

@@ -15,8 +15,7 @@ from quorate.diagnose.nodes.states import PRESSURES, UNWELL, format_quantity
 from quorate.diagnose.workload import ROLLED_OUT, pods_on, workload_of
 from quorate.kube import Obj
 from quorate.kube.clock import HOUR, MINUTE, Instant
-from quorate.kube.names import LEASES
-from quorate.kube.objects import conditions_of, field_at, has_condition, name_of, status_of
+from quorate.kube.objects import conditions_of, has_condition, name_of, status_of, uid_of
 from quorate.kube.pod import condition, is_finished
 from quorate.kube.quantity import parse
 from quorate.kube.regexes import lazy_regex
@@ -25,7 +24,7 @@ from quorate.model.command import describe, get, kubectl, placeholder
 from quorate.model.components import NETWORK_PLUGINS, pod_down_on
 from quorate.model.events import created_at, instant, transition_at
 from quorate.model.evidence import Evidence
-from quorate.model.fix import Delete, Fix, ObjectRef, Step, cordon, patch_pod_spec, remove_field, set_resources
+from quorate.model.fix import Fix, ObjectRef, Step, cordon, patch_pod_spec, remove_field, set_resources
 from quorate.model.pod_state import PodState, marked_by_node_controller
 from quorate.model.wording import some, verb
 
@@ -53,8 +52,6 @@ def node_lost(case: Case) -> Hypothesis | None:
     if ready.get("status") == "False":
         return _not_ready(case, assessment, lost, message, effect)
     told = f"node {some(lost)} {verb(lost, 'does')} not answer" + (f" (for {case.age(since)})" if since else "")
-    if (new := _successor(case, node)) is not None:
-        return assessment.finding(f"{told}, and its address now belongs to {name_of(new)}", _retire(node, new))
     return assessment.finding(told + effect, _bring_back(lost[0], pods))
 
 
@@ -118,25 +115,6 @@ def _bring_back(node: str, pods: list[PodState]) -> Fix:
         )
     risk = "a node that is only silent still runs its pods and writes to their volumes: after a forced deletion two pods of one name may run, and data may be lost"
     return Fix(summary, (describe("node", node), show_pods_on(node)), risk)
-
-
-def _successor(case: Case, node: Obj) -> Obj | None:
-    """Return the ready node that has the address of this lost one."""
-    own = [a for a in status_of(node).get("addresses") or () if a.get("type") == "InternalIP"]
-    ready = (n for n in case.all_nodes if name_of(n) in case.ready_nodes)
-    return next((n for n in ready if any(a in own for a in status_of(n).get("addresses") or ())), None)
-
-
-def _retire(old: Obj, new: Obj) -> Fix:
-    """An address alone proves nothing. The id of the firmware stays when a machine is set up again."""
-    ids = {field_at(n, "status", "nodeInfo").get("systemUUID") for n in (old, new)}
-    risk = (
-        f"{name_of(old)} must not run any more: its pods would get a second instance, which writes to the same volumes"
-    )
-    if len(ids) == 1 and all(ids):
-        return Fix("Delete the old node: its machine was set up again", (Delete(ObjectRef.of(old)),), risk)
-    summary = "Delete the old node only after whoever runs the machines has seen that it is gone or powered off"
-    return Fix(summary, (describe("node", name_of(old), name_of(new)),), risk)
 
 
 _FULL = lazy_regex(r"(?i)(?:/var/(?:lib|log)/\S+:|failed to (?:pull|extract|register).*) no space left on device")
@@ -216,12 +194,12 @@ class Eviction(NamedTuple):
 @per_case
 def _evictions(case: Case) -> list[Eviction]:
     """Return them oldest first. A StatefulSet deletes an evicted pod at once, so only events tell of it."""
-    nodes = {p.name: p.node for p in case.pods}
+    nodes = {key: p.node for p in case.pods for key in (p.name, uid_of(p.pod))}
     events = [e for e in events_of_its_pods(case, "Evicted") if e.warning]
-    found = {e.uid or e.name: Eviction(e.name, nodes.get(e.name, ""), e.message.strip(), e.last) for e in events}
+    found = {e.uid or e.name: Eviction(e.name, nodes.get(e.uid or e.name, ""), e.message.strip(), e.last) for e in events}
     for pod in case.in_stage("failed"):
         if pod.reason == "Evicted":
-            seen = found.pop(pod.pod["metadata"]["uid"], None) or found.pop(pod.name, None)
+            seen = found.pop(uid_of(pod.pod), None) or found.pop(pod.name, None)
             found[pod.label] = Eviction(
                 pod.name, pod.node, pod.message.strip() or (seen.message if seen else ""), pod.since
             )
@@ -325,7 +303,7 @@ _OF_TIME = lazy_regex(r"(?i)not yet valid|has expired|used before issued|issued 
 _OWN_TIME = lazy_regex(r"current time (\S+) is (?:before|after)")
 
 
-@cause("Clock skew between machines", "start", "origin", needs=("pods", "nodes", "leases"))
+@cause("Clock skew between machines", "start", "origin", needs=("pods", "events"))
 def clock_skew(case: Case) -> Hypothesis | None:
     """A server refuses requests because the clocks of two machines differ."""
     problem = logged(case, "clock") or logged(case, "certificate", "login-denied")
@@ -343,19 +321,14 @@ def clock_skew(case: Case) -> Hypothesis | None:
 
 
 def _clock_error(case: Case, pod: PodState, message: str) -> str:
-    """Compare the time of its node, from the message or from its Lease, with that of the cluster; "" if they agree."""
+    """Compare the time of its node, as the message has it, with that of the cluster; "" if they agree."""
     match, created = _OWN_TIME.search(message), created_at(pod.pod)
     if match and (own := instant(match[1])) is not None:
         if own > case.now + MINUTE:
             return f"{human_duration(own - case.now)} ahead"
         if created is not None and own < created - MINUTE:
             return f"at least {human_duration(created - own)} behind"
-    leases = case.evidence.list(LEASES, "kube-node-lease")
-    times = {name_of(o): at for o in leases if (at := instant(o["spec"].get("renewTime")))}
-    if pod.node not in times or pod.node not in case.ready_nodes:
-        return ""
-    ahead = times[pod.node] - sorted(times.values())[len(times) // 2]
-    return f"{human_duration(abs(ahead))} {'ahead' if ahead > 0 else 'behind'}" if abs(ahead) > 2 * MINUTE else ""
+    return ""
 
 
 def _synchronise(nodes: list[str]) -> Fix:

@@ -24,18 +24,16 @@ from quorate.diagnose.nodes.states import UNWELL, is_control_plane, taint_text, 
 from quorate.diagnose.rollouts import advice_with_rollback
 from quorate.diagnose.workload import ROLLED_OUT
 from quorate.kube import Obj
-from quorate.kube.claims import affinity_expressions, reclaim_policy
-from quorate.kube.clock import SECOND
+from quorate.kube.claims import affinity_expressions
 from quorate.kube.names import CONTROL_PLANE
-from quorate.kube.objects import labels_of, name_of, spec_of
+from quorate.kube.objects import labels_of, name_of
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.selectors import matches_selector, node_selector_matches, required_affinity, text
 from quorate.kube.suggestions import nearest
 from quorate.kube.taints import NODE_STATE_TAINTS
 from quorate.model.command import describe, get, kubectl, placeholder
 from quorate.model.disruption import gate
-from quorate.model.events import created_at
-from quorate.model.fix import Delete, Fix, Manual, ObjectRef, Remedy, Step, cordon, patch_pod_spec, scale, set_labels
+from quorate.model.fix import Fix, Manual, ObjectRef, Remedy, Step, cordon, patch_pod_spec, scale, set_labels
 from quorate.model.pod_state import PodState
 from quorate.model.unknown_fields import is_from_text
 from quorate.model.wording import verb
@@ -212,31 +210,13 @@ def anti_affinity(case: Case, blocked: UnschedulablePods) -> Explanation:
 
 def _beside_a_peer(case: Case, blocked: UnschedulablePods, volume: Obj) -> Explanation:
     name = volume["spec"].get("claimRef", {}).get("name", "")
-    claim = case.ref_to("PersistentVolumeClaim", name)
     told = f"the volume of its claim {name} is on {node_names(blocked.nodes)}, where a pod runs that it must avoid"
     fix = Fix(
-        f"Add a node where {name} can be used, or copy its data to a volume elsewhere",
+        f"Add a node where {name} can be used, or copy its data to a volume elsewhere. WaitForFirstConsumer in the class prevents this",
         (describe("pv", name_of(volume)),),
         f"{name} may have data: do not delete it before the member has them elsewhere",
     )
-    if _is_empty(case.claim_named(name), volume, blocked.first):
-        fix = Fix(
-            f"Provide a volume elsewhere (volumeBindingMode: WaitForFirstConsumer does that), and create {name} again: "
-            "no pod has ever used it, so it is empty",
-            (Delete(claim, wait=False), case.delete_pod(blocked.first.name)),
-            "delete only this claim: those of the members that run have their data",
-        )
-    return Explanation(told, fix, [claim.label])
-
-
-def _is_empty(claim: Obj | None, volume: Obj, pod: PodState) -> bool:
-    """Whether the claim was created with this pod, which never ran, and was neither restored nor given an older disk."""
-    created, born, made = claim and created_at(claim), created_at(pod.pod), created_at(volume)
-    if not claim or not created or not born or abs(born - created) >= 5 * SECOND:
-        return False
-    is_older = made is not None and made < created - 5 * SECOND and reclaim_policy(volume) != "Retain"
-    is_restored = "velero.io/restore-name" in {**labels_of(claim), **labels_of(volume)}
-    return not (is_older or is_restored or spec_of(claim).get("dataSource") or spec_of(claim).get("dataSourceRef"))
+    return Explanation(told, fix, [f"PersistentVolumeClaim/{name}"])
 
 
 @constraint("No running pod matches the pod affinity", "pod affinity rules")
@@ -299,7 +279,8 @@ def volume_zone(case: Case, blocked: UnschedulablePods) -> Explanation:
         where = "no node is there"
     claim, name = volume["spec"].get("claimRef", {}).get("name"), name_of(volume)
     told = f"claim {claim} is on volume {name}, which needs {volume_affinity_text(volume)}, and {where}"
-    return Explanation(told, Fix(summary, (describe("pv", name), LABELS), risk), [volume])
+    fix = advice_with_rollback(case, summary, describe("pv", name), LABELS, risk=risk)
+    return Explanation(told, fix if there else Fix(summary, (describe("pv", name), LABELS), risk), [volume])
 
 
 @cause("Scheduling gates hold the pod back", "scheduling")

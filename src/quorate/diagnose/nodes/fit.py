@@ -17,8 +17,10 @@ from quorate.simulator.scheduler.cycle import PLACE, VOLUMES, obstacles
 from quorate.simulator.scheduler.filters import CORDONED
 from quorate.simulator.scheduler.framework import (
     ANTI_AFFINITY,
+    INSUFFICIENT,
     SPREAD,
     THEIR_ANTI_AFFINITY,
+    TOO_MANY_PODS,
     UNSCHEDULABLE,
     UNTOLERATED,
     VOLUME_MISSING,
@@ -74,7 +76,10 @@ def _computed(evidence: Evidence, pod: Obj) -> list[NodeFit]:
         reasons = {UNWELL if key.startswith(NODE_STATE_TAINTS) else UNTOLERATED for key in keys}
         if has_condition(node, "Ready", "False") or has_condition(node, "Ready", "Unknown"):
             reasons.add(UNWELL)
-        fits.append(NodeFit(node, by_node.get(name_of(node), frozenset()) - ignored | reasons))
+        found = by_node.get(name_of(node), frozenset()) - ignored
+        if not offers(node, "pods"):  # Its capacity was not read.
+            found = frozenset(r for r in found if not r.startswith((INSUFFICIENT, TOO_MANY_PODS)))
+        fits.append(NodeFit(node, found | reasons))
     return fits
 
 

@@ -150,10 +150,7 @@ def find_unschedulable(case: Case, *words: str) -> UnschedulablePods | None:
 def _constraints(case: Case) -> list[UnschedulablePods]:
     found = []
     for pod in case.in_stage("unscheduled"):
-        if (failure := scheduling_failure(case, pod)) is None:
-            continue
-        if failure.pod_reason:
-            found.append(UnschedulablePods([pod], failure, failure.pod_reason))
+        if (failure := scheduling_failure(case, pod)) is None or failure.pod_reason:
             continue
         freed = _freed_nodes(case, pod, failure)
         # At equal numbers, what has closed a node that fits otherwise is the cause.
@@ -253,15 +250,11 @@ def allowed_nodes(case: Case, pod: Obj) -> list[Obj]:
     return [n for n in case.all_nodes if fits_node(pod, n)]
 
 
-def volumes_of(case: Case, pod: Obj) -> list[Obj]:
-    """Return the volumes that the pod's PVCs are bound to."""
-    claims = (case.claim_named(name) or {} for name in claim_names(pod))
-    return [v for claim in claims if (v := case.volume_named(spec_of(claim).get("volumeName") or "")) is not None]
-
-
 def pinned_volume(case: Case, pod: PodState) -> Obj | None:
     """Return a volume of the pod that only some nodes can use."""
-    return next((v for v in volumes_of(case, pod.pod) if v["spec"].get("nodeAffinity")), None)
+    claims = (case.claim_named(name) or {} for name in claim_names(pod.pod))
+    volumes = (case.volume_named(spec_of(claim).get("volumeName") or "") for claim in claims)
+    return next((v for v in volumes if v and v["spec"].get("nodeAffinity")), None)
 
 
 def volume_affinity_text(volume: Obj) -> str:

@@ -6,6 +6,9 @@ phrases:
   examples: 'etcdserver: no leader'
 - kind: full
   pattern: 'mvcc: database space exceeded'
+  meaning: 'etcd takes no more writes, as its database has reached its quota'
+  advice: 'Save a snapshot first. Then compact the history, defragment one member after the other, and disarm the alarm (etcdctl compact, defrag, alarm disarm). See what fills it; --quota-backend-bytes may be at most 8 GiB'
+  risk: 'a member does not answer while it is defragmented; a restart does not help'
   examples: 'etcdserver: mvcc: database space exceeded'
 - kind: not-a-member
   pattern: 'has already been bootstrapped'
