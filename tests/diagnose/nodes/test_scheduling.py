@@ -3,9 +3,9 @@
 from pathlib import Path
 
 import pytest
+from tests.diagnose.small_cluster import Cluster, Obj, runs
 
 from quorate.model.kubectl import shell_lines
-from tests.diagnose.small_cluster import Cluster, Obj, runs
 
 APART = {"topologyKey": "host", "labelSelector": {"matchLabels": {"app": "db"}}}
 TAINT = {"key": "team", "value": "a", "effect": "NoSchedule"}
@@ -15,7 +15,10 @@ def prepared(states: str, spec: Obj, replicas: int = 1) -> Cluster:
     """Return a cluster whose nodes are in these states, and in which the last pod of db is Pending."""
     cluster = Cluster()
     for i, (node, state) in enumerate(zip(cluster.nodes, states.split(), strict=True)):
-        node["metadata"]["labels"] = {"host": f"n{i}", **({"kubernetes.io/role": "master"} if "master" in state else {})}
+        node["metadata"]["labels"] = {
+            "host": f"n{i}",
+            **({"kubernetes.io/role": "master"} if "master" in state else {}),
+        }
         node["spec"] = {"unschedulable": "cordoned" in state, "taints": [TAINT] if "tainted" in state else []}
         if "lost" in state:
             node["status"]["conditions"] = [{"type": "Ready", "status": "Unknown"}]

@@ -7,7 +7,7 @@ from quorate.diagnose.advice.steps import as_advice, as_settings, edit_by_hand
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.causes import cause
 from quorate.diagnose.cluster.autoscaling import vertical_autoscaler
-from quorate.diagnose.hypothesis import Assessment, Hypothesis
+from quorate.diagnose.hypothesis import Assessment, Concerned, Hypothesis
 from quorate.diagnose.nodes.scheduling import (
     Explanation,
     UnschedulablePods,
@@ -137,7 +137,7 @@ def _taken_by(case: Case, blocked: UnschedulablePods, resource: str) -> Explanat
     told = f"Recent pods of {other.label} in {other.namespace} request {format_quantity(resource, taken[other])} there"
     summary = f"See whether {other.label} is meant to take so much {resource}. If it is, add nodes, or request less"
     fix = Fix(summary, (describe(other.argument, n=other.namespace),))
-    objects = [other.label, *(blocked.nodes if pinned_volume(case, blocked.first) else ())]
+    objects: list[Concerned] = [other, *(blocked.nodes if pinned_volume(case, blocked.first) else ())]
     return Explanation(told, fix, objects, suspect=other if other.kind == "CronJob" else None)
 
 

@@ -12,7 +12,7 @@ from quorate.diagnose.cluster.controllers import (
     peers,
     unobserved_for,
 )
-from quorate.diagnose.hypothesis import Assessment, Hypothesis
+from quorate.diagnose.hypothesis import Assessment, Concerned, Hypothesis
 from quorate.diagnose.nodes.scheduling import scheduling_failure
 from quorate.diagnose.workload import CERTIFICATE_REQUESTS
 from quorate.kube.claims import SELECTED_NODE
@@ -118,7 +118,7 @@ def scheduler_silent(case: Case) -> Hypothesis | None:
     elif is_from_text(pods[0].pod):
         told = "the scheduler does not work, or schedulerName names one that does not run"
     found = find_component(case.evidence, [SCHEDULER if name == "default-scheduler" else name])
-    objects = [found and found.subject.label, *pods]
+    objects: list[Concerned] = [found.subject if found else None, *pods]
     suspect = found.subject if found and found.is_down else None
     return assessment.finding(f"{clause(pods, 'is')} not scheduled: {told}", fix, objects, suspect=suspect)
 

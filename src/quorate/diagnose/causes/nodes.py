@@ -196,7 +196,9 @@ def _evictions(case: Case) -> list[Eviction]:
     """Return them oldest first. A StatefulSet deletes an evicted pod at once, so only events tell of it."""
     nodes = {key: p.node for p in case.pods for key in (p.name, uid_of(p.pod))}
     events = [e for e in events_of_its_pods(case, "Evicted") if e.warning]
-    found = {e.uid or e.name: Eviction(e.name, nodes.get(e.uid or e.name, ""), e.message.strip(), e.last) for e in events}
+    found = {
+        e.uid or e.name: Eviction(e.name, nodes.get(e.uid or e.name, ""), e.message.strip(), e.last) for e in events
+    }
     for pod in case.in_stage("failed"):
         if pod.reason == "Evicted":
             seen = found.pop(uid_of(pod.pod), None) or found.pop(pod.name, None)
