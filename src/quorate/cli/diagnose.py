@@ -55,6 +55,7 @@ class Options:
 
     requests: int | None
     ask: bool
+    read_secrets: bool
     save: Path | None
     now: int | None
     watch: bool
@@ -121,6 +122,7 @@ def _playbooks_and_causes(typed: Typed) -> Iterable[str]:
     option("--alert", type=PATH, metavar="FILE", help="Start from this alert (Alertmanager or Prometheus JSON, or -)."),
     prometheus_option("for its alerts and metrics"),
     flag("--exec/--no-exec", "ask", default=True, help="Query the members through pods/exec and port-forwards."),
+    flag("--read-secrets", help="Also check the addresses in Secrets. No value is shown or saved."),
     option("--save", type=PATH, metavar="DIR", help="Save what was read, with secrets masked, for --dump."),
     option(
         "--requests",
@@ -173,7 +175,7 @@ def diagnose(
 
     options.check(given)
     request = request_of(given, alert=alert, playbook=playbook, playbooks=playbooks)
-    request = replace(request, ask=options.ask)
+    request = replace(request, ask=options.ask, read_secrets=options.read_secrets)
     if given.is_live and options.requests is not None:
         given.cluster.max_requests, request = options.requests, replace(request, seconds=math.inf)
     try:

@@ -14,6 +14,7 @@ from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult, ShowProg
 from quorate.diagnose.target import UnreadTargetError
 from quorate.kube.clock import Instant
 from quorate.model.evidence import Evidence, ListRequest, UnreadResource
+from quorate.model.secret_values import SecretValues
 from quorate.model.status.calls import status_section
 from quorate.model.target import TargetError, unknown_kind
 from quorate.sources.dump.reader import Dump
@@ -66,6 +67,7 @@ def diagnose_cluster(
     from quorate.sources.cluster.reader import ClusterReader
 
     cluster.begin()
+    cluster.secret_values = SecretValues() if request.read_secrets else None
     request = _with_custom_kinds(cluster, request).within(cluster.namespace)
     reader = ClusterReader(cluster, request.namespace or "")
 

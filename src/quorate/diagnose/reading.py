@@ -65,6 +65,7 @@ def initial_requests(evidence: Evidence, request: DiagnosisRequest) -> list[List
         for t in targets
         for resource in ((t.resource,) if t.resource else ("jobs.batch", "daemonsets.apps", "persistentvolumeclaims"))
     ]
+    named += [ListRequest("secrets")] if request.read_secrets else []
     return [*INITIAL_REQUESTS, *named, *(NAMESPACE_REQUESTS if _covers_namespace(request) else ())]
 
 

@@ -67,6 +67,7 @@ class DiagnosisRequest:
     is_alert    whether it was made from alerts
     warnings    what was skipped when it was made
     ask         whether the members in a live cluster are asked, through pods/exec and port-forwards
+    read_secrets  whether the values of Secrets in a live cluster are read, for the addresses in them
     answers     what members have answered already
     prometheus  the URL of a Prometheus, for members that give no answer
     seconds     how long to read a live cluster; what is left unread then rules out "healthy". 0: only as far as the client's
@@ -85,6 +86,7 @@ class DiagnosisRequest:
     is_alert: bool = False
     warnings: tuple[str, ...] = ()
     ask: bool = False
+    read_secrets: bool = False
     answers: Answers = field(default_factory=dict)
     prometheus: str | None = None
     seconds: float = 0

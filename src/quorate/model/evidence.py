@@ -23,6 +23,7 @@ from quorate.model.measurements import ClaimKey, Monitoring, Sign, VolumeStats
 from quorate.model.not_judged import NotJudged
 from quorate.model.operators.translation import Translation
 from quorate.model.redaction import redact
+from quorate.model.secret_values import SecretValues
 from quorate.model.status.answers import Answers
 from quorate.model.workload import Goals
 from quorate.software.log_phrases import Phrase
@@ -158,6 +159,8 @@ class Evidence:
     monitoring: Monitoring = field(default_factory=Monitoring)
     answers: Answers = field(default_factory=dict)
     """What the members have said about themselves; `GroupStatus` reads them."""
+    secret_values: SecretValues = field(default_factory=SecretValues)
+    """Those that a dump has, or that the user has allowed to be read. In `objects`, Secrets have only their keys."""
     signs: tuple[Sign, ...] = ()
     phrases: tuple[Phrase, ...] = ()
     """The user's own phrases of logs, which come before the built-in ones."""

@@ -38,7 +38,7 @@ CASES = Path(__file__).parents[1] / "cases"
         ("app-advertised-localhost", "KAFKA_CFG_ADVERTISED_LISTENERS=PLAINTEXT://kafka:9092"),
         ("app-dns-zone", "kubernetes cluster.local|"),
         ("app-cache-full", '/spec/template/spec/containers/0/command/2","value":"4mb"'),
-        ("program-answers-for-another", "currency=registry.acme.example/boutique/currency:0.10.2"),
+        ("program-answers-for-another", "set image deployment/currency"),
         ("program-of-the-worker", '[{"op":"remove","path":"/spec/template/spec/containers/0/args"}]'),
         ("custom-resource-asks-for-on-delete", '/spec/tidb/statefulSetUpdateStrategy","value":"RollingUpdate"'),
         ("setting-unknown-flag", "kubectl logs plinth-"),

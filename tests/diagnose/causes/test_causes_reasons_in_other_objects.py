@@ -53,18 +53,6 @@ def test_a_bus_error(tmp_path: Path, code: int, offered: str, limits: Obj, is_so
 
 
 @both
-def test_a_rule_split_in_two(tmp_path: Path, is_so: bool) -> None:
-    cluster = Cluster()
-    cluster.members("db", runs())
-    http = {"http": {"paths": [{"path": "/", "backend": {"service": {"name": "db"}}}]}}
-    cluster.add("Ingress", "door", {"rules": [{"host": "a.example"}, http if is_so else {"host": "b.example", **http}]})
-    finding = cluster.first(tmp_path, "ingress/door")
-    assert (
-        finding is not None and '"/spec/rules/1/host","value":"a.example"' in shell_lines(finding.advice.steps)[0]
-    ) is is_so
-
-
-@both
 @pytest.mark.parametrize("kind", ["CronJob", "ReplicaSet"])
 def test_another_workload_has_filled_the_nodes(tmp_path: Path, kind: str, is_so: bool) -> None:
     cluster, spec = Cluster(), runs(resources={"requests": {"cpu": "1200m"}})

@@ -5,7 +5,7 @@ from typing import Any
 import pytest
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.causes.ports import call_port_wrong
+from quorate.diagnose.causes.services import call_port_wrong
 from quorate.model.evidence import Evidence, collect
 
 Obj = dict[str, Any]

@@ -1,497 +1,367 @@
-"""Causes in the addresses that a workload connects to or listens on."""
+"""Causes in the addresses that a workload is given, and in the ports of its own pod."""
 
 import re
-from collections.abc import Iterator
-from dataclasses import replace
 from itertools import count
 
 from quorate.diagnose.advice.settings import correct_setting
 from quorate.diagnose.advice.steps import list_variables
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.causes import CALLERS, cause
+from quorate.diagnose.causes.network import lasting_errors
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
-from quorate.diagnose.logs.problems import LoggedProblem, failing_without_reason, logged, logged_problems
-from quorate.diagnose.network.calls import (
-    LOCAL,
-    SIDE_PORTS,
-    Call,
-    configured_calls,
-    declared_ports,
-    pod_at,
-    service_at,
-    uses_host_network,
-)
-from quorate.diagnose.network.ports import ports_of
+from quorate.diagnose.logs.problems import LoggedProblem, logged, logged_problems
+from quorate.diagnose.network.calls import IP_ADDRESS, LOCAL, pod_at, secret_with, service_at, uses_host_network
+from quorate.diagnose.network.listening import logged_ports
+from quorate.diagnose.network.names import only_server
+from quorate.diagnose.network.ports import SIDE_PORTS, cluster_ips, declared_ports, ports_of
+from quorate.diagnose.network.routes import correct_address, failing_silently
 from quorate.diagnose.network.servers import runs, server_of, troubled_clients
-from quorate.diagnose.network.settings import (
-    ADDRESS_WORDS,
-    Setting,
-    addresses_in,
-    containers_at_work,
-    pod_spec,
-    settings_of,
-    words_of,
-)
-from quorate.diagnose.pods.configuration import config_references
+from quorate.diagnose.network.settings import ADDRESS_WORDS, addresses_in, pod_spec, words_of
 from quorate.diagnose.pods.variables import Unexpanded, correction, may_refer, unexpanded
 from quorate.diagnose.rollouts import advice_with_rollback
-from quorate.diagnose.workload import ROLLED_OUT
+from quorate.diagnose.workload import pods_on
 from quorate.kube import Obj
-from quorate.kube.objects import WORKLOADS, command_words, containers_in, label_of, name_of, status_of
+from quorate.kube.objects import WORKLOADS, annotations_of, command_words, containers_in, name_of, status_of
+from quorate.kube.pod import config_references
 from quorate.kube.regexes import lazy_regex
-from quorate.kube.suggestions import is_respelt
-from quorate.model.fix import Fix, Patch, Step, remove_field, set_env
-from quorate.model.logs.lines import lasting_lines
+from quorate.model.fix import Fix, patch_container, patch_template, remove_field, set_env
 from quorate.software.configuration import has_pattern
-from quorate.software.entry import Server, catalogue
-from quorate.software.servers import WITHOUT_DATA, at_port, runs_one_of
+from quorate.software.entry import catalogue
+from quorate.software.servers import at_port
 
-UNKNOWN = lazy_regex(
+_UNKNOWN_CALL = lazy_regex(
     r"\bunimplemented\b|unknown (?:service|method)|(?:status|code|returned|HTTP)\W{0,3}404\b|\b404 Not Found", re.I
 )
 """What a server answers that is asked for the things of another."""
-FRONTS = lazy_regex(r"proxy|gateway|ingress|bouncer|pool|router|envoy|nginx|mock", re.I)
-"""Servers that stand in for others."""
-GENERAL = frozenset({"service", "svc", "server", "api", *ADDRESS_WORDS})
 
 
 @cause("A setting points to the wrong server", "run", needs=CALLERS)
 def address_of_another(case: Case) -> Hypothesis | None:
     """The variable for one Service has the address of another, which knows nothing of what it is asked."""
-    calls = [c for c in configured_calls(case.evidence, case.obj) if c.service is not None] if case.pods else []
-    for call in calls:
-        meant = _meant(case, call)
-        if meant is None or any(c.service is meant for c in calls):
-            continue
-        for pod in case.in_stage("ready", "unready", "crashing")[:2]:
-            for container in pod.containers:
-                if lines := lasting_lines(case.log_of(pod, container["name"]), UNKNOWN):
-                    return _finding(case, call, meant, f"log of {pod.label}", lines[-1].text)
+    for pod, line in lasting_errors(case, _UNKNOWN_CALL) if case.pods and case.service_calls else ():
+        unused = {
+            _stem(name_of(s)): s
+            for s in case.listed("services")
+            if s not in (*case.services, *(c.service for c in case.calls))
+        }
+        for call in case.service_calls:
+            setting, stem = call.address.setting, _stem(call.address.setting.key)
+            meant = unused.get(stem) if stem and stem not in _stem(call.name) and not call.is_secret else None
+            if meant is None or case.servers_of(meant) in ([], case.servers_of(call.service or {})):
+                continue
+            text, old, new = (
+                f"{call.where} says {call.text}, and is named after Service {name_of(meant)}",
+                call.host,
+                name_of(meant),
+            )
+            if call.port and call.text in setting.value and len(ports := ports_of(meant)) == 1:
+                old, new = call.text, f"{new}:{ports[0].number}"
+            assessment = (
+                Assessment(setting.holder, case)
+                .suggests(text, setting.holder)
+                .suggests(line.text[:300], f"log of {pod.label}")
+            )
+            return assessment.finding(
+                f"{case.label} calls the wrong server: {text}: {line.text[:300]}",
+                correct_setting(case, setting, old, new),
+            )
     return None
 
 
 def _stem(name: str) -> str:
     """Return "cart" for CART_SERVICE_ADDR, cartservice and cart-svc."""
-    return re.sub(r"(?<=\w)(?:service|svc)$", "", "".join(w for w in words_of(name) if w not in GENERAL))
+    return re.sub(r"(?:service|svc)$", "", "".join(w for w in words_of(name) if w not in ADDRESS_WORDS))
 
 
-def _meant(case: Case, call: Call) -> Obj | None:
-    """Return the Service after which the setting is named, if it leads to other pods than the one that is called."""
-    stem = _stem(call.address.setting.key)
-    if not stem or call.service is None or stem in _stem(call.name) or FRONTS.search(call.name):
-        return None
-    found = next((s for s in case.evidence.list("services", call.namespace) if _stem(name_of(s)) == stem), None)
-    servers = case.servers_of(found) if found is not None else []
-    is_other = servers and not any(s is case.obj or s in case.servers_of(call.service) for s in servers)
-    return found if is_other else None
-
-
-def _finding(case: Case, call: Call, meant: Obj, where: str, line: str) -> Hypothesis | None:
-    setting, name, ports = call.address.setting, name_of(meant), meant["spec"].get("ports") or []
-    text = f"{call.where} says {call.text}, and is named after Service {name}"
-    assessment = Assessment().suggests(text, setting.holder).suggests(f"its log says: {line[:300]}", where)
-    old, new = call.host, call.host.replace(call.name, name, 1)
-    if call.text in setting.value and call.port is not None and len(ports) == 1:
-        old, new = call.text, f"{new}:{ports[0]['port']}"
-    sentence = f"{case.label} calls the wrong server: {text}: {line[:300]}"
-    advice = correct_setting(case, setting, old, new)
-    return assessment.finding(sentence, advice, [setting.holder, case])
+def _service_with(case: Case, port: int) -> str:
+    """Return the Service of the namespace with this port, if only one can be meant; "" else."""
+    found = [s for s in case.listed("services") if s not in case.services and port in [p.number for p in ports_of(s)]]
+    found = [s for s in found if cluster_ips(s)] or found
+    service = found[0] if len(found) == 1 else only_server(case.evidence, found, port)
+    return name_of(service) if service is not None else ""
 
 
 @cause("Connection to a stale IP address", "run", needs=CALLERS)
 def address_outdated(case: Case) -> Hypothesis | None:
     """A workload is given an IP address for a server of the cluster, and nothing has that address any more."""
-    refused = [p for p in logged_problems(case) if p.kind == "refused"]
-    return next((f for p in refused for f in (*_aliases(case, p), *_written(case, p)) if f is not None), None)
-
-
-def _aliases(case: Case, problem: LoggedProblem) -> Iterator[Hypothesis | None]:
-    """/etc/hosts is read before the DNS is asked."""
+    if (problem := logged(case, "refused")) is None:
+        return None
+    evidence, host, port = case.evidence, problem.named("host"), int(problem.named("port") or 0)
     for i, alias in enumerate(problem.first.spec.get("hostAliases") or ()):
-        address = str(alias.get("ip"))
-        for j, host in enumerate(alias.get("hostnames") or ()):
-            service = case.service_of_host(host)
-            is_meant = problem.named("host") in (host, address)
-            if service is None or not is_meant or service_at(case.evidence, address) is service:
-                continue
-            text = f"hostAliases gives {host} the address {address}, which is not that of Service {name_of(service)}"
-            path = f"/spec/template/spec/hostAliases/{i}" + (f"/hostnames/{j}" if len(alias["hostnames"]) > 1 else "")
-            command = remove_field(case.ref, path)
-            advice = Fix(
-                f"Take {host} out of hostAliases: the cluster's DNS knows it",
-                (command,) if case.kind in WORKLOADS else (),
-                "its pods are replaced",
-            )
-            assessment = problem.assess().suggests(text, f"{problem.first.label} spec.hostAliases")
-            yield assessment.finding(f"{problem.state}: {text}", advice, [case, *problem.pods])
-
-
-def _written(case: Case, problem: LoggedProblem) -> Iterator[Hypothesis | None]:
-    """A pod gets another address with each start, and a Service when it is created again."""
-    evidence, host, port = case.evidence, problem.named("host"), problem.named("port")
-    written = next((a for a in addresses_in(settings_of(evidence, case.obj)) if a.host == host), None)
-    if written is None or not host.replace(".", "").isdecimal() or service_at(evidence, host) or pod_at(evidence, host):
-        return
-    services = evidence.list("services", case.namespace)
-    fitting = [s for s in services if s not in case.services and any(str(p.number) == port for p in ports_of(s))]
-    used = [s["spec"].get("clusterIP") for s in services] + [status_of(p.pod).get("podIP") for p in case.pods]
-    if len(fitting) != 1 or _network(host) not in {_network(str(a)) for a in used}:
-        return
-    name, setting = name_of(fitting[0]), written.setting
-    text = f"{setting.where} says {host}, which no Service or pod that was read has; Service {name} has port {port}"
-    assessment = problem.assess().suggests(text, setting.holder)
-    assessment.missing("whether something in another namespace, or outside of the cluster, has this address")
-    yield assessment.finding(
-        f"{problem.state}: {text}", correct_setting(case, setting, host, name), [setting.holder, case, *problem.pods]
+        for j, name in enumerate(alias.get("hostnames") or ()):
+            address, service = str(alias.get("ip")), case.service_of_host(name)
+            if service is not None and host in (name, address) and service_at(evidence, address) is not service:
+                text = (
+                    f"hostAliases gives {name} the address {address}, which is not that of Service {name_of(service)}"
+                )
+                step = remove_field(
+                    case.ref, f"/spec/template/spec/hostAliases/{i}" + f"/hostnames/{j}" * (len(alias["hostnames"]) > 1)
+                )
+                advice = Fix(
+                    f"Take {name} out of hostAliases: the cluster's DNS knows it",
+                    (step,) if case.kind in WORKLOADS else (),
+                    "its pods are replaced",
+                )
+                return problem.assess().suggests(text, problem.first.label).finding(f"{problem.state}: {text}", advice)
+    if not IP_ADDRESS.fullmatch(host) or service_at(evidence, host) or pod_at(evidence, host):
+        return None
+    # A pod gets another address with each start. The ranges of Services and of pods seldom have less than 16 bits.
+    used = [
+        *(ip for s in case.listed("services") for ip in cluster_ips(s)),
+        *(str(status_of(p.pod).get("podIP")) for p in case.pods),
+    ]
+    setting = next((a.setting for a in addresses_in(case.settings) if a.host == host), None) or secret_with(
+        evidence, case.obj, host
+    )
+    if (
+        setting is None
+        or not (name := _service_with(case, port))
+        or host.split(".")[:2] not in [a.split(".")[:2] for a in used]
+    ):
+        return None
+    text = f"{setting.where} {'has an address' if setting.is_secret else f'says {host}'}, which no Service or pod that was read has; Service {name} has port {port}"
+    assessment = (
+        problem.assess()
+        .suggests(text, setting.holder)
+        .missing("whether something in another namespace, or outside of the cluster, has this address")
+    )
+    return assessment.finding(
+        f"{problem.state}: {text}", correct_address(case, setting, host, name), [setting.holder, case, *problem.pods]
     )
 
 
-def _network(address: str) -> tuple[str, ...]:
-    """Return the first 16 bits of an address: the ranges of Services and of pods are seldom smaller."""
-    return tuple(address.split(".")[:2])
+def _local_port(problem: LoggedProblem) -> int | None:
+    """Return the port of its own pod on which a container is refused: without a host a client tries the socket of its server."""
+    if problem.kind != "refused" or uses_host_network(problem.first.pod):
+        return None
+    if LOCAL.match(problem.named("host").strip("[]")):
+        return int(problem.named("port") or 0)
+    return next((e.server.port for e in catalogue().values() if has_pattern(problem.text, e.server.socket)), None)
 
 
-VARIABLE = lazy_regex(r"\b[A-Z][A-Z0-9]*_[A-Z0-9_]*[A-Z0-9]\b")
-ADVERTISED = lazy_regex(r"advertis|announce", re.I)
+def _has_number(container: Obj, port: int) -> bool:
+    return (
+        re.search(rf"(?<![\d.]){port}(?!\d)", str([container.get(f) for f in ("ports", "command", "args")])) is not None
+    )
 
 
 @cause("Connection to localhost refused", "run", needs=CALLERS)
 def localhost_refused(case: Case) -> Hypothesis | None:
     """An application looks for a server in its own pod, where none listens: localhost is the pod itself."""
-    for problem in logged_problems(case):
-        if problem.kind == "refused" and LOCAL.match(problem.named("host").strip("[]")):
-            # On the network of the node, localhost is the node.
-            return None if uses_host_network(problem.first.pod) else _assess(case, problem)
-        for server in (entry.server for entry in catalogue().values() if problem.kind == "refused"):
-            if has_pattern(problem.text, server.socket):
-                return _at_socket(case, problem, server)
-    return _by_settings(case)
-
-
-def _by_settings(case: Case) -> Hypothesis | None:
-    """Find it where no log says so: a pod of one container has its own address in a setting, at the port of a server beside it."""
-    pods = failing_without_reason(case)
-    if not pods or uses_host_network(pods[0].pod) or len(containers_at_work(pods[0].pod)) > 1:
-        return None
-    container = pods[0].container_spec()
-    own = {p.number for p in declared_ports(pods[0].spec)}
-    for call in case.calls:
-        software = tuple(name for name in at_port(call.port) if name not in WITHOUT_DATA)
-        if (
-            not call.is_local
-            or call.host == "0.0.0.0"
-            or call.port in own
-            or not software
-            or runs_one_of(container, software)
-        ):
-            continue
-        if service := _fitting(case, str(call.port), software):
-            setting, place = call.address.setting, f"{call.where} says {call.text}"
-            assessment = Assessment().suggests(f"{place}, and no server runs in its pod", setting.holder)
-            assessment.notes(f"Service {service} has this port", f"Service/{service}")
-            assessment.missing("no log says that this connection is refused")
-            sentence = f"{names(pods)} cannot work: {place}, its own pod, where nothing listens; Service {service} has this port"
-            return assessment.finding(
-                sentence, correct_setting(case, setting, call.host, service), [setting.holder, *pods, case]
-            )
-    return None
-
-
-def _at_socket(case: Case, problem: LoggedProblem, server: Server) -> Hypothesis | None:
-    """Without a host, and for MySQL also with the host localhost, a client looks for the socket of a server beside it."""
-    spec, port = problem.first.spec, str(server.port)
-    service = _fitting(case, port, server.names)
-    if not service or len(spec["containers"]) > 1 or runs_one_of(spec["containers"][0], server.names):
-        return None
-    call = next((c for c in case.calls if c.is_local), None)
-    place = f"{call.where} says {call.text}" if call is not None else "it is given no host"
-    assessment = problem.assess().suggests(f"{place}, and no server runs in its pod", f"{problem.first.label} spec")
-    sentence = f"{problem.state}: {place}, so it looks for the socket of a server in its own pod; the server is Service {service}"
-    advice = (
-        correct_setting(case, call.address.setting, call.host, service)
-        if call is not None
-        else Fix(f"Give it the address of the server, {service}:{port}", (list_variables(case),))
-    )
-    return assessment.finding(sentence, advice)
-
-
-def _assess(case: Case, problem: LoggedProblem) -> Hypothesis | None:
-    port = problem.named("port")
-    assessment = problem.assess()
-    objects = [*problem.labels, case.label]
-    listening = _container_with(problem, port)
-    if listening:
-        assessment.notes(
-            f"container {listening} of the same pod is there for port {port}", f"{problem.first.label} spec.containers"
-        )
-        sentence = (
-            f"{problem.state}: {problem.container} does not reach container {listening} of its pod on port {port}"
-        )
-        advice = Fix(
-            f"Let {listening} start first: make it a sidecar, an init container with restartPolicy: Always and a startupProbe. If it runs "
-            "and still refuses, see its log",
-            (case.show_logs(problem.first.name, listening),),
-        )
-        return assessment.finding(sentence, advice, objects)
-    assessment.notes(f"no container of the pod declares port {port}", f"{problem.first.label} spec.containers")
-    call = next((c for c in case.calls if c.is_local and str(c.port) == port), None)
-    if call is None and (sender := _sent_by(case, port)) is not None:
-        server, setting, own, service = sender
-        assessment.proves(f"{setting.where} says {setting.value}", setting.holder)
-        sentence = (
-            f"{problem.state}: {label_of(server)} tells its clients to connect to {problem.named('host')}:{port}, which is their "
-            f"own pod: {setting.where} says so"
-        )
-        advice = replace(
-            correct_setting(case.other(server), setting, own, f"{service}:{port}"),
-            title=f"Let {label_of(server)} advertise the name under which its clients reach it, {service}:{port}",
-        )
-        return assessment.finding(sentence, advice, [server, setting.holder, *objects])
-    service = _fitting(case, port, problem.phrase.servers)
+    problem, port = next(((p, n) for p in logged_problems(case) if (n := _local_port(p)) is not None), (None, 0))
+    if problem is None:
+        return _localhost_in_settings(case)
+    pod, service = problem.first, _service_with(case, port)
+    if _has_number({"ports": problem.spec.get("ports")}, port) or runs(
+        {"kind": "Pod", "spec": {"containers": [problem.spec]}}, tuple(at_port(port))
+    ):
+        return None  # It is the server itself, which is not up.
+    for other in (c["name"] for c in pod.containers if c["name"] != problem.container and _has_number(c, port)):
+        summary = f"Let {other} start first: make it a sidecar, an init container with restartPolicy: Always and a startupProbe. If it runs and still refuses, see its log"
+        sentence = f"{problem.state}: {problem.container} does not reach container {other} of its pod on port {port}"
+        return problem.assess().finding(sentence, Fix(summary, (case.show_logs(pod.name, other),)), depth="mechanism")
+    call = next((c for c in case.calls if c.is_local and c.port in (port, None) and c.host != "0.0.0.0"), None)
+    if call is None and (advertised := _advertised(case, problem, port)) is not None:
+        return advertised
     place = (
         f"{call.where} says {call.text}"
-        if call is not None
-        else f"{problem.container} connects to {problem.named('host')}:{port}"
+        if call
+        else f"{problem.container} connects to {problem.named('host') or 'localhost'}:{port}"
     )
-    right = f"; Service {service} has this port" if service else ""
-    if call is not None:
-        assessment.notes(place, call.address.setting.holder)
-    sentence = f"{problem.state}: {place}, its own pod, where nothing listens{right}"
-    misnamed = _misnamed(problem, service) if call is None and service and case.kind in ROLLED_OUT else None
+    sentence = f"{problem.state}: {place}, its own pod, where nothing listens{service and f'; Service {service} has this port'}"
+    advice, objects = (
+        Fix(f"Give it the address of the server{service and f', {service}:{port}'}", (list_variables(case),)),
+        problem.labels,
+    )
+    optional = (n for kind, n, _, required in config_references(pod.spec) if kind == "ConfigMap" and not required)
     if call is not None:
         advice = correct_setting(case, call.address.setting, call.host, service)
-    elif absent := _absent_source(case, problem):
+    elif case.was_read("configmaps") and (
+        absent := next((n for n in optional if case.config_map_named(n) is None), "")
+    ):
         sentence += f". It takes variables from ConfigMap {absent}, which does not exist: as that is optional, it starts without them"
-        assessment.notes(f"there is no ConfigMap {absent}", f"{problem.first.label} spec")
-        objects.insert(0, f"ConfigMap/{absent}")
+        advice, objects = (
+            Fix(
+                f"Create ConfigMap {absent}, or correct its name, and restart {case.label}", (case.show("configmaps"),)
+            ),
+            [f"ConfigMap/{absent}", *objects],
+        )
+    elif pod.stage == "unseen":
         advice = Fix(
-            f"Create ConfigMap {absent}, or correct its name, and restart {case.label}", (case.show("configmaps"),)
+            f"{advice.title}. If that should run in the same pod, see the log of its container instead",
+            (case.show_logs(pod.name, all_containers=True),),
         )
-    elif misnamed is not None:
-        wanted, given, value = misnamed
-        assessment.suggests(f"its log speaks of {wanted}, and it is given {given}", f"{problem.first.label} spec")
-        sentence += f". The address is in {given}, but the program reads {wanted}"
-        command = set_env(case.obj, problem.container, {wanted: value, given: None})
-        advice = Fix(f"Rename the variable {given} to {wanted}", (command,), "its pods are replaced")
-    else:
-        is_unknown = problem.first.stage == "unseen"
-        beside = (
-            " If that server should run beside it in the same pod, see the log of its container instead"
-            if is_unknown
-            else ""
-        )
-        advice = Fix(
-            f"Give it the address of the server{f', {service}:{port}' if service else ''}{beside and '.'}{beside}",
-            (case.show_logs(problem.first.name, all_containers=True),) if is_unknown else (list_variables(case),),
-        )
-    return assessment.finding(sentence, advice, objects)
+    return problem.assess().finding(sentence, advice, [*objects, case], depth=None if call or service else "mechanism")
 
 
-def _absent_source(case: Case, problem: LoggedProblem) -> str:
-    """Return the optional ConfigMap with variables that does not exist; "" if there is none."""
-    references = config_references({"spec": {"containers": [problem.spec]}}) if case.was_read("configmaps") else ()
-    optional = (r.name for r in references if r.holder == "ConfigMap" and r.optional)
-    return next((name for name in optional if case.config_map_named(name) is None), "")
-
-
-def _misnamed(problem: LoggedProblem, service: str) -> tuple[str, str, str] | None:
-    """Return the variable of which the log speaks and that is not set, the similar one that has the address, and its value."""
-    given = {str(v["name"]): str(v.get("value") or "") for v in problem.spec.get("env") or ()}
-    lines = problem.log
-    spoken = {w for line in lines for w in VARIABLE.findall(line.text)} - given.keys()
-    for name, value in given.items():
-        if re.search(rf"(?<![\w.-]){re.escape(service)}(?![\w-])", value) and "@" not in value:
-            for wanted in sorted(spoken):
-                if name.startswith(f"{wanted}_") or is_respelt(name, wanted):
-                    return wanted, name, value
+def _localhost_in_settings(case: Case) -> Hypothesis | None:
+    """Where no log says so: a pod of one container has its own address in a setting, at the port of a server beside it."""
+    if any(len(p.containers) == 1 and not uses_host_network(p.pod) for p in failing_silently(case)):
+        for call in (c for c in case.calls if c.is_local and c.port and c.host != "0.0.0.0"):
+            software = tuple(name for name in at_port(call.port) if not name.startswith(("http", "ws")))
+            if software and not runs(case.obj, software) and (service := _service_with(case, call.port or 0)):
+                setting, text = (
+                    call.address.setting,
+                    f"{call.where} says {call.text}, its own pod, where nothing listens; Service {service} has this port",
+                )
+                assessment = Assessment(setting.holder, *case.unhealthy_pods, case).suggests(text, setting.holder)
+                return assessment.finding(
+                    f"{names(case.unhealthy_pods)} cannot work: {text}",
+                    correct_setting(case, setting, call.host, service),
+                )
     return None
 
 
-def _sent_by(case: Case, port: str) -> tuple[Obj, Setting, str, str] | None:
-    """Return the server that sends its clients to localhost, as brokers and members of clusters do by what they advertise.
-
-    With the setting that says so, the address in it, and the host by which its clients call the server.
-    """
-    for call in case.calls:
-        for server in case.servers_of(call.service) if call.service is not None else ():
-            for setting in settings_of(case.evidence, server):
-                own = re.search(rf"(localhost|127\.0\.0\.1|0\.0\.0\.0):{port}\b", setting.value)
-                if own is not None and ADVERTISED.search(setting.key):
-                    return server, setting, own[0], call.host
+def _advertised(case: Case, problem: LoggedProblem, port: int) -> Hypothesis | None:
+    """Brokers and members of clusters send their clients to the address that they advertise."""
+    for call, server in ((c, case.other(s)) for c in case.service_calls for s in case.servers_of(c.service or {})):
+        for setting in (s for s in server.settings if re.search("advertis|announce", s.key, re.I)):
+            if own := re.search(rf"(localhost|127\.0\.0\.1|0\.0\.0\.0):{port}\b", setting.value):
+                sentence = f"{problem.state}: {server.label} tells its clients to connect to {own[0]}, which is their own pod: {setting.where} says so"
+                advice = correct_setting(server, setting, own[0], f"{call.host}:{port}")
+                assessment = problem.assess().proves(f"{setting.where} says {setting.value}", setting.holder)
+                return assessment.finding(sentence, advice, [server, setting.holder, *problem.pods, case])
     return None
 
 
-def _container_with(problem: LoggedProblem, port: str) -> str:
-    """Return the other container of the pod that declares the port, or has it in its arguments."""
-    spec = problem.first.spec
-    declared = next(
-        (p.container for p in declared_ports(spec) if str(p.number) == port and p.container != problem.container), ""
-    )
-    for container in containers_in(spec):
-        words = " ".join(map(str, command_words(container)))
-        if not declared and container["name"] != problem.container and re.search(rf"(?<!\d){port}(?!\d)", words):
-            return str(container["name"])
-    return declared
+_MISSED = lazy_regex(
+    r"wait\w* (?:on|for) (?:the )?(?:app\w* )?(?:on |to listen on )?port (\d{2,5})\b|^(?=.*refused).*(?:127\.0\.0\.1|localhost|\[::1\]):(\d{2,5})\b",
+    re.I,
+)
+"""What proxies say when nothing listens behind them."""
 
 
-def _fitting(case: Case, port: str, software: tuple[str, ...]) -> str:
-    """Return the Service of the namespace with this port, if only one can be meant; "" else."""
-    own = {name_of(s) for s in case.services}
-    services = [s for s in case.listed("services") if name_of(s) not in own and _has_port(s, port)]
-    fitting = [s for s in services if any(runs(w, software) for w in case.servers_of(s))] or services
-    return name_of(fitting[0]) if len(fitting) == 1 else ""
+@cause("A sidecar forwards to the wrong application port", "run", needs=("pods", "replicasets"))
+def sidecar_port_wrong(case: Case) -> Hypothesis | None:
+    """A sidecar passes requests on to a port of its own pod on which the application does not listen."""
+    # Where the application crashes, its sidecar misses it on any port.
+    for pod in [p for p in case.in_stage("unready", "ready") if len(p.containers) > 1][:2]:
+        application, *sidecars = sorted(
+            pod.containers, key=lambda c: c["name"] not in [t["name"] for t in containers_in(case.pod_spec)]
+        )
+        for sidecar in (c for c in sidecars if not SIDE_PORTS.search(c["name"])):
+            log = [line for line in case.log_of(pod, sidecar["name"]) if not line.is_frame]
+            said = [(line, int(m[1] or m[2])) for line in log[-3:] if (m := _MISSED.search(line.text))]
+            if not said or (len(said) < 2 and pod.container != sidecar["name"]):
+                continue
+            line, port = said[-1]
+            declared = {
+                p.number
+                for p in declared_ports(pod.spec)
+                if p.container == application["name"] and not SIDE_PORTS.search(p.name)
+            }
+            own = logged_ports(case.evidence, pod.pod, application["name"]) or declared
+            if (
+                len(own) == 1
+                and port not in own
+                and not any(_has_number(c, port) for c in pod.containers if c is not sidecar)
+            ):
+                place, advice = _port_of_sidecar(case, pod.pod, port, min(own))
+                sentence = f"{pod.name}: container {sidecar['name']} expects the application on port {port}{place}, and {application['name']} listens on {min(own)}"
+                seen = Assessment(case, pod).suggests(
+                    line.text[:300], f"log of {pod.label} ({sidecar['name']})", line.at
+                )
+                return seen.finding(sentence, advice, depth="origin" if place else None)
+    return None
 
 
-def _has_port(service: Obj, port: str) -> bool:
-    return any(str(p.get("port")) == port for p in service["spec"].get("ports") or ())
-
-
-_SOCKET = lazy_regex(r"(?:unix[: ]|\s['\"]?)(/[\w./-]+\.(?:sock|socket))\b")
+def _port_of_sidecar(case: Case, pod: Obj, port: int, right: int) -> tuple[str, Fix]:
+    """Return where a sidecar has the port from, and how to correct it. Injected ones have it from an annotation."""
+    for key in (k for k, v in annotations_of(pod).items() if str(v) == str(port) and "port" in k.lower()):
+        steps = (
+            (patch_template(case.ref, {"metadata": {"annotations": {key: str(right)}}}),)
+            if case.kind in WORKLOADS
+            else ()
+        )
+        return f", as annotation {key} says", Fix(
+            f"Set the annotation {key} of the template to {right}", steps, "its pods are replaced"
+        )
+    for setting in (s for s in case.settings if re.search(rf"(?<![\d.]){port}(?!\d)", s.value)):
+        return f", as {setting.where} says", correct_setting(case, setting, str(port), str(right))
+    return "", Fix("Give the sidecar the port on which the application listens")
 
 
 @cause("Port already in use", "run")
 def port_taken(case: Case) -> Hypothesis | None:
     """A container wants a port that another one has taken: the containers of a pod share their ports, and so do pods on the node's network."""
-    problem = logged(case, "port-taken")
-    if problem is None:
+    if (problem := logged(case, "port-taken")) is None:
         return _declared_twice(case)
-    if socket := _SOCKET.search(problem.text):
-        return _socket_left(case, problem, socket[1])
-    port, pod, assessment = problem.named("port"), problem.first, problem.assess()
-    where = f"{pod.label} spec.containers"
-    (other, source), argument = _other_container(case, problem, port), _argument(problem, port)
-    holder = (
-        f"container {other} has taken it{f', as {source} says' if source else ''}: containers of a pod share their ports"
-        if other
-        else _on_node(case, problem, port)
-    )
-    if holder:
-        assessment.suggests(holder, where)
-    if argument:
-        assessment.notes(f"{problem.container} shall listen there: {argument}", where)
-    wants = f"container {problem.container} wants {f'port {port}' if port else 'a port'}{f' ({argument})' if argument else ''}"
-    sentence = f"{problem.state}: {wants}{f', and {holder}' if holder else ', which another process has'}"
-    if not port:
-        sentence += f": {problem.text}"
-    advice, title = _advice(case, problem, port, argument), ""
-    if not holder and not argument:
-        sentence, title = problem.sentence(sentence), problem.title()
-        advice = problem.advice(advice.title, *advice.steps, risk=advice.risk)
-    if source and any(str(p.get("containerPort")) == port for p in problem.spec.get("ports") or ()):
-        # It is the port that the container declares, so the other one is the intruder.
-        advice = Fix(f"Let {other} listen on another port, in {source}: {port} is the port of {problem.container}")
-    return assessment.finding(sentence, advice, title=title)
-
-
-def _declared_twice(case: Case) -> Hypothesis | None:
-    """Find it where no log says so: one of two containers that declare the same port ends at once."""
-    pods = [
-        p for p in failing_without_reason(case) if p.exit is not None and p.exit.reason == "Error" and p.exit.code < 126
-    ]
-    ports = declared_ports(pods[0].spec) if pods else []
-    for own in (p for p in ports if p.container == pods[0].container):
-        other = next(
-            (p for p in ports if (p.number, p.protocol) == (own.number, own.protocol) and p.container != own.container),
-            None,
+    port, pod, assessment = int(problem.named("port") or 0), problem.first, problem.assess()
+    if socket := re.search(r"(/[\w./-]+\.sock(?:et)?)\b", problem.text):
+        sentence = f"{problem.state}: the socket {socket[1]} exists already, mostly of an earlier run that was killed: {problem.text}"
+        advice = Fix(
+            f"If no other container listens there, remove {socket[1]} before the program starts, as in its command or an init container",
+            (problem.log_command,),
         )
-        if other is not None:
-            text = f"containers {own.container} and {other.container} both declare port {own.number}"
-            assessment = (
-                Assessment()
-                .suggests(text, f"{pods[0].label} spec.containers")
-                .missing("no log says that the port is taken")
-            )
-            sentence = f"{names(pods)} cannot run {own.container}: {text}, and containers of a pod share their ports"
-            advice = Fix("Let one of them listen on another port", (case.show_logs(pods[0].name, own.container),))
-            return assessment.finding(sentence, advice, [*pods, case])
-    return None
-
-
-def _socket_left(case: Case, problem: LoggedProblem, path: str) -> Hypothesis | None:
-    """A socket is a file: on a volume it outlives the process that was killed before it could remove it."""
-    mount, pod = problem.volume_at(path), problem.first
-    summary = f"If no other container listens there, remove {path} before the program starts, as in its command or an init container"
-    commands: list[Step] = [problem.log_command]
-    if mount is not None and "emptyDir" in mount[1] and case.kind != "Pod":
-        summary += f". It is in emptyDir {mount[1]['name']}, so a new pod starts again"
-        commands.append(case.delete_pod(pod.name))
-    sentence = (
-        f"{problem.state}: the socket {path} exists already, mostly of an earlier run that was killed: {problem.text}"
-    )
-    advice = Fix(
-        summary,
-        tuple(commands),
-        "a new pod has nothing of what is in the emptyDirs of this one" if commands[1:] else "",
-    )
-    return problem.assess().finding(sentence, advice, title="An old socket is in the way")
-
-
-def _other_container(case: Case, problem: LoggedProblem, port: str) -> tuple[str, str]:
-    """Return the container that declares the port or is configured to listen there, and where that is written; "" if none is."""
-    spec = problem.first.spec
-    for declared in declared_ports(spec):
-        if str(declared.number) == port and declared.container != problem.container:
-            return declared.container, ""
-    listens = re.compile(
-        rf"(?:\blisten\w*|\bbind\w*|port|accept|addr\w*)\W{{1,9}}(?:[\d.*:\[\]]*:)?{port}(?!\d)|^:{port}$", re.I
-    )
-    for container in containers_at_work(problem.first.pod) if port else ():
-        if container["name"] == problem.container:
-            continue
-        mounted = {m["name"] for m in container.get("volumeMounts") or ()}
-        volumes = [v for v in spec.get("volumes") or () if v["name"] in mounted]
-        alone = {
-            "kind": "Pod",
-            "metadata": {**problem.first.pod["metadata"], "uid": f"{problem.first.name}/{container['name']}"},
-        }
-        for setting in settings_of(case.evidence, {**alone, "spec": {"containers": [container], "volumes": volumes}}):
-            if listens.search(f"{setting.key} {setting.value}"):
-                at = setting.where if setting.holder.startswith("ConfigMap/") else setting.place
-                return container["name"], at
-    return "", ""
-
-
-def _argument(problem: LoggedProblem, port: str) -> str:
-    """Return the argument or variable that names the port."""
-    spec = problem.spec
-    words = [*map(str, command_words(spec))]
-    words += [f"{v['name']}={v['value']}" for v in spec.get("env") or () if v.get("value")]
-    found = [w for w in words if port and re.search(rf"(?<!\d){port}$", w)]
+        return assessment.finding(sentence, advice, title="An old socket is in the way")
+    given = [
+        *map(str, command_words(problem.spec)),
+        *(f"{v['name']}={v['value']}" for v in problem.spec.get("env") or () if v.get("value")),
+    ]
     # Of two listeners of one program, that for its clients stays where it is.
-    return min(found, key=lambda w: not SIDE_PORTS.search(w), default="")
+    argument = min(
+        (w for w in given if re.search(rf"(?<!\d){port}$", w) and port),
+        key=lambda w: not SIDE_PORTS.search(w),
+        default="",
+    )
+    holder, advice = _holder(case, problem, port) if port else "", _other_port(case, problem, port, argument)
+    sentence = f"{problem.state}: container {problem.container} wants {f'port {port}' if port else 'a port'}{argument and f' ({argument})'}"
+    if holder:
+        return assessment.suggests(holder, pod.label).finding(f"{sentence}, and {holder}", advice)
+    sentence = problem.sentence(f"{sentence}, which another process has: {problem.text}")
+    return assessment.finding(sentence, problem.advice(advice.title, *advice.steps), title=problem.title())
 
 
-def _on_node(case: Case, problem: LoggedProblem, port: str) -> str:
-    """Say which other pod has the port of the node."""
-    spec = problem.first.spec
-    if not spec.get("hostNetwork"):
-        return ""
-    for pod in case.evidence.list("pods"):
-        if pod["spec"].get("nodeName") != spec.get("nodeName") or name_of(pod) == problem.first.name:
-            continue
-        if any(str(p.number) == port for p in declared_ports(pod["spec"])) and pod["spec"].get("hostNetwork"):
-            return f"pod {name_of(pod)} has it on the same node: both use the node's network"
+def _holder(case: Case, problem: LoggedProblem, port: int) -> str:
+    """Say which other container of the pod, or which other pod on the network of the node, has a port."""
+    pod = problem.first
+    for other in (c for c in pod.containers if c["name"] != problem.container):
+        if _has_number(other, port) or port in logged_ports(case.evidence, pod.pod, other["name"]):
+            return f"container {other['name']} has taken it: containers of a pod share their ports"
+    for other in pods_on(case.evidence, pod.node) if uses_host_network(pod.pod) else ():
+        if (
+            other is not pod.pod
+            and uses_host_network(other)
+            and port in [p.number for p in declared_ports(other["spec"])]
+        ):
+            return f"pod {name_of(other)} has it on the same node: both use the node's network"
     return ""
 
 
-def _advice(case: Case, problem: LoggedProblem, port: str, argument: str) -> Fix:
-    """Advise another port: the one that the container declares, or else the next one that is free in the pod."""
-    spec = problem.spec
-    own = [str(p["containerPort"]) for p in spec.get("ports") or () if str(p.get("containerPort")) != port]
+def _other_port(case: Case, problem: LoggedProblem, port: int, argument: str) -> Fix:
+    """Advise the port that the container declares, or else the next one that is free in the pod."""
+    declared = declared_ports(problem.first.spec)
+    own = [p.number for p in declared if p.container == problem.container and p.number != port]
     summary = f"Let {problem.container} listen on {f'{own[0]}, as its declared port says' if own else 'a free port'}"
     if not argument or case.kind not in WORKLOADS:
         return Fix(summary)
-    taken = {p.number for p in declared_ports(problem.first.spec)}
-    right = re.sub(
-        rf"{port}$", own[0] if own else str(next(n for n in count(int(port) + 1) if n not in taken)), argument
+    right = argument.removesuffix(str(port)) + str(
+        own[0] if own else next(n for n in count(port + 1) if n not in [p.number for p in declared])
     )
-    for field in ("args", "command"):
-        if argument in (spec.get(field) or ()):
-            words = [right if w == argument else w for w in spec[field]]
-            change: Obj = {"spec": {"template": {"spec": {"containers": [{"name": problem.container, field: words}]}}}}
-            return Fix(summary, (Patch(case.ref, change, "strategic"),))
+    for field in (f for f in ("args", "command") if argument in (problem.spec.get(f) or ())):
+        return Fix(
+            summary,
+            (
+                patch_container(
+                    case.obj, problem.container, **{field: [right if w == argument else w for w in problem.spec[field]]}
+                ),
+            ),
+        )
     name, _, value = right.partition("=")
     return Fix(summary, (set_env(case.obj, problem.container, {name: value}),))
+
+
+def _declared_twice(case: Case) -> Hypothesis | None:
+    """Where no log says so: one of two containers that declare the same port ends with an error."""
+    pods = [p for p in failing_silently(case) if p.exit is not None]
+    ports = declared_ports(pods[0].spec) if pods else []
+    for own, other in ((a, b) for a in ports for b in ports if a.container == pods[0].container != b.container):
+        if (own.number, own.protocol) == (other.number, other.protocol):
+            text = f"containers {own.container} and {other.container} both declare port {own.number}"
+            advice = Fix("Let one of them listen on another port", (case.show_logs(pods[0].name, own.container),))
+            sentence = f"{names(pods)} cannot run {own.container}: {text}, and containers of a pod share their ports"
+            return Assessment(*pods, case).suggests(text, pods[0].label).finding(sentence, advice)
+    return None
 
 
 _OF_SHELL = lazy_regex(r"\$(?:\{([A-Za-z_]\w*)\}|([A-Z][A-Z0-9]*_[A-Z0-9_]+))")

@@ -23,12 +23,11 @@ from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity
 from quorate.diagnose.kind_names import custom_resources
 from quorate.diagnose.logs.problems import logged
 from quorate.diagnose.logs.refusals import full_broker
-from quorate.diagnose.network.complaints import complaining_callers, complaints_naming
+from quorate.diagnose.network.complaints import complaining_callers
 from quorate.diagnose.network.names import is_unserved
 from quorate.diagnose.network.settings import Setting, pod_spec
 from quorate.diagnose.nodes.scheduling import selector_text
 from quorate.diagnose.selection import labels_of_pods
-from quorate.diagnose.target import workloads
 from quorate.diagnose.workload import ROLLED_OUT, desired_pods
 from quorate.kube import Obj
 from quorate.kube.objects import (
@@ -641,8 +640,7 @@ def called_workload_at_zero(case: Case) -> Hypothesis | None:
     callers = {uid_of(w): w for s in services for w, _ in case.callers_of(s) if w is not case.obj and _needs_servers(w)}
     complaints = [c for s in services for _, c in complaining_callers(case.evidence, s)]
     if not callers:
-        running = [w for w in workloads(case.evidence, case.namespace) if desired_pods(w)]
-        by_log = [found for s in services for found in complaints_naming(case.evidence, running, s)]
+        by_log = [found for s in services for found in complaining_callers(case.evidence, s)]
         callers, complaints = {uid_of(w): w for w, _ in by_log}, [c for _, c in by_log]
     routes = _routes_to(case, services)
     assessment = Assessment().notes(

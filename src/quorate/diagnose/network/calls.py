@@ -1,10 +1,11 @@
-"""Whom a workload calls, which Service or node that is, and on which ports the server listens."""
+"""Whom a workload calls by its settings and its log, and which Service or pod that is."""
 
 import ipaddress
 import re
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace
 
+from quorate.diagnose.network.ports import cluster_ips, declared_ports, is_headless, ports_of
 from quorate.diagnose.network.settings import (
     Address,
     Setting,
@@ -12,37 +13,47 @@ from quorate.diagnose.network.settings import (
     containers_at_work,
     pod_spec,
     settings_of,
+    settings_with_secrets,
     words_of,
 )
-from quorate.diagnose.selection import labels_of_pods, selected_workloads, services_selecting, with_labels
+from quorate.diagnose.selection import labels_of_pods, selected_workloads, services_selecting, unique, with_labels
 from quorate.diagnose.workload import pods_of, workload_of
 from quorate.kube import Obj
-from quorate.kube.objects import WORKLOADS, containers_in, name_of, namespace_of, owners_of, status_of, uid_of
-from quorate.kube.pod import is_ready, sidecars_of
+from quorate.kube.objects import (
+    WORKLOADS,
+    containers_in,
+    labels_of,
+    name_of,
+    namespace_of,
+    owners_of,
+    status_of,
+    uid_of,
+)
+from quorate.kube.pod import is_ready
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.selectors import of_labels
 from quorate.model.evidence import Evidence, remembered
 from quorate.model.logs.messages import ASIDE, PEER_KINDS, messages_of
 from quorate.model.pod_state import state_of
-
-# Whom a workload calls according to its configuration and its log, and which Service that is.
+from quorate.model.redaction import MASK
 
 STILL = 12
 """So many other messages after the last complaint say that it is over."""
 MAX_PODS = 3
 """Logs of more pods of one workload name the same servers."""
-NODES = (("node",), ("nodes",))
-"""Last words of settings with names of members or with addresses."""
 LOCAL = lazy_regex(r"^(localhost|127(\.\d+){3}|\[?::1?\]?|0\.0\.0\.0)$")
+IP_ADDRESS = lazy_regex(r"[\d.]+|\[.*\]|[\da-f]*:[\da-f:]+")
+SLICES = "endpointslices.discovery.k8s.io"
+OTHER_PORT = 0
+"""Stands for a port in a Secret that its Service does not have."""
 
 
 @dataclass(frozen=True, slots=True)
 class Call:
-    """An address of the cluster in the configuration of a workload.
+    """An address of the cluster that a workload uses. One from a Secret tells no more than its Service does.
 
     host       as written: "cache", "cache.shop.svc.cluster.local"
     port       None if none is written
-    address    where it is written, and how sure it is an address
     namespace  and `name` of the Service that the host names; "" for the workload itself (localhost)
     service    None if no such Service exists, or none was read
     """
@@ -59,81 +70,133 @@ class Call:
         return not self.name
 
     @property
+    def setting(self) -> Setting:
+        """The setting with its port."""
+        return self.address.port_setting or self.address.setting
+
+    @property
+    def is_secret(self) -> bool:
+        return self.setting.is_secret or self.address.setting.is_secret
+
+    @property
     def where(self) -> str:
         """Where it is written: "env CACHE_PORT", "site.conf of ConfigMap/routes"."""
-        setting = self.address.port_setting or self.address.setting
-        return setting.where if setting.holder.startswith("ConfigMap/") else setting.place
+        return self.setting.where if self.setting.holder.startswith(("ConfigMap/", "Secret/")) else self.setting.place
 
     @property
     def text(self) -> str:
-        return f"{self.host}:{self.port}" if self.port is not None else self.host
+        return f"{self.host}:{self.port}" if self.port and not self.is_secret else self.host
 
 
 @remembered
 def calls_of(evidence: Evidence, workload: Obj) -> tuple[Call, ...]:
     """Return whom a workload or pod calls within the cluster, by its configuration and by what its log complains about."""
-    configured = configured_calls(evidence, workload)
-    known = {(c.namespace, c.name) for c in configured}
     by_log = [*_logged_calls(evidence, workload)]
-    logged = (c for c in by_log if (c.namespace, c.name) not in known)
-    configured = tuple(_with_logged_port(evidence, workload, c, by_log) for c in configured)
-    return (*configured, *{c.text: c for c in logged}.values())
+    configured = [_with_logged_port(evidence, workload, c, by_log) for c in configured_calls(evidence, workload)]
+    known = {(c.namespace, c.name) for c in configured}
+    return (*configured, *{c.text: c for c in by_log if (c.namespace, c.name) not in known}.values())
 
 
 def _with_logged_port(evidence: Evidence, workload: Obj, call: Call, by_log: list[Call]) -> Call:
-    """Return a call with the port that its log names, if a setting has that whose key does not tell whose port it is."""
-    ports = {str(c.port) for c in by_log if c.service is call.service is not None}
-    settings = settings_of(evidence, workload) if call.port is None and ports else ()
-    setting = next((s for s in settings if s.value in ports and "port" in s.key.lower()), None)
-    if setting is None:
+    """Return a call without a port with the one that its log names: a driver's default, or a setting of any name."""
+    logged = next((c for c in by_log if c.service is call.service is not None and c.port), None)
+    if call.port is not None or logged is None:
         return call
-    return replace(call, port=int(setting.value), address=replace(call.address, port_setting=setting))
+    found = (s for s in settings_of(evidence, workload) if s.value == str(logged.port) and "port" in s.key.lower())
+    return replace(call, port=logged.port, address=replace(call.address, port_setting=next(found, logged.setting)))
 
 
 @remembered
 def configured_calls(evidence: Evidence, workload: Obj) -> tuple[Call, ...]:
-    """Return whom a workload or pod calls within the cluster by its configuration. Addresses outside of it are left out."""
-    namespace = namespace_of(workload)
-    found = (_call(evidence, namespace, a) for a in addresses_in(settings_of(evidence, workload)))
-    return tuple({(c.text, c.where): c for c in found if c is not None}.values())
+    """Return whom a workload or pod calls within the cluster by its configuration."""
+    addresses = addresses_in(settings_with_secrets(evidence, workload))
+    found = filter(None, (_call(evidence, namespace_of(workload), a) for a in addresses))
+    shown = filter(None, (_masked(evidence, namespace_of(workload), c) if c.is_secret else c for c in found))
+    return tuple({(c.text, c.where): c for c in shown}.values())
+
+
+def _masked(evidence: Evidence, namespace: str, call: Call) -> Call | None:
+    """Return a call without anything of a Secret's values, so that no cause can show them."""
+
+    def emptied(setting: Setting) -> Setting:
+        return replace(setting, key=setting.place, value="") if setting.is_secret else setting
+
+    if call.is_local or (call.service is None and not evidence.was_read("services", call.namespace)):
+        return None
+    name, port = (call.name if call.service else MASK), call.port if call.service else None
+    if call.service and port and not has_port(evidence, call.service, port):
+        port = OTHER_PORT
+    old = call.address
+    address = replace(old, host=name, port=port, setting=emptied(old.setting))
+    address = replace(address, port_setting=old.port_setting and emptied(old.port_setting))
+    return Call(name, port, address, call.namespace if call.service else namespace, name, call.service)
+
+
+def secret_with(evidence: Evidence, workload: Obj, host: str) -> Setting | None:
+    """Return the key of a Secret, without its value, from which a workload has a host that its log names."""
+    found = (a.setting for a in addresses_in(settings_with_secrets(evidence, workload)) if a.host == host.lower())
+    return next((replace(s, key=s.place, value="") for s in found if s.is_secret), None)
 
 
 def _logged_calls(evidence: Evidence, workload: Obj) -> Iterator[Call]:
-    """Yield the calls to servers of which only the log tells: their names are in the image, or come from a registry."""
-    namespace = namespace_of(workload)
+    """Yield the calls of which the log tells: their addresses may be in the image or a Secret, or come from a registry."""
     for pod in pods_of(evidence, workload)[:MAX_PODS]:
-        name = name_of(pod)
-        for container in containers_at_work(pod):
-            for message in messages_of(evidence, pod, container["name"]):
-                host, port = message.named("host").lower(), message.named("port")
-                if message.kind not in PEER_KINDS or not host or ASIDE.search(message.text):
-                    continue
-                setting = Setting("", message.text, f"Pod/{name}", f"the log of {name}", logged=True)
-                call = _call(evidence, namespace, Address(host, int(port) if port else None, setting))
-                # Without a port it may be any word. What is not resolved is a cause of its own (name-unresolved).
-                if call is None or call.is_local:
-                    continue
-                lasts = message.lines_after <= STILL and (message.count > 1 or not is_ready(pod))
-                is_missing = port and message.kind != "unresolved" and lasts
-                # An error that a server has passed on is about its calls.
-                callers = workloads_that_call(evidence, call.namespace, call.name)
-                if call.service is None:
-                    is_own = bool(is_missing and not callers)
-                else:
-                    is_own = not _calls_one_of(evidence, workload, callers)
-                if is_own:
-                    yield call
+        for message in (m for c in containers_at_work(pod) for m in messages_of(evidence, pod, c["name"])):
+            host, port = message.named("host").lower(), int(message.named("port") or 0) or None
+            if not host and message.kind == "refused":  # "no healthy upstream for rates"
+                named = re.findall(r"\b(?:for|to|reach) ([a-z][\w-]+)", message.text)
+                host = next((n for n in named if evidence.get("services", namespace_of(workload), n)), "")
+            if message.kind not in PEER_KINDS or not host or ASIDE.search(message.text):
+                continue
+            setting = Setting("", message.text, f"Pod/{name_of(pod)}", f"the log of {name_of(pod)}", logged=True)
+            address = Address(host, port, setting)
+            call = _call(evidence, namespace_of(workload), address) or _call_of_pod(evidence, workload, address)
+            if call is None or call.is_local or _is_passed_on(evidence, workload, call):
+                continue
+            # Without a port it may be any word. What is not resolved is a cause of its own.
+            lasts = message.lines_after <= STILL and (message.count > 1 or not is_ready(pod))
+            if call.service is not None or (port and message.kind != "unresolved" and lasts):
+                yield call
 
 
-def _calls_one_of(evidence: Evidence, workload: Obj, others: list[Obj]) -> bool:
-    """Whether the configuration of a workload names a Service of one of these others."""
-    called = [c.service for c in configured_calls(evidence, workload) if c.service is not None]
-    return any(
-        s in called
-        for other in others
-        if other is not workload
-        for s in services_selecting(evidence, namespace_of(other), labels_of_pods(other))
+def _is_passed_on(evidence: Evidence, workload: Obj, call: Call) -> bool:
+    """Whether an address in a log is that of a call which another workload makes, and whose error it has passed on."""
+    others = [w for w in workloads_that_call(evidence, call.namespace, call.name) if w is not workload]
+    if call.service is None:
+        return bool(others)
+    called = [c.service for c in configured_calls(evidence, workload)] if others else []
+    return call.service not in called and any(
+        s in called for w in others for s in services_selecting(evidence, namespace_of(w), labels_of_pods(w))
     )
+
+
+def _call(evidence: Evidence, namespace: str, address: Address) -> Call | None:
+    host = address.host.rstrip(".")
+    if LOCAL.match(host):
+        return Call(address.host, address.port, address, namespace, "", None)
+    if IP_ADDRESS.fullmatch(host):
+        service = service_at(evidence, host)
+        return Call(host, address.port, address, namespace_of(service), name_of(service), service) if service else None
+    place = service_named(evidence, host, namespace)
+    if place is None:
+        return None
+    service = evidence.get("services", *place)
+    # The members of a cluster may have names that no DNS knows, as in cluster.initial_master_nodes.
+    is_other = {"node", "nodes"} & {*words_of(address.setting.key)[-1:]} or ("." in host and ".svc" not in host)
+    if service is None and not address.sure and is_other:
+        return None
+    return Call(address.host, address.port, address, *place, service)
+
+
+def _call_of_pod(evidence: Evidence, workload: Obj, address: Address) -> Call | None:
+    """Proxies call the endpoints of a Service at their own addresses."""
+    pod = pod_at(evidence, address.host)
+    if pod is None or not address.port or workload_of(evidence, pod) is workload_of(evidence, workload):
+        return None
+    for service in services_selecting(evidence, namespace_of(pod), labels_of(pod)):
+        if port := next((p for p in ports_of(service) if p.number_at(pod) == address.port), None):
+            return Call(name_of(service), port.number, address, namespace_of(pod), name_of(service), service)
+    return None
 
 
 def workloads_that_call(evidence: Evidence, namespace: str, name: str) -> list[Obj]:
@@ -143,20 +206,18 @@ def workloads_that_call(evidence: Evidence, namespace: str, name: str) -> list[O
 
 def callers_of(evidence: Evidence, service: Obj) -> list[tuple[Obj, Call]]:
     """Return the workloads whose configuration names a Service, each with the first such address."""
-    return list(_callers(evidence).get(uid_of(service), {}).values())
+    return list(_callers(evidence).get((namespace_of(service), name_of(service)), {}).values())
 
 
 def all_callers_of(evidence: Evidence, service: Obj) -> list[tuple[Obj, Call]]:
-    """Return the callers of a Service by their configuration, and those of its namespace whose logs complain about it.
-
-    Many applications have the names of their servers built in, or take them from a Secret.
-    """
-    logged = _logged_callers(evidence, namespace_of(service))
-    return [*callers_of(evidence, service), *logged.get(uid_of(service), {}).values()]
+    """Return the callers of a Service by their configuration, and those of its namespace and the ingress controllers by their logs."""
+    place = namespace_of(service), name_of(service)
+    return [*callers_of(evidence, service), *_logged_callers(evidence, place[0]).get(place, {}).values()]
 
 
-Callers = dict[object, dict[str, tuple[Obj, Call]]]
-"""Workloads with their first call, by the (namespace, name) that is called, and by the uid of the Service if it exists."""
+Callers = dict[tuple[str, str], dict[str, tuple[Obj, Call]]]
+"""Workloads with their first call, by the namespace and name that are called."""
+_CONTROLLER = lazy_regex(r"ingress|gateway|traefik|haproxy|envoy|contour")
 
 
 @remembered
@@ -166,49 +227,28 @@ def _callers(evidence: Evidence) -> Callers:
 
 @remembered
 def _logged_callers(evidence: Evidence, namespace: str) -> Callers:
-    calls = ((w, c) for w in _configured_workloads(evidence, namespace) for c in calls_of(evidence, w))
-    return _by_service((w, c) for w, c in calls if c.address.setting.logged)
+    near = (
+        w for w in _configured_workloads(evidence) if namespace_of(w) == namespace or _CONTROLLER.search(name_of(w))
+    )
+    return _by_service((w, c) for w in near for c in calls_of(evidence, w) if c.address.setting.logged)
 
 
 def _by_service(calls: Iterable[tuple[Obj, Call]]) -> Callers:
     found: Callers = {}
     for workload, call in calls:
-        for key in ((call.namespace, call.name), call.service and uid_of(call.service)):
-            found.setdefault(key, {}).setdefault(uid_of(workload), (workload, call))
+        found.setdefault((call.namespace, call.name), {}).setdefault(uid_of(workload), (workload, call))
     return found
 
 
-def _configured_workloads(evidence: Evidence, namespace: str | None = None) -> Iterator[Obj]:
-    """Yield the workloads with a configuration of their own."""
-    for resource in (*WORKLOADS.values(), "cronjobs.batch", "pods"):
-        for workload in evidence.list(resource, namespace):
-            if resource in ("pods", WORKLOADS["ReplicaSet"], WORKLOADS["Job"]) and _is_made(evidence, workload):
-                continue
-            yield workload
-
-
-def _is_made(evidence: Evidence, obj: Obj) -> bool:
-    """Whether the object has the configuration of a workload that was read."""
-    return workload_of(evidence, obj) is not obj or any(r.get("controller") for r in owners_of(obj))
-
-
-def _call(evidence: Evidence, namespace: str, address: Address) -> Call | None:
-    host = address.host.rstrip(".")
-    if LOCAL.match(host):
-        return Call(address.host, address.port, address, namespace, "", None)
-    if re.fullmatch(r"[\d.]+|\[.*\]", host):
-        service = service_at(evidence, host)
-        meta = service["metadata"] if service is not None else {}
-        return Call(address.host, address.port, address, meta["namespace"], meta["name"], service) if service else None
-    place = service_named(evidence, host, namespace)
-    if place is None:
-        return None
-    service = evidence.get("services", *place)
-    # The members of a cluster may have names that no DNS knows, as in cluster.initial_master_nodes.
-    is_other = words_of(address.setting.key)[-1:] in NODES or ("." in host and ".svc" not in host)
-    if service is None and not address.sure and is_other:
-        return None
-    return Call(address.host, address.port, address, *place, service)
+@remembered
+def _configured_workloads(evidence: Evidence) -> list[Obj]:
+    """Return the workloads with a configuration of their own."""
+    return [
+        w
+        for resource in (*WORKLOADS.values(), "cronjobs.batch", "pods")
+        for w in evidence.list(resource)
+        if w["kind"] not in ("Pod", "ReplicaSet", "Job") or not any(r.get("controller") for r in owners_of(w))
+    ]
 
 
 def service_named(evidence: Evidence, host: str, namespace: str) -> tuple[str, str] | None:
@@ -263,17 +303,17 @@ def service_at(evidence: Evidence, address: str) -> Obj | None:
     return _by_cluster_ip(evidence).get(address.strip("[]"))
 
 
-def service_of_host(evidence: Evidence, host: str, namespace: str) -> Obj | None:
-    """Return the Service that a host name or address means in this namespace."""
-    if not host or LOCAL.match(host):
-        return None
-    place = service_named(evidence, host, namespace) if re.search("[a-z]", host, re.I) else None
-    return evidence.get("services", *place) if place is not None else service_at(evidence, host)
-
-
 @remembered
 def _by_cluster_ip(evidence: Evidence) -> Mapping[str, Obj]:
     return {ip: service for service in evidence.list("services") for ip in cluster_ips(service)}
+
+
+def service_of_host(evidence: Evidence, host: str, namespace: str) -> Obj | None:
+    """Return the Service that a host name or address means in this namespace."""
+    if not host or LOCAL.match(host) or IP_ADDRESS.fullmatch(host):
+        return service_at(evidence, host)
+    place = service_named(evidence, host, namespace)
+    return evidence.get("services", *place) if place is not None else None
 
 
 def is_awaited(evidence: Evidence, workload: Obj, call: Call) -> bool:
@@ -287,33 +327,16 @@ def is_awaited(evidence: Evidence, workload: Obj, call: Call) -> bool:
     return False
 
 
-# On which ports the pods behind a Service listen, as far as their specs, settings and logs tell.
-
-SIDE_PORTS = lazy_regex(r"metric|prom|admin|debug|health|probe|monitor|telemetry|status|pprof|jmx", re.I)
-"""Names of ports that are not what a server is for."""
-
-
-@dataclass(frozen=True, slots=True)
-class ContainerPort:
-    number: int
-    name: str
-    protocol: str
-    container: str
-
-
-def cluster_ips(service: Obj) -> list[str]:
-    spec = service["spec"]
-    return [ip for ip in spec.get("clusterIPs") or [spec.get("clusterIP")] if ip and ip != "None"]
-
-
-def is_headless(service: Obj) -> bool:
-    return service["spec"].get("clusterIP") == "None"
-
-
 def pods_behind(evidence: Evidence, service: Obj) -> list[Obj]:
-    """Return the pods that a Service selects."""
-    labels = of_labels(service["spec"].get("selector"))
-    return [*with_labels(evidence, "pods", namespace_of(service), labels)]
+    """Return the pods that a Service selects or, without a selector, that are written in its endpoints."""
+    namespace, name = namespace_of(service), name_of(service)
+    if labels := service["spec"].get("selector"):
+        return [*with_labels(evidence, "pods", namespace, of_labels(labels))]
+    slices = (s for s in evidence.list(SLICES, namespace) if labels_of(s).get("kubernetes.io/service-name") == name)
+    subsets = (evidence.get("endpoints", namespace, name) or {}).get("subsets") or ()
+    addresses = [a for s in slices for e in s.get("endpoints") or () for a in e.get("addresses") or ()]
+    addresses += [a.get("ip") for s in subsets for a in s.get("addresses") or ()]
+    return unique(filter(None, (pod_at(evidence, str(a)) for a in addresses)))
 
 
 def ready_behind(evidence: Evidence, service: Obj) -> list[Obj]:
@@ -321,20 +344,23 @@ def ready_behind(evidence: Evidence, service: Obj) -> list[Obj]:
 
 
 def servers_of(evidence: Evidence, service: Obj) -> list[Obj]:
-    """Return the workloads, or pods without one, that a Service selects."""
-    return selected_workloads(evidence, namespace_of(service), of_labels(service["spec"].get("selector")))
+    """Return the workloads, or pods without one, behind a Service.
 
-
-def declared_ports(spec: Obj) -> list[ContainerPort]:
-    """Return the ports of all containers of a pod that run on, which includes sidecars among its init containers."""
-    sidecars = sidecars_of(spec)
-    return [
-        ContainerPort(
-            int(p["containerPort"]), str(p.get("name") or ""), str(p.get("protocol") or "TCP"), str(c.get("name"))
-        )
-        for c in (*sidecars, *containers_in(spec))
-        for p in c.get("ports") or ()
+    Members that write its endpoints themselves, as those of Patroni, have its labels also while none of them leads.
+    """
+    namespace, labels = namespace_of(service), service["spec"].get("selector")
+    if labels:
+        return selected_workloads(evidence, namespace, of_labels(labels))
+    written = unique(workload_of(evidence, pod) for pod in pods_behind(evidence, service))
+    governed = [
+        s
+        for s in evidence.list(WORKLOADS["StatefulSet"], namespace)
+        if s["spec"].get("serviceName") == name_of(service)
     ]
+    alike = [
+        w for w in selected_workloads(evidence, namespace, of_labels(labels_of(service))) if w["kind"] == "StatefulSet"
+    ]
+    return written or governed or alike[: len(alike) == 1]
 
 
 def specs_behind(evidence: Evidence, service: Obj) -> list[Obj]:
@@ -342,21 +368,24 @@ def specs_behind(evidence: Evidence, service: Obj) -> list[Obj]:
     return [p["spec"] for p in pods_behind(evidence, service)] or [pod_spec(w) for w in servers_of(evidence, service)]
 
 
-def signs_of(evidence: Evidence, service: Obj, port: int) -> Iterator[str]:
-    """Say what shows that the pods listen on a port that they do not declare: a probe, a setting, or a line of the log."""
-    number = re.compile(rf"(?<![\d.]){port}(?![\d.]*\d)")
-    for pod in pods_behind(evidence, service)[:3]:
-        for container in containers_in(pod["spec"]):
-            probe = container.get("readinessProbe") or container.get("livenessProbe") or {}
-            probed = next((probe[k].get("port") for k in ("httpGet", "tcpSocket", "grpc") if probe.get(k)), None)
-            if probed == port and is_ready(pod):
-                yield f"the probe of {container['name']} succeeds on {port}"
-            if any(number.search(line) for line in evidence.log(pod, container["name"])):
-                yield f"the log of {container['name']} mentions {port}"
-    for server in servers_of(evidence, service):
-        for setting in settings_of(evidence, server):
-            if number.search(setting.value):
-                yield f"{setting.holder} {setting.place} mentions {port}"
+def has_port(evidence: Evidence, service: Obj, port: int) -> bool:
+    """Whether a call of a Service on this port may arrive. The clients of a headless one connect to the pods, on any port."""
+    numbers = {p.number for p in ports_of(service)}
+    if port in numbers or not numbers or service["spec"].get("type") == "ExternalName":
+        return True
+    if not is_headless(service) or port == OTHER_PORT:
+        return False
+    declared = {p.number for spec in specs_behind(evidence, service) for p in declared_ports(spec)}
+    return not declared or port in declared or may_listen(evidence, service, port)
+
+
+def may_listen(evidence: Evidence, service: Obj, port: int) -> bool:
+    """Whether a probe, a setting or the log of the pods behind a Service has a port, which containers need not declare."""
+    number, pods = re.compile(rf"(?<![\d.]){port}(?![\d.]*\d)"), pods_behind(evidence, service)[:MAX_PODS]
+    containers = [(pod, c) for pod in pods for c in containers_in(pod["spec"])]
+    texts = [str([c.get("readinessProbe"), c.get("livenessProbe")]) for pod, c in containers if is_ready(pod)]
+    texts += [s.value for server in servers_of(evidence, service) for s in settings_of(evidence, server)]
+    return any(map(number.search, (*texts, *(line for pod, c in containers for line in evidence.log(pod, c["name"])))))
 
 
 # Servers that pods reach through the network of a node, such as etcd and the API server of a control plane.

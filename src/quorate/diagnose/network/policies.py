@@ -1,639 +1,301 @@
-"""NetworkPolicies: the connections that they block, and rules that do not mean what their author thinks."""
+"""The connections that workloads need and NetworkPolicies do not admit."""
 
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
 from copy import deepcopy
 from dataclasses import dataclass
-from difflib import SequenceMatcher
-from typing import Any
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.hypothesis import Assessment, Hypothesis
-from quorate.diagnose.network.calls import SIDE_PORTS as ASIDE
-from quorate.diagnose.network.calls import (
-    Call,
-    calls_of,
-    declared_ports,
-    is_outside,
-    pod_at,
-    servers_of,
-    service_of_host,
-    uses_host_network,
-)
-from quorate.diagnose.network.complaints import (
-    UNREACHABLE,
-    Complaint,
-    complaint_about,
-    complaints_of,
-    hint_about,
-    logs_were_read,
-)
-from quorate.diagnose.network.ports import ports_of
-from quorate.diagnose.network.settings import pod_spec, settings_of
-from quorate.diagnose.selection import labels_of_pods, with_labels
+from quorate.diagnose.network.calls import Call, is_outside, pod_at, uses_host_network
+from quorate.diagnose.network.complaints import Complaint, complaints_of, host_of, logs_were_read
+from quorate.diagnose.network.ports import SIDE_PORTS, declared_ports, ports_of
+from quorate.diagnose.network.routes import Break, Failure, failure_of
+from quorate.diagnose.network.settings import pod_spec
+from quorate.diagnose.selection import labels_of_pods, selected_workloads
 from quorate.diagnose.target import workloads
 from quorate.diagnose.workload import desired_pods, pods_of, workload_of
 from quorate.kube import Obj
-from quorate.kube.clock import HOUR
 from quorate.kube.network_policies import NAMESPACE_LABEL, POLICIES, NetworkPolicies
-from quorate.kube.objects import (
-    WORKLOADS,
-    containers_in,
-    field_at,
-    labels_of,
-    name_of,
-    namespace_of,
-    spec_of,
-    status_of,
-    uid_of,
-)
-from quorate.kube.pod import is_ready
+from quorate.kube.objects import containers_in, field_at, labels_of, name_of, namespace_of
 from quorate.kube.regexes import lazy_regex
-from quorate.kube.selectors import of_labels, selector
-from quorate.kube.times import human_duration
-from quorate.model.command import get, grep, placeholder
-from quorate.model.events import created_at
+from quorate.kube.selectors import of_labels
+from quorate.kube.suggestions import nearest
 from quorate.model.evidence import Evidence, remembered
-from quorate.model.fix import Fix, ObjectRef, add_field, set_labels
-from quorate.model.wording import verb
+from quorate.model.fix import Create, Fix, ObjectRef, add_field, new_object, replace_field, value_at
 from quorate.software.configuration import has_pattern
 from quorate.software.servers import entries_of
 
-# Which NetworkPolicy keeps the pods of one workload from those of another.
-
-
-EXTERNAL_PEER: Obj = {"metadata": {}, "spec": {"hostNetwork": True}}
+OUTSIDE: Obj = {"metadata": {}, "spec": {"hostNetwork": True}}
 """Like a node, what is outside can only be meant by its address."""
-
-
-def peer_of(evidence: Evidence, workload: Obj) -> Obj:
-    """Return a pod of the workload, or what its template makes."""
-    for pod in pods_of(evidence, workload):
-        return pod
-    namespace = namespace_of(workload)
-    return {"metadata": {"namespace": namespace, "labels": labels_of_pods(workload)}, "spec": pod_spec(workload)}
-
-
-def refusing(evidence: Evidence, source: Obj, target: Obj, port: int | None, protocol: str = "TCP") -> Obj | None:
-    """Return the policy that keeps a connection between two pods out; None if it is admitted, or if that is not known.
-
-    `port` None: on any port.
-    """
-    if source["spec"].get("hostNetwork") or target["spec"].get("hostNetwork"):
-        return None  # not every network applies policies to the addresses of nodes
-    return next(iter(_policies(evidence).denying(source, target, port, protocol)), None)
-
-
-def closing(evidence: Evidence, source: Obj, port: int | None) -> Obj | None:
-    """Return the policy that lets a pod reach no address outside of the cluster on this port; None if one admits it."""
-    return next(iter(_policies(evidence).denying(source, EXTERNAL_PEER, port)), None)
-
-
-def closed_from_outside(evidence: Evidence, target: Obj, port: int) -> Obj | None:
-    """Return the policy that lets no address outside of the pods, such as that of the API server, reach a pod; None if one may."""
-    return (
-        None
-        if uses_host_network(target)
-        else next(iter(_policies(evidence).denying(EXTERNAL_PEER, target, port)), None)
-    )
-
-
-@remembered
-def _policies(evidence: Evidence) -> NetworkPolicies:
-    policies = evidence.list(POLICIES)
-    return NetworkPolicies(policies, lambda n: namespace_labels(evidence, n))
-
-
-def namespace_labels(evidence: Evidence, name: str) -> dict[str, str] | None:
-    """Return the labels of a namespace; None if it was not read."""
-    space = evidence.get("namespaces", "", name)
-    return None if space is None else labels_of(space)
-
-
-# Selectors of NetworkPolicies that select nothing: a slip there keeps out those for whom the policy was written.
-
-Labels = Mapping[str, str]
-
-ALIKE = 0.6
-
-
-@dataclass(frozen=True, slots=True)
-class Mislabelled:
-    """A selector that selects nothing. With the labels `corrected` the policy would admit a connection that is refused.
-
-    path  the JSON pointer of its matchLabels
-    """
-
-    policy: Obj
-    path: str
-    text: str
-    corrected: Labels
-
-
-def mislabelled(evidence: Evidence, source: Obj, target: Obj, port: int | None, protocol: str) -> Mislabelled | None:
-    """Return the selector that was meant to admit a refused connection between two pods; None if none has such a slip."""
-    namespaces = dict.fromkeys(namespace_of(p) for p in (target, source))
-    policies = [p for namespace in namespaces for p in evidence.list(POLICIES, namespace)]
-    for namespace in namespaces:
-        for policy, path, wanted in _idle_selectors(evidence, namespace):
-            of_namespaces = path[-1] == "namespaceSelector"
-            for pod in (source, target):
-                name = namespace_of(pod)
-                space = {NAMESPACE_LABEL: name, **(namespace_labels(evidence, name) or {})}
-                labels = space if of_namespaces else labels_of(pod)
-                corrected = _corrected(wanted, labels)
-                if corrected and _admits(evidence, policies, policy, path, corrected, (source, target, port, protocol)):
-                    gone = ", ".join(f"{k}={v}" for k, v in wanted.items() if labels.get(k) != v)
-                    right = ", ".join(f"{k}={v}" for k, v in corrected.items() if wanted.get(k) != v)
-                    what = "namespace" if of_namespaces else "pod"
-                    text = f"it selects the label {gone}, which no {what} has; the right one is {right}"
-                    return Mislabelled(policy, "/".join(("/spec", *path, "matchLabels")), text, corrected)
-    return None
-
-
-@remembered
-def _idle_selectors(evidence: Evidence, namespace: str) -> list[tuple[Obj, tuple[str, ...], Labels]]:
-    """Return the selectors that select nothing in the policies of a namespace: policy, path and matchLabels."""
-    return [
-        (policy, path, selects["matchLabels"])
-        for policy in evidence.list(POLICIES, namespace)
-        for path, selects in _selectors(policy["spec"])
-        if selects.get("matchLabels")
-        and not selects.get("matchExpressions")
-        and not _selects(evidence, policy, selects, path[-1] == "namespaceSelector")
-    ]
-
-
-def _selectors(spec: Obj) -> Iterator[tuple[tuple[str, ...], Obj]]:
-    """Yield the selectors of a policy with their paths in its spec."""
-    yield ("podSelector",), spec.get("podSelector") or {}
-    for direction, side in (("ingress", "from"), ("egress", "to")):
-        for i, rule in enumerate(spec.get(direction) or ()):
-            for j, peer in enumerate(rule.get(side) or ()):
-                for field in ("podSelector", "namespaceSelector"):
-                    if peer.get(field):
-                        yield (direction, str(i), side, str(j), field), peer[field]
-
-
-def _selects(evidence: Evidence, policy: Obj, selects: Obj, of_namespaces: bool) -> bool:
-    """Whether a selector selects a namespace, or a pod of any namespace or workload that would create one."""
-    wanted = selector(selects)
-    if of_namespaces:
-        spaces = evidence.list("namespaces")
-        return not spaces or any(wanted.matches({NAMESPACE_LABEL: name_of(s), **labels_of(s)}) for s in spaces)
-    namespace = namespace_of(policy)
-    if any(with_labels(evidence, r, namespace, wanted) for r in ("pods", *WORKLOADS.values())):
-        return True
-    jobs = (j["spec"].get("jobTemplate") or {} for j in evidence.list("cronjobs.batch", namespace))
-    return any(wanted.matches(labels_of_pods({"kind": "Job", "spec": spec_of(j)})) for j in jobs)
-
-
-def _corrected(wanted: Labels, labels: Labels) -> Labels:
-    """Return the labels that fit, where each wanted one has a similar value, or the same under another key; else nothing."""
-    found: dict[str, str] = {}
-    for key, value in wanted.items():
-        if SequenceMatcher(None, value, labels.get(key, "")).ratio() >= ALIKE:
-            found[key] = labels[key]
-        elif same := next((k for k, v in labels.items() if v == value), ""):
-            found[same] = value
-        else:
-            return {}
-    return found if found != wanted else {}
-
-
-def _admits(
-    evidence: Evidence,
-    policies: list[Obj],
-    policy: Obj,
-    path: tuple[str, ...],
-    labels: Labels,
-    connection: tuple[Any, ...],
-) -> bool:
-    """Whether the connection would be admitted with these labels in the policy."""
-    changed = deepcopy(policy)
-    place: Any = changed["spec"]
-    for step in path:
-        place = place[int(step)] if isinstance(place, list) else place[step]
-    place["matchLabels"] = dict(labels)
-    others = [changed if p is policy else p for p in policies]
-    return not NetworkPolicies(others, lambda name: namespace_labels(evidence, name)).denying(*connection)
-
-
-# The connections that workloads of a namespace need and NetworkPolicies do not admit.
-
 DNS: Obj = {"metadata": {"namespace": "kube-system", "labels": {"k8s-app": "kube-dns"}}, "spec": {}}
+TO_DNS: Obj = {
+    "to": [{"namespaceSelector": {}, "podSelector": {"matchLabels": DNS["metadata"]["labels"]}}],
+    "ports": [{"protocol": protocol, "port": 53} for protocol in ("UDP", "TCP")],
+}
 _OF_PEERS = lazy_regex(
     r"peer|gossip|raft|intra|inter|transport|cluster|bus|election|follower|quorum|controller|dist|repl|serf"
 )
 """Names of the ports on which members speak with each other."""
+Path = tuple[str | int, ...]
+
+
+def peer_of(evidence: Evidence, workload: Obj) -> Obj:
+    """Return a pod of the workload, or what its template makes."""
+    made = {
+        "metadata": {"namespace": namespace_of(workload), "labels": labels_of_pods(workload)},
+        "spec": pod_spec(workload),
+    }
+    return next(iter(pods_of(evidence, workload)), made)
+
+
+def refusing(evidence: Evidence, source: Obj, target: Obj, port: int | None, protocol: str = "TCP") -> Obj | None:
+    """Return the policy that keeps a connection between two pods out, on any port for None; None if none is known to."""
+    if any(uses_host_network(pod) for pod in (source, target) if pod["metadata"]):
+        return None  # not every network applies policies to the addresses of nodes
+    return next(iter(_policies(evidence).denying(source, target, port, protocol)), None)
+
+
+def closed_from_outside(evidence: Evidence, target: Obj, port: int) -> Obj | None:
+    """Return the policy that lets no address outside of the pods, such as that of the API server, reach a pod."""
+    return refusing(evidence, OUTSIDE, target, port)
+
+
+@remembered
+def _policies(evidence: Evidence) -> NetworkPolicies:
+    return NetworkPolicies(evidence.list(POLICIES), lambda name: _namespace_labels(evidence, name))
+
+
+def _namespace_labels(evidence: Evidence, name: str) -> dict[str, str] | None:
+    namespace = evidence.get("namespaces", "", name)
+    return None if namespace is None else {NAMESPACE_LABEL: name, **labels_of(namespace)}
 
 
 @dataclass(frozen=True, slots=True)
 class Blocked:
-    """A connection that a policy keeps out. `port` None: on every port. `target` None: the cluster's DNS, or a host `outside`.
-    `slip`: the selector that was probably meant to admit it; then `policy` is the one with that selector."""
+    """A connection of the workload `source` that a policy keeps out. `port` None: on every port.
+
+    target  the workload at the other end, and `peer` its pod; None with the peers DNS and OUTSIDE
+    slip    where a selector of the policy selects nothing, and the labels with which it would admit the connection
+    """
 
     policy: Obj
     source: Obj
     target: Obj | None
+    peer: Obj
     port: int | None
-    complaint: Complaint | None
-    slip: Mislabelled | None = None
-    outside: str = ""
-    protocol: str = "TCP"
+    protocol: str
+    failure: Failure | None
+    call: Call | None = None
+    slip: tuple[Path, dict[str, str]] | None = None
 
-    @property
-    def text(self) -> str:
-        source = name_of(self.source)
-        to = (
-            self.outside or "the cluster's DNS"
-            if self.target is None
-            else "each other"
+    def as_break(self, source: Case) -> Break | None:
+        """Not every network enforces policies, and a workload may do without a server: one that serves in silence does."""
+        is_down = bool(source.in_stage("unready", "crashing", "init", "failed"))
+        if self.failure is None and not (is_down or self.slip) and logs_were_read(source.evidence, self.source):
+            return None
+        to = name_of(self.target) if self.target else "the cluster's DNS" if self.peer is DNS else self.peer["host"]
+        what = (
+            f"the pods of {source.name} from reaching each other"
             if self.target is self.source
-            else name_of(self.target)
+            else f"{source.name} from reaching {to}"
         )
-        verb = "the pods of " if self.target is self.source else ""
-        return (
-            f"{verb}{source} from reaching {to}"
-            + (f" on port {self.port}" if self.port is not None else "")
-            + (" over UDP" if self.protocol == "UDP" else "")
+        what += f" on port {self.port}" * (self.port is not None) + " over UDP" * (
+            self.protocol == "UDP" and self.peer is not DNS
+        )
+        ref, advice = ObjectRef.of(self.policy), self._admit(source.evidence)
+        if self.slip is not None:
+            path, right = self.slip
+            wanted = value_at(self.policy, path)
+            old, new = (
+                ", ".join(f"{k}={v}" for k, v in a.items() - b.items()) for a, b in ((wanted, right), (right, wanted))
+            )
+            kind = "namespace" if "namespaceSelector" in path else "pod"
+            what += f": it selects the label {old}, which no {kind} has; the right one is {new}"
+            advice = Fix(
+                "Correct the label in the policy", (replace_field(ref, "".join(f"/{p}" for p in path), right),)
+            )
+        fact = f"no rule admits the connection of {source.name} to {to}"
+        return Break(
+            "network-policy-blocks",
+            f"{ref.label} keeps {what}",
+            fact,
+            ref.label,
+            advice,
+            (ref, source),
+            ref,
+            failure=self.failure,
         )
 
-    def assess(self, evidence: Evidence) -> Assessment:
-        """Weigh it: not every network enforces policies, and a workload may do without a server."""
-        policy, workload = f"NetworkPolicy/{name_of(self.policy)}", self.source
-        pods = pods_of(evidence, workload)
-        unready = [name_of(p) for p in pods if not is_ready(p)]
-        assessment = Assessment().suggests(f"no rule admits {self.text.replace(' from reaching ', ' to ')}", policy)
-        if self.slip is not None:
-            assessment.suggests(self.slip.text, f"{policy} {self.slip.path[1:].replace('/', '.')}")
-        if self.complaint is not None:
-            assessment.suggests(self.complaint)
-        elif unready:
-            assessment.suggests(f"{', '.join(unready[:3])} {verb(unready, 'is')} not ready", f"Pod/{unready[0]}")
-        elif logs_were_read(evidence, workload):
-            assessment.contradicts(f"the log of {name_of(workload)} does not complain about it")
-        made = created_at(self.policy)
-        since = (self.complaint.message.at if self.complaint is not None else None) or evidence.now
-        if made is not None and 0 <= since - made < HOUR:
-            assessment.notes(f"{policy} was made {human_duration(since - made)} before that", policy, made)
-        return assessment
+    def _admit(self, evidence: Evidence) -> Fix:
+        """Admit exactly this connection, in a rule of the policy or, if that closes a whole namespace, in a policy of its own."""
+        namespace, spec = namespace_of(self.policy), self.policy["spec"]
+        sender = peer_of(evidence, self.source)
+        only_egress = NetworkPolicies(
+            [{**self.policy, "spec": {**spec, "policyTypes": ["Egress"]}}], lambda n: _namespace_labels(evidence, n)
+        )
+        is_egress = self.target is None or (
+            "Egress" in (spec.get("policyTypes") or ())
+            and bool(only_egress.denying(sender, self.peer, self.port, self.protocol))
+        )
+        direction, side, own, other = (
+            ("egress", "to", self.source, self.target)
+            if is_egress
+            else ("ingress", "from", self.target or {}, self.source)
+        )
+        rule: Obj = {side: [_as_peer(other, namespace) if other else {"ipBlock": {"cidr": "0.0.0.0/0"}}]}
+        rule |= {"ports": [{"protocol": self.protocol, "port": self.port}]} if self.port is not None else {}
+        rule = TO_DNS if self.peer is DNS else rule
+        summary = "Let the policy admit this connection; it may be closed on purpose: ask its owner"
+        if spec.get(direction) and spec.get("podSelector"):
+            return Fix(summary, (add_field(ObjectRef.of(self.policy), f"/spec/{direction}/-", rule),))
+        spec = {**_as_peer(own, namespace), "policyTypes": [direction.capitalize()], direction: [rule]}
+        return Fix(
+            summary,
+            (
+                Create.of(
+                    new_object(
+                        "networking.k8s.io/v1", "NetworkPolicy", f"{name_of(own)}-{direction}", namespace, spec=spec
+                    )
+                ),
+            ),
+        )
+
+
+def _as_peer(workload: Obj, namespace: str) -> Obj:
+    labels = field_at(workload["spec"], "selector", "matchLabels") or labels_of_pods(workload)
+    own = {"namespaceSelector": {"matchLabels": {NAMESPACE_LABEL: namespace_of(workload)}}}
+    return {**(own if namespace_of(workload) != namespace else {}), "podSelector": {"matchLabels": dict(labels)}}
+
+
+Needed = tuple[Obj | None, Obj, int | None, str, Failure | None, Call | None]
+"""The fields of `Blocked` from `target` to `call`."""
 
 
 @remembered
 def blocked_connections(evidence: Evidence) -> tuple[Blocked, ...]:
     """Return what policies keep the workloads that were read from reaching."""
-    if not evidence.list(POLICIES):
-        return ()
-    running = [w for w in workloads(evidence) if desired_pods(w)]
-    found = (
-        b for w in running for find in (_peers, _servers, _addressed_pods, _dns, _outside) for b in find(evidence, w)
-    )
+    found = []
+    for workload in filter(desired_pods, workloads(evidence)) if evidence.list(POLICIES) else ():
+        case, source = Case(evidence, workload), peer_of(evidence, workload)
+        for target, peer, port, protocol, failure, call in (*_of_members(case), *_of_calls(case), *_of_log(case)):
+            policy = refusing(evidence, source, peer, port, protocol)
+            if policy is not None and not (peer is DNS and namespace_of(policy) == "kube-system"):
+                failure = failure_of(case, call) if call is not None else failure
+                policy, slip = (target and _slip(evidence, source, peer, port, protocol)) or (policy, None)
+                found.append(Blocked(policy, workload, target, peer, port, protocol, failure, call, slip))
     return tuple(found)
 
 
-def _blocked(
-    evidence: Evidence,
-    workload: Obj,
-    server: Obj,
-    target: Obj,
-    port: int | None,
-    complaint: Complaint | None,
-    protocol: str,
-) -> Blocked | None:
-    """Return the connection from a workload to the pod `target` of a server if a policy keeps it out."""
-    source = peer_of(evidence, workload)
-    policy = refusing(evidence, source, target, port, protocol)
-    if policy is None:
-        return None
-    slip = mislabelled(evidence, source, target, port, protocol)
-    return Blocked(slip.policy if slip else policy, workload, server, port, complaint, slip, protocol=protocol)
+def _said(complaint: Complaint | None) -> Failure | None:
+    return Failure(complaint.text, complaint.where, complaint.since) if complaint is not None else None
 
 
-def _peers(evidence: Evidence, workload: Obj) -> Iterator[Blocked]:
-    """The pods of a workload that need each other: they say so, or are members of a StatefulSet and not ready."""
-    if desired_pods(workload) < 2:
-        return
-    peer, pods, is_set = peer_of(evidence, workload), pods_of(evidence, workload), workload["kind"] == "StatefulSet"
-    names = [name_of(p) for p in pods] + [a for p in pods if (a := status_of(p).get("podIP"))]
-    own_name = re.compile(rf"(?<![\w-])(?:{_names_of_members(workload) if is_set else '(?!)'})(?![\w-])")
-    complaints = [
-        c
-        for c in complaints_of(evidence, workload)
-        if c.message.kind in ("refused", "no-leader")
-        and (own_name.search(c.message.text) or c.message.named("host") in names)
-    ]
-    by_use = sorted(
-        declared_ports(peer["spec"]), key=lambda p: (not _OF_PEERS.search(p.name), bool(ASIDE.search(p.name)))
-    )
-    declared: list[tuple[int | None, str]] = [(p.number, p.protocol) for p in by_use] or [(None, "TCP")]
-    declared += [(number, "TCP") for number in (_usual_peer_ports(evidence, workload) if is_set else ())]
-    tried: dict[tuple[int | None, str], Complaint | None] = {}
-    for complaint in complaints:
-        protocol = "UDP" if "udp" in complaint.message.text.lower() else "TCP"
-        named = int(complaint.message.named("port") or 0)
-        # Without a port in the message, those that are for the members come into question.
-        of_peers: list[tuple[int | None, str]] = [
-            (p.number, protocol) for p in by_use if _OF_PEERS.search(p.name) and p.protocol == protocol
-        ]
-        tried |= dict.fromkeys([(named, protocol)] if named else of_peers or [(None, protocol)], complaint)
-    if all(port is None for port, _ in tried) and is_set and not all(map(is_ready, pods)):
-        tried = dict.fromkeys(declared, next(iter(complaints), None))
-    for (port, protocol), message in tried.items():
-        if blocked := _blocked(evidence, workload, workload, peer, port, message, protocol):
-            yield blocked
-            return
-
-
-def _usual_peer_ports(evidence: Evidence, workload: Obj) -> Iterator[int]:
-    """Yield the ports on which the members of known software speak with each other: charts often declare only that for clients."""
-    containers = containers_in(pod_spec(workload))
-    for server in (entry.server for container in containers for entry in entries_of(container)):
-        pattern = server.peer_ports_if
-        if not pattern or any(
-            has_pattern(s.key + s.value, pattern) for s in settings_of(evidence, workload) if ".svc" not in s.value
-        ):
-            yield from server.peer_ports
-
-
-def _names_of_members(workload: Obj) -> str:
-    """Return a pattern for the names of the pods of a StatefulSet, and of their Service."""
-    name = name_of(workload)
-    return rf"{re.escape(name)}-\d+|{re.escape(str(workload['spec'].get('serviceName') or name))}"
-
-
-def _servers(evidence: Evidence, workload: Obj) -> Iterator[Blocked]:
-    for service, wanted, complaint in _connections(evidence, workload):
-        for server in servers_of(evidence, service):
-            target = peer_of(evidence, server)
-            for port in ports_of(service):
-                if server is workload or wanted not in (None, port.number):
-                    continue
-                number = port.number_at(target)
-                if blocked := _blocked(evidence, workload, server, target, number, complaint, port.protocol):
-                    yield blocked
-
-
-def _addressed_pods(evidence: Evidence, workload: Obj) -> Iterator[Blocked]:
-    """Pods that the log names by their own addresses, as those of proxies do, which pass the Service by."""
-    for complaint in complaints_of(evidence, workload):
-        target = pod_at(evidence, complaint.message.named("host")) if complaint.message.kind == "refused" else None
-        server = workload_of(evidence, target) if target is not None else None
-        port = int(complaint.message.named("port") or 0) or None
-        if target is None or server is None or server is workload:
-            continue
-        if blocked := _blocked(evidence, workload, server, target, port, complaint, "TCP"):
-            yield blocked
-            return
-
-
-def _connections(evidence: Evidence, workload: Obj) -> Iterator[tuple[Obj, int | None, Complaint | None]]:
-    """Yield the Services that a workload calls according to its settings, and those that only its log names: (Service, port, complaint)."""
-    known = set()
-    for call in calls_of(evidence, workload):
-        if call.service is not None:
-            known.add(uid_of(call.service))
-            yield call.service, call.port, _complaint(evidence, workload, call)
-    for complaint in complaints_of(evidence, workload):
-        message, namespace = complaint.message, namespace_of(workload)
-        service = service_of_host(evidence, message.named("host"), namespace) if message.kind == "refused" else None
-        if service is not None and uid_of(service) not in known:
-            yield service, int(message.named("port") or 0) or None, complaint
-
-
-def _complaint(evidence: Evidence, workload: Obj, call: Call) -> Complaint | None:
-    """Return what the caller says about it. Where packets are dropped, many programs only say that they waited in vain."""
-    if (found := complaint_about(evidence, workload, call, *UNREACHABLE, "pool-empty")) is not None:
-        return found
-    vague = (c for c in complaints_of(evidence, workload) if c.message.kind in ("refused", "pool-empty"))
-    found = next((c for c in vague if not c.message.named("host") and not c.message.named("port")), None)
-    return found or hint_about(evidence, workload, call)
-
-
-def _dns(evidence: Evidence, workload: Obj) -> Iterator[Blocked]:
-    if not any(call.name for call in calls_of(evidence, workload)):
-        return
-    policy = refusing(evidence, peer_of(evidence, workload), DNS, 53, "UDP")
-    if policy is not None and policy["metadata"].get("namespace") != "kube-system":
-        complaint = next((c for c in complaints_of(evidence, workload) if c.message.kind == "unresolved"), None)
-        yield Blocked(policy, workload, None, 53, complaint)
-
-
-def _outside(evidence: Evidence, workload: Obj) -> Iterator[Blocked]:
-    """A host outside of the cluster that the log complains about."""
-    namespace = namespace_of(workload)
-    for complaint in complaints_of(evidence, workload):
-        host, port = complaint.message.named("host"), int(complaint.message.named("port") or 0) or 443
-        if complaint.message.kind == "refused" and host and is_outside(evidence, host, namespace):
-            policy = closing(evidence, peer_of(evidence, workload), port)
-            if policy is not None:
-                yield Blocked(policy, workload, None, port, complaint, outside=host)
-                return
-
-
-# Rules of a NetworkPolicy that do not mean what their author seems to think, as the policies show by themselves.
-
-HOMES = {
-    "kube-dns": "kube-system",
-    "coredns": "kube-system",
-    "ingress-nginx": "ingress-nginx",
-    "nginx-ingress": "",
-    "traefik": "",
-    "kong": "",
-    "istio-ingressgateway": "istio-system",
-    "haproxy-ingress": "",
-    "contour": "",
-    "envoy": "",
-    "prometheus": "",
-    "cert-manager": "cert-manager",
-}
-"""Values of labels of pods that serve the whole cluster, and the namespace in which they mostly run."""
-DNS_PORT = 53
-OF_NAMES = lazy_regex(r"\bDNS\b|\bresolv|\blookup\b|bad address|getaddrinfo|unknown host|no such host|\bnslookup\b", 2)
-"""Words with which a text tells that names have no address."""
-OF_VISITORS = lazy_regex(
-    r"\b50[234]\b|\bgateway time-?out\b|\bbad gateway\b|\b(?:ingress|traefik|load ?balancer)\b[^\n]{0,60}\b(?:time|fail|not|can)",
-    2,
-)
-"""Words with which a text tells that visitors do not get through."""
-OF_THE_UNREACHED = lazy_regex(
-    r"\bunreachable\b|\btime[ds]? ?out\b|\bblocked\b|\bnot (?:reach|work|access)\w*|\b(?:cannot|can't|unable to) (?:reach|access|connect)",
-    2,
-)
-
-
-def slip_of(case: Case) -> Hypothesis | None:
-    """Return what is wrong with the rules of this policy, as a finding of the cause."""
-    return (
-        _own_namespace_only(case)
-        or _without_dns(case)
-        or _unlabelled_namespace(case)
-        or _without_ingress_controller(case)
-    )
-
-
-def _own_namespace_only(case: Case) -> Hypothesis | None:
-    """Find a rule for pods of another namespace that means those of the policy's own, for want of a namespaceSelector.
-
-    It shows by another policy, which admits all pods of the namespace already, or by whose labels these are, and as no pod there has them.
-    """
-    pods = case.listed("pods")
-    general = next((p for p in case.listed(POLICIES) if _admits_namespace(p)), None)
-    is_excerpt = bool(case.evidence.text) and not case.evidence.was_read("pods")
-    for field, place, peer in _selected_peers(case.spec):
-        labels = field_at(peer, "podSelector", "matchLabels")
-        # In a cluster the pods may only be missing yet. A text was sent because something fails.
-        home = next((HOMES[str(v)] for v in labels.values() if str(v) in HOMES and is_excerpt), None)
-        if not labels or "namespaceSelector" in peer or home == case.namespace:
-            continue
-        if home is None and (general is None or field == "egress"):
-            continue
-        if any(of_labels(labels).matches(labels_of(p)) for p in pods):
-            continue
-        text = ", ".join(f"{k}={v}" for k, v in sorted(labels.items()))
-        if home is None and general is not None:
-            other = f"NetworkPolicy/{name_of(general)}"
-            assessment = Assessment().suggests(
-                f"{other} admits all pods of {case.namespace} already", f"{other} spec.ingress"
+def _of_calls(case: Case) -> Iterator[Needed]:
+    for call in case.service_calls:
+        for server in (s for s in case.servers_of(call.service or {}) if s is not case.obj):
+            peer, ports = (
+                peer_of(case.evidence, server),
+                [p for p in ports_of(call.service or {}) if call.port in (None, p.number)],
             )
-        else:
-            assessment = Assessment().proves(
-                f"pods with {text} mostly run in a namespace of their own", f"{case.label} spec.{field}"
+            # Where no port is written, any will do.
+            number = ports[0].number_at(peer) if len(ports) == 1 or (ports and call.port) else call.port
+            yield server, peer, number, ports[0].protocol if ports else "TCP", None, call
+    unresolved = next((c for c in complaints_of(case.evidence, case.obj) if c.message.kind == "unresolved"), None)
+    if unresolved is not None or any(call.name for call in case.calls):
+        yield None, DNS, 53, "UDP", _said(unresolved), None
+
+
+def _of_log(case: Case) -> Iterator[Needed]:
+    """The pods and the hosts outside of the cluster that the log does not reach."""
+    for complaint in (c for c in complaints_of(case.evidence, case.obj) if c.message.kind == "refused"):
+        host, port = host_of(complaint.message), int(complaint.message.named("port") or 0) or None
+        if (pod := pod_at(case.evidence, host)) is not None:
+            yield workload_of(case.evidence, pod), pod, port, _protocol(complaint), _said(complaint), None
+        elif host and is_outside(case.evidence, host, case.namespace):
+            yield None, {**OUTSIDE, "host": host}, port or 443, "TCP", _said(complaint), None
+
+
+def _protocol(complaint: Complaint) -> str:
+    return "UDP" if "udp" in complaint.message.text.lower() else "TCP"
+
+
+def _of_members(case: Case) -> Iterator[Needed]:
+    """The members of a StatefulSet need each other if they say so, or are not ready."""
+    if case.kind != "StatefulSet" or case.desired < 2:
+        return
+    peer = peer_of(case.evidence, case.obj)
+    own = re.compile(
+        rf"(?<![\w-])(?:{re.escape(case.name)}-\d+|{re.escape(str(case.spec.get('serviceName') or case.name))})(?![\w-])"
+    )
+    said = [c for c in complaints_of(case.evidence, case.obj) if c.message.kind in ("refused", "no-leader")]
+    said = [c for c in said if own.search(c.message.text) or (c.message.phrase.servers and not host_of(c.message))]
+    if named := [c for c in said if c.message.named("port")]:
+        yield from ((case.obj, peer, int(c.message.named("port")), _protocol(c), _said(c), None) for c in named)
+    elif said or case.in_stage("unready", "crashing"):
+        declared = [p for p in declared_ports(peer["spec"]) if not SIDE_PORTS.search(p.name)]
+        ports: list[tuple[int | None, str]] = [(p.number, p.protocol) for p in declared if _OF_PEERS.search(p.name)]
+        # Charts often declare only the port for clients.
+        for server in (entry.server for c in containers_in(case.pod_spec) for entry in entries_of(c)):
+            texts = (s.key + s.value for s in case.settings if ".svc" not in s.value)
+            if not server.peer_ports_if or any(has_pattern(text, server.peer_ports_if) for text in texts):
+                ports += [(number, "TCP") for number in server.peer_ports]
+        for port, protocol in ports or [(p.number, p.protocol) for p in declared] or [(None, "TCP")]:
+            yield case.obj, peer, port, protocol, _said(next(iter(said), None)), None
+
+
+def _slip(
+    evidence: Evidence, source: Obj, target: Obj, port: int | None, protocol: str
+) -> tuple[Obj, tuple[Path, dict[str, str]]] | None:
+    """Return a policy with a selector that selects nothing, and that would admit a connection with nearly the same labels."""
+    namespaces = dict.fromkeys(map(namespace_of, (target, source)))
+    policies = [p for namespace in namespaces for p in evidence.list(POLICIES, namespace)]
+    for policy, path in (idle for namespace in namespaces for idle in idle_selectors(evidence, namespace)):
+        for pod in (source, target):
+            labels = (
+                _namespace_labels(evidence, namespace_of(pod)) or {} if "namespaceSelector" in path else labels_of(pod)
             )
-        if not pods:
-            assessment.missing("the pods were not read, so it is not known whether any has these labels")
-        admits = "admits pods" if field == "ingress" else "lets its pods reach those"
-        sentence = (
-            f"{case.label} {admits} with {text} of its own namespace {case.namespace} only: a podSelector without a namespaceSelector "
-            "means no others"
-        )
-        value = {"matchLabels": {NAMESPACE_LABEL: home or placeholder("namespace")}}
-        advice = Fix(
-            "Name the namespace of these pods in the same element, beside podSelector",
-            (
-                get("pods", A=True, l=",".join((f"{k}={v}" for k, v in sorted(labels.items())))),
-                add_field(case.ref, f"{place}/namespaceSelector", value),
-            ),
-        )
-        return assessment.finding(sentence, advice)
+            if right := _corrected(value_at(policy, path), labels):
+                changed = deepcopy(policy)
+                value_at(changed, path[:-1])["matchLabels"] = right
+                tried = NetworkPolicies(
+                    [changed if p is policy else p for p in policies], lambda n: _namespace_labels(evidence, n)
+                )
+                if not tried.denying(source, target, port, protocol):
+                    return policy, (path, right)
     return None
 
 
-def _without_dns(case: Case) -> Hypothesis | None:
-    """Find a policy that closes port 53 for its pods, if the text mentions DNS without an address."""
-    message = OF_NAMES.search(case.evidence.text)
-    chosen = case.spec.get("podSelector") or {}
-    alike = [p for p in case.listed(POLICIES) if _concerns(p, chosen)]
-    if message is None or not _closes_egress(case.obj) or any(map(_admits_dns, alike)):
-        return None
-    what = "lets its pods send to no port 53" if case.spec.get("egress") else "lets its pods send nothing"
-    assessment = Assessment().proves(f"it {what}", f"{case.label} spec.egress")
-    assessment.notes(f"the text mentions DNS ({message[0]})", "the text")
-    rule = {
-        "to": [
-            {
-                "namespaceSelector": {"matchLabels": {NAMESPACE_LABEL: "kube-system"}},
-                "podSelector": {"matchLabels": {"k8s-app": "kube-dns"}},
-            }
-        ],
-        "ports": [{"protocol": "UDP", "port": DNS_PORT}, {"protocol": "TCP", "port": DNS_PORT}],
-    }
-    path, value = ("/spec/egress/-", rule) if case.spec.get("egress") else ("/spec/egress", [rule])
-    advice = Fix("Admit the questions to the DNS as well", (add_field(case.ref, path, value),))
-    sentence = f"{case.label} {what}, so they do not reach the cluster's DNS, and no name has an address for them"
-    return assessment.finding(sentence, advice, title="A NetworkPolicy blocks DNS")
-
-
-def _without_ingress_controller(case: Case) -> Hypothesis | None:
-    """Find a policy that denies ingress from other namespaces, if the text mentions visitors, who come through the ingress controller."""
-    message = OF_VISITORS.search(case.evidence.text)
-    types, rules = case.spec.get("policyTypes"), case.spec.get("ingress") or []
-    if message is None or not ("Ingress" in types if types else True) or case.spec.get("podSelector"):
-        return None
-    peers = [p for rule in rules for p in (rule or {}).get("from") or [{"ipBlock": {}}]]
-    others = [p for p in case.listed(POLICIES) if p is not case.obj]
-    if others or any("podSelector" not in p or "namespaceSelector" in p for p in peers):
-        return None
-    what = f"admits only pods of its own namespace {case.namespace}" if peers else "denies all ingress"
-    assessment = Assessment().proves(f"it {what}", f"{case.label} spec.ingress")
-    assessment.notes(f"the text mentions external clients ({message[0]})", "the text")
-    rule = {
-        "from": [{"namespaceSelector": {"matchLabels": {NAMESPACE_LABEL: placeholder("namespace-of-the-controller")}}}]
-    }
-    path, value = ("/spec/ingress/-", rule) if rules else ("/spec/ingress", [rule])
-    advice = Fix(
-        "Admit the namespace of the ingress controller as well. If that is on the network of its host, name the addresses of the nodes instead (ipBlock)",
-        (get("pods", A=True, o="wide") | grep("ingress", "traefik", i=True), add_field(case.ref, path, value)),
-    )
-    sentence = f"{case.label} {what}, and the ingress controller, through which visitors come, is in another one"
-    return assessment.finding(sentence, advice, title="A NetworkPolicy blocks the ingress controller")
-
-
-def _unlabelled_namespace(case: Case) -> Hypothesis | None:
-    """Find a policy that admits namespaces by a label of which the text says that pods have it, if pods are not reached."""
-    peers = [peer for field, _, peer in _selected_peers(case.spec) if field == "ingress"]
-    labels = [field_at(peer, "namespaceSelector", "matchLabels") for peer in peers]
-    if not OF_THE_UNREACHED.search(case.evidence.text) or not all(labels) or any("podSelector" in p for p in peers):
-        return None
-    for key, value in (pair for found in labels for pair in found.items()):
-        match = re.search(
-            rf"\bpods?\b[^\n]{{0,40}}\blabel\w*\b[^\n]{{0,20}}{re.escape(key)}\W{{1,3}}{re.escape(str(value))}",
-            case.evidence.text,
-        )
-        if match is None:
-            continue
-        assessment = Assessment().suggests(f"it asks for namespaces with {key}={value}", f"{case.label} spec.ingress")
-        assessment.notes(f"the text says: {match[0]}", "the text")
-        sentence = (
-            f"{case.label} admits namespaces with the label {key}={value}, which the pods have: labels of pods do not count for a namespaceSelector, so pods "
-            f"of {case.namespace} itself are kept out as well, unless the namespace has it"
-        )
-        advice = Fix(
-            "Give the namespace the label, or admit its own pods by a further element of from: podSelector: {}",
-            (set_labels(ObjectRef("Namespace", "", case.namespace), {key: value}),),
-        )
-        title = "A NetworkPolicy's namespaceSelector uses a pod label"
-        return assessment.finding(sentence, advice, title=title)
-    return None
-
-
-def _selected_peers(spec: Obj) -> list[tuple[str, str, Obj]]:
-    """Return the peers of all rules: the field, the place of the peer in the policy, and the peer."""
-    return [
-        (field, f"/spec/{field}/{i}/{key}/{j}", peer)
-        for field, key in (("ingress", "from"), ("egress", "to"))
-        for i, rule in enumerate(spec.get(field) or ())
-        for j, peer in enumerate((rule or {}).get(key) or ())
+def _corrected(wanted: Obj, labels: dict[str, str]) -> dict[str, str]:
+    """Return the labels that fit, where each wanted one has a similar value, or the same under another key; else nothing."""
+    keys = [
+        key
+        if labels.get(key) == value or nearest(str(value), [labels.get(key) or " "])
+        else next((k for k, v in labels.items() if v == value), "")
+        for key, value in wanted.items()
     ]
+    return {key: labels[key] for key in keys} if all(keys) else {}
 
 
-def _admits_namespace(policy: Obj) -> bool:
-    """Whether a policy for all pods of its namespace admits all pods of it."""
-    if any((policy["spec"].get("podSelector") or {}).values()):
-        return False
-    peers = [p for rule in policy["spec"].get("ingress") or () for p in (rule or {}).get("from") or ()]
-    return any(p.keys() == {"podSelector"} and not any((p["podSelector"] or {}).values()) for p in peers)
-
-
-def _concerns(policy: Obj, chosen: Obj) -> bool:
-    """Whether a policy is for the pods that this selector means, or for more."""
-    return selector(policy["spec"].get("podSelector")).matches(chosen.get("matchLabels") or {})
-
-
-def _closes_egress(policy: Obj) -> bool:
-    types = policy["spec"].get("policyTypes")
-    return "Egress" in types if types else bool(policy["spec"].get("egress"))
-
-
-def _admits_dns(policy: Obj) -> bool:
-    """Whether a rule for outgoing traffic has port 53, or all ports of pods in other namespaces or of everybody."""
-    for rule in policy["spec"].get("egress") or () if _closes_egress(policy) else ():
-        ports = [p.get("port") for p in (rule or {}).get("ports") or ()]
-        peers = (rule or {}).get("to") or ()
-        if (
-            DNS_PORT in ports
-            or "dns" in ports
-            or (not ports and (not peers or any("podSelector" not in p or "namespaceSelector" in p for p in peers)))
-        ):
-            return True
-    return False
+@remembered
+def idle_selectors(evidence: Evidence, namespace: str) -> list[tuple[Obj, Path]]:
+    """Return the policies of a namespace with the paths of their matchLabels that select nothing."""
+    namespaces = [_namespace_labels(evidence, name_of(n)) or {} for n in evidence.list("namespaces")]
+    found = []
+    for policy in evidence.list(POLICIES, namespace):
+        paths: list[Path] = [("spec", "podSelector", "matchLabels")]
+        for direction, side in (("ingress", "from"), ("egress", "to")):
+            for i, rule in enumerate(policy["spec"].get(direction) or ()):
+                peers = range(len((rule or {}).get(side) or ()))
+                paths += [
+                    ("spec", direction, i, side, j, f"{kind}Selector", "matchLabels")
+                    for j in peers
+                    for kind in ("pod", "namespace")
+                ]
+        for path, wanted in ((path, of_labels(labels)) for path in paths if (labels := value_at(policy, path))):
+            is_used = (
+                not namespaces or any(map(wanted.matches, namespaces))
+                if "namespaceSelector" in path
+                else selected_workloads(evidence, namespace, wanted)
+            )
+            found += [] if is_used else [(policy, path)]
+    return found

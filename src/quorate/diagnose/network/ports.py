@@ -1,19 +1,45 @@
-"""Where Services and Ingresses lead, and what shows that they lead nowhere."""
+"""The ports of Services and of containers."""
 
-from collections.abc import Sequence
+import re
+from collections.abc import Iterable
 from dataclasses import dataclass
 
-from quorate.diagnose.case import Case
-from quorate.diagnose.hypothesis import Assessment, Hypothesis
-from quorate.diagnose.network.calls import ContainerPort, declared_ports, is_headless, specs_behind
-from quorate.diagnose.network.complaints import complaining_callers
 from quorate.kube import Obj
-from quorate.kube.objects import annotations_of, labels_of, name_of
-from quorate.model.command import NUMBER, command, get, kubectl
-from quorate.model.events import BYPASSED
-from quorate.model.fix import Fix, Manual, Patch, replace_field
+from quorate.kube.objects import containers_in
+from quorate.kube.pod import sidecars_of
+from quorate.kube.regexes import lazy_regex
 
-# Where the ports of a Service lead, and what shows that they lead nowhere.
+SIDE_PORTS = lazy_regex(r"metric|prom|exporter|admin|debug|health|probe|monitor|telemetry|status|pprof|jmx", re.I)
+"""Names of ports that are not what a server is for."""
+
+
+@dataclass(frozen=True, slots=True)
+class ContainerPort:
+    number: int
+    name: str
+    protocol: str
+    container: str
+
+
+def cluster_ips(service: Obj) -> list[str]:
+    spec = service["spec"]
+    return [ip for ip in spec.get("clusterIPs") or [spec.get("clusterIP")] if ip and ip != "None"]
+
+
+def is_headless(service: Obj) -> bool:
+    return service["spec"].get("clusterIP") == "None"
+
+
+def declared_ports(spec: Obj) -> list[ContainerPort]:
+    """Return the ports of all containers of a pod that run on, which includes sidecars among its init containers."""
+    sidecars = sidecars_of(spec)
+    return [
+        ContainerPort(
+            int(p["containerPort"]), str(p.get("name") or ""), str(p.get("protocol") or "TCP"), str(c.get("name"))
+        )
+        for c in (*sidecars, *containers_in(spec))
+        for p in c.get("ports") or ()
+    ]
 
 
 @dataclass(frozen=True, slots=True)
@@ -27,8 +53,8 @@ class ServicePort:
     target: int | str
 
     @property
-    def field(self) -> str:
-        return f"spec.ports[{self.name or self.index}]"
+    def path(self) -> str:
+        return f"/spec/ports/{self.index}"
 
     def number_at(self, pod: Obj) -> int | None:
         """Return the port of this pod that it leads to; None if the pod has none of that name."""
@@ -49,120 +75,7 @@ def ports_of(service: Obj) -> list[ServicePort]:
     ]
 
 
-def slices_of(case: Case) -> list[Obj]:
-    """Return the EndpointSlices of a Service."""
-    slices = case.listed("endpointslices.discovery.k8s.io")
-    return [s for s in slices if labels_of(s).get("kubernetes.io/service-name") == case.name]
-
-
-def forwarding(case: Case) -> tuple[list[ServicePort], list[ContainerPort]]:
-    """Return the ports of a Service that forwards connections to pods, and the ports that these declare; else nothing.
-
-    A headless Service forwards nothing: its clients connect to the pods themselves, and its ports are mostly there for form's sake.
-    """
-    if case.kind != "Service" or is_headless(case.obj) or not case.spec.get("selector"):
-        return [], []
-    specs = specs_behind(case.evidence, case.obj)
-    declared = {port: None for spec in specs for port in declared_ports(spec)}
-    return (ports_of(case.obj) if specs else []), list(declared)
-
-
-def add_complaints(
-    assessment: Assessment, case: Case, weight: float, word: str = "", port: ServicePort | None = None
-) -> bool:
-    """Add what callers of the Service say, of this port or any, if it contains `word`. Return whether any says so.
-
-    Who does not get the address of a name has not come as far as a port.
-    """
-    callers = [
-        (w, c)
-        for w, c in complaining_callers(case.evidence, case.obj)
-        if c.message.kind != "unresolved" and word in c.message.text.lower()
-        if port is None or c.message.named("port") in ("", str(port.number), str(port.target))
-    ]
-    for workload, complaint in callers[:2]:
-        assessment.supports(
-            weight, f"{name_of(workload)} does not reach it: {complaint.text}", complaint.where, complaint.message.since
-        )
-    return bool(callers)
-
-
-def set_port(case: Case, port: ServicePort, field: str, value: int | str, summary: str) -> Fix:
-    return Fix(
-        summary,
-        (replace_field(case.ref, f"/spec/ports/{port.index}/{field}", value),),
-        "its clients are connected again; nothing has to be restarted",
-    )
-
-
-def ask_port(case: Case, port: ServicePort, field: str) -> Patch:
-    """Return the command that sets a port which only a person knows."""
-    return replace_field(case.ref, f"/spec/ports/{port.index}/{field}", NUMBER)
-
-
-def port_names(ports: Sequence[ContainerPort]) -> str:
+def port_names(ports: Iterable[ContainerPort]) -> str:
     """Return "8080 (http) and 9090 (metrics)"."""
     texts = dict.fromkeys(f"{p.number}{f' ({p.name})' if p.name else ''}" for p in ports)
     return " and ".join(texts)
-
-
-# Whether ingress-nginx serves an Ingress.
-
-ANNOTATIONS = "nginx.ingress.kubernetes.io/"
-"""How the names of its annotations begin."""
-
-
-def is_served_by_nginx(case: Case) -> bool:
-    """Whether its class says so, or else its annotations."""
-    notes = annotations_of(case.obj)
-    name = str(case.spec.get("ingressClassName") or notes.get("kubernetes.io/ingress.class") or "")
-    found = case.evidence.get("ingressclasses.networking.k8s.io", "", name)
-    if found is not None:
-        return bool(found["spec"].get("controller") == "k8s.io/ingress-nginx")
-    return name == "nginx" or (not name and any(key.startswith(ANNOTATIONS) for key in notes))
-
-
-# Pods answer at their own addresses, and not at that of their Service: the nodes do not pass it on.
-
-TITLE = "A Service's ClusterIP does not route to its pods"
-
-BRIDGED = "Bridged traffic between pods of one node bypasses kube-proxy"
-FILTER = Fix(
-    "On each node load br_netfilter and set net.bridge.bridge-nf-call-iptables=1, in files of /etc/modules-load.d and /etc/sysctl.d so that it holds after "
-    "a restart. If that is so already, look at kube-proxy on this node",
-    (
-        Manual(
-            command("sudo", "modprobe", "br_netfilter")
-            & command("sudo", "sysctl", w="net.bridge.bridge-nf-call-iptables=1")
-        ),
-    ),
-    "a restart of the DNS does not help",
-)
-
-
-def dead_address(case: Case) -> Hypothesis | None:
-    """Return that only the pods of the DNS answer, and not its Service, as a finding of the cause."""
-    event = case.last_event(BYPASSED)
-    if event is None:
-        return None
-    assessment = Assessment().proves(event.message, "the lookups in the text", event.last)
-    if "on the same node" in event.message:
-        sentence = (
-            f"{event.message}: between pods of one node the answer comes back over the bridge, past the rules that give it the address of the Service, "
-            "as br_netfilter is not on"
-        )
-        return assessment.finding(sentence, FILTER, title=BRIDGED)
-    sentence = (
-        f"{event.message}: the DNS itself works. The node of the client does not pass on the address of the Service"
-    )
-    advice = Fix(
-        "Look at kube-proxy, or what replaces it, on the node of the client: whether it runs, what it logs, and whether it has rules for this address. "
-        "See also that the Service has endpoints. With NodeLocal DNSCache the pods ask its address instead: then look at its pod on that node",
-        (
-            get("pods", n="kube-system", o="wide"),
-            kubectl("logs", n="kube-system", l="k8s-app=kube-proxy", tail=50),
-            case.show("service,endpoints"),
-        ),
-        "a restart of the DNS does not help",
-    )
-    return assessment.finding(sentence, advice, title=TITLE)

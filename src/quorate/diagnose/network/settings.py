@@ -2,7 +2,7 @@
 
 import json
 import re
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from itertools import pairwise
@@ -51,15 +51,26 @@ class Setting:
     line: int = 0
 
     @property
+    def is_secret(self) -> bool:
+        return self.holder.startswith("Secret/")
+
+    @property
     def where(self) -> str:
         """For sentences: "env CACHE_HOST of Deployment/web"."""
-        return f"{self.place} of {self.holder}"
+        return f"{'key ' if self.is_secret else ''}{self.place} of {self.holder}"
 
 
 @remembered
 def settings_of(evidence: Evidence, workload: Obj) -> tuple[Setting, ...]:
     """Return the settings of all containers of a workload or pod."""
-    return tuple(dict.fromkeys(_settings(evidence, workload)))
+    return tuple(dict.fromkeys(_settings(evidence, workload, secrets=False)))
+
+
+def settings_with_secrets(evidence: Evidence, workload: Obj) -> tuple[Setting, ...]:
+    """Return its settings with those from Secrets whose values were read. These values must never get into a finding."""
+    if not evidence.secret_values:
+        return settings_of(evidence, workload)
+    return tuple(dict.fromkeys(_settings(evidence, workload, secrets=True)))
 
 
 _QUOTED = lazy_regex(r"""(["'`])([^"'`]{1,200})\1""")
@@ -93,51 +104,55 @@ def containers_at_work(pod: Obj) -> list[Obj]:
     return [*containers_in(pod["spec"]), *init]
 
 
-def _settings(evidence: Evidence, workload: Obj) -> Iterator[Setting]:
-    spec, holder = pod_spec(workload), label_of(workload)
-    namespace = namespace_of(workload)
+def _settings(evidence: Evidence, workload: Obj, *, secrets: bool) -> Iterator[Setting]:
+    spec, holder, namespace = pod_spec(workload), label_of(workload), namespace_of(workload)
+
+    def data(of_config_map: Obj | None, of_secret: Obj | None) -> Iterator[tuple[str, str, str]]:
+        """Yield holder, key and value of what one of two references names."""
+        ref = of_config_map or of_secret or {}
+        name, keys = str(ref.get("name") or ref.get("secretName")), {i.get("key") for i in ref.get("items") or (ref,)}
+        if of_config_map:
+            kind, values = "ConfigMap", field_at(evidence.get("configmaps", namespace, name), "data")
+        else:
+            kind, values = "Secret", evidence.secret_values.of(namespace, name) if secrets else {}
+        yield from ((f"{kind}/{name}", k, str(v)) for k, v in values.items() if keys & {k, None})
+
     for container in all_containers_in(spec):
-        variables = list(_variables(evidence, namespace, container, holder))
-        values = {v.key: v.value for v in variables}
-        yield from variables
-        words = [_expand(str(w), values) for w in command_words(container)]
-        for word, following in pairwise([*words, ""]):
-            flag, equals, value = word.partition("=")
-            if flag.startswith("-"):
-                value = value if equals else "" if following.startswith("-") else following
-                yield Setting(flag.lstrip("-"), value, holder, f"the argument {flag}")
-            else:
-                yield from _lines(word, holder, "its command")
+        values: dict[str, str] = {}
+        for variable in _variables(container, holder, data, values):
+            # A value from a Secret is not put into other settings, which may be shown.
+            values |= {} if variable.is_secret else {variable.key: variable.value}
+            yield variable
+        yield from _arguments([_expand(str(w), values) for w in command_words(container)], holder)
     for volume in spec.get("volumes") or ():
-        for source in (volume, *((volume.get("projected") or {}).get("sources") or ())):
-            ref = source.get("configMap") or {}
-            config = evidence.get("configmaps", namespace, str(ref.get("name") or ""))
-            items = {i.get("key") for i in ref.get("items") or ()}
-            for name, text in field_at(config, "data").items():
-                if not items or name in items:
-                    yield from _lines(str(text), f"ConfigMap/{ref['name']}", name)
+        for source in (volume, *(field_at(volume, "projected").get("sources") or ())):
+            for owner, name, text in data(source.get("configMap"), source.get("secret")):
+                yield from _lines(text, owner, name)
 
 
-def _variables(evidence: Evidence, namespace: str, container: Obj, holder: str) -> Iterator[Setting]:
-    values: dict[str, str] = {}
+Data = Callable[[Obj | None, Obj | None], Iterator[tuple[str, str, str]]]
+
+
+def _variables(container: Obj, holder: str, data: Data, earlier: Mapping[str, str]) -> Iterator[Setting]:
     for source in container.get("envFrom") or ():
-        ref = source.get("configMapRef") or {}
-        config = evidence.get("configmaps", namespace, str(ref.get("name") or "")) or {}
-        for name, text in (config.get("data") or {}).items():
-            key = f"{source.get('prefix') or ''}{name}"
-            values[key] = str(text)
-            yield Setting(key, values[key], f"ConfigMap/{ref['name']}", name)
+        for owner, name, text in data(source.get("configMapRef"), source.get("secretRef")):
+            yield Setting(f"{source.get('prefix') or ''}{name}", text, owner, name)
     for variable in container.get("env") or ():
-        key, ref = variable["name"], field_at(variable, "valueFrom", "configMapKeyRef")
-        if ref:
-            config = evidence.get("configmaps", namespace, str(ref.get("name") or "")) or {}
-            text = (config.get("data") or {}).get(ref.get("key"))
-            if text is not None:
-                values[key] = str(text)
-                yield Setting(key, values[key], f"ConfigMap/{ref['name']}", str(ref["key"]))
-        elif variable.get("value"):
-            values[key] = _expand(str(variable["value"]), values)
-            yield Setting(key, values[key], holder, f"env {key}", container["name"])
+        key, source = variable["name"], variable.get("valueFrom")
+        for owner, name, text in data(source.get("configMapKeyRef"), source.get("secretKeyRef")) if source else ():
+            yield Setting(key, text, owner, name)
+        if variable.get("value"):
+            yield Setting(key, _expand(str(variable["value"]), earlier), holder, f"env {key}", container["name"])
+
+
+def _arguments(words: list[str], holder: str) -> Iterator[Setting]:
+    for word, following in pairwise([*words, ""]):
+        flag, equals, value = word.partition("=")
+        if flag.startswith("-"):
+            value = value if equals else "" if following.startswith("-") else following
+            yield Setting(flag.lstrip("-"), value, holder, f"the argument {flag}")
+        else:
+            yield from _lines(word, holder, "its command")
 
 
 def secret_settings(workload: Obj) -> Iterator[Setting]:
@@ -215,26 +230,7 @@ def _unfolded(text: str) -> str:
 
 # Host names and ports in texts: URLs, DSNs of the usual drivers, lists of servers, and pairs of settings for host and port.
 
-NO_HOSTS = frozenset(
-    {
-        "s3",
-        "s3a",
-        "s3n",
-        "gs",
-        "gcs",
-        "az",
-        "azblob",
-        "abfs",
-        "abfss",
-        "wasb",
-        "wasbs",
-        "oss",
-        "cos",
-        "swift",
-        "file",
-        "arn",
-    }
-)
+NO_HOSTS = lazy_regex(r"s3[an]?|gc?s|az|azblob|abfss?|wasbs?|oss|cos|swift|file|arn")
 """Schemes after which a bucket or file stands, not a host."""
 
 
@@ -249,6 +245,7 @@ class Address:
     sure: bool = True
     implied: bool = False
     port_setting: Setting | None = None
+    scheme: str = ""
 
 
 _NAME = r"[a-z0-9_](?:[a-z0-9_.-]*[a-z0-9_])?\.?"
@@ -281,30 +278,9 @@ LONGEST = 4000
 """Characters of a value that are searched: longer ones are files or data in a variable."""
 
 HOST_WORDS = frozenset(
-    {
-        "host",
-        "hosts",
-        "hostname",
-        "addr",
-        "address",
-        "addresses",
-        "server",
-        "servers",
-        "endpoint",
-        "endpoints",
-        "broker",
-        "brokers",
-        "url",
-        "uri",
-        "upstream",
-        "backend",
-        "node",
-        "nodes",
-        "seeds",
-        "peers",
-        "master",
-        "service",
-    }
+    {"hostname", "addr", "address", "addresses", "url", "uri", "upstream", "backend", "seeds", "peers", "master"}
+    | {word + s for word in ("host", "server", "endpoint", "broker", "node") for s in ("", "s")}
+    | {"service"}
 )
 """The last word of a setting whose value names a server."""
 ADDRESS_WORDS = HOST_WORDS | {"dsn", "connection", "conn"}
@@ -350,7 +326,7 @@ def _stem_of_port(words: tuple[str, ...]) -> tuple[str, ...] | None:
 
 def _group(setting: Setting, stem: tuple[str, ...]) -> tuple[str, ...]:
     """Return what a host and its port have in common. A plain PORT is the program's own, unless it stands in a file beside a host."""
-    is_file = setting.holder.startswith("ConfigMap/") and setting.place != setting.key
+    is_file = setting.holder.startswith(("ConfigMap/", "Secret/")) and setting.place != setting.key
     if not stem and setting.place.startswith("the argument"):
         return "", "the arguments"
     return stem or (("", setting.holder, setting.place) if is_file else ("", setting.key))
@@ -374,7 +350,7 @@ def _of(setting: Setting, words: tuple[str, ...], port: Setting | None) -> Itera
             yield Address(match["host"].lower(), int(match["port"]) if match["port"] else None, setting)
     for url in _URL.finditer(text):
         scheme = url["scheme"].lower().split("+")[0]
-        if scheme in NO_HOSTS:
+        if NO_HOSTS.fullmatch(scheme):
             found = True
             continue
         for part in url["hosts"].split(","):
@@ -383,7 +359,9 @@ def _of(setting: Setting, words: tuple[str, ...], port: Setting | None) -> Itera
                 found = True
                 is_part = "+srv" in url["scheme"] or _VARIABLE.match(text)
                 default = None if is_part else usual_ports().get(scheme)
-                yield Address(host.lower(), int(number) if number else default, setting, implied=not number)
+                yield Address(
+                    host.lower(), int(number) if number else default, setting, implied=not number, scheme=scheme
+                )
     if found:
         return
     for pattern in (_DSN, _PAIRS, _HOST_PORT):

@@ -8,7 +8,7 @@ from typing import Literal
 
 from quorate.diagnose.advice.settings import correct_setting
 from quorate.diagnose.case import Case, time_to_failure
-from quorate.diagnose.network.calls import SIDE_PORTS
+from quorate.diagnose.network.ports import SIDE_PORTS
 from quorate.diagnose.network.settings import Setting
 from quorate.kube import Obj
 from quorate.kube.objects import field_at

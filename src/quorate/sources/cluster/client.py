@@ -16,6 +16,7 @@ from quorate.kube import Obj, api_resources
 from quorate.kube.api_resources import APIResource
 from quorate.kube.clock import Instant
 from quorate.model.evidence import NOT_SERVED
+from quorate.model.secret_values import SecretValues
 from quorate.sources.cluster.connection import (
     CONNECT_TIMEOUT,
     READ_TIMEOUT,
@@ -62,6 +63,8 @@ class ClusterClient:
         self.context_fields: Obj = {}
         self.only_namespace = ""
         """If set, no other namespace is requested, whatever RBAC allows."""
+        self.secret_values: SecretValues | None = None
+        """Takes the values of the Secrets that are listed, if the user has allowed that. Else they are dropped at once."""
         self.requests, self.max_requests = 0, MAX_REQUESTS
         self._failed = 0
         self._custom: list[APIResource] | RequestError | None = None
@@ -94,6 +97,8 @@ class ClusterClient:
             # Items of a list have neither kind nor apiVersion.
             item["kind"], item["apiVersion"] = kind.kind, kind.api_version
             if kind.kind == "Secret":
+                if self.secret_values is not None:
+                    self.secret_values.add(item)
                 item["data"] = dict.fromkeys(item.get("data") or {}, "")
                 item["metadata"].pop("annotations", None)
                 item["metadata"].pop("managedFields", None)

@@ -25,6 +25,7 @@ from quorate.model.evidence import (
 from quorate.model.evidence_time import latest_time, time_of_cluster
 from quorate.model.logs.lines import parse_lines
 from quorate.model.measurements import stats_of_summary
+from quorate.model.secret_values import SecretValues
 from quorate.sources.cluster.client import LOG_BYTES, ClusterClient
 from quorate.sources.cluster.connection import NOT_IN_DUMP, ClusterError, RequestError
 
@@ -155,6 +156,7 @@ class ClusterReader:
             source=self.cluster.source,
             namespaces=(self.namespace,) if self.namespace else None,
             logs=self._logs,
+            secret_values=self.cluster.secret_values or SecretValues(),
             read=frozenset(self._listed),
             within={r: frozenset(n for n in self._asked[r] if (r, n) not in failed) for r in self._listed},
             partly=frozenset(self._partly),

@@ -15,6 +15,7 @@ from quorate.kube import Obj, api_resources, go_yaml
 from quorate.kube.go_yaml import YamlError
 from quorate.kube.regexes import lazy_regex
 from quorate.model.command import without_placeholders
+from quorate.model.secret_values import SecretValues
 from quorate.model.unknown_fields import LINE_BREAK
 from quorate.sources.dump.files import Logs
 
@@ -163,16 +164,18 @@ def _kind_called(word: str) -> api_resources.APIResource | None:
     return next((found for found in stored if word and word in (found.plural, found.singular)), None)
 
 
-def unfold(document: Any, hint: api_resources.APIResource | None) -> Iterator[tuple[Obj | None, str]]:
+def unfold(
+    document: Any, hint: api_resources.APIResource | None, values: SecretValues | None = None
+) -> Iterator[tuple[Obj | None, str]]:
     """Yield the objects of a document, each with its resource, and None with that of a list.
 
-    `hint` is the kind of objects that do not name theirs.
+    `hint` is the kind of objects that do not name theirs. Secrets come without their values, which are added to `values`.
     """
     if isinstance(document, list):
         if hint is not None:
             yield None, hint.stored_resource
         for item in document:
-            yield from unfold(item, hint)
+            yield from unfold(item, hint, values)
         return
     if not isinstance(document, dict):
         return
@@ -188,13 +191,15 @@ def unfold(document: Any, hint: api_resources.APIResource | None) -> Iterator[tu
                 continue
             if not item.get("kind") and kind not in (None, "List"):
                 item["kind"], item["apiVersion"] = str(kind)[:-4], version
-            yield from unfold(item, item_kind)
+            yield from unfold(item, item_kind, values)
         return
     if not kind and hint is not None and isinstance(document.get("metadata"), dict):
         document["kind"], document["apiVersion"] = hint.kind, hint.api_version
     if not isinstance(document.get("kind"), str) or not isinstance(document.get("metadata"), dict):
         return
     known = api_resources.by_kind(str(document.get("apiVersion") or ""), document["kind"])
+    if document["kind"] == "Secret" and values is not None:
+        values.add(document)
     yield (_redact(document) if document["kind"] == "Secret" else document, known.stored_resource if known else "")
 
 

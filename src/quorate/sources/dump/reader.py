@@ -18,6 +18,7 @@ from quorate.model.evidence_time import NOW_HINT, dump_time, latest_time
 from quorate.model.fix import Fix
 from quorate.model.measurements import ClaimKey, VolumeStats, stats_of_summary
 from quorate.model.not_judged import NotJudged
+from quorate.model.secret_values import SecretValues
 from quorate.model.wording import some
 from quorate.sources.dump.documents import ParseError, kind_from_path, parse_documents, unfold
 from quorate.sources.dump.files import (
@@ -95,6 +96,7 @@ class Dump:
         self.objects: list[Obj] = []
         self.logs = Logs()
         self.volume_stats: dict[ClaimKey, VolumeStats] = {}
+        self.secret_values = SecretValues()
         self.listed: set[str] = set()
         self.complete: set[str] = set()
         self.within: dict[str, set[str]] = {}
@@ -143,6 +145,7 @@ class Dump:
             unread=tuple(partial_pod_lists(objects)) if "pods" in read else (),
             remarks=tuple(filter(None, (*self.remarks, *inferred, assumed))),
             volume_stats=self.volume_stats,
+            secret_values=self.secret_values,
             not_judged=tuple(self.not_judged),
         )
         return evidence if self.saved is None else replace(evidence, **self.saved.fields())
@@ -240,7 +243,7 @@ class Dump:
         for document in documents:
             self.volume_stats.update(stats_of_summary(document))
             is_list = isinstance(document.get("items") if isinstance(document, dict) else document, list)
-            for obj, resource in unfold(document, hint):
+            for obj, resource in unfold(document, hint, self.secret_values):
                 has_objects = True
                 if obj is not None:
                     self.objects.append(obj)
