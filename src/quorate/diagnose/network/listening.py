@@ -129,8 +129,11 @@ def runs_no_server(route: Route) -> Break | None:
     if not (is_idle or earlier or twin):
         return None
     failure = _refused_probe(case, pod) or route.failure
-    said = failure.text.lower() if failure is not None else ""
-    is_refused = "refused" in said and number not in logged_ports(case.evidence, pod.pod, container["name"])
+    is_refused = (
+        failure is not None
+        and failure.says("refused")
+        and number not in logged_ports(case.evidence, pod.pod, container["name"])
+    )
     what, alone = f"runs `{redact(command)[:120]}`" if command else f"has the image {container.get('image')}", False
     if is_idle:
         what, alone = f"{what}, which only waits", earlier is not None
@@ -142,7 +145,7 @@ def runs_no_server(route: Route) -> Break | None:
             is_named or bool(earlier and not _earlier(case.other(twin), container)),
         )
         is_other = number not in [p.number for p in declared_ports(pod_spec(twin))]
-        if not (alone or "unimplemented" in said or (is_refused and is_other)):
+        if not (alone or (failure is not None and failure.says("unimplemented")) or (is_refused and is_other)):
             return None
     elif not is_refused or earlier is None or _without_options(earlier[1]) == _without_options(container):
         return None

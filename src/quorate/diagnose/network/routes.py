@@ -29,6 +29,10 @@ class Failure:
     where: str
     since: Instant | None = None
     is_exact: bool = False
+    line: str = ""
+
+    def says(self, word: str) -> bool:
+        return word in (self.line or self.text).lower()
 
 
 @dataclass(frozen=True, slots=True)
@@ -74,7 +78,7 @@ def failure_of(case: Case, call: Call, kind: str = "refused") -> Failure | None:
     exact = exact if exact is not None and exact.message.kind in kinds else None
     found = exact or vague_complaint(evidence, case.obj, call, kind) or hint_about(evidence, case.obj, call)
     if found is not None:
-        return Failure(found.text, found.where, found.since, found is exact)
+        return Failure(found.text, found.where, found.since, found is exact, found.message.text)
     if is_awaited(evidence, case.obj, call):
         return Failure(f"an init container of {case.label} waits for it", case.label)
     return None
