@@ -44,7 +44,7 @@ def usual_patterns(case: Case, pod: PodState, container: str) -> list[Pattern]:
 def unusual_patterns(case: Case, pod: PodState, container: str) -> list[Pattern]:
     """Return the patterns of its log but the usual ones, in order."""
     usual = usual_patterns(case, pod, container)
-    return [p for p in patterns_of(case.evidence, pod.pod, container) if not is_among(p.text, usual)]
+    return [p for p in patterns_of(case.evidence, pod.pod, container) if not is_among(p.line.text, usual)]
 
 
 @dataclass(frozen=True, slots=True)

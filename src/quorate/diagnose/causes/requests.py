@@ -74,8 +74,8 @@ def _failure(case: Case) -> tuple[Assessment, PodState, str, str] | None:
     answers = _error_answers(case)
     for pod, container, pattern in _patterns(case) if answers else ():
         # What it logs itself and its callers repeat has begun here, or has come through here.
-        caller = next((name for name, text in answers if pattern.text in text), "")
-        if caller and len(pattern.text) >= TELLING:
+        caller = next((name for name, text in answers if pattern.line.text in text), "")
+        if caller and len(pattern.line.text) >= TELLING:
             assessment = Assessment().suggests(
                 f"its log says: {pattern.text[:300]}", f"log of {pod.label}", pattern.first_at
             )

@@ -65,6 +65,7 @@ _ANSWERS = (
     (r"probe (?:failed|errored): ?(.{1,200})", "its {probe} probe gets: {}", _WAITS),
 )
 """What the kubelet got from a probe, in words, and what to do."""
+NEAR = 2
 FLAPS, LATELY = 20, 5 * MINUTE
 
 
@@ -80,7 +81,7 @@ def crash_application(case: Case) -> Hypothesis | None:
         return _ends_at_once(case)
     pod, assessment = crash.first, crash.assess()
     known = [p.text for p in logged_problems(case) if p.decides and p.first in crash.pods]
-    reason = known[0] if known else deciding_line(case.log_of(pod))
+    reason = known[0] if known else _last_words(case, pod)
     if not crash.log_lines:
         assessment.missing("its log was not read")
     sentence = f"{clause(crash.pods, 'crashes')}: container {pod.container} ends with {describe_exit(crash.exit)}"
@@ -114,6 +115,14 @@ def crash_application(case: Case) -> Hypothesis | None:
         depth="message" if (reason or title) and not known else None,
         reach=1 - bool(known) / 2,  # Then the finding about that phrase says more.
     )
+
+
+def _last_words(case: Case, pod: PodState) -> str:
+    """Return the line that says most about why it has ended, with the errors beside it that healthy pods do not log."""
+    deciding, patterns = deciding_line(case.log_of(pod)), unusual_patterns(case, pod, pod.container)
+    at = next((p.last for p in patterns if p.line.text == deciding), None)
+    near = [p for p in patterns if at is not None and (p.last == at or (p.is_error and abs(p.last - at) <= NEAR))]
+    return "; ".join(p.text[:400] for p in near if p.last == at or deciding not in p.text) or deciding
 
 
 def _image_of(case: Case, pod: PodState) -> str:

@@ -27,6 +27,10 @@ _FAILURE = lazy_regex(
     r"|refus(?:ed|es|ing)|reject(?:ed|ing)|timed out|abort(?:ed|ing)|corrupt\w*|giving up|unreachable|unavailable)\b"
     r"(?![\"']?\s*[=:]\s*[\"']?(?:0|false|null|nil|none|<nil>)(?![\w.]))(?<!\b0 errors)(?<!\b0 failed)(?<!\bno errors)"
 )
+_SERVER_ERROR = lazy_regex(
+    r'\b(?:GET|POST|PUT|PATCH|DELETE) /\S*(?: HTTP/[\d.]+)?"? (?:-> )?50\d\b|\bstatus(?:_?[cC]ode)?=50\d\b'
+)
+"""A line of an access log is an error by its status, whatever its level."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -34,7 +38,7 @@ class Pattern:
     """Lines of one form.
 
     template     their words, with VALUE where they differ
-    text         the last of them
+    line         the last of them
     level        the severity that they state. Where they state none, "error" if their words report a failure
     first, last  the positions of the first and the last among the messages of the log, from 0
     gap          the longest recent pause between two of them
@@ -42,7 +46,7 @@ class Pattern:
     """
 
     template: tuple[str, ...]
-    text: str
+    line: LogLine
     level: Level
     count: int
     first: int
@@ -51,6 +55,10 @@ class Pattern:
     last_at: Instant | None
     gap: Duration = 0
     after: int = 0
+
+    @property
+    def text(self) -> str:
+        return self.line.quoted
 
     @property
     def is_error(self) -> bool:
@@ -64,19 +72,19 @@ def fold(lines: Iterable[LogLine]) -> list[Pattern]:
     found: list[Pattern] = []
     messages = [line for line in lines if not line.is_frame and line.text]
     for position, line in enumerate(messages):
-        words, level = form = _form(line.text, line.level)
+        words, level = form = _form(line.text, "error" if _SERVER_ERROR.search(line.quoted) else line.level)
         if form not in known:
             group = groups.setdefault((len(words), words[:1], level), [])
             alike = (i for i in group[-MAX_CANDIDATES:] if _are_alike(found[i].template, words))
             known[form] = next(alike, len(found))
             if known[form] == len(found):
                 group.append(len(found))
-                found.append(Pattern(words, line.text, level, 0, position, position, line.at, line.at))
+                found.append(Pattern(words, line, level, 0, position, position, line.at, line.at))
         old = found[known[form]]
         template = tuple(a if a == b else VALUE for a, b in zip(old.template, words, strict=True))
         found[known[form]] = Pattern(
             template,
-            line.text,
+            line,
             level,
             old.count + 1,
             old.first,

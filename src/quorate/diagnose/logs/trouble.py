@@ -65,7 +65,7 @@ class LastingError:
     @property
     def stops_work(self) -> bool:
         """Whether it is more than noise beside work that goes on."""
-        if OF_REQUESTS.search(self.pattern.text):
+        if OF_REQUESTS.search(self.pattern.line.text):
             return bool(self.replaces) and self.share >= MOST
         return bool(self.replaces) or self.is_new or self.share >= MOST or bool(THROWN.search(self.pattern.text))
 
@@ -96,7 +96,7 @@ def _errors_of(case: Case, pod: PodState, container: str, is_server: bool) -> It
         replaces = ended[-1].text if ended and len(ended) == len(before) else ""
         if not (pattern.is_error or (replaces and pattern.level != "info" and DENIES.search(pattern.text))):
             continue
-        line = LogLine(pattern.text, pattern.level)
+        line = pattern.line
         if ASIDE.search(line.text) or message_in(line, phrases_for([line])) is not None:
             continue
         well = sum(_count_from(p, pattern.first) for p in patterns if not p.is_error and p is not pattern)

@@ -22,13 +22,21 @@ Level = Literal["fatal", "error", "warning", "info", ""]
 
 
 class LogLine(NamedTuple):
-    """A message. `level` is "" if the line names none. `is_frame`: it is a stack frame. `took`: a duration that it states, in seconds."""
+    """A message. `level` is "" if the line names none. `is_frame`: it is a stack frame. `took`: a duration that it states, in seconds.
+
+    `details`: the other fields of a structured error, to quote it. Phrases are not looked for in them.
+    """
 
     text: str
     level: Level = ""
     at: Instant | None = None
     is_frame: bool = False
     took: float | None = None
+    details: str = ""
+
+    @property
+    def quoted(self) -> str:
+        return f"{self.text} ({self.details})" if self.details else self.text
 
 
 COLOUR = lazy_regex(r"\x1b\[[0-9;?]*[ -/]*[@-~]|\x1b\][^\x07]*\x07")
@@ -102,6 +110,11 @@ OBJECTS = ("ingress", "namespace", "name", "serviceName", "servicePort", "router
 """Their fields with the names of objects."""
 LEVELS = ("error_severity", "level", "severity", "lvl", "log.level", "levelname", "@l", "s", "loglevel")
 TIMES = ("time", "ts", "@timestamp", "timestamp", "@t", "t")
+STATUSES = ("status", "status_code", "statusCode", "response_code")
+BOILERPLATE = lazy_regex(
+    r"(?i)^(?:pid|v|c|ctx|id|hostname|service|app|version|caller|logger\w*|thread\w*|source|line|func\w*|\w*_?(?:request|span|trace)_?id)$"
+)
+"""Fields that every record of a program has."""
 NAMED_LEVEL = lazy_regex(
     r"""\b(?:(FATAL|PANIC|CRITICAL|EMERG|SEVERE|CRIT)|(ERROR|ERR)|(WARN|WARNING)|(INFO|DEBUG|TRACE|NOTICE|LOG))\b
     |\[(?:(fatal|panic|critical|emerg|crit|alert)|(error|err)|([Ww]arn|[Ww]arning)|(info|debug|trace|notice|[Nn]ote|System))\]
@@ -211,7 +224,9 @@ def _messages(text: str) -> Iterator[LogLine]:
         at = instant(time.get("$date") if isinstance(time, dict) else time if isinstance(time, str) else None)
         texts = _texts(fields)
         about = _about(fields) if level in ("fatal", "error", "warning") else ""
-        yield LogLine(_clean(": ".join(t for t in texts if "\n" not in t) + about), level, at, took=_took(text))
+        has_failed = level in ("fatal", "error") or any(str(fields.get(key)).startswith("50") for key in STATUSES)
+        message = _clean(": ".join(t for t in texts if "\n" not in t) + about)
+        yield LogLine(message, level, at, took=_took(text), details=_details(fields) if has_failed else "")
         # A stack trace in a field has several lines.
         lines = [w for t in texts if "\n" in t for w in t.split("\n") if w.strip()]
         yield from (LogLine(_clean(w), level, at, bool(FRAME.match(w))) for w in lines)
@@ -291,6 +306,15 @@ def _texts(fields: Mapping[str, Any]) -> list[str]:
             continue  # Go's loggers add where they were called, not what was wrong
         out += filter(None, strings_in(value))
     return list(dict.fromkeys(out)) or [str(v) for v in fields.values() if isinstance(v, str)]
+
+
+def _details(fields: Mapping[str, Any]) -> str:
+    others = {
+        k: v
+        for k, v in fields.items()
+        if k not in (*MESSAGES, *LEVELS, *TIMES) and not (ERRORS.search(k) or BOILERPLATE.search(k))
+    }
+    return _clean(" ".join(f"{k}={v if isinstance(v, str) else json.dumps(v)}" for k, v in others.items() if v))[:200]
 
 
 def _about(fields: Mapping[str, Any]) -> str:
