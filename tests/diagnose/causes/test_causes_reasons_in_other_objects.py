@@ -75,7 +75,7 @@ def test_a_smaller_request_leaves_room_on_an_empty_node(tmp_path: Path) -> None:
     assert "--requests=cpu=3600m" in " ".join(shell_lines(found(cluster, tmp_path).advice.steps))
 
 
-@pytest.mark.parametrize(("image", "cause"), [("dev/till:1", "image-not-found"), ("acme/till:1", "registry-refused")])
+@pytest.mark.parametrize(("image", "cause"), [("till:1", "image-not-found"), ("acme/till:1", "registry-refused")])
 def test_a_repository_that_may_not_exist(tmp_path: Path, image: str, cause: str) -> None:
     cluster = Cluster()
     answer = "pull access denied, repository does not exist or may require authorization"

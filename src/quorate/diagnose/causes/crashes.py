@@ -97,7 +97,9 @@ def crash_signal(case: Case) -> Hypothesis | None:
     summary = SIGNAL_ADVICE.get(signal, "A signal ended the program: its log may say why")
     advice = advice_with_rollback(case, summary, log_command(case, crash.first))
     last = f": {crash.log_lines[-1]}" if crash.log_lines and signal == 6 else ""
-    return crash.assess().finding(f"{clause(crash.pods, 'crashes')}: {describe_exit(crash.exit)}{last}", advice)
+    sentence = f"{clause(crash.pods, 'crashes')}: {describe_exit(crash.exit)}{last}"
+    # What a program has logged before the processor stopped it is not why it ended.
+    return crash.assess().finding(sentence, advice, depth="mechanism" if signal in (4, 7, 8, 11) else None)
 
 
 def _lacks_huge_pages(case: Case, crash: Crash) -> bool:

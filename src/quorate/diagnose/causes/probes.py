@@ -13,6 +13,7 @@ from quorate.diagnose.pods.probes import (
     Probe,
     ProbeFlaw,
     Which,
+    better_than_group_probe,
     events_about,
     find_flaw,
     probe_of,
@@ -45,7 +46,12 @@ def readiness_probe_wrong(case: Case) -> Hypothesis | None:
             pods = [p for p in unready if p.container == pod.container]
             lead = f"{clause(pods, 'runs')}, but the readiness probe ({probe.target})"
             return _misfit(case, pod, probe, flaw, Assessment(*pods), lead)
-    return None
+    if not unready or not (better := better_than_group_probe(case, unready)):
+        return None
+    sentence = f"{clause(unready, 'is')} not ready: the readiness probe asks for the health of the whole group, so one member that is down makes all unready"
+    advice = Fix(f"Let the member that the group misses come back, and restart no other. Then let the probe ask only for its own member ({better})")
+    assessment = Assessment(*unready).suggests("all were ready, and none is", f"{case.label} readinessProbe")
+    return assessment.finding(sentence, advice, title="The readiness probe checks the whole cluster", depth="message")
 
 
 @cause("The startup probe kills the container", "run", needs=PROBED)

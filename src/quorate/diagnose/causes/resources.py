@@ -74,7 +74,7 @@ def crash_out_of_memory(case: Case) -> Hypothesis | None:
     sentence += f"its limit of {limit}" if limit else "the node has left"
     if limit and has_default_limit(pod.pod, pod.container, "memory"):
         ranges = [f"LimitRange/{name_of(r)}" for r in case.listed("limitranges")][:1]
-        sentence += f", which is the default of {''.join(ranges) or 'the LimitRange of the namespace'}: it has no limit of its own"
+        sentence += f", which is the default of {''.join(ranges) or 'a LimitRange'}: it has no limit of its own"
         objects += ranges
     summary = "Raise the memory limit (and request) above what it needs, or reduce its memory use. Begin with twice the limit, and look at what it then uses"
     advice = _raise_memory(case, pod, summary)

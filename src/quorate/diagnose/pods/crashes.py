@@ -9,7 +9,7 @@ from quorate.checks.probes import earliest_kill
 from quorate.diagnose.case import Case, names, per_case
 from quorate.diagnose.hypothesis import Assessment
 from quorate.diagnose.logs.messages import deciding_line
-from quorate.diagnose.pods.probes import events_about
+from quorate.diagnose.pods.probes import events_about, fails_by_itself
 from quorate.kube.clock import HOUR, MINUTE, SECOND, Duration, Instant
 from quorate.kube.objects import field_at, status_of
 from quorate.kube.pod import container_statuses, grace_period
@@ -22,7 +22,7 @@ from quorate.model.unknown_fields import UNKNOWN_EXIT_CODE
 
 EndedBy = Literal["itself", "memory", "runtime", "hook", "liveness", "startup", "signal"]
 """memory: the kernel's OOM killer; runtime: it could not be started; hook: its postStart hook failed; signal: of an unknown sender."""
-KILLING_PROBES: tuple[EndedBy, ...] = ("liveness", "startup")
+KILLING_PROBES: tuple[EndedBy, ...] = ("startup", "liveness")
 NOT_STARTED = {"RunContainerError", "StartError", "ContainerCannotRun"}
 STOPPED = (0, 137, 143)
 """The usual exit codes of a container that the kubelet stops."""
@@ -115,10 +115,11 @@ def _killed_again(case: Case, failing: list[PodState]) -> list[PodState]:
         if (one.name, one.container) not in known and _ended_lately(case, one)
         if (by := ended_by(case, one)) in ("memory", "liveness") or (by == "startup" and pod.stage != "ready")
     ]
-    counts: Counter[tuple[str, str]] = Counter()
-    for one, by in killed:
-        counts[one.container, by] += one.restarts
-    return [p for p, by in killed if counts[p.container, by] > 1 or (p.stage == "unready" and by != "memory")]
+    return [
+        pod
+        for pod, by in killed
+        if sum(p.restarts for p, same in killed if same == by) > 1 or (pod.stage == "unready" and by != "memory")
+    ]
 
 
 def _each_container(pod: PodState) -> Iterator[PodState]:
@@ -161,18 +162,14 @@ def _was_killed_by(case: Case, pod: PodState, which: str) -> bool:
         return bool(kills)
     if kills and kills[-1].last > (ended.started or 0):
         return True
-    if ended.duration < earliest_kill(probe) * 2 // 3:
-        return False
+    # The kubelet drops events that repeat, so the last kill may have none.
+    is_due, is_signal = ended.duration >= earliest_kill(probe) * 2 // 3, ended.code in (137, 143)
     if kills:
-        # The kubelet drops events that repeat, so the last kill may have none.
-        return ended.code in STOPPED or 2 * kills[-1].count > pod.restarts
-    if ended.code not in (137, 143):
-        return False
-    if events := events_about(case, pod, "Unhealthy", "Killing", "BackOff"):
-        return any(e.message.lower().startswith(f"{which} probe failed") for e in events)
-    startup = pod.container_spec().get("startupProbe")
-    at_start = startup and ended.duration <= earliest_kill(startup) * 3 // 2 + grace_period(pod.pod)
-    return which == ("startup" if at_start else "liveness")
+        return is_due and (ended.code in STOPPED or 2 * kills[-1].count > pod.restarts)
+    if any(e.message.lower().startswith(which) for e in events_about(case, pod, "Unhealthy")):
+        return is_signal or (is_due and fails_by_itself(case, pod, which))
+    at_start = which == "startup" and ended.duration <= earliest_kill(probe) * 3 // 2 + grace_period(pod.pod)
+    return is_due and is_signal and (at_start or which == "liveness") and not case.events_of(pod.pod)
 
 
 def restarted_by_probe(case: Case, pod: PodState) -> str:

@@ -47,7 +47,7 @@ errors:
   not-found:
     pattern: 'not found|manifest unknown|does not exist|name unknown|\b404\b|manifest invalid'
     problem: 'image {image} does not exist in its registry'
-    advice: 'Set an image that exists instead of {image}. What was only built on your machine has to be pushed to a registry, or loaded into the nodes (kind load docker-image, minikube image load)'
+    advice: 'Set an image that exists instead of {image}. What was only built on your machine is not there yet: push it to a registry, or load it into the nodes (kind load docker-image, minikube image load)'
   unreachable:
     reason: RegistryUnavailable
     pattern: 'timeout|timed out|connection refused|connection reset|network is unreachable|no route to host|deadline exceeded|EOF|\b50[0-4]\b|dial tcp|RegistryUnavailable|context canceled|proxyconnect'

@@ -275,12 +275,11 @@ def says_it_serves(case: Case, pod: PodState) -> str:
     return next((w.text for w in case.log_of(pod) if SERVING.search(w.text) and not NOT.search(w.text)), "")
 
 
-def group_probe(case: Case, pods: list[PodState]) -> tuple[str, str] | None:
-    """Return the readiness probe and a better one if no member is ready any more, and it asks for the health of all."""
+def better_than_group_probe(case: Case, pods: list[PodState]) -> str:
+    """Return a better readiness probe if no member is ready any more, and theirs asks for the health of all; else ""."""
     probe = probe_of(case, pods[0], "readiness")
-    if probe is None or case.ready or len(pods) < 2 or not any(p.was_ready for p in pods):
-        return None
-    asks = " ".join((probe.command or probe.path).split())
-    known = (one for entry in catalogue().values() for one in entry.health.group_probes)
     # A long script decides by itself when it asks the group, such as only at the first start.
-    return next(((asks, one.instead) for one in known if len(asks) < 300 and has_pattern(asks, one.read)), None)
+    if probe is None or case.ready or len(pods) < 2 or not any(p.was_ready for p in pods) or len(probe.command) > 300:
+        return ""
+    known = (one for entry in catalogue().values() for one in entry.health.group_probes)
+    return next((one.instead for one in known if has_pattern(probe.command or probe.path, one.read)), "")
