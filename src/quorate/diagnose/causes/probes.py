@@ -49,7 +49,9 @@ def readiness_probe_wrong(case: Case) -> Hypothesis | None:
     if not unready or not (better := better_than_group_probe(case, unready)):
         return None
     sentence = f"{clause(unready, 'is')} not ready: the readiness probe asks for the health of the whole group, so one member that is down makes all unready"
-    advice = Fix(f"Let the member that the group misses come back, and restart no other. Then let the probe ask only for its own member ({better})")
+    advice = Fix(
+        f"Let the member that the group misses come back, and restart no other. Then let the probe ask only for its own member ({better})"
+    )
     assessment = Assessment(*unready).suggests("all were ready, and none is", f"{case.label} readinessProbe")
     return assessment.finding(sentence, advice, title="The readiness probe checks the whole cluster", depth="message")
 

@@ -158,18 +158,17 @@ def _was_killed_by(case: Case, pod: PodState, which: str) -> bool:
     """The exit code does not tell: a server that is stopped amid its start may exit with 0 or 1."""
     ended, probe = pod.exit, pod.container_spec().get(f"{which}Probe")
     kills = [e for e in events_about(case, pod, "Killing") if f"failed {which} probe" in e.message]
-    if ended is None or ended.duration is None or not probe:
+    if ended is None or not probe or (kills and kills[-1].last > (ended.started or 0)):
         return bool(kills)
-    if kills and kills[-1].last > (ended.started or 0):
-        return True
     # The kubelet drops events that repeat, so the last kill may have none.
-    is_due, is_signal = ended.duration >= earliest_kill(probe) * 2 // 3, ended.code in (137, 143)
+    is_due = ended.duration is None or ended.duration >= earliest_kill(probe) * 2 // 3
     if kills:
         return is_due and (ended.code in STOPPED or 2 * kills[-1].count > pod.restarts)
     if any(e.message.lower().startswith(which) for e in events_about(case, pod, "Unhealthy")):
-        return is_signal or (is_due and fails_by_itself(case, pod, which))
-    at_start = which == "startup" and ended.duration <= earliest_kill(probe) * 3 // 2 + grace_period(pod.pod)
-    return is_due and is_signal and (at_start or which == "liveness") and not case.events_of(pod.pod)
+        return ended.code in (137, 143) or (is_due and fails_by_itself(case, pod, which))
+    if not (ended.duration and is_due and ended.code in (137, 143)) or case.events_of(pod.pod):
+        return False
+    return which == "liveness" or ended.duration <= earliest_kill(probe) * 3 // 2 + grace_period(pod.pod)
 
 
 def restarted_by_probe(case: Case, pod: PodState) -> str:
