@@ -328,7 +328,7 @@ def replicas_of_any_server_share_a_claim(c: Cluster) -> None:
     c.crash(c.members("db", runs(claim="files"), 2)[1], "cannot lock the store: resource temporarily unavailable")
 
 
-@situation("sts/db", "startup-probe-wrong", "killed by the startup probe", "password")
+@situation("sts/db", "startup-probe-wrong", "the startup probe fails", "password")
 def login_of_the_startup_probe_is_refused(c: Cluster) -> None:
     (pod,) = c.members("db", runs("mysql:8", startupProbe={"exec": {"command": ["mysqladmin", "status"]}}))
     c.crash(pod, exitCode=143)

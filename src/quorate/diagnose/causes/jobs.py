@@ -1,7 +1,5 @@
 """Causes in Jobs and CronJobs. Each leads on to the Job whose pods show the reason."""
 
-from zoneinfo import available_timezones
-
 from quorate.diagnose.advice.steps import run_now
 from quorate.diagnose.case import Case
 from quorate.diagnose.causes import cause
@@ -41,21 +39,15 @@ def cronjob_schedule_invalid(case: Case) -> Hypothesis | None:
     if case.kind != "CronJob" or "schedule" not in case.spec or case.spec.get("suspend"):
         return None
     schedule, zone = str(case.spec["schedule"]), str(case.spec.get("timeZone") or "")
-    change = _patch(case, schedule=placeholder("schedule"))
     try:
         problem = "" if cron.parse(schedule, zone).next(case.now) else f"no day matches its schedule {schedule!r}"
     except cron.ScheduleError as error:
         problem = f"its schedule {schedule!r} is invalid: {error}"
-        if zone and cron.zone(zone) is None:
-            meant = "".join(nearest(zone, available_timezones(), 1))
-            problem = f"there is no time zone {zone}{meant and f' (did you mean {meant}?)'}"
-            change = _patch(case, timeZone=meant or placeholder("zone"))
     # The controller manager may know other time zones than this machine.
     event = case.last_event("UnknownTimeZone", "UnparseableSchedule", "UnParseableCronJobSchedule", "InvalidSchedule")
     problem = problem or (event.message if event and event.last > (case.spec_changed_at or 0) else "")
-    advice = Fix(
-        "Correct its schedule. Times without a time zone are those of the controller manager, mostly UTC", (change,)
-    )
+    field = "timeZone" if "zone" in problem.lower() else "schedule"
+    advice = Fix(f"Correct its {field}", (_patch(case, **{field: placeholder(field)}),))
     sentence = f"{case.label} never runs: {problem}"
     return Assessment().proves(problem, f"{case.label} spec").finding(sentence, advice) if problem else None
 
@@ -77,11 +69,7 @@ def cronjob_suspended(case: Case) -> Hypothesis | None:
         f"{runs.missed_text} would have been due", f"{case.label} spec.suspend", runs.last
     )
     sentence = f"{case.label} starts no runs, because it is suspended"
-    risk = (
-        ""
-        if "startingDeadlineSeconds" in case.spec
-        else "without a startingDeadlineSeconds the run that was due last starts at once"
-    )
+    risk = "without a startingDeadlineSeconds the run that was due last starts at once"
     advice = Fix(RESUME, (_patch(case, suspend=False),), risk)
     if runs.last is None:  # It may be a template for runs that people start.
         return assessment.finding(sentence, advice, severity="notice")
@@ -113,13 +101,11 @@ def cronjob_not_started(case: Case) -> Hypothesis | None:
     advice = Fix(
         "Give the runs some minutes to start (startingDeadlineSeconds)", (_patch(case, startingDeadlineSeconds=300),)
     )
+    if event is not None and deadline is None:
+        return assessment.finding(f"{lead}: {event.message}", advice, depth="reason")
     if deadline is not None and int(deadline) < 10:  # The controller may look only every ten seconds.
         reason = f"its startingDeadlineSeconds of {deadline} s is shorter than the time in which the controller reacts"
         return assessment.finding(f"{lead}: {reason}", advice, depth="reason")
-    if deadline is None and event is not None and "too many missed" in event.message.lower():
-        return assessment.finding(
-            f"{lead}: more than 100 runs were missed, and older controllers then start none", advice, depth="reason"
-        )
     advice = Fix(
         "See whether the controller manager works",
         (case.describe(case.resource), get("lease", MANAGER, n="kube-system")),
@@ -235,13 +221,9 @@ FAILURES = {
 def job_failed(case: Case) -> Hypothesis | None:
     """A Job has failed: it exceeded its deadline, or none of its pods is left to show the error."""
     failed = case.condition_failed
-    if (
-        case.kind == "Job"
-        and is_from_text(case.obj)
-        and not case.status.get("succeeded")
-        and (event := case.last_event(*FAILURES))
-    ):
-        failed = failed or {"reason": event.reason, "message": event.message}  # A description shows no conditions.
+    if case.kind == "Job" and is_from_text(case.obj) and not (failed or case.status.get("succeeded")):
+        event = case.last_event(*FAILURES)  # A description shows no conditions.
+        failed = None if event is None else {"reason": event.reason, "message": event.message}
     if failed is None or ((reason := str(failed.get("reason") or "")) != "DeadlineExceeded" and crashes(case)):
         return None
     failure = f"{reason}: {failed.get('message') or ''}".strip(": ")
@@ -258,10 +240,6 @@ def job_failed(case: Case) -> Hypothesis | None:
         sentence = f"{case.label} has failed: {failure} (activeDeadlineSeconds is {seconds})"
         return assessment.finding(sentence, advice, depth="mechanism")
     return assessment.finding(f"{case.label} has failed: {failure}", advice)
-
-
-QUIT = {"istio-proxy": ("pilot-agent", "request", "POST", "quitquitquit")}
-"""Commands by which a proxy ends with code 0, so that the pod counts as succeeded."""
 
 
 @cause("A container that never exits keeps the Job from completing", "rollout", needs=("pods", "jobs"))
@@ -285,21 +263,12 @@ def _kept_open(case: Case, pod: PodState, done: list[Obj]) -> Hypothesis | None:
     assessment = Assessment(case, pod).suggests(
         f"{work} ended with exit code 0, and {kept} still runs", f"{pod.label} status", ended
     )
-    for name, reason in running.items():
-        assessment = (
-            assessment.notes(reason, f"{pod.label} spec.containers")
-            if reason
-            else assessment.missing(f"whether {name} still has work to do")
-        )
-    stop = [
-        Manual(kubectl("exec", pod.name, n=case.namespace, c=name).running(*QUIT[name]))
-        for name in running
-        if name in QUIT
-    ]
+    for reason in filter(None, running.values()):
+        assessment.notes(reason, f"{pod.label} spec.containers")
     advice = Fix(
         f"Declare {kept} as a sidecar: an init container with restartPolicy: Always (Kubernetes 1.29 and later), which ends with the work. "
         "If a webhook injects it, let it inject a native sidecar, or none into Jobs. Or let the work tell it to end",
-        (case.show_logs(pod.name, names[0]), *stop),
+        (case.show_logs(pod.name, names[0]),),
         "see in its log that the work is done before you delete the Job: one that is created again does the work again",
     )
     has = "have done their work" if names[1:] else "has done its work"
@@ -315,10 +284,8 @@ def job_suspended(case: Case) -> Hypothesis | None:
         return None
     since = transition_at(condition(case.obj, "Suspended")) or created_at(case.obj)
     assessment = Assessment().proves(f"it has been suspended{case.lasting(since)}", f"{case.label} spec.suspend", since)
-    sentence, advice = (
-        f"{case.label} starts no pods, because it is suspended",
-        Fix(RESUME, (_patch(case, suspend=False),)),
-    )
+    sentence = f"{case.label} starts no pods, because it is suspended"
+    advice = Fix(RESUME, (_patch(case, suspend=False),))
     if queue := labels_of(case.obj).get("kueue.x-k8s.io/queue-name"):
         sentence += f": it waits in queue {queue}"
         summary = f"See why queue {queue} does not admit it: mostly its quota is used up. Do not resume it by hand: the queue would suspend it again"

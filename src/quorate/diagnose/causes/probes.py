@@ -170,9 +170,8 @@ def slow_start(case: Case) -> Hypothesis | None:
     patient = _set(case, pod, "startup", probe and {**kept, "periodSeconds": 10, "failureThreshold": tries})
     risk = "its data is probably whole: do not delete the claim. Each kill amid such work can damage it" if work else ""
     advice = advice_with_rollback(case, summary, *patient, log_command(case, pod), risk=risk)
-    if work:  # What else a recovering server logs follows from the kills.
-        return assessment.finding(f"{sentence}: {work[:200]}", advice, depth="reason")
-    return assessment.finding(sentence, advice)
+    # What else a recovering server logs follows from the kills.
+    return assessment.finding(f"{sentence}: {why}", advice, depth="reason" if work else None)
 
 
 @cause("A readiness gate is not met", "run")

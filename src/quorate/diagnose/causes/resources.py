@@ -104,7 +104,7 @@ def heap_exhausted(case: Case) -> Hypothesis | None:
         advice = _raise_memory(case, pod, found.advice.title)
         return replace(found, sentence=f"{found.sentence} (the limit is {limit})", advice=advice, depth="reason")
     own, software = _runtime(case, problem.spec), problem.phrase.software
-    bounds = ", ".join(filter(None, (own and own.text, limit and f"memory limit {limit}")))
+    bounds = ", ".join(filter(None, (own.text if own else "", limit and f"memory limit {limit}")))
     sentence = f"{problem.state}: {'its runtime' if software == GENERAL else software} in container {pod.container} is out of memory{bounds and f' ({bounds})'}"
     summary = "Give the runtime more memory (such as by -Xmx or --max-old-space-size), and the container a limit above that. If its use only grows, it has a leak"
     steps = _raise_memory(case, pod, summary).steps[:1]

@@ -66,9 +66,9 @@ class Crash:
         state = "ended" if pod.stage == "failed" else f"waits with {pod.reason}" if pod.reason else "runs again"
         restarts = f", restarted {pod.restarts} times" if pod.restarts else ""
         text = f"{names(self.pods)}: container {pod.container} {state}{restarts}; last termination: {describe_exit(pod.exit)}"
+        if pod.exit is not None and pod.exit.duration is not None:
+            text += f", after {pod.exit.duration // SECOND} s"
         out = Assessment(*self.pods).suggests(text, pod.status_path, pod.since)
-        if pod.exit is not None and (run := pod.exit.duration) is not None:
-            out.notes(f"its last run lasted {run // SECOND} s", f"{pod.status_path}.lastState", pod.exit.finished)
         if self.log_lines:
             out.notes(f"its last log line: {self.log_lines[-1]}", f"log of {pod.label} ({pod.container})")
         return out

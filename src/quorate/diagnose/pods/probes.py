@@ -41,7 +41,7 @@ _NO_COMMAND = lazy_regex(r'exec: "[^"]+": .*|\S+: command not found|sh: (?:\w+: 
 _PROTOCOLS = {
     r'malformed HTTP response "\\x00\\x00': "speaks HTTP/1 to port {}, which speaks only HTTP/2, as gRPC does",
     "malformed HTTP": "speaks HTTP to port {}, which answers in another protocol",
-    "not implement the grpc health|code = Unimplemented": "asks port {} by the health protocol of gRPC, which the server does not implement",
+    "not implement the grpc health|code = Unimplemented|code = NotFound|SERVICE_UNKNOWN": "asks port {} for a health service of gRPC that the server does not implement",
 }
 _DURATION = lazy_regex(r'\b(?P<n>\d+(?:\.\d+)?) ?(?P<unit>ms|s)\b|_?(?P<key>ms|millis|seconds)"?[=:] ?(?P<m>[\d.]*\d)')
 
@@ -170,10 +170,6 @@ def _misunderstood(probe: Probe, log: list[str]) -> ProbeFlaw | None:
         return ProbeFlaw(
             "scheme", f"speaks TLS to port {port}, which wants plain HTTP", {"httpGet": {"scheme": "HTTP"}}
         )
-    if "code = NotFound" in message or "SERVICE_UNKNOWN" in message:
-        return ProbeFlaw(
-            "path", "asks for the health of a service that the server does not know", {"grpc": {"service": ""}}
-        )
     if text := next((text for pattern, text in _PROTOCOLS.items() if re.search(pattern, message)), ""):
         return ProbeFlaw(
             "protocol", text.format(port), {"httpGet": None, "grpc": {"port": port}} if "HTTP/2" in text else tcp
@@ -238,11 +234,7 @@ def _wrong_port(case: Case, pod: PodState, probe: Probe, log: list[str]) -> Prob
         text = f"has the wrong port: it asks {port}, and the container defines only {listed}"
         return ProbeFlaw("port", text, changes, is_certain=False)
     text = f"asks port {port}, and by its log the container listens on {listed}"
-    targets = {p.get("targetPort") or p.get("port") for s in case.services for p in s["spec"].get("ports") or ()}
-    setting = setting_of_port(case, logged) if len(logged) == 1 and not logged & (targets | declared) else None
-    if setting is not None:  # Its Services do not expect it there either.
-        advice = correct_setting(case, setting, listed, str(port))
-        return ProbeFlaw("port", f"{text}, as {setting.where} says", advice=advice, is_certain=False)
+    # Where the spec and the probe agree, the application may be the one that is wrong.
     return ProbeFlaw("port", text, changes, is_certain=not is_promised and bool(logged & declared))
 
 
