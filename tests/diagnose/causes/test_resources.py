@@ -3,7 +3,6 @@
 from pathlib import Path
 
 import pytest
-
 from tests.diagnose.small_cluster import Cluster, runs
 
 

@@ -3,13 +3,15 @@
 from pathlib import Path
 
 import pytest
+from tests.diagnose.small_cluster import Cluster, Obj, runs
 
 from quorate.diagnose.hypothesis import Hypothesis
 from quorate.model.kubectl import shell_lines
-from tests.diagnose.small_cluster import Cluster, Obj, runs
 
 HTTP = {"httpGet": {"path": "/health", "port": 8080}}
-RECOVERS = "LOG:  database system was not properly shut down; automatic recovery in progress\nLOG:  redo starts at 0/1500\n"
+RECOVERS = (
+    "LOG:  database system was not properly shut down; automatic recovery in progress\nLOG:  redo starts at 0/1500\n"
+)
 
 
 def ran(seconds: int, code: int) -> Obj:

@@ -14,11 +14,10 @@ from quorate.kube.clock import DAY, HOUR, MINUTE, SECOND
 from quorate.kube.objects import annotations_of, field_at, labels_of, name_of, status_of
 from quorate.kube.pod import condition
 from quorate.kube.regexes import lazy_regex
-from quorate.kube.suggestions import nearest
 from quorate.kube.times import human_duration, time_text
-from quorate.model.command import get, kubectl, placeholder
+from quorate.model.command import get, placeholder
 from quorate.model.events import created_at, instant, transition_at
-from quorate.model.fix import Delete, Fix, Manual, Patch
+from quorate.model.fix import Delete, Fix, Patch
 from quorate.model.pod_state import PodState, containers_done
 from quorate.model.unknown_fields import is_from_text
 from quorate.model.wording import plural, verb

@@ -6,7 +6,6 @@ from dataclasses import dataclass
 from math import ceil
 from typing import Literal
 
-from quorate.diagnose.advice.settings import correct_setting
 from quorate.diagnose.case import Case, time_to_failure
 from quorate.diagnose.network.ports import SIDE_PORTS
 from quorate.diagnose.network.settings import Setting
