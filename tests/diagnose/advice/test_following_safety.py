@@ -235,7 +235,7 @@ def test_a_fix_that_costs_the_quorum_is_withheld_as_a_whole(cluster: ScenarioClu
     ("recording", "namespace", "advised", "harmful"),
     [
         ("redis-directive", "wallet", "ConfigMap", "rollout undo"),  # the old revision reads the same ConfigMap
-        ("patroni-lost-rbac", "quotes", "a role and a binding", "chown"),  # its "Permission denied" is a 403
+        ("patroni-lost-rbac", "quotes", "create rolebinding pg --role=pg", "chown"),  # its "Permission denied" is a 403
         ("pg-dir-mode", "billing", "close-to-others", "kube-api-access"),  # the template has no such volume
     ],
 )

@@ -85,17 +85,6 @@ def test_a_repository_that_may_not_exist(tmp_path: Path, image: str, cause: str)
     assert cause == "image-not-found" or finding.grade != "confirmed"
 
 
-def test_a_variable_of_a_container_that_is_not_there(tmp_path: Path) -> None:
-    cluster = Cluster()
-    env = [{"name": "CORES", "valueFrom": {"resourceFieldRef": {"containerName": "old", "resource": "limits.cpu"}}}]
-    cluster.fail(
-        cluster.members("db", runs(env=env))[0], waits("CreateContainerConfigError", "container old not found")
-    )
-    change, deletion = shell_lines(found(cluster, tmp_path).advice.steps)
-    assert 'env/0/valueFrom/resourceFieldRef/containerName","value":"main"' in change
-    assert deletion == "kubectl delete pod db-0 -n shop"
-
-
 @pytest.mark.parametrize(("unready_at", "is_problem"), [("11:59:14", False), ("11:59:30", True)])
 def test_a_pod_that_is_no_later_than_its_peers(tmp_path: Path, unready_at: str, is_problem: bool) -> None:
     cluster = Cluster()
@@ -125,14 +114,6 @@ def test_the_word_secrets_is_no_password(tmp_path: Path, line: str, shown: str) 
     cluster = Cluster()
     cluster.crash(cluster.members("db", runs())[0], f"error: cannot store the secret: {line}")
     assert shown in found(cluster, tmp_path).sentence
-
-
-@both
-def test_a_lock_on_a_file_server(tmp_path: Path, is_so: bool) -> None:
-    cluster = Cluster()
-    cluster.claim("books", csi={"driver": "nfs.csi.k8s.io" if is_so else "disks.example"})
-    cluster.crash(cluster.members("db", runs(claim="books"))[0], "Failed to acquire lock on file .lock in /data")
-    assert ("file server" in found(cluster, tmp_path).advice.title) is is_so
 
 
 @pytest.mark.parametrize(("policy", "is_so"), [("OrderedReady", True), ("Parallel", False)])

@@ -231,7 +231,7 @@ def test_the_log_of_one_member_does_not_say_which_has_the_newest_data() -> None:
 def test_the_port_of_a_client_is_not_that_of_a_server() -> None:
     line = 'SCRAM authentication failed, storedKey mismatch, client: "10.244.1.7:{}"'
     for port, is_server in ((5000, True), (41252, False)):
-        assert ("10.244.1.7" in diagnose_log(line.format(port)).findings[0].sentence) == is_server
+        assert (f"10.244.1.7:{port} refuses" in diagnose_log(line.format(port)).findings[0].sentence) == is_server
 
 
 def test_servers_that_are_asked_for_tls_first_are_shown_so() -> None:

@@ -3,12 +3,11 @@
 import re
 from dataclasses import replace
 
-from quorate.diagnose.advice.settings import correct_setting
 from quorate.diagnose.case import Case
 from quorate.diagnose.causes import CALLERS, cause
 from quorate.diagnose.cluster.rbac import access_fault, grant_advice, refused_access
 from quorate.diagnose.hypothesis import Hypothesis
-from quorate.diagnose.logs.faults import Fault, complaints_about, fault_of, repeated, setting_named
+from quorate.diagnose.logs.faults import Fault, fault_of, server_fault, setting_named, shown
 from quorate.diagnose.logs.problems import logged
 from quorate.diagnose.logs.refusals import HANDSHAKES, LOGINS, refusing_server
 from quorate.diagnose.network.settings import Setting, words_of
@@ -17,28 +16,24 @@ from quorate.diagnose.pods.containers import volatile_place
 from quorate.diagnose.target import workloads
 from quorate.diagnose.workload import ROLLED_OUT
 from quorate.kube.clock import MINUTE, Instant
-from quorate.kube.objects import annotations_of, containers_in, field_at, label_of, status_of
+from quorate.kube.objects import annotations_of, containers_in, field_at, label_of
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.suggestions import nearest
 from quorate.model.command import Command, kubectl, placeholder
-from quorate.model.events import instant
-from quorate.model.fix import Fix, ObjectRef, patch_container, restart, set_annotations
+from quorate.model.fix import Fix, Manual, ObjectRef, patch_container, restart, set_annotations
 from quorate.model.operator_status import complaints
 from quorate.model.unknown_fields import LINE_BREAK
 from quorate.software.log_phrases import KIND_ENTRIES
 from quorate.software.servers import by_name, has_data
 
+_USER = r"(?<![a-z])user(?:name)?$"
 _NO_ROLE = lazy_regex(r'RBAC: \[?(cluster)?role\.rbac\.authorization\.k8s\.io \\*"([^"\\]+)\\*" not found')
 
 
 @cause("RBAC denies its ServiceAccount (Forbidden)", "run", needs=("pods", "rolebindings", "roles"))
 def api_access_refused(case: Case) -> Hypothesis | None:
     """The Kubernetes API refuses what an application wants to do: no role allows it to the service account of its pods."""
-    fault = fault_of(case, "forbidden")
-    # Many programs do without some right. It matters once they or their clients fail, however much else they log.
-    if fault is None and (case.in_stage("unready") or complaints_about(case, *KIND_ENTRIES)):
-        fault = next((Fault(case, p) for p in repeated(case, "forbidden", times=3)), None)
-    if fault is None:
+    if (fault := fault_of(case, "forbidden") or server_fault(case, "forbidden")) is None:
         return None
     if absent := _NO_ROLE.search(fault.problem.text):
         kind = "ClusterRole" if absent[1] else "Role"
@@ -70,7 +65,7 @@ def privilege_missing(case: Case) -> Hypothesis | None:
     entry, server = by_name().get(fault.problem.phrase.software.lower()), fault.server
     if entry is None or not entry.clients.show_grants or server is None or not server.pods:
         return fault.finding()
-    setting = setting_named(fault.client, r"user(?:name)?$")
+    setting = setting_named(fault.client, _USER)
     user = fault.problem.named("user") or (setting.value if setting else "")
     # The name comes from a log, and a shell in the pod reads it.
     user = user if re.fullmatch(r"\w[\w.@-]*", user) else placeholder("user")
@@ -87,7 +82,11 @@ _REASONS = (
         "is for another name",
         "Call the server by a name that is in the certificate, or have one issued for the name that is called",
     ),
-    ("", "comes from an authority that it does not know", "Give it the certificate of the authority that signed it"),
+    (
+        r"authority|issuer|unknown ca|self.signed|PKIX|certification path|leaf signature",
+        "comes from an authority that it does not know",
+        "Give it the certificate of the authority that signed it, as a mounted file",
+    ),
 )
 _CERTIFICATE = lazy_regex(r"(?i)tls|cert|ssl")
 
@@ -99,19 +98,26 @@ def certificate_refused(case: Case) -> Hypothesis | None:
         return refusing_server(case, HANDSHAKES)
     if fault.problem.phrase.advice:
         return fault.finding()
-    reason, summary = next((r, s) for pattern, r, s in _REASONS if re.search(pattern, fault.problem.text, re.I))
-    what, server = fault.fill(f"the certificate of {{server}} {reason}"), fault.server
+    said, server = f"{fault.problem.text} {fault.echo.text if fault.echo else ''}", fault.server
+    known = ((f"the certificate of {{server}} {r}", s) for pattern, r, s in _REASONS if re.search(pattern, said, re.I))
+    what, summary = map(fault.fill, next(known, (fault.kind.says, fault.kind.fix)))
     secret = next((r for r in _secrets(server) if not r.variable and _CERTIFICATE.search(r.name + r.where)), None)
     if server is None or secret is None:
-        return fault.finding(what, Fix(summary, (fault.problem.log_command,), fault.kind.risk))
+        return fault.finding(what, Fix(summary, (_handshake(fault),), fault.kind.risk))
     show = server.show("secret", secret.name, o="jsonpath={.data.tls\\.crt}") | Command(("base64", "-d"))
     fix = Fix(summary, (show | Command(("openssl", "x509", "-noout", "-subject", "-dates")),), fault.kind.risk)
-    what += f"; it comes from Secret {secret.name}"
-    maker = maker_of(case.evidence, server.namespace, secret.name) or {}
-    if reason == "has expired" and (instant(status_of(maker).get("notAfter")) or 0) > case.now:
-        what += f". {label_of(maker)} has been renewed, and the server still serves the old one"
-        fix = Fix("Let the server read the new certificate: a further renewal does not help", (restart(server.ref),))
-    return fault.finding(what, fix, [secret.label, server], suspect=_failing_maker(server, secret))
+    return fault.finding(
+        f"{what} (Secret {secret.name})", fix, [secret.label, server], suspect=_failing_maker(server, secret)
+    )
+
+
+def _handshake(fault: Fault) -> Command:
+    """Return the command that shows the certificate which the client gets."""
+    problem, entry = fault.problem, by_name().get(fault.problem.phrase.software.lower())
+    starttls = ("-starttls", entry.server.starttls) if entry is not None and entry.server.starttls else ()
+    address = f"{problem.named('host') or placeholder('server')}:{problem.named('port') or 443}"
+    debug = kubectl("debug", problem.first.name, n=fault.client.namespace, it=True, image="alpine/openssl")
+    return debug.running("openssl", "s_client", *starttls, "-connect", address)
 
 
 def _secrets(case: Case | None) -> list[ConfigReference]:
@@ -196,17 +202,12 @@ def _passwords(case: Case | None) -> list[ConfigReference]:
 
 def _credential(fault: Fault) -> ConfigReference | None:
     """Return the Secret of the refused login: of several, the one with most words of the message and of the server."""
-    address = [c.address.setting.key for c in fault.client.service_calls if _leads_to(fault, c.service or {})]
-    words = {*words_of(f"{fault.problem.text} {fault.fill('{server}')} {' '.join(address)}")}
-    return max(
-        _passwords(fault.client),
-        key=lambda r: (len(words & {*words_of(f"{r.variable} {r.name}")}), bool(r.key)),
-        default=None,
-    )
-
-
-def _leads_to(fault: Fault, service: dict[str, object]) -> bool:
-    return fault.server is not None and service in fault.server.services
+    keys = [
+        c.address.setting.key for c in fault.client.service_calls if fault.server and c.service in fault.server.services
+    ]
+    words = {*words_of(" ".join((fault.problem.text, fault.fill("{server}"), *keys)))}
+    found = _passwords(fault.client)
+    return max(found, key=lambda r: (len(words & {*words_of(f"{r.variable} {r.name}")}), bool(r.key)), default=None)
 
 
 def _line_break(fault: Fault, used: ConfigReference | None) -> Hypothesis | None:
@@ -226,26 +227,24 @@ def _line_break(fault: Fault, used: ConfigReference | None) -> Hypothesis | None
 
 def _unlike_its_server(fault: Fault, server: Case, secret: ConfigReference | None) -> Hypothesis | None:
     """Compare user and password with those that the server is given. No password is printed."""
-    client, user = fault.client, fault.problem.named("user")
-    users = [s.value for s in server.settings if words_of(s.key)[-1:] in (("user",), ("username",))]
-    written = next(
-        (s for s in client.settings if re.search(rf"(?:^|[/=]){re.escape(user)}(?:$|[:@&; ])", s.value)), None
-    )
-    if user and users and user not in users:
-        right = next(iter(nearest(user, users, 1)), "")
-        if not right or written is None:
-            return None  # The server's password is that of another user.
-        because = f"{written.where} says {user}, and the user of {server.label} is {right}"
-        return fault.finding("", correct_setting(client, written, user, right), [written.holder], because=because)
+    client, user, created = fault.client, fault.problem.named("user"), setting_named(server, _USER)
+    if user and created is not None and all(s.value != user for s in server.settings):
+        because = f"{shown(created)}, not {user}"
+        return fault.finding(because=because) if nearest(user, [created.value], 1) else None
     if secret is not None:
         return _of_another_server(fault, server, secret)
     ours, theirs = _plain_passwords(client), _plain_passwords(server)
     if not ours or not theirs or ours.keys() & theirs.keys():
         return None
-    wrong, right_one = next(iter(ours.values())), next(iter(theirs.values()))
-    fix = Fix(f"Write the password in {right_one.where} into {wrong.where}, too, then restart {client.label}")
-    because = f"{wrong.where} has another password than {right_one.where}"
-    return fault.finding("", fix, [wrong.holder], because=because)
+    wrong, right = next(iter(ours.values())), next(iter(theirs.values()))
+    fix = Fix(f"Write the password in {right.where} into {wrong.where}, too, then restart {client.label}")
+    if wrong.value in ours and all(s.holder.startswith("ConfigMap/") and s.key == s.place for s in (wrong, right)):
+        # It goes from one command to the other, so that it is not printed.
+        template = 'go-template={"data":{"' + wrong.key + '":"{{index .data "' + right.key + '"}}"}}'
+        ref = client.ref_to(*wrong.holder.split("/"))
+        write = kubectl("patch", "configmap", ref.name, n=ref.namespace, patch_file="/dev/stdin")
+        fix = replace(fix, steps=(Manual(server.show(right.holder.lower(), o=template) | write, ref), *fault.restart))
+    return fault.finding("", fix, [wrong.holder], because=f"{wrong.where} has another password than {right.where}")
 
 
 def _plain_passwords(case: Case) -> dict[str, Setting]:

@@ -5,7 +5,6 @@ from collections.abc import Iterator
 from dataclasses import replace
 from posixpath import dirname
 
-from quorate.diagnose.advice.settings import patch_config_map
 from quorate.diagnose.advice.steps import edit_by_hand
 from quorate.diagnose.case import LONG_RUNNING_KINDS, Case, clause, names
 from quorate.diagnose.causes import cause
@@ -21,7 +20,6 @@ from quorate.diagnose.pods.configuration import (
     config_references,
     keys_of,
     maker_of,
-    maker_of_another,
 )
 from quorate.diagnose.pods.files import given_file, is_hidden, misplaced_file, source_of
 from quorate.diagnose.rollouts import TemplateChange, advice_with_rollback, latest_changes, undo_patch
@@ -150,10 +148,6 @@ def _who_makes_it(
         sentence, suspect = f"{sentence}: {label_of(maker)} has not made it{reason}", ObjectRef.of(maker)
         show = case.describe(f"{maker['kind'].lower()}.{maker['apiVersion'].rpartition('/')[0]}/{name_of(maker)}")
         fix = Fix(f"See why the operator has not made it from {label_of(maker)}, and correct that", (show,), by_hand)
-    elif ref.holder == "Secret" and (other := maker_of_another(evidence, case.namespace, ref.name)):
-        sentence += f": {label_of(other[0])} writes Secret {other[1]}"
-        fix = Fix(f"Name Secret {other[1]} in {ref.where}", (case.show("secret", other[1]),), by_hand)
-        objects.append(other[0])
     elif owner is not None and owner.label and ref.name.startswith(owner.label.partition("/")[2]):
         summary = f"The operator of {owner.label} probably has to make it: see its status and the log of the operator"
         fix = Fix(summary, (case.describe(owner.resource),), by_hand)
@@ -293,36 +287,27 @@ def _missing(fault: Fault) -> Hypothesis | None:
         return fault.finding(fix=_or_roll_back(fault, fault.fix()))
     holders = (o for resource in RESOURCES.values() for o in case.listed(resource) if variable in keys_of(o))
     source = next((f"{label_of(o)} has it" for o in holders), "if it is a password or key, from a Secret")
-    is_variable = variable.isupper() and case.kind in WORKLOADS and not may_be_secret(variable)
-    steps = [set_env(case.obj, problem.container, {variable: VALUE})] if is_variable else []
-    fix = advice_with_rollback(case, f"Give container {problem.container} the setting {variable}; {source}", *steps)
+    fix = advice_with_rollback(case, f"Give container {problem.container} the setting {variable}; {source}")
     return fault.finding(f"container {problem.container} needs the setting {variable} and has none", fix)
 
 
 def _misspelt(fault: Fault) -> Hypothesis | None:
-    """Find the variable that it is given in place of the one that it needs, or the key in its ConfigMap or Secret."""
+    """Find the variable that it is given in place of the one that it needs, or the key in its ConfigMap."""
     case, problem, variable = fault.client, fault.problem, fault.problem.named("variable")
     what = f"container {problem.container} needs the setting {variable}"
-    for ref in config_references(problem.first.pod):
-        config, wanted = ref.find(case), ref.key or variable
-        if config is None or wanted in keys_of(config) or not (ref.variable == variable or ref.where.endswith("From")):
-            continue
-        present = next((key for key in keys_of(config) if is_respelt(key, wanted)), "")
-        value = str((config.get("data") or {}).get(present, ""))
-        if present or ref.variable:
-            is_plain = ref.holder == "ConfigMap" and value and "@" not in value and not may_be_secret(wanted, value)
-            steps = (patch_config_map(case.namespace, ref.name, wanted, value),) if is_plain else ()
-            because = f"{ref.label} has {f'{present} instead of' if present else 'no key'} {wanted}"
-            fix = Fix(f"Give {ref.label} the key {wanted}: the next start reads it", steps)
-            return fault.finding(what, fix, [ref.label], because=because)
-    given = {v["name"]: str(v.get("value") or "") for v in problem.spec.get("env") or () if v["name"] != variable}
-    for similar in nearest(variable, given, 1):
-        value = given[similar]
-        is_plain = value and "@" not in value and not may_be_secret(variable, value) and case.kind in WORKLOADS
-        steps = (set_env(case.obj, problem.container, {variable: value}),) if is_plain else ()
-        fix = Fix(f"Give it the value of {similar} as {variable}", steps)
-        return fault.finding(what, fix, because=f"it is given {similar} instead")
-    return None
+    given = [s for s in case.settings if s.key]
+    for ref in (r for r in config_references(problem.first.pod) if r.variable == variable):
+        if _lacks(case, ref) == "key":  # It is optional, so the pod starts without.
+            has = "".join(f", but {key}" for key in nearest(ref.key, keys_of(ref.find(case) or {}), 1))
+            fix = Fix(f"Give {ref.label} the key {ref.key}: the next start reads it")
+            return fault.finding(what, fix, [ref.label], because=f"{ref.label} has no key {ref.key}{has}")
+    other = next((s for s in given if is_respelt(s.key, variable) or nearest(variable, [s.key], 1)), None)
+    if other is None or any(s.key == variable for s in given):
+        return None
+    is_plain = "@" not in other.value and not may_be_secret(variable, other.value) and case.kind in WORKLOADS
+    steps = (set_env(case.obj, problem.container, {variable: other.value}),) if is_plain and variable.isupper() else ()
+    fix = Fix(f"Give it the value of {other.where} as {variable}", steps)
+    return fault.finding(what, fix, [other.holder], because=f"{other.holder} has {other.key} instead")
 
 
 def _or_roll_back(fault: Fault, fix: Fix) -> Fix:
@@ -344,7 +329,7 @@ def file_missing(case: Case) -> Hypothesis | None:
         return fault.finding(lacks, _or_roll_back(fault, fix), [source.replace(" ", "/") or case], because=why)
     is_exact = problem.phrase.meaning or problem.kind == "wrong-runtime"
     what = "" if is_exact else f"{lacks}: it is not in {problem.spec.get('image') or 'its image'}"
-    return fault.finding(what, _or_roll_back(fault, fault.fix()))
+    return fault.finding(what, _or_roll_back(fault, problem.advice(fault.kind.fix)))
 
 
 def _in_volumes(fault: Fault, file: str) -> tuple[str, str, Fix] | None:

@@ -7,15 +7,26 @@ from quorate.diagnose.advice.settings import correct_setting
 from quorate.diagnose.case import Case
 from quorate.diagnose.causes import CALLERS, cause
 from quorate.diagnose.cluster.autoscaling import scaled_up
-from quorate.diagnose.hypothesis import Assessment, Hypothesis
-from quorate.diagnose.logs.faults import Fault, complaints_about, fault_of, repeated, setting_named, shown
+from quorate.diagnose.hypothesis import Assessment, Depth, Hypothesis
+from quorate.diagnose.logs.faults import (
+    Fault,
+    complaints_about,
+    fault_of,
+    faults_of,
+    repeated,
+    server_fault,
+    setting_named,
+    shown,
+)
 from quorate.diagnose.logs.messages import own_frame
-from quorate.diagnose.network.complaints import repeated_error
+from quorate.diagnose.logs.problems import failing_without_reason
 from quorate.diagnose.network.settings import Setting, words_of
 from quorate.diagnose.pods.crashes import restarted_by_probe
 from quorate.diagnose.pods.probes import find_flaw, probe_of
 from quorate.diagnose.pods.states import waits_to_lead
 from quorate.diagnose.rollouts import configured_at, latest_changes, undo_patch
+from quorate.diagnose.workload import workload_of
+from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.kube.objects import containers_in, controller_of, name_of, status_of, uid_of
 from quorate.kube.pod import claim_names
@@ -48,7 +59,6 @@ def connection_stale(case: Case) -> Hypothesis | None:
 
 
 _POOL = r"pool.?(?:size|max)|pool$|max.*(?:conn|pool)|connection.*limit"
-_SLOTS = lazy_regex(r"(?i)\b(?:connections?|slots?|clients|sessions?)\b")
 _SHARED = 0.9
 """The part of a server's connections that its callers may share: the rest is for its administrators."""
 
@@ -57,9 +67,9 @@ _SHARED = 0.9
 def connections_exhausted(case: Case) -> Hypothesis | None:
     """A server takes no further connection, because its clients hold all that it allows."""
     # Its clients may only notice that their connections are closed.
-    own = (Fault(case, p, case) for p in repeated(case, "too-many-connections", times=5) if p.phrase.servers)
+    own = (p for p in repeated(case, "too-many-connections", times=5) if p.message.lines_after <= 12)
     fault = fault_of(case, "too-many-connections") or next(
-        (f for f in own if f.problem.message.lines_after <= 12), None
+        (Fault(case, p, case) for p in own if p.phrase.servers), None
     )
     if fault is None:
         return _by_numbers(case)
@@ -73,7 +83,7 @@ def connections_exhausted(case: Case) -> Hypothesis | None:
         for c, pool in callers
         if limit and pool is not None and pool.container and _number(pool) > share
     ]
-    return fault.finding(f"{fault.what}{_demand(callers)}", fault.fix(*steps))
+    return fault.finding(f"{fault.what}{_demand(callers)}", fault.fix(*steps), [fault.server, *(c for c, _ in callers)])
 
 
 def _callers(server: Case) -> list[tuple[Case, Setting | None]]:
@@ -90,23 +100,24 @@ def _number(setting: Setting | None) -> int:
 def _demand(callers: list[tuple[Case, Setting | None]]) -> str:
     text = ""
     for caller, pool in callers[:3]:
-        each = f"want up to {pool.value} connections each ({pool.key})" if pool and _number(pool) else "call it"
+        each = f", with up to {pool.value} connections each ({pool.key})" if pool and _number(pool) else ""
         scaled = scaled_up(caller)
         before = f" (scaled up from {scaled[0]} {caller.age(scaled[2])} ago)" if scaled else ""
-        text += f"; {plural(caller.desired, 'pod')} of {caller.label}{before} {each}"
+        text += f"; {caller.label} calls it from {plural(caller.desired, 'pod')}{before}{each}"
     return text
 
 
 def _by_numbers(case: Case) -> Hypothesis | None:
-    """Find it where the words are unknown: an error speaks of connections, and the pools want more than the server takes."""
-    kind = KIND_ENTRIES["too-many-connections"]
-    error = repeated_error(case.evidence, case.obj, _SLOTS.search) if not fault_of(case, *KIND_ENTRIES) else None
-    for server in map(case.other, case.called_servers()) if error else ():
+    """Find it where the words are unknown: it fails, and the pools want more than the server takes."""
+    kind, pods = KIND_ENTRIES["too-many-connections"], failing_without_reason(case)
+    lines = [w.text for pod in pods[:1] for w in case.log_of(pod)[-3:] if "connection" in w.text.lower()]
+    for server in map(case.other, case.called_servers()) if lines else ():
         limit, callers = setting_named(server, kind.settings), _callers(server)
-        if error and limit and 0 < _number(limit) < sum(c.desired * _number(pool) for c, pool in callers):
-            sentence = f"{server.label} takes no more than {limit.value} connections{_demand(callers)}"
-            assessment = Assessment(server, case).suggests(shown(limit), limit.holder).suggests(error)
-            return assessment.finding(sentence, Fix(kind.fix, risk=kind.risk))
+        if limit and 0 < _number(limit) < sum(c.desired * _number(pool) for c, pool in callers):
+            assessment = Assessment(server, case).suggests(
+                f"its log says: {lines[-1][:300]}", f"log of {pods[0].label}"
+            )
+            return assessment.finding(f"{shown(limit)}{_demand(callers)}", Fix(kind.fix, risk=kind.risk))
     return None
 
 
@@ -245,44 +256,45 @@ def lock_held(case: Case) -> Hypothesis | None:
 
     Replicas of a database that share one claim wait for that of their data directory, which manifests alone already show.
     """
-    fault = fault_of(case, "locked")
+    fault = fault_of(case, "locked") or server_fault(case, "locked")
     if claim := _shared_data(case, fault):
         return _one_directory(case, fault, claim)
     if fault is None:
         return _behind_old_leader(case)
     pod, process = _holder(fault)
-    who = f"{pod} ({process})" if pod and process else pod or process or fault.problem.named("holder")
     if not pod and fault.problem.phrase.meaning:
         return fault.finding()
-    fix = fault.fix(case.show_logs(pod, all_containers=True) if pod else case.show("pods,jobs", o="wide"))
-    if case.kind == "Deployment" and case.strategy != "Recreate" and pod in {p.name for p in case.outdated}:
+    name = name_of(pod) if pod else ""
+    who = f"{name} ({process})" if name and process else name or process or fault.problem.named("holder")
+    fix = fault.fix(case.show_logs(name, all_containers=True) if pod else case.show("pods,jobs", o="wide"))
+    if case.kind == "Deployment" and case.strategy != "Recreate" and name in {p.name for p in case.outdated}:
         fix = _recreate(case)
-    what = f"container {fault.problem.container} waits for a lock that {who or 'another process'} holds"
+    waiter = "its clients wait" if fault.server is case else f"container {fault.problem.container} waits"
+    blamed = [workload_of(case.evidence, pod), pod] if pod else []
     # What it cannot do while it waits, such as to migrate, follows from the lock.
-    return fault.finding(what, fix, [case, f"Pod/{pod}" if pod else None], depth="origin" if who else None)
+    depth: Depth | None = "origin" if who else None
+    return fault.finding(f"{waiter} for a lock that {who or 'another process'} holds", fix, blamed, depth=depth)
 
 
-def _holder(fault: Fault) -> tuple[str, str]:
-    """Return the pod that has the lock and its process in the server; "" for what is not known."""
+def _holder(fault: Fault) -> tuple[Obj | None, str]:
+    """Return the pod that has the lock, and its process in the server."""
     case, problem, name = fault.client, fault.problem, fault.problem.named("holder")
     served = fault.server.pods if fault.server else []
     others = [p for p in case.listed("pods") if name_of(p) not in {q.name for q in (*problem.pods, *served)}]
     lines = [w.text for pod in served for c in pod.containers for w in case.log_of(pod, c["name"])]
     number = name if name.isdecimal() else next((m[1] for w in reversed(lines) if (m := _HOLDS.search(w))), "")
-    if number:
-        said = re.compile(rf"(?i)\b(?:pid|process|backend|thread|session)\D{{0,12}}{number}\b")
-        found = (
-            p
-            for p in others
-            for c in containers_in(p["spec"])
-            if any(map(said.search, case.evidence.log(p, c["name"])))
-        )
+    if fault.server is not None and (number or not name):
+        said = re.compile(rf"(?i)\b(?:pid|process|backend|thread|session)\D{{0,12}}{number or '(?!)'}\b")
+        found = [p for p in others if any(map(said.search, case.evidence.log(p, p["spec"]["containers"][0]["name"])))]
+        # Who holds it does not wait: it may be the only running caller without a complaint.
+        quiet = [c for c, _ in _callers(fault.server) if c.in_stage("ready") and not faults_of(c)]
+        found += [c.in_stage("ready")[0].pod for c in quiet if len(quiet) == 1]
     elif name:
-        found = (p for p in others if f"{name_of(p)}-".startswith(f"{name}-"))
+        found = [p for p in others if f"{name_of(p)}-".startswith(f"{name}-")]
     else:
         claims = {*claim_names(problem.first.pod)}
-        found = (p for p in others if claims & {*claim_names(p)} and status_of(p).get("phase") == "Running")
-    return next(map(name_of, found), ""), f"process {number}" if number else ""
+        found = [p for p in others if claims & {*claim_names(p)} and status_of(p).get("phase") == "Running"]
+    return next(iter(found), None), f"process {number}" if number else ""
 
 
 def _recreate(case: Case) -> Fix:

@@ -12,7 +12,7 @@ from quorate.diagnose.hypothesis import Assessment, Hypothesis, most_certain
 from quorate.diagnose.logs.faults import Fault, complaints_about, fault_of, faults_of, repeated
 from quorate.diagnose.logs.problems import logged, logged_problems
 from quorate.diagnose.network.calls import Call, is_awaited, is_outside, pod_serving, servers_called, uses_host_network
-from quorate.diagnose.network.complaints import complaint_about, hint_about
+from quorate.diagnose.network.complaints import complaint_about
 from quorate.diagnose.network.servers import runs
 from quorate.diagnose.pods.containers import volatile_place
 from quorate.diagnose.rollouts import TemplateChange, latest_changes, newest, undo_patch
@@ -52,7 +52,6 @@ def server_unavailable(case: Case) -> Hypothesis | None:
 def _along(case: Case, call: Call) -> Hypothesis | None:
     assert call.service is not None
     complaint = complaint_about(case.evidence, case.obj, call, *_UNSERVED)
-    hint = hint_about(case.evidence, case.obj, call) if complaint is None else None
     service = ObjectRef("Service", call.namespace, call.name)
     server = next((ObjectRef.of(s) for s in case.servers_of(call.service) if s is not case.obj), service)
     is_needed = is_awaited(case.evidence, case.obj, call) and call.service["spec"].get("selector")
@@ -60,8 +59,6 @@ def _along(case: Case, call: Call) -> Hypothesis | None:
     waits, assessment = case.in_stage("unready", "crashing", "init"), Assessment()
     if complaint is not None:
         assessment.proves(complaint)
-    elif hint is not None:
-        assessment.suggests(hint)
     elif not waits or (not is_down and logged_problems(case)):
         return None
     elif not is_down:
@@ -70,7 +67,7 @@ def _along(case: Case, call: Call) -> Hypothesis | None:
     assessment.suggests(f"{call.where} says {call.text}{down}", service.label)
     # The Service comes first: a wrong port there explains why ready pods are not reached. Else they may fail themselves.
     return assessment.finding(
-        f"{case.label} {'fails in what it asks of' if hint and not is_down else 'does not reach'} {call.text}",
+        f"{case.label} does not reach {call.text}",
         objects=[case, (server if is_down else service).label],
         caused_by=server,
         suspect=None if is_down else service,
@@ -143,8 +140,8 @@ def _since_the_change(fault: Fault, server: Case) -> Hypothesis | None:
     changes = [c for c in latest_changes(server) if _can_cause(c, problem.kind)]
     is_older = fault.client is server or (_revised_at(fault.client) or since) < since
     is_soon = first is None or since - MINUTE <= first <= since + 2 * HOUR or problem.log[0].text == problem.text
-    if not changes or not is_older or not is_soon:
-        return None
+    if not changes or not is_older or not is_soon or server.unhealthy_pods:
+        return None  # Of a server that fails itself, its own log says more.
     keep = fault.fill("If {server} is to stay as it is, adapt {client} to it, or make there what that needs")
     is_database = runs(server.obj, problem.phrase.servers)
     lost = next(filter(None, map(volatile_place, server.pods)), "") if is_database else ""

@@ -57,6 +57,13 @@ class Fault:
             return self.server and setting_named(self.server, self.kind.settings)
         return setting_named(self.client, self.kind.settings)
 
+    @cached_property
+    def echo(self) -> LoggedProblem | None:
+        """What the server itself says of it. It often knows more than its client."""
+        if self.server is None or self.server is self.client:
+            return None
+        return next(repeated(self.server, self.problem.kind, times=1), None)
+
     def fill(self, text: str) -> str:
         """Return a text of its kind with the names of client, server and user."""
         problem, user = self.problem, self.problem.named("user")
@@ -92,10 +99,8 @@ class Fault:
         out = problem.assess()
         if self.client.obj is not self.case.obj:
             out = Assessment().add(out.strength, _quote(problem), problem.where, problem.message.since)
-        if self.server is not None and self.server is not self.client:
-            own = next(repeated(self.server, problem.kind, times=1), None)
-            if own is not None:
-                out.notes(_quote(own), own.where, own.message.since)
+        if self.echo is not None:
+            out.notes(_quote(self.echo), self.echo.where, self.echo.message.since)
         if self.setting is not None and self.setting.value:
             out.notes(shown(self.setting), self.setting.holder)
         for side in dict.fromkeys(filter(None, (self.client, self.server))):
@@ -141,6 +146,13 @@ def fault_of(case: Case, *kinds: str) -> Fault | None:
     own = next((f for f in faults_of(case) if f.problem.kind in kinds), None)
     at_server = [kind for kind in kinds if KIND_ENTRIES[kind].about == "server"]
     return own or next(iter(complaints_about(case, *at_server)), None)
+
+
+def server_fault(server: Case, kind: str) -> Fault | None:
+    """Return what a server keeps saying, if it or its clients are in trouble: they may only notice that requests fail."""
+    problem = next(repeated(server, kind, times=3), None)
+    suffers = problem and (server.in_stage("unready") or complaints_about(server, *KIND_ENTRIES))
+    return Fault(server, problem, server if KIND_ENTRIES[kind].about else None) if problem and suffers else None
 
 
 def faults_of(case: Case) -> list[Fault]:

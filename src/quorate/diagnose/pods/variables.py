@@ -4,7 +4,6 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.network.settings import pod_spec
 from quorate.kube import Obj
 from quorate.kube.objects import WORKLOADS, command_words, name_of
 from quorate.kube.regexes import lazy_regex
@@ -98,49 +97,27 @@ def _given(evidence: Evidence, namespace: str, container: Obj) -> set[str] | Non
 
 
 def correction(case: Case, found: Unexpanded) -> Step | None:
-    """Return the command that moves the variable before the one that refers to it, names the right one, or sets it first; None if there is none."""
-    if case.kind not in WORKLOADS:
-        return None
-    for field in ("containers", "initContainers"):
-        for i, spec in enumerate(pod_spec(case.obj).get(field) or ()):
-            if spec["name"] == found.container:
-                place = f"/spec/template/spec/{field}/{i}"
-                patch = (
-                    _move(spec, place, found)
-                    if found.later
-                    else _rename(spec, place, found) or _set(spec, place, found)
-                )
-                return Patch(case.ref, patch, "json") if patch else None
+    """Return the patch that moves the variable before the one that refers to it, names the right one, or sets it first."""
+    for field in ("containers", "initContainers") if case.kind in WORKLOADS else ():
+        for i, spec in enumerate(case.pod_spec.get(field) or ()):
+            if spec["name"] == found.container and (patch := _patch(spec, f"/spec/template/spec/{field}/{i}", found)):
+                return Patch(case.ref, patch, "json")
     return None
 
 
-def _move(spec: Obj, place: str, found: Unexpanded) -> list[Obj]:
+def _patch(spec: Obj, place: str, found: Unexpanded) -> list[Obj]:
     variables = spec.get("env") or []
-    names = [v["name"] for v in variables]
-    if not {found.name, found.variable} <= {*names}:
-        return []
-    old, to = names.index(found.name), names.index(found.variable)
-    if "$(" in str(variables[old].get("value") or ""):
-        old, to = to, old  # What it refers to itself has to stay above it.
-    return [
-        {"op": "test", "path": f"{place}/env/{old}/name", "value": names[old]},
-        {"op": "move", "from": f"{place}/env/{old}", "path": f"{place}/env/{to}"},
-    ]
-
-
-def _rename(spec: Obj, place: str, found: Unexpanded) -> list[Obj]:
-    texts = spec.get(found.field) or []
-    if not found.meant or found.index >= len(texts):
-        return []
-    present = texts[found.index].get("value") if found.variable else texts[found.index]
-    if present != found.text:
-        return []
-    path = f"{place}/{found.field}/{found.index}{'/value' if found.variable else ''}"
-    return [{"op": "replace", "path": path, "value": found.text.replace(f"$({found.name})", f"$({found.meant})")}]
-
-
-def _set(spec: Obj, place: str, found: Unexpanded) -> list[Obj]:
-    variable = {"name": found.name, "value": VALUE}
-    if not spec.get("env"):
-        return [{"op": "add", "path": f"{place}/env", "value": [variable]}]
-    return [{"op": "add", "path": f"{place}/env/0", "value": variable}]
+    names, texts = [v["name"] for v in variables], [v.get("value") for v in variables]
+    if (texts if found.variable else spec.get(found.field) or [])[found.index :][:1] != [found.text]:
+        return []  # The template has changed since the pod was made.
+    if found.later and found.name in names:
+        old, to = names.index(found.name), found.index
+        if "$(" in str(texts[old]):
+            old, to = to, old  # What it refers to itself has to stay above it.
+        test = {"op": "test", "path": f"{place}/env/{old}/name", "value": names[old]}
+        return [test, {"op": "move", "from": f"{place}/env/{old}", "path": f"{place}/env/{to}"}]
+    if found.meant:
+        path = f"{place}/{found.field}/{found.index}{'/value' if found.variable else ''}"
+        return [{"op": "replace", "path": path, "value": found.text.replace(f"$({found.name})", f"$({found.meant})")}]
+    new = {"name": found.name, "value": VALUE}
+    return [{"op": "add", "path": f"{place}/env{'/0' if names else ''}", "value": new if names else [new]}]

@@ -17,14 +17,14 @@ refused:
     Check that the server runs, that it listens on this port, and that no NetworkPolicy or firewall is between them
   about: call
   says: "{client} cannot connect to {server}"
-  changes: 'port|bind|listen|address|auth|pass|tls|ssl|protected|secur'
+  changes: 'port|bind|listen|address|auth|pass|tls|ssl|protected|secur(?!ityContext)'
 unresolved:
   meaning: DNS lookup failed
 login-denied:
   meaning: authentication failed
   about: call
   says: "{server} refuses the login of {user}"
-  changes: 'auth|pass|pwd|user|acl|secur|cred|login|secret|token|\bimage\b'
+  changes: 'auth|pass|pwd|(?<!runAs)user|acl|secur(?!ityContext)|cred|login|secret|token|\bimage\b'
   fix: >-
     Find out whether the password of {user} was changed in {server} or where {client} takes it from, correct the one
     that is wrong, and restart {client}. Most databases read their password only when they start with an empty volume:
@@ -44,7 +44,7 @@ no-privilege:
   meaning: permission denied by a server
   about: server
   says: "{server} lets {client} in, but the rights of {user} do not suffice"
-  changes: 'auth|pass|pwd|user|acl|secur|cred|login|secret|token|\bimage\b'
+  changes: 'auth|pass|pwd|(?<!runAs)user|acl|secur(?!ityContext)|cred|login|secret|token|\bimage\b'
   fix: >-
     Grant {user} the right in {server}. Which rights it may have is for the owner of the data to decide
   risk: nothing has to be restarted
@@ -54,8 +54,9 @@ too-many-connections:
   says: "{server} takes no further connections"
   settings: 'max.?(?:user.|client.|incoming.?)?conn|max.?client|connection.?limit'
   fix: >-
-    Let each pod open fewer connections and close idle ones, run fewer pods (with an autoscaler, lower its maxReplicas),
-    or put a pooler between them; or let the server take more, if its memory suffices for that
+    See at the server who holds them: restart a client that holds far more than it needs. Else let each pod open fewer
+    and close idle ones, run fewer pods (with an autoscaler, lower its maxReplicas), or put a pooler between them; or
+    let the server take more, if its memory suffices for that
   risk: a server that takes more connections may have to be restarted, which ends the present ones
 pool-empty:
   meaning: its connection pool is exhausted
@@ -110,6 +111,8 @@ full:
 certificate:
   meaning: a certificate has expired, or has the wrong name or an unknown authority
   about: call
+  says: the certificate of {server} is not accepted
+  fix: See until when and for which names it is valid, and whether {client} knows the authority that signed it
   risk: "do not turn the verification off: then anybody can answer in the server's place"
 tls-mismatch:
   meaning: "TLS mismatch: only one side uses TLS"
@@ -175,7 +178,8 @@ locked:
   meaning: another process holds a lock
   about: call
   fix: >-
-    Find out who has the lock and whether it still works. If it does, let it finish; if it hangs, end it; if it is gone,
+    Find out who has the lock and whether it still works. If it does, let it finish; if it hangs or sits idle in a
+    transaction, end it; if it is gone,
     release its lock where it is kept
   risk: a lock that is taken from a process at work can damage the data
 old-data:
@@ -259,6 +263,7 @@ too-large:
   advice: >-
     Raise the limit where the message comes from, such as nginx.ingress.kubernetes.io/proxy-body-size or
     proxy-buffer-size of an Ingress
+  about: call
 unreadable-record:
   meaning: it is stuck on an unreadable record of a queue or topic
   advice: Look at that record, and have it put aside, or skip this one record
@@ -356,6 +361,7 @@ no-room:
 too-slow:
   meaning: its processing exceeds a timeout
   advice: Let it do less at a time, or give it more time, and find out what it waits for
+  about: call
 no-identity:
   meaning: cloud IAM denies its service account
   says: the cloud does not let {client} in

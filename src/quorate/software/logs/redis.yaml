@@ -150,7 +150,7 @@ phrases:
   risk: 'no CLUSTER RESET, and delete no nodes.conf: it says which member has which slots'
   examples: 'cluster_state:fail'
 - kind: read-only
-  pattern: "READONLY You can't write against a read only (?:replica|slave)"
+  pattern: "You can't write against a read only (?:replica|slave)"
   meaning: 'it writes to a copy: the Service that it calls sends to all members, not only to the master'
   advice: 'Let the client ask Sentinel for the master (port 26379), or call a Service that has only the master behind it: in most charts that ends in -master, for redis-ha it is the one of haproxy'
   risk: 'do not set replica-read-only to no: such writes are lost'
