@@ -11,7 +11,14 @@ from quorate.diagnose.causes import cause
 from quorate.diagnose.cluster.admission import full_count
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.logs.faults import Fault, fault_of, faults_of, named_setting, shown
-from quorate.diagnose.logs.problems import TOKEN, failing_without_reason, read_without_value, without_token
+from quorate.diagnose.logs.problems import (
+    SOURCE_LINE,
+    TOKEN,
+    LoggedProblem,
+    failing_without_reason,
+    read_without_value,
+    without_token,
+)
 from quorate.diagnose.network.settings import Setting, words_of
 from quorate.diagnose.pods.configuration import (
     RESOURCES,
@@ -31,6 +38,7 @@ from quorate.model.command import VALUE, kubectl, placeholder
 from quorate.model.components import operator_down
 from quorate.model.external_owners import owner_of_object
 from quorate.model.fix import Fix, Manual, ObjectRef, Patch, Step, set_env
+from quorate.model.logs.messages import LogMessage
 from quorate.model.operator_status import complaints
 from quorate.model.pod_state import PodState
 from quorate.model.redaction import may_be_secret
@@ -239,8 +247,24 @@ def setting_wrong(case: Case) -> Hypothesis | None:
     if read is not None and (found := _misspelt(Fault(case, read))) is not None:
         return found
     if fault is None:
-        return None
+        return _named_at_its_end(case)
     return _missing(fault) if fault.problem.kind == "missing-setting" else _invalid(fault)
+
+
+_VARIABLE = lazy_regex(r"\b(?!ERR|E_)[A-Z][A-Z0-9]*(?:_[A-Z0-9]+)+\b")
+_IS_UNSET = lazy_regex(r"(?i)(?=.*\b(?:setting|config|env))(?=.*\b(?:undefined|missing|required|not set|unset)\b)")
+
+
+def _named_at_its_end(case: Case) -> Hypothesis | None:
+    """Find a variable that it is not given in its last words, also in fields of a structured line beside the message."""
+    for pod in (p for p in failing_without_reason(case) if p.stage == "crashing"):
+        lines = case.evidence.log(pod.pod, pod.container, True) or case.evidence.log(pod.pod, pod.container)
+        given = {s.key for s in case.settings} | {r.variable for r in config_references(pod.pod)}
+        for line in filter(_IS_UNSET.match, lines[-2:]):
+            for name in (name for name in _VARIABLE.findall(line) if name not in given):
+                message = LogMessage("missing-setting", case.log_of(pod)[-1].text, SOURCE_LINE, {"variable": name})
+                return _missing(Fault(case, LoggedProblem(case, [pod], pod.container, message, decides=False)))
+    return None
 
 
 def _invalid(fault: Fault) -> Hypothesis | None:

@@ -62,7 +62,9 @@ class Fault:
         """What the server itself says of it. It often knows more than its client."""
         if self.server is None or self.server is self.client:
             return None
-        return next(repeated(self.server, self.problem.kind, times=1), None)
+        kind, phrase = self.problem.kind, self.problem.phrase
+        said = (p for k in (kind, "tls-mismatch") for p in repeated(self.server, k, times=1))  # See `_reread`.
+        return next((p for p in said if p.kind == kind or phrase.names_in(p.text) is not None), None)
 
     def fill(self, text: str) -> str:
         """Return a text of its kind with the names of client, server and user."""
