@@ -49,7 +49,7 @@ class Kind(NamedTuple):
     meaning: str
     advice: str = ""
     about: str = ""
-    says: str = ""
+    summary: str = ""
     settings: str = ""
     changes: str = ""
     fix: str = ""

@@ -48,12 +48,12 @@ def api_access_refused(case: Case) -> Hypothesis | None:
     sentence = (
         f"{fault.problem.state}: service account {refused.account} may not {refused.verb} {refused.resource} in {place}"
     )
-    assessment, objects = fault.assess(), [case, *fault.problem.pods, f"ServiceAccount/{refused.account}"]
+    assessment, objects = fault.assess(), [case.label, *fault.problem.labels, f"ServiceAccount/{refused.account}"]
     found = access_fault(case.evidence, refused)
     if found is None:
         return assessment.finding(sentence, grant_advice(refused), objects)
     assessment.proves(found.text, found.label)
-    objects = [found.label, *objects, *case.pods]
+    objects = [found.label, *objects, *(pod.label for pod in case.pods)]
     return assessment.finding(f"{sentence}: {found.text}", found.fix, objects, depth="origin")
 
 
@@ -98,9 +98,11 @@ def certificate_refused(case: Case) -> Hypothesis | None:
         return refusing_server(case, HANDSHAKES)
     if fault.problem.phrase.advice:
         return fault.finding()
-    said, server = f"{fault.problem.text} {fault.echo.text if fault.echo else ''}", fault.server
-    known = ((f"the certificate of {{server}} {r}", s) for pattern, r, s in _REASONS if re.search(pattern, said, re.I))
-    what, summary = map(fault.fill, next(known, (fault.kind.says, fault.kind.fix)))
+    message, server = f"{fault.problem.text} {fault.echo.text if fault.echo else ''}", fault.server
+    known = (
+        (f"the certificate of {{server}} {r}", s) for pattern, r, s in _REASONS if re.search(pattern, message, re.I)
+    )
+    what, summary = map(fault.fill, next(known, (fault.kind.summary, fault.kind.fix)))
     secret = next((r for r in _secrets(server) if not r.variable and _CERTIFICATE.search(r.name + r.where)), None)
     if server is None or secret is None:
         return fault.finding(what, Fix(summary, (_handshake(fault),), fault.kind.risk))

@@ -9,7 +9,7 @@ from quorate.diagnose.advice.steps import edit_by_hand
 from quorate.diagnose.case import LONG_RUNNING_KINDS, Case, clause, names
 from quorate.diagnose.causes import cause
 from quorate.diagnose.cluster.admission import full_count
-from quorate.diagnose.hypothesis import Assessment, Hypothesis
+from quorate.diagnose.hypothesis import Assessment, Hypothesis, Strength
 from quorate.diagnose.logs.faults import Fault, fault_of, faults_of, named_setting, shown
 from quorate.diagnose.logs.problems import (
     SOURCE_LINE,
@@ -51,8 +51,8 @@ def config_error(case: Case) -> Hypothesis | None:
     if not (pods := case.in_stage("config")):
         return None
     pod = pods[0]
-    said = f"{clause(pods, 'waits')} with {pod.reason}: {pod.message or 'no message'}"
-    assessment = Assessment(*pods).proves(said, f"{pod.status_path}.state.waiting", pod.since)
+    message = f"{clause(pods, 'waits')} with {pod.reason}: {pod.message or 'no message'}"
+    assessment = Assessment(*pods).proves(message, f"{pod.status_path}.state.waiting", pod.since)
     if not pod.message:
         assessment.missing("the kubelet does not say what is wrong; usually a ConfigMap, Secret or key is missing")
     meaning = case.meaning_of(pod.message)
@@ -92,15 +92,15 @@ _NO_KEY = lazy_regex(r".*(?:couldn't find key (\S+) in (ConfigMap|Secret) \S+?/(
 def _broken_reference(case: Case, lacks: str) -> Hypothesis | None:
     """Find pods that wait for a ConfigMap, a Secret or a "key"."""
     waiting = case.in_stage("config", "creating", "init")
-    found = [(pod, ref, said) for pod in waiting for ref, said in _unresolved(case, pod, lacks)]
+    found = [(pod, ref, message) for pod in waiting for ref, message in _unresolved(case, pod, lacks)]
     if not found:
         return None
-    pod, ref, said = found[0]
+    pod, ref, message = found[0]
     pods = [*{p.name: p for p, r, _ in found if r.label == ref.label}.values()]
     assessment, config = Assessment(*pods, ref.label), ref.find(case)
     what = f"{ref.holder} {ref.name} " + (f"has no key {ref.key}" if lacks == "key" else "does not exist")
-    if said:
-        assessment.proves(said, f"{pod.label} ({pod.reason or 'FailedMount'})", pod.since)
+    if message:
+        assessment.proves(message, f"{pod.label} ({pod.reason or 'FailedMount'})", pod.since)
     if config is not None and (lacks != "key" or ref.key in keys_of(config)):
         assessment.contradicts("it is there by now: the kubelet's next try should find it")
     elif config is not None:
@@ -125,12 +125,12 @@ def _broken_reference(case: Case, lacks: str) -> Hypothesis | None:
 def _unresolved(case: Case, pod: PodState, lacks: str) -> Iterator[tuple[ConfigReference, str]]:
     """Yield the references for which a pod waits: first those that the kubelet reports, with its words."""
     events = case.events_of(pod.pod, "FailedMount", "Failed")[-3:] if pod.stage == "creating" or not pod.message else []
-    said = "\n".join([pod.message, *(e.message for e in events)])
+    message = "\n".join([pod.message, *(e.message for e in events)])
     needed = [r for r in config_references(pod.pod) if r.name and not r.optional]
-    for m in _NO_KEY.finditer(said) if lacks == "key" else ():
+    for m in _NO_KEY.finditer(message) if lacks == "key" else ():
         stated = [ConfigReference(m[2], m[3], m[1])] if m[1] else [r for r in needed if r.key == m[4]]
         yield from ((ref, m[0]) for ref in stated)
-    for m in (m for m in _NO_OBJECT.finditer(said) if m[1].lower() == lacks.lower()):
+    for m in (m for m in _NO_OBJECT.finditer(message) if m[1].lower() == lacks.lower()):
         # A text may lack the part of the spec that refers to it.
         untold = [ConfigReference(lacks, m[2])] if is_from_text(pod.pod) else []
         yield from ((ref, m[0]) for ref in (*needed, *untold) if (ref.holder, ref.name) == (lacks, m[2]))
@@ -200,9 +200,9 @@ def setting_changed(case: Case) -> Hypothesis | None:
     for fault in (f for f in faults_of(case) if f.kind.advice and f.problem.kind not in ("refused", "no-leader")):
         problem = fault.problem
         changes = changes_before(case, problem.message.first_at or case.now)
-        said = f"{problem.text} {problem.message.meaning}".lower()
+        message = f"{problem.text} {problem.message.meaning}".lower()
         for change in latest_changes(case) if any(c.holder == case.label for c in changes) else ():
-            is_meant = any(w in said for w in words_of(change.what) if not _ANY.fullmatch(w))
+            is_meant = any(w in message for w in words_of(change.what) if not _ANY.fullmatch(w))
             if is_meant and change.what.startswith("variable ") and not is_raised_limit(problem.kind, change):
                 return fault.finding("", _take_back(fault, change), [case], because=f"its last revision {change.text}")
     pods = [p for p in failing_without_reason(case) if p.stage == "crashing"]
@@ -263,7 +263,8 @@ def _named_at_its_end(case: Case) -> Hypothesis | None:
         for line in filter(_IS_UNSET.match, lines[-2:]):
             for name in (name for name in _VARIABLE.findall(line) if name not in given):
                 message = LogMessage("missing-setting", case.log_of(pod)[-1].text, SOURCE_LINE, {"variable": name})
-                return _missing(Fault(case, LoggedProblem(case, [pod], pod.container, message, decides=False)))
+                found = _missing(Fault(case, LoggedProblem(case, [pod], pod.container, message, decides=True)))
+                return found and replace(found, strength=Strength.INDICATION)
     return None
 
 

@@ -55,7 +55,7 @@ def connection_stale(case: Case) -> Hypothesis | None:
             return None
     fix = Fix(fault.fill(fault.kind.fix), fault.restart or (problem.log_command,))
     because = f"{server.label} is ready" if server is not None else ""
-    return fault.finding(fault.fill(fault.kind.says), fix, because=because, suspect=server and server.ref)
+    return fault.finding(fault.fill(fault.kind.summary), fix, because=because, suspect=server.ref if server else None)
 
 
 _POOL = r"pool.?(?:size|max)|pool$|max.*(?:conn|pool)|connection.*limit"
@@ -169,8 +169,8 @@ def connection_settings_differ(case: Case) -> Hypothesis | None:
     if fault is None or _is_of_its_probe(fault):
         return None
     client, server, is_demanded = fault.client, fault.server, _DEMANDS.search(fault.problem.text)
-    says = "{server} lets its clients in only with TLS, and {client} connects without" if is_demanded else ""
-    what = fault.fill(says or fault.kind.says)
+    summary = "{server} lets its clients in only with TLS, and {client} connects without" if is_demanded else ""
+    what = fault.fill(summary or fault.kind.summary)
     if server is not None and _server_changed_last(fault):
         setting = setting_named(server, fault.kind.settings)
         is_in_template = len(server.revisions) > 1 and (setting is None or setting.holder == server.label)
@@ -182,7 +182,7 @@ def connection_settings_differ(case: Case) -> Hypothesis | None:
         )
         because = f"{server.label} was changed last{f': {shown(setting)}' if setting else ''}"
         suspect = None if server is case else server.ref
-        return fault.finding(what, fix, [server, setting and setting.holder], because=because, suspect=suspect)
+        return fault.finding(what, fix, [server, setting.holder if setting else None], because=because, suspect=suspect)
     host = server.name if server is not None else fault.problem.named("host")
     for url in client.settings if fault.problem.kind == "tls-mismatch" else ():
         scheme = url.value.partition("://")[0]
@@ -194,7 +194,7 @@ def connection_settings_differ(case: Case) -> Hypothesis | None:
 
 
 def _server_changed_last(fault: Fault) -> bool:
-    client_at, server_at = configured_at(fault.client), fault.server and configured_at(fault.server)
+    client_at, server_at = configured_at(fault.client), configured_at(fault.server) if fault.server else None
     return client_at is not None and server_at is not None and server_at > client_at
 
 
@@ -217,12 +217,12 @@ def timeout_too_short(case: Case) -> Hypothesis | None:
     for pod in case.in_stage("ready", "unready", "crashing")[:2] if setting else ():
         lines = [w for c in pod.containers for w in lasting_lines(case.log_of(pod, c["name"]), _TIMED_OUT)]
         if setting and lines:
-            text, said = f"{setting.where} is {setting.value}", lines[-1].text[:300]
+            text, message = f"{setting.where} is {setting.value}", lines[-1].text[:300]
             assessment = Assessment(setting.holder, case).suggests(text, setting.holder)
-            assessment.suggests(f"its log says: {said}", f"log of {pod.label}")
+            assessment.suggests(f"its log says: {message}", f"log of {pod.label}")
             old = next((c.old for c in latest_changes(case) if c.what == f"variable {setting.key}"), "")
             fix = correct_setting(case, setting, setting.value, old if _DURATION.fullmatch(old) else "")
-            return assessment.finding(f"{case.label} gives up before its servers can answer, as {text}: {said}", fix)
+            return assessment.finding(f"{case.label} gives up before its servers can answer, as {text}: {message}", fix)
     return None
 
 
@@ -284,8 +284,10 @@ def _holder(fault: Fault) -> tuple[Obj | None, str]:
     lines = [w.text for pod in served for c in pod.containers for w in case.log_of(pod, c["name"])]
     number = name if name.isdecimal() else next((m[1] for w in reversed(lines) if (m := _HOLDS.search(w))), "")
     if fault.server is not None and (number or not name):
-        said = re.compile(rf"(?i)\b(?:pid|process|backend|thread|session)\D{{0,12}}{number or '(?!)'}\b")
-        found = [p for p in others if any(map(said.search, case.evidence.log(p, p["spec"]["containers"][0]["name"])))]
+        process = re.compile(rf"(?i)\b(?:pid|process|backend|thread|session)\D{{0,12}}{number or '(?!)'}\b")
+        found = [
+            p for p in others if any(map(process.search, case.evidence.log(p, p["spec"]["containers"][0]["name"])))
+        ]
         # Who holds it does not wait: it may be the only running caller without a complaint.
         quiet = [c for c, _ in _callers(fault.server) if c.in_stage("ready") and not faults_of(c)]
         found += [c.in_stage("ready")[0].pod for c in quiet if len(quiet) == 1]
@@ -355,5 +357,5 @@ def _one_directory(case: Case, fault: Fault | None, claim: str) -> Hypothesis | 
     sentence = (
         f"{case.label} cannot run {case.desired} pods: {text}, and only one server at a time can use a data directory"
     )
-    objects = [case, f"PersistentVolumeClaim/{claim}"]
+    objects = [case.label, f"PersistentVolumeClaim/{claim}"]
     return assessment.finding(sentence, fix, objects, title="Its replicas share one data directory")

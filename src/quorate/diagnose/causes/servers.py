@@ -156,7 +156,7 @@ def _since_the_change(fault: Fault, server: Case) -> Hypothesis | None:
     assessment.suggests(f"{problem.first.name} says: {problem.text[:300]}", problem.where, first)
     assessment.suggests(f"its last revision {what}", f"revisions of {server.label}", since)
     return assessment.finding(
-        f"{server.label} {what} {server.age(since)} ago, and since then {fault.fill(fault.kind.says)}: {problem.text[:300]}",
+        f"{server.label} {what} {server.age(since)} ago, and since then {fault.fill(fault.kind.summary)}: {problem.text[:300]}",
         fix,
         caused_by=None if server is fault.case else server.ref,
     )
@@ -320,6 +320,8 @@ def _too_large(evidence: Evidence) -> Mapping[tuple[str, str], list[str]]:
             evidence, pod, container["name"], _LIMITS
         ):
             for text in (line.text for line in log_of(evidence, pod, container["name"])):
-                for key in {(h, name) for said, name in _LIMITS.items() if said in text for h in _HOST.findall(text)}:
+                for key in {
+                    (h, name) for message, name in _LIMITS.items() if message in text for h in _HOST.findall(text)
+                }:
                     found.setdefault(key, []).append(text)
     return found

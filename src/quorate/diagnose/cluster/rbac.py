@@ -114,7 +114,7 @@ def _unbound(evidence: Evidence, refused: RefusedAccess, bound: list[Obj]) -> Ac
         return None
     summary = f"Bind {label_of(role)} to service account {refused.account}. That holds at once: restart nothing"
     fix = Fix(summary, (_bind(role["kind"].lower(), name_of(role), refused),), RISK)
-    return AccessFault(label_of(role), f"{label_of(role)} allows it, but is bound to nobody", fix)
+    return AccessFault(label_of(role), f"{label_of(role)} allows it, but is bound to no account", fix)
 
 
 def _incomplete(own: list[Obj], refused: RefusedAccess) -> AccessFault | None:

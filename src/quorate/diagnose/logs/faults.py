@@ -54,7 +54,7 @@ class Fault:
         if self.server is not None and (file := named_file(self.server.settings, self.problem.text)):
             return file
         if self.kind.about == "server":
-            return self.server and setting_named(self.server, self.kind.settings)
+            return setting_named(self.server, self.kind.settings) if self.server else None
         return setting_named(self.client, self.kind.settings)
 
     @cached_property
@@ -63,8 +63,8 @@ class Fault:
         if self.server is None or self.server is self.client:
             return None
         kind, phrase = self.problem.kind, self.problem.phrase
-        said = (p for k in (kind, "tls-mismatch") for p in repeated(self.server, k, times=1))  # See `_reread`.
-        return next((p for p in said if p.kind == kind or phrase.names_in(p.text) is not None), None)
+        found = (p for k in (kind, "tls-mismatch") for p in repeated(self.server, k, times=1))  # See `_reread`.
+        return next((p for p in found if p.kind == kind or phrase.names_in(p.text) is not None), None)
 
     def fill(self, text: str) -> str:
         """Return a text of its kind with the names of client, server and user."""
@@ -80,7 +80,7 @@ class Fault:
     @property
     def what(self) -> str:
         """What is wrong, as exactly as the phrase or its kind says, with the setting."""
-        what = self.fill(self.kind.says or self.kind.meaning)
+        what = self.fill(self.kind.summary or self.kind.meaning)
         if self.problem.phrase.meaning:
             what = (f"at {self.server.label}, " if self.server is not None else "") + self.problem.message.meaning
         return f"{what} ({shown(self.setting)})" if self.setting is not None else what
@@ -132,7 +132,7 @@ class Fault:
         return assessment.finding(
             sentence if is_at_server else f"{problem.state}: {sentence}",
             fix or self.fix(),
-            [*blamed, self.setting and self.setting.holder, *sides, *problem.pods],
+            [*blamed, self.setting.holder if self.setting else None, *sides, *problem.pods],
             title=problem.title(),
             suspect=suspect,
             depth=depth,

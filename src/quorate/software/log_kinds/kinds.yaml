@@ -6,7 +6,7 @@
 # For diagnose/logs/faults.py, which follows a message to the object at fault:
 #
 # about     `call` if it is about a server that the program calls; `server` if that server is also where the remedy begins
-# says      the cause in a sentence, with {client}, {server} and {user}
+# summary   the cause in a sentence, with {client}, {server} and {user}
 # settings  a pattern for the names of the settings that decide it: the server's if it is about `server`, else the program's
 # changes   a pattern for the changes of a server that can make its clients say so
 # fix, risk what its cause advises, with the same names, where the phrase has no advice of its own
@@ -16,25 +16,25 @@ refused:
   advice: >-
     Check that the server runs, that it listens on this port, and that no NetworkPolicy or firewall is between them
   about: call
-  says: "{client} cannot connect to {server}"
+  summary: "{client} cannot connect to {server}"
   changes: 'port|bind|listen|address|auth|pass|tls|ssl|protected|secur(?!ityContext)'
 unresolved:
   meaning: DNS lookup failed
 login-denied:
   meaning: authentication failed
   about: call
-  says: "{server} refuses the login of {user}"
+  summary: "{server} refuses the login of {user}"
   changes: 'auth|pass|pwd|(?<!runAs)user|acl|secur(?!ityContext)|cred|login|secret|token|\bimage\b'
   fix: >-
     Find out whether the password of {user} was changed in {server} or where {client} takes it from, correct the one
     that is wrong, and restart {client}. Most databases read their password only when they start with an empty volume:
     if only the setting was changed, put the old password back, or give the user the new one in the database
-  risk: "a new volume would lose the data: do not delete the claim for this"
+  risk: "a new volume would lose the data: do not delete the PVC for this"
 signature:
   meaning: token signature verification failed
-  says: it refuses tokens, as they were signed with another key
+  summary: it refuses tokens, as they were signed with another key
   fix: >-
-    Compare the key that signs the tokens with the one that checks them, and restart whoever has read it before it was
+    Compare the key that signs the tokens with the one that checks them, and restart what has read it before it was
     changed
 forbidden:
   meaning: the Kubernetes API denies its service account (Forbidden)
@@ -43,7 +43,7 @@ forbidden:
 no-privilege:
   meaning: permission denied by a server
   about: server
-  says: "{server} lets {client} in, but the rights of {user} do not suffice"
+  summary: "{server} lets {client} in, but the rights of {user} do not suffice"
   changes: 'auth|pass|pwd|(?<!runAs)user|acl|secur(?!ityContext)|cred|login|secret|token|\bimage\b'
   fix: >-
     Grant {user} the right in {server}. Which rights it may have is for the owner of the data to decide
@@ -51,7 +51,7 @@ no-privilege:
 too-many-connections:
   meaning: too many connections to a server
   about: server
-  says: "{server} takes no further connections"
+  summary: "{server} takes no further connections"
   settings: 'max.?(?:user.|client.|incoming.?)?conn|max.?client|connection.?limit'
   fix: >-
     See at the server who holds them: restart a client that holds far more than it needs. Else let each pod open fewer
@@ -65,13 +65,13 @@ pool-empty:
 connection-gone:
   meaning: its connection was closed, and it does not reconnect
   about: call
-  says: it still uses a connection to {server} that was closed
+  summary: it still uses a connection to {server} that was closed
   fix: >-
     Restart {client}, not {server}: it does not connect again by itself. Its developers should let it reconnect
 gave-up:
   meaning: it has stopped retrying to connect
   about: call
-  says: it has stopped trying to connect to {server}
+  summary: it has stopped trying to connect to {server}
   fix: >-
     Restart {client}, not {server}: it does not connect again by itself. Its developers should let it reconnect
 leak:
@@ -81,7 +81,7 @@ leak:
     them back; a larger pool only delays it
 deadlock:
   meaning: thread deadlock
-  says: its threads wait for each other for ever
+  summary: its threads wait for each other for ever
   fix: >-
     Restart it: a deadlock does not end by itself. Its developers should take the locks in the same order everywhere
   risk: keep the thread dump in its log before the restart
@@ -94,13 +94,13 @@ read-only:
   advice: >-
     Let it write to the server that takes writes: the primary
   about: call
-  says: "{server} takes no writes of {client}"
+  summary: "{server} takes no writes of {client}"
   changes: 'replicaof|slaveof|read.?only'
 full:
   meaning: a server is out of memory or disk, and rejects writes
   advice: Give the server more memory or disk, and find out what fills it
   about: server
-  says: "{server} is full and refuses writes"
+  summary: "{server} is full and refuses writes"
   settings: '(?:^|[._-])(?:max[_-]?memory|memory[_-]limit|disk_free_limit(?:\.\w+)?|vm_memory_high_watermark(?:\.\w+)?|quota.backend.bytes)$'
   fix: >-
     Let it hold more, by its limit and the memory or disk below it, and find out what fills it: keys that never expire,
@@ -111,19 +111,19 @@ full:
 certificate:
   meaning: a certificate has expired, or has the wrong name or an unknown authority
   about: call
-  says: the certificate of {server} is not accepted
+  summary: the certificate of {server} is not accepted
   fix: See until when and for which names it is valid, and whether {client} knows the authority that signed it
   risk: "do not turn the verification off: then anybody can answer in the server's place"
 tls-mismatch:
   meaning: "TLS mismatch: only one side uses TLS"
   about: call
-  says: "{client} wants TLS, and {server} does not speak it on this port"
+  summary: "{client} wants TLS, and {server} does not speak it on this port"
   settings: '^(?!.*(?:cert|key|ca|store|crt|pem|password|cipher|file|path|dir)s?$).*(?:ssl|tls|secure_transport|encrypt|security[._]protocol)'
   fix: Let {client} connect in the way that {server} wants
 auth-method:
   meaning: the client does not support the server's authentication method
   about: call
-  says: "{server} and {client} have no login method in common"
+  summary: "{server} and {client} have no login method in common"
   settings: 'auth\w*[._-]?(?:method|plugin|mech)|sasl|password_encryption|scram|mechanism'
   fix: Let {client} log in in a way that {server} offers, or give it a newer driver
 no-leader:
@@ -167,12 +167,12 @@ missing-data:
   meaning: a database, table, topic or bucket does not exist
   advice: Create it, or correct its name where it is configured
   about: call
-  says: "{server} lacks the data that {client} asks for"
+  summary: "{server} lacks the data that {client} asks for"
   changes: '\bimage\b|database|(?:^|[ _-])db(?:$|[ _-])|init|schema|data|volume|mount|auto.?create'
 migration:
   meaning: a database migration is pending
   about: call
-  says: "{server} lacks the tables that {client} asks for"
+  summary: "{server} lacks the tables that {client} asks for"
   changes: '\bimage\b|database|(?:^|[ _-])db(?:$|[ _-])|init|schema|data|volume|mount|auto.?create'
 locked:
   meaning: another process holds a lock
@@ -222,11 +222,11 @@ read-only-files:
     volume; then delete the pod, so that it is mounted again
 missing-setting:
   meaning: a required setting, variable or key is missing
-  says: a setting is missing
+  summary: a setting is missing
   fix: Give it the setting that the log names
 invalid-setting:
   meaning: a flag, setting or configuration file is invalid
-  says: a setting is not valid
+  summary: a setting is not valid
   fix: Correct the setting that the log names
 missing-file:
   meaning: a file, library or module does not exist
@@ -253,7 +253,7 @@ too-many-requests:
   meaning: requests are rate-limited by a server
   advice: Wait until it is allowed again, and ask less often; a login or a higher limit may help
   about: server
-  says: "{server} refuses requests of {client}, as it allows only so many"
+  summary: "{server} refuses requests of {client}, as it allows only so many"
   settings: 'rps|qps|rate.?limit|limit.?rate|throttl|requests.?per'
   fix: >-
     Raise the limit, unless it is meant to protect the server: then let its clients ask less often
@@ -269,7 +269,7 @@ unreadable-record:
   advice: Look at that record, and have it put aside, or skip this one record
 key-refused:
   meaning: "a provider rejects its API key or token: expired, revoked or invalid"
-  says: a provider refuses the key of {client}
+  summary: a provider refuses the key of {client}
   fix: >-
     Make a new key at the provider, put it where {client} takes it from, and restart all that use it
   risk: "what has failed meanwhile may have to be repeated: delete no queue"
@@ -337,7 +337,7 @@ fixed-layout:
 other-release:
   meaning: client and server versions are incompatible
   about: call
-  says: the programs of {client} do not fit the version of {server}
+  summary: the programs of {client} do not fit the version of {server}
   changes: '\bimage\b'
   fix: Run it from an image whose client programs fit the version of the server
 unfinished:
@@ -364,7 +364,7 @@ too-slow:
   about: call
 no-identity:
   meaning: cloud IAM denies its service account
-  says: the cloud does not let {client} in
+  summary: the cloud does not let {client} in
   fix: >-
     Give its ServiceAccount an identity in the cloud that trusts it (namespace and name) and may do what the message
     names. Then replace the pods: they are given it when they are created
