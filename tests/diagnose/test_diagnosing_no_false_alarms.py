@@ -9,7 +9,7 @@ from quorate.diagnose.case import Case
 from quorate.diagnose.causes.unexplained import crash_application
 from quorate.diagnose.diagnosis import Diagnosis
 from quorate.diagnose.engine import diagnose
-from quorate.diagnose.pods.containers import program_mismatches
+from quorate.diagnose.network.listening import logged_ports
 from quorate.model.kubectl import shell_lines
 from quorate.sources.dump.reader import Dump
 
@@ -72,11 +72,10 @@ def test_the_claim_of_one_member_is_not_that_of_all(tmp_path: Path, claim: str, 
 )
 def test_the_port_of_a_called_server_is_not_the_own_one(tmp_path: Path, line: str, is_own: bool) -> None:
     cluster = Cluster()
-    spec = cluster.members("api", runs())[0]["spec"]
+    cluster.fail(cluster.members("api", runs())[0], log=line)
     cluster.first(tmp_path, "sts/api")
     evidence = Dump([tmp_path]).evidence()
-    case = Case(evidence, evidence.list("statefulsets.apps")[0])
-    assert bool(list(program_mismatches(case, spec["containers"][0], 8080, [line], answers=False))) == is_own
+    assert bool(logged_ports(evidence, evidence.list("pods")[0], "main")) == is_own
 
 
 @pytest.mark.parametrize(

@@ -1,7 +1,7 @@
 """Whether a probe that fails does not fit its container, or tells the truth about the application."""
 
 import re
-from collections.abc import Collection, Iterable
+from collections.abc import Collection
 from dataclasses import dataclass
 from math import ceil
 from typing import Literal
@@ -196,12 +196,6 @@ def _turned_away(probe: Probe, log: list[str]) -> ProbeFlaw | None:
     return ProbeFlaw("path", text, is_certain=status != "400") if status else None
 
 
-def own_ports(log: Iterable[str]) -> set[int]:
-    """Return the ports on which a server listens for its clients, by its log."""
-    lines = (line for line in log if not (SIDE_PORTS.search(line) or OF_SERVER.search(line)))
-    return {int(port) for line in lines for port in LISTENS.findall(line)}
-
-
 def setting_of_port(case: Case, ports: Collection[object]) -> Setting | None:
     """Return the setting because of which the process listens on one of these ports; None if the image has it."""
     settings = (s for s in case.settings if _OF_LISTENING.search(s.key))
@@ -221,7 +215,8 @@ def _wrong_port(case: Case, pod: PodState, probe: Probe, log: list[str]) -> Prob
         )
     if port is None or any(str(port) in LISTENS.findall(line) for line in log):
         return None
-    declared, logged = {int(p["containerPort"]) for p in ports if p.get("containerPort")}, own_ports(log)
+    declared = {int(p["containerPort"]) for p in ports if p.get("containerPort")}
+    logged = {int(p) for w in log if not (SIDE_PORTS.search(w) or OF_SERVER.search(w)) for p in LISTENS.findall(w)}
     is_promised = port in declared or setting_of_port(case, [port]) or _has_passed(case, pod, probe)
     # A server may open its ports one after the other.
     if not (declared or logged) or (is_promised and (not logged or logged & declared)):
