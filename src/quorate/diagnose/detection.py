@@ -3,9 +3,7 @@
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
 
-from quorate.diagnose.advice.following import followable, gated
-from quorate.diagnose.advice.source import advise_at_source
-from quorate.diagnose.advice.steps import corrects_template
+from quorate.diagnose.advice.following import advised
 from quorate.diagnose.case import Case, per_case
 from quorate.diagnose.causes import load
 from quorate.diagnose.hypothesis import Hypothesis, Strength
@@ -108,13 +106,5 @@ def _detect(case: Case) -> tuple[list[Hypothesis], list[str]]:
         if finding is not None:
             if case.evidence.text:  # A pasted text may omit what matters.
                 finding = replace(finding, strength=min(finding.strength, Strength.INDICATION))
-            found.append(_advised(case, finding))
+            found.append(advised(case, finding))
     return found, unexamined
-
-
-def _advised(case: Case, finding: Hypothesis) -> Hypothesis:
-    """Return the finding with advice that can be followed as it stands."""
-    advice = followable(case, finding.advice)
-    finding = advise_at_source(case, replace(finding, advice=advice))
-    is_update = any(corrects_template(case, step) for step in advice.steps)
-    return replace(finding, advice=gated(case, finding.advice, is_update, finding.severity == "problem"))

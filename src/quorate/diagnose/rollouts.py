@@ -1,88 +1,42 @@
-"""What the revisions of a workload have changed, which one was healthy, and how to roll back to it."""
+"""Compare the newest revision of a workload with the last healthy one, and go back to that."""
 
 import json
 from collections.abc import Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any
 
 from quorate.diagnose.advice.steps import corrects_template, is_complete
 from quorate.diagnose.case import Case, per_case
-from quorate.diagnose.fixing.executor import PlanStep, RemedyError
-from quorate.diagnose.hypothesis import Assessment, Hypothesis
-from quorate.diagnose.network.settings import pod_spec
 from quorate.diagnose.pods.states import preparing_job
 from quorate.diagnose.unfinished_change import unfinished_change
 from quorate.diagnose.workload import Revision
 from quorate.kube import Obj
-from quorate.kube.clock import HOUR, Instant
-from quorate.kube.objects import all_containers_in, containers_in, metadata_of, spec_of, without
-from quorate.kube.patch.json_patch import apply_merge_patch
+from quorate.kube.clock import HOUR, MINUTE, Instant
+from quorate.kube.objects import all_containers_in, annotations_of, labels_of, metadata_of, spec_of, without
+from quorate.kube.pod import condition
+from quorate.kube.regexes import lazy_regex
 from quorate.kube.times import human_duration
-from quorate.model.application import Decision
-from quorate.model.disruption import gate
-from quorate.model.events import created_at
+from quorate.model.events import created_at, transition_at
 from quorate.model.external_owners import managed_fields_of
-from quorate.model.fix import RESTARTED_AT, Delete, Fix, Manual, ObjectRef, Patch, Remedy, Step, Wait, restart
+from quorate.model.fix import Fix, Manual, Patch, Remedy, Step
 from quorate.model.pod_state import SETTLED, PodState
 from quorate.model.redaction import may_be_secret
 from quorate.software.configuration import referenced_configs
 
-# Choose a revision that is known to have been healthy, and roll back to it.
-
-TEMPLATE_CAUSES = frozenset(
-    {
-        "image-not-found",
-        "image-name-invalid",
-        "image-never-pulled",
-        "registry-refused",
-        "crash-application",
-        "crash-command",
-        "crash-out-of-memory",
-        "crash-signal",
-        "config-error",
-        "config-map-missing",
-        "config-key-missing",
-        "secret-missing",
-        "pull-secret-missing",
-        "readiness-probe-wrong",
-        "liveness-probe-wrong",
-        "init-stuck",
-        "insufficient-cpu",
-        "insufficient-memory",
-        "insufficient-other",
-        "node-selector-unmatched",
-        "node-affinity-unmatched",
-        "pod-affinity-unmatched",
-        "not-ready",
-        "progress-deadline",
-        "unhealthy-surge",
-        "priority-class-missing",
-        "service-account-missing",
-        "limit-range-refused",
-        "pod-security-refused",
-        "volume-permission",
-        "mount-failed",
-        "host-port-taken",
-        "scheduling-gated",
-        "readiness-gate",
-        "start-silent",
-    }
-)
-"""Causes that a change of the pod template can introduce."""
-
-
 KINDS_WITH_REVISIONS = ("StatefulSet", "Deployment", "DaemonSet")
+MAX_CHANGES = 4
+"""A revision that changes more is a new version altogether, and a list of its changes does not help."""
+_STAMP = lazy_regex(r"(?i)restartedAt|checksum|hash|sha256|last-reloaded")
+"""Annotations that only restart the pods, for a change that was made elsewhere."""
 
 
 def template_of(kind: str, revision: Revision) -> Obj:
     """Return the pod template of a revision, as the workload would have it."""
-    if kind == "Deployment":
-        template = revision.obj["spec"].get("template") or {}
-        meta = metadata_of(template)
-        labels = without(meta.get("labels") or {}, "pod-template-hash")
-        return {**template, "metadata": {**meta, "labels": labels}}
-    found = spec_of(revision.obj.get("data") or {}).get("template") or {}
-    return without(found, "$patch")
+    if kind != "Deployment":
+        return without(spec_of(revision.obj.get("data") or {}).get("template") or {}, "$patch")
+    template = revision.obj["spec"].get("template") or {}
+    labels = without(labels_of(template), "pod-template-hash")
+    return {**template, "metadata": {**metadata_of(template), "labels": labels}}
 
 
 def newest(case: Case) -> Revision | None:
@@ -90,243 +44,98 @@ def newest(case: Case) -> Revision | None:
 
 
 def last_healthy(case: Case) -> Revision | None:
-    """Return the newest earlier revision that has a ready pod or is the currentRevision of a StatefulSet; None if there is none.
-
-    A revision becomes the currentRevision when all pods run it and are ready. Only the first one is it from the beginning: it
-    does not count while pods are missing that have never been created because the pod before them is not ready.
-    """
-    newest_revision = newest(case)
-    if newest_revision is None:
+    """Return the newest other revision that is known to have served; None if there is none."""
+    if (present := newest(case)) is None:
         return None
-    ready = {case.hash_of(p) for p in case.in_stage("ready")}
-    current = str(case.status.get("currentRevision") or "") if case.kind == "StatefulSet" else ""
-    present = template_of(case.kind, newest_revision)
-    for revision in reversed(case.revisions):
-        if revision.hash == newest_revision.hash or template_of(case.kind, revision) == present:
-            continue
-        never_ready = revision.number == 1 and case.waits_for_earlier_pod
-        if revision.hash in ready or (revision.hash == current and not never_ready):
-            return revision
-    return None
+    others = [r for r in case.revisions if template_of(case.kind, r) != template_of(case.kind, present)]
+    served = {case.hash_of(p) for p in case.in_stage("ready")}
+    # A revision becomes the current one when all pods are ready with it; only the first is it from the beginning.
+    current = [r for r in others if r.hash == case.status.get("currentRevision")]
+    served |= {r.hash for r in current if r.number > 1 or not case.waits_for_earlier_pod}
+    available = condition(case.obj, "Available") or {}
+    if case.kind == "Deployment" and available.get("status") == "False" and (lost := transition_at(available)):
+        # It was available until this update. Under Recreate the old pods stop before the new ReplicaSet is made.
+        is_then = abs(lost - (created_at(present.obj) or 0)) < MINUTE
+        served |= {r.hash for r in others[-1:] if is_then and lost - (created_at(r.obj) or lost) > MINUTE // 6}
+    return next((r for r in reversed(others) if r.hash in served), None)
 
 
-def choose_revision(case: Case, to: str) -> Revision:
-    """Return the revision with this number or name; for "" the last healthy one. Raises RemedyError if there is none."""
-    if case.unobserved:
-        raise RemedyError(f"the newest spec of {case.resource} has not been processed: the faulty revision is unknown")
-    numbers = ", ".join(str(r.number) for r in case.revisions) or "none"
-    if not to:
-        old_pods = [p for p in unhealthy_pods(case) if not case.updated(p)]
-        if old_pods:
-            raise RemedyError(
-                f"{old_pods[0].name} is unhealthy too, and not of the newest revision: a rollback would not help"
-            )
-        healthy = last_healthy(case)
-        if healthy is None:
-            raise RemedyError(
-                f"no earlier revision of {case.resource} is known to have been healthy: specify one with --param to=NUMBER (known: {numbers})"
-            )
-        return healthy
-    revision = next((r for r in case.revisions if to in (str(r.number), r.name)), None)
-    if revision is None:
-        raise RemedyError(f"{case.resource} has no revision {to} (known: {numbers})")
-    if template_of(case.kind, revision) == (case.spec.get("template") or {}):
-        raise RemedyError(f"{case.resource} is already at revision {to}")
-    return revision
-
-
-def unhealthy_pods(case: Case) -> list[PodState]:
-    """Return the unhealthy pods, without those that are terminating or lost."""
+def failing_pods(case: Case) -> list[PodState]:
     return [p for p in case.unhealthy_pods if p.stage not in ("terminating", "lost")]
 
 
+def blocking_pods(case: Case) -> list[PodState]:
+    """Return the failing pods that the controller does not replace when the template is corrected.
+
+    Under OrderedReady it waits for them before it replaces any (kubernetes/kubernetes#67250); under OnDelete it replaces none.
+    """
+    return replaceable_pods(case) if case.ordered or case.strategy == "OnDelete" else []
+
+
+def replaceable_pods(case: Case) -> list[PodState]:
+    """Return the failing pods that would get the newest template if they were deleted."""
+    pods = [p for p in failing_pods(case) if p.stage != "failed" and not case.held_back(p)]
+    return [p for p in pods if case.kind != "StatefulSet" or p.ordinal >= case.start]
+
+
+def reason_against_update(case: Case) -> str:
+    """Say why the newest revision did not introduce the problem; "" if nothing speaks against it."""
+    for pod in failing_pods(case):
+        if case.update_hash and case.hash_of(pod) and not case.updated(pod):
+            return f"{pod.name} is not of the newest revision, and has the problem too"
+    for pod in failing_pods(case):
+        if pod.was_ready and pod.since and pod.running_since and pod.since - pod.running_since > SETTLED:
+            return f"{pod.name} ran with the newest revision for {human_duration(pod.since - pod.running_since)} before"
+    return ""
+
+
+@per_case
 def revision_before_trouble(case: Case) -> Revision | None:
-    """Return the revision to roll back to if the newest one introduced the problem; None if it did not, or if that is not known."""
-    paused = case.kind == "Deployment" and case.spec.get("paused")
-    if case.kind not in KINDS_WITH_REVISIONS or paused or not (unhealthy_pods(case) or case.missing_count):
+    """Return the revision to go back to if the newest one introduced the problem; None if it did not, or if that is not known."""
+    present, failing = newest(case), failing_pods(case)
+    if present is None or case.spec.get("paused") or case.unobserved or not (failing or case.missing_count):
         return None
-    newest_revision = newest(case)
-    since = created_at(newest_revision.obj) if newest_revision is not None else None
-    if preparing_job(case.evidence, case.obj, since) is not None:
-        return None  # The older program may not know the data that the Job has partly migrated.
-    try:
-        to = choose_revision(case, "")
-    except RemedyError:
+    # A pod of the old revision would read a changed ConfigMap, too; and may not know data that a Job has partly migrated.
+    if reason_against_update(case) or not latest_changes(case):
         return None
-    # A restart has only brought out what changed elsewhere, as in a ConfigMap: a pod of the old revision would read that, too.
-    old = template_of(case.kind, to)
-    is_restart = newest_revision is not None and _unstamped(old) == _unstamped(template_of(case.kind, newest_revision))
-    return None if is_restart and case.kind == "StatefulSet" else to
-
-
-def _unstamped(template: Obj) -> Obj:
-    return apply_merge_patch(template, {"metadata": {"annotations": {RESTARTED_AT: None}}})
-
-
-def rollback_remedy(case: Case) -> Remedy:
-    """Return the remedy that rolls back. The controller may wait until the unhealthy pods are deleted."""
-    waits = case.kind != "Deployment" and (case.ordered or case.strategy == "OnDelete")
-    return Remedy("fix-then-delete" if waits else "undo", case.label)
-
-
-def suggest_rollback(remedy: str, case: Case, finding: Hypothesis) -> Remedy | None:
-    """Return the reference to this remedy if it is the one that rolls back, and if that helps against the finding."""
-    rollback = rollback_remedy(case)
-    helps = finding.cause in TEMPLATE_CAUSES and revision_before_trouble(case) is not None
-    return rollback if rollback.name == remedy and helps else None
-
-
-def revert(case: Case, to: Revision) -> PlanStep:
-    summary = f"roll back the template of {case.resource} to revision {to.number} ({to.name})"
-    return PlanStep(summary, undo_patch(case, to), case.obj)
+    return None if preparing_job(case.evidence, case.obj, created_at(present.obj)) else last_healthy(case)
 
 
 def undo_patch(case: Case, to: Revision) -> Patch:
-    """Return the patch that rolls back to a revision."""
     body = [{"op": "replace", "path": "/spec/template", "value": template_of(case.kind, to)}]
     return Patch(case.ref, body, "json", revision=to.number)
 
 
-def blocking_pods(case: Case, keep: str = "") -> list[PodState]:
-    """Return the pods that never became ready, and that the controller does not replace after the template was corrected."""
-    if case.kind not in ("StatefulSet", "DaemonSet") or not (case.ordered or case.strategy == "OnDelete"):
-        return []
-    return [p for p in case.unhealthy_pods if _blocks(case, p) and case.hash_of(p) != keep]
-
-
-def delete_blocking_pods(case: Case, keep: str = "") -> tuple[PlanStep, ...]:
-    """Return steps that delete the pods which never became ready, after the template was corrected.
-
-    Under OrderedReady the controller waits for such a pod before it replaces any (kubernetes/kubernetes#67250); under
-    OnDelete it replaces none. `keep` is the hash of the revision whose pods are correct already.
-    """
-    blocking = blocking_pods(case, keep)
-    if not blocking:
-        return ()
-    wait = Wait(case.ref, "observed")
-    return (
-        PlanStep(f"wait until the controller has observed the template of {case.resource}", wait),
-        *(
-            PlanStep(
-                f"delete {p.name}: it never became ready, and blocks the rollout",
-                Delete(ObjectRef.of(p.pod)),
-                p.pod,
-                unready=True,
-            )
-            for p in blocking
-        ),
+def with_rollback(case: Case, advice: Fix) -> Fix:
+    """Add the way back, if the newest revision introduced the problem: as a command unless the advice has a complete one."""
+    to, change = revision_before_trouble(case), unfinished_change(case)
+    remedy = Remedy("fix-then-delete" if case.ordered or case.strategy == "OnDelete" else "undo", case.label)
+    if to is None or remedy in advice.remedies or (change and Manual(change.go_back) in advice.steps):
+        return advice
+    if change is not None:  # It notices another template, and stops.
+        steps = (*(s for s in advice.steps if not corrects_template(case, s)), Manual(change.go_back))
+        return replace(advice, title=f"{advice.title}. Or abort the {change.kind} in progress", steps=steps)
+    advice = replace(advice, remedies=(*advice.remedies, remedy))
+    if advice.actions and all(map(is_complete, advice.actions)):
+        return advice
+    since = created_at(to.obj) or 0
+    edited = [f"ConfigMap/{name}" for name, times in _config_writes(case).items() if max(times, default=0) > since]
+    risks = [advice.risk, *(f"a rollback does not undo the later change of {label}" for label in edited[:2])]
+    if case.claims and any(c.what.startswith("image") for c in latest_changes(case)):
+        risks.append("if the new version has converted the data, the old one may not read it")
+    title = f"{advice.title}. Or roll back to revision {to.number} ({to.name})"
+    return replace(
+        advice, title=title, steps=(*advice.steps, undo_patch(case, to)), risk="; ".join(filter(None, risks))
     )
 
 
-def update_decision(case: Case) -> Decision:
-    """Decide whether the pod template may be changed now."""
-    return gate(case.evidence, [restart(case.ref)])
-
-
-def broken_members(case: Case) -> list[PodState]:
-    """Return the pods of a StatefulSet that have to be replaced first."""
-    unready = [p for p in case.unhealthy_pods if _blocks(case, p) and p.stage != "unseen"]
-    # One that runs beside broken ones may only lack the quorum.
-    return [p for p in unready if p.stage != "unready"] or unready
-
-
-def reached_too_late(case: Case) -> list[PodState]:
-    """Return the broken pods, if a rolling update would reach them only after a pod that the quorum needs, or maybe never."""
-    if case.kind != "StatefulSet" or case.ordered or case.strategy != "RollingUpdate":
-        return []
-    broken = broken_members(case)
-    if not broken or not update_decision(case):
-        return broken
-    if case.needed is None or case.ready > case.needed:
-        return []
-    others = [p for p in case.in_stage("ready", "unready") if p not in broken and _blocks(case, p)]
-    is_behind = any(p.ordinal < other.ordinal for p in broken for other in others)
-    has_probe = any(c.get("readinessProbe") for c in containers_in(case.pod_spec))
-    return broken if is_behind or (has_probe and len(broken) > 1 and len(others) + 1 < case.needed) else []
-
-
-def come_back_unchanged(case: Case) -> list[PodState]:
-    """Return the blocking pods that the controller would create from the old template again.
-
-    Without `rollingUpdate` it does so for the ordinals below status.currentReplicas.
-    """
-    if not case.ordered or case.spec.get("updateStrategy") != {"type": "RollingUpdate"}:
-        return []
-    current = case.status.get("currentRevision")
-    highest = max((p.ordinal for p in case.pods if current and case.hash_of(p) == current), default=0)
-    return [p for p in case.unhealthy_pods if _blocks(case, p) and p.ordinal < highest]
-
-
-def _blocks(case: Case, pod: PodState) -> bool:
-    if pod.stage in ("terminating", "lost", "failed"):
-        return False
-    return case.kind != "StatefulSet" or (pod.ordinal >= case.start and not case.held_back(pod))
-
-
-# Advice to roll back to an earlier revision.
-
-
 def advice_with_rollback(case: Case, summary: str, *commands: Step, risk: str = "") -> Fix:
-    """Return advice with this summary, and with a rollback as an alternative if the newest revision introduced the problem."""
-    to = revision_before_trouble(case)
-    if to is None:
-        return Fix(summary, commands, risk)
-    change = unfinished_change(case)
-    if change is not None:
-        # It notices another template, and stops.
-        others = [c for c in commands if not corrects_template(case, c)]
-        return Fix(f"{summary}. Or abort the {change.kind} in progress", (*others, Manual(change.go_back)), risk)
-    summary = f"{summary}. Or roll back to revision {to.number} ({to.name})"
-    remedy = rollback_remedy(case)
-    if remedy.name == "fix-then-delete":
-        replaces = (
-            "under OnDelete no pod is replaced"
-            if case.strategy == "OnDelete"
-            else ("an ordered StatefulSet does not replace a pod that never became ready")
-        )
-        summary += f", and then delete the blocking pod: {replaces}"
-        risk = risk or "delete the blocking pod only after the template is correct again"
-    corrected = any(corrects_template(case, c) and is_complete(c) for c in commands)
-    return Fix(summary, commands if corrected else (*commands, undo_patch(case, to)), risk, (remedy,))
-
-
-def caused_by_update(case: Case, pods: list[str]) -> bool:
-    """Whether only pods of the newest revision are affected, an older pod is ready, and nothing speaks against the update."""
-    pods_by_name = {p.name: p for p in case.pods}
-    affected = [pods_by_name[n] for n in pods if n in pods_by_name]
-    is_new = bool(affected) and all(case.updated(p) for p in affected)
-    return is_new and any(p.stage == "ready" for p in case.outdated) and not reason_against_update(case)
-
-
-def cite_update(assessment: Assessment, case: Case, pods: list[PodState], weight: float, what: str) -> None:
-    """Add that only pods of the newest revision have the problem, if that is so. `what` follows these words."""
-    if caused_by_update(case, [p.name for p in pods]):
-        assessment.supports(weight, f"only pods of the newest revision {what}", f"{case.label} status.updateRevision")
-
-
-def reason_against_update(case: Case) -> str:
-    """Say why the newest revision did not introduce the problem, whenever it was made; "" if nothing speaks against it."""
-    troubled = unhealthy_pods(case)
-    old = [p for p in troubled if case.update_hash and case.hash_of(p) and not case.updated(p)]
-    if old:
-        return f"{old[0].name} is not of the newest revision, and has the problem too"
-    for pod in troubled:
-        if pod.was_ready and pod.since is not None and pod.since - (pod.running_since or pod.since) > SETTLED:
-            ran = human_duration(pod.since - (pod.running_since or pod.since))
-            return f"{pod.name} ran with the newest revision for {ran} before"
-    return ""
-
-
-# What the newest revision of a workload changed in its pod template.
-
-MAX_CHANGES = 4
-"""A revision that changes more is a new version altogether, and a list of its changes does not help."""
-LONGEST = 100
+    return with_rollback(case, Fix(summary, commands, risk))
 
 
 @dataclass(frozen=True, slots=True)
 class TemplateChange:
-    """A field that differs: "variable PORT", "mount at /tmp", "resources.limits.memory". `old` is "" if it is new, `new` if it is gone."""
+    """A field that differs: "variable PORT", "resources.limits.memory". `old` is "" if it is new, `new` if it is gone."""
 
     what: str
     old: str
@@ -334,74 +143,73 @@ class TemplateChange:
 
     @property
     def is_secret(self) -> bool:
-        """Whether its values must not be shown."""
         return may_be_secret(self.what, self.old, self.new)
 
     @property
     def text(self) -> str:
-        if self.is_secret:
-            return f"{'changed' if self.old and self.new else 'added' if self.new else 'removed'} {self.what}"
-        if not self.old or not self.new:
-            return f"{'added' if self.new else 'removed'} {self.what} ({_short(self.new or self.old)})"
-        return f"changed {self.what} from {_short(self.old)} to {_short(self.new)}"
+        old, new = (text if len(text) <= 100 else f"{text[:100]}..." for text in (self.old, self.new))
+        verb, values = (
+            ("changed", f"from {old} to {new}") if old and new else ("added" if new else "removed", f"({old}{new})")
+        )
+        return f"{verb} {self.what}" + ("" if self.is_secret else f" {values}")
 
 
 @per_case
 def latest_changes(case: Case) -> tuple[TemplateChange, ...]:
-    """Return what the newest revision changed; nothing if it is the first one that is known."""
+    """Return in what the newest revision differs from the last healthy one, or else from the one before it."""
     present = newest(case)
     older = [r for r in case.revisions if present is not None and r.number < present.number]
     if present is None or not older:
         return ()
-    old, new = (dict(_fields(spec_of(template_of(case.kind, r)))) for r in (older[-1], present))
-    changes = (TemplateChange(n, old.get(n, ""), new.get(n, "")) for n in {**new, **old})
-    # That a mount came or went says the same as that its volume did.
-    return tuple(c for c in changes if c.old != c.new and (not c.what.startswith("volume ") or (c.old and c.new)))
+    old, new = (dict(_fields(template_of(case.kind, r))) for r in (last_healthy(case) or older[-1], present))
+    changes = [TemplateChange(n, old.get(n, ""), new.get(n, "")) for n in {**new, **old} if old.get(n) != new.get(n)]
+    # That a mount came or went says the same as that its volume did. Labels and annotations change with every release.
+    minor = ("label ", "annotation ")
+    telling = [c for c in changes if not c.what.startswith(minor if c.old and c.new else (*minor, "volume "))]
+    return tuple(telling or changes)
+
+
+def _summary(case: Case) -> str:
+    present, changes = newest(case), latest_changes(case)
+    is_telling = 0 < len(changes) <= MAX_CHANGES
+    return f"revision {present.number} {', '.join(c.text for c in changes)}" if present and is_telling else ""
 
 
 def update_that_began_it(case: Case) -> str:
-    """Say what the newest revision changed, if its pods have never been ready: "revision 2 changed ..."; else ""."""
-    present, changes, troubled = newest(case), latest_changes(case), unhealthy_pods(case)
-    if present is None or not 0 < len(changes) <= MAX_CHANGES or not troubled or reason_against_update(case):
-        return ""
-    if any(not case.updated(p) or p.was_ready for p in troubled):
-        return ""
-    return f"revision {present.number} {', '.join(c.text for c in changes)}"
-
-
-RECENT = 6 * HOUR
+    """Say what the newest revision changed, if only its pods fail and have never been ready; else ""."""
+    failing = failing_pods(case)
+    return _summary(case) if failing and all(case.updated(p) and not p.was_ready for p in failing) else ""
 
 
 def recent_update(case: Case) -> str:
     """Say what the newest revision changed and when, if that was not long ago and all pods are ready with it; else ""."""
-    present, changes = newest(case), latest_changes(case)
-    since = created_at(present.obj) if present is not None else None
-    if present is None or since is None or case.now - since > RECENT or not 0 < len(changes) <= MAX_CHANGES:
-        return ""
-    if case.unhealthy_pods or case.outdated:
-        return ""
-    return f"{case.age(since)} ago revision {present.number} {', '.join(c.text for c in changes)}"
+    present = newest(case)
+    since = created_at(present.obj) if present and not (case.unhealthy_pods or case.outdated) else None
+    return (
+        f"{case.age(since)} ago {_summary(case)}" if since and case.now - since <= 6 * HOUR and _summary(case) else ""
+    )
 
 
-def _fields(spec: Obj) -> Iterator[tuple[str, str]]:
-    """Yield the fields of a pod spec, each with its value as text."""
+def _fields(template: Obj) -> Iterator[tuple[str, str]]:
+    """Yield the fields of a pod template, each with its value as text."""
+    spec = spec_of(template)
     containers = all_containers_in(spec)
     for container in containers:
         of = f" of container {container.get('name')}" if len(containers) > 1 else ""
-        for variable in container.get("env") or ():
-            yield (
-                f"variable {variable['name']}{of}",
-                _text(variable.get("valueFrom") or variable.get("value") or "empty"),
-            )
+        for env in container.get("env") or ():
+            yield f"variable {env['name']}{of}", _text(env.get("valueFrom") or env.get("value") or "empty")
         for mount in container.get("volumeMounts") or ():
-            yield f"the mount at {mount['mountPath']}{of}", f"volume {mount['name']}"
-        for source in container.get("envFrom") or ():
-            yield f"envFrom {_text(source)}{of}", "all of its keys"
+            part = f", {mount['subPath']}" if mount.get("subPath") else ""
+            yield f"the mount at {mount['mountPath']}{of}", f"volume {mount['name']}{part}"
+        yield from ((f"envFrom {_text(source)}{of}", "all of its keys") for source in container.get("envFrom") or ())
         rest = without(container, "name", "env", "volumeMounts", "envFrom")
         yield from ((f"{path}{of}", text) for path, text in _leaves("", rest))
-    for volume in spec.get("volumes") or ():
-        yield f"volume {volume['name']}", _text(without(volume, "name"))
+    yield from ((f"volume {volume['name']}", _text(without(volume, "name"))) for volume in spec.get("volumes") or ())
     yield from _leaves("", without(spec, "containers", "initContainers", "volumes"))
+    yield from ((f"label {key}", value) for key, value in labels_of(template).items())
+    yield from (
+        (f"annotation {key}", value) for key, value in annotations_of(template).items() if not _STAMP.search(key)
+    )
 
 
 def _leaves(path: str, value: Any) -> Iterator[tuple[str, str]]:
@@ -417,25 +225,14 @@ def _text(value: Any) -> str:
     return value if isinstance(value, str) else json.dumps(value, sort_keys=True)
 
 
-def _short(text: str) -> str:
-    return text if len(text) <= LONGEST else f"{text[:LONGEST]}..."
-
-
-# When the configuration of a workload last changed: its template, or a ConfigMap that it uses.
+def _config_writes(case: Case) -> dict[str, list[Instant]]:
+    """Return when each ConfigMap of its pods was written. Only managedFields tell that, and many dumps leave them out."""
+    configs = {name: case.config_map_named(name) for kind, name in referenced_configs(case.spec) if kind == "ConfigMap"}
+    return {name: [w.at for w in managed_fields_of(config) if w.at] for name, config in configs.items() if config}
 
 
 def configured_at(case: Case) -> Instant | None:
-    """Return the time of the last change that its pods have read; None if it is unknown.
-
-    The API server writes no time of a change into a ConfigMap but in managedFields, which many dumps leave out. Then the start
-    of a server that reads one counts, as it has read it then.
-    """
-    newest = [r.obj for r in case.revisions if r.hash == case.update_hash] or [case.obj]
-    times = [created_at(newest[0])]
-    for kind, name in referenced_configs(pod_spec(case.obj)):
-        config = case.config_map_named(name) if kind == "ConfigMap" else None
-        writes = [w.at for w in managed_fields_of(config)] if config is not None else []
-        times += writes
-        if config is not None and not writes:
-            times += [created_at(p.pod) for p in case.in_stage("ready")]
-    return max((t for t in times if t is not None), default=None)
+    """Return the time of the last change that its pods have read. Without the time of a ConfigMap, their start counts."""
+    present, started = newest(case), [created_at(p.pod) for p in case.in_stage("ready")]
+    written = (at for times in _config_writes(case).values() for at in times or started)
+    return max(filter(None, (created_at(present.obj if present else case.obj), *written)), default=None)

@@ -41,6 +41,8 @@ def with_checked_fixes(result: DiagnosisResult, cluster: "ClusterClient | None")
 
 def _check(evidence: Evidence, diagnosis: Diagnosis, finding: Hypothesis, cluster: "ClusterClient | None") -> FixCheck:
     actions, ref = finding.advice.actions, finding.caused_by or diagnosis.ref
+    if any(isinstance(action, Patch) and action.revision for action in actions):
+        actions = tuple(filter(is_complete, actions))  # The rollback stands in for a value that only a person knows.
     if reason := next(filter(None, (_why_not(evidence, action) for action in actions)), ""):
         return FixCheck(skipped=reason)
     live = _dry_run(cluster, actions) if cluster is not None else FixCheck()
@@ -49,7 +51,7 @@ def _check(evidence: Evidence, diagnosis: Diagnosis, finding: Hypothesis, cluste
     from quorate.diagnose.advice.trial import simulate  # it loads the simulator
 
     obj = evidence.get(ref.resource, ref.namespace, ref.name)
-    copy = simulate(Case(evidence, obj), finding) if obj else FixCheck(skipped=f"{ref.argument} was not read")
+    copy = simulate(Case(evidence, obj), finding, actions) if obj else FixCheck(skipped=f"{ref.argument} was not read")
     if live.passed and copy.is_refused:  # The cluster knows better than its copy.
         return live
     passed = live.passed if live.passed and copy.passed == (FixCheck.ACCEPTED,) else (*live.passed, *copy.passed)

@@ -6,18 +6,14 @@ from collections.abc import Iterable
 from dataclasses import replace
 from functools import lru_cache
 
+from quorate.diagnose.advice.source import advise_at_source
 from quorate.diagnose.advice.steps import changed_container, corrects_template, is_complete, logs_first, withheld
 from quorate.diagnose.case import Case, names
-from quorate.diagnose.rollouts import (
-    blocking_pods,
-    broken_members,
-    come_back_unchanged,
-    reached_too_late,
-    update_decision,
-)
+from quorate.diagnose.hypothesis import Hypothesis
+from quorate.diagnose.rollouts import KINDS_WITH_REVISIONS, blocking_pods, replaceable_pods, with_rollback
 from quorate.kube.clock import MINUTE, SECOND
-from quorate.kube.objects import controller_of, status_of
-from quorate.kube.pod import grace_period
+from quorate.kube.objects import containers_in, controller_of, status_of
+from quorate.kube.pod import container_statuses, grace_period
 from quorate.kube.regexes import lazy_regex
 from quorate.model.command import Command, has_placeholder, placeholder
 from quorate.model.disruption import gate
@@ -35,27 +31,47 @@ from quorate.model.fix import (
     Wait,
     changes_template,
     is_restart,
+    restart,
 )
+from quorate.model.pod_state import PodState
 from quorate.model.unknown_fields import UNNAMED, is_unnamed, without_unknown_names
+from quorate.software.configuration import referenced_configs
+
+POD_PHASES = ("creation", "scheduling", "start", "run")
+OF_TEMPLATE = ("Pod", "ConfigMap", "Secret", "ServiceAccount", "ReplicaSet", *KINDS_WITH_REVISIONS)
+"""A finding about anything else, such as a node or a claim, may hit a new pod of any revision."""
+
+
+def advised(case: Case, finding: Hypothesis) -> Hypothesis:
+    """Return the finding with advice that works when it is followed literally, whatever its cause is."""
+    advice, is_problem = finding.advice, finding.severity == "problem"
+    is_own = not (finding.caused_by or finding.suspect) and all(o.split("/")[0] in OF_TEMPLATE for o in finding.objects)
+    stops_pods = finding.phase in POD_PHASES or (finding.phase == "rollout" and case.kind == "Deployment")
+    if is_problem and is_own and stops_pods and advice.title and finding.depth != "origin":
+        advice = with_rollback(case, advice)
+    named = (_named(step, case.evidence.text) for step in advice.steps)
+    advice = replace(advice, steps=tuple(filter(None, (_existing(case.evidence, step) for step in named))))
+    advice = for_pod(case, for_job(case, _with_deletion(case, _with_restart(case, advice))))
+    is_update = any(corrects_template(case, step) for step in advice.steps)
+    finding = advise_at_source(case, replace(finding, advice=advice))
+    advice = finding.advice
+    changes = [step for step in advice.steps if isinstance(step, Patch) and _is_own_template(case, step)]
+    if is_update or changes:
+        advice = _with_broken_first(case, advice, changes)
+    elif is_problem and advice.title:
+        advice = _with_warning(case, advice)
+    return replace(finding, advice=safe(case.evidence, advice))
+
 
 # Names for the placeholders of commands, from the commands and messages in pasted text.
 
 _HELM = lazy_regex(
     r"\bhelm3?(?P<before>(?: +-\S+(?:[ =][^\s-]\S*)?)*?) +(?:upgrade|install|uninstall|delete|rollback|history|status|get \w+)\b(?P<rest>[^\n|;&`]*)"
 )
-_SWITCHES = (
-    "-i",
-    "--install",
-    "--wait",
-    "--atomic",
-    "--debug",
-    "--dry-run",
-    "--force",
-    "--create-namespace",
-    "--devel",
+_OPTION = lazy_regex(
+    r"\s(?:-i|--(?:install|wait|atomic|debug|dry-run|force|create-namespace|devel)|(?:-\w|--[\w-]+) +\S+|-\S+)(?!\S)"
 )
-"""Options of Helm without a value."""
-_NAME = lazy_regex(r"[a-z0-9][a-z0-9.-]*")
+"""An option of Helm, with its value if it has one."""
 _RELEASE = lazy_regex(
     r"meta\.helm\.sh/release-name\W+(?:must (?:be set to|equal) \W*)?([a-z0-9][a-z0-9.-]*)|\brelease:? \"?([a-z0-9][a-z0-9.-]*)\"? (?:failed|in namespace)"
 )
@@ -67,35 +83,15 @@ _NAMESPACE = lazy_regex(
 @lru_cache(maxsize=8)
 def names_in_text(text: str) -> dict[str, str]:
     """Return the "release" and the "namespace" that a text names; "" unless it names exactly one."""
-    releases = [name for found in _HELM.finditer(text) if (name := _first_argument(found["rest"].split()))]
+    arguments = (_OPTION.sub("", found["rest"]).split() for found in _HELM.finditer(text))
+    releases = [words[0] for words in arguments if words and re.fullmatch(r"[a-z0-9][a-z0-9.-]*", words[0])]
     releases = releases or [first or second for first, second in _RELEASE.findall(text)]
     return {"release": _only(releases), "namespace": _only(_NAMESPACE.findall(text))}
-
-
-def _first_argument(words: list[str]) -> str:
-    """Return the first word that is neither an option nor its value, if it is a name."""
-    is_value = False
-    for word in words:
-        if is_value:
-            is_value = False
-        elif word.startswith("-"):
-            # "-nshop" has its value with it.
-            is_value = "=" not in word and word not in _SWITCHES and (word.startswith("--") or len(word) == len("-n"))
-        else:
-            return word if _NAME.fullmatch(word) else ""
-    return ""
 
 
 def _only(names: Iterable[str]) -> str:
     found = set(names)
     return found.pop() if len(found) == 1 else ""
-
-
-def followable(case: Case, advice: Fix) -> Fix:
-    """Return the advice without steps for what is gone, and with those that a correction of the template needs after it."""
-    named = (_named(step, case.evidence.text) for step in advice.steps)
-    advice = replace(advice, steps=tuple(filter(None, (_existing(case.evidence, step) for step in named))))
-    return for_pod(case, for_job(case, _with_deletion(case, advice)))
 
 
 def _named(step: Step, text: str) -> Step:
@@ -123,21 +119,30 @@ _OF_TEMPLATE = lazy_regex(
 """Advice to change the pod template, in words. A pod for whose work one has to wait must stay."""
 
 
-def _with_deletion(case: Case, advice: Fix) -> Fix:
-    """Add the deletion of the pods that block a corrected template. Without a step for that it is only said: too early it is in vain."""
-    is_corrected = any(corrects_template(case, step) for step in advice.steps)
-    if not is_corrected and not _OF_TEMPLATE.match(advice.title):
+def _with_restart(case: Case, advice: Fix) -> Fix:
+    """A running container does not read a changed ConfigMap or Secret again. One that crashes does at its next start."""
+    changed = {(a.ref.kind, a.ref.name) for a in advice.actions if isinstance(a, Patch)}
+    is_read = changed and not changed.isdisjoint(referenced_configs(case.pod_spec))
+    runs = case.kind in KINDS_WITH_REVISIONS and case.in_stage("ready", "unready") and not case.in_stage("config")
+    if not (is_read and runs) or any(map(changes_template, advice.actions)):
         return advice
+    risk = "; ".join(filter(None, (advice.risk, "the restart replaces its pods, one after the other")))
+    return replace(advice, steps=(*advice.steps, restart(case.ref)), risk=risk)
+
+
+def _with_deletion(case: Case, advice: Fix) -> Fix:
+    """Add the deletion of the pods that block a new template. Without a step for that it is only said: too early it is in vain."""
     blocking, title = blocking_pods(case), advice.title
-    if is_corrected:
-        if blocking and "delete the blocking pod" not in title:
-            title += f". Then delete what never became ready: {case.label} does not replace it by itself"
-        deletions = (Delete(ObjectRef.of(pod.pod)) for pod in blocking)
-        return replace(advice, title=title, steps=logs_first((*advice.steps, *deletions)))
-    stuck = [pod for pod in blocking if not pod.was_ready]
-    if stuck and "delete" not in title.lower() and not advice.actions:
-        title += f". After a change of the template, delete {names(stuck)}: {case.label} does not replace a pod that is not ready"
-    return replace(advice, title=title)
+    if not any(corrects_template(case, step) for step in advice.steps):
+        if restart(case.ref) not in advice.steps:
+            stuck = [pod for pod in blocking if not pod.was_ready]
+            if stuck and _OF_TEMPLATE.match(title) and "delete" not in title.lower() and not advice.actions:
+                title += f". After a change of the template, delete {names(stuck)}: {case.label} does not replace a pod that is not ready"
+            return replace(advice, title=title)
+        blocking = [pod for pod in blocking if pod.stage == "unready"]
+    if blocking:
+        title += f". Then delete the blocking pod: {case.label} does not replace one that is not ready"
+    return replace(advice, title=title, steps=logs_first((*advice.steps, *(case.delete_pod(p.name) for p in blocking))))
 
 
 _NODE = lazy_regex(r"(?:^node/|spec\.nodeName=|/nodes/)([\w.-]+)")
@@ -160,8 +165,7 @@ def _existing_log(evidence: Evidence, command: Command) -> Command | None:
     pod = evidence.get("pods", namespace, name)
     if pod is None:
         return None if evidence.was_read("pods", namespace) else command
-    status = status_of(pod)
-    for found in (*(status.get("containerStatuses") or ()), *(status.get("initContainerStatuses") or ())):
+    for found in (*container_statuses(pod), *(status_of(pod).get("initContainerStatuses") or ())):
         is_first_run = not found.get("restartCount") and not found.get("lastState")
         if "--previous" in command.words and found.get("name") == command.option("-c") and is_first_run:
             ran = (found.get("state") or {}).keys() & {"running", "terminated"}
@@ -194,7 +198,7 @@ def for_job(case: Case, advice: Fix) -> Fix:
 
 
 def _is_own_template(case: Case, step: Step) -> bool:
-    return isinstance(step, Patch) and step.ref.kind == case.kind and changes_template(step)
+    return isinstance(step, Patch) and step.ref.label == case.label and changes_template(step)
 
 
 def _accepted(patch: Patch, cron_job: ObjectRef | None) -> Patch | None:
@@ -226,25 +230,40 @@ def for_pod(case: Case, advice: Fix) -> Fix:
     return advice if steps == advice.steps else replace(advice, steps=steps, risk=risk)
 
 
-# Advice passes the gate: a corrected template reaches the broken members first, and what would cost the quorum is withheld.
-#
-# A rolling update begins with the highest ordinal. Under Parallel it does so while others are down, which costs the quorum; and
-# where
-# readiness needs the quorum, the update then never goes on. Under OrderedReady it waits instead, and the broken pods are deleted
-# by
-# hand; but without `updateStrategy.rollingUpdate`, as many charts have it, they come back with the old template.
+# A corrected template has to reach the broken members first, and what would cost the quorum is withheld.
 
 
-def gated(case: Case, advice: Fix, is_update: bool, is_problem: bool) -> Fix:
-    """Return advice that may be followed now. `is_update`: it changes the pod template, here or at its source."""
-    changes = [
-        step for step in advice.steps if isinstance(step, Patch) and step.ref == case.ref and changes_template(step)
-    ]
-    if is_update or changes:
-        advice = _with_broken_first(case, advice, changes)
-    elif is_problem and advice.title:
-        advice = _with_warning(case, advice)
-    return safe(case.evidence, advice)
+def broken_members(case: Case) -> list[PodState]:
+    """Return the pods that have to be replaced first. One that runs beside broken ones may only lack the quorum."""
+    failing = [p for p in replaceable_pods(case) if p.stage != "unseen"]
+    return [p for p in failing if p.stage != "unready"] or failing
+
+
+def reached_too_late(case: Case) -> list[PodState]:
+    """Return the broken pods, if a rolling update would reach them only after a pod that the quorum needs, or never.
+
+    Under Parallel it begins with the highest ordinal while others are down, and waits for it although it may need them.
+    """
+    if case.kind != "StatefulSet" or case.ordered or case.strategy != "RollingUpdate":
+        return []
+    broken = broken_members(case)
+    if not broken or not gate(case.evidence, [restart(case.ref)]):
+        return broken
+    if case.needed is None or case.ready > case.needed:
+        return []
+    others = [p for p in case.in_stage("ready", "unready") if p not in broken and not case.held_back(p)]
+    is_behind = any(p.ordinal < other.ordinal for p in broken for other in others)
+    has_probe = any(c.get("readinessProbe") for c in containers_in(case.pod_spec))
+    return broken if is_behind or (has_probe and len(broken) > 1 and len(others) + 1 < case.needed) else []
+
+
+def come_back_unchanged(case: Case) -> list[PodState]:
+    """Return the blocking pods that would be created from the old template: without `rollingUpdate`, those below currentReplicas."""
+    if not case.ordered or case.spec.get("updateStrategy") != {"type": "RollingUpdate"}:
+        return []
+    current = case.status.get("currentRevision")
+    highest = max((p.ordinal for p in case.pods if current and case.hash_of(p) == current), default=0)
+    return [p for p in replaceable_pods(case) if p.ordinal < highest]
 
 
 def safe(evidence: Evidence, advice: Fix) -> Fix:
@@ -258,7 +277,11 @@ def safe(evidence: Evidence, advice: Fix) -> Fix:
 
 def _with_warning(case: Case, advice: Fix) -> Fix:
     """Add how the pod template may be changed now: advice in words may lead to that, whatever its cause is."""
-    if case.kind != "StatefulSet" or case.ready >= case.desired or (decision := update_decision(case)):
+    if (
+        case.kind != "StatefulSet"
+        or case.ready >= case.desired
+        or (decision := gate(case.evidence, [restart(case.ref)]))
+    ):
         return advice
     broken = broken_members(case)
     how = (

@@ -6,11 +6,11 @@ The copy runs no programs. So a pod that crashes or is not ready stays so until 
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 
+from quorate.diagnose.advice.following import broken_members
 from quorate.diagnose.advice.steps import corrects_template
 from quorate.diagnose.case import Case, clause
 from quorate.diagnose.detection import MALFORMED, findings_of
 from quorate.diagnose.hypothesis import FixCheck, Hypothesis
-from quorate.diagnose.rollouts import broken_members
 from quorate.kube import Obj
 from quorate.kube.api_resources import by_resource, resource_of
 from quorate.kube.claims import volume_name, with_annotations
@@ -54,18 +54,18 @@ class RunawayError(Exception):
     """The copy does not come to rest."""
 
 
-def simulate(case: Case, finding: Hypothesis) -> FixCheck:
+def simulate(case: Case, finding: Hypothesis, actions: Sequence[Action]) -> FixCheck:
     """Return what happens in the copy. The fix has only writes to built-in objects, without placeholders."""
     try:
-        return _simulate(case, finding)
+        return _simulate(case, finding, actions)
     except RunawayError:
         return FixCheck(skipped="a simulated copy does not come to rest")
     except (*MALFORMED, StatusError, AssertionError):
         return FixCheck(skipped="its objects are too incomplete to be simulated")
 
 
-def _simulate(case: Case, finding: Hypothesis) -> FixCheck:
-    actions, others = finding.advice.actions, _other_pods(case)
+def _simulate(case: Case, finding: Hypothesis, actions: Sequence[Action]) -> FixCheck:
+    others = _other_pods(case)
     is_small = len(case.pods) <= MAX_PODS and case.desired <= MAX_PODS and len(others) <= MAX_OTHER_PODS
     runs = is_small and case.pods_read and bool(case.all_nodes) and by_resource(case.ref.resource) is not None
     broken = [p for p in broken_members(case) if p.stage in (*FAULTS, "init", "unready")] if runs else []

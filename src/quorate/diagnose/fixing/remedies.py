@@ -1,26 +1,27 @@
 """The remedies of --fix. Each only plans, and raises RemedyError if it does not apply: executor.py executes."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from contextlib import suppress
 from dataclasses import dataclass
-from fractions import Fraction
-from functools import partial
+from functools import reduce
 from typing import Any
 
 from quorate.checks.misconfigurations import PUBLISH
-from quorate.checks.resources import AUTOSCALERS, BUDGETS, CLAIMS, CLASSES, VOLUMES
+from quorate.checks.resources import AUTOSCALERS, BUDGETS, CLASSES, VOLUMES
+from quorate.diagnose.advice.following import come_back_unchanged, reached_too_late
 from quorate.diagnose.case import Case, names
+from quorate.diagnose.cluster.autoscaling import target_of
 from quorate.diagnose.fixing.executor import MissingValueError, Plan, PlanStep, RemedyError
 from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.rollouts import (
     KINDS_WITH_REVISIONS,
-    choose_revision,
-    come_back_unchanged,
-    delete_blocking_pods,
-    reached_too_late,
-    revert,
-    suggest_rollback,
+    blocking_pods,
+    failing_pods,
+    last_healthy,
+    template_of,
+    undo_patch,
 )
-from quorate.diagnose.workload import REVISION_RESOURCES, desired_pods, pods_on
+from quorate.diagnose.workload import REVISION_RESOURCES, Revision, pods_on
 from quorate.kube import Obj, go_yaml
 from quorate.kube.claims import reclaim_policy, requested_storage, storage_class_name, volume_name
 from quorate.kube.indexer import key_of
@@ -29,6 +30,7 @@ from quorate.kube.objects import (
     containers_in,
     controller_of,
     field_at,
+    label_of,
     metadata_of,
     name_of,
     owners_of,
@@ -43,47 +45,36 @@ from quorate.kube.selectors import selector
 from quorate.kube.stateful_sets import claim_templates, ordinals
 from quorate.model.evidence import ListRequest
 from quorate.model.external_owners import managed_fields_of
-from quorate.model.fix import Create, Delete, Evict, ObjectRef, Patch, Remedy, Wait, cordon, scale
+from quorate.model.fix import Create, Delete, Evict, ObjectRef, Patch, Remedy, Wait, cordon, pod_template_path, scale
 from quorate.model.pod_state import PodState
 from quorate.model.wording import plural, verb
 
 
 @dataclass(frozen=True, slots=True)
 class RemedyContext:
-    """The case, the target ("Pod/web-0") and the parameters of a remedy. Values of --param override those of the cause."""
+    """The case, the target ("Pod/web-0") and the parameters of a remedy. Its methods raise RemedyError."""
 
     case: Case
     target: str
     parameters: dict[str, Any]
 
     def chosen(self, kind: str, key: str) -> str:
-        """Return the name of the object of this kind: from --param KEY=NAME, or from the target. Raises RemedyError if neither has it."""
-        given = self.text(key)
-        kind_, _, name = self.target.partition("/")
-        found = given or (name if kind_ == kind else "")
-        if not found:
+        """Return the name of an object: from --param KEY=NAME, or from the target."""
+        of_target, _, name = self.target.partition("/")
+        if not (found := self.text(key) or (name if of_target == kind else "")):
             raise RemedyError(f"specify the {kind}: --param {key}=NAME")
         return found
 
-    def object(self, kind: str, resource: str, key: str, *, namespaced: bool = True) -> Obj:
-        """Return the object as it was read. Raises RemedyError if it is missing."""
-        name = self.chosen(kind, key)
-        namespace = self.case.namespace if namespaced else ""
-        found = self.case.evidence.get(resource, namespace, name)
-        if found is None:
-            problem = "does not exist" if self.case.evidence.was_read(resource, namespace) else "was not read"
-            raise RemedyError(f"{kind.lower()}/{name} {problem}{f' in {namespace}' if namespace else ''}")
+    def object(self, kind: str, key: str, name: str = "") -> Obj:
+        ref = ObjectRef(kind, "" if kind == "Node" else self.case.namespace, name or self.chosen(kind, key))
+        if (found := self.case.evidence.get(ref.resource, ref.namespace, ref.name)) is None:
+            problem = "does not exist" if self.case.evidence.was_read(ref.resource, ref.namespace) else "was not read"
+            raise RemedyError(f"{ref.argument} {problem}{f' in {ref.namespace}' if ref.namespace else ''}")
         return found
 
     def text(self, key: str) -> str:
         """Return a parameter; "" if it was not given."""
-        return str(self.parameters.get(key) or "")
-
-    def node(self) -> Obj:
-        return self.object("Node", "nodes", "node", namespaced=False)
-
-    def claim(self) -> Obj:
-        return self.object("PersistentVolumeClaim", CLAIMS, "claim")
+        return str(self.parameters.get(key, ""))
 
     def workload(self, *kinds: str) -> Obj:
         """Return the workload of the case. Raises RemedyError if it is of another kind."""
@@ -92,42 +83,38 @@ class RemedyContext:
         return self.case.obj
 
     def pod(self) -> PodState:
-        """Return the pod that the remedy is for. Raises RemedyError if the case has no such pod."""
+        """Return the pod that the remedy is for, which a controller would create again."""
         name = self.chosen("Pod", "pod")
-        for pod in self.case.pods:
-            if pod.name == name:
-                return pod
-        known = ", ".join(p.name for p in self.case.pods) or "none"
-        raise RemedyError(f"{self.case.resource} has no pod {name} (it has: {known})")
+        if (pod := next((p for p in self.case.pods if p.name == name), None)) is None:
+            known = ", ".join(p.name for p in self.case.pods) or "none"
+            raise RemedyError(f"{self.case.resource} has no pod {name} (it has: {known})")
+        if controller_of(pod.pod) is None:
+            raise RemedyError(f"{name} has no controller that would re-create it")
+        if pod.stage == "terminating":
+            raise RemedyError(f"{name} is already terminating, and a deletion is never forced automatically")
+        return pod
 
-    def number(self, key: str) -> int | None:
-        """Return a whole number; None if it was not given. Raises RemedyError."""
-        value = self.parameters.get(key)
-        if value is None or value == "":
-            return None
-        try:
-            number = int(str(value))
-        except ValueError:
-            raise RemedyError(f"--param {key}={value}: not a whole number") from None
-        if number < 0:
-            raise RemedyError(f"--param {key}={value}: must not be negative")
-        return number
+    def number(self, what: str, present: int) -> int:
+        """Return the parameter `to`."""
+        value = self.text("to")
+        if not value:
+            raise MissingValueError(f"specify the {what}: --param to=N (it is {present} now)")
+        if not value.isdecimal():
+            raise RemedyError(
+                f"--param to={value}: {'must not be negative' if value[0] == '-' else 'not a whole number'}"
+            )
+        return int(value)
 
     def quantity(self, key: str) -> str | None:
-        """Return a quantity such as "512Mi"; None if it was not given. Raises RemedyError."""
-        value = self.parameters.get(key)
-        if value is None or value == "":
-            return None
-        try:
-            if parse(str(value)) <= 0:
-                raise ValueError
-        except ValueError:
-            raise RemedyError(f"--param {key}={value}: not a quantity (write it like 512Mi, 20Gi or 250m)") from None
-        return str(value)
+        """Return a quantity such as "512Mi"; None if it was not given."""
+        value = self.text(key)
+        with suppress(ValueError):
+            if not value or parse(value) > 0:
+                return value or None
+        raise RemedyError(f"--param {key}={value}: not a quantity (write it like 512Mi, 20Gi or 250m)")
 
 
 Planner = Callable[[RemedyContext], Plan]
-Suggest = Callable[[Case, Hypothesis], Remedy | None]
 
 
 @dataclass(frozen=True, slots=True)
@@ -136,7 +123,6 @@ class RemedyKind:
 
     parameters   the names that --param accepts, with descriptions; "*" accepts any name
     needs        lists to request in addition to those of the diagnosis
-    suggest      proposes it for findings whose cause does not name it
     """
 
     id: str
@@ -144,7 +130,6 @@ class RemedyKind:
     parameters: dict[str, str]
     needs: tuple[ListRequest, ...]
     plan: Planner
-    suggest: Suggest | None
 
 
 REMEDIES: dict[str, RemedyKind] = {}
@@ -153,22 +138,54 @@ ONLY_THE_TEMPLATE = "a rollback restores only the template: replicas, strategy a
 
 
 def _remedy(
-    id: str,
-    title: str,
-    parameters: dict[str, str] | None = None,
-    needs: tuple[ListRequest, ...] = (),
-    suggest: Suggest | None = None,
+    id: str, parameters: dict[str, str] | None = None, needs: tuple[ListRequest, ...] = ()
 ) -> Callable[[Planner], Planner]:
     def register(plan: Planner) -> Planner:
-        REMEDIES[id] = RemedyKind(id, title, parameters or {}, needs, plan, suggest)
+        title = str(plan.__doc__).splitlines()[0].rstrip(".")
+        REMEDIES[id] = RemedyKind(id, title, parameters or {}, needs, plan)
         return plan
 
     return register
 
 
-@_remedy("undo", "Roll back to an earlier revision", TO_REVISION, suggest=partial(suggest_rollback, "undo"))
+def _revision(context: RemedyContext) -> Revision:
+    """Return the revision that the user names, or else the last healthy one. Raises RemedyError."""
+    case, to = context.case, context.text("to")
+    if case.unobserved:
+        raise RemedyError(f"the newest spec of {case.resource} has not been processed: the faulty revision is unknown")
+    if not to and (old := [p for p in failing_pods(case) if not case.updated(p)]):
+        raise RemedyError(f"{old[0].name} is unhealthy too, and not of the newest revision: a rollback would not help")
+    found = next((r for r in case.revisions if to in (str(r.number), r.name)), None) if to else last_healthy(case)
+    if found is None:
+        unknown = (
+            f"no earlier revision of {case.resource} is known to have been healthy: specify one with --param to=NUMBER"
+        )
+        known = ", ".join(str(r.number) for r in case.revisions) or "none"
+        raise RemedyError(f"{f'{case.resource} has no revision {to}' if to else unknown} (known: {known})")
+    if template_of(case.kind, found) == case.template:
+        raise RemedyError(f"{case.resource} is already at revision {found.number}")
+    return found
+
+
+def _revert(case: Case, to: Revision) -> PlanStep:
+    summary = f"roll back the template of {case.resource} to revision {to.number} ({to.name})"
+    return PlanStep(summary, undo_patch(case, to), case.obj)
+
+
+def _delete_blocking_pods(case: Case, keep: str = "") -> Iterator[PlanStep]:
+    """Yield the steps that follow a corrected template. The pods of the revision `keep` are correct already."""
+    if blocking := [p for p in blocking_pods(case) if case.hash_of(p) != keep]:
+        yield PlanStep(
+            f"wait until the controller has observed the template of {case.resource}", Wait(case.ref, "observed")
+        )
+    for pod in blocking:
+        summary = f"delete {pod.name}: it never became ready, and blocks the rollout"
+        yield PlanStep(summary, case.delete_pod(pod.name), pod.pod, unready=True)
+
+
+@_remedy("undo", TO_REVISION)
 def _plan_undo(context: RemedyContext) -> Plan:
-    """Restores the template of an earlier revision, like `kubectl rollout undo`. Only the template changes."""
+    """Roll back to an earlier revision."""
     case = context.case
     context.workload(*KINDS_WITH_REVISIONS)
     if case.kind == "Deployment" and case.spec.get("paused"):
@@ -178,7 +195,7 @@ def _plan_undo(context: RemedyContext) -> Plan:
             f"{case.resource} is OrderedReady and a pod of it is not ready: a rollback alone would wait for it forever "
             "(--remedy fix-then-delete)"
         )
-    to = choose_revision(case, context.text("to"))
+    to = _revision(context)
     first = max((p for p in case.pods if case.hash_of(p) != to.hash), key=lambda p: p.ordinal, default=None)
     if first is not None and first.stage == "ready" and (broken := reached_too_late(case)):
         raise RemedyError(
@@ -187,41 +204,36 @@ def _plan_undo(context: RemedyContext) -> Plan:
         )
     return Plan(
         f"roll back {case.resource} to revision {to.number}",
-        (revert(case, to),),
+        (_revert(case, to),),
         (ONLY_THE_TEMPLATE, "all pods of the current revision are replaced"),
     )
 
 
-@_remedy(
-    "fix-then-delete",
-    "Roll back to an earlier revision, then delete the pods that block it",
-    TO_REVISION,
-    suggest=partial(suggest_rollback, "fix-then-delete"),
-)
+@_remedy("fix-then-delete", TO_REVISION)
 def _plan_fix_then_delete(context: RemedyContext) -> Plan:
-    """Rolls back to a healthy revision, then deletes the pods of the bad one that never became ready.
+    """Roll back to an earlier revision, then delete the pods that block it.
 
     An ordered StatefulSet waits for such a pod before it replaces any, so a rollback alone has no effect. If the pod is
     deleted before the rollback, the new one fails too.
     """
     case = context.case
     context.workload("StatefulSet", "DaemonSet")
-    to = choose_revision(case, context.text("to"))
-    deletions = delete_blocking_pods(case, to.hash)
+    to = _revision(context)
+    deletions = tuple(_delete_blocking_pods(case, to.hash))
     if not deletions:
         raise RemedyError(
             f"no pod of {case.resource} blocks a rollout: only the template needs a rollback (--remedy undo)"
         )
     return Plan(
         f"roll back {case.resource} to revision {to.number}, then delete the pods that block it",
-        (revert(case, to), *deletions),
+        (_revert(case, to), *deletions),
         (ONLY_THE_TEMPLATE, "data that the bad revision wrote to its volumes stays there"),
     )
 
 
-@_remedy("pause", "Pause the rollout")
+@_remedy("pause")
 def _plan_pause(context: RemedyContext) -> Plan:
-    """Pauses a Deployment to stop a bad rollout. Running pods keep running."""
+    """Pause the rollout."""
     obj = context.workload("Deployment")
     if obj["spec"].get("paused"):
         raise RemedyError(f"{context.case.resource} is already paused")
@@ -234,9 +246,9 @@ def _plan_pause(context: RemedyContext) -> Plan:
     )
 
 
-@_remedy("resume", "Resume the rollout")
+@_remedy("resume")
 def _plan_resume(context: RemedyContext) -> Plan:
-    """Resumes a paused Deployment, which rolls out its pending changes."""
+    """Resume the rollout."""
     obj = context.workload("Deployment")
     if not obj["spec"].get("paused"):
         raise RemedyError(f"{context.case.resource} is not paused")
@@ -249,16 +261,14 @@ def _plan_resume(context: RemedyContext) -> Plan:
     )
 
 
-@_remedy("partition", "Set the partition", {"to": "the lowest ordinal that is updated; 0 updates all"})
+@_remedy("partition", {"to": "the lowest ordinal that is updated; 0 updates all"})
 def _plan_partition(context: RemedyContext) -> Plan:
-    """Lowers or raises the partition of a StatefulSet, which decides how many pods get the newest revision."""
+    """Set the partition."""
     case = context.case
     obj = context.workload("StatefulSet")
     if case.strategy != "RollingUpdate":
         raise RemedyError(f"{case.resource} has the strategy {case.strategy}: a partition is for RollingUpdate")
-    to = context.number("to")
-    if to is None:
-        raise MissingValueError(f"specify the ordinal: --param to=N (it is {case.partition} now)")
+    to = context.number("ordinal", case.partition)
     if to == case.partition:
         raise RemedyError(f"the partition of {case.resource} is already {to}")
     unhealthy = [p for p in case.pods if not case.held_back(p) and case.updated(p) and not p.is_healthy]
@@ -277,14 +287,12 @@ def _plan_partition(context: RemedyContext) -> Plan:
     return Plan.of(summary, Patch(case.ref, body), obj, *risks)
 
 
-@_remedy("scale", "Change the number of replicas", {"to": "how many replicas"}, needs=(ListRequest(AUTOSCALERS),))
+@_remedy("scale", {"to": "how many replicas"}, needs=(ListRequest(AUTOSCALERS),))
 def _plan_scale(context: RemedyContext) -> Plan:
-    """Changes the number of replicas, unless that would lose the majority or data."""
+    """Change the number of replicas."""
     case = context.case
     obj = context.workload("StatefulSet", "Deployment", "ReplicaSet")
-    to = context.number("to")
-    if to is None:
-        raise MissingValueError(f"specify the replicas: --param to=N (it has {case.desired} now)")
+    to = context.number("replicas", case.desired)
     if to == case.desired:
         raise RemedyError(f"{case.resource} already has {to} replicas")
     if reason := _autoscaled(case):
@@ -303,8 +311,7 @@ def _plan_scale(context: RemedyContext) -> Plan:
 def _autoscaled(case: Case) -> str | None:
     """Find an autoscaler by its object, or by its writes through the scale subresource."""
     for scaler in case.evidence.list(AUTOSCALERS, case.namespace):
-        target = scaler["spec"].get("scaleTargetRef") or {}
-        if (target.get("kind"), target.get("name")) == (case.kind, case.name):
+        if target_of(scaler) == (case.kind, case.name):
             return f"autoscaler {name_of(scaler)} sets the replicas of {case.resource}: change its limits instead"
     for write in managed_fields_of(case.obj):
         if write.subresource == "scale" and write.manager in ("kube-controller-manager", "keda", "keda-operator"):
@@ -314,7 +321,6 @@ def _autoscaled(case: Case) -> str | None:
 
 @_remedy(
     "resources",
-    "Set a container's resources",
     {
         "container": "which one, if there are several",
         "memory": "its memory limit",
@@ -324,7 +330,7 @@ def _autoscaled(case: Case) -> str | None:
     },
 )
 def _plan_resources(context: RemedyContext) -> Plan:
-    """Sets the limits and requests of a container. The user has to give the amounts."""
+    """Set a container's resources."""
     case = context.case
     obj = context.workload("StatefulSet", "Deployment", "DaemonSet")
     index, container = _container(context)
@@ -359,7 +365,7 @@ def _plan_resources(context: RemedyContext) -> Plan:
         f"{k}={v}" for k, v in amounts.items()
     )
     step = PlanStep(summary, Patch(case.ref, body, "json"), obj)
-    return Plan(summary, (step, *delete_blocking_pods(case)), ("all its pods are replaced, one at a time",))
+    return Plan(summary, (step, *_delete_blocking_pods(case)), ("all its pods are replaced, one at a time",))
 
 
 def _container(context: RemedyContext) -> tuple[int, Obj]:
@@ -386,11 +392,10 @@ IDENTITY = ("spec.selector", "spec.template.metadata.labels")
 
 @_remedy(
     "recreate",
-    "Re-create the workload without deleting its pods",
     {"*": "a field and its new value, e.g. spec.podManagementPolicy=Parallel; in a list spec.LIST.NAME.FIELD"},
 )
 def _plan_recreate(context: RemedyContext) -> Plan:
-    """Changes immutable fields: deletes the workload without its pods and PVCs, and re-creates it."""
+    """Re-create the workload without deleting its pods."""
     case = context.case
     obj = context.workload("StatefulSet", "Deployment", "DaemonSet")
     meta = obj["metadata"]
@@ -463,17 +468,9 @@ def _set(tree: Obj, path: list[str], value: Any, whole: str) -> Obj:
     return {**tree, head: _set(child or {}, rest, value, whole)}
 
 
-def _suggest_start_together(case: Case, finding: Hypothesis) -> Remedy | None:
-    return Remedy("start-together", case.label) if finding.cause == "bootstrap-deadlock" else None
-
-
-@_remedy(
-    "start-together",
-    "Start the pods of a StatefulSet in parallel and publish their addresses",
-    suggest=_suggest_start_together,
-)
+@_remedy("start-together")
 def _plan_start_together(context: RemedyContext) -> Plan:
-    """Lets the pods of an ordered StatefulSet start together and find each other before they are ready.
+    """Start the pods of a StatefulSet in parallel and publish their addresses.
 
     Members that form a cluster wait for each other. Under OrderedReady the second pod is not created before the first is ready.
     Without publishNotReadyAddresses no pod has a DNS name before it is ready. So both have to change.
@@ -481,10 +478,7 @@ def _plan_start_together(context: RemedyContext) -> Plan:
     case = context.case
     context.workload("StatefulSet")
     name = str(case.spec.get("serviceName") or "")
-    service = case.evidence.get("services", case.namespace, name)
-    if service is None:
-        problem = "does not exist" if case.evidence.was_read("services", case.namespace) else "was not read"
-        raise RemedyError(f"service/{name} {problem}: without it the pods of {case.resource} have no DNS names")
+    service = context.object("Service", "service", name)
     steps: list[PlanStep] = []
     summaries: list[str] = []
     risks: tuple[str, ...] = ()
@@ -503,9 +497,9 @@ def _plan_start_together(context: RemedyContext) -> Plan:
     return Plan("; ".join(summaries), tuple(steps), risks)
 
 
-@_remedy("delete-pod", "Delete a pod", {"pod": "its name"})
+@_remedy("delete-pod", {"pod": "its name"})
 def _plan_delete_pod(context: RemedyContext) -> Plan:
-    """Deletes a pod so that its controller re-creates it, if PDBs and quorum allow it.
+    """Delete a pod.
 
     With the strategy OnDelete it replaces all pods of an older revision, one at a time, and waits for each to be ready.
     """
@@ -515,10 +509,6 @@ def _plan_delete_pod(context: RemedyContext) -> Plan:
         raise RemedyError(f"{pod.name} was replaced after the diagnosis")
     if revision and case.hash_of(pod) != revision:
         raise RemedyError(f"{pod.name} is not of revision {revision} any more")
-    if controller_of(pod.pod) is None:
-        raise RemedyError(f"{pod.name} has no controller that would re-create it")
-    if pod.stage == "terminating":
-        raise RemedyError(f"{pod.name} is already terminating, and a deletion is never forced automatically")
     if pod.stage == "lost":
         raise RemedyError(f"the node of {pod.name} is unreachable, so the pod may still run there")
     if case.strategy == "OnDelete" and case.outdated:
@@ -553,32 +543,28 @@ def _drift(case: Case) -> Plan:
     return Plan(summary, tuple(steps), ("check that the members are in sync: the fix only waits until they are ready",))
 
 
-@_remedy("evict-pod", "Evict a pod", {"pod": "its name"})
+@_remedy("evict-pod", {"pod": "its name"})
 def _plan_evict_pod(context: RemedyContext) -> Plan:
-    """Evicts a pod: its PDBs have to allow the deletion."""
+    """Evict a pod."""
     pod = context.pod()
-    if controller_of(pod.pod) is None:
-        raise RemedyError(f"{pod.name} has no controller that would re-create it")
-    if pod.stage == "terminating":
-        raise RemedyError(f"{pod.name} is already terminating")
     summary = f"evict {pod.name}, of {context.case.resource}"
     return Plan.of(summary, Evict(ObjectRef.of(pod.pod)), pod.pod, "the new pod has the same template")
 
 
-@_remedy("cordon", "Cordon a node", {"node": "its name"}, needs=(ListRequest("nodes", "cluster"),))
+@_remedy("cordon", {"node": "its name"}, needs=(ListRequest("nodes", "cluster"),))
 def _plan_cordon(context: RemedyContext) -> Plan:
-    """Cordons a node: no new pods are scheduled there, and running pods stay."""
-    node = context.node()
+    """Cordon a node."""
+    node = context.object("Node", "node")
     name = name_of(node)
     if node["spec"].get("unschedulable"):
         raise RemedyError(f"{name} is already cordoned")
     return Plan.of(f"cordon {name}", cordon(name), node, "pods whose volumes are there cannot start anywhere else")
 
 
-@_remedy("uncordon", "Uncordon a node", {"node": "its name"}, needs=(ListRequest("nodes", "cluster"),))
+@_remedy("uncordon", {"node": "its name"}, needs=(ListRequest("nodes", "cluster"),))
 def _plan_uncordon(context: RemedyContext) -> Plan:
-    """Uncordons a node, so that pods can be scheduled there again."""
-    node = context.node()
+    """Uncordon a node."""
+    node = context.object("Node", "node")
     name = name_of(node)
     if not node["spec"].get("unschedulable"):
         raise RemedyError(f"{name} is not cordoned")
@@ -589,19 +575,15 @@ def _plan_uncordon(context: RemedyContext) -> Plan:
     )
 
 
-MIRROR = "kubernetes.io/config.mirror"
-
-
 @_remedy(
     "drain",
-    "Drain a node",
     {"node": "its name", "emptydir": "yes: the contents of emptyDir volumes may be lost"},
     needs=(ListRequest("nodes", "cluster"), ListRequest("pods", "everywhere"), ListRequest(BUDGETS, "everywhere")),
 )
 def _plan_drain(context: RemedyContext) -> Plan:
-    """Cordons a node and evicts its pods like `kubectl drain`, but also respects the quorum of each StatefulSet."""
+    """Drain a node."""
     case = context.case
-    node = context.node()
+    node = context.object("Node", "node")
     name = name_of(node)
     for resource in ("pods", BUDGETS):
         if not case.evidence.was_read(resource):
@@ -631,12 +613,8 @@ def _plan_drain(context: RemedyContext) -> Plan:
 
 
 def _goes(pod: Obj) -> bool:
-    ref = controller_of(pod)
-    if ref is not None and ref.get("kind") == "DaemonSet":
-        return False
-    if MIRROR in annotations_of(pod):
-        return False
-    return is_active(pod)
+    is_daemon = (controller_of(pod) or {}).get("kind") == "DaemonSet"
+    return is_active(pod) and not is_daemon and "kubernetes.io/config.mirror" not in annotations_of(pod)
 
 
 def _refuse(case: Case, pod: Obj, emptydir: str) -> None:
@@ -659,9 +637,9 @@ def _refuse(case: Case, pod: Obj, emptydir: str) -> None:
             )
 
 
-@_remedy("budget", "Let a PodDisruptionBudget allow one disruption", {"budget": "its name"})
+@_remedy("budget", {"budget": "its name"})
 def _plan_budget(context: RemedyContext) -> Plan:
-    """Changes a PDB that never allows a disruption, so that it allows one."""
+    """Let a PodDisruptionBudget allow one disruption."""
     case = context.case
     name = context.chosen("PodDisruptionBudget", "budget")
     budget = next((b for b in case.budgets if b.name == name), None)
@@ -687,29 +665,23 @@ def _plan_budget(context: RemedyContext) -> Plan:
 KNOWN = ("namespace", "missing", "quota")
 
 
-def _suggest_quota(case: Case, finding: Hypothesis) -> Remedy | None:
-    """Suggest this remedy if a quota for revisions has no room for the newest one."""
+def remedies_for(case: Case, finding: Hypothesis) -> Iterator[Remedy]:
+    """Yield the remedies for a finding, in the order in which they are tried."""
+    yield from finding.advice.remedies
+    if finding.cause == "bootstrap-deadlock":
+        yield Remedy("start-together", case.label)
     limit = f"count/{REVISION_RESOURCES.get(case.kind, '')}"
-    if finding.cause != "writes-rejected":
-        return None
-    for quota in case.evidence.list("resourcequotas", case.namespace):
-        hard = (quota["spec"].get("hard") or {}).get(limit)
-        used = (status_of(quota).get("used") or {}).get(limit, "0")
-        if hard is not None and compare(used, hard) >= 0:
-            return Remedy("quota", f"ResourceQuota/{name_of(quota)}", ((limit, add(used, "1")),))
-    return None
+    for quota in case.listed("resourcequotas") if finding.cause == "writes-rejected" else ():
+        hard, used = field_at(quota, "spec", "hard").get(limit), field_at(quota, "status", "used").get(limit, "0")
+        if hard is not None and compare(used, hard) >= 0:  # It has no room for the newest revision.
+            yield Remedy("quota", label_of(quota), ((limit, add(used, "1")),))
 
 
-@_remedy(
-    "quota",
-    "Raise a quota",
-    {"*": "a limit and its new amount, e.g. pods=12; default: what the missing pods need"},
-    suggest=_suggest_quota,
-)
+@_remedy("quota", {"*": "a limit and its new amount, e.g. pods=12; default: what the missing pods need"})
 def _plan_quota(context: RemedyContext) -> Plan:
-    """Raises a quota by what the missing pods need. The sum is computed from the evidence."""
+    """Raise a quota."""
     case = context.case
-    quota = context.object("ResourceQuota", "resourcequotas", "quota")
+    quota = context.object("ResourceQuota", "quota")
     name = name_of(quota)
     hard: dict[str, str] = quota["spec"].get("hard") or {}
     amounts = {k: str(v) for k, v in context.parameters.items() if k not in KNOWN}
@@ -737,33 +709,21 @@ def _needed(case: Case, quota: Obj, missing: str) -> dict[str, str]:
     """Return the limits that all missing pods need, and at least the amount in the message of the refusal."""
     hard: dict[str, str] = quota["spec"].get("hard") or {}
     used: dict[str, str] = status_of(quota).get("used") or {}
-    pod: Obj = {"metadata": {"name": "", "namespace": case.namespace}, "spec": spec_of(case.template)}
-    limits: dict[str, str] = {}
-    for name, amount in usage("pods", pod).items():
-        if name in hard and parse(amount) > 0:
-            need = used.get(name, "0")
-            for _ in range(case.missing_count):
-                need = add(need, amount)
-            limits[name] = need
+    pod: Obj = {"metadata": {"name": "", "namespace": case.namespace}, "spec": case.pod_spec}
+    amounts = {name: amount for name, amount in usage("pods", pod).items() if name in hard and parse(amount) > 0}
+    limits = {name: reduce(add, [amount] * case.missing_count, used.get(name, "0")) for name, amount in amounts.items()}
     for part in missing.split(","):
         name, _, amount = (t.strip() for t in part.partition("="))
         if name in hard and amount:
-            min_ = add(hard[name], amount)
-            if parse(limits.get(name, "0")) < Fraction(parse(min_)):
-                limits[name] = min_
+            limits[name] = max(limits.get(name, "0"), add(hard[name], amount), key=parse)
     return limits
 
 
-@_remedy(
-    "expand",
-    "Expand a PVC",
-    {"claim": "its name", "size": "its new size, e.g. 20Gi"},
-    needs=(ListRequest(CLASSES, "cluster"),),
-)
+@_remedy("expand", {"claim": "its name", "size": "its new size, e.g. 20Gi"}, needs=(ListRequest(CLASSES, "cluster"),))
 def _plan_expand(context: RemedyContext) -> Plan:
-    """Increases the size of a PVC if its class allows it. The user has to give the size."""
+    """Expand a PVC."""
     case = context.case
-    claim = context.claim()
+    claim = context.object("PersistentVolumeClaim", "claim")
     name, present = name_of(claim), requested_storage(claim)
     if is_terminating(claim):
         raise RemedyError(f"PVC {name} is being deleted")
@@ -794,7 +754,6 @@ def _plan_expand(context: RemedyContext) -> Plan:
 
 @_remedy(
     "remove-claim",
-    "Delete an unused PVC",
     {"claim": "its name"},
     needs=(
         ListRequest(VOLUMES, "cluster"),
@@ -804,20 +763,16 @@ def _plan_expand(context: RemedyContext) -> Plan:
     ),
 )
 def _plan_remove_claim(context: RemedyContext) -> Plan:
-    """Deletes a PVC that no workload uses. It is never suggested: the user has to name it and to give --yes."""
+    """Delete an unused PVC."""
     case = context.case
-    claim = context.claim()
+    claim = context.object("PersistentVolumeClaim", "claim")
     name = name_of(claim)
     if is_terminating(claim):
         raise RemedyError(f"PVC {name} is already terminating")
     for resource in ("pods", VOLUMES, *MOUNTING):
         if not case.evidence.was_read(resource, case.namespace):
             raise RemedyError(f"{resource} could not be read, so PVC {name} may be in use")
-    owners = owners_of(claim)
-    if owners:
-        raise RemedyError(f"PVC {name} is in use: {owners[0]['kind'].lower()}/{owners[0].get('name')} owns it")
-    user = _user(case, name)
-    if user:
+    if user := next(_users(case, claim), ""):
         raise RemedyError(f"PVC {name} is in use: {user}")
     volume = case.evidence.get(VOLUMES, "", volume_name(claim))
     policy = reclaim_policy(volume or {"spec": {}})
@@ -838,24 +793,16 @@ def _plan_remove_claim(context: RemedyContext) -> Plan:
 
 
 def _holds(claim: Obj, volume: Obj | None) -> tuple[str, ...]:
-    meta, status = claim["metadata"], status_of(claim)
-    size = (status.get("capacity") or {}).get("storage") or requested_storage(claim)
-    state = f"it was created {meta.get('creationTimestamp') or 'at an unknown time'}, and is {status.get('phase') or 'of unknown phase'}"
-    out = [f"PVC {meta['name']} holds {size} of class {storage_class_name(claim) or '(none)'}", state]
-    if volume is not None:
-        spec = volume["spec"]
-        driver = (spec.get("csi") or {}).get("driver")
-        source = (
-            f"csi {driver}, handle {spec['csi'].get('volumeHandle')}"
-            if driver
-            else ", ".join(k for k in spec if k in SOURCES)
-        )
-        out.append(
-            f"volume {name_of(volume)} ({source or 'of unknown source'}), reclaim policy {spec.get('persistentVolumeReclaimPolicy')}"
-        )
-    else:
-        out.append("its volume was not found, so its reclaim policy is unknown")
-    return tuple(out)
+    meta, status, spec = claim["metadata"], status_of(claim), spec_of(volume or {})
+    size = field_at(status, "capacity").get("storage") or requested_storage(claim)
+    source = field_at(spec, "csi").get("volumeHandle") or "no CSI volume"
+    return (
+        f"PVC {meta['name']} holds {size} of class {storage_class_name(claim) or '(none)'}",
+        f"it was created {meta.get('creationTimestamp') or 'at an unknown time'}, and is {status.get('phase') or 'of unknown phase'}",
+        f"volume {name_of(volume)} ({source}), reclaim policy {reclaim_policy(volume)}"
+        if volume
+        else "its volume was not found, so its reclaim policy is unknown",
+    )
 
 
 MOUNTING = (
@@ -867,41 +814,21 @@ MOUNTING = (
     "cronjobs.batch",
 )
 """Workloads whose pod template may mount a PVC."""
-SOURCES = (
-    "hostPath",
-    "local",
-    "nfs",
-    "iscsi",
-    "fc",
-    "awsElasticBlockStore",
-    "gcePersistentDisk",
-    "azureDisk",
-    "cephfs",
-    "rbd",
-)
 
 
-def _user(case: Case, name: str) -> str | None:
-    """Describe the user of a PVC: a pod, a workload whose template mounts it, a replica of a StatefulSet, or a node; None if unused."""
-    pods = case.evidence.objects.indexed("pods", "claim", f"{case.namespace}/{name}")
-    if pods:
-        return f"pod {name_of(pods[0])} mounts it"
-    for resource in MOUNTING:
-        for workload in case.evidence.list(resource, case.namespace):
-            spec: Obj = workload["spec"]
-            spec = (spec.get("jobTemplate") or {}).get("spec") or spec
-            if name in claim_names({"spec": field_at(spec, "template", "spec")}):
-                return f"{workload['kind']} {name_of(workload)} mounts it"
-    for stateful_set in case.evidence.list("statefulsets.apps", case.namespace):
-        start = ordinals(stateful_set).start
-        for template in claim_templates(stateful_set):
-            prefix = f"{name_of(template)}-{name_of(stateful_set)}-"
-            ordinal = name.removeprefix(prefix)
-            if ordinal != name and ordinal.isdecimal() and start <= int(ordinal) < start + desired_pods(stateful_set):
-                return f"it belongs to replica {ordinal} of StatefulSet {name_of(stateful_set)}"
-    claim = case.evidence.get(CLAIMS, case.namespace, name)
-    volume = field_at(claim, "spec").get("volumeName")
+def _users(case: Case, claim: Obj) -> Iterator[str]:
+    """Describe who uses a PVC: its owner, a pod, a workload whose template mounts it, a replica of a StatefulSet, or a node."""
+    name, volume = name_of(claim), volume_name(claim)
+    yield from (f"{owner['kind'].lower()}/{owner.get('name')} owns it" for owner in owners_of(claim))
+    yield from (f"pod {name_of(pod)} mounts it" for pod in case.pods_with_claim(name))
+    for workload in (w for resource in MOUNTING for w in case.listed(resource)):
+        if name in claim_names({"spec": field_at(workload, *pod_template_path(workload["kind"]), "spec")}):
+            yield f"{workload['kind']} {name_of(workload)} mounts it"
+    for members in case.listed("statefulsets.apps"):
+        for template in claim_templates(members):
+            ordinal = name.removeprefix(f"{name_of(template)}-{name_of(members)}-")
+            if ordinal != name and ordinal.isdecimal() and int(ordinal) in ordinals(members):
+                yield f"it belongs to replica {ordinal} of StatefulSet {name_of(members)}"
     for attached in case.evidence.list("volumeattachments.storage.k8s.io"):
-        if volume and (attached["spec"].get("source") or {}).get("persistentVolumeName") == volume:
-            return f"its volume is attached to node {attached['spec'].get('nodeName')}"
-    return None
+        if volume and field_at(attached, "spec", "source").get("persistentVolumeName") == volume:
+            yield f"its volume is attached to node {attached['spec'].get('nodeName')}"

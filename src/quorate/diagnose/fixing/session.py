@@ -19,7 +19,7 @@ from quorate.diagnose.fixing.executor import (
     forbidden_reason,
     preview,
 )
-from quorate.diagnose.fixing.remedies import REMEDIES, RemedyContext, RemedyKind
+from quorate.diagnose.fixing.remedies import REMEDIES, RemedyContext, RemedyKind, remedies_for
 from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult
 from quorate.diagnose.shared_causes import independent
@@ -31,7 +31,7 @@ from quorate.kube.suggestions import nearest
 from quorate.model.command import command
 from quorate.model.evidence import Evidence, ListRequest
 from quorate.model.external_owners import Owner, helm_release, owner_of_object
-from quorate.model.fix import Evict, Remedy, Wait
+from quorate.model.fix import Evict, Wait
 from quorate.model.kubectl import shell_lines
 from quorate.model.target import Target, TargetError
 from quorate.sources.cluster.client import ClusterClient
@@ -41,16 +41,6 @@ from quorate.sources.cluster.writer import ClusterWriter, live_writer
 # Choose a remedy: one that the cause names, one that suggests itself for the finding, or one that the user names.
 
 Values = dict[str, str]
-
-
-def remedies_for(case: Case, finding: Hypothesis) -> list[Remedy]:
-    """Return the remedies for a finding, in the order in which they are tried."""
-    out = list(finding.advice.remedies)
-    for _, remedy in sorted(REMEDIES.items()):
-        suggested = remedy.suggest(case, finding) if remedy.suggest is not None else None
-        if suggested is not None and all(a.name != suggested.name for a in out):
-            out.append(suggested)
-    return out
 
 
 def choose(case: Case, finding: Hypothesis, values: Values) -> Plan:
