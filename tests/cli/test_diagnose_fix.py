@@ -83,10 +83,10 @@ def requests(monkeypatch: pytest.MonkeyPatch) -> Requests:
     return recorded
 
 
-def test_without_fix_nothing_but_reads(ill: Cluster, run: Run, requests: Requests) -> None:
-    code, _, _ = run()
-    assert code == 1
-    assert requests and not requests.writes
+def test_without_fix_nothing_but_reads_and_dry_runs(ill: Cluster, run: Run, requests: Requests) -> None:
+    code, out, _ = run()
+    assert code == 1 and "accepted by a server-side dry run" in out
+    assert [(method, "dryRun=All" in path) for method, path, _ in requests.writes] == [("PATCH", True)]
 
 
 def test_a_dry_run_asks_the_server_and_changes_nothing(ill: Cluster, run: Run, requests: Requests) -> None:

@@ -19,6 +19,7 @@ from quorate.kube.errors import StatusError
 from quorate.kube.objects import name_of, namespace_of, owners_of, spec_of, uid_of, without
 from quorate.kube.patch.json_patch import PatchError
 from quorate.kube.pod import is_active, is_ready, is_terminating, node_of
+from quorate.kube.times import time_text
 from quorate.model.evidence import Evidence
 from quorate.model.fix import Action, Create, Delete, Evict, ObjectRef, Patch, Wait, patched
 from quorate.model.pod_state import PodState
@@ -211,9 +212,8 @@ def _copy(case: Case, objects: Sequence[Obj | None], broken: Sequence[PodState])
             obj = with_annotations(obj, {DOWN: "true"})
         # The garbage collector would delete what has lost its owner.
         owners = [owner for owner in owners_of(obj) if owner.get("uid") in by_uid]
-        lists.setdefault(resource_of(obj), []).append(
-            {**obj, "metadata": {**obj["metadata"], "ownerReferences": owners}}
-        )
+        meta = {"creationTimestamp": time_text(case.now), **obj["metadata"], "ownerReferences": owners}
+        lists.setdefault(resource_of(obj), []).append({**obj, "metadata": meta})
     referred = [resource_of(obj) for obj, _ in referenced_objects(case.obj)]
     lists = {resource: [] for resource in referred if case.was_read(resource)} | lists
     part = Evidence.of_lists(lists, case.now, version=str(case.evidence.kubernetes).partition(" ")[0])
