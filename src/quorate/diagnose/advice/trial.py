@@ -3,6 +3,7 @@
 The copy runs no programs. So a pod that crashes or is not ready stays so until it is replaced, and a new one is assumed to work.
 """
 
+import warnings
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 
@@ -27,6 +28,7 @@ from quorate.model.references import referenced_objects
 from quorate.simulator.apiserver.store import Change
 from quorate.simulator.cluster_copy import copy_cluster, simulated
 from quorate.simulator.nodes.simulated.annotations import DOWN, PREFIX
+from quorate.simulator.runtime.runner import ControllerWarning
 from quorate.simulator.world import World
 from quorate.simulator.world_config import WorldConfig
 
@@ -58,10 +60,11 @@ class RunawayError(Exception):
 def simulate(case: Case, finding: Hypothesis, actions: Sequence[Action]) -> FixCheck:
     """Return what happens in the copy. The fix has only writes to built-in objects, without placeholders."""
     try:
-        return _simulate(case, finding, actions)
+        with warnings.catch_warnings(action="error", category=ControllerWarning):
+            return _simulate(case, finding, actions)
     except RunawayError:
         return FixCheck(skipped="a simulated copy does not come to rest")
-    except (*MALFORMED, StatusError, AssertionError):
+    except (*MALFORMED, StatusError, AssertionError, ControllerWarning):
         return FixCheck(skipped="its objects are too incomplete to be simulated")
 
 

@@ -14,7 +14,7 @@ from quorate.diagnose.graph import backend_names
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.kind_names import custom_resources
 from quorate.diagnose.logs.problems import logged
-from quorate.diagnose.network.complaints import UNREACHABLE, complaining_callers, complaints_naming, complaints_of
+from quorate.diagnose.network.complaints import UNREACHABLE, complaining_callers, complaints_of
 from quorate.diagnose.target import workloads
 from quorate.diagnose.workload import desired_pods
 from quorate.kube import Obj
@@ -353,7 +353,6 @@ def called_workload_at_zero(case: Case) -> Hypothesis | None:
         return None
     running = [w for w in workloads(case.evidence, case.namespace) if desired_pods(w)]
     complaints = [c for s in services for c in complaining_callers(case.evidence, s)]
-    complaints = complaints or [c for s in services for c in complaints_naming(case.evidence, running, s)]
     assessment = Assessment(case, *services[:1])
     for _, complaint in complaints[:1]:
         assessment.suggests(complaint)
