@@ -43,7 +43,7 @@ KINDS: Mapping[str, str] = {kind: entry["meaning"] for kind, entry in _KINDS.ite
 """What can be wrong, and what each kind means."""
 
 
-class Kind(NamedTuple):
+class PhraseKind(NamedTuple):
     """An entry of kinds.yaml, which describes the fields."""
 
     meaning: str
@@ -56,7 +56,7 @@ class Kind(NamedTuple):
     risk: str = ""
 
 
-KIND_ENTRIES: Mapping[str, Kind] = {kind: Kind(**entry) for kind, entry in _KINDS.items()}
+KIND_ENTRIES: Mapping[str, PhraseKind] = {kind: PhraseKind(**entry) for kind, entry in _KINDS.items()}
 
 NAMES: Mapping[str, str] = {
     "host": r"\[[0-9a-f:.]+\]|::1|[a-z0-9_](?:[\w.-]*[a-z0-9_])?",

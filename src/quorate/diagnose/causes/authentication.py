@@ -49,6 +49,8 @@ def api_access_refused(case: Case) -> Hypothesis | None:
         f"{fault.problem.state}: service account {refused.account} may not {refused.verb} {refused.resource} in {place}"
     )
     assessment, objects = fault.assess(), [case.label, *fault.problem.labels, f"ServiceAccount/{refused.account}"]
+    if logged(case, "forbidden") is None:
+        assessment.missing("its log does not end with this, and some programs do without a right")
     found = access_fault(case.evidence, refused)
     if found is None:
         return assessment.finding(sentence, grant_advice(refused), objects)

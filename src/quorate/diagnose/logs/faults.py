@@ -23,7 +23,7 @@ from quorate.model.fix import Fix, ObjectRef, Step, restart
 from quorate.model.logs.lines import LogLine
 from quorate.model.logs.messages import has_ended, message_in, messages_of, phrases_for
 from quorate.model.redaction import may_be_secret
-from quorate.software.log_phrases import KIND_ENTRIES, Kind
+from quorate.software.log_phrases import KIND_ENTRIES, PhraseKind
 from quorate.software.servers import is_named_after
 
 QUOTED = 300
@@ -45,7 +45,7 @@ class Fault:
         return self.problem.case
 
     @property
-    def kind(self) -> Kind:
+    def kind(self) -> PhraseKind:
         return KIND_ENTRIES[self.problem.kind]
 
     @cached_property

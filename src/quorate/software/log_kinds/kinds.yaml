@@ -104,7 +104,7 @@ full:
   settings: '(?:^|[._-])(?:max[_-]?memory|memory[_-]limit|disk_free_limit(?:\.\w+)?|vm_memory_high_watermark(?:\.\w+)?|quota.backend.bytes)$'
   fix: >-
     Let it hold more, by its limit and the memory or disk below it, and find out what fills it: keys that never expire,
-    messages that nobody consumes, old indices
+    messages that no client consumes, old indices
   risk: >-
     what was only in its memory is gone after a restart. An eviction policy is for mere caches: it deletes queues and
     sessions, too
