@@ -40,18 +40,18 @@ def refusal(title: str, *needs: str, depth: Depth = "reason") -> Callable[[Expla
             found = refusal_of(case) or _of_client(case)
             if found is None or found.cause != explain.__name__:
                 return None
-            failure, told = found.failure, explain(case, found)
+            failure, meaning = found.failure, explain(case, found)
             assessment = Assessment().proves(found.message or "FailedCreate", failure.where, failure.first)
-            if isinstance(told, str):
+            if isinstance(meaning, str):
                 if failure.last is None or case.now - failure.last > LONGEST_RETRY:
                     return None
                 fix = Fix("Wait: the pauses between its tries double, up to 17 minutes")
-                sentence = f"{case.label} waits for the next try of its controller: {told}"
+                sentence = f"{case.label} waits for the next try of its controller: {meaning}"
                 return assessment.finding(sentence, fix, title="The refusal is over", severity="progress")
             if not found.is_stated:
                 assessment.missing("the message of the API server was not seen: events expire after an hour")
-            objects = [*(told.objects or [case]), *(f"Pod/{n}" for n in case.missing)]
-            return assessment.finding(told.text, told.fix, objects, title=told.title, suspect=told.suspect)
+            objects = [*(meaning.objects or [case]), *(f"Pod/{n}" for n in case.missing)]
+            return assessment.finding(meaning.text, meaning.fix, objects, title=meaning.title, suspect=meaning.suspect)
 
         return cause(title, "creation", depth, needs=("events", "pods", *needs))(detect)
 
@@ -82,7 +82,7 @@ def pod_security_refused(case: Case, refused: Refusal) -> Explanation:
     fix = Fix(
         f"Give the pods the security context that {level} requires, or label the namespace with a level that allows them",
         (case.show_yaml(), get("namespace", case.namespace, show_labels=True)),
-        "a weaker level applies to every pod of the namespace: whoever answers for its security decides",
+        "a weaker level applies to every pod of the namespace: its owner decides",
     )
     return Explanation(f"Pod Security ({level}) refuses {refused.subject}: {violations.strip()}", fix)
 
@@ -113,18 +113,20 @@ def service_account_missing(case: Case, refused: Refusal) -> Explanation | str:
         return f"service account {name} exists by now"
     other = next(iter(nearest(name, map(name_of, case.listed("serviceaccounts")), 1)), "one that exists")
     create = Create.of(new_object("v1", "ServiceAccount", name, case.namespace))
-    told = f"{refused.subject} cannot be created: service account {name} does not exist"
+    sentence = f"{refused.subject} cannot be created: service account {name} does not exist"
     fix = Fix(f"Create the service account {name}, or name {other}", (create,))
-    return Explanation(told, fix, [case, f"ServiceAccount/{name}"])
+    return Explanation(sentence, fix, [case, f"ServiceAccount/{name}"])
 
 
 @refusal("The workload's name is too long")
 def name_too_long(case: Case, refused: Refusal) -> Explanation:
     """The name of the workload is too long or has a dot: the API server refuses the labels or names that are made from it."""
     value, limit = refused.match.groups()
-    told = f"{refused.subject} cannot be created: {refused.message}"
+    sentence = f"{refused.subject} cannot be created: {refused.message}"
     if not value.startswith(case.name[:40]):
-        return Explanation(told, Fix(f"Correct {value} in the template"), title="A value in the template is not valid")
+        return Explanation(
+            sentence, Fix(f"Correct {value} in the template"), title="A value in the template is not valid"
+        )
     # The StatefulSet controller appends a hash of 11 characters for the label controller-revision-hash.
     added = max(len(value) - len(case.name), 11 if case.kind == "StatefulSet" else 0)
     fix = Fix(
@@ -134,7 +136,9 @@ def name_too_long(case: Case, refused: Refusal) -> Explanation:
     )
     flaw = f"{len(case.name)} characters" if limit else "a dot"
     return Explanation(
-        f"the name of {case.label} has {flaw}, and {told}", fix, title="" if limit else "The workload's name has a dot"
+        f"the name of {case.label} has {flaw}, and {sentence}",
+        fix,
+        title="" if limit else "The workload's name has a dot",
     )
 
 
@@ -175,20 +179,20 @@ def quota_exceeded(case: Case, refused: Refusal) -> Explanation | str:
     name, unset, *texts = refused.match.groups()
     if unset:
         return _unspecified(case, name, unset)
-    asked, used, hard = (dict(re.findall(r"([\w./-]+)=([\w.]+)", text)) for text in texts)
+    requested, used, hard = (dict(re.findall(r"([\w./-]+)=([\w.]+)", text)) for text in texts)
     quota, ref = case.find("resourcequotas", name), case.ref_to("ResourceQuota", name)
     if case.was_read("resourcequotas") and quota is None:
         return f"there is no quota {name} any more"
-    if quota is not None and not needed_limits(quota, asked):
+    if quota is not None and not needed_limits(quota, requested):
         return f"quota {name} has room by now"
-    over = needed_limits({"spec": {"hard": hard}, "status": {"used": used}}, asked)
+    over = needed_limits({"spec": {"hard": hard}, "status": {"used": used}}, requested)
     missing = ", ".join(f"{n}={subtract(total, hard[n])}" for n, total in over.items())
     # The new limits let everything in that is missing, not only the next pod.
     total: dict[str, str] = {}
     for resource, obj in wanted_objects(case):
         if quota is not None and matches_scopes(resource, obj, scopes_of(quota)):
             total |= {n: add(total.get(n, "0"), amount) for n, amount in usage(resource, obj).items()}
-    total |= {n: max(amount, total.get(n, "0"), key=parse) for n, amount in asked.items()}
+    total |= {n: max(amount, total.get(n, "0"), key=parse) for n, amount in requested.items()}
     patches = [Patch(ref, {"spec": {"hard": needed_limits(quota, total)}})] if quota is not None else []
     fix = Fix(
         f"Raise quota {name} by {missing}, or free some of what it counts",
@@ -197,8 +201,8 @@ def quota_exceeded(case: Case, refused: Refusal) -> Explanation | str:
         (Remedy("quota", ref.label, (("namespace", case.namespace), ("missing", missing))),),
     )
     subject = refused.subject.replace("its pods", f"further pods of {case.label}")
-    told = f"quota {name} refuses {subject} ({texts[0]}): used {texts[1]} of {texts[2].strip()}; {missing} more would be enough"
-    return Explanation(told, fix, [ref.label])
+    sentence = f"quota {name} refuses {subject} ({texts[0]}): used {texts[1]} of {texts[2].strip()}; {missing} more would be enough"
+    return Explanation(sentence, fix, [ref.label])
 
 
 def _unspecified(case: Case, quota: str, text: str) -> Explanation:
@@ -213,8 +217,8 @@ def _unspecified(case: Case, quota: str, text: str) -> Explanation:
         (case.describe("resourcequota", quota), set_resources(case.obj, "", **kinds)),
         "a container that uses more memory than its limit is killed",
     )
-    told = f"quota {quota} requires every pod to set {named}, and the pods of {case.label} do not"
-    return Explanation(told, fix, [f"ResourceQuota/{quota}"], "A resource quota demands requests or limits")
+    sentence = f"quota {quota} requires every pod to set {named}, and the pods of {case.label} do not"
+    return Explanation(sentence, fix, [f"ResourceQuota/{quota}"], "A resource quota demands requests or limits")
 
 
 @cause("A quota rejected a required Service", "requests", needs=("resourcequotas", "services", "deployments"))
@@ -228,9 +232,9 @@ def service_quota_full(case: Case) -> Hypothesis | None:
         return None
     for caller, call in ((w, c) for w in workloads(evidence, case.namespace) for c in calls_of(evidence, w)):
         if call.service is None and call.namespace == case.namespace and unserved_workload(evidence, call):
-            told = f"Service {call.name}, which {name_of(caller)} calls, does not exist, and {full.text}"
-            assessment = Assessment(case, f"Service/{call.name}").suggests(told, f"{case.label} status.used")
-            return assessment.finding(told, full.before(Fix(f"Then apply Service {call.name} again")))
+            sentence = f"Service {call.name}, which {name_of(caller)} calls, does not exist, and {full.text}"
+            assessment = Assessment(case, f"Service/{call.name}").suggests(sentence, f"{case.label} status.used")
+            return assessment.finding(sentence, full.before(Fix(f"Then apply Service {call.name} again")))
     return None
 
 
@@ -250,8 +254,8 @@ def webhook_refused(case: Case, refused: Refusal) -> Explanation:
     name, reason = refused.match.groups()
     shown = get(",".join(WEBHOOKS), o="yaml") | grep(name, B=20)
     fix = Fix(f"Change the template as {name} requires, or ask its owner to allow it", (shown,))
-    told = f"webhook {name} refuses {refused.subject}: {reason.strip() or 'it gives no reason'}"
-    return Explanation(told, fix, [case, *_configurations(case, name)])
+    sentence = f"webhook {name} refuses {refused.subject}: {reason.strip() or 'it gives no reason'}"
+    return Explanation(sentence, fix, [case, *_configurations(case, name)])
 
 
 _FAILED_CALLS = {
@@ -288,25 +292,25 @@ def webhook_unreachable(case: Case, refused: Refusal) -> Explanation:
     service = case.evidence.get("services", address[2], address[1]) if address else None
     name, found = name or (address[1] if address else ""), _configurations(case, name)
     reason = re.sub(r"https://\S+", "", message)
-    problem, summary = next(told for pattern, told in _FAILED_CALLS.items() if re.search(pattern, reason, re.I))
+    problem, summary = next(row for pattern, row in _FAILED_CALLS.items() if re.search(pattern, reason, re.I))
     steps = [get(ObjectRef.of(c).argument, o="yaml") for c in found] or [get(",".join(WEBHOOKS))]
     steps += [get("endpoints,pods", n=address[2]) | grep(address[1])] if address else []
     risk = "whether pods may be created without its check meanwhile (failurePolicy: Ignore) is for its owner to decide"
     # If its pods are ready, the Service may lead to the wrong port.
     server = service and (service if case.ready_behind(service) else next(iter(case.servers_of(service)), service))
     if server and ObjectRef.of(server) == case.ref and case.creation_failures:
-        told = f"{case.label} answers webhook {name}, which also concerns its own pods: as none of them runs, none can be created"
+        sentence = f"{case.label} answers webhook {name}, which also concerns its own pods: as none of them runs, none can be created"
         summary = f"Set failurePolicy to Ignore until it runs, and exclude {case.namespace} in the namespaceSelector"
         patches = (Patch(ObjectRef.of(c), ("failurePolicy: Fail", "failurePolicy: Ignore"), "text") for c in found)
-        return Explanation(told, Fix(summary, tuple(patches), risk), [case, *found])
+        return Explanation(sentence, Fix(summary, tuple(patches), risk), [case, *found])
     if service and problem.startswith("does not answer") and (policy := _closed_by(case, service)):
         problem, found = f"is closed to the API server by {label_of(policy)}", [policy, *found]
         summary = (
             f"Let {label_of(policy)} admit the addresses of the control plane (ipBlock) to the port of the webhook"
         )
-    told = f"webhook {name} {problem}, so {refused.subject} cannot be created: {message.strip()}"
+    sentence = f"webhook {name} {problem}, so {refused.subject} cannot be created: {message.strip()}"
     suspect = ObjectRef.of(server) if server else None
-    return Explanation(told, Fix(summary, tuple(steps), risk), [case, *found], f"Webhook {name} {problem}", suspect)
+    return Explanation(sentence, Fix(summary, tuple(steps), risk), [case, *found], f"Webhook {name} {problem}", suspect)
 
 
 def _closed_by(case: Case, service: Obj) -> Obj | None:

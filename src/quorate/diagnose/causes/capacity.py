@@ -52,8 +52,8 @@ def insufficient_other(case: Case, blocked: UnschedulablePods) -> Explanation:
     resource = blocked.reason.split()[-1]
     if resource == "pods":
         fix = Fix("Add nodes, or raise what a node may run (maxPods of its kubelet)", (describe("nodes"),))
-        told = "every node that could take it already runs as many pods as it may, however much CPU and memory is free"
-        return Explanation(told, fix, title="The nodes are full: too many pods")
+        why = "every node that could take it already runs as many pods as it may, however much CPU and memory is free"
+        return Explanation(why, fix, title="The nodes are full: too many pods")
     if is_device(resource) and case.all_nodes and not any(offers(n, resource) for n in case.all_nodes):
         return _no_device(case, resource)
     return _shortage(case, blocked, resource)
@@ -77,16 +77,16 @@ def _shortage(case: Case, blocked: UnschedulablePods, resource: str) -> Explanat
     pod, request = blocked.first, requested(blocked.first.pod, resource)
     room = most_free_node(case.evidence, resource, *blocked.nodes)
     is_tied = bool(blocked.nodes) and pinned_volume(case, pod) is not None
-    told = f"it requests {format_quantity(resource, request)} {resource}"
+    why = f"it requests {format_quantity(resource, request)} {resource}"
     if not request:
-        told = f"what it requests of {resource} is more than any node has left. What other pods request counts, not what they use"
+        why = f"what it requests of {resource} is more than any node has left. What other pods request counts, not what they use"
     elif room is not None:
         is_known = room.free is not None and room.free < request  # The pods of others may not have been read.
         left = format_quantity(resource, room.free or Fraction(0)) if is_known else "too little"
         which = "where its volume is" if is_tied else "the node with the most free capacity"
-        told += f", and {room.node}, {which}, has {left} of {format_quantity(resource, room.allocatable)} left"
+        why += f", and {room.node}, {which}, has {left} of {format_quantity(resource, room.allocatable)} left"
     if (found := _raised_by(case, pod, resource) or _taken_by(case, blocked, resource)) is not None:
-        return Explanation(f"{told}. {found.text}", found.fix, found.objects, suspect=found.suspect)
+        return Explanation(f"{why}. {found.text}", found.fix, found.objects, suspect=found.suspect)
     summary = f"Add nodes with more {resource}, request less, or scale down something else"
     if blocked.nodes and all(offers(n, resource) < request for n in blocked.nodes):
         summary = f"Request less {resource}: even an empty node is too small. Or add larger nodes"
@@ -99,7 +99,7 @@ def _shortage(case: Case, blocked: UnschedulablePods, resource: str) -> Explanat
         "a change of requests restarts all pods; request no less than it really uses" if smaller else "",
         (Remedy("resources", case.label, (("resource", resource),), as_settings(smaller) if smaller else None),),
     )
-    return Explanation(told, fix, blocked.nodes if is_tied else (), suspect=component_down(case.evidence, *AUTOSCALERS))
+    return Explanation(why, fix, blocked.nodes if is_tied else (), suspect=component_down(case.evidence, *AUTOSCALERS))
 
 
 def _raised_by(case: Case, pod: PodState, resource: str) -> Explanation | None:
@@ -124,8 +124,8 @@ def _taken_by(case: Case, blocked: UnschedulablePods, resource: str) -> Explanat
     nodes = {name_of(n): offers(n, resource) for n in blocked.nodes if offers(n, resource) >= request}
     for old in kept_old_pods(case, blocked.first):
         if requested(old.pod, resource) >= request > 0 and (old.node in nodes or not blocked.nodes):
-            told = f"{old.name} has that room, and the rolling update keeps it until the new pod is ready"
-            return Explanation(told, end_old_pod_first(case, "add a node with room for one pod more"))
+            why = f"{old.name} has that room, and the rolling update keeps it until the new pod is ready"
+            return Explanation(why, end_old_pod_first(case, "add a node with room for one pod more"))
     taken: dict[ObjectRef, Fraction] = {}
     for pod in (p for node in nodes for p in pods_on(case.evidence, node)):
         if not is_finished(pod) and case.now - (created_at(pod) or 0) < 6 * HOUR:
@@ -134,11 +134,11 @@ def _taken_by(case: Case, blocked: UnschedulablePods, resource: str) -> Explanat
     other = max(taken, key=taken.__getitem__, default=None)
     if other is None or other == _source(case, case.obj) or taken[other] < max(request, sum(nodes.values()) / 3):
         return None
-    told = f"Recent pods of {other.label} in {other.namespace} request {format_quantity(resource, taken[other])} there"
+    why = f"Recent pods of {other.label} in {other.namespace} request {format_quantity(resource, taken[other])} there"
     summary = f"See whether {other.label} is meant to take so much {resource}. If it is, add nodes, or request less"
     fix = Fix(summary, (describe(other.argument, n=other.namespace),))
     objects: list[Concerned] = [other, *(blocked.nodes if pinned_volume(case, blocked.first) else ())]
-    return Explanation(told, fix, objects, suspect=other if other.kind == "CronJob" else None)
+    return Explanation(why, fix, objects, suspect=other if other.kind == "CronJob" else None)
 
 
 def _source(case: Case, obj: Obj) -> ObjectRef:
@@ -184,13 +184,13 @@ def host_port_taken(case: Case, blocked: UnschedulablePods) -> Explanation:
     ports = _host_ports(blocked.first.pod)
     there = [p for n in blocked.nodes for p in pods_on(case.evidence, name_of(n)) if not is_finished(p)]
     holders = [name_of(p) for p in there if _host_ports(p) & ports]
-    told = f"host port {', '.join(sorted(ports)) or 'it needs'} is taken on every node that could run it"
-    told += f", by {', '.join(holders[:3])}" if holders else ""
+    why = f"host port {', '.join(sorted(ports)) or 'it needs'} is taken on every node that could run it"
+    why += f", by {', '.join(holders[:3])}" if holders else ""
     if any(_host_ports(p.pod) & ports for p in kept_old_pods(case, blocked.first)):
-        told += ". The rolling update keeps the old pod until the new one is ready"
-        return Explanation(told, end_old_pod_first(case, "use a Service instead of a host port"))
+        why += ". The rolling update keeps the old pod until the new one is ready"
+        return Explanation(why, end_old_pod_first(case, "use a Service instead of a host port"))
     summary = "Use a Service or another port, or move what has the port: a node can run only one pod with it"
-    return Explanation(told, advice_with_rollback(case, summary))
+    return Explanation(why, advice_with_rollback(case, summary))
 
 
 def _host_ports(pod: Obj) -> set[str]:
@@ -217,10 +217,11 @@ def nodes_not_added(case: Case) -> Hypothesis | None:
     events = [e for e in case.events_of(pod.pod, *_SCALE_UPS) if "nodes are available" not in e.message]
     for event in reversed(events):
         # Karpenter speaks of each pool. That one has a taint is mostly meant so.
-        meanings = [m for part in event.message.split("; ") if (m := case.meaning_of(part)) and m.is_exact]
+        meanings = [m for part in event.message.split("; ") if (m := case.meaning_of(part)) and m.advice]
         meaning = min(meanings, key=lambda m: "taint" in m.text, default=None)
         # That new nodes would not fit either tells less than what the scheduler says of those that exist.
-        if meaning and (meaning.kind in ("cloud-quota", "no-room") or scheduling_failure(case, pod) is None):
+        is_only_word = meaning and meaning.is_exact and scheduling_failure(case, pod) is None
+        if meaning and (meaning.kind in ("cloud-quota", "no-room") or is_only_word):
             fix = Fix(meaning.advice, meaning.commands, meaning.risk)
             return Assessment(*waiting).proves(event).finding(f"{start}, and no node is added: {meaning.text}", fix)
     if any("no nodes available to schedule pods" in text for text in (pod.message, *(e.message for e in events))):

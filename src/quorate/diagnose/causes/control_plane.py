@@ -66,15 +66,15 @@ def controller_down(case: Case) -> Hypothesis | None:
     leader, assessment = leader_of(case, MANAGER), Assessment(case, f"Lease/{MANAGER}")
     if leader is not None and not leader.is_healthy:
         assessment.proves(leader.text, leader.label, leader.renewed).notes(undone, case.label)
-        told = "the controller manager is not the leader"
+        sentence = "the controller manager is not the leader"
     elif leader or not case.unobserved or peers(case).processed_after or last_controller_event(case, own=False):
         return None
     else:
         assessment.suggests(undone, case.label).missing(f"the Lease of {MANAGER} was not read: some clusters hide it")
-        told = "no controller manager shows any activity"
+        sentence = "no controller manager shows any activity"
     fix = _repair(MANAGER, "Bring the controller manager back. Running pods keep running, but none is replaced")
     return assessment.finding(
-        f"{case.label} is not processed: {told}", fix, suspect=component_down(case.evidence, MANAGER)
+        f"{case.label} is not processed: {sentence}", fix, suspect=component_down(case.evidence, MANAGER)
     )
 
 
@@ -91,9 +91,9 @@ def controller_backlogged(case: Case) -> Hypothesis | None:
     assessment = Assessment().suggests(undone, case.label)
     if waiting := peers(case).waiting:
         assessment.suggests(f"others of this kind wait, too: {some(waiting)}")
-    told = f"the {case.kind} controller does not process {case.label}: it hangs, is throttled, or has a backlog"
+    sentence = f"the {case.kind} controller does not process {case.label}: it hangs, is throttled, or has a backlog"
     summary = "Check the log of the controller manager for throttling and errors, then restart it"
-    return assessment.finding(told, _repair(MANAGER, summary))
+    return assessment.finding(sentence, _repair(MANAGER, summary))
 
 
 @cause("No scheduler handles the pod", "scheduling", needs=("pods", "leases", "events"))
@@ -107,20 +107,20 @@ def scheduler_silent(case: Case) -> Hypothesis | None:
         return None
     name, leader = pods[0].spec.get("schedulerName") or "default-scheduler", leader_of(case, SCHEDULER)
     assessment = Assessment(*pods).suggests("no scheduler has reported on it", pods[0].label, pods[0].since)
-    told, fix = f"scheduler {name} does not work", _repair(SCHEDULER, "Bring the scheduler back")
+    sentence, fix = f"scheduler {name} does not work", _repair(SCHEDULER, "Bring the scheduler back")
     if name != "default-scheduler":
-        told = f"it names the scheduler {name}, which does not exist or does not run"
+        sentence = f"it names the scheduler {name}, which does not exist or does not run"
         fix = Fix(f"Start {name}, or set schedulerName to default-scheduler", (get("pods", A=True) | grep(name),))
     elif leader is not None and leader.is_healthy:
         assessment.contradicts(leader.text, leader.label)
     elif leader is not None:
         assessment.proves(leader.text, leader.label, leader.renewed)
     elif is_from_text(pods[0].pod):
-        told = "the scheduler does not work, or schedulerName names one that does not run"
+        sentence = "the scheduler does not work, or schedulerName names one that does not run"
     found = find_component(case.evidence, [SCHEDULER if name == "default-scheduler" else name])
     objects: list[Concerned] = [found.subject if found else None, *pods]
     suspect = found.subject if found and found.is_down else None
-    return assessment.finding(f"{clause(pods, 'is')} not scheduled: {told}", fix, objects, suspect=suspect)
+    return assessment.finding(f"{clause(pods, 'is')} not scheduled: {sentence}", fix, objects, suspect=suspect)
 
 
 @cause("An aggregated APIService is unavailable", "requests", needs=("apiservices", "services", "pods"))
@@ -138,8 +138,8 @@ def api_service_down(case: Case) -> Hypothesis | None:
         "without its APIService, clients that need the group fail",
     )
     assessment = Assessment().proves(api.message or api.reason, f"{case.label} condition Available", api.since)
-    told = f"API group {api.group} is not served by Service {space}/{name}: {api.message or api.reason}"
-    return assessment.finding(told, fix, suspect=suspect)
+    sentence = f"API group {api.group} is not served by Service {space}/{name}: {api.message or api.reason}"
+    return assessment.finding(sentence, fix, suspect=suspect)
 
 
 _WITHOUT_CERTIFICATE = {

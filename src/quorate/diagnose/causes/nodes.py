@@ -47,12 +47,12 @@ def node_lost(case: Case) -> Hypothesis | None:
     message, since = str(ready.get("message") or ready.get("reason") or ""), transition_at(ready)
     # With none of its pods there, the node is only missing as a place for them.
     strength = Strength.INDICATION if not pods and blocked and blocked.share < 1 else Strength.PROOF
-    said = f"node {lost[0]} is not ready: {ready.get('status')}, {message}"
-    assessment.add(strength, said, f"Node/{lost[0]} condition Ready", since)
+    state = f"node {lost[0]} is not ready: {ready.get('status')}, {message}"
+    assessment.add(strength, state, f"Node/{lost[0]} condition Ready", since)
     if ready.get("status") == "False":
         return _not_ready(case, assessment, lost, message, effect)
-    told = f"node {some(lost)} {verb(lost, 'does')} not answer" + (f" (for {case.age(since)})" if since else "")
-    return assessment.finding(told + effect, _bring_back(lost[0], pods))
+    sentence = f"node {some(lost)} {verb(lost, 'does')} not answer" + (f" (for {case.age(since)})" if since else "")
+    return assessment.finding(sentence + effect, _bring_back(lost[0], pods))
 
 
 def _is_on_lost_node(case: Case, pod: PodState) -> bool:
@@ -84,8 +84,8 @@ def _without_node(case: Case, assessment: Assessment, name: str, effect: str) ->
     if case.kind != "Pod" and case.pod_spec.get("nodeName") == name:
         summary = f"Remove nodeName from the template of {case.label}: the scheduler then finds a node"
         fix = Fix(summary, (remove_field(case.ref, "/spec/template/spec/nodeName"),), "its pods are replaced")
-        told = f"the template of {case.label} binds its pods to node {name}, which does not exist"
-        return assessment.finding(told, fix, [case], title="Its pods are bound to a node that does not exist")
+        sentence = f"the template of {case.label} binds its pods to node {name}, which does not exist"
+        return assessment.finding(sentence, fix, [case], title="Its pods are bound to a node that does not exist")
     summary = "If it was removed on purpose, its pods are replaced within minutes. If not, see why its kubelet did not register"
     return assessment.finding(f"node {name} no longer exists{effect}", Fix(summary, (get("nodes"), show_pods_on(name))))
 
@@ -93,7 +93,7 @@ def _without_node(case: Case, assessment: Assessment, name: str, effect: str) ->
 def _not_ready(case: Case, assessment: Assessment, lost: list[str], message: str, effect: str) -> Hypothesis | None:
     """The kubelet answers and says what it lacks, so the node must not be treated as powered off."""
     name, meaning, plugin = lost[0], case.meaning_of(message), None
-    told = f"node {some(lost)} is not ready ({f'{meaning.text}: ' if meaning else ''}{message}){effect}"
+    sentence = f"node {some(lost)} is not ready ({f'{meaning.text}: ' if meaning else ''}{message}){effect}"
     summary = (
         f"Bring back on {name} what its kubelet names (journalctl -u kubelet): the node then becomes ready by itself"
     )
@@ -102,15 +102,15 @@ def _not_ready(case: Case, assessment: Assessment, lost: list[str], message: str
         plugin = pod_down_on(case.evidence, name, NETWORK_PLUGINS)
         if missing := missing_plugin(case.evidence, name, NETWORK_PLUGINS):
             assessment.suggests(missing.text, missing.where)
-            told, fix = f"{told}. {missing.text}", missing.advice
-    return assessment.finding(told, fix, title="A node is not ready", suspect=plugin)
+            sentence, fix = f"{sentence}. {missing.text}", missing.advice
+    return assessment.finding(sentence, fix, title="A node is not ready", suspect=plugin)
 
 
 def _bring_back(node: str, pods: list[PodState]) -> Fix:
     summary = "Bring the node back: see whether the machine runs, and start its kubelet (journalctl -u kubelet says why it ended)"
     if any(p.stage == "terminating" for p in pods):
         summary += (
-            ". Only if whoever runs the machines has seen that it is powered off, give it the taint "
+            ". Only if the administrator of the machines has seen that it is powered off, give it the taint "
             "node.kubernetes.io/out-of-service=nodeshutdown:NoExecute, which frees its pods and volumes"
         )
     risk = "a node that is only silent still runs its pods and writes to their volumes: after a forced deletion two pods of one name may run, and data may be lost"
@@ -126,13 +126,13 @@ def node_disk_full(case: Case) -> Hypothesis | None:
     """The disk of a node is full, so that no image can be unpacked and no container created there."""
     if case.kind == "Node" and has_condition(case.obj, "DiskPressure"):
         assessment = Assessment().proves("DiskPressure is True", f"{case.label} status.conditions")
-        told = f"the disk of node {case.name} is nearly full: its kubelet evicts pods and takes no new ones"
-        return assessment.finding(told, _free_disk(case.name))
+        sentence = f"the disk of node {case.name} is nearly full: its kubelet evicts pods and takes no new ones"
+        return assessment.finding(sentence, _free_disk(case.name))
     for pod, message in _start_failures(case):
         if _FULL.search(message):
             assessment = Assessment(f"Node/{pod.node}" if pod.node else None, pod).proves(message, pod.label, pod.since)
-            told = f"{pod.name} cannot start: the disk of {pod.node or 'its node'} is full: {message}"
-            return assessment.finding(told, _free_disk(pod.node))
+            sentence = f"{pod.name} cannot start: the disk of {pod.node or 'its node'} is full: {message}"
+            return assessment.finding(sentence, _free_disk(pod.node))
     return None
 
 
@@ -164,7 +164,7 @@ def node_faulty(case: Case) -> Hypothesis | None:
     assessment = Assessment(node, *failing).suggests(fault, f"Node/{name}")
     if well:
         assessment.suggests(f"its pods on {some(sorted(well))} are well", case.label)
-    summary = f"Let whoever runs {name} correct this. Until then, cordon it, and let its pods start elsewhere"
+    summary = f"Let the administrator of {name} correct this. Until then, cordon it, and let its pods start elsewhere"
     fix = Fix(summary, (describe("node", name), cordon(name)), "the other nodes need room for its pods")
     return assessment.finding(f"{clause(failing, 'is')} not well on {name}, which reports: {fault}", fix)
 
@@ -218,10 +218,10 @@ def _assess(case: Case, evictions: list[Eviction], goes_on: bool) -> tuple[Asses
     repeats = len(times) > 1 and times[-1] - times[0] > MINUTE / 2 and case.now - times[-1] < HOUR
     active = [p for p in case.pods if p.stage not in ("failed", "unscheduled", "terminating")]
     is_missed = not case.retry if case.kind == "Pod" else len(active) < case.desired
-    told = f"{some(pods)} {verb(pods, 'was')} evicted" + (
+    sentence = f"{some(pods)} {verb(pods, 'was')} evicted" + (
         f" {len(evictions)} times" if len(evictions) > len(pods) else ""
     )
-    return assessment, told, "problem" if repeats or is_missed or goes_on else "notice"
+    return assessment, sentence, "problem" if repeats or is_missed or goes_on else "notice"
 
 
 _OWN_LIMIT = lazy_regex(
@@ -237,7 +237,7 @@ def local_storage_exceeded(case: Case) -> Hypothesis | None:
     evictions = [e for e in _evictions(case) if _OWN_LIMIT.search(e.message)]
     if not evictions or (match := _OWN_LIMIT.search(evictions[-1].message)) is None:
         return None
-    assessment, told, severity = _assess(case, evictions, goes_on=False)
+    assessment, sentence, severity = _assess(case, evictions, goes_on=False)
     size, volume, more = match["size"] or match["total"] or match["own"], match["volume"], placeholder("size")
     step: Step = case.describe(case.resource)
     if case.kind in ROLLED_OUT and volume:
@@ -247,7 +247,7 @@ def local_storage_exceeded(case: Case) -> Hypothesis | None:
     summary = f"Find out what it writes there and does not delete. If it needs that much, raise the limit ({size}) or give it a claim"
     what = f"emptyDir {volume}" if volume else "its containers' files"
     fix = Fix(summary, (step,), "what it wrote there is lost with each pod")
-    return assessment.finding(f"{told}: {what} grew beyond {size}", fix, severity=severity)
+    return assessment.finding(f"{sentence}: {what} grew beyond {size}", fix, severity=severity)
 
 
 @cause("Pods are evicted by node pressure", "scheduling", needs=SCHEDULING)
@@ -259,21 +259,21 @@ def evicted(case: Case) -> Hypothesis | None:
     # A table of pods does not tell where they were.
     name = last.node or (name_of(case.all_nodes[0]) if len(case.all_nodes) == 1 else "")
     short = [what for kind, what in PRESSURES.items() if has_condition(case.node_named(name) or {}, kind)]
-    assessment, told, severity = _assess(case, evictions, goes_on=bool(short))
-    told += f" from {name or 'its node'}: {last.message or 'the node ran short of ' + (some(short) or 'resources')}"
+    assessment, sentence, severity = _assess(case, evictions, goes_on=bool(short))
+    sentence += f" from {name or 'its node'}: {last.message or 'the node ran short of ' + (some(short) or 'resources')}"
     objects = [*assessment.objects, *([f"Node/{name}", *case.in_stage("unscheduled")] if short else ())]
     summary = "Set the request for memory to what the pod really uses: pods above their requests are evicted first. Or find what fills the node"
     fix = Fix(summary, (describe("node", name),) if name else ())
     if "ephemeral-storage" in last.message or "disk space" in short:
         fix = _free_disk(name)
     if (consumer := largest_consumer(case.evidence, name)) is None:
-        return assessment.finding(told, fix, objects, severity=severity)
+        return assessment.finding(sentence, fix, objects, severity=severity)
     ref = consumer.workload
     used = f"{ref.label} in {ref.namespace} used {format_quantity('memory', consumer.excess)} more than it requests"
     summary = f"Give container {consumer.container} of {ref.label} a request and a limit for {consumer.resource}, and see why it uses so much"
     fix = Fix(summary, fix.steps, "with a limit, its own pods end when they reach it, and no longer its neighbours")
     suspect = ref if ref != case.ref else None
-    return assessment.finding(f"{used}, and {told}", fix, [ref.label, *objects], severity=severity, suspect=suspect)
+    return assessment.finding(f"{used}, and {sentence}", fix, [ref.label, *objects], severity=severity, suspect=suspect)
 
 
 _USE = lazy_regex(r"resource: ([\w-]+).*?Container (\S+) was using (\d+\w*), \D+(\d+\w*)")
@@ -311,15 +311,17 @@ def clock_skew(case: Case) -> Hypothesis | None:
     problem = logged(case, "clock") or logged(case, "certificate", "login-denied")
     for pod, message in (*([(problem.first, problem.text)] if problem else ()), *_start_failures(case)):
         if _OF_TIME.search(message) and (error := _clock_error(case, pod, message)):
-            told = f"the clock of {pod.node} is {error}"
-            assessment = Assessment(f"Node/{pod.node}", pod, case).proves(told, f"Node/{pod.node}")
+            sentence = f"the clock of {pod.node} is {error}"
+            assessment = Assessment(f"Node/{pod.node}", pod, case).proves(sentence, f"Node/{pod.node}")
             assessment.notes(message, pod.label)
-            return assessment.finding(f"{told}, so {pod.name} fails: {message}", _synchronise([pod.node]))
+            return assessment.finding(f"{sentence}, so {pod.name} fails: {message}", _synchronise([pod.node]))
     if problem is None or problem.kind != "clock":
         return None
     nodes = sorted({p.node for p in problem.pods if p.node})
-    told = f"{problem.state}: the clock of {some(nodes) or 'its node'} differs from that of its server: {problem.text}"
-    return problem.assess().finding(told, _synchronise(nodes), [*(f"Node/{n}" for n in nodes), *problem.pods, case])
+    sentence = (
+        f"{problem.state}: the clock of {some(nodes) or 'its node'} differs from that of its server: {problem.text}"
+    )
+    return problem.assess().finding(sentence, _synchronise(nodes), [*(f"Node/{n}" for n in nodes), *problem.pods, case])
 
 
 def _clock_error(case: Case, pod: PodState, message: str) -> str:

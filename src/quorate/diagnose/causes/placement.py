@@ -68,18 +68,18 @@ def node_selector_unmatched(case: Case, blocked: UnschedulablePods) -> Explanati
         fix = Fix("Compare them with the labels of the nodes. Label a node, or correct the template", (shown, LABELS))
         return Explanation(f"no node has the labels that its {field} asks for", fix)
     key = min(wanted, key=lambda k: sum(labels.get(k) == wanted[k] for labels in known))
-    told = f"no node has the label(s) {selector_text(pod.pod)}"
+    why = f"no node has the label(s) {selector_text(pod.pod)}"
     if "kubernetes.io/" in key:  # Such a label says what a node is. To write another value does not make it so.
         summary = f"There is no node with {key}={wanted[key]}: correct the nodeSelector, or take it out"
         steps = _patch(case, nodeSelector={key: None})
     elif similar := nearest(wanted[key], {labels[key] for labels in known if key in labels} - {wanted[key]}, 1):
-        told += f"; there are nodes with {key}={similar[0]}"
+        why += f"; there are nodes with {key}={similar[0]}"
         summary = f"Correct {key} in the nodeSelector: {similar[0]} exists"
         steps = _patch(case, nodeSelector={key: similar[0]})
     else:
         summary = f"Label a node with {selector_text(pod.pod)}, or correct the nodeSelector"
         steps = (set_labels(ObjectRef("Node", "", placeholder("node")), {key: wanted[key]}),)
-    return Explanation(told, advice_with_rollback(case, summary, LABELS, *steps))
+    return Explanation(why, advice_with_rollback(case, summary, LABELS, *steps))
 
 
 @constraint("No node matches the node affinity", OTHER_LABELS)
@@ -105,8 +105,8 @@ def nodes_cordoned(case: Case) -> Hypothesis | None:
     nodes = blocked.nodes or [n for n in case.all_nodes if n["spec"].get("unschedulable")]
     if case.all_nodes and not nodes:
         return None  # The message is older than the end of the maintenance.
-    told = f"{node_names(nodes) or 'some nodes'} {verb(nodes, 'is')} cordoned, and no other node fits"
-    return blocked.assess(case).finding(blocked.because(told), _uncordon(case, *nodes), [*blocked.pods, *nodes])
+    why = f"{node_names(nodes) or 'some nodes'} {verb(nodes, 'is')} cordoned, and no other node fits"
+    return blocked.assess(case).finding(blocked.because(why), _uncordon(case, *nodes), [*blocked.pods, *nodes])
 
 
 def _uncordon(case: Case, *nodes: Obj) -> Fix:
@@ -137,32 +137,32 @@ def taints_untolerated(case: Case, blocked: UnschedulablePods) -> Explanation | 
     ]
     taints = [t for t in taints if t["key"].startswith(NODE_STATE_TAINTS) == (blocked.reason == UNWELL)]
     texts = ", ".join(sorted({taint_text(t) for t in taints})) or "taints"
-    told = f"{node_names(nodes) or 'the nodes'} {verb(nodes, 'has')} {texts}"
+    why = f"{node_names(nodes) or 'the nodes'} {verb(nodes, 'has')} {texts}"
     if blocked.reason == UNWELL or (taints and all(t["key"].endswith(_UNTIL_SET_UP) for t in taints)):
         fix = Fix(
             "See at their conditions and events why the nodes are not ready for pods. The taint then goes by itself",
             (describe("nodes", *map(name_of, nodes[:3])),),
             "do not tolerate this taint or take it away: the pods would not work there",
         )
-        return Explanation(told, fix, nodes, "The nodes take no pods at present")
+        return Explanation(why, fix, nodes, "The nodes take no pods at present")
     ordinary = [t for t in taints if t["key"] not in CONTROL_PLANE]
     if taints and not ordinary:
         return _of_control_plane(case, blocked, taints[0]["key"])
-    return _tolerate(case, pod, f"it does not tolerate the taints of the nodes ({told})", ordinary)
+    return _tolerate(case, pod, f"it does not tolerate the taints of the nodes ({why})", ordinary)
 
 
-def _tolerate(case: Case, pod: PodState, told: str, taints: list[Obj]) -> Explanation:
+def _tolerate(case: Case, pod: PodState, why: str, taints: list[Obj]) -> Explanation:
     risk = "the taint keeps the nodes for others: ask who set it"
     if not taints:
-        return Explanation(told, Fix("If these pods may run there, add a toleration to the template", (TAINTS,), risk))
+        return Explanation(why, Fix("If these pods may run there, add a toleration to the template", (TAINTS,), risk))
     taint = {k: v for k, v in taints[0].items() if k in ("key", "value", "effect") and v}
     summary = f"If these pods may run there, add a toleration for {taint_text(taint)}. If not, add nodes without it"
     if near := next((t for t in pod.spec.get("tolerations") or () if t.get("key") == taint["key"]), None):
-        told += f"; the toleration is {taint_text(near).removesuffix(':None')}"
+        why += f"; the toleration is {taint_text(near).removesuffix(':None')}"
         summary = f"Correct the toleration: the taint is {taint_text(taint)}"
     # A patch replaces the whole list.
     tolerations = [*(t for t in case.pod_spec.get("tolerations") or () if t != near), taint]
-    return Explanation(told, Fix(summary, (TAINTS, *_patch(case, tolerations=tolerations)), risk))
+    return Explanation(why, Fix(summary, (TAINTS, *_patch(case, tolerations=tolerations)), risk))
 
 
 def _of_control_plane(case: Case, blocked: UnschedulablePods, key: str) -> Explanation:
@@ -170,8 +170,8 @@ def _of_control_plane(case: Case, blocked: UnschedulablePods, key: str) -> Expla
     if 0 < len(nodes) < len(case.all_nodes):
         field = "nodeSelector" if selector_text(blocked.first.pod) else "affinity or volume"
         fix = advice_with_rollback(case, f"Correct its {field}, unless it has to run on the control plane", LABELS)
-        told = f"its {field} allows only {node_names(nodes)}, with {keeps}"
-        return Explanation(told, fix, [case], "The pod asks for a node of the control plane")
+        why = f"its {field} allows only {node_names(nodes)}, with {keeps}"
+        return Explanation(why, fix, [case], "The pod asks for a node of the control plane")
     fix = Fix(
         "Add a worker node. If this cluster is meant to run everything on its control plane, remove the taint",
         (Manual(kubectl("taint", "nodes", f"{key}:NoSchedule-", all=True)),),
@@ -193,11 +193,11 @@ def anti_affinity(case: Case, blocked: UnschedulablePods) -> Explanation:
     if not blocked.nodes and key == "kubernetes.io/hostname":
         count = blocked.failure.count(blocked.reason)
     if count == case.desired and (kept_old_pods(case, pod) or (case.kind == "Deployment" and not blocked.nodes)):
-        told = f"anti-affinity: a rollout creates 1 more pod than the {count} {key} domains can hold"
-        return Explanation(told, end_old_pod_first(case, "add a node"))
-    told, fewer = "every node runs a pod that it must avoid", []
+        why = f"anti-affinity: a rollout creates 1 more pod than the {count} {key} domains can hold"
+        return Explanation(why, end_old_pod_first(case, "add a node"))
+    why, fewer = "every node runs a pod that it must avoid", []
     if 0 < count < case.desired:
-        told = f"{case.desired} pods need different {key} domains, and there are {count}"
+        why = f"{case.desired} pods need different {key} domains, and there are {count}"
         fewer = [scale(case.ref, count)] if gate(case.evidence, [scale(case.ref, count)]) else []
     fix = Fix(
         "Add nodes (zones), run fewer replicas, or make the anti-affinity a preference (preferredDuringScheduling...)",
@@ -205,18 +205,18 @@ def anti_affinity(case: Case, blocked: UnschedulablePods) -> Explanation:
         "before you scale down a quorum system, let the members leave the cluster",
         tuple(Remedy("scale", case.label, (("to", count),)) for _ in fewer),
     )
-    return Explanation(f"anti-affinity: {told}", fix)
+    return Explanation(f"anti-affinity: {why}", fix)
 
 
 def _beside_a_peer(case: Case, blocked: UnschedulablePods, volume: Obj) -> Explanation:
     name = volume["spec"].get("claimRef", {}).get("name", "")
-    told = f"the volume of its claim {name} is on {node_names(blocked.nodes)}, where a pod runs that it must avoid"
+    why = f"the volume of its claim {name} is on {node_names(blocked.nodes)}, where a pod runs that it must avoid"
     fix = Fix(
         f"Add a node where {name} can be used, or copy its data to a volume elsewhere. WaitForFirstConsumer in the class prevents this",
         (describe("pv", name_of(volume)),),
         f"{name} may have data: do not delete it before the member has them elsewhere",
     )
-    return Explanation(told, fix, [f"PersistentVolumeClaim/{name}"])
+    return Explanation(why, fix, [f"PersistentVolumeClaim/{name}"])
 
 
 @constraint("No running pod matches the pod affinity", "pod affinity rules")
@@ -240,8 +240,8 @@ def topology_spread(case: Case, blocked: UnschedulablePods) -> Explanation:
             details.append(f"no node has the label {key}" if case.all_nodes and not count else skew)
             details += [f"minDomains {least}"] if least else []
     summary = "Add nodes in the missing domains, raise maxSkew, or use whenUnsatisfiable: ScheduleAnyway"
-    told = f"no node satisfies the spread constraints ({'; '.join(details) or 'not known'})"
-    return Explanation(told, advice_with_rollback(case, summary, LABELS))
+    why = f"no node satisfies the spread constraints ({'; '.join(details) or 'not known'})"
+    return Explanation(why, advice_with_rollback(case, summary, LABELS))
 
 
 _NAMES_NODE = lazy_regex(r"(node|host)(name)?$")
@@ -278,9 +278,9 @@ def volume_zone(case: Case, blocked: UnschedulablePods) -> Explanation:
     elif case.all_nodes and not there:
         where = "no node is there"
     claim, name = volume["spec"].get("claimRef", {}).get("name"), name_of(volume)
-    told = f"claim {claim} is on volume {name}, which needs {volume_affinity_text(volume)}, and {where}"
+    why = f"claim {claim} is on volume {name}, which needs {volume_affinity_text(volume)}, and {where}"
     fix = advice_with_rollback(case, summary, describe("pv", name), LABELS, risk=risk)
-    return Explanation(told, fix if there else Fix(summary, (describe("pv", name), LABELS), risk), [volume])
+    return Explanation(why, fix if there else Fix(summary, (describe("pv", name), LABELS), risk), [volume])
 
 
 @cause("Scheduling gates hold the pod back", "scheduling")
@@ -289,9 +289,9 @@ def scheduling_gated(case: Case) -> Hypothesis | None:
     if not (pods := case.in_stage("gated")):
         return None
     gates = ", ".join(sorted({g["name"] for p in pods for g in p.spec.get("schedulingGates") or ()}))
-    told = f"{clause(pods, 'has')} the scheduling gate(s) {gates}{case.lasting(pods[0].since)}"
+    why = f"{clause(pods, 'has')} the scheduling gate(s) {gates}{case.lasting(pods[0].since)}"
     fix = Fix(
         f"Check that the controller runs that removes {gates}. If it no longer exists, remove the gate from the template",
         (case.show(case.resource, o="jsonpath={.spec.template.spec.schedulingGates}"),),
     )
-    return Assessment(*pods).proves(told, f"{pods[0].label} spec.schedulingGates", pods[0].since).finding(told, fix)
+    return Assessment(*pods).proves(why, f"{pods[0].label} spec.schedulingGates", pods[0].since).finding(why, fix)

@@ -68,8 +68,11 @@ def _predicted(case: Case) -> Iterator[CreationFailure]:
     if not (wanted := wanted_objects(case)):
         return
     resource, obj = wanted[0]
-    said = [*(_against_pod(case, obj) if resource == "pods" else ()), *_against_amounts(case, wanted[0], wanted[-1])]
-    for message, where in said:
+    refusals = [
+        *(_against_pod(case, obj) if resource == "pods" else ()),
+        *_against_amounts(case, wanted[0], wanted[-1]),
+    ]
+    for message, where in refusals:
         yield CreationFailure("pod" if resource == "pods" else "claim", name_of(obj), message, where, None)
 
 
@@ -95,11 +98,11 @@ def _against_amounts(case: Case, *wanted: tuple[str, Obj]) -> Iterator[tuple[str
             check = pod_errors if resource == "pods" else claim_errors
             yield from ((e, f"LimitRange/{name_of(ranges)}") for e in check(obj, ranges["spec"].get("limits") or []))
         for quota in (q for q in case.listed("resourcequotas") if matches_scopes(resource, obj, scopes_of(q))):
-            name, (hard, used), asked = name_of(quota), amounts_of(quota), usage(resource, obj)
+            name, (hard, used), requested = name_of(quota), amounts_of(quota), usage(resource, obj)
             if resource == "pods" and (unset := unspecified_resources(obj, hard)):
                 yield f"failed quota: {name}: must specify {unset}", f"ResourceQuota/{name}"
-            if over := needed_limits(quota, asked):
-                parts = [",".join(f"{n}={amounts.get(n, 0)}" for n in over) for amounts in (asked, used, hard)]
+            if over := needed_limits(quota, requested):
+                parts = [",".join(f"{n}={amounts.get(n, 0)}" for n in over) for amounts in (requested, used, hard)]
                 yield (
                     "exceeded quota: {}, requested: {}, used: {}, limited: {}".format(name, *parts),
                     f"ResourceQuota/{name}",
@@ -138,10 +141,10 @@ def amounts_of(quota: Obj) -> tuple[Obj, Obj]:
     return status_of(quota).get("hard") or quota["spec"].get("hard") or {}, status_of(quota).get("used") or {}
 
 
-def needed_limits(quota: Obj, asked: dict[str, str]) -> dict[str, str]:
+def needed_limits(quota: Obj, requested: dict[str, str]) -> dict[str, str]:
     """Return the entries of a quota that have no room for these further amounts, each with the limit that would have."""
     hard, used = amounts_of(quota)
-    totals = {n: add(str(used.get(n, 0)), amount) for n, amount in asked.items() if n in hard}
+    totals = {n: add(str(used.get(n, 0)), amount) for n, amount in requested.items() if n in hard}
     return {n: total for n, total in totals.items() if parse(total) > parse(str(hard[n]))}
 
 

@@ -37,10 +37,6 @@ _END = lazy_regex(r"\. (?=preemption|no new claims|not found|[A-Z]|$)|\.$")
 _PREDICATES = lazy_regex(r"^No nodes are available that match all of the (?:following )?predicates:+ ?(.*)", re.S)
 """Up to 1.8: "Insufficient cpu (2), MatchNodeSelector (1)."."""
 _PREDICATE = lazy_regex(r"([A-Z][\w ./-]*?) \((\d+)\)")
-_OF_POD = lazy_regex(
-    r"pod has unbound (?:immediate )?PersistentVolumeClaims|persistentvolumeclaim \"[^\"]+\" not found"
-)
-"""Reasons that concern the pod on every node."""
 _OLD = {
     "Insufficient pods": "Too many pods",
     "node(s) didn't match node selector": OTHER_LABELS,
@@ -58,11 +54,10 @@ _OLD = {
 
 @dataclass(frozen=True, slots=True)
 class SchedulingFailure:
-    """A parsed message of the scheduler. `reasons` are (number of nodes, reason); `pod_reason` is a reason that concerns the pod itself."""
+    """A parsed message of the scheduler. `reasons` are (number of nodes, reason); none if the pod itself is the reason."""
 
     total: int
     reasons: tuple[tuple[int, str], ...]
-    pod_reason: str
     text: str
 
     def count(self, *words: str) -> int:
@@ -75,18 +70,15 @@ def parse(message: str) -> SchedulingFailure | None:
     """Parse a message of the scheduler; None if it is not a scheduling failure."""
     if (old := _PREDICATES.match(message)) is not None:
         reasons = tuple((int(n), _OLD.get(reason, reason)) for reason, n in _PREDICATE.findall(old[1]))
-        return SchedulingFailure(max((n for n, _ in reasons), default=0), reasons, "" if reasons else old[1], message)
+        return SchedulingFailure(max((n for n, _ in reasons), default=0), reasons, message)
     head = _HEAD.match(message)
     if head is None:
-        # Up to 1.12 this was a message of its own, and in 1.18 the error of a plugin.
-        own = _OF_POD.search(message)
-        return SchedulingFailure(0, (), own[0], message) if own is not None else None
+        # Up to 1.12 a PVC that is missing or unbound was a message of its own.
+        return SchedulingFailure(0, (), message) if "persistentvolumeclaim" in message.lower() else None
     rest = _END.split(message[head.end() :], maxsplit=1)[0].strip()
     found = _PART.findall(rest) if rest[:1].isdigit() else ()
     parts = tuple((int(n), _OLD.get(text := reason.strip(" ."), text)) for n, reason in found)
-    # From 1.19 to 1.22 it was counted for each node.
-    of_pod = next((reason for _, reason in parts if _OF_POD.match(reason)), "")
-    return SchedulingFailure(int(head[2]), parts, of_pod if parts else rest, message)
+    return SchedulingFailure(int(head[2]), parts, message)
 
 
 def scheduling_failure(case: Case, pod: PodState) -> SchedulingFailure | None:
@@ -125,9 +117,9 @@ class UnschedulablePods:
     def assess(self, case: Case) -> Assessment:
         """Only the constraint that frees most nodes is proven to be the cause."""
         pod, strength = self.first, Strength.PROOF if self.share == 1 else Strength.INDICATION
-        said = self.failure.text.partition(" preemption:")[0]
+        message = self.failure.text.partition(" preemption:")[0]
         at = transition_at(condition(pod.pod, "PodScheduled"))
-        out = Assessment(*self.pods).add(strength, said, f"{pod.label} condition PodScheduled", at)
+        out = Assessment(*self.pods).add(strength, message, f"{pod.label} condition PodScheduled", at)
         if self.nodes:
             out.notes(f"of the nodes that are meant for it, {node_names(self.nodes)}: {self.reason}", case.label)
         return out
@@ -150,7 +142,7 @@ def find_unschedulable(case: Case, *words: str) -> UnschedulablePods | None:
 def _constraints(case: Case) -> list[UnschedulablePods]:
     found = []
     for pod in case.in_stage("unscheduled"):
-        if (failure := scheduling_failure(case, pod)) is None or failure.pod_reason:
+        if (failure := scheduling_failure(case, pod)) is None or not failure.reasons:
             continue
         freed = _freed_nodes(case, pod, failure)
         # At equal numbers, what has closed a node that fits otherwise is the cause.
@@ -219,13 +211,13 @@ def constraint(title: str, *words: str, needs: tuple[str, ...] = ()) -> Callable
         @wraps(explain)
         def detect(case: Case) -> Hypothesis | None:
             blocked = find_unschedulable(case, *words)
-            if blocked is None or (told := explain(case, blocked)) is None:
+            if blocked is None or (found := explain(case, blocked)) is None:
                 return None
-            sentence, objects = blocked.because(told.text), [*told.objects, *blocked.pods]
+            sentence, objects = blocked.because(found.text), [*found.objects, *blocked.pods]
             if not case.all_nodes and (cordoned := blocked.failure.count(CORDONED)):
                 sentence += f"; {plural(cordoned, 'further node')} {verb(cordoned, 'is')} cordoned"
             return blocked.assess(case).finding(
-                sentence, told.fix, objects, title=told.title, suspect=told.suspect, reach=blocked.share
+                sentence, found.fix, objects, title=found.title, suspect=found.suspect, reach=blocked.share
             )
 
         return cause(title, "scheduling", "mechanism", needs=(*SCHEDULING, *needs))(detect)

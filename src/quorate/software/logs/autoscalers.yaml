@@ -116,7 +116,7 @@ phrases:
   command: 'kubectl get nodes -o custom-columns=NAME:.metadata.name,ID:.spec.providerID'
   examples: 'Failed to scale up: Could not compute total resources: No node info for: workers'
 - kind: cloud-quota
-  pattern: 'scale.?up.{0,200}(?:quota exceeded|exceed\w* (?:\w+ )?quota|QuotaExceeded|VcpuLimitExceeded|exceeding approved)'
+  pattern: 'scale.?up.{0,200}GCE quota exceeded'
   meaning: 'a node group gets no more machines: a quota of the cloud is used up'
   advice: 'Ask the cloud provider for a higher quota, or free what is no longer needed'
   examples: 'Node scale up in zones europe-west1-b associated with this pod failed: GCE quota exceeded. Pod is at risk of not being scheduled.'
