@@ -1,7 +1,8 @@
 """What the members of a diagnosed workload have said about themselves."""
 
 from quorate.diagnose.case import Case, per_case
-from quorate.diagnose.logs.problems import LoggedProblem
+from quorate.diagnose.logs.problems import LoggedProblem, logged_problems
+from quorate.diagnose.logs.trouble import lasting_errors, slowdown_of
 from quorate.kube import Obj
 from quorate.kube.budgets import is_healthy
 from quorate.kube.objects import labels_of, name_of
@@ -31,7 +32,20 @@ def group_of(case: Case) -> GroupStatus | None:
 def problems_of(case: Case) -> list[Problem]:
     """Return the problems of its group; for a pod, without those that are only about others."""
     problems = group.problems if (group := group_of(case)) else ()
+    if group and [p.id for p in problems] == ["member-unresponsive"] and _is_only_late(case, group):
+        return []
     return [p for p in problems if case.kind != "Pod" or not p.pods or case.name in p.pods]
+
+
+def _is_only_late(case: Case, group: GroupStatus) -> bool:
+    """Whether a query timed out once, as on a busy node, while the pods are ready and the logs show no trouble in them or their callers."""
+    late = [m for m in group.members if m.answer.outcome == "timeout" and m.pod]
+    is_read = all(case.evidence.log(m.pod, c["name"]) for m in late if m.pod for c in m.pod["spec"]["containers"][:1])
+    callers = [case.other(caller) for service in case.services for caller, _ in case.callers_of(service)]
+    is_quiet = not any(
+        c.unhealthy_pods or logged_problems(c) or lasting_errors(c) or slowdown_of(c) for c in (case, *callers)
+    )
+    return is_read and is_quiet and all(sum(a.outcome == "timeout" for a in m.answers) == 1 for m in late)
 
 
 def members_away(case: Case) -> dict[str, Workload]:

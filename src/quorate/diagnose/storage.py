@@ -1,9 +1,10 @@
 """The path from a pod to its data: PVC, StorageClass, PersistentVolume, attachment and mount. `causes/volumes.py` walks it."""
 
-from dataclasses import dataclass
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
 
 from quorate.diagnose.case import Case, per_case
-from quorate.diagnose.hypothesis import Assessment
+from quorate.diagnose.hypothesis import Assessment, Concerned, Severity
 from quorate.kube import Obj
 from quorate.kube.claims import SELECTED_NODE, storage_class_name, volume_name, volume_of, waits_for_consumer
 from quorate.kube.clock import Duration, Instant
@@ -11,13 +12,36 @@ from quorate.kube.objects import annotations_of, name_of
 from quorate.kube.pod import claim_names
 from quorate.kube.regexes import lazy_regex
 from quorate.model.events import Event, created_at
+from quorate.model.fix import Fix, ObjectRef, Step
 from quorate.model.pod_state import PodState
 from quorate.model.unknown_fields import is_from_text
 
 CLASSES = "storageclasses.storage.k8s.io"
 ATTACHMENTS = "volumeattachments.storage.k8s.io"
-DRIVERS = "csidrivers.storage.k8s.io"
+_EXTERNAL = lazy_regex(r"external provisioner [\"']([^\"']+)[\"']")
 _NOT_FOUND = lazy_regex(r'persistentvolumeclaim "([^"]+)" not found')
+
+
+@dataclass(frozen=True, slots=True)
+class Break:
+    """A broken link, with its evidence.
+
+    row, values  its words in volumes.yaml, by default those of its rule; `steps` follow the commands there
+    message      what a component has reported: a known phrase in it gives the meaning and the advice
+    driver       the storage driver to ask next: it may be down, or log why
+    """
+
+    seen: Assessment
+    row: str = ""
+    values: Mapping[str, str] = field(default_factory=dict)
+    steps: tuple[Step, ...] = ()
+    message: str = ""
+    driver: str = ""
+    pod: PodState | None = None
+    advice: Fix | None = None
+    suspect: ObjectRef | None = None
+    severity: Severity = "problem"
+    waits_for: Sequence[str] = ()
 
 
 @dataclass(frozen=True, slots=True)
@@ -97,13 +121,20 @@ class VolumePath:
             (w for w in pods_waiting_for_volumes(self.case) if any(w.pod.name == p.name for p in self.pods)), None
         )
 
-    def unscheduled(self, words: str) -> list[PodState]:
-        """Return the pods of which the scheduler says this."""
-        return [p for p in self.pods if p.stage == "unscheduled" and words in p.message]
+    @property
+    def driver(self) -> str:
+        """The provisioner of its class, or the one that it waits for."""
+        named = (match[1] for event in self.events if (match := _EXTERNAL.search(event.message)))
+        annotation = self.claim and annotations_of(self.claim).get("volume.kubernetes.io/storage-provisioner")
+        return str(self.storage_class.get("provisioner") or annotation or next(named, ""))
 
-    def assess(self) -> Assessment:
-        """Begin an assessment that concerns the PVC and its pods."""
-        assessment = Assessment(self.label if self.name else None, *self.pods)
+    def scheduler_says(self, words: str) -> Assessment | None:
+        pod = next((p for p in self.pods if p.stage == "unscheduled" and words in p.message), None)
+        return pod and self.assess().proves(pod.message, f"{pod.label} condition PodScheduled", pod.since)
+
+    def assess(self, *others: Concerned) -> Assessment:
+        """Begin an assessment that concerns the PVC, its pods and the others."""
+        assessment = Assessment(self.label if self.name else None, *self.pods, *others)
         if self.phase == "Pending":
             text = f"claim {self.name} is Pending{self.case.lasting(self.since)}"
             assessment.notes(text, f"{self.label} status.phase", self.since)

@@ -39,6 +39,7 @@ KIND_FILES = CompiledFolder(Path(__file__).with_name("log_kinds"), _kinds_in)
 _KINDS = KIND_FILES.value("kinds.yaml")
 ADVICE: Mapping[str, str] = {kind: entry["advice"] for kind, entry in _KINDS.items() if "advice" in entry}
 """What to do about a message of a log, an event or a probe, by its kind, where no cause of its own is about that."""
+RISKS: Mapping[str, str] = {kind: entry.get("risk", "") for kind, entry in _KINDS.items()}
 KINDS: Mapping[str, str] = {kind: entry["meaning"] for kind, entry in _KINDS.items()}
 """What can be wrong, and what each kind means."""
 

@@ -119,31 +119,3 @@ def test_the_fault_of_a_route_is_taken_out() -> None:
     (experiment,) = running(*routes())
     patch = [{"op": "remove", "path": "/spec/http/0/fault"}]
     assert experiment.end[1] == Patch(ObjectRef("VirtualService", "shop", "cart"), patch, "json")
-
-
-STARTED = '2026-03-01T11:40:00Z level=info msg="starting up" dryRun={} interval=10m0s'
-KILLED = '2026-03-01T11:5{}:00Z level=info msg="terminating pod" namespace=shop pod=cart-1'
-
-
-@pytest.mark.parametrize(
-    ("lines", "expected"),
-    [
-        ([STARTED.format("false"), KILLED.format(5)], ["Pod/chaoskube"]),
-        ([STARTED.format("true"), KILLED.format(5)], []),
-        ([STARTED.format("false"), KILLED.format(0)], []),
-        (["netem: delay for container /k8s_cart_cart-1_shop_0"], ["Pod/chaoskube"]),
-        (["netem: delay for container /k8s_cart_cart-1_shop_0", "netem: removed from /k8s_cart_cart-1_shop_0"], []),
-    ],
-)
-def test_tools_without_objects(lines: list[str], expected: list[str]) -> None:
-    tool = {
-        "apiVersion": "v1",
-        "kind": "Pod",
-        "metadata": {"name": "chaoskube", "namespace": "tools"},
-        "spec": {"containers": [{"name": "main", "image": "ghcr.io/linki/chaoskube:v0.33.0"}]},
-        "status": {"phase": "Running"},
-    }
-    logs = {("tools", "chaoskube", "main", False): lines}
-    found = experiments_of(Evidence(collect([POD, tool]), NOW, logs=logs))
-    assert [e.subject.label for e in found] == expected
-    assert all(e.disturbs(POD) for e in found)

@@ -5,230 +5,151 @@ from dataclasses import replace
 
 from quorate.checks import misconfigurations
 from quorate.diagnose.advice.steps import as_advice
-from quorate.diagnose.case import names
-from quorate.diagnose.causes.attachments import CSI_PODS, with_driver
 from quorate.diagnose.cluster.admission import full_count
-from quorate.diagnose.hypothesis import Assessment, Hypothesis
-from quorate.diagnose.storage import CLASSES, DRIVERS, VolumePath, pending_claims, waits_for_node
+from quorate.diagnose.hypothesis import Assessment
+from quorate.diagnose.storage import CLASSES, Break, VolumePath, pending_claims, waits_for_node
 from quorate.diagnose.symptoms import overdue
 from quorate.kube import Obj, claims
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.kube.objects import annotations_of, finalizers_of, labels_of, name_of, status_of
-from quorate.kube.pod import is_terminating
+from quorate.kube.pod import claim_names, is_terminating
 from quorate.kube.quantity import compare
-from quorate.kube.regexes import lazy_regex
 from quorate.kube.selectors import selector, text
 from quorate.kube.suggestions import nearest
-from quorate.model.command import get, grep, placeholder
+from quorate.model.command import placeholder
 from quorate.model.components import operator_down
 from quorate.model.events import deleted_at, transition_at
 from quorate.model.external_owners import owner_of_object
-from quorate.model.fix import Delete, Fix, ObjectRef, Patch, Step, remove_field, set_annotations
-from quorate.model.wording import plural, verb
+from quorate.model.fix import Delete, ObjectRef, Patch, remove_field, set_annotations
+from quorate.model.wording import verb
 
 NO_PROVISIONER = "kubernetes.io/no-provisioner"
-NO_DATA = "a PVC that was never bound holds no data"
+VOLUMES = "persistentvolumes"
 PATIENCE = 5 * MINUTE
 """So long a PVC may differ from its template, or from the size that it asks for, while somebody changes it."""
-_EXTERNAL = lazy_regex(r"external provisioner [\"']([^\"']+)[\"']")
-
-
-def _unbound(path: VolumePath, assessment: Assessment, why: str, advice: Fix, *others: str) -> Hypothesis | None:
-    return assessment.finding(f"claim {path.name} cannot be bound: {why}", advice, [*assessment.objects, *others])
-
-
-def _scheduler_says(path: VolumePath, words: str) -> Assessment | None:
-    pods = path.unscheduled(words)
-    return (
-        path.assess().proves(pods[0].message, f"{pods[0].label} condition PodScheduled", pods[0].since)
-        if pods
-        else None
-    )
 
 
 def _reserved_volumes(path: VolumePath) -> list[Obj]:
     """Return the volumes whose claimRef has the name of the PVC."""
     refs = ((volume, volume["spec"].get("claimRef") or {}) for volume in path.case.all_volumes)
-    return [
-        volume for volume, ref in refs if (ref.get("namespace"), ref.get("name")) == (path.case.namespace, path.name)
-    ]
+    return [v for v, ref in refs if (ref.get("namespace"), ref.get("name")) == (path.case.namespace, path.name)]
 
 
 def _is_from_template(path: VolumePath) -> bool:
     """Whether a StatefulSet creates the PVC again after a deletion. By its name: a dump may lack the templates."""
     case = path.case
-    named = [(v.get("persistentVolumeClaim") or {}).get("claimName") for v in case.pod_spec.get("volumes") or ()]
-    return (
-        case.kind == "StatefulSet"
-        and path.name not in named
-        and bool(re.search(rf"-{re.escape(case.name)}-\d+$", path.name))
-    )
+    if any(path.name.startswith(f"{name_of(t)}-{case.name}-") for t in case.spec.get("volumeClaimTemplates") or ()):
+        return True
+    is_alike = case.kind == "StatefulSet" and re.search(rf"-{re.escape(case.name)}-\d+$", path.name)
+    return bool(is_alike) and path.name not in claim_names(case.template)
 
 
-def claim_missing(path: VolumePath) -> Hypothesis | None:
+def claim_missing(path: VolumePath) -> Break | None:
     """A pod needs a claim that does not exist."""
     case, pods = path.case, [p for p in path.pods if p.stage in ("unscheduled", "creating")]
     if path.claim or not path.name or not pods:
         return None
-    assessment = _scheduler_says(path, f'"{path.name}" not found') or Assessment()
+    seen = path.scheduler_says(f'"{path.name}" not found') or path.assess()
     if case.was_read("persistentvolumeclaims"):
-        assessment.proves(
+        seen.proves(
             f"there is no claim {path.name} in {case.namespace}", f"{pods[0].label} spec.volumes", pods[0].since
         )
     else:
-        assessment.missing("the claims were not read, so it may exist by now")
-    sentence = f"{names(pods)} cannot start: claim {path.name} does not exist"
-    steps: list[Step] = [case.show("pvc"), get("pv") | grep("Released")]
-    owner = owner_of_object(case.obj, case.evidence)
-    if _is_from_template(path):
-        do = f"if its volume was kept (Retain), bind that first. Else delete {pods[0].name}: it comes back with a new, empty claim"
-        if case.evidence.was_read("persistentvolumes") and not _reserved_volumes(path) and not assessment.gaps:
-            steps += [case.delete_pod(p.name) for p in pods if p.stage == "unscheduled"]
-    elif owner is not None and owner.label:
-        sentence += f", and the operator of {owner.label} has to make it"
-        do = f"see the status of {owner.label} and the log of its operator. A member with a new claim copies the data from its peers"
-        steps.append(case.describe(owner.resource))
-    else:
-        unused = [
-            name for name in map(name_of, case.listed("persistentvolumeclaims")) if not case.pods_with_claim(name)
-        ]
-        do = "create it" + "".join(
-            f", or name {c}" for c in nearest(path.name, unused, 1) if not re.search(r"-\d+$", c)
-        )
-    risk = "a new claim gets a new, empty volume. The claim of another member is no substitute: two would write to one volume"
-    advice, objects = Fix(f"Claim {path.name}: {do}", tuple(steps), risk), [*(p.label for p in pods), path.label]
+        seen.missing("the claims were not read, so it may exist by now")
+    link = Break(seen, suspect=operator_down(case.evidence, case.obj))
     if full := full_count(case.evidence, case.namespace, "persistentvolumeclaims", "requests.storage"):
-        sentence, advice, objects = f"{sentence}, and {full.text}", full.before(advice), [full.label, *objects]
-    return assessment.finding(sentence, advice, objects, suspect=operator_down(case.evidence, case.obj))
-
-
-def claim_lost(path: VolumePath) -> Hypothesis | None:
-    """A claim has lost its volume: the PersistentVolume was deleted."""
-    case = path.case
-    is_gone = case.evidence.was_read("persistentvolumes") and case.all_volumes and path.volume_name and not path.volume
-    if path.phase == "Lost" or (path.phase == "Bound" and is_gone):
-        assessment = path.assess().proves(
-            f"claim {path.name} is {path.phase}, and its volume {path.volume_name} does not exist", path.label
+        seen.objects = (full.label, *seen.objects)
+        link = replace(link, message=full.text)
+    if _is_from_template(path):
+        is_gone = case.evidence.was_read(VOLUMES) and not _reserved_volumes(path) and not seen.gaps
+        steps = tuple(case.delete_pod(p.name) for p in pods if is_gone and p.stage == "unscheduled")
+        return replace(link, row="missing-of-template", steps=steps)
+    if (owner := owner_of_object(case.obj, case.evidence)) and owner.label:
+        return replace(
+            link, row="missing-of-operator", values={"owner": owner.label}, steps=(case.describe(owner.resource),)
         )
-    elif not path.claim and (said := _scheduler_says(path, "bound to non-existent ")):
-        assessment = said
-    else:
-        return None
-    advice = Fix(
-        "Find the disk at the storage provider. If it still exists, create a PersistentVolume for it with a claimRef to this claim. "
-        "If not, restore a backup",
-        (case.show("pvc", path.name, o="yaml"), get("pv")),
-        "if you delete the claim, the pod gets an empty volume: for a member of a quorum do that only while the others are healthy",
-    )
-    return assessment.finding(
-        f"{_subject(path)} has lost its volume: its data can no longer be reached through the cluster", advice
-    )
+    unused = [name for name in map(name_of, case.listed("persistentvolumeclaims")) if not case.pods_with_claim(name)]
+    similar = (f", or name {name}" for name in nearest(path.name, unused, 1) if not re.search(r"-\d+$", name))
+    return replace(link, values={"similar": "".join(similar)})
 
 
-def _subject(path: VolumePath) -> str:
-    return f"claim {path.name}" if path.name else f"a claim of {names(path.pods)}"
+def claim_lost(path: VolumePath) -> Break | None:
+    """A claim has lost its volume: the PersistentVolume was deleted."""
+    is_gone = path.case.evidence.was_read(VOLUMES) and path.case.all_volumes and path.volume_name and not path.volume
+    if path.phase == "Lost" or (path.phase == "Bound" and is_gone):
+        return Break(path.assess().proves(f"its volume {path.volume_name} does not exist", path.label))
+    said = None if path.claim else path.scheduler_says("bound to non-existent ")
+    return Break(said) if said else None
 
 
-def claim_terminating(path: VolumePath) -> Hypothesis | None:
+def claim_terminating(path: VolumePath) -> Break | None:
     """A claim is being deleted. It is removed as soon as no pod uses it, and new pods cannot start with it."""
     if not path.claim or not is_terminating(path.claim):
         return None
     case, at = path.case, deleted_at(path.claim)
-    assessment = Assessment(path.label, *(p for p in path.pods if not p.is_healthy and p.stage != "terminating"))
-    assessment.proves(f"claim {path.name} has a deletionTimestamp{case.lasting(at)}", f"{path.label} metadata", at)
-    users = f", while {names(path.pods)} {verb(path.pods, 'uses')} it" if path.pods else ""
-    assessment.notes(f"{', '.join(finalizers_of(path.claim))} keeps it{users}", f"{path.label} metadata.finalizers")
-    fates = {"Retain": "is kept", "Delete": "is deleted with it"}
-    fate = fates.get(claims.reclaim_policy(path.volume or {"spec": {}}) or "", "follows its reclaim policy")
-    volume = ObjectRef("PersistentVolume", "", path.volume_name or placeholder("volume"))
-    advice = Fix(
-        "A deletion cannot be undone. To keep the data, set the reclaim policy of its volume to Retain now, before the pod ends. "
-        "Then let the claim be deleted, and bind the volume to the new claim",
-        (
-            Patch(volume, {"spec": {"persistentVolumeReclaimPolicy": "Retain"}}, "strategic"),
-            case.show("pvc", path.name, o="yaml"),
-        ),
-        "removing the finalizers by hand deletes the claim (and, with the policy Delete, its data) while a pod still writes to it",
+    seen = Assessment(path.label, *(p for p in path.pods if not p.is_healthy and p.stage != "terminating"))
+    seen.proves(
+        f"it has a deletionTimestamp, and the finalizers {', '.join(finalizers_of(path.claim))}", path.label, at
     )
+    policy = claims.reclaim_policy(path.volume or {"spec": {}})
+    fate = {"Retain": "is kept", "Delete": "is deleted with it"}.get(policy or "", "follows its reclaim policy")
+    volume = ObjectRef("PersistentVolume", "", path.volume_name or placeholder("volume"))
     namespace = case.evidence.get("namespaces", "", case.namespace)
-    return assessment.finding(
-        f"claim {path.name} is being deleted{case.lasting(at)}: when its pod ends, the claim is removed, and its volume {fate}",
-        advice,
+    return Break(
+        seen,
+        values={"age": case.lasting(at), "fate": fate},
+        steps=(Patch(volume, {"spec": {"persistentVolumeReclaimPolicy": "Retain"}}, "strategic"),),
         severity="notice" if namespace and is_terminating(namespace) else "problem",
         waits_for=[p.label for p in path.pods if p.stage == "terminating" and overdue(case, p)],
     )
 
 
-def claim_outdated(path: VolumePath) -> Hypothesis | None:
+def claim_outdated(path: VolumePath) -> Break | None:
     """A claim that was never bound still asks for what no longer holds: the class of an earlier template, or a node that is gone."""
-    if not path.needs_volume or path.source or not path.is_older(PATIENCE):
+    if not path.needs_volume or path.source or not path.is_older(PATIENCE) or waits_for_node(path):
         return None
-    case, ref = path.case, ObjectRef.of(path.claim)
-    node = annotations_of(path.claim).get(claims.SELECTED_NODE)
+    case, ref, node = path.case, ObjectRef.of(path.claim), annotations_of(path.claim).get(claims.SELECTED_NODE)
     is_unlisted = node and case.evidence.was_read("nodes") and case.all_nodes and not case.node_named(node)
     if node and (is_unlisted or any(f'"{node}" not found' in event.message for event in path.events)):
-        why = f"the scheduler chose {node} for it, and that node is gone"
-        advice = Fix(
-            "Take that choice out of the claim: the scheduler then makes a new one",
-            (set_annotations(ref, {claims.SELECTED_NODE: None}),),
+        seen = path.assess().proves(f"{node} does not exist", f"{path.label} annotation {claims.SELECTED_NODE}")
+        return Break(
+            seen, "selected-node-gone", {"selected": node}, (set_annotations(ref, {claims.SELECTED_NODE: None}),)
         )
-        return _unbound(path, path.assess().proves(why, f"{path.label} annotation {claims.SELECTED_NODE}"), why, advice)
-    templates = case.spec.get("volumeClaimTemplates") or ()
-    wanted = next(
-        (claims.storage_class_name(t) for t in templates if path.name.startswith(f"{name_of(t)}-{case.name}-")), ""
+    templates = (
+        t for t in case.spec.get("volumeClaimTemplates") or () if path.name.startswith(f"{name_of(t)}-{case.name}-")
     )
-    if (
-        wanted in ("", path.class_name)
-        or waits_for_node(path)
-        or (case.evidence.was_read(CLASSES) and not case.class_named(wanted))
-    ):
+    wanted = next(map(claims.storage_class_name, templates), "")
+    if wanted in ("", path.class_name) or (case.evidence.was_read(CLASSES) and not case.class_named(wanted)):
         return None
-    has = f"class {path.class_name}" if path.class_name else "no class"
-    why = f"it is of an earlier template and has {has}, while {case.label} now asks for {wanted}"
-    steps = (Delete(ref), *(case.delete_pod(p.name) for p in path.pods))
-    advice = Fix(f"Delete the claim and its pod: {case.label} creates both again, from its template", steps, NO_DATA)
-    return _unbound(path, path.assess().proves(why, f"{case.label} spec.volumeClaimTemplates"), why, advice)
+    seen = path.assess().proves(f"the template has class {wanted}", f"{case.label} spec.volumeClaimTemplates")
+    values = {"has": f"class {path.class_name}" if path.class_name else "no class", "wanted": wanted}
+    return Break(seen, "", values, (Delete(ref), *(case.delete_pod(p.name) for p in path.pods)))
 
 
-def no_matching_volume(path: VolumePath) -> Hypothesis | None:
+def no_matching_volume(path: VolumePath) -> Break | None:
     """No volume fits the claim: its size, access modes, class or labels do not match, or it is reserved for another claim."""
-    case, said = path.case, _scheduler_says(path, "didn't find available persistent volumes")
-    wants = (
-        f" ({claims.requested_storage(path.claim)}, {'/'.join(path.spec.get('accessModes') or ())}, class {path.class_name or 'none'})"
-        if path.claim
-        else ""
-    )
-    advice = Fix(
-        f"Create a volume that fits the claim{wants}, or use a class with a provisioner in a new claim",
-        (get("pv"), case.describe("pvc", path.name), get("storageclass")),
-        "a Released volume still holds the data of its previous claim",
-    )
-    if not path.claim and said and not case.was_read("persistentvolumeclaims"):
-        said.missing("the claims and volumes were not read, so the mismatch is not known")
-        return said.finding(
-            f"{names(path.pods)} cannot be scheduled: on no node is a volume that fits the claim, and its class makes none",
-            advice,
-        )
+    said = path.scheduler_says("didn't find available persistent volumes")
+    if said and not path.claim and not path.case.was_read("persistentvolumeclaims"):
+        why = "on no node is a volume that fits the claim, and its class makes none"
+        return Break(said.missing("the claims and volumes were not read"), values={"why": why})
     if path.phase != "Pending" or not (path.volume_name or _is_static(path)):
         return None
-    if released := next((v for v in _reserved_volumes(path) if _is_released_for(path, v)), None):
-        return _released(path, name_of(released))
-    if waits_for_node(path) and not said:
-        return None
-    assessment, event = path.assess(), path.event("FailedBinding", "VolumeMismatch", "ProvisioningFailed")
-    if event is not None:
-        assessment.suggests(event, path.label)
-    if case.evidence.was_read("persistentvolumes") or path.volume:
-        why = _why_none_fits(path)
-        assessment.proves(why, "PersistentVolumes")
+    if name := next((name_of(v) for v in _reserved_volumes(path) if _is_released_for(path, v)), ""):
+        ref = ObjectRef("PersistentVolume", "", name)
+        seen = path.assess(ref.label).proves("it names an earlier claim", f"{ref.label} spec.claimRef")
+        return Break(seen, "volume-released", {"released": name}, (remove_field(ref, "/spec/claimRef/uid"),))
+    seen = path.assess()
+    if path.case.evidence.was_read(VOLUMES) or path.volume:
+        seen.proves(why := _why_none_fits(path), "PersistentVolumes")
     else:
+        event = path.event("FailedBinding", "VolumeMismatch")
         why = (
             (event.message if event else "")
             if path.volume_name
             else "no volume fits it, and its class has no provisioner"
         )
-        assessment.suggests(why, path.label).missing("the volumes were not read, so the mismatch is not known")
-    return _unbound(path, assessment, why, advice) if why else None
+        seen.proves(why, path.label).missing("the volumes were not read, so the mismatch is not known")
+    return Break(seen, values={"why": why}) if why and (said or not waits_for_node(path)) else None
 
 
 def _is_static(path: VolumePath) -> bool:
@@ -248,18 +169,6 @@ def _is_static(path: VolumePath) -> bool:
 def _is_released_for(path: VolumePath, volume: Obj) -> bool:
     is_stale = status_of(volume).get("phase") == "Released" or not claims.is_volume_bound_to(volume, path.claim)
     return is_stale and path.volume_name in ("", name_of(volume)) and claims.reclaim_policy(volume) != "Delete"
-
-
-def _released(path: VolumePath, name: str) -> Hypothesis | None:
-    why = f"volume {name} is Released: it is still reserved for an earlier claim of this name, which was deleted"
-    advice = Fix(
-        f"If the data of the earlier claim is wanted here, take its uid out of the volume: then {path.name} is bound to it",
-        (get("pv", name, o="yaml"), remove_field(ObjectRef("PersistentVolume", "", name), "/spec/claimRef/uid")),
-        "the volume still holds the data of the earlier claim",
-    )
-    label = f"PersistentVolume/{name}"
-    found = _unbound(path, path.assess().proves(why, f"{label} spec.claimRef"), why, advice, label)
-    return found and replace(found, title="The volume is still reserved for a deleted PVC")
 
 
 def _why_none_fits(path: VolumePath) -> str:
@@ -301,221 +210,146 @@ def _class_not_found(message: str) -> bool:
     return bool(re.search(r'storageclass\S* "[^"]*" not found', message))
 
 
-def storage_class_missing(path: VolumePath) -> Hypothesis | None:
+def storage_class_missing(path: VolumePath) -> Break | None:
     """The claim names a storage class that does not exist."""
-    case = path.case
+    case, seen, event = path.case, path.assess(), path.event("ProvisioningFailed")
     if not path.needs_volume or not (missing := misconfigurations.storage_class_missing(case.scope, path.claim, ())):
         return None
-    assessment, event = path.assess(), path.event("ProvisioningFailed")
-    if event is not None and _class_not_found(event.message):
-        assessment.proves(event, path.label)
-    elif not case.evidence.was_read(CLASSES):
-        return None
     if case.evidence.was_read(CLASSES):
-        assessment.proves(f"there is no storage class {path.class_name}", f"{path.label} spec.storageClassName")
+        seen.proves(f"there is no storage class {path.class_name}", f"{path.label} spec.storageClassName")
+    elif event is not None and _class_not_found(event.message):
+        seen.proves(event, path.label).missing("the storage classes were not read, so it may exist by now")
     else:
-        assessment.missing("the storage classes were not read, so it may exist by now")
-    classes = [name_of(c) for c in case.evidence.list(CLASSES)]
-    why = f"storage class {path.class_name} does not exist" + (
-        f"; there {verb(classes, 'is')} {', '.join(classes)}" if classes else ""
-    )
-    return _unbound(path, assessment, why, _change_class(path, missing[0], as_advice(missing[1]).title))
-
-
-def storage_class_unset(path: VolumePath) -> Hypothesis | None:
-    """The claim has no storage class, so no provisioner creates a volume for it, and no existing volume fits it."""
-    case = path.case
-    if not path.needs_volume or path.class_name or waits_for_node(path) or _provisioner(path):
         return None
-    assessment = path.assess().suggests("it names no storage class", f"{path.label} spec.storageClassName")
+    classes = [name_of(c) for c in case.evidence.list(CLASSES)]
+    existing = f"; there {verb(classes, 'is')} {', '.join(classes)}" if classes else ""
+    return _change_class(path, seen, missing[0], first=as_advice(missing[1]).title, existing=existing)
+
+
+def storage_class_unset(path: VolumePath) -> Break | None:
+    """The claim has no storage class, so no provisioner creates a volume for it, and no existing volume fits it."""
+    if not path.needs_volume or path.class_name or path.driver or waits_for_node(path):
+        return None
+    case, seen = path.case, path.assess().suggests("it names no storage class", f"{path.label} spec.storageClassName")
     if event := path.event("FailedBinding"):
-        assessment.proves(event, path.label)
+        seen.proves(event, path.label)
     if not case.evidence.was_read(CLASSES):
-        assessment.missing("the storage classes were not read")
-    if claims.has_class(path.claim):
-        # A default class would do nothing for this claim, and would change where everybody else's new volumes go.
-        do = 'storageClassName "" asks for a volume that a person creates: if the data is on a disk already, create one without a class'
-        unread = Fix(do, (get("storageclass"), get("pv")), "the volumes were not read: one of them may have its data")
-        advice = _change_class(path, "", do) if case.evidence.was_read("persistentvolumes") else unread
-        return _unbound(path, assessment, "it names no storage class, and it asks for none", advice)
-    fix = misconfigurations.storage_class_unset(case.scope, path.claim, case.claims, _usual_class(path))
-    return fix and _unbound(path, assessment, "it names no storage class, and there is no default", as_advice(fix))
+        seen.missing("the storage classes were not read")
+    if not claims.has_class(path.claim):
+        fix = misconfigurations.storage_class_unset(case.scope, path.claim, case.claims, _usual_class(path))
+        return Break(seen, values={"why": "there is no default"}, advice=as_advice(fix)) if fix else None
+    # A default class would do nothing for this claim, and would change where everybody else's new volumes go.
+    if not case.evidence.was_read(VOLUMES):
+        return Break(seen, values={"why": "it asks for none"})
+    return _change_class(
+        path, seen, "", first="Create a PersistentVolume without a class for it", why="it asks for none"
+    )
 
 
 def _usual_class(path: VolumePath) -> str:
     """Return the default class, or else the one that most claims use."""
-    evidence = path.case.evidence
-    used = [claims.storage_class_name(claim) for claim in evidence.list("persistentvolumeclaims")]
-    default = claims.default_class(evidence.list(CLASSES))
-    return name_of(default) if default else max(map(name_of, evidence.list(CLASSES)), key=used.count, default="")
+    classes, used = path.case.evidence.list(CLASSES), path.case.evidence.list("persistentvolumeclaims")
+    names, default = list(map(claims.storage_class_name, used)), claims.default_class(classes)
+    return name_of(default) if default else max(map(name_of, classes), key=names.count, default="")
 
 
-def _change_class(path: VolumePath, meant: str, first_choice: str) -> Fix:
-    """Advise `first_choice`, and else to create the PVC again with the class that is meant, or the usual one."""
-    case, other = path.case, meant or _usual_class(path)
-    steps: tuple[Step, ...] = ()
+def _change_class(path: VolumePath, seen: Assessment, meant: str, **values: str) -> Break:
+    """Offer to create the PVC again with the class that is meant, or the usual one."""
+    other = meant or _usual_class(path)
     if not _is_from_template(path):
-        do, risk = "replace the PVC with one that names it", NO_DATA
-        steps = (Patch(ObjectRef.of(path.claim), {"spec": {"storageClassName": other}}, recreate="cascade"),)
-    elif path.source:
-        do = "re-create the PVC with its source, at a time when its pod does not exist"
-        risk = f"do not just delete the PVC: {case.label} would make one from its template, maybe empty, not from {path.source.get('name')}"
-    else:
-        do = "delete the empty PVC, and correct the template by re-creating the StatefulSet without deleting its pods"
-        risk = f"volumeClaimTemplates are immutable, so the StatefulSet is deleted and created again; its pods stay, and {NO_DATA}"
-        empty = (p for p in pending_claims(case) if p.needs_volume and not p.source and _is_from_template(p))
-        lines = tuple(f"storageClassName: {name}\n" for name in (path.class_name or '""', other))
-        deletions = (Delete(ObjectRef.of(p.claim)) for p in empty if p.class_name == path.class_name)
-        steps = (Patch(case.ref, lines, "text", recreate="orphan"), *deletions)
-    title = f"{first_choice}. A PVC's class is immutable: to use another one, {do}"
-    return Fix(title, (get("storageclass"), *(steps if other else ())), risk)
+        patch = Patch(ObjectRef.of(path.claim), {"spec": {"storageClassName": other}}, recreate="cascade")
+        return Break(seen, "replace-claim", values, (patch,) if other else ())
+    if path.source:
+        return Break(seen, "replace-claim-with-source", {**values, "source": path.source.get("name", "")})
+    empty = (p for p in pending_claims(path.case) if p.needs_volume and not p.source and _is_from_template(p))
+    deletions = (Delete(ObjectRef.of(p.claim)) for p in empty if p.class_name == path.class_name)
+    lines = tuple(f"storageClassName: {name}\n" for name in (path.class_name or '""', other))
+    steps = (Patch(path.case.ref, lines, "text", recreate="orphan"), *deletions)
+    return Break(seen, "replace-template", values, steps if other else ())
 
 
-def _provisioner(path: VolumePath) -> str:
-    named = (match[1] for event in path.events if (match := _EXTERNAL.search(event.message)))
-    annotation = annotations_of(path.claim).get("volume.kubernetes.io/storage-provisioner") if path.claim else ""
-    return str(path.storage_class.get("provisioner") or annotation or next(named, ""))
-
-
-def provisioning_failed(path: VolumePath) -> Hypothesis | None:
+def provisioning_failed(path: VolumePath) -> Break | None:
     """The provisioner tries to create the volume and fails."""
-    last, started = (
-        path.event("ProvisioningFailed", "ProvisioningCleanupFailed", "ProvisioningSucceeded"),
-        path.event("Provisioning"),
-    )
-    if path.phase != "Pending" or (last and (last.reason == "ProvisioningSucceeded" or _class_not_found(last.message))):
+    last, started = path.event("ProvisioningFailed", "ProvisioningSucceeded"), path.event("Provisioning")
+    if path.phase != "Pending" or (last and (last.reason != "ProvisioningFailed" or _class_not_found(last.message))):
         return None
-    case, driver, assessment = path.case, _provisioner(path) or "the provisioner", path.assess()
-    why, title = f"{driver} fails to create its volume", ""
-    do = f"Fix the error that {driver} reports (storage quota, parameters of the class, credentials): it retries by itself"
+    seen = path.assess(f"StorageClass/{path.class_name}")
+    values = {"modes": "".join(f" ({mode})" for mode in path.spec.get("accessModes") or () if mode != "ReadWriteOnce")}
     if last is not None:
-        assessment.proves(last, path.label)
-        if meaning := case.meaning_of(last.message):
-            why, title, do = f"{why}: {meaning.text}", meaning.title(), meaning.advice or do
-        modes = "/".join(mode for mode in path.spec.get("accessModes") or () if mode != "ReadWriteOnce")
-        why += f": {last.message}" + (f" (it asks for {modes})" if modes else "")
-    elif started is not None and started.count >= 4:
-        # Each try emits two events, and the rate limit for events then suppresses the second one, which has the error.
-        assessment.suggests(
-            f"provisioning started {plural(started.count, 'time')} and never finished: every try fails",
-            f"event on {path.label}",
-            started.first,
-        )
-        assessment.missing("the error is not known: repeated events are suppressed, and events expire after an hour")
-    else:
+        return Break(seen.proves(last, path.label), values=values, message=last.message)
+    if started is None or started.count < 4:
         return None
-    advice = Fix(do, (case.describe("pvc", path.name), get("storageclass", path.class_name, o="yaml")))
-    found = _unbound(path, assessment, why, advice, f"StorageClass/{path.class_name}")
-    return found and replace(found, title=title)
+    # Each try emits two events, and the rate limit for events then suppresses the second one, which has the error.
+    seen.suggests(
+        f"provisioning started {started.count} times and never finished", f"event on {path.label}", started.first
+    )
+    return Break(
+        seen.missing("the error is not known: repeated events are suppressed"), values=values, driver=path.driver
+    )
 
 
-def storage_capacity(path: VolumePath) -> Hypothesis | None:
+def storage_capacity(path: VolumePath) -> Break | None:
     """No node has enough free storage for the pod's claim, as far as the storage driver tells the scheduler."""
-    assessment = _scheduler_says(path, "did not have enough free storage")
-    if assessment is None or path.phase == "Bound":
+    if path.phase == "Bound" or not (said := path.scheduler_says("did not have enough free storage")):
         return None
     need = (
         f"{claims.requested_storage(path.claim)} free for class {path.class_name}"
         if path.claim
         else "enough free storage"
     )
-    advice = Fix(
-        "Free storage on a node, add some, or claim less. If no CSIStorageCapacity is listed for the class, its driver publishes none",
-        (get("csistoragecapacities", A=True),),
-    )
-    found = assessment.finding(f"{names(path.pods)} cannot be scheduled: no node is known to have {need}", advice)
-    return with_driver(path, found, _provisioner(path), "tells the scheduler how much is free")
+    return Break(said, values={"need": need}, driver=path.driver)
 
 
-def provisioner_silent(path: VolumePath) -> Hypothesis | None:
+def provisioner_silent(path: VolumePath) -> Break | None:
     """The claim waits for a provisioner that reports nothing: it does not run, or does not handle this class."""
-    case, driver, started = path.case, _provisioner(path), path.event("Provisioning")
-    if (
-        not path.needs_volume
-        or waits_for_node(path)
-        or driver in ("", NO_PROVISIONER)
-        or not path.is_older(3 * MINUTE if started else 45 * SECOND)
-    ):
+    started = path.event("Provisioning")
+    is_late = path.needs_volume and not waits_for_node(path) and path.is_older(3 * MINUTE if started else 45 * SECOND)
+    if not is_late or path.driver in ("", NO_PROVISIONER) or not (path.events or path.case.was_read("events")):
         return None
-    assessment = path.assess().suggests(
-        f"it waits for {driver}, which has reported no result", f"events on {path.label}"
+    seen = path.assess().suggests(
+        f"it waits for {path.driver}, which has reported no result", f"events on {path.label}"
     )
+    why = "has started but not finished" if started else "does nothing: it is not installed, or does not run"
     if not path.events:
-        assessment.missing("no events about it are known, and only they would show a failure")
-    if "/" not in driver and case.evidence.was_read(DRIVERS) and not case.evidence.get(DRIVERS, "", driver):
-        assessment.suggests(f"no CSI driver {driver} is registered", f"CSIDriver/{driver}")
-    silent = "does nothing: it is not installed, or does not run" if path.events else "has not created its volume"
-    advice = Fix(
-        f"Check that {driver} runs, and read its log",
-        (get("csidrivers"), get("pods", A=True) | grep("csi|provisioner", i=True, E=True)),
-    )
-    found = _unbound(path, assessment, f"{driver} {'has started but not finished' if started else silent}", advice)
-    return with_driver(path, found, driver, "creates the volume")
+        why = "has not created its volume"
+        seen.missing("no events about it are left, and only they would show a failure")
+    return Break(seen, values={"why": why}, driver=path.driver)
 
 
-def claim_pending(path: VolumePath) -> Hypothesis | None:
+def claim_pending(path: VolumePath) -> Break | None:
     """A claim is not bound, so its pod cannot be scheduled; no other cause explains it."""
-    case = path.case
-    pods = [
-        p for p in path.unscheduled("unbound immediate PersistentVolumeClaims") if p.in_stage_for(case.now, 30 * SECOND)
-    ]
-    is_late = path.phase == "Pending" and not waits_for_node(path) and path.is_older(30 * SECOND)
-    if not is_late and (path.claim or not pods):
+    case, said = path.case, path.scheduler_says("unbound immediate PersistentVolumeClaims")
+    if path.claim:
+        is_late = path.phase == "Pending" and not waits_for_node(path) and path.is_older(30 * SECOND)
+        return Break(said or path.assess().suggests("it has no volume yet", path.label)) if is_late else None
+    if not said or not any(pod.in_stage_for(case.now, 30 * SECOND) for pod in path.pods):
         return None
-    assessment = path.assess().suggests(
-        f"the scheduler reports: {pods[0].message}" if pods else "it has no volume yet", path.label
-    )
-    if not case.was_read("persistentvolumeclaims"):
-        assessment.missing("the claims were not read")
-    if not case.evidence.was_read(CLASSES):
-        assessment.missing("the storage classes were not read")
-    advice = Fix(
-        "Check its storage class and its events: mostly it names no class and none is the default, or its driver does not run",
-        (case.describe("pvc", path.name), get("storageclass")),
-    )
     # A table of pods does not show their volumes.
-    pending = (
-        []
-        if path.name
-        else [c for c in case.listed("persistentvolumeclaims") if status_of(c).get("phase") == "Pending"]
+    pending = [c for c in case.listed("persistentvolumeclaims") if status_of(c).get("phase") == "Pending"]
+    return Break(
+        said.missing("the claim was not read"), suspect=ObjectRef.of(pending[0]) if len(pending) == 1 else None
     )
-    suspect = ObjectRef.of(pending[0]) if len(pending) == 1 else None
-    return assessment.finding(f"{_subject(path)} is not bound, so its pod cannot be scheduled", advice, suspect=suspect)
 
 
-def volume_resize_pending(path: VolumePath) -> Hypothesis | None:
+def volume_resize_pending(path: VolumePath) -> Break | None:
     """A claim has not grown to its requested size: the driver cannot expand it, or the file system waits for a restart of the pod."""
-    case, status = path.case, path.claim.get("status") or {}
+    status = path.claim.get("status") or {}
     conditions = {c.get("type"): c for c in status.get("conditions") or ()}
     # kubectl describe does not print the requested size, but the condition.
     if not path.claim or not (claims.is_growing(path.claim) or "Resizing" in conditions):
         return None
-    has, since = (status.get("capacity") or {}).get("storage"), next(map(transition_at, conditions.values()), None)
+    has, since = (status.get("capacity") or {}).get("storage", ""), next(map(transition_at, conditions.values()), None)
     size = f"to {claims.requested_storage(path.claim)}" if claims.is_growing(path.claim) else f"beyond {has}"
-    assessment = Assessment(path.label).suggests(
-        f"claim {path.name} has {has}, and asks for more", f"{path.label} status", since
+    seen, values = (
+        Assessment(path.label).suggests(f"it has {has}", f"{path.label} status", since),
+        {"size": size, "has": has},
     )
-    steps: tuple[Step, ...] = (case.describe("pvc", path.name),)
-    driver, is_new = _provisioner(path) or "its driver", False
     if failed := path.event("VolumeResizeFailed", "FileSystemResizeFailed"):
-        assessment.proves(failed, path.label)
-        why, meaning = f"the driver fails: {failed.message}", case.meaning_of(failed.message)
-        do = (
-            meaning and meaning.advice
-        ) or f"A size that the storage cannot give can be lowered again, to any above {has}"
-    elif "FileSystemResizePending" in conditions:
-        why = "its file system grows when the node mounts it next" + (
-            "" if path.pods or not case.pods_read else ", and no pod uses it"
-        )
-        do = "Restart its pod if this lasts, or mount the claim once in any pod. Do not delete the claim: it has the data"
-    elif path.storage_class and not path.storage_class.get("allowVolumeExpansion"):
-        why = f"its class {path.class_name} does not allow expansion"
-        do = f"If {driver} can expand volumes, allow it in the class. Otherwise the data has to move to a larger volume"
-        steps = (Patch(ObjectRef.of(path.storage_class), misconfigurations.EXPANDABLE, "strategic"), *steps)
-    else:
-        why, is_new = f"{driver} has not done it yet", since is not None and case.now - since < PATIENCE
-        do, steps = f"See whether {driver} runs with a resizer (csi-resizer), and what that logs", (*steps, CSI_PODS)
-    found = assessment.finding(
-        f"claim {path.name} has not grown {size}: {why}", Fix(do, steps), severity="notice" if is_new else "problem"
-    )
-    return found if failed else with_driver(path, found, _provisioner(path), "expands the volume")
+        return Break(seen.proves(failed, path.label), "resize-fails", values, message=failed.message)
+    if "FileSystemResizePending" in conditions:
+        return Break(seen, "resize-needs-mount", values)
+    if path.storage_class and not path.storage_class.get("allowVolumeExpansion"):
+        patch = Patch(ObjectRef.of(path.storage_class), misconfigurations.EXPANDABLE, "strategic")
+        return Break(seen, "resize-not-allowed", values, (patch,))
+    is_new = since is not None and path.case.now - since < PATIENCE
+    return Break(seen, values=values, driver=path.driver, severity="notice" if is_new else "problem")

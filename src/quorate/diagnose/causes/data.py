@@ -1,7 +1,6 @@
 """Causes in the data on a volume. The kind of a logged phrase selects the cause, and the file that it names the volume."""
 
 import re
-from collections.abc import Sequence
 from dataclasses import dataclass, replace
 
 from quorate.diagnose.advice.settings import correct_setting, set_value
@@ -9,6 +8,7 @@ from quorate.diagnose.advice.steps import doubled_size, expansion
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.causes import CALLERS, cause
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
+from quorate.diagnose.logs.messages import deciding_line
 from quorate.diagnose.logs.problems import LoggedProblem, logged
 from quorate.diagnose.members import keepers_of
 from quorate.diagnose.network.servers import server_of, troubled_clients
@@ -32,11 +32,10 @@ from quorate.model.upgrades.renames import Rename, renames_among
 from quorate.model.wording import join_words
 from quorate.software.configuration import has_pattern
 from quorate.software.entry import catalogue
-from quorate.software.log_phrases import ADVICE, GENERAL
+from quorate.software.log_phrases import ADVICE, GENERAL, RISKS
 from quorate.software.servers import runs_one_of
 
 CLAIMS = ("pods", "persistentvolumeclaims")
-WHOLE = "the data is whole: do not delete the claim"
 DISCARDS = lazy_regex(
     r"(?i)empty (?:the data|data directory|volume)|delete (?:only )?its (?:own )?(?:claim|data)|new claim|reinit|pg_rewind|force_re|re-?clone"
     r"|\b(?:buil[dt]|provision|copy)\b[^.]{0,40}\b(?:again|anew)\b|copy that instead|member remove|remove (?:this member|it\b)|formatted anew"
@@ -70,71 +69,59 @@ def place_of(problem: LoggedProblem) -> Place:
 
 
 def from_log(
-    problem: LoggedProblem, says: str, advice: Fix, *objects: str, facts: Sequence[tuple[str, str]] = ()
+    problem: LoggedProblem | None, says: str = "", advice: Fix | None = None, *blamed: str
 ) -> Hypothesis | None:
-    """Return the finding for a logged problem, about its pods and their PVC. `facts` are further evidence, each with its place."""
-    assessment, claim = problem.assess(), place_of(problem).claim
-    for text, where in facts:
-        assessment.suggests(text, where)
-    concerned = [*objects, *problem.labels, problem.case.label, *([f"PersistentVolumeClaim/{claim}"] if claim else [])]
-    return assessment.finding(f"{problem.state}: {says}: {problem.text}", advice, concerned, title=problem.title())
+    """Return the finding for a logged problem, about the `blamed` objects, its pods and their PVC.
 
-
-def from_phrase(problem: LoggedProblem | None, says: str = "", do: str = "", risk: str = "") -> Hypothesis | None:
-    """Return the finding with the meaning and the advice of the phrase. The arguments are for a phrase that has none."""
+    The meaning and the advice are those of the phrase or of its kind, unless they are given.
+    """
     if problem is None:
         return None
-    advice = problem.advice(do or ADVICE[problem.kind], problem.log_command, risk=risk)
-    says = problem.message.meaning if problem.phrase.meaning or not says else says
-    return from_log(problem, says, _keeping_data(problem, advice))
+    claim = place_of(problem).claim
+    objects = [*blamed, *problem.labels, problem.case.label, *([f"PersistentVolumeClaim/{claim}"] if claim else [])]
+    sentence = f"{problem.state}: {says or problem.message.meaning}: {problem.text}"
+    return problem.assess().finding(sentence, advice or advice_for(problem), objects, title=problem.title())
 
 
-def _keeping_data(problem: LoggedProblem, advice: Fix) -> Fix:
-    """Name the members whose data is kept where advice discards some, or else leave that part of the advice out."""
+def advice_for(problem: LoggedProblem) -> Fix:
+    """Return the advice of the catalogue. Where it discards data, name the members whose data is kept, or leave that part out."""
+    advice = problem.advice(ADVICE[problem.kind], problem.log_command)
+    advice = replace(advice, risk="; ".join(filter(None, (advice.risk, RISKS[problem.kind]))))
     if not DISCARDS.search(advice.title):
         return advice
-    case = problem.case
     if keepers := keepers_of(problem):
         return replace(
             advice,
             title=f"Keep the data of {join_words(keepers)}, and change only {names(problem.pods)}. {advice.title}",
         )
     rest = [
-        s
-        for s in re.split(r"(?<=\w\.|\)\.) (?=[A-Z])", advice.title)
-        if not DISCARDS.search(s) and not s.startswith("Then")
+        s for s in re.split(r"(?<=\.) (?=[A-Z])", advice.title) if not DISCARDS.search(s) and not s.startswith("Then")
     ]
     first = "Discard no data yet: no other member is known to have all of it. Copy the volume, and find such a member, or a backup."
-    status = (quorate("status", case.ref.argument, n=case.namespace),) if case.application else ()
-    return Fix(" ".join((first, *rest)).rstrip("."), (*advice.steps, *status), advice.risk)
+    status = quorate("status", problem.case.ref.argument, n=problem.case.namespace)
+    return Fix(" ".join((first, *rest)).rstrip("."), (*advice.steps, status), advice.risk)
 
 
-@cause("WAL archiving is failing", "run", "origin")
+@cause("WAL archiving is failing", "run", "mechanism")
 def archiving_fails(case: Case) -> Hypothesis | None:
     """A database cannot store its write-ahead log in the archive: it keeps all of it, until its volume is full."""
-    fills = ", which has filled its volume" if logged(case, "disk-full") else ""
-    found = from_phrase(
-        logged(case, "archive"),
-        f"it cannot archive the write-ahead log{fills}",
-        "Let it write to its archive again: correct the access, address or command that the message is about. The log is then "
-        "removed by itself. Expand the claim if the database needs room before that",
-        "delete no files in pg_wal, and do not switch archiving off: the database or its backups would be lost",
-    )
-    return found and (found if fills else replace(found, depth="mechanism"))
+    if (problem := logged(case, "archive")) is None:
+        return None
+    is_full = logged(case, "disk-full") is not None
+    says = f"it cannot archive the write-ahead log{', which has filled its volume' if is_full else ''}"
+    setting = next((s for s in case.settings if s.key.lower().endswith("archive_command")), None)
+    # The command writes its own error into the log, without the level that the server's lines have.
+    if setting and (error := deciding_line([line for line in problem.log[-10:] if not line.level])):
+        says += f" with {setting.key} in {setting.where} ({error})"
+    found = from_log(problem, "" if problem.phrase.meaning else says, None, *([setting.holder] if setting else []))
+    return found and replace(found, depth="origin" if is_full else "reason" if setting else None)
 
 
 @cause("Data corruption on the volume", "run")
 def data_corrupt(case: Case) -> Hypothesis | None:
     """The application cannot start with its data: it was not shut down cleanly, or the volume is damaged."""
-    if logged(case, "disk-fails", "wrong-file-system"):
-        return None  # Data that cannot be read need not be damaged.
-    return from_phrase(
-        logged(case, "corrupt"),
-        "it cannot start with its data",
-        "If the application is still recovering, let it finish. If the data is damaged, copy the volume first. "
-        "Let the member copy the data of its peers again. Without peers, restore a snapshot",
-        "with an empty volume the member has lost acknowledged writes",
-    )
+    # Data that cannot be read need not be damaged.
+    return None if logged(case, "disk-fails", "wrong-file-system") else from_log(logged(case, "corrupt"))
 
 
 @cause("The data directory is not empty", "run")
@@ -143,7 +130,7 @@ def data_directory_not_empty(case: Case) -> Hypothesis | None:
     problem = logged(case, "not-empty")
     if problem is None or problem.first.stage == "ready":
         return None
-    found, root = from_phrase(problem, risk="remove nothing from the volume without a look"), place_of(problem).mount
+    found, root = from_log(problem), place_of(problem).mount
     variable = next((v["name"] for v in problem.spec.get("env") or () if v.get("value", "").rstrip("/") == root), "")
     # If the files were its data, it would begin empty in another folder.
     if found and root and variable and "lost+found" in problem.text and case.kind in WORKLOADS:
@@ -156,11 +143,7 @@ def data_directory_not_empty(case: Case) -> Hypothesis | None:
 def not_a_member(case: Case) -> Hypothesis | None:
     """A pod runs the server, but the group does not count it as a member, or knows it with data that it no longer has."""
     problem = logged(case, "not-a-member")
-    found = from_phrase(problem) if problem is not None and problem.first.stage != "ready" else None
-    if found and case.desired > 1:
-        risk = "leave the template as it is meanwhile: a change restarts the members that serve"
-        return replace(found, advice=replace(found.advice, risk="; ".join(filter(None, (found.advice.risk, risk)))))
-    return found
+    return from_log(problem) if problem and problem.first.stage != "ready" else None
 
 
 @cause("The data belongs to another cluster", "run", "origin", needs=(*CLAIMS, "configmaps"))
@@ -171,9 +154,9 @@ def data_of_another_cluster(case: Case) -> Hypothesis | None:
     given, stored = problem.named("name"), problem.named("holder")
     says = f"{place_of(problem).data} belongs to another cluster"
     if stored and (setting := next((s for s in case.settings if given and s.value.strip("\"' ") == given), None)):
-        advice = replace(correct_setting(case, setting, given, stored), risk=WHOLE)
+        advice = replace(correct_setting(case, setting, given, stored), risk=RISKS[problem.kind])
         return from_log(problem, f"{says} ({stored}, and {setting.where} says {given})", advice, setting.holder)
-    return from_phrase(problem, says, f"Give it the id that its data has {stored}".strip(), WHOLE)
+    return from_log(problem, says)
 
 
 @cause("The data layout does not match the configured count", "run", needs=("pods", "configmaps"))
@@ -187,9 +170,9 @@ def layout_fixed(case: Case) -> Hypothesis | None:
         [s for s in case.settings if s.value == given],
     )
     if len(settings) == 1:
-        advice = replace(set_value(case, settings[0], stored), risk=WHOLE)
+        advice = replace(set_value(case, settings[0], stored), risk=RISKS[problem.kind])
         return from_log(problem, f"{says} by {settings[0].where}", advice, settings[0].holder)
-    return from_log(problem, says, problem.advice(f"Go back to {stored}", problem.log_command, risk=WHOLE))
+    return from_log(problem, says)
 
 
 @cause("The data is from an incompatible software version", "run", needs=(*CLAIMS, "controllerrevisions"))
@@ -209,13 +192,9 @@ def data_version(case: Case) -> Hypothesis | None:
         else None
     )
     older = f"{tagged[1]}:{version}" if tagged else placeholder("image of that version")
-    exact = problem.advice(
-        "Go back to an image of the version that wrote the data. Then update as the software requires it, with its upgrade program, "
-        "version by version, or with a dump that the new version reads",
-        risk=f"{WHOLE}, and copy the volume before an upgrade",
-    )
+    exact = advice_for(problem)
     steps = (patch_container(case.obj, problem.container, image=older),) if case.kind in WORKLOADS else ()
-    advice = advice_with_rollback(case, _keeping_data(problem, exact).title, *steps, risk=exact.risk)
+    advice = advice_with_rollback(case, exact.title, *steps, risk=exact.risk)
     return from_log(problem, problem.message.meaning if problem.phrase.advice else says, advice)
 
 
@@ -241,8 +220,7 @@ def volume_full(case: Case) -> Hypothesis | None:
         )
     unmounted = f"the disk of {problem.first.node}" if problem.first.node and problem.spec.get("image") else "its disk"
     where = f"its volume {place.claim}" if place.claim else f"the volume at {place.mount}" if place.mount else unmounted
-    do = "Give it a claim, or a larger one, where it writes, or free space with the means of the application. Delete none of its files by hand"
-    return from_phrase(problem, f"{where} is full", do)
+    return from_log(problem, "" if problem.phrase.meaning else f"{where} is full")
 
 
 def _expand(problem: LoggedProblem, path: VolumePath) -> Fix:
@@ -259,6 +237,7 @@ def _expand(problem: LoggedProblem, path: VolumePath) -> Fix:
         do = f"{path.name} has been enlarged since. Do not enlarge it again yet: see whether the error comes back at the new size"
         return Fix(do, (case.describe("pvc", path.name), problem.log_command))
     do, to_set = "Free space on it, or expand the claim", (f"size={doubled_size(path.claim)}",)
+    do += f". {problem.advice('').title}" if problem.phrase.advice else ""
     is_fixed = path.storage_class and not path.storage_class.get("allowVolumeExpansion")
     if is_fixed:
         do += (
@@ -270,7 +249,7 @@ def _expand(problem: LoggedProblem, path: VolumePath) -> Fix:
             *dict.fromkeys(step for claim in full for step in expansion(claim, path.storage_class or None)),
             problem.log_command,
         ),
-        "a claim cannot shrink again; the template of the StatefulSet keeps the old size",
+        "delete none of its files by hand; a claim cannot shrink again; the template of the StatefulSet keeps the old size",
         (Remedy("expand", path.label, to_set=None if is_fixed else to_set),),
     )
 
@@ -294,7 +273,7 @@ def data_name_wrong(case: Case) -> Hypothesis | None:
         f"; {label_of(server)} has {right}" if server and right else ""
     )
     advice = correct_setting(case, setting, name, right)
-    return from_log(problem, says, advice, setting.holder, facts=[(f"{setting.where} says {name}", setting.holder)])
+    return from_log(problem, says, advice, setting.holder)
 
 
 @cause("A database migration is pending", "run", "mechanism", needs=("pods", "jobs"))
@@ -314,10 +293,7 @@ def migration_pending(case: Case) -> Hypothesis | None:
         )
         found = from_log(problem, f"{says}; Job/{job} has not completed", advice)
         return found and replace(found, objects=(*found.objects, f"Job/{job}"), suspect=case.ref_to("Job", job))
-    exact = problem.advice(
-        "Run the migrations of this version, as its documentation says, before its pods start",
-        risk="copy the database first",
-    )
+    exact = advice_for(problem)
     return from_log(problem, says, advice_with_rollback(case, exact.title, problem.log_command, risk=exact.risk))
 
 

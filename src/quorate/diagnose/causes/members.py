@@ -12,7 +12,7 @@ from quorate.diagnose.hypothesis import Assessment, Depth, Hypothesis, Severity,
 from quorate.diagnose.members import group_of, members_away, problems_of
 from quorate.kube import go_yaml
 from quorate.model.command import quorate
-from quorate.model.fix import Fix, ObjectRef
+from quorate.model.fix import Fix, ObjectRef, scale
 from quorate.model.status.group import TITLES, ProblemId
 
 
@@ -59,9 +59,14 @@ def _detect(id: ProblemId, entry: Entry, case: Case) -> Hypothesis | None:
     about = f" ({', '.join(pods)})" if pods else ""
     writes = "; it accepts no writes" if group.writable is False else ""
     elsewhere = (ObjectRef.of(workload.obj) for name, workload in away.items() if name not in own)
+    sentence, advice = f"{case.label}: {TITLES[id]}{about}{writes}", Fix(entry.do, steps, entry.risk)
+    if entry.follows == "group" and not follows and (stopped := _scaled_to_zero(case)):
+        sentence += f". {stopped.label}, which runs the same server, is scaled to 0"
+        advice = Fix(f"Scale {stopped.label} up again. {entry.do}", (scale(stopped, 1), *steps), entry.risk)
+        assessment.objects = (stopped, *assessment.objects)
     return assessment.finding(
-        f"{case.label}: {TITLES[id]}{about}{writes}",
-        Fix(entry.do, steps, entry.risk),
+        sentence,
+        advice,
         title=entry.title,
         depth=entry.depth,
         # While writes go on, the pod that is away decides whether this is a problem or a rollout.
@@ -71,10 +76,22 @@ def _detect(id: ProblemId, entry: Entry, case: Case) -> Hypothesis | None:
     )
 
 
+def _scaled_to_zero(case: Case) -> ObjectRef | None:
+    """Return a StatefulSet without replicas that runs the same image, and whose settings name a Service of the group."""
+    images = {container.get("image") for container in case.pod_spec.get("containers") or ()}
+    for other in map(case.other, case.listed("statefulsets.apps")):
+        is_alike = not other.desired and any(c.get("image") in images for c in other.pod_spec.get("containers") or ())
+        if is_alike and any(other.setting_with(service["metadata"]["name"]) for service in case.services):
+            return other.ref
+    return None
+
+
 def _cause(id: ProblemId, entry: Entry) -> Cause:
     detect = partial(_detect, id, entry)
     detect.__doc__ = entry.description
-    return Cause(entry.cause or id, entry.title, ("pods",), "run", entry.depth, detect)
+    return Cause(
+        entry.cause or id, entry.title, ("pods",), "creation" if entry.depth == "origin" else "run", entry.depth, detect
+    )
 
 
 ENTRIES = msgspec.convert(go_yaml.load(Path(__file__).with_suffix(".yaml").read_bytes()), dict[ProblemId, Entry])

@@ -6,11 +6,11 @@ from posixpath import dirname
 
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.causes import cause
-from quorate.diagnose.causes.data import Place, from_log, from_phrase, place_of
+from quorate.diagnose.causes.data import Place, from_log, place_of
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.logs.problems import LoggedProblem, logged
 from quorate.diagnose.pods.files import files_in, source_of
-from quorate.diagnose.rollouts import advice_with_rollback
+from quorate.diagnose.rollouts import advice_with_rollback, latest_changes
 from quorate.diagnose.storage import VolumePath
 from quorate.kube import Obj
 from quorate.kube.objects import WORKLOADS
@@ -158,7 +158,7 @@ def _read_only_mount(problem: LoggedProblem, path: str, volume: Obj) -> Hypothes
 def volume_permission(case: Case) -> Hypothesis | None:
     """The application cannot use its volume: the directory belongs to another user, or its file system lacks links or locks."""
     if problem := logged(case, "wrong-file-system"):
-        return from_phrase(replace(problem, decides=True), do="Keep this data on a block volume")
+        return from_log(replace(problem, decides=True))
     if (problem := logged(case, "not-permitted")) is None:
         return None
     file, place = problem.named("file"), place_of(problem)
@@ -180,9 +180,12 @@ def _grant_access(problem: LoggedProblem, place: Place) -> Fix:
         VolumePath(case, place.claim, []).volume.get("spec") or place.volume,
     )
     chown = "Change the owner where the files are kept, or by an init container that runs as root (chown)"
+    if user := next((c.old for c in latest_changes(case) if c.what.endswith("runAsUser")), ""):
+        do = f"Let it run as user {user} again, who owns the data. {chown}, before it runs as another one"
+        return advice_with_rollback(case, do, problem.log_command, risk="the data is whole: do not delete the claim")
     if kind := next((kind for kind in ("nfs", "hostPath") if kind in source), ""):
         return Fix(
-            f"fsGroup has no effect on a volume of type {kind}. {chown}",
+            f"The volume is of type {kind}, where fsGroup has no effect. {chown}",
             (problem.log_command,),
             "others may use the same directory",
         )

@@ -15,10 +15,11 @@ from quorate.diagnose.cluster.controllers import (
     unobserved_for,
 )
 from quorate.diagnose.cluster.custom_resources import references, spec_error
+from quorate.diagnose.cluster.rbac import grant_advice, refused_access
 from quorate.diagnose.graph import concerned_objects
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.kind_names import custom_resource
-from quorate.diagnose.logs.messages import operator_error
+from quorate.diagnose.logs.messages import OperatorError, operator_error
 from quorate.diagnose.logs.problems import logged_problems
 from quorate.diagnose.network.calls import pods_behind
 from quorate.diagnose.unfinished_change import unfinished_change
@@ -94,12 +95,18 @@ def _reported(case: Case) -> Hypothesis | None:
     elif troubled is None and (error := operator_error(case.evidence, case.obj)):
         assessment.notes(error.text, error.where)
         sentence += f"; its operator logs: {error.text}"
-        advice = Fix("Correct what its operator names: it then tries again by itself", (error.command,))
+        advice = _advice_for(error)
     # Without a time nobody can tell whether work has only begun. Who pastes it has waited.
     is_new = first.kind == "busy" and first.since is None and not is_from_text(case.obj)
     return assessment.finding(
         sentence, advice, title=title, since=first.since, severity="notice" if is_new else "problem", suspect=troubled
     )
+
+
+def _advice_for(error: OperatorError) -> Fix:
+    if refused := refused_access(error.text):
+        return grant_advice(refused)
+    return Fix("Correct what its operator names: it then tries again by itself", (error.command,))
 
 
 def _is_past_run(case: Case) -> bool:
@@ -129,7 +136,7 @@ def _ignored(case: Case) -> Hypothesis | None:
     """Find a spec that its operator has not processed: it does not run, or logs why it cannot."""
     error = None if case.status else operator_error(case.evidence, case.obj)
     if error is not None and case.kind.lower() in error.line.lower():
-        advice = Fix("Correct what its operator names: it then tries again by itself", (error.command,))
+        advice = _advice_for(error)
         assessment = Assessment(case, error.pod).suggests(error.text, error.where)
         return assessment.finding(f"{case.label} has no status, and its operator logs: {error.text}", advice)
     observed, changed = case.status.get("observedGeneration"), case.spec_changed_at or created_at(case.obj)

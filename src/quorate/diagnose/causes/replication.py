@@ -8,9 +8,9 @@ from quorate.diagnose.advice.settings import correct_setting
 from quorate.diagnose.advice.steps import as_advice
 from quorate.diagnose.case import Case
 from quorate.diagnose.causes import CALLERS, cause
-from quorate.diagnose.causes.data import from_phrase
+from quorate.diagnose.causes.data import from_log
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
-from quorate.diagnose.logs.problems import LoggedProblem, logged
+from quorate.diagnose.logs.problems import LoggedProblem, logged, logged_problems
 from quorate.diagnose.members import PRIMARY, REPLICA, group_of, is_refuted, members_of, roles_of
 from quorate.diagnose.network.calls import Call
 from quorate.diagnose.network.servers import server_of
@@ -64,7 +64,7 @@ def bootstrap_deadlock(case: Case) -> Hypothesis | None:
 @cause("The cluster needs a manual bootstrap", "run")
 def group_needs_bootstrap(case: Case) -> Hypothesis | None:
     """All members of a group were stopped, and each refuses to start the group again: the one with the newest data has to be chosen."""
-    if (problem := logged(case, "no-bootstrap")) is None:
+    if (problem := logged(case, "no-bootstrap") or _each_waits(case)) is None:
         return None
     if case.ready:
         do = "Let it reach the others on all ports of the group, by the names in its configuration. Found no new group"
@@ -83,7 +83,17 @@ def group_needs_bootstrap(case: Case) -> Hypothesis | None:
         do = f"{newest} has the newest data (transaction {positions[newest]}): start the group from it, and let the others join. {bootstrap.start}"
     logs = (case.show_logs(p.name, problem.container, tail=100) for p in case.pods[:3])
     advice = problem.advice(do, *logs, risk="from any other member the newest writes are lost; delete no claim")
-    return problem.assess().finding(f"{problem.state}: no member may start the group by itself: {problem.text}", advice)
+    return problem.assess().finding(
+        f"{problem.state}: each waits for another member to start the group: {problem.text}", advice
+    )
+
+
+def _each_waits(case: Case) -> LoggedProblem | None:
+    """Find members that all give up because another one does not answer. If all ask the same one, the trouble is that one's."""
+    members, problems = {pod.name for pod in case.pods}, [p for p in logged_problems(case) if p.decides]
+    hosts = {p.named("host").partition(".")[0] if p.kind == "refused" else "" for p in problems}
+    is_circle = len(hosts) > 1 and hosts <= members == {pod.name for p in problems for pod in p.pods}
+    return replace(problems[0], pods=case.pods, decides=False) if is_circle and not case.ready else None
 
 
 def _positions(problem: LoggedProblem, pattern: str) -> dict[str, int]:
@@ -122,7 +132,7 @@ def replication_stopped(case: Case) -> Hypothesis | None:
     # A primary logs the words of its replicas, and what it said before it was promoted.
     roles = roles_of(case)
     problem = replace(problem, pods=[pod for pod in problem.pods if not roles.get(pod.name)])
-    found = from_phrase(problem) if problem.pods and not is_refuted(problem) else None
+    found = from_log(problem) if problem.pods and not is_refuted(problem) else None
     return found and replace(
         found, sentence=found.sentence.replace("but requests fail", "but replication has stopped", 1)
     )
@@ -150,37 +160,31 @@ def read_only_endpoint(case: Case) -> Hypothesis | None:
 
 def _calls_replica(problem: LoggedProblem, call: Call, server: Case) -> Hypothesis | None:
     """Find a call that leads to replicas while another member is the primary."""
-    case, roles, service = problem.case, roles_of(server), call.service or {}
-    primaries, pinned = [name for name, leads in roles.items() if leads], call.host.partition(".")[0]
-    reached = [pinned] if pinned in roles else [name_of(pod) for pod in case.ready_behind(service)]
-    replicas = ", ".join(name for name in reached if roles.get(name) is False)
-    if not replicas or not primaries:
+    case, service, setting = problem.case, call.service or {}, call.address.setting
+    behind, pinned = case.ready_behind(service), call.host.partition(".")[0]
+    members = {name_of(pod): pod for pod in (*behind, *members_of(server))}
+    roles = {name: leads for owner in case.servers_of(service) for name, leads in roles_of(case.other(owner)).items()}
+    reached = [pinned] if pinned in roles else [name_of(pod) for pod in behind]
+    replicas = [name for name in reached if roles.get(name) is False]
+    if not replicas or not (primary := next((name for name in members if roles.get(name)), "")):
         return None
-    setting, fact = call.address.setting, f"{call.host} leads to {replicas}, and the primary is {primaries[0]}"
+    fact = f"{call.host} leads to {', '.join(replicas)}{' as well as to' if primary in reached else ', not to'} the primary {primary}"
+    sentence = f"{case.label} writes to a read-only replica: {'' if pinned in roles else 'Service '}{fact}"
     assessment = problem.assess().proves(fact, setting.holder)
-    services = (s for s in server.listed("services") if [name_of(pod) for pod in case.ready_behind(s)] == primaries)
-    right = next((name_of(s) for s in services if s["spec"].get("clusterIP") != "None"), "")
-    sentence = f"{case.label} writes to a read-only replica: {setting.where} says {call.host}, which leads to {replicas}; the primary is {primaries[0]}"
-    if right:
-        host = call.host.removeprefix(f"{pinned}." if pinned in roles else "").replace(call.name, right, 1)
-        return assessment.finding(
-            f"{sentence}, behind Service {right}",
-            correct_setting(case, setting, call.host, host),
-            [setting.holder, case],
-        )
-    primary = next(pod for pod in members_of(server) if name_of(pod) == primaries[0])
-    role = {key: value for key, value in labels_of(primary).items() if PRIMARY.search(str(value))}
+    services = (s for s in server.listed("services") if [name_of(pod) for pod in case.ready_behind(s)] == [primary])
+    right = min(services, key=lambda s: s["spec"].get("clusterIP") == "None", default=None)
+    if right and primary not in reached and not (pinned in roles and right["spec"].get("clusterIP") == "None"):
+        host = call.host.removeprefix(f"{pinned}." if pinned in roles else "").replace(call.name, name_of(right), 1)
+        return assessment.finding(sentence, correct_setting(case, setting, call.host, host), [setting.holder, case])
+    labels = labels_of(members[primary])
+    role = {k: v for k, v in labels.items() if PRIMARY.search(str(v))} or (right and right["spec"].get("selector"))
     if pinned in roles or not role:
-        do = "Let it ask the group for the primary, or call a Service that follows the primary"
-        advice = problem.advice(
-            do, risk="the name of a pod is wrong again after the next failover; leave the replicas read-only"
-        )
-        return assessment.finding(sentence, advice, [setting.holder, case])
-    others = {
-        key: None for key, value in service["spec"].get("selector", {}).items() if labels_of(primary).get(key) != value
-    }
+        risk = "the name of a pod is wrong again after the next failover; leave the replicas read-only"
+        advice = problem.advice("Let it ask the group for the primary, or call a Service that follows it", risk=risk)
+        return assessment.finding(f"{sentence} ({setting.where})", advice, [setting.holder, case])
+    others = {key: None for key, value in service["spec"].get("selector", {}).items() if labels.get(key) != value}
     advice = Fix(
-        f"If Service {call.name} is meant for writes, let it select only the primary, by {', '.join(f'{k}={v}' for k, v in role.items())}. Leave the replicas read-only",
+        f"If Service {call.name} is meant for writes, let it select only the primary. Leave the replicas read-only",
         (Patch(ObjectRef.of(service), {"spec": {"selector": others | role}}),),
         "all its clients then call the primary",
     )

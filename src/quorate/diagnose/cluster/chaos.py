@@ -13,11 +13,10 @@ from quorate.diagnose.kind_names import custom_resources
 from quorate.diagnose.network.calls import pods_behind, service_of_host
 from quorate.diagnose.network.settings import words_of
 from quorate.diagnose.target import workloads
-from quorate.diagnose.workload import pods_of, workload_of
+from quorate.diagnose.workload import pods_of
 from quorate.kube import Obj
 from quorate.kube.clock import HOUR, MINUTE, Instant
 from quorate.kube.objects import (
-    containers_in,
     controller_of,
     has_condition,
     key_of,
@@ -29,21 +28,18 @@ from quorate.kube.objects import (
     status_of,
 )
 from quorate.kube.regexes import lazy_regex
+from quorate.model.command import without_placeholders
 from quorate.model.events import created_at
 from quorate.model.evidence import Evidence, remembered
 from quorate.model.fix import Delete, ObjectRef, Patch, Step, set_annotations
-from quorate.model.logs.lines import parse_lines
 
 GROUPS = lazy_regex(r"chaos|litmus|gremlin|steadybit|krkn|^networking\.istio\.io$")
-ONCE = lazy_regex(r"kill|delete|terminat")
+ONCE = lazy_regex(r"kill|delete")
 """Actions that are over as soon as they are done."""
 LATELY = 10 * MINUTE
 """How long a pod that was killed can still be missed."""
 RUNNING = lazy_regex(r"(?i)(partially)?(running|injected|active|in.?progress|started|initialized|ongoing|executing)")
 STATES = ("phase", "state", "status", "injectionStatus", "runStatus", "engineStatus")
-TOOLS = lazy_regex(r"chaoskube|kube-monkey|pumba|powerfulseal|chaostoolkit|krkn|gremlin")
-DISTURBS = lazy_regex(r"terminat\w+|kill|delete|inject\w*|netem|stress|pause")
-ENDED = lazy_regex(r"\b(?:finished|completed?|reverted|recovered|removed|unpaus\w*)\b")
 HARM = lazy_regex(
     r"fail(s|ures?)?|leak|unreachable|unavailable|floods?|overloads?|crash(es)?|chaos|faults?|slow|delay|latency|problems?|broken"
 )
@@ -85,12 +81,7 @@ def experiments_of(evidence: Evidence) -> tuple[Experiment, ...]:
     found = (
         readers.get(r.partition(".")[2], _of_any_tool)(evidence, obj) for r in resources for obj in evidence.list(r)
     )
-    return (
-        *filter(None, found),
-        *_of_tools(evidence),
-        *_of_flags(evidence),
-        *(() if resources else _of_events(evidence)),
-    )
+    return (*filter(None, found), *_of_flags(evidence), *(() if resources else _of_events(evidence)))
 
 
 def _pause(subject: ObjectRef) -> tuple[str, Step]:
@@ -168,39 +159,12 @@ def _of_route(evidence: Evidence, obj: Obj) -> Experiment | None:
     return Experiment(subject, effect, None, pods, ("remove fault from its routes", removal))
 
 
-def _of_tools(evidence: Evidence) -> Iterator[Experiment]:
-    """Yield what tools without objects say in their logs that they have lately done to pods."""
-    for tool in evidence.list("pods"):
-        names = [c["name"] for c in containers_in(spec_of(tool)) if TOOLS.search(c.get("image", ""))]
-        raw = [line for name in names for line in evidence.timed_log(tool, name)]
-        victims: dict[str, str] = {}
-        for text in () if any(re.search(r"(?i)dry.?run\W+true", line) for line in raw) else raw:
-            at = next((line.at for line in parse_lines([text])), None)
-            for name in re.findall(r"[a-z0-9][a-z0-9.-]*-[a-z0-9]+", text):
-                victims.pop(name, None)
-                if (
-                    (action := DISTURBS.search(text))
-                    and not ENDED.search(text)
-                    and (at is None or evidence.now - at < LATELY)
-                ):
-                    victims[name] = action[0]
-        if victims and (pods := [pod for pod in evidence.list("pods") if name_of(pod) in victims]):
-            subject = ObjectRef.of(workload_of(evidence, tool))
-            yield Experiment(
-                subject,
-                victims[name_of(pods[0])],
-                None,
-                frozenset(map(key_text, pods)),
-                ("stop its tool", edit_by_hand(subject)),
-            )
-
-
 def _of_flags(evidence: Evidence) -> Iterator[Experiment]:
     """Yield the flags of flagd (https://flagd.dev/reference/flag-definitions) that are on, and make a service fail."""
     for config_map in evidence.list("configmaps"):
         for key, text in (config_map.get("data") or {}).items():
             try:
-                document = json.loads(text) if '"defaultVariant"' in text else {}
+                document = json.loads(without_placeholders(text)) if '"defaultVariant"' in text else {}
                 yield from filter(
                     None, [_of_flag(evidence, config_map, key, document, name) for name in document.get("flags", ())]
                 )
@@ -228,7 +192,9 @@ def _of_flag(evidence: Evidence, config_map: Obj, key: str, document: Obj, name:
     best = max((fit for fit, _ in fits), default=0)
     pods = frozenset(pod for fit, pod in fits if fit == best > 0)
     turned_off = {**document, "flags": {**document["flags"], name: {**flag, "defaultVariant": off}}}
-    step = patch_config_map(*key_of(config_map), key, json.dumps(turned_off))
+    step: Step = patch_config_map(*key_of(config_map), key, json.dumps(turned_off))
+    if without_placeholders(text := config_map["data"][key]) != text:  # A patch would write what was redacted.
+        step = edit_by_hand(ObjectRef.of(config_map))
     effect = f"feature flag {name} is set to {variant}: {description}".removesuffix(": ")
     return Experiment(ObjectRef.of(config_map), effect, None, pods, ("set the flag to off", step)) if pods else None
 

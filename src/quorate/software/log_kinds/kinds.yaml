@@ -1,7 +1,8 @@
 # The kinds of phrases in ../logs.
 #
 # meaning  what a message of this kind says
-# advice   what to do about it; only for kinds that no cause of their own is about
+# advice   what to do about it, unless the phrase or the cause knows better
+# risk     what to be careful of
 #
 # For diagnose/logs/faults.py, which follows a message to the object at fault:
 #
@@ -139,11 +140,15 @@ dns-loop:
     for the kubelets (resolvConf; with systemd-resolved /run/systemd/resolve/resolv.conf). Then restart it
 not-a-member:
   meaning: it is not a member of the cluster, or has lost its member data
+  risk: >-
+    leave the template as it is meanwhile: a change restarts the members that serve
   advice: >-
     While the other members have a majority: remove this member from the group with the tool of the software, and add it
     again, so that it copies the data of the others. It must join an existing group, not found a new one
 not-empty:
   meaning: its data directory is not empty
+  risk: >-
+    remove nothing from the volume without a look
   advice: >-
     Let it create its data in a folder of its own on the volume (subPath of the volumeMount; for PostgreSQL also
     PGDATA): the root of a new file system contains lost+found. If it is data of an earlier installation, decide whether
@@ -171,6 +176,10 @@ missing-data:
   changes: '\bimage\b|database|(?:^|[ _-])db(?:$|[ _-])|init|schema|data|volume|mount|auto.?create'
 migration:
   meaning: a database migration is pending
+  advice: >-
+    Run the migrations of this version, as its documentation says, before its pods start
+  risk: >-
+    copy the database first
   about: call
   summary: "{server} lacks the tables that {client} asks for"
   changes: '\bimage\b|database|(?:^|[ _-])db(?:$|[ _-])|init|schema|data|volume|mount|auto.?create'
@@ -184,10 +193,24 @@ locked:
   risk: a lock that is taken from a process at work can damage the data
 old-data:
   meaning: the data is from an incompatible software version
+  advice: >-
+    Go back to an image of the version that wrote the data. Then update as the software requires it, with its upgrade
+    program, version by version, or with a dump that the new version reads
+  risk: >-
+    the data is whole: do not delete the claim, and copy the volume before an upgrade
 corrupt:
   meaning: the data is corrupt
+  advice: >-
+    If the application is still recovering, let it finish. If the data is damaged, copy the volume first. Let the member
+    copy the data of its peers again. Without peers, restore a snapshot
+  risk: >-
+    with an empty volume the member has lost acknowledged writes
 disk-full:
   meaning: no space left on device
+  advice: >-
+    Give it a claim, or a larger one, where it writes, or free space with the means of the application
+  risk: >-
+    delete none of its files by hand
 disk-fails:
   meaning: disk I/O error
   advice: >-
@@ -330,10 +353,23 @@ clock:
   meaning: clock skew between machines
 archive:
   meaning: WAL archiving or backups fail, so the log fills the volume and backups have a gap
+  advice: >-
+    Let it write to its archive again: correct the access, address or command that the message is about. The log is then
+    removed by itself. Expand the claim if the database needs room before that
+  risk: >-
+    delete no files in pg_wal, and do not switch archiving off: the database or its backups would be lost
 other-cluster:
   meaning: the data belongs to a different cluster than its configuration
+  advice: >-
+    Give it the id that its data has
+  risk: >-
+    the data is whole: do not delete the claim, or its file of ids
 fixed-layout:
   meaning: its data layout does not match the configured number of members, drives or tokens
+  advice: >-
+    Go back to the number for which the data is laid out
+  risk: >-
+    the data is whole: do not delete the claim
 other-release:
   meaning: client and server versions are incompatible
   about: call
@@ -403,6 +439,8 @@ program:
   advice: Go back to the image that ran before, until its developers have corrected this
 wrong-file-system:
   meaning: the file system of its volume lacks what it needs, such as links or locks
+  advice: >-
+    Keep this data on a block volume
 no-such-path:
   meaning: the requested path is not found on a server
   advice: Ask for a path that the server has, or let the proxy in front of it cut off or add what differs

@@ -1,0 +1,58 @@
+"""Advice that discards the data of a member names the members whose data is kept, or is not given."""
+
+import re
+from pathlib import Path
+
+import pytest
+from tests.diagnose.small_cluster import Cluster, runs
+
+from quorate.diagnose.causes.data import DISCARDS
+from quorate.diagnose.hypothesis import Hypothesis
+from quorate.model.kubectl import shell_lines
+from quorate.software.log_phrases import built_in
+
+DAMAGED = "panic: cannot open database at /var/lib/etcd/member/snap/db (invalid database)"
+EMPTY = "discovery failed: member 8e9e05c52164694d has already been bootstrapped"
+BEHIND = "FATAL:  could not receive data from WAL stream: ERROR:  requested WAL segment 000000010000000000000005 has already been removed"
+
+
+def first(cluster: Cluster, folder: Path) -> Hypothesis:
+    found = cluster.first(folder, "sts/db")
+    assert found is not None
+    return found
+
+
+@pytest.mark.parametrize("line", [DAMAGED, EMPTY])
+@pytest.mark.parametrize(("failing", "kept"), [(1, "Keep the data of db-1 and db-2, and change only db-0"), (2, ""), (3, "")])
+def test_a_member_is_only_replaced_while_a_majority_serves(line: str, failing: int, kept: str, tmp_path: Path) -> None:
+    cluster = Cluster()
+    for pod in cluster.members("db", runs("quay.io/coreos/etcd:v3.5.17"), 3)[:failing]:
+        cluster.crash(pod, line)
+    advice = first(cluster, tmp_path).advice
+    assert advice.title.startswith(kept or "Discard no data yet")
+    assert bool(DISCARDS.search(advice.title)) == bool(kept)
+    assert not any("delete" in command for command in shell_lines(advice.steps))
+
+
+@pytest.mark.parametrize(("role", "start"), [("primary", "Keep the data of db-0,"), ("replica", "Discard no data yet")])
+def test_a_replica_is_only_cloned_from_a_known_primary(role: str, start: str, tmp_path: Path) -> None:
+    cluster = Cluster()
+    for pod, own in zip(cluster.members("db", runs("ghcr.io/zalando/spilo-16:3.3"), 2), (role, "replica"), strict=True):
+        pod["metadata"]["labels"] = {**pod["metadata"]["labels"], "role": own}
+    cluster.logs["db-1", "main"] = f"{BEHIND}\n" * 3
+    found = first(cluster, tmp_path)
+    assert found.cause == "replication-stopped" and found.advice.title.startswith(start)
+
+
+def test_a_primary_is_not_blamed_for_the_words_of_its_standby(tmp_path: Path) -> None:
+    cluster = Cluster()
+    cluster.members("db", runs("postgres:17"), 1)
+    cluster.logs["db-0", "main"] = f"{BEHIND[BEHIND.index('ERROR') :]}\n" * 3
+    found = cluster.first(tmp_path, "sts/db")
+    assert found is None or found.cause != "replication-stopped"
+
+
+def test_advice_of_the_catalogue_that_clones_a_member_is_recognised() -> None:
+    clones = re.compile("pg_basebackup|reinit|empty data directory|delete only its own|from a backup or a clone")
+    advice = [p.advice for p in built_in() if p.kind in ("corrupt", "left-behind", "not-a-member", "other-cluster")]
+    assert [text for text in advice if clones.search(text) and not DISCARDS.search(text)] == []
