@@ -32,7 +32,12 @@ def group_of(case: Case) -> GroupStatus | None:
 def problems_of(case: Case) -> list[Problem]:
     """Return the problems of its group; for a pod, without those that are only about others."""
     problems = group.problems if (group := group_of(case)) else ()
-    if group and [p.id for p in problems] == ["member-unresponsive"] and _is_only_late(case, group):
+    if (
+        group
+        and case.kind != "Pod"
+        and [p.id for p in problems] == ["member-unresponsive"]
+        and _is_only_late(case, group)
+    ):
         return []
     return [p for p in problems if case.kind != "Pod" or not p.pods or case.name in p.pods]
 

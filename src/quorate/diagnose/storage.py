@@ -130,7 +130,7 @@ class VolumePath:
 
     def scheduler_says(self, words: str) -> Assessment | None:
         pod = next((p for p in self.pods if p.stage == "unscheduled" and words in p.message), None)
-        return pod and self.assess().proves(pod.message, f"{pod.label} condition PodScheduled", pod.since)
+        return self.assess().proves(pod.message, f"{pod.label} condition PodScheduled", pod.since) if pod else None
 
     def assess(self, *others: Concerned) -> Assessment:
         """Begin an assessment that concerns the PVC, its pods and the others."""

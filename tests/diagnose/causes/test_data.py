@@ -23,7 +23,9 @@ def first(cluster: Cluster, folder: Path) -> Hypothesis:
 
 
 @pytest.mark.parametrize("line", [DAMAGED, EMPTY])
-@pytest.mark.parametrize(("failing", "kept"), [(1, "Keep the data of db-1 and db-2, and change only db-0"), (2, ""), (3, "")])
+@pytest.mark.parametrize(
+    ("failing", "kept"), [(1, "Keep the data of db-1 and db-2, and change only db-0"), (2, ""), (3, "")]
+)
 def test_a_member_is_only_replaced_while_a_majority_serves(line: str, failing: int, kept: str, tmp_path: Path) -> None:
     cluster = Cluster()
     for pod in cluster.members("db", runs("quay.io/coreos/etcd:v3.5.17"), 3)[:failing]:

@@ -20,7 +20,7 @@ from quorate.model.command import placeholder
 from quorate.model.components import operator_down
 from quorate.model.events import deleted_at, transition_at
 from quorate.model.external_owners import owner_of_object
-from quorate.model.fix import Delete, ObjectRef, Patch, remove_field, set_annotations
+from quorate.model.fix import Delete, ObjectRef, Patch, Step, remove_field, set_annotations
 from quorate.model.wording import verb
 
 NO_PROVISIONER = "kubernetes.io/no-provisioner"
@@ -264,7 +264,7 @@ def _change_class(path: VolumePath, seen: Assessment, meant: str, **values: str)
     empty = (p for p in pending_claims(path.case) if p.needs_volume and not p.source and _is_from_template(p))
     deletions = (Delete(ObjectRef.of(p.claim)) for p in empty if p.class_name == path.class_name)
     lines = tuple(f"storageClassName: {name}\n" for name in (path.class_name or '""', other))
-    steps = (Patch(path.case.ref, lines, "text", recreate="orphan"), *deletions)
+    steps: tuple[Step, ...] = (Patch(path.case.ref, lines, "text", recreate="orphan"), *deletions)
     return Break(seen, "replace-template", values, steps if other else ())
 
 

@@ -170,6 +170,14 @@ def volume_permission(case: Case) -> Hypothesis | None:
     says = (
         problem.message.meaning if problem.phrase.meaning else f"container {problem.container} may not use its volume"
     )
+    change = next((c for c in latest_changes(case) if c.what.endswith("runAsUser") and c.old and c.new), None)
+    if change and not problem.is_running:
+        do = f"Let it run as user {change.old} again, or give the data to user {change.new} first (chown)"
+        advice = advice_with_rollback(case, do, problem.log_command, risk="the data is whole: do not delete the claim")
+        found = from_log(
+            problem, f"since runAsUser was changed from {change.old} to {change.new}, {says}", advice, case.label
+        )
+        return found and replace(found, depth="origin")
     return from_log(problem, says, _save_first(problem, place) or _grant_access(problem, place))
 
 
@@ -180,9 +188,6 @@ def _grant_access(problem: LoggedProblem, place: Place) -> Fix:
         VolumePath(case, place.claim, []).volume.get("spec") or place.volume,
     )
     chown = "Change the owner where the files are kept, or by an init container that runs as root (chown)"
-    if user := next((c.old for c in latest_changes(case) if c.what.endswith("runAsUser")), ""):
-        do = f"Let it run as user {user} again, who owns the data. {chown}, before it runs as another one"
-        return advice_with_rollback(case, do, problem.log_command, risk="the data is whole: do not delete the claim")
     if kind := next((kind for kind in ("nfs", "hostPath") if kind in source), ""):
         return Fix(
             f"The volume is of type {kind}, where fsGroup has no effect. {chown}",
