@@ -293,7 +293,7 @@ def migration_pending(case: Case) -> Hypothesis | None:
         )
         found = from_log(problem, f"{says}; Job/{job} has not completed", advice)
         return found and replace(found, objects=(*found.objects, f"Job/{job}"), suspect=case.ref_to("Job", job))
-    exact = advice_for(problem)
+    exact = problem.advice("Run the migrations of this version before its pods start", risk="copy the database first")
     return from_log(problem, says, advice_with_rollback(case, exact.title, problem.log_command, risk=exact.risk))
 
 

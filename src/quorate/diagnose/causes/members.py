@@ -52,6 +52,8 @@ def _detect(id: ProblemId, entry: Entry, case: Case) -> Hypothesis | None:
     for problem in problems:
         strength = Strength.PROOF if entry.proves and not follows else Strength.INDICATION
         assessment.add(strength, problem.text, "the answers of the members")
+    for member in group.leaders if entry.depth == "origin" else ():
+        assessment.notes(f"{member.name} says that it leads", "the answers of the members")
     steps = (
         quorate("status", case.ref.argument, n=case.namespace),
         *(case.show_logs(m.name, all_containers=True) for m in group.members if m.pod and m.name in pods[:2]),

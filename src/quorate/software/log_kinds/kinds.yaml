@@ -176,10 +176,6 @@ missing-data:
   changes: '\bimage\b|database|(?:^|[ _-])db(?:$|[ _-])|init|schema|data|volume|mount|auto.?create'
 migration:
   meaning: a database migration is pending
-  advice: >-
-    Run the migrations of this version, as its documentation says, before its pods start
-  risk: >-
-    copy the database first
   about: call
   summary: "{server} lacks the tables that {client} asks for"
   changes: '\bimage\b|database|(?:^|[ _-])db(?:$|[ _-])|init|schema|data|volume|mount|auto.?create'
