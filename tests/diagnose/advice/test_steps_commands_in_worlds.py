@@ -142,6 +142,8 @@ def _follow_advice(cluster: ScenarioCluster, target: str, tmp_path: Path) -> Non
             )
             assert done.returncode == 0, f"{command}\n{done.stderr}"
         server.do(lambda: cluster.run(10 * MINUTE))
+        if server.do(lambda: _answer(cluster, target)).verdict == "progressing":  # Pods may take minutes to start.
+            server.do(lambda: cluster.run(10 * MINUTE))
         after = server.do(lambda: _answer(cluster, target))
     finally:
         server.stop()

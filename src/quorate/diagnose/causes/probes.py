@@ -165,10 +165,10 @@ def slow_start(case: Case) -> Hypothesis | None:
         sentence += f" with a cpu limit of {limit}"
         summary += f", and raise the cpu limit ({limit}): most programs need more while they start"
     work = unfinished_work(case.log_of(pod))
-    tries = max(30 * MINUTE if work else 5 * MINUTE, 5 * allowed) // (10 * SECOND)
+    tries = max(30 * MINUTE, 5 * allowed) // (10 * SECOND)
     kept = handler_of(probe) | {k: v for k, v in probe.items() if k == "timeoutSeconds"}
     patient = _set(case, pod, "startup", probe and {**kept, "periodSeconds": 10, "failureThreshold": tries})
-    risk = "its data is probably whole: do not delete the claim. Each kill amid such work can damage it" if work else ""
+    risk = "its data is probably whole: do not delete the PVC. Each kill amid such work can damage it" if work else ""
     advice = advice_with_rollback(case, summary, *patient, log_command(case, pod), risk=risk)
     # What else a recovering server logs follows from the kills.
     return assessment.finding(f"{sentence}: {why}", advice, depth="reason" if work else None)

@@ -58,10 +58,10 @@ def crash_out_of_memory(case: Case) -> Hypothesis | None:
     crash = largest_crash(case, lambda c: c.ended_by == "memory", with_init=True)
     crash = crash or largest_crash(case, lambda c: c.ended_by == "signal" and signal_of(c.exit) == 9, with_init=True)
     if crash is None:  # The kernel or a person may say it where the end of the container was not seen.
-        told = logged(case, "memory-limit")
+        problem = logged(case, "memory-limit")
         return (
-            told.explained(RESTARTS)
-            if told and (not told.first.exit or told.first.exit.code == UNKNOWN_EXIT_CODE)
+            problem.explained(RESTARTS)
+            if problem and (not problem.first.exit or problem.first.exit.code == UNKNOWN_EXIT_CODE)
             else None
         )
     pod, container, assessment = crash.first, crash.first.container_spec(), crash.assess()
@@ -169,10 +169,10 @@ def cpu_limit_low(case: Case) -> Hypothesis | None:
             continue
         events = [e for e in events_about(case, pod, "Unhealthy") if TOO_SLOW.search(e.message)]
         late = [e for e in events if pod.stage != "ready" or (e.count > 2 and case.now - e.last < 10 * MINUTE)]
-        said = (
+        complaints = (
             complaint_about(case.evidence, w, call, "refused") for s in case.services for w, call in case.callers_of(s)
         )
-        if seen := late[-1] if late else next((c for c in said if c and _LATE.search(c.text)), None):
+        if seen := late[-1] if late else next((c for c in complaints if c and _LATE.search(c.text)), None):
             assessment = Assessment(pod, case).suggests(seen)
             assessment.notes(
                 f"container {pod.container} may use {limit} of a cpu",

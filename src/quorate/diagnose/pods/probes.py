@@ -148,7 +148,7 @@ def _of_command(case: Case, probe: Probe) -> ProbeFlaw | None:
     meaning = case.meaning_of(probe.message.partition("probe failed:")[2])
     if meaning is None or meaning.kind != "login-denied":
         return None
-    advice = Fix(meaning.advice, (), "its data is whole: do not delete the claim")
+    advice = Fix(meaning.advice, (), "its data is whole: do not delete the PVC")
     return ProbeFlaw("login", f"fails: {meaning.text}: {meaning.line}", advice=advice, is_certain=False)
 
 
