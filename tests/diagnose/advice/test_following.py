@@ -5,9 +5,12 @@ import shlex
 from typing import Any
 
 import pytest
+from scenarios.cluster import NAMESPACE, ScenarioCluster
 
-from quorate.diagnose.advice.following import for_job, for_pod, names_in_text
+from quorate.diagnose.advice.following import advised, for_job, for_pod, names_in_text
 from quorate.diagnose.case import Case
+from quorate.diagnose.hypothesis import Hypothesis, Strength
+from quorate.kube.clock import MINUTE
 from quorate.model.command import Command, kubectl
 from quorate.model.evidence import Evidence, collect
 from quorate.model.fix import Fix, ObjectRef, Patch, Step, patch_container, patch_pod_spec, restart, set_env
@@ -20,7 +23,7 @@ SET = patch_pod_spec(JOB, containers=[{"name": "main", "image": "load:2"}])
 PATCH = patch_pod_spec(JOB, dnsPolicy="ClusterFirst")
 
 
-def advised(command: Step, *, of_cron_job: bool = False, state: str = "waiting") -> tuple[str, ...]:
+def commands_of(command: Step, *, of_cron_job: bool = False, state: str = "waiting") -> tuple[str, ...]:
     owners = [{"apiVersion": "batch/v1", "kind": "CronJob", "name": "nightly", "uid": "c", "controller": True}]
     meta = {"name": "load", "namespace": "shop", "uid": "j", "ownerReferences": owners if of_cron_job else []}
     spec = {"nodeName": "node-1", "containers": [{"name": "main", "image": "load:1"}]}
@@ -46,21 +49,21 @@ def advised(command: Step, *, of_cron_job: bool = False, state: str = "waiting")
 
 @pytest.mark.parametrize("command", [SET, PATCH, restart(JOB)])
 def test_a_job_of_its_own_is_created_again(command: Step) -> None:
-    (changed,) = advised(command)
+    (changed,) = commands_of(command)
     first, *steps, last = changed.split(" | ")
     assert (first, last) == ("kubectl get job/load -n shop -o yaml", "kubectl replace --force -f -")
     assert all(" --local -f - " in step for step in steps) and '"selector":null' in steps[-1]
 
 
 def test_the_change_goes_to_the_cron_job_and_ends_a_run_that_cannot_start() -> None:
-    assert advised(SET, of_cron_job=True) == (
+    assert commands_of(SET, of_cron_job=True) == (
         "kubectl set image cronjob/nightly -n shop main=load:2",
         "kubectl delete job/load -n shop",
     )
 
 
 def test_a_run_that_is_at_work_is_left_alone() -> None:
-    (changed,) = advised(PATCH, of_cron_job=True, state="running")
+    (changed,) = commands_of(PATCH, of_cron_job=True, state="running")
     patch = json.loads(shlex.split(changed)[-1])
     assert patch == {"spec": {"jobTemplate": {"spec": {"template": {"spec": {"dnsPolicy": "ClusterFirst"}}}}}}
 
@@ -69,7 +72,7 @@ def test_a_run_that_is_at_work_is_left_alone() -> None:
     "command", [kubectl("set", "env", "job/load", list=True), Patch(JOB, {"spec": {"suspend": False}})]
 )
 def test_what_a_job_accepts_stays(command: Step) -> None:
-    assert advised(command) == shell_lines([command])
+    assert commands_of(command) == shell_lines([command])
 
 
 def test_a_pod_of_its_own_is_created_again_after_its_grace_period() -> None:
@@ -105,3 +108,29 @@ COMMAND = "helm history <release> -n <namespace>"
 )
 def test_only_one_name_is_taken(text: str, command: str) -> None:
     assert str(Command.from_template(COMMAND).filled(names_in_text(text))) == command
+
+
+# What follows for the advice of any cause.
+
+
+def advice_for(cluster: ScenarioCluster, advice: Fix, *objects: str) -> tuple[str, ...]:
+    case = Case(cluster.evidence(), cluster.get("statefulsets.apps", "db"))
+    finding = Hypothesis("any", "", "", Strength.INDICATION, (), objects=objects, advice=advice)
+    return shell_lines(advised(case, finding).advice.steps)
+
+
+def test_a_changed_config_map_needs_a_restart() -> None:
+    cluster = ScenarioCluster(1)
+    cluster.config_map("settings", MODE="a")
+    cluster.statefulset(container={"envFrom": [{"configMapRef": {"name": "settings"}}]})
+    change = Patch(ObjectRef("ConfigMap", NAMESPACE, "settings"), {"data": {"MODE": "b"}})
+    assert advice_for(cluster, Fix("Correct it", (change,)))[-1].startswith("kubectl rollout restart statefulset/db")
+
+
+@pytest.mark.parametrize(("about", "goes_back"), [("Pod/db-2", True), ("Node/node-0", False)])
+def test_the_way_back_is_the_fix_of_a_cause_without_a_better_one(about: str, goes_back: bool) -> None:
+    cluster = ScenarioCluster(1)
+    cluster.annotate_template("statefulsets.apps", cluster.statefulset(), fault="CrashLoopBackOff")
+    cluster.run(5 * MINUTE)
+    verbs = [command.split()[1:3] for command in advice_for(cluster, Fix("Look at it"), about)]
+    assert verbs == [["rollout", "undo"], ["delete", "pod"]] * goes_back

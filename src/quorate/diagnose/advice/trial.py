@@ -17,6 +17,7 @@ from quorate.kube.api_resources import by_resource, resource_of
 from quorate.kube.claims import volume_name, with_annotations
 from quorate.kube.clock import MINUTE, SECOND, Duration
 from quorate.kube.errors import StatusError
+from quorate.kube.names import SLICES
 from quorate.kube.objects import name_of, namespace_of, owners_of, spec_of, uid_of, without
 from quorate.kube.patch.json_patch import PatchError
 from quorate.kube.pod import is_active, is_ready, is_terminating, node_of
@@ -69,7 +70,8 @@ def simulate(case: Case, finding: Hypothesis, actions: Sequence[Action]) -> FixC
 
 
 def _simulate(case: Case, finding: Hypothesis, actions: Sequence[Action]) -> FixCheck:
-    others = _other_pods(case)
+    services = [action.ref for action in actions if action.ref and action.ref.kind == "Service"]
+    others = _other_pods(case, bool(services))
     is_small = len(case.pods) <= MAX_PODS and case.desired <= MAX_PODS and len(others) <= MAX_OTHER_PODS
     runs = is_small and case.pods_read and bool(case.all_nodes) and by_resource(case.ref.resource) is not None
     broken = [p for p in broken_members(case) if p.stage in (*FAULTS, "init", "unready")] if runs else []
@@ -79,9 +81,12 @@ def _simulate(case: Case, finding: Hypothesis, actions: Sequence[Action]) -> Fix
     same = _found(before, finding.cause)
     symptom = next((s for s in SYMPTOMS if before and s[0](before) and s[0](case)), None)
     quorum = _Quorum(world, case)
+    unserved = [ref for ref in services if before and not _has_endpoints(world, ref)]
     for action in actions:
         if refusal := _refusal(world, action):
             return FixCheck(objection=f"a simulated API server refuses the change: {refusal}", is_refused=True)
+    if served := next((ref for ref in unserved if _has_endpoints(world, ref)), None):
+        return FixCheck((f"in a simulated copy {served.argument} has endpoints",), helps=True)
     must_go = broken if any(corrects_template(case, action) for action in actions) else []
     if not runs or not (same or must_go or quorum.needed):
         return FixCheck((FixCheck.ACCEPTED,))
@@ -109,7 +114,9 @@ def _effect(after: Case, same: Hypothesis, symptom: tuple[Callable[[Case], objec
     remains = symptom is not None and symptom[0](after)
     if again is None and not remains:
         return FixCheck((f"in a simulated copy {symptom[1] if symptom else 'the cause is gone'}",), helps=True)
-    if again is not None and remains and same.advice.actions and again.advice.actions == same.advice.actions:
+    # A change of a volume, such as Retain, protects data: it is not meant to end the trouble.
+    is_cure = any(action.ref and action.ref.kind != "PersistentVolume" for action in same.advice.actions)
+    if again is not None and remains and is_cure and again.advice.actions == same.advice.actions:
         return FixCheck(objection=f"in a simulated copy the change does not help: {again.sentence}")
     left = (again or _found(after)) if remains else None
     return FixCheck((FixCheck.ACCEPTED, *([f"there it is not enough: {left.sentence}"] if left else [])))
@@ -126,6 +133,11 @@ def _replacement(world: World, case: Case, must_go: Sequence[PodState]) -> FixCh
     if stay or not must_go:
         return FixCheck((FixCheck.ACCEPTED,))
     return FixCheck((f"in a simulated copy, which runs no programs, {clause(must_go, 'is')} replaced",))
+
+
+def _has_endpoints(world: World, service: ObjectRef) -> bool:
+    slices = world.client().list(SLICES, service.namespace, f"kubernetes.io/service-name={service.name}")
+    return any(found.get("ports") and found.get("endpoints") for found in slices)
 
 
 def _case_in(world: World, case: Case) -> Case | None:
@@ -253,9 +265,9 @@ def _is_unscheduled(case: Case) -> bool:
     return bool(case.in_stage("unscheduled"))
 
 
-def _other_pods(case: Case) -> list[Obj]:
+def _other_pods(case: Case, for_service: bool) -> list[Obj]:
     """Return the pods of others that matter: all fill the nodes; those of its namespace fill a quota, or are behind a Service."""
-    if not (_is_unscheduled(case) or case.kind == "Service" or (case.missing_count and case.listed("resourcequotas"))):
+    if not (_is_unscheduled(case) or for_service or (case.missing_count and case.listed("resourcequotas"))):
         return []
     own = {uid_of(pod.pod) for pod in case.pods}
     pods = case.evidence.list("pods", None if _is_unscheduled(case) else namespace_of(case.obj))
