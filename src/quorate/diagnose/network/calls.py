@@ -227,10 +227,13 @@ def _callers(evidence: Evidence) -> Callers:
 
 @remembered
 def _logged_callers(evidence: Evidence, namespace: str) -> Callers:
-    near = (
-        w for w in _configured_workloads(evidence) if namespace_of(w) == namespace or _CONTROLLER.search(name_of(w))
-    )
+    near = (*_configured_workloads(evidence, namespace), *_controllers(evidence))
     return _by_service((w, c) for w in near for c in calls_of(evidence, w) if c.address.setting.logged)
+
+
+@remembered
+def _controllers(evidence: Evidence) -> list[Obj]:
+    return [w for w in _configured_workloads(evidence) if _CONTROLLER.search(name_of(w))]
 
 
 def _by_service(calls: Iterable[tuple[Obj, Call]]) -> Callers:
@@ -240,13 +243,12 @@ def _by_service(calls: Iterable[tuple[Obj, Call]]) -> Callers:
     return found
 
 
-@remembered
-def _configured_workloads(evidence: Evidence) -> list[Obj]:
+def _configured_workloads(evidence: Evidence, namespace: str | None = None) -> list[Obj]:
     """Return the workloads with a configuration of their own."""
     return [
         w
         for resource in (*WORKLOADS.values(), "cronjobs.batch", "pods")
-        for w in evidence.list(resource)
+        for w in evidence.list(resource, namespace)
         if w["kind"] not in ("Pod", "ReplicaSet", "Job") or not any(r.get("controller") for r in owners_of(w))
     ]
 

@@ -5,7 +5,7 @@ from dataclasses import replace
 
 from quorate.diagnose.advice.settings import correct_setting
 from quorate.diagnose.advice.steps import list_variables
-from quorate.diagnose.case import Case, clause
+from quorate.diagnose.case import Case, clause, per_case
 from quorate.diagnose.network.ports import SIDE_PORTS, declared_ports, is_headless
 from quorate.diagnose.network.routes import Break, Failure, Route
 from quorate.diagnose.network.settings import pod_spec
@@ -56,13 +56,7 @@ def _server(route: Route) -> tuple[Case, PodState, Obj, int] | None:
     case = next((route.service.other(w) for w in route.servers if w["kind"] in ROLLED_OUT), None)
     if case is None:
         return None
-    # What ends by itself has no port to serve, but a probe may end what does not serve it.
-    killed = [
-        p for p in case.in_stage("crashing") if _refused_probe(case, p) and p.exit and p.exit.code in (0, 137, 143)
-    ]
-    pod = min(
-        (*case.in_stage("unready"), *killed, *case.in_stage("ready")), key=lambda p: p in case.outdated, default=None
-    )
+    pod = _running(case)
     containers, target = containers_in(case.pod_spec), route.port.target
     port = next((p for p in declared_ports(case.pod_spec) if target in (p.number, p.name)), None)
     if pod is not None and port is not None:
@@ -70,6 +64,16 @@ def _server(route: Route) -> tuple[Case, PodState, Obj, int] | None:
     if pod is None or len(containers) != 1 or isinstance(target, str) or is_headless(route.service.obj):
         return None
     return case, pod, containers[0], target
+
+
+@per_case
+def _running(case: Case) -> PodState | None:
+    """What ends by itself has no port to serve, but a probe may end what does not serve it."""
+    killed = [
+        p for p in case.in_stage("crashing") if p.exit and p.exit.code in (0, 137, 143) and _refused_probe(case, p)
+    ]
+    pods = (*case.in_stage("unready"), *killed, *case.in_stage("ready"))
+    return min(pods, key=lambda p: not case.updated(p), default=None)
 
 
 def _refused_probe(case: Case, pod: PodState) -> Failure | None:

@@ -24,7 +24,6 @@ from quorate.model.logs.messages import ASIDE
 from quorate.model.wording import verb
 from quorate.software.servers import WEB, at_port
 
-LIMITS = ("services", "count/services", "services.loadbalancers", "services.nodeports")
 SIMILAR = 0.75
 
 
@@ -52,7 +51,9 @@ def service_missing(case: Case, call: Call) -> Break | None:
         advice = Fix("Create the Service", (expose(workload, call.name, call.port or target or 80, target),))
     if fitting is not None or call.is_secret:
         objects.insert(0, setting.holder)
-    elif (full := full_count(evidence, call.namespace, "services", *LIMITS[2:])) is not None:
+    elif (
+        full := full_count(evidence, call.namespace, "services", "services.loadbalancers", "services.nodeports")
+    ) is not None:
         fact, advice, objects = f"{fact}, and {full.text}", full.before(advice), [full.label, *objects]
         quota = ObjectRef.of(full.quota) if workload is not None else None
     is_waiting = (
@@ -110,12 +111,6 @@ def unserved_workload(evidence: Evidence, call: Call) -> Obj | None:
 def is_unserved(evidence: Evidence, workload: Obj) -> bool:
     """Whether no Service selects the pods of a workload."""
     return not services_selecting(evidence, namespace_of(workload), labels_of_pods(workload))
-
-
-def full_quota(evidence: Evidence, namespace: str) -> Obj | None:
-    """Return a quota that has no room for another Service. The API server refuses it without an event."""
-    full = full_count(evidence, namespace, "services", *LIMITS[2:])
-    return full.quota if full is not None else None
 
 
 def fitting_service(evidence: Evidence, namespace: str, called: str, port: int | None) -> Obj | None:

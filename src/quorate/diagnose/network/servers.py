@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.logs.problems import LoggedProblem, logged, logged_problems
-from quorate.diagnose.network.calls import Call, all_callers_of, pod_at
+from quorate.diagnose.network.calls import all_callers_of, pod_at
 from quorate.diagnose.network.complaints import calls_meant, host_of, protocol_of
 from quorate.diagnose.network.settings import pod_spec
 from quorate.diagnose.selection import unique
@@ -22,18 +22,6 @@ def runs(workload: Obj, servers: tuple[str, ...]) -> bool:
     return any(runs_one_of(c, servers) for c in containers_in(pod_spec(workload)))
 
 
-def called_server(case: Case, message: LogMessage) -> Call | None:
-    """Return the call to the server of a message; None if several may be meant, or none."""
-    calls = [c for c in calls_meant(case.evidence, case.obj, message) if c.service is not None]
-    servers = {name_of(server_behind(case, c) or c.service or {}) for c in calls}
-    return calls[0] if len(servers) == 1 else None
-
-
-def server_behind(case: Case, call: Call | None) -> Obj | None:
-    """Return the workload that serves a call."""
-    return next(iter(case.servers_of(call.service)), None) if call is not None and call.service is not None else None
-
-
 def server_of(case: Case, message: LogMessage) -> Obj | None:
     """Return the workload that a message is about; None if several may be meant, or none."""
     found = possible_servers(case, message)
@@ -48,7 +36,7 @@ def possible_servers(case: Case, message: LogMessage) -> list[Obj]:
     if (service := case.service_of_host(host)) is not None:
         return case.servers_of(service)[:1]
     if calls := calls_meant(case.evidence, case.obj, message):
-        return unique(filter(None, (server_behind(case, c) for c in calls)))
+        return unique(w for c in calls if c.service is not None for w in case.servers_of(c.service)[:1])
     if host and host not in by_name():
         return []
     # Its address is in the image, or in a Secret that was not read.
