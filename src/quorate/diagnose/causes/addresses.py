@@ -241,10 +241,10 @@ def sidecar_port_wrong(case: Case) -> Hypothesis | None:
         )
         for sidecar in (c for c in sidecars if not SIDE_PORTS.search(c["name"])):
             log = [line for line in case.log_of(pod, sidecar["name"]) if not line.is_frame]
-            said = [(line, int(m[1] or m[2])) for line in log[-3:] if (m := _MISSED.search(line.text))]
-            if not said or (len(said) < 2 and pod.container != sidecar["name"]):
+            missed = [(line, int(m[1] or m[2])) for line in log[-3:] if (m := _MISSED.search(line.text))]
+            if not missed or (len(missed) < 2 and pod.container != sidecar["name"]):
                 continue
-            line, port = said[-1]
+            line, port = missed[-1]
             declared = {
                 p.number
                 for p in declared_ports(pod.spec)

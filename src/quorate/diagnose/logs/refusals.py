@@ -5,20 +5,15 @@ import re
 from quorate.diagnose.case import Case
 from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.logs.messages import unfinished_work
-from quorate.diagnose.logs.problems import LoggedProblem, logged, logged_problems
-from quorate.diagnose.network.servers import runs
+from quorate.diagnose.logs.problems import LoggedProblem, logged_problems
 from quorate.diagnose.pods.probes import find_flaw, probe_of
-from quorate.diagnose.target import workloads
-from quorate.diagnose.workload import desired_pods
-from quorate.kube import Obj
-from quorate.kube.objects import name_of
 from quorate.kube.regexes import lazy_regex
 from quorate.model.fix import Fix
 from quorate.model.logs.messages import messages_of
 from quorate.model.pod_state import PodState
 from quorate.software.configuration import has_pattern, image_name, names_server
 from quorate.software.entry import Waiting, catalogue
-from quorate.software.servers import images_where, is_named_after, runs_one_of
+from quorate.software.servers import is_named_after, runs_one_of
 
 # A server runs but is not ready, and refuses logins or handshakes. No Service sends it clients then: it refuses its probe or its
 # peers.
@@ -93,39 +88,3 @@ def waiting(pod: PodState) -> Waiting | None:
         if any(names_server(image, name) for name in entry.images) or is_named_after(pod.name, entry.server.names):
             return entry.health.waiting
     return None
-
-
-# A broker is full because the workload that takes messages out of it is scaled to 0.
-
-CONSUMES = lazy_regex(r"consum|worker|queue|process|subscri|listen|dispatch|handler|relay")
-
-
-def _brokers() -> tuple[str, ...]:
-    return images_where(lambda entry: "messages" in entry.server.keeps)
-
-
-def stopped_consumer(broker: Case) -> Obj | None:
-    """Return the only workload beside a broker that takes messages by its name, and that is scaled to 0."""
-    if not runs(broker.obj, _brokers()):
-        return None
-    found = [w for w in workloads(broker.evidence, broker.namespace) if not desired_pods(w) and _consumes(w)]
-    return found[0] if len(found) == 1 else None
-
-
-def full_broker(consumer: Case) -> Case | None:
-    """Return the full broker whose messages this workload no longer takes."""
-    if consumer.desired or not _consumes(consumer.obj):
-        return None
-    for workload in workloads(consumer.evidence, consumer.namespace):
-        broker = consumer.other(workload)
-        if (
-            runs(workload, _brokers())
-            and logged(broker, "full") is not None
-            and stopped_consumer(broker) is consumer.obj
-        ):
-            return broker
-    return None
-
-
-def _consumes(workload: Obj) -> bool:
-    return workload["kind"] in ("Deployment", "StatefulSet") and bool(CONSUMES.search(name_of(workload)))

@@ -284,7 +284,7 @@ def protocol_differs(route: Route) -> Break | None:
     if not (lacking := min(spoken - served, default="")):
         return None
     if port.protocol in spoken:
-        if route.failure is None or not route.failure.says(lacking.lower()):
+        if route.failure is None or not route.failure.mentions(lacking.lower()):
             return None
         added = {
             "name": f"{lacking.lower()}-{port.number}",
@@ -351,7 +351,7 @@ def target_unserved(route: Route) -> Break | None:
         for n in logged_ports(case.evidence, pod, c["name"])
     } - targets
     right = port.number if port.number in numbers else min(numbers) if len(numbers) == 1 else None
-    is_refused = route.failure is not None and route.failure.is_exact and route.failure.says("refused")
+    is_refused = route.failure is not None and route.failure.is_exact and route.failure.mentions("refused")
     if not numbers and not (is_refused and any(map(is_ready, route.pods)) and port.target != port.number):
         return None
     fact = (

@@ -135,7 +135,7 @@ def runs_no_server(route: Route) -> Break | None:
     failure = _refused_probe(case, pod) or route.failure
     is_refused = (
         failure is not None
-        and failure.says("refused")
+        and failure.mentions("refused")
         and number not in logged_ports(case.evidence, pod.pod, container["name"])
     )
     what, alone = f"runs `{redact(command)[:120]}`" if command else f"has the image {container.get('image')}", False
@@ -149,7 +149,7 @@ def runs_no_server(route: Route) -> Break | None:
             is_named or bool(earlier and not _earlier(case.other(twin), container)),
         )
         is_other = number not in [p.number for p in declared_ports(pod_spec(twin))]
-        if not (alone or (failure is not None and failure.says("unimplemented")) or (is_refused and is_other)):
+        if not (alone or (failure is not None and failure.mentions("unimplemented")) or (is_refused and is_other)):
             return None
     elif not is_refused or earlier is None or _without_options(earlier[1]) == _without_options(container):
         return None

@@ -25,7 +25,7 @@ from quorate.model.fix import Create, Fix, ObjectRef, add_field, new_object, rep
 from quorate.software.configuration import has_pattern
 from quorate.software.servers import entries_of
 
-OUTSIDE: Obj = {"metadata": {}, "spec": {"hostNetwork": True}}
+EXTERNAL_PEER: Obj = {"metadata": {}, "spec": {"hostNetwork": True}}
 """Like a node, what is outside can only be meant by its address."""
 DNS: Obj = {"metadata": {"namespace": "kube-system", "labels": {"k8s-app": "kube-dns"}}, "spec": {}}
 TO_DNS: Obj = {
@@ -57,7 +57,7 @@ def refusing(evidence: Evidence, source: Obj, target: Obj, port: int | None, pro
 
 def closed_from_outside(evidence: Evidence, target: Obj, port: int) -> Obj | None:
     """Return the policy that lets no address outside of the pods, such as that of the API server, reach a pod."""
-    return refusing(evidence, OUTSIDE, target, port)
+    return refusing(evidence, EXTERNAL_PEER, target, port)
 
 
 @remembered
@@ -74,7 +74,7 @@ def _namespace_labels(evidence: Evidence, name: str) -> dict[str, str] | None:
 class Blocked:
     """A connection of the workload `source` that a policy keeps out. `port` None: on every port.
 
-    target  the workload at the other end, and `peer` its pod; None with the peers DNS and OUTSIDE
+    target  the workload at the other end, and `peer` its pod; None with the peers DNS and EXTERNAL_PEER
     slip    where a selector of the policy selects nothing, and the labels with which it would admit the connection
     """
 
@@ -186,7 +186,7 @@ def blocked_connections(evidence: Evidence) -> tuple[Blocked, ...]:
     return tuple(found)
 
 
-def _said(complaint: Complaint | None) -> Failure | None:
+def _failure(complaint: Complaint | None) -> Failure | None:
     return Failure(complaint.text, complaint.where, complaint.since) if complaint is not None else None
 
 
@@ -202,7 +202,7 @@ def _of_calls(case: Case) -> Iterator[Needed]:
             yield server, peer, number, ports[0].protocol if ports else "TCP", None, call
     unresolved = next((c for c in complaints_of(case.evidence, case.obj) if c.message.kind == "unresolved"), None)
     if unresolved is not None or any(call.name for call in case.calls):
-        yield None, DNS, 53, "UDP", _said(unresolved), None
+        yield None, DNS, 53, "UDP", _failure(unresolved), None
 
 
 def _of_log(case: Case) -> Iterator[Needed]:
@@ -210,9 +210,9 @@ def _of_log(case: Case) -> Iterator[Needed]:
     for complaint in (c for c in complaints_of(case.evidence, case.obj) if c.message.kind == "refused"):
         host, port = host_of(complaint.message), int(complaint.message.named("port") or 0) or None
         if (pod := pod_at(case.evidence, host)) is not None:
-            yield workload_of(case.evidence, pod), pod, port, _protocol(complaint), _said(complaint), None
+            yield workload_of(case.evidence, pod), pod, port, _protocol(complaint), _failure(complaint), None
         elif host and is_outside(case.evidence, host, case.namespace):
-            yield None, {**OUTSIDE, "host": host}, port or 443, "TCP", _said(complaint), None
+            yield None, {**EXTERNAL_PEER, "host": host}, port or 443, "TCP", _failure(complaint), None
 
 
 def _protocol(complaint: Complaint) -> str:
@@ -227,11 +227,11 @@ def _of_members(case: Case) -> Iterator[Needed]:
     own = re.compile(
         rf"(?<![\w-])(?:{re.escape(case.name)}-\d+|{re.escape(str(case.spec.get('serviceName') or case.name))})(?![\w-])"
     )
-    said = [c for c in complaints_of(case.evidence, case.obj) if c.message.kind in ("refused", "no-leader")]
-    said = [c for c in said if own.search(c.message.text) or (c.message.phrase.servers and not host_of(c.message))]
-    if named := [c for c in said if c.message.named("port")]:
-        yield from ((case.obj, peer, int(c.message.named("port")), _protocol(c), _said(c), None) for c in named)
-    elif said or case.in_stage("unready", "crashing"):
+    logged = [c for c in complaints_of(case.evidence, case.obj) if c.message.kind in ("refused", "no-leader")]
+    logged = [c for c in logged if own.search(c.message.text) or (c.message.phrase.servers and not host_of(c.message))]
+    if named := [c for c in logged if c.message.named("port")]:
+        yield from ((case.obj, peer, int(c.message.named("port")), _protocol(c), _failure(c), None) for c in named)
+    elif logged or case.in_stage("unready", "crashing"):
         declared = [p for p in declared_ports(peer["spec"]) if not SIDE_PORTS.search(p.name)]
         ports: list[tuple[int | None, str]] = [(p.number, p.protocol) for p in declared if _OF_PEERS.search(p.name)]
         # Charts often declare only the port for clients.
@@ -240,7 +240,7 @@ def _of_members(case: Case) -> Iterator[Needed]:
             if not server.peer_ports_if or any(has_pattern(text, server.peer_ports_if) for text in texts):
                 ports += [(number, "TCP") for number in server.peer_ports]
         for port, protocol in ports or [(p.number, p.protocol) for p in declared] or [(None, "TCP")]:
-            yield case.obj, peer, port, protocol, _said(next(iter(said), None)), None
+            yield case.obj, peer, port, protocol, _failure(next(iter(logged), None)), None
 
 
 def _slip(

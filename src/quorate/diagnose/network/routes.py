@@ -31,7 +31,7 @@ class Failure:
     is_exact: bool = False
     line: str = ""
 
-    def says(self, word: str) -> bool:
+    def mentions(self, word: str) -> bool:
         return word in (self.line or self.text).lower()
 
 

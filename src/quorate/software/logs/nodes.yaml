@@ -106,3 +106,8 @@ phrases:
   meaning: 'systemd may not run the program of this service: SELinux forbids it, or it is on a file system that is mounted with noexec'
   advice: 'See whether SELinux is the reason (getenforce; ausearch -m avc -ts recent), and give the file the label of a program (restorecon -v FILE, or chcon -t bin_t FILE). findmnt -T FILE shows the options of its mount; and the file itself has to be executable'
   examples: 'kubelet.service: Failed at step EXEC spawning /var/lib/minikube/binaries/v1.30.0/kubelet: Permission denied'
+- kind: node-setup
+  pattern: 'no runtime for "{name}" is configured|RuntimeHandler "{name}" not supported|failed to find runtime handler {name}'
+  meaning: 'the node does not have the runtime of the pod''s RuntimeClass ({name})'
+  advice: 'Install the runtime on the node, or correct runtimeClassName'
+  examples: 'failed to get sandbox runtime: no runtime for "runsc" is configured'
