@@ -41,11 +41,11 @@ _RECURSIVE = lazy_regex(r"\bch(?:own|mod|grp) (?:-\w*R\w*|--recursive)\b")
 
 def volume_in_use(path: VolumePath) -> Break | None:
     """Only one pod may use the claim (ReadWriteOncePod), and another pod uses it."""
-    said = path.scheduler_says("ReadWriteOncePod")
-    if not said or path.spec.get("accessModes") not in (None, ["ReadWriteOncePod"]):
+    reported = path.scheduler_says("ReadWriteOncePod")
+    if not reported or path.spec.get("accessModes") not in (None, ["ReadWriteOncePod"]):
         return None
     users = (name_of(pod) for pod in path.case.pods_with_claim(path.name) if pod["spec"].get("nodeName"))
-    return Break(said, values={"user": next(users, "another pod")})
+    return Break(reported, values={"user": next(users, "another pod")})
 
 
 def _stuck_detachment(path: VolumePath) -> Obj | None:

@@ -78,8 +78,8 @@ def claim_lost(path: VolumePath) -> Break | None:
     is_gone = path.case.evidence.was_read(VOLUMES) and path.case.all_volumes and path.volume_name and not path.volume
     if path.phase == "Lost" or (path.phase == "Bound" and is_gone):
         return Break(path.assess().proves(f"its volume {path.volume_name} does not exist", path.label))
-    said = None if path.claim else path.scheduler_says("bound to non-existent ")
-    return Break(said) if said else None
+    reported = None if path.claim else path.scheduler_says("bound to non-existent ")
+    return Break(reported) if reported else None
 
 
 def claim_terminating(path: VolumePath) -> Break | None:
@@ -128,10 +128,10 @@ def claim_outdated(path: VolumePath) -> Break | None:
 
 def no_matching_volume(path: VolumePath) -> Break | None:
     """No volume fits the claim: its size, access modes, class or labels do not match, or it is reserved for another claim."""
-    said = path.scheduler_says("didn't find available persistent volumes")
-    if said and not path.claim and not path.case.was_read("persistentvolumeclaims"):
+    reported = path.scheduler_says("didn't find available persistent volumes")
+    if reported and not path.claim and not path.case.was_read("persistentvolumeclaims"):
         why = "on no node is a volume that fits the claim, and its class makes none"
-        return Break(said.missing("the claims and volumes were not read"), values={"why": why})
+        return Break(reported.missing("the claims and volumes were not read"), values={"why": why})
     if path.phase != "Pending" or not (path.volume_name or _is_static(path)):
         return None
     if name := next((name_of(v) for v in _reserved_volumes(path) if _is_released_for(path, v)), ""):
@@ -149,7 +149,7 @@ def no_matching_volume(path: VolumePath) -> Break | None:
             else "no volume fits it, and its class has no provisioner"
         )
         seen.proves(why, path.label).missing("the volumes were not read, so the mismatch is not known")
-    return Break(seen, values={"why": why}) if why and (said or not waits_for_node(path)) else None
+    return Break(seen, values={"why": why}) if why and (reported or not waits_for_node(path)) else None
 
 
 def _is_static(path: VolumePath) -> bool:
@@ -290,14 +290,14 @@ def provisioning_failed(path: VolumePath) -> Break | None:
 
 def storage_capacity(path: VolumePath) -> Break | None:
     """No node has enough free storage for the pod's claim, as far as the storage driver tells the scheduler."""
-    if path.phase == "Bound" or not (said := path.scheduler_says("did not have enough free storage")):
+    if path.phase == "Bound" or not (reported := path.scheduler_says("did not have enough free storage")):
         return None
     need = (
         f"{claims.requested_storage(path.claim)} free for class {path.class_name}"
         if path.claim
         else "enough free storage"
     )
-    return Break(said, values={"need": need}, driver=path.driver)
+    return Break(reported, values={"need": need}, driver=path.driver)
 
 
 def provisioner_silent(path: VolumePath) -> Break | None:
@@ -318,16 +318,16 @@ def provisioner_silent(path: VolumePath) -> Break | None:
 
 def claim_pending(path: VolumePath) -> Break | None:
     """A claim is not bound, so its pod cannot be scheduled; no other cause explains it."""
-    case, said = path.case, path.scheduler_says("unbound immediate PersistentVolumeClaims")
+    case, reported = path.case, path.scheduler_says("unbound immediate PersistentVolumeClaims")
     if path.claim:
         is_late = path.phase == "Pending" and not waits_for_node(path) and path.is_older(30 * SECOND)
-        return Break(said or path.assess().suggests("it has no volume yet", path.label)) if is_late else None
-    if not said or not any(pod.in_stage_for(case.now, 30 * SECOND) for pod in path.pods):
+        return Break(reported or path.assess().suggests("it has no volume yet", path.label)) if is_late else None
+    if not reported or not any(pod.in_stage_for(case.now, 30 * SECOND) for pod in path.pods):
         return None
     # A table of pods does not show their volumes.
     pending = [c for c in case.listed("persistentvolumeclaims") if status_of(c).get("phase") == "Pending"]
     return Break(
-        said.missing("the claim was not read"), suspect=ObjectRef.of(pending[0]) if len(pending) == 1 else None
+        reported.missing("the claim was not read"), suspect=ObjectRef.of(pending[0]) if len(pending) == 1 else None
     )
 
 

@@ -24,7 +24,7 @@ from quorate.kube.objects import WORKLOADS, label_of, name_of, status_of
 from quorate.kube.pod import claim_names
 from quorate.kube.regexes import lazy_regex
 from quorate.model.claim_usage import claims_of
-from quorate.model.command import placeholder, quorate
+from quorate.model.command import placeholder
 from quorate.model.events import created_at
 from quorate.model.evidence import Evidence, remembered
 from quorate.model.fix import Fix, ObjectRef, Remedy, patch_container, set_env
@@ -38,7 +38,7 @@ from quorate.software.servers import runs_one_of
 CLAIMS = ("pods", "persistentvolumeclaims")
 DISCARDS = lazy_regex(
     r"(?i)empty (?:the data|data directory|volume)|delete (?:only )?its (?:own )?(?:claim|data)|new claim|reinit|pg_rewind|force_re|re-?clone"
-    r"|\b(?:buil[dt]|provision|copy)\b[^.]{0,40}\b(?:again|anew)\b|copy that instead|member remove|remove (?:this member|it\b)|formatted anew"
+    r"|\b(?:buil[dt]|provision|copy)\b[^.]{0,40}\ba(?:gain|new)\b|copy that instead|member remove|remove (?:this member|it\b)|formatted"
 )
 """Words with which advice lets a member give up its data, or its place in the group."""
 
@@ -69,7 +69,7 @@ def place_of(problem: LoggedProblem) -> Place:
 
 
 def from_log(
-    problem: LoggedProblem | None, says: str = "", advice: Fix | None = None, *blamed: str
+    problem: LoggedProblem | None, summary: str = "", advice: Fix | None = None, *blamed: str
 ) -> Hypothesis | None:
     """Return the finding for a logged problem, about the `blamed` objects, its pods and their PVC.
 
@@ -79,7 +79,7 @@ def from_log(
         return None
     claim = place_of(problem).claim
     objects = [*blamed, *problem.labels, problem.case.label, *([f"PersistentVolumeClaim/{claim}"] if claim else [])]
-    sentence = f"{problem.state}: {says or problem.message.meaning}: {problem.text}"
+    sentence = f"{problem.state}: {summary or problem.message.meaning}: {problem.text}"
     return problem.assess().finding(sentence, advice or advice_for(problem), objects, title=problem.title())
 
 
@@ -98,8 +98,7 @@ def advice_for(problem: LoggedProblem) -> Fix:
         s for s in re.split(r"(?<=\.) (?=[A-Z])", advice.title) if not DISCARDS.search(s) and not s.startswith("Then")
     ]
     first = "Discard no data yet: no other member is known to have all of it. Copy the volume, and find such a member, or a backup."
-    status = quorate("status", problem.case.ref.argument, n=problem.case.namespace)
-    return Fix(" ".join((first, *rest)).rstrip("."), (*advice.steps, status), advice.risk)
+    return Fix(" ".join((first, *rest)).rstrip("."), advice.steps, advice.risk)
 
 
 @cause("WAL archiving is failing", "run", "mechanism")
@@ -108,12 +107,12 @@ def archiving_fails(case: Case) -> Hypothesis | None:
     if (problem := logged(case, "archive")) is None:
         return None
     is_full = logged(case, "disk-full") is not None
-    says = f"it cannot archive the write-ahead log{', which has filled its volume' if is_full else ''}"
+    summary = f"it cannot archive the write-ahead log{', which has filled its volume' if is_full else ''}"
     setting = next((s for s in case.settings if s.key.lower().endswith("archive_command")), None)
     # The command writes its own error into the log, without the level that the server's lines have.
     if setting and (error := deciding_line([line for line in problem.log[-10:] if not line.level])):
-        says += f" with {setting.key} in {setting.where} ({error})"
-    found = from_log(problem, "" if problem.phrase.meaning else says, None, *([setting.holder] if setting else []))
+        summary += f" with {setting.key} in {setting.where} ({error})"
+    found = from_log(problem, "" if problem.phrase.meaning else summary, None, *([setting.holder] if setting else []))
     return found and replace(found, depth="origin" if is_full else "reason" if setting else None)
 
 
@@ -152,11 +151,11 @@ def data_of_another_cluster(case: Case) -> Hypothesis | None:
     if (problem := logged(case, "other-cluster")) is None:
         return None
     given, stored = problem.named("name"), problem.named("holder")
-    says = f"{place_of(problem).data} belongs to another cluster"
+    summary = f"{place_of(problem).data} belongs to another cluster"
     if stored and (setting := next((s for s in case.settings if given and s.value.strip("\"' ") == given), None)):
         advice = replace(correct_setting(case, setting, given, stored), risk=RISKS[problem.kind])
-        return from_log(problem, f"{says} ({stored}, and {setting.where} says {given})", advice, setting.holder)
-    return from_log(problem, says)
+        return from_log(problem, f"{summary} ({stored}, and {setting.where} says {given})", advice, setting.holder)
+    return from_log(problem, summary)
 
 
 @cause("The data layout does not match the configured count", "run", needs=("pods", "configmaps"))
@@ -165,14 +164,14 @@ def layout_fixed(case: Case) -> Hypothesis | None:
     if (problem := logged(case, "fixed-layout")) is None:
         return None
     given, stored = problem.named("value"), problem.named("expected")
-    says, settings = (
+    summary, settings = (
         f"its data is laid out for {stored}, and it is given {given}",
         [s for s in case.settings if s.value == given],
     )
     if len(settings) == 1:
         advice = replace(set_value(case, settings[0], stored), risk=RISKS[problem.kind])
-        return from_log(problem, f"{says} by {settings[0].where}", advice, settings[0].holder)
-    return from_log(problem, says)
+        return from_log(problem, f"{summary} by {settings[0].where}", advice, settings[0].holder)
+    return from_log(problem, summary)
 
 
 @cause("The data is from an incompatible software version", "run", needs=(*CLAIMS, "controllerrevisions"))
@@ -184,7 +183,7 @@ def data_version(case: Case) -> Hypothesis | None:
     if re.fullmatch(r"\d{5,6}", version):  # 80403 is 8.4.3
         version = f"{int(version) // 10000}.{int(version) // 100 % 100}.{int(version) % 100}"
     of = f"{'' if software == GENERAL else software} {version}".strip() if version else "another version"
-    says = f"{place_of(problem).data} is of {of}, and {image.rpartition('/')[2] or 'its image'} does not read it"
+    summary = f"{place_of(problem).data} is of {of}, and {image.rpartition('/')[2] or 'its image'} does not read it"
     # A bare number of an unknown program is that of its format, which no image has as its tag.
     tagged = (
         re.fullmatch(r"(.+):[^/:]+", image.partition("@")[0])
@@ -195,7 +194,7 @@ def data_version(case: Case) -> Hypothesis | None:
     exact = advice_for(problem)
     steps = (patch_container(case.obj, problem.container, image=older),) if case.kind in WORKLOADS else ()
     advice = advice_with_rollback(case, exact.title, *steps, risk=exact.risk)
-    return from_log(problem, problem.message.meaning if problem.phrase.advice else says, advice)
+    return from_log(problem, problem.message.meaning if problem.phrase.advice else summary, advice)
 
 
 @cause("The volume is full", "run", needs=(*CLAIMS, "storageclasses"))
@@ -269,11 +268,11 @@ def data_name_wrong(case: Case) -> Hypothesis | None:
     settings = settings_of(case.evidence, server) if server else ()
     own = (s.value for s in settings for e in catalogue().values() if has_pattern(s.key, e.server.database_variable))
     right = next((value for value in own if value != name), "")
-    says = f"{setting.where} names {name}, which does not exist" + (
+    summary = f"{setting.where} names {name}, which does not exist" + (
         f"; {label_of(server)} has {right}" if server and right else ""
     )
     advice = correct_setting(case, setting, name, right)
-    return from_log(problem, says, advice, setting.holder)
+    return from_log(problem, summary, advice, setting.holder)
 
 
 @cause("A database migration is pending", "run", "mechanism", needs=("pods", "jobs"))
@@ -282,7 +281,7 @@ def migration_pending(case: Case) -> Hypothesis | None:
     problem = logged(case, "migration")
     if problem is None or (problem.first.init and not re.search("wait|check", problem.container)):
         return None  # An init container that says so is the migration itself, unless it waits for that.
-    says = problem.message.meaning if problem.phrase.meaning else "the migrations of its database have not run"
+    summary = problem.message.meaning if problem.phrase.meaning else "the migrations of its database have not run"
     unfinished = (name_of(job) for job in case.listed("jobs.batch") if not status_of(job).get("succeeded"))
     if job := next(
         (name for name in unfinished if re.search("migrat|schema|upgrade|flyway|liquibase|alembic", name)), ""
@@ -291,10 +290,10 @@ def migration_pending(case: Case) -> Hypothesis | None:
             f"See why Job/{job} does not complete, and correct that",
             (case.show_logs(f"job/{job}", all_containers=True),),
         )
-        found = from_log(problem, f"{says}; Job/{job} has not completed", advice)
+        found = from_log(problem, f"{summary}; Job/{job} has not completed", advice)
         return found and replace(found, objects=(*found.objects, f"Job/{job}"), suspect=case.ref_to("Job", job))
     exact = problem.advice("Run the migrations of this version before its pods start", risk="copy the database first")
-    return from_log(problem, says, advice_with_rollback(case, exact.title, problem.log_command, risk=exact.risk))
+    return from_log(problem, summary, advice_with_rollback(case, exact.title, problem.log_command, risk=exact.risk))
 
 
 @cause("A database lost its data with its pod", "run", needs=("pods", "services"))
@@ -317,15 +316,15 @@ def _began_empty(server: Case, problem: LoggedProblem) -> Hypothesis | None:
         if made is None or began is None or began - made < 10 * MINUTE or not kept:
             continue
         if any((created_at(p.pod) or began) < began for p in client.pods):
-            says = f"{server.label} keeps its data in {kept}: its new pod began empty {server.age(began)} ago"
+            summary = f"{server.label} keeps its data in {kept}: its new pod began empty {server.age(began)} ago"
             advice = Fix(
                 f"Restore a backup, or run the migrations of {client.name}. Then keep the data of {server.name} on a PersistentVolumeClaim",
                 (server.show_logs(pod.name),),
                 f"each new pod of {server.name} is empty again until then",
             )
-            assessment = problem.assess_complaint().suggests(says, pod.label, began)
+            assessment = problem.assess_complaint().suggests(summary, pod.label, began)
             return assessment.finding(
-                f"{says}, and {client.label} misses what it had there", advice, [server, pod, client], since=began
+                f"{summary}, and {client.label} misses what it had there", advice, [server, pod, client], since=began
             )
     return None
 

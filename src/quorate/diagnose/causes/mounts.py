@@ -35,13 +35,13 @@ def mount_path_wrong(case: Case) -> Hypothesis | None:
     """A directory is mounted where a file belongs, or the reverse: a subPath is missing, or is no key of its ConfigMap."""
     for pod in case.in_stage("crashing", "failed", "init", "config", "unready"):
         # Older runtimes quote each other, with a backslash more each time.
-        said = f"{pod.message}\n{pod.exit.message if pod.exit else ''}".replace("\\", "")
+        message = f"{pod.message}\n{pod.exit.message if pod.exit else ''}".replace("\\", "")
         if case.was_replaced(pod):
             continue
         pods = [p for p in case.unhealthy_pods if p.container == pod.container]
-        if found := _unknown_sub_path(case, pod, said, Assessment(*pods, case)):
+        if found := _unknown_sub_path(case, pod, message, Assessment(*pods, case)):
             return found
-        if refused := _REFUSED.search(said):
+        if refused := _REFUSED.search(message):
             do = f"To put a single file at {refused[1]}, name its key in subPath of the volumeMount. Otherwise mount the volume at a directory"
             sentence = f"{names(pods)} cannot start: a volume is mounted at {refused[1]}, and one of the two is a file, the other a directory"
             return (
@@ -52,7 +52,7 @@ def mount_path_wrong(case: Case) -> Hypothesis | None:
     return None
 
 
-def _unknown_sub_path(case: Case, pod: PodState, said: str, assessment: Assessment) -> Hypothesis | None:
+def _unknown_sub_path(case: Case, pod: PodState, message: str, assessment: Assessment) -> Hypothesis | None:
     """Find a subPath for which the kubelet has made an empty directory, if the runtime or the program complains of its place."""
     volumes = {volume["name"]: volume for volume in pod.spec.get("volumes") or ()}
     for mount in pod.container_spec().get("volumeMounts") or ():
@@ -61,7 +61,7 @@ def _unknown_sub_path(case: Case, pod: PodState, said: str, assessment: Assessme
         if not files or any(f"{file}/".startswith(f"{part}/") for file in files):
             continue
         errors = (w.text for w in reversed(case.log_of(pod)) if w.level in ("error", "fatal") or "directory" in w.text)
-        if complaint := next((text for text in (said, *errors) if path in text), ""):
+        if complaint := next((text for text in (message, *errors) if path in text), ""):
             why = f"subPath {part} of its mount at {path} is no key of {source_of(volume)}, which has {', '.join(files[:5])}"
             right = next(iter([f for f in files if path.endswith(f"/{f}")] or nearest(part, files, 1) or files))
             mounts = [{"mountPath": path, "subPath": right}]
@@ -87,7 +87,9 @@ def file_too_open(case: Case) -> Hypothesis | None:
     if problem is None or not problem.volume_at(file := problem.named("file")):
         return None  # It belongs to the image.
     group = _security(problem).get("fsGroup")
-    says = f"{file} is open to others than its user" if group is None else f"fsGroup {group} opens {file} to that group"
+    summary = (
+        f"{file} is open to others than its user" if group is None else f"fsGroup {group} opens {file} to that group"
+    )
     # The pod has the volume of its service account's token, but the template does not.
     mounts = [m for m in problem.spec["volumeMounts"] if not m["name"].startswith("kube-api-access-")]
     container = {key: problem.spec[key] for key in ("image", "securityContext") if problem.spec.get(key)}
@@ -101,7 +103,7 @@ def file_too_open(case: Case) -> Hypothesis | None:
         advice = Fix(
             f"Let an init container copy {file} to an emptyDir, with its own user as owner and mode 0400, and use the copy"
         )
-    return from_log(problem, f"{says}, and container {problem.container} refuses that", advice)
+    return from_log(problem, f"{summary}, and container {problem.container} refuses that", advice)
 
 
 @cause("The container's root file system is read-only", "run")
@@ -130,8 +132,8 @@ def read_only_root(case: Case) -> Hypothesis | None:
         (*steps, problem.log_command),
         "an emptyDir hides what the image has there, and is lost with the pod",
     )
-    says = f"container {problem.container} writes to {file or 'its own file system'}, and readOnlyRootFilesystem forbids that"
-    return from_log(problem, says, advice)
+    summary = f"container {problem.container} writes to {file or 'its own file system'}, and readOnlyRootFilesystem forbids that"
+    return from_log(problem, summary, advice)
 
 
 def _read_only_mount(problem: LoggedProblem, path: str, volume: Obj) -> Hypothesis | None:
@@ -167,7 +169,7 @@ def volume_permission(case: Case) -> Hypothesis | None:
     # Clients of the Kubernetes API call its 403 "Permission denied", too.
     if not (place.mount or may_be_volume) or (not file and logged(case, "forbidden")):
         return None
-    says = (
+    summary = (
         problem.message.meaning if problem.phrase.meaning else f"container {problem.container} may not use its volume"
     )
     change = next((c for c in latest_changes(case) if c.what.endswith("runAsUser") and c.old and c.new), None)
@@ -175,10 +177,10 @@ def volume_permission(case: Case) -> Hypothesis | None:
         do = f"Let it run as user {change.old} again, or give the data to user {change.new} first (chown)"
         advice = advice_with_rollback(case, do, problem.log_command, risk="the data is whole: do not delete the claim")
         found = from_log(
-            problem, f"since runAsUser was changed from {change.old} to {change.new}, {says}", advice, case.label
+            problem, f"since runAsUser was changed from {change.old} to {change.new}, {summary}", advice, case.label
         )
         return found and replace(found, depth="origin")
-    return from_log(problem, says, _save_first(problem, place) or _grant_access(problem, place))
+    return from_log(problem, summary, _save_first(problem, place) or _grant_access(problem, place))
 
 
 def _grant_access(problem: LoggedProblem, place: Place) -> Fix:

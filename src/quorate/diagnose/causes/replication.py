@@ -39,7 +39,7 @@ def bootstrap_deadlock(case: Case) -> Hypothesis | None:
     if first.stage != "crashing" and not (first.stage == "unready" and case.is_late(first)):
         return None
     peer = re.compile(rf"\b(?:{'|'.join(map(re.escape, case.missing))})\b")
-    said = [
+    messages = [
         m.text
         for m in messages_of(case.evidence, first.pod, first.container)
         if (m.kind in ("no-leader", "refused", "unresolved") and peer.search(m.text))
@@ -47,7 +47,7 @@ def bootstrap_deadlock(case: Case) -> Hypothesis | None:
         or (m.kind == "no-leader" and not m.phrase.routine and runs_one_of(first.container_spec(), m.phrase.servers))
     ]
     is_configured = peer.search(str(case.pod_spec.get("containers")))
-    if not (said or is_configured) or (fix := misconfigurations.bootstrap_deadlock(case.scope, case.obj)) is None:
+    if not (messages or is_configured) or (fix := misconfigurations.bootstrap_deadlock(case.scope, case.obj)) is None:
         return None
     sentence = f"{first.name} waits for {', '.join(case.missing[:2])}, which {case.label} creates only once {first.name} is ready"
     assessment = Assessment(first, case).suggests(
@@ -55,10 +55,12 @@ def bootstrap_deadlock(case: Case) -> Hypothesis | None:
         f"{case.label} spec.podManagementPolicy",
         first.since,
     )
-    if said:
-        assessment.proves(f"its log says: {said[-1]}", f"log of {first.label}")
+    if messages:
+        assessment.proves(f"its log says: {messages[-1]}", f"log of {first.label}")
     risk = "podManagementPolicy is immutable, so the StatefulSet is deleted and created again; its pods and claims stay"
-    return assessment.finding(sentence, as_advice(fix, risk="; ".join(filter(None, (risk, fix.risk)))))
+    advice = as_advice(fix, risk="; ".join(filter(None, (risk, fix.risk))))
+    # That the names of its peers are not resolved follows from it.
+    return assessment.finding(sentence, advice, depth="reason" if logged(case, "unresolved") else None)
 
 
 @cause("The cluster needs a manual bootstrap", "run")

@@ -47,7 +47,7 @@ class Row(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     title: str = ""
     phase: Phase = "start"
     depth: Depth = "reason"
-    says: str = ""
+    summary: str = ""
     do: str = ""
     risk: str = ""
     show: tuple[str, ...] = ()
@@ -70,7 +70,7 @@ def _detect(id: str, rule: Rule, case: Case) -> Hypothesis | None:
         return None
     path, link = broken[0]
     row, values = ROWS[link.row or id], _values(path, link)
-    sentence, title = (row.says or ROWS[id].says).format_map(values), row.title
+    sentence, title = (row.summary or ROWS[id].summary).format_map(values), row.title
     shown = (Command.from_template(template).filled({k: v for k, v in values.items() if v}) for template in row.show)
     advice = link.advice or Fix(row.do.format_map(values), (*shown, *link.steps), row.risk.format_map(values))
     if link.message and (meaning := case.meaning_of(link.message)):

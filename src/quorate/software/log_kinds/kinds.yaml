@@ -193,7 +193,7 @@ old-data:
     Go back to an image of the version that wrote the data. Then update as the software requires it, with its upgrade
     program, version by version, or with a dump that the new version reads
   risk: >-
-    the data is whole: do not delete the claim, and copy the volume before an upgrade
+    the data is whole: do not delete the PVC, and copy the volume before an upgrade
 corrupt:
   meaning: the data is corrupt
   advice: >-
@@ -351,7 +351,7 @@ archive:
   meaning: WAL archiving or backups fail, so the log fills the volume and backups have a gap
   advice: >-
     Let it write to its archive again: correct the access, address or command that the message is about. The log is then
-    removed by itself. Expand the claim if the database needs room before that
+    removed by itself. Expand the PVC if the database needs room before that
   risk: >-
     delete no files in pg_wal, and do not switch archiving off: the database or its backups would be lost
 other-cluster:
@@ -359,13 +359,13 @@ other-cluster:
   advice: >-
     Give it the id that its data has
   risk: >-
-    the data is whole: do not delete the claim, or its file of ids
+    the data is whole: do not delete the PVC, or its file of ids
 fixed-layout:
   meaning: its data layout does not match the configured number of members, drives or tokens
   advice: >-
     Go back to the number for which the data is laid out
   risk: >-
-    the data is whole: do not delete the claim
+    the data is whole: do not delete the PVC
 other-release:
   meaning: client and server versions are incompatible
   about: call
