@@ -213,7 +213,10 @@ def autoscalers_conflict(case: Case) -> Hypothesis | None:
     is_ambiguous = reason == "AmbiguousSelector"
     if len(same) < 2 and is_ambiguous:
         advice = Fix("Keep one autoscaler for these pods, or give each workload labels of its own", (case.show("hpa"),))
-        return assessment.finding(f"autoscaler {case.name} does not scale: {message}", advice)
+        # The controller writes them as "{web shop}", or "shop/web".
+        named = {a or b for a, b in re.findall(r"\{(\S+) \S+\}|/([\w.-]+)", message.partition("HPAs:")[2])}
+        both = " and ".join(sorted({case.name, *named}))
+        return assessment.finding(f"autoscalers {both} find the same pods, so neither scales", advice)
     if len(same) < 2:
         return _vertical(case)
     both, newest = " and ".join(map(name_of, same)), max(same, key=lambda a: (created_at(a), name_of(a)))
@@ -327,12 +330,12 @@ def switched_off(case: Case) -> Hypothesis | None:
     off = [s for s in case.settings if s.value.lower() in ("false", "off", "no")] if case.in_stage("ready") else []
     for pod in case.in_stage("ready")[:2] if off else ():
         # Less than three times it is what programs say of themselves when they start.
-        said = [
+        matches = [
             m for c in pod.containers for line in case.log_of(pod, c["name"])[-24:] if (m := _OFF.search(line.text))
         ]
-        found = [s for s in off if sum(m[1].lower() in s.key.lower() for m in said) >= 3]
+        found = [s for s in off if sum(m[1].lower() in s.key.lower() for m in matches) >= 3]
         if len(found) == 1:
-            setting, line = found[0], said[-1].string[:300]
+            setting, line = found[0], matches[-1].string[:300]
             assessment = Assessment(setting.holder, case, pod).suggests(line, f"log of {pod.label}")
             sentence = (
                 f"{pod.name} refuses what {setting.key} switches off ({setting.where} is {setting.value}): {line}"

@@ -199,12 +199,14 @@ def namespace_stuck(case: Case) -> Hypothesis | None:
             ending = Assessment().proves(sentence, f"{label_of(pod)} metadata.deletionTimestamp")
             return ending.finding(sentence, Fix("Wait"), title="A namespace is being deleted", severity="progress")
     waited = case.now - since if since is not None and not case.evidence.text else LONG_HOOK
-    said = {c["type"]: str(c.get("message")) for c in case.status.get("conditions") or () if c.get("status") == "True"}
+    conditions = {
+        c["type"]: str(c.get("message")) for c in case.status.get("conditions") or () if c.get("status") == "True"
+    }
     if waited < MINUTE:
         return None
-    if found := _failure(case, said, "Discovery", "GroupVersionParsing") or _finalizers(case, said):
+    if found := _failure(case, conditions, "Discovery", "GroupVersionParsing") or _finalizers(case, conditions):
         return found
-    if (found := _failure(case, said, "Content")) or case.status.get("conditions") or waited < 5 * MINUTE:
+    if (found := _failure(case, conditions, "Content")) or case.status.get("conditions") or waited < 5 * MINUTE:
         return found
     advice = Fix(
         "Its conditions name what keeps it. If it has none, see whether the controller manager works", (show,), RISK
@@ -213,9 +215,9 @@ def namespace_stuck(case: Case) -> Hypothesis | None:
     return assessment.finding(f"{case.label} is being deleted, and still there", advice)
 
 
-def _failure(case: Case, said: dict[str, str], *steps: str) -> Hypothesis | None:
+def _failure(case: Case, conditions: dict[str, str], *steps: str) -> Hypothesis | None:
     """The namespace controller states what it cannot list or delete. That names an API group or a webhook."""
-    message = next(filter(None, (said.get(f"NamespaceDeletion{step}Failure") for step in steps)), "")
+    message = next(filter(None, (conditions.get(f"NamespaceDeletion{step}Failure") for step in steps)), "")
     if not message:
         return None
     assessment = Assessment().proves(message, f"{case.label} status.conditions", deleted_at(case.obj))
@@ -238,10 +240,10 @@ def _failure(case: Case, said: dict[str, str], *steps: str) -> Hypothesis | None
     return assessment.finding(f"{case.label} is not deleted: {message}", advice, [*hooks, case])
 
 
-def _finalizers(case: Case, said: dict[str, str]) -> Hypothesis | None:
+def _finalizers(case: Case, conditions: dict[str, str]) -> Hypothesis | None:
     """Find the finalizer of what is left in the namespace, or else of the namespace itself."""
     inside = (o for resource in [*case.evidence.objects.resources()] for o in case.evidence.list(resource, case.name))
-    held, message = [o for o in inside if is_terminating(o)], said.get("NamespaceFinalizersRemaining", "")
+    held, message = [o for o in inside if is_terminating(o)], conditions.get("NamespaceFinalizersRemaining", "")
     of_content = [*_IN_INSTANCES.findall(message), *(f for obj in held for f in finalizers_of(obj))]
     own = [f for f in (*(case.spec.get("finalizers") or ()), *finalizers_of(case.obj)) if f != "kubernetes"]
     if not (finalizer := next(iter(of_content or own), "")):
