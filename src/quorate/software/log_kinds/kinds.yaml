@@ -204,7 +204,7 @@ corrupt:
 disk-full:
   meaning: no space left on device
   advice: >-
-    Give it a claim, or a larger one, where it writes, or free space with the means of the application
+    Give it a PVC, or a larger one, where it writes, or free space with the means of the application
   risk: >-
     delete none of its files by hand
 disk-fails:
