@@ -3,6 +3,7 @@
 `NAME.json` says what to ask (`target`), which causes may stand first (`accepted`, empty if nothing is wrong), and which
 object is at fault (`object`); `alerts` fire at that time; `consequences` are causes that must be found as such.
 With `unknown`, no cause may be claimed, and the answer must show these words of the deciding evidence.
+Names with `lab-` or `real-` were recorded with real kubelets and databases on Kubernetes 1.34.3.
 `NAME.tar.xz` is the dump. `python tools/pack_case.py` makes both.
 """
 

@@ -120,7 +120,7 @@ def _detect(case: Case) -> Hypothesis | None:
     }
     if case.name not in causes:
         return None
-    found = Assessment().supports(0.9, "it was seen")
+    found = Assessment().proves("it was seen")
     return found.finding(f"{case.name} does not work", caused_by=causes[case.name])
 
 
@@ -130,8 +130,8 @@ def test_the_cause_stands_above_its_consequences(evidence: Evidence, monkeypatch
             f"{name}-fails",
             f"{name} fails",
             (),
-            frozenset(),
-            True,
+            "run",
+            "reason",
             lambda case: _detect(case) if case.name == name else None,
         )
 
@@ -167,15 +167,15 @@ def test_two_objects_that_blame_each_other(evidence: Evidence, monkeypatch: pyte
 
     def detect(case: Case) -> Hypothesis | None:
         other = {"web": "caller", "caller": "web"}.get(case.name)
-        found = Assessment().supports(0.9, "it was seen")
+        found = Assessment().proves("it was seen")
         return found.finding("s", caused_by=ObjectRef("Deployment", "shop", other)) if other else None
 
     def detect_crash(case: Case) -> Hypothesis | None:
-        return Assessment().supports(0.7, "it was seen").finding("s") if case.name == "web" else None
+        return Assessment().suggests("it was seen").finding("s") if case.name == "web" else None
 
     causes = (
-        Cause("other-fails", "t", (), frozenset(), True, detect),
-        Cause("crash", "t", (), frozenset(), True, detect_crash),
+        Cause("other-fails", "t", (), "run", "reason", detect),
+        Cause("crash", "t", (), "run", "reason", detect_crash),
     )
     monkeypatch.setattr(detection, "load", lambda: causes[:1])
     assert not any(d.findings for d in diagnose_evidence(evidence, DiagnosisRequest(namespace="shop")).diagnoses)

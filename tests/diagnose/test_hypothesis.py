@@ -27,19 +27,19 @@ WEB: Obj = {"apiVersion": "v1", "kind": "Service", "metadata": {"name": "web", "
 
 def test_objects_become_labels_each_once() -> None:
     objects = [WEB, None, ObjectRef("Node", "", "a"), "Service/web"]
-    found = Assessment("Pod/web-0").supports(0.5, "seen").finding("It fails", Fix("Wait"), objects)
+    found = Assessment("Pod/web-0").suggests("seen").finding("It fails", Fix("Wait"), objects)
     assert found is not None and found.objects == ("Service/web", "Node/a")
 
 
 def test_a_finding_is_about_the_objects_of_its_assessment() -> None:
-    found = Assessment("Pod/web-0").supports(0.5, "seen").finding("It fails")
+    found = Assessment("Pod/web-0").suggests("seen").finding("It fails")
     assert found is not None and found.objects == ("Pod/web-0",)
 
 
 def test_a_cause_adds_its_id_its_title_and_the_diagnosed_object() -> None:
     @cause("It does not answer")
     def service_silent(case: Case) -> Hypothesis | None:
-        return Assessment().supports(0.5, "seen").finding("It fails")
+        return Assessment().suggests("seen").finding("It fails")
 
     found = service_silent.detect(Case(Evidence.of_lists({}, 0), WEB))
     assert found is not None

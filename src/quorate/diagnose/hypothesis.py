@@ -238,10 +238,6 @@ class Assessment:
     def notes(self, seen: Seen, where: str = "", at: Instant | None = None) -> "Assessment":
         return self.add(Strength.NOTE, seen, where, at)
 
-    def supports(self, weight: float, seen: Seen, where: str = "", at: Instant | None = None) -> "Assessment":
-        """Round a weight to a strength, for the causes that still compute one."""
-        return self.add(Strength((weight >= 0.5) + (weight >= 0.8)), seen, where, at)
-
     def contradicts(self, text: str, where: str = "", at: Instant | None = None) -> "Assessment":
         self.contradicting.append(EvidenceItem(text, where, at))
         return self

@@ -1,11 +1,21 @@
 """A ready pod is judged by the course of its log, in words that no phrase knows."""
 
+import json
 from collections.abc import Sequence
 from pathlib import Path
 
 import pytest
 from tests.diagnose.small_cluster import Cluster, runs
 
+from quorate.diagnose.case import Case
+from quorate.diagnose.logs.problems import logged_problems
+from quorate.diagnose.logs.trouble import lasting_errors
+from quorate.diagnose.target import workloads
+from quorate.kube.times import parse_time
+from quorate.sources.dump.reader import Dump
+
+CASES = Path(__file__).parents[1] / "cases"
+HEALTHY = sorted((*CASES.glob("ok-lab-*.json"), *CASES.glob("ok-real-*.json")))
 GOOD, BAD = "INFO parcel {} sorted", "ERROR parcel {} is stranded at gate Q"
 REFUSED = "ERROR parcel {}: dial tcp 10.9.9.9:5432: connect: connection refused"
 
@@ -67,3 +77,13 @@ def test_an_error_counts_while_it_goes_on(tmp_path: Path, lines: list[str], caus
 )
 def test_requests_are_slow_compared_with_earlier_ones(tmp_path: Path, line: str, times: list[int], cause: str) -> None:
     assert cause_of(tmp_path, [line.format(took) for took in times]) == cause
+
+
+@pytest.mark.parametrize("path", HEALTHY, ids=lambda path: path.stem)
+def test_no_line_of_a_healthy_database_is_blamed(path: Path) -> None:
+    """These were recorded under real kubelets, with failovers, restarts and the mistakes of clients in their logs."""
+    evidence = Dump([path.with_suffix(".tar.xz")], parse_time(json.loads(path.read_text())["now"])).evidence()
+    cases = [Case(evidence, workload) for workload in workloads(evidence)]
+    assert any(case.log_of(pod, c["name"]) for case in cases for pod in case.pods for c in pod.containers)
+    assert not [found.text for case in cases for found in logged_problems(case)]
+    assert not [error.text for case in cases for error in lasting_errors(case) if error.stops_work]

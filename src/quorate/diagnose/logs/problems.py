@@ -7,11 +7,10 @@ from itertools import takewhile
 
 from quorate.diagnose.case import Case, clause, names, per_case
 from quorate.diagnose.compare import usual_patterns
-from quorate.diagnose.hypothesis import Assessment, Hypothesis
+from quorate.diagnose.hypothesis import Assessment, Hypothesis, Strength
 from quorate.diagnose.logs.messages import deciding_line
 from quorate.diagnose.logs.patterns import is_among
 from quorate.diagnose.network.calls import configured_calls, is_outside
-from quorate.diagnose.network.complaints import logs_were_read
 from quorate.diagnose.pods.crashes import describe_exit, restarted_by_probe
 from quorate.diagnose.pods.files import mount_at
 from quorate.diagnose.pods.probes import fails_by_itself
@@ -248,11 +247,9 @@ class LoggedProblem:
     def assess(self) -> Assessment:
         """Return the evidence that every logged problem has."""
         pod, message = self.first, self.message
-        weight = READY if pod.stage == "ready" else DECIDES if self.decides else EARLIER
-        if weight == EARLIER and _is_overruled(self.case, self):
-            weight = OVERRULED
-        out = Assessment(*self.pods, self.case).supports(
-            weight, f"its log says: {self._quoted}", self.where, message.since
+        strength = Strength.PROOF if self.decides and pod.stage != "ready" else Strength.INDICATION
+        out = Assessment(*self.pods, self.case).add(
+            strength, f"its log says: {self._quoted}", self.where, message.since
         )
         if pod.stage in ("crashing", "failed", "init"):
             ended = (
@@ -269,7 +266,7 @@ class LoggedProblem:
 
     def assess_complaint(self) -> Assessment:
         """Return the evidence that the log of a client gives about its server."""
-        return Assessment().supports(READY, f"{self.first.name} says: {self._quoted}", self.where, self.message.since)
+        return Assessment().suggests(f"{self.first.name} says: {self._quoted}", self.where, self.message.since)
 
     def title(self, title: str = "") -> str:
         """Return the meaning that the phrase has for exactly this message as a title, or else this one."""
@@ -316,12 +313,6 @@ def failing_without_reason(case: Case) -> list[PodState]:
     pods = [p for p in case.in_stage("crashing", "failed", "unready", "init") if not case.was_replaced(p)]
     late = [p for p in pods if p.exit is not None or case.is_late(p)]
     return [] if not late or case.server_fixed or logged_problems(case) else late
-
-
-def misses_no_name(case: Case) -> bool:
-    """Whether all its pods serve, and their logs, which were read, ask for no name that cannot be resolved."""
-    serves = not case.unhealthy_pods and not case.missing_count
-    return serves and logs_were_read(case.evidence, case.obj) and logged(case, "unresolved") is None
 
 
 @per_case
@@ -442,19 +433,6 @@ def _is_of_the_start(pod: PodState, message: LogMessage, now: Instant) -> bool:
     if message.at is None or pod.since is None:
         return False
     return message.at < pod.since or (message.at <= pod.since + START and now - message.at >= SILENCE)
-
-
-DECIDES, EARLIER, READY, OVERRULED = 0.85, 0.5, 0.7, 0.35
-"""How much a message tells alone: the one that decides, an earlier one, one of a ready pod, and an earlier one that any program may
-say before certain software says what is wrong."""
-
-
-def _is_overruled(case: Case, problem: LoggedProblem) -> bool:
-    """Whether a file that is missing or closed is named before certain software says what is wrong: scripts try many."""
-    phrase, last = problem.phrase, logged_problems(case)[0]
-    is_vague = phrase.software == GENERAL and not phrase.meaning
-    is_file = problem.kind in ("missing-file", "not-permitted")
-    return is_vague and is_file and last.decides and last.message.phrase.software != GENERAL
 
 
 # Clients of the Kubernetes API that find no token of a service account, and say only that they have no configuration.
