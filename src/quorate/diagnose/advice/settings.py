@@ -48,16 +48,6 @@ def patch_config_map(namespace: str, name: str, key: str, value: str) -> Patch:
     return Patch(ObjectRef("ConfigMap", namespace, name), {"data": {key: value}}, "strategic")
 
 
-def set_value(case: Case, setting: Setting, value: str) -> Fix:
-    """Advise to give a setting of the workload another value, which is no secret."""
-    summary, (kind, _, name) = f"Set {setting.where} to {value}", setting.holder.partition("/")
-    if kind == "ConfigMap" and setting.key.endswith(setting.place):
-        return Fix(summary, (patch_config_map(case.namespace, name, setting.place, value),))
-    if setting.container and case.kind in WORKLOADS:
-        return Fix(summary, (set_env(case.obj, setting.container, {setting.key: value}),))
-    return Fix(summary)
-
-
 def _corrected(text: str, old: str, new: str) -> str:
     if _is_scheme(text, old, new):
         return text.replace(f"{old}://", f"{new}://", 1)

@@ -3,7 +3,7 @@
 import re
 from dataclasses import dataclass, replace
 
-from quorate.diagnose.advice.settings import correct_setting, set_value
+from quorate.diagnose.advice.settings import correct_setting
 from quorate.diagnose.advice.steps import doubled_size, expansion
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.causes import CALLERS, cause
@@ -169,7 +169,7 @@ def layout_fixed(case: Case) -> Hypothesis | None:
         [s for s in case.settings if s.value == given],
     )
     if len(settings) == 1:
-        advice = replace(set_value(case, settings[0], stored), risk=RISKS[problem.kind])
+        advice = replace(correct_setting(case, settings[0], given, stored), risk=RISKS[problem.kind])
         return from_log(problem, f"{summary} by {settings[0].where}", advice, settings[0].holder)
     return from_log(problem, summary)
 

@@ -18,10 +18,6 @@ from quorate.model.fix import Action, Create, Delete, Evict, ObjectRef, Patch, W
 from quorate.sources.cluster.connection import RequestError
 from quorate.sources.cluster.writer import ClusterWriter
 
-# The plan of --fix: the actions of a fix, each with what must hold when it is sent.
-#
-# No step deletes without a grace period, removes a finalizer, or deletes a PVC unless the user asks: see `forbidden_reason`.
-
 
 class RemedyError(Exception):
     """The remedy does not apply here. The message has a line for each reason. Nothing has been changed."""
@@ -54,13 +50,12 @@ class PlanStep:
 
 @dataclass(frozen=True, slots=True)
 class Plan:
-    """A planned fix. `facts` are shown before the user agrees. `needs_yes`: the prompt is not enough, the user must give --yes."""
+    """A planned fix. `facts` are shown before the user agrees."""
 
     summary: str
     steps: tuple[PlanStep, ...]
     risks: tuple[str, ...] = ()
     facts: tuple[str, ...] = ()
-    needs_yes: bool = False
     remedy: str = ""
 
     @classmethod
@@ -69,25 +64,16 @@ class Plan:
         return cls(summary, (PlanStep(summary, action, expected),), risks)
 
 
-# Actions that no remedy may execute. Every step is checked before it is sent.
-
-
-CLAIM_REMEDY = "remove-claim"
-"""The only remedy that may delete a PVC. The user has to name it and to give --yes."""
-
-
-def forbidden_reason(remedy: str, action: Action) -> str | None:
+def forbidden_reason(action: Action) -> str | None:
     """Return why the action is never done automatically; None if it is allowed."""
     match action:
         case Patch(ref, body, "merge" | "json" as type):
             if any(map(_touches_finalizers, body)) if type == "json" else "finalizers" in metadata_of(body):
                 return f"the finalizers of {ref.argument} protect against data loss"
         case Delete(ref):
-            if ref.resource == VOLUMES:
+            if ref.resource in (CLAIMS, VOLUMES):
                 return f"{ref.argument} may be the only copy of its data"
-            if ref.resource == CLAIMS and remedy != CLAIM_REMEDY:
-                return f"{ref.argument} may be the only copy of its data: only {CLAIM_REMEDY} deletes a PVC, and only with --yes"
-            if ref.resource not in (CLAIMS, "pods") and not action.orphan:
+            if ref.resource != "pods" and not action.orphan:
                 return f"deleting {ref.argument} would delete its pods with it"
         case Create(ref, obj):
             if metadata_of(obj).get("ownerReferences"):
@@ -109,13 +95,9 @@ SERVER_FIELDS = ("managedFields", "resourceVersion", "generation", "uid", "creat
 
 def diff(old: Obj | None, new: Obj | None) -> str:
     """Return the diff; "" without changes. A deleted object takes one line."""
-    if old is None and new is None:
-        return ""
-    obj = new or old or {}
-    label = ObjectRef.of(obj).argument
+    label = ObjectRef.of(new or old or {}).argument
     if new is None:
-        uid = (old or {}).get("metadata", {}).get("uid")
-        return f"- {label} (uid {uid})\n"
+        return f"- {label} (uid {metadata_of(old or {}).get('uid')})\n"
     lines = unified_diff(_lines(old), _lines(new), f"{label} before", f"{label} after", n=2, lineterm="")
     return "\n".join(lines) + ("\n" if old != new else "")
 
@@ -231,7 +213,7 @@ def preview(fix: Plan, writer: ClusterWriter) -> list[StepResult]:
     deleted: set[ObjectRef] = set()
     for step in fix.steps:
         try:
-            out.append(StepResult(step, "would", _dry_run(fix, step, writer, deleted)))
+            out.append(StepResult(step, "would", _dry_run(step, writer, deleted)))
         except (StepError, RequestError) as error:
             out.append(StepResult(step, "failed", message=str(error)))
         if isinstance(step.action, Delete):
@@ -239,7 +221,7 @@ def preview(fix: Plan, writer: ClusterWriter) -> list[StepResult]:
     return out
 
 
-def _dry_run(fix: Plan, step: PlanStep, writer: ClusterWriter, deleted: set[ObjectRef]) -> str:
+def _dry_run(step: PlanStep, writer: ClusterWriter, deleted: set[ObjectRef]) -> str:
     action = step.action
     if isinstance(action, Wait):
         return ""
@@ -251,7 +233,7 @@ def _dry_run(fix: Plan, step: PlanStep, writer: ClusterWriter, deleted: set[Obje
             if error.code != 409:
                 raise
         return diff(step.expected or writer.read(action.ref), action.obj)
-    old = _current_object(fix, step, writer, step.expected)
+    old = _current_object(step, writer, step.expected)
     if not step.wait_for_budget:
         _check_disruption(step, writer)
     uid, version = _preconditions(step, old)
@@ -268,7 +250,7 @@ def execute(
     latest: dict[ObjectRef, Obj] = {}
     for number, step in enumerate(fix.steps):
         try:
-            result = StepResult(step, "done", _execute_step(fix, step, writer, until, latest))
+            result = StepResult(step, "done", _execute_step(step, writer, until, latest))
         except (StepError, RequestError) as error:
             result = StepResult(step, "failed", message=str(error), maybe_done=isinstance(error, UnansweredError))
         except KeyboardInterrupt:
@@ -282,24 +264,21 @@ def execute(
     return out
 
 
-def _execute_step(
-    fix: Plan, step: PlanStep, writer: ClusterWriter, until: Instant, latest: dict[ObjectRef, Obj]
-) -> str:
+def _execute_step(step: PlanStep, writer: ClusterWriter, until: Instant, latest: dict[ObjectRef, Obj]) -> str:
     action = step.action
     if isinstance(action, Wait):
         _wait_for(action, writer, until)
         return ""
     if isinstance(action, Create):
-        reason = forbidden_reason(fix.remedy, action)
-        if reason is not None:
+        if reason := forbidden_reason(action):
             raise StepError(reason)
         return diff(None, writer.send(action, "", "", False))
     # Compare with what this fix has written itself.
     expected = latest.get(action.ref, step.expected)
     for attempt in range(MAX_PATCH_TRIES):
-        old = _current_object(fix, step, writer, expected)
+        old = _current_object(step, writer, expected)
         if not _wait_until_allowed(step, writer, old, until):
-            old = _current_object(fix, step, writer, expected)
+            old = _current_object(step, writer, expected)
         uid, version = _preconditions(step, old)
         try:
             new = _send_with_retry(step, writer, uid, version, until)
@@ -314,9 +293,9 @@ def _execute_step(
     raise StepError(f"{action.ref.argument} keeps changing")
 
 
-def _current_object(fix: Plan, step: PlanStep, writer: ClusterWriter, expected: Obj | None) -> Obj:
+def _current_object(step: PlanStep, writer: ClusterWriter, expected: Obj | None) -> Obj:
     """Return the present object. Raises StepError if it has changed since the diagnosis or the step no longer applies."""
-    reason = forbidden_reason(fix.remedy, step.action)
+    reason = forbidden_reason(step.action)
     if reason is not None:
         raise StepError(f"never done automatically: {reason}")
     obj = writer.read(step.action.ref)

@@ -26,7 +26,7 @@ class FixPrinter:
     def agree(self, result: FixResult) -> bool:
         self._show(*_plan(result))
         self._plan_printed = True
-        if not self._asks_user or (result.fix is not None and result.fix.needs_yes):
+        if not self._asks_user:
             return True
         return output.confirm(f"Apply these changes to {self._where}?", err=self._err)
 
@@ -123,13 +123,7 @@ def _result_data(result: FixResult) -> Data:
 
 
 def _plan_data(fix: Plan) -> Data:
-    return {
-        "remedy": fix.remedy,
-        "title": fix.summary,
-        "risks": list(fix.risks),
-        "notes": list(fix.facts),
-        "needsYes": fix.needs_yes,
-    }
+    return {"remedy": fix.remedy, "title": fix.summary, "risks": list(fix.risks), "notes": list(fix.facts)}
 
 
 def _step_data(result: StepResult) -> Data:
