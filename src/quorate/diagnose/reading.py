@@ -402,6 +402,7 @@ def _culprits(progress: Progress) -> Iterator[Request]:
     """The logs of what is blamed or suspected so far, and what its state calls for."""
     others = [other for case in progress.troubled for other in (*culprits_of(case), *_servers(case, named=True))]
     yield from _logs(others)
+    yield from further_requests(other for other in others if other.missing_count or other.in_stage("unscheduled"))
     if any(case.kind not in KINDS for case in progress.troubled):
         yield OPERATORS
     for other in others:

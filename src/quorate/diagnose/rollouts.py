@@ -98,7 +98,12 @@ def revision_before_trouble(case: Case) -> Revision | None:
     # A pod of the old revision would read a changed ConfigMap, too; and may not know data that a Job has partly migrated.
     if reason_against_update(case) or not latest_changes(case):
         return None
-    return None if preparing_job(case.evidence, case.obj, created_at(present.obj)) else last_healthy(case)
+    if preparing_job(case.evidence, case.obj, created_at(present.obj)):
+        return None
+    # A Deployment that may have all pods unavailable stays Available, so nothing tells whether its old revision served.
+    is_mute = not (case.ready or case.claims) and (condition(case.obj, "Available") or {}).get("status") == "True"
+    before = [r for r in case.revisions if r.number == present.number - 1 and is_mute and case.kind == "Deployment"]
+    return last_healthy(case) or next(iter(before), None)
 
 
 def undo_patch(case: Case, to: Revision) -> Patch:

@@ -18,7 +18,7 @@ CASES = Path(__file__).parents[1] / "cases"
         ("port-taken-java", "kubectl set env deployment/signet -n chancery -c wax SERVER_PORT=9091"),
         ("log-too-many-connections", "kubectl set env deployment/booth -n tollgate -c app DB_POOL=3"),
         ("database-set-read-only", "| kubectl replace -f -"),
-        ("cookie-opened-by-fsgroup", '{"securityContext":{"fsGroup":null},"initContainers":'),
+        ("cookie-opened-by-fsgroup", '"command":["chmod","go-rwx","/var/lib/rabbitmq/.erlang.cookie"]'),
         (
             "share-driver-not-on-new-pool",
             'csi-smb-node -n kube-system -p \'{"spec":{"template":{"spec":{"nodeSelector":{"pool":null}}}}}',
@@ -117,7 +117,7 @@ def test_a_setting_that_an_operator_passes_on_is_patched_in_its_custom_resource(
     assert f"kubectl patch ledger.db.example.com/main -n books --type=json -p '{patch}'" in commands
 
 
-def test_a_vertical_autoscaler_gets_larger_requests_as_its_minimum(tmp_path: Path) -> None:
+def test_a_vertical_autoscaler_is_changed_instead_of_the_requests(tmp_path: Path) -> None:
     memory = {"memory": "256Mi"}
     template = {"nodeName": "n1", "containers": [{"name": "a", "resources": {"limits": memory, "requests": memory}}]}
     scaler = {
@@ -130,6 +130,6 @@ def test_a_vertical_autoscaler_gets_larger_requests_as_its_minimum(tmp_path: Pat
     waiting = {"waiting": {"reason": "CrashLoopBackOff"}}
     container = {"name": "a", "ready": False, "restartCount": 9, "state": waiting, "lastState": killed}
     status = {"phase": "Running", "containerStatuses": [container]}
-    policy = '{"containerPolicies":[{"containerName":"a","minAllowed":{"memory":"512Mi"}}]}'
     commands = _advised(tmp_path, NODE, scaler, template=template, status=status)
-    assert any(f'"resourcePolicy":{policy}' in c for c in commands), commands
+    assert any("kubectl edit verticalpodautoscaler" in c for c in commands), commands
+    assert not any("set resources" in c for c in commands)

@@ -58,7 +58,6 @@ BY_COMMANDS = (
     "service-selector-mismatch.service_mismatch",
     "budget-blocks.budget",
     "budgets-overlap.budget_of_a_namespace",
-    "insufficient-memory.memory",
     "taints-untolerated.taints",
     "storage-class-unset.class_unset",
     "storage-class-missing.second_template",

@@ -80,8 +80,9 @@ def _dry_run(cluster: "ClusterClient", actions: Sequence[Action]) -> FixCheck:
 
     sent = 0
     for number, action in enumerate(actions):
-        is_plain = isinstance(action, Patch) and not (action.recreate or action.subresource or action.type == "text")
-        if not isinstance(action, Patch | Create) or not (is_plain or isinstance(action, Create)):
+        if not isinstance(action, Patch | Create) or action.recreate:
+            continue
+        if isinstance(action, Patch) and (action.subresource or action.type == "text"):
             continue
         try:
             live_writer(cluster).send(action, "", "", dry_run=True)

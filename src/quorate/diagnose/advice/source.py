@@ -6,23 +6,19 @@ from dataclasses import dataclass, replace
 from functools import reduce
 from typing import Any, cast
 
-from quorate.diagnose.advice.steps import changed_container, is_complete
+from quorate.diagnose.advice.steps import changed_container, edit_by_hand, is_complete
 from quorate.diagnose.case import Case
 from quorate.diagnose.cluster.autoscaling import vertical_autoscaler
 from quorate.diagnose.hypothesis import Hypothesis
-from quorate.diagnose.network.settings import pod_spec
-from quorate.diagnose.workload import container_named
 from quorate.kube import Obj
 from quorate.kube.api_resources import by_resource
-from quorate.kube.objects import containers_in, controller_of, label_of, name_of, non_null, resources_of
+from quorate.kube.objects import controller_of, label_of, name_of, non_null
 from quorate.kube.pod import node_of
-from quorate.kube.quantity import compare
 from quorate.kube.regexes import lazy_regex
-from quorate.model.command import VALUE, command, get, has_placeholder
+from quorate.model.command import VALUE, command, get
 from quorate.model.evidence import Evidence
 from quorate.model.external_owners import helm_release, owner_of_object
 from quorate.model.fix import (
-    ALL_CONTAINERS,
     Delete,
     Manual,
     ObjectRef,
@@ -177,10 +173,10 @@ def advise_at_source(case: Case, finding: Hypothesis) -> Hypothesis:
         # An operator that makes pods itself writes their specs, too.
         is_written = obj is not None and (obj["kind"] not in LIVE or changes_template(step))
         source = _source(case, obj, finding.cause, step) if obj is not None and is_written else None
-        container = changed_container(step)
-        requests = value_at(container, ("resources", "requests"))
-        if obj is not None and requests and (scaler := vertical_autoscaler(case.evidence, obj)) is not None:
-            source = _bounds(scaler, obj, container["name"], requests)
+        has_requests = value_at(changed_container(step), ("resources", "requests"))
+        if obj is not None and has_requests and (scaler := vertical_autoscaler(case.evidence, obj)) is not None:
+            sentence = "writes the requests of its pods: set minAllowed or maxAllowed in its resourcePolicy, not requests in the template"
+            source = Source(f"{label_of(scaler)} {sentence}", (edit_by_hand(ObjectRef.of(scaler)),), label_of(scaler))
         if source is None:
             commands.append(step)
         elif source not in sources:
@@ -225,33 +221,13 @@ def _source(case: Case, obj: Obj, cause: str, step: Step | None = None) -> Sourc
     )
 
 
-def _bounds(autoscaler: Obj, workload: Obj, name: str, requests: Obj) -> Source:
-    """Return where requests are changed that a VerticalPodAutoscaler writes: it gets the new ones as a bound."""
-    meta = autoscaler["metadata"]
-    label = f"VerticalPodAutoscaler/{meta['name']}"
-    name = "*" if name == ALL_CONTAINERS else name
-    container = container_named(containers_in(pod_spec(workload)), name)
-    present = resources_of(container, "requests")
-    new = {resource: amount for resource, amount in requests.items() if not has_placeholder(amount)}
-    bound = "maxAllowed" if any(k in present and compare(v, present[k]) < 0 for k, v in new.items()) else "minAllowed"
-    policies = (autoscaler["spec"].get("resourcePolicy") or {}).get("containerPolicies") or []
-    own: Obj = next((p for p in policies if p.get("containerName") == name), {"containerName": name})
-    own = {**own, bound: {**(own.get(bound) or {}), **new}}
-    changed = [*(p for p in policies if p.get("containerName") != name), own]
-    patch = {"spec": {"resourcePolicy": {"containerPolicies": changed}}}
-    sentence = (
-        f"{label} writes the requests of its pods: set {bound} in its resourcePolicy, not requests in the template"
-    )
-    return Source(sentence, (Patch(ObjectRef.of(autoscaler), patch),), label)
-
-
 def _advised(finding: Hypothesis, sources: list[Source], commands: list[Step]) -> Hypothesis:
     sentences = [finding.advice.title.rstrip("."), *(s.sentence for s in sources)]
     advice = replace(
         finding.advice, title=readable(". ".join(filter(None, sentences))), steps=tuple(dict.fromkeys(commands))
     )
-    if sources:  # They would take back the amounts that --fix writes into the template.
-        remedies = (replace(r, to_set=None) if r.name == "resources" else r for r in advice.remedies)
-        advice = replace(advice, remedies=tuple(remedies))
+    # They would take back the amounts that --fix writes into the template.
+    remedies = (replace(r, to_set=None) if r.name == "resources" else r for r in advice.remedies)
+    advice = replace(advice, remedies=tuple(remedies))
     labels = [s.label for s in sources if s.label]
     return replace(finding, advice=advice, objects=tuple(dict.fromkeys((*finding.objects, *labels))))

@@ -3,6 +3,7 @@
 import re
 from dataclasses import replace
 
+from quorate.diagnose.advice.settings import correct_setting
 from quorate.diagnose.case import Case
 from quorate.diagnose.causes import CALLERS, cause
 from quorate.diagnose.cluster.rbac import access_fault, grant_advice, refused_access
@@ -234,7 +235,9 @@ def _unlike_its_server(fault: Fault, server: Case, secret: ConfigReference | Non
     client, user, created = fault.client, fault.problem.named("user"), setting_named(server, _USER)
     if user and created is not None and all(s.value != user for s in server.settings):
         because = f"{shown(created)}, not {user}"
-        return fault.finding(because=because) if nearest(user, [created.value], 1) else None
+        given = [s for s in client.settings if s.value == user or f"//{user}:" in s.value]
+        fix = correct_setting(client, given[0], user, created.value) if len(given) == 1 else None
+        return fault.finding("", fix, because=because) if nearest(user, [created.value], 1) else None
     if secret is not None:
         return _of_another_server(fault, server, secret)
     ours, theirs = _plain_passwords(client), _plain_passwords(server)

@@ -31,7 +31,7 @@ from quorate.kube.clock import MINUTE, SECOND
 from quorate.kube.objects import containers_in, controller_of, name_of, status_of, uid_of
 from quorate.kube.pod import claim_names
 from quorate.kube.regexes import lazy_regex
-from quorate.model.fix import Fix, Patch, scale, set_env
+from quorate.model.fix import Fix, Patch, Step, Wait, scale, set_env
 from quorate.model.logs.lines import lasting_lines
 from quorate.model.logs.messages import messages_of
 from quorate.model.wording import plural
@@ -79,11 +79,20 @@ def connections_exhausted(case: Case) -> Hypothesis | None:
     limit, pods = _number(fault.setting), sum(c.desired for c, _ in callers)
     share = max(1, int(limit * _SHARED) // max(1, pods))
     steps = [
-        set_env(c.obj, pool.container, {pool.key: str(share)})
+        step
         for c, pool in callers
         if limit and pool is not None and pool.container and _number(pool) > share
+        for step in _smaller_pool(c, pool, share, limit)
     ]
     return fault.finding(f"{fault.what}{_demand(callers)}", fault.fix(*steps), [fault.server, *(c for c, _ in callers)])
+
+
+def _smaller_pool(caller: Case, pool: Setting, size: int, limit: int) -> list[Step]:
+    """A rollout ends old pods only when new ones are ready, and those get no connection while the old ones hold all."""
+    change, fit = set_env(caller.obj, pool.container, {pool.key: str(size)}), (limit - size) // _number(pool)
+    if caller.kind != "Deployment" or not caller.unhealthy_pods or not 0 < fit < caller.desired:
+        return [change]
+    return [scale(caller.ref, fit), change, Wait(caller.ref, "rolled-out"), scale(caller.ref, caller.desired)]
 
 
 def _callers(server: Case) -> list[tuple[Case, Setting | None]]:

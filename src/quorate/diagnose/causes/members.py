@@ -11,6 +11,7 @@ from quorate.diagnose.causes import Cause
 from quorate.diagnose.hypothesis import Assessment, Depth, Hypothesis, Severity, Strength
 from quorate.diagnose.members import group_of, members_away, problems_of
 from quorate.kube import go_yaml
+from quorate.kube.objects import name_of
 from quorate.model.command import quorate
 from quorate.model.fix import Fix, ObjectRef, scale
 from quorate.model.status.group import TITLES, ProblemId
@@ -66,6 +67,10 @@ def _detect(id: ProblemId, entry: Entry, case: Case) -> Hypothesis | None:
         sentence += f". {stopped.label}, which runs the same server, is scaled to 0"
         advice = Fix(f"Scale {stopped.label} up again. {entry.do}", (scale(stopped, 1), *steps), entry.risk)
         assessment.objects = (stopped, *assessment.objects)
+    if id == "member-missing" and (before := _replicas_by_claims(case)) > case.desired:
+        advice = Fix(
+            f"Its PVCs show that it had {before} replicas. {entry.do}", (scale(case.ref, before), *steps), entry.risk
+        )
     return assessment.finding(
         sentence,
         advice,
@@ -76,6 +81,14 @@ def _detect(id: ProblemId, entry: Entry, case: Case) -> Hypothesis | None:
         waits_for=[*(f"Pod/{name}" for name in away), case.label] if follows else (),
         suspect=next(elsewhere, None) if follows else None,
     )
+
+
+def _replicas_by_claims(case: Case) -> int:
+    """Return how many replicas in a row still have their data."""
+    templates, count = [name_of(t) for t in case.spec.get("volumeClaimTemplates") or ()], case.desired
+    while templates and all(case.claim_named(f"{t}-{case.name}-{case.start + count}") for t in templates):
+        count += 1
+    return count
 
 
 def _scaled_to_zero(case: Case) -> ObjectRef | None:

@@ -199,7 +199,9 @@ def _enlarge(fault: Fault, server: Case) -> list[Step]:
     if _DISK.search(fault.problem.text):
         return [step for c in server.claims for step in expansion(c, server.class_named(storage_class_name(c)))]
     limit, container = fault.setting, next(iter(containers_in(server.pod_spec)), {})
-    if limit is None or not (size := _SIZE.fullmatch(limit.value)):
+    # With a procedure of its own, such as an alarm to clear, a restart does not end it. Without a volume it loses the data.
+    is_enough = not fault.problem.phrase.advice and (server.claims or server.kind != "StatefulSet")
+    if limit is None or not is_enough or not (size := _SIZE.fullmatch(limit.value)):
         return []
     written = next(s for s in server.settings if s.where == limit.where and limit.value in s.value)
     steps = [*correct_setting(server, written, limit.value, f"{2 * int(size[1])}{size[2]}{size[3]}").steps]

@@ -9,7 +9,7 @@ from quorate.checks.resources import CLAIMS, VOLUMES
 from quorate.kube import Obj, go_yaml
 from quorate.kube.budgets import BUDGETS
 from quorate.kube.clock import SECOND, Duration, Instant
-from quorate.kube.objects import generation_of, metadata_of, spec_of, status_of, without
+from quorate.kube.objects import generation_of, metadata_of, spec_of, status_of, uid_of, without
 from quorate.kube.pod import is_ready, is_terminating
 from quorate.kube.times import human_duration
 from quorate.model.disruption import WITH_PODS, gate
@@ -50,12 +50,11 @@ class PlanStep:
 
 @dataclass(frozen=True, slots=True)
 class Plan:
-    """A planned fix. `facts` are shown before the user agrees."""
+    """A planned fix. Its risks are shown before the user agrees."""
 
     summary: str
     steps: tuple[PlanStep, ...]
     risks: tuple[str, ...] = ()
-    facts: tuple[str, ...] = ()
     remedy: str = ""
 
     @classmethod
@@ -107,10 +106,7 @@ def _lines(obj: Obj | None) -> list[str]:
         return []
     meta = without(obj["metadata"], *SERVER_FIELDS)
     annotations = {k: v for k, v in (meta.get("annotations") or {}).items() if "last-applied-configuration" not in k}
-    if annotations:
-        meta["annotations"] = annotations
-    else:
-        meta.pop("annotations", None)
+    meta = {**meta, "annotations": annotations} if annotations else without(meta, "annotations")
     shown = {**without(obj, "metadata", "status"), "metadata": meta}
     return go_yaml.dump(shown, sort_keys=True, width=1000).splitlines()
 
@@ -141,23 +137,15 @@ def find_drift(old: Obj, new: Obj | None) -> str | None:
     return None
 
 
-# The conditions that a fix can wait for.
-
-
 def is_met(wait: Wait, obj: Obj | None) -> bool:
-    """Whether the condition is met. `now` is the present object, or None."""
+    """Whether the condition is met. `obj` is the present object, or None."""
     match wait.until:
         case "gone":
             return obj is None or obj["metadata"].get("uid") != wait.uid
         case "observed":
-            if obj is None:
-                return False
-            observed = status_of(obj).get("observedGeneration") or 0
-            return int(observed) >= int(generation_of(obj))
+            return obj is not None and int(status_of(obj).get("observedGeneration") or 0) >= int(generation_of(obj))
         case "replaced":
-            if obj is None or obj["metadata"].get("uid") == wait.uid:
-                return False
-            return is_ready(obj) and not is_terminating(obj)
+            return obj is not None and uid_of(obj) != wait.uid and is_ready(obj) and not is_terminating(obj)
         case "ready" | "rolled-out":
             raise NotImplementedError(f"no remedy waits until a workload is {wait.until}")
         case _:
@@ -382,8 +370,6 @@ def _wait_for(action: Wait, writer: ClusterWriter, until: Instant) -> None:
             )
         writer.wait(POLL_INTERVAL)
 
-
-# The result of --fix.
 
 FixState = Literal["needless", "refused", "planned", "declined", "failed", "partly", "done", "fixed"]
 """needless: nothing is wrong. refused: nothing was done, see the message. planned: --dry-run. declined: the user said no.

@@ -32,7 +32,7 @@ from quorate.model.evidence import ListRequest
 from quorate.model.external_owners import managed_fields_of
 from quorate.model.fix import Create, Delete, Evict, ObjectRef, Patch, Remedy, Wait, cordon, scale
 from quorate.model.pod_state import PodState
-from quorate.model.wording import plural, verb
+from quorate.model.wording import verb
 
 
 @dataclass(frozen=True, slots=True)
@@ -533,14 +533,9 @@ def _plan_quota(context: RemedyContext) -> Plan:
     raised = {k: v for k, v in limits.items() if compare(v, hard[k]) > 0}
     if not raised:
         raise RemedyError(f"quota {name} has room for the missing pods of {case.resource}: raising it would not help")
-    used = status_of(quota).get("used") or {}
     summary = f"raise quota {name}: " + ", ".join(f"{k} from {hard[k]} to {v}" for k, v in sorted(raised.items()))
-    step = PlanStep(summary, Patch(ObjectRef.of(quota), {"spec": {"hard": raised}}), quota)
-    facts = tuple(
-        f"{k}: {used.get(k, '?')} of {hard[k]} used, {plural(case.missing_count, 'pod')} of {case.resource} missing"
-        for k in sorted(raised)
-    )
-    return Plan(summary, (step,), ("a quota may be there to protect other tenants: ask its owner",), facts)
+    change = Patch(ObjectRef.of(quota), {"spec": {"hard": raised}})
+    return Plan.of(summary, change, quota, "a quota may be there to protect other tenants: ask its owner")
 
 
 def _needed(case: Case, quota: Obj, missing: str) -> dict[str, str]:

@@ -296,8 +296,7 @@ def fix(
     finding = diagnosis.first
     if not request.remedy and diagnosis.verdict in ("healthy", "progressing"):
         return replace(result, state="needless", after=diagnosis.verdict)
-    if finding is not None:
-        result = replace(result, cause=finding.cause)
+    result = replace(result, cause=finding.cause if finding else "")
     try:
         plan = plan_fix(before.evidence, diagnosis, target.writer, request.remedy, request.values, about)
     except (RemedyError, RequestError) as error:
@@ -368,9 +367,6 @@ def _wait_until_healthy(
         elif found and target.writer.now - since >= SETTLING_TIME:
             return last
         target.writer.wait(DIAGNOSE_INTERVAL)
-
-
-# The clusters that a fix can work on: a live one, and a simulated one in this process.
 
 
 def live_target(cluster: ClusterClient) -> FixTarget:

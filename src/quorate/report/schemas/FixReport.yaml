@@ -21,7 +21,6 @@ properties:
             remedy: {type: string, description: As --remedy takes it.}
             title: {type: string, description: What it does.}
             risks: {ref: strings, description: "What it costs, or what to check first."}
-            notes: {ref: strings, description: Facts to know before agreeing.}
         steps:
           description: In order.
           items:

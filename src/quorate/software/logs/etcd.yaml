@@ -67,6 +67,7 @@ phrases:
   over: 'alarm disarmed|disarm'
   meaning: 'its database has reached its quota, so it takes no writes'
   advice: 'Compact its history and defragment each member, one after the other. Then raise the quota if it is too small, and disarm the alarm (etcdctl alarm disarm)'
+  risk: 'a member does not answer while it is defragmented; a restart does not clear the alarm'
   examples: 'alarm raised: NOSPACE'
 - kind: not-a-member
   pattern: "bad member ID arg|Member ID wasn't properly stored"
