@@ -55,12 +55,15 @@ def test_a_required_list_ends_the_reading() -> None:
         read(cluster([], pods=FORBIDDEN), [ListRequest("pods", required=True)], "shop")
 
 
-def test_a_log_is_cut_although_the_kubelet_ignores_the_limit() -> None:
+LOG = ("shop", "db-0", "db", False)
+
+
+def _read_log(body: bytes) -> Evidence:
     class Talkative(BaseHTTPRequestHandler):
         def do_GET(self) -> None:
             self.send_response(200)
             self.end_headers()
-            self.wfile.write(b"x" * (LOG_BYTES + 1000))
+            self.wfile.write(body)
 
         def log_message(self, *_: Any) -> None: ...
 
@@ -68,7 +71,16 @@ def test_a_log_is_cut_although_the_kubelet_ignores_the_limit() -> None:
         serving = threading.Thread(target=server.handle_request)
         serving.start()
         connection = ApiConnection(f"http://127.0.0.1:{server.server_port}", Credentials(Credential))
-        evidence = read(ClusterClient(connection, "prod", "shop"), [key := ("shop", "db-0", "db", False)])
+        evidence = read(ClusterClient(connection, "prod", "shop"), [LOG])
         serving.join()
-    assert evidence.logs.get(key) == ["x" * LOG_BYTES]
+    return evidence
+
+
+def test_a_log_may_be_empty() -> None:
+    assert _read_log(b"").logs.get(LOG) == []
+
+
+def test_a_log_is_cut_although_the_kubelet_ignores_the_limit() -> None:
+    evidence = _read_log(b"x" * (LOG_BYTES + 1000))
+    assert evidence.logs.get(LOG) == ["x" * LOG_BYTES]
     assert evidence.remarks == ("the last lines of the log of db-0 are cut after 32 KB",)

@@ -10,7 +10,7 @@ from quorate.diagnose.causes.data import Place, from_log, place_of
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.logs.problems import LoggedProblem, logged
 from quorate.diagnose.pods.files import files_in, source_of
-from quorate.diagnose.rollouts import advice_with_rollback, latest_changes
+from quorate.diagnose.rollouts import advice_with_rollback, latest_changes, revision_before_trouble
 from quorate.diagnose.storage import VolumePath
 from quorate.kube import Obj
 from quorate.kube.objects import WORKLOADS
@@ -123,7 +123,8 @@ def read_only_root(case: Case) -> Hypothesis | None:
     folder = dirname(file) if file.count("/") > 1 else file
     name = re.sub(r"[^a-z0-9]+", "-", folder.lower()).strip("-")[:50]
     steps: tuple[Patch, ...] = ()
-    if name and case.kind in WORKLOADS:
+    # Only the first directory is known, so a rollback is the surer way.
+    if name and case.kind in WORKLOADS and revision_before_trouble(case) is None:
         containers = [{"name": problem.container, "volumeMounts": [{"name": name, "mountPath": folder}]}]
         key = "initContainers" if problem.first.init else "containers"
         steps = (patch_pod_spec(case.ref, volumes=[{"name": name, "emptyDir": {}}], **{key: containers}),)

@@ -283,14 +283,11 @@ def _execute_step(step: PlanStep, writer: ClusterWriter, until: Instant, latest:
 
 def _current_object(step: PlanStep, writer: ClusterWriter, expected: Obj | None) -> Obj:
     """Return the present object. Raises StepError if it has changed since the diagnosis or the step no longer applies."""
-    reason = forbidden_reason(step.action)
-    if reason is not None:
+    if reason := forbidden_reason(step.action):
         raise StepError(f"never done automatically: {reason}")
     obj = writer.read(step.action.ref)
-    if expected is not None:
-        change = find_drift(expected, obj)
-        if change is not None:
-            raise StepError(change)
+    if expected is not None and (change := find_drift(expected, obj)):
+        raise StepError(change)
     if obj is None:
         raise StepError(f"{step.action.ref.argument} does not exist")
     if step.unready and is_ready(obj):

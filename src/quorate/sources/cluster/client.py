@@ -169,14 +169,14 @@ class ClusterClient:
             raise RequestError("skipped: earlier requests timed out")
         self.requests += 1
         response = self._response(path, headers, max_bytes)
+        body: bytes = response.data or b""  # urllib3 has None for an empty one, such as a log without lines
         if response.status == 200:
-            body: bytes = response.data
             return body
         if response.status == 401:
             raise ClusterError(f"{self.source}: {UNAUTHORIZED}")
-        if response.status == 403 and '"system:anonymous"' in status_message(response.data):
+        if response.status == 403 and '"system:anonymous"' in status_message(body):
             raise ClusterError(f"{self.source}: {ANONYMOUS}")
-        raise read_error(response.status, response.data)
+        raise read_error(response.status, body)
 
     def _response(self, path: str, headers: dict[str, str] | None, max_bytes: int | None) -> Any:
         """Raises RequestError if the server does not respond, and ClusterError if it never did."""
