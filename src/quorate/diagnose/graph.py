@@ -15,15 +15,12 @@ from quorate.kube import Obj
 from quorate.kube.claims import storage_class_name
 from quorate.kube.objects import WORKLOADS, created_at, name_of, namespace_of, spec_of, uid_of
 from quorate.kube.pod import claim_names, config_references
-from quorate.kube.regexes import lazy_regex
 from quorate.kube.selectors import of_labels, selector
 from quorate.model.evidence import Evidence, remembered
 from quorate.model.fix import ObjectRef
 
 EdgeKind = Literal["owns", "selects", "mounts", "refers to", "runs on", "calls"]
 MAX_EDGES = 200
-_BUDGET = lazy_regex(r"(?i)\bpdb\b[^/]{0,60}?([\w-]+)/([\w.-]+)")
-"""How Karpenter names the PDB that keeps it from a node."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -125,11 +122,20 @@ def _ref(kind: str | None, namespace: str | None, name: str | None) -> ObjectRef
     return ObjectRef(kind or "", namespace or "", name or "")
 
 
-def backend_names(ingress: Obj) -> Iterator[str]:
-    """Yield the names of the Services that the spec of an Ingress sends to."""
-    paths = [p for r in ingress.get("rules") or () for p in (r.get("http") or {}).get("paths") or ()]
-    for backend in (ingress.get("defaultBackend") or {}, *(p.get("backend") or {} for p in paths)):
-        yield str((backend.get("service") or {}).get("name") or "")
+def backends(spec: Obj) -> Iterator[tuple[str, str, int | str | None]]:
+    """Yield the Services to which an Ingress sends: the path of the field, the name, and the port."""
+    found = [("/spec/defaultBackend", spec.get("defaultBackend"))]
+    for i, rule in enumerate(spec.get("rules") or ()):
+        paths = enumerate((rule.get("http") or {}).get("paths") or ())
+        found += [(f"/spec/rules/{i}/http/paths/{j}/backend", path.get("backend")) for j, path in paths]
+    for place, backend in found:
+        if service := (backend or {}).get("service"):
+            port = service.get("port") or {}
+            yield place, str(service.get("name")), port.get("name") or port.get("number")
+
+
+def backend_names(ingress: Obj) -> list[str]:
+    return [name for _, name, _ in backends(ingress)]
 
 
 def concerned_objects(evidence: Evidence, obj: Obj) -> list[Obj]:
@@ -149,9 +155,7 @@ def _concerned(evidence: Evidence, obj: Obj) -> Iterable[Obj]:
         case "CronJob":
             return sorted(evidence.owned("jobs.batch", obj), key=created_at)[-1:]
         case "Node":
-            named = [m for e in evidence.events_of(obj, "DisruptionBlocked") for m in _BUDGET.findall(e.message)]
-            budgets = filter(None, (evidence.get("poddisruptionbudgets.policy", *place) for place in named))
-            return unique((*(workload_of(evidence, p) for p in pods_on(evidence, name_of(obj))), *budgets))
+            return unique(workload_of(evidence, p) for p in pods_on(evidence, name_of(obj)))
         case "PersistentVolume":
             ref = spec_of(obj).get("claimRef") or {}
             claim = evidence.get("persistentvolumeclaims", ref.get("namespace") or "", ref.get("name") or "")

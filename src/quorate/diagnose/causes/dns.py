@@ -1,22 +1,13 @@
 """Causes for which a DNS lookup fails."""
 
 import re
-from dataclasses import replace
 
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.causes import cause
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.logs.problems import LoggedProblem, logged, logged_problems
 from quorate.diagnose.network.calls import pods_behind, service_named, workloads_that_call
-from quorate.diagnose.network.dns import (
-    BETWEEN_NODES,
-    DNS_PODS,
-    NO_ANSWER,
-    Reason,
-    of_resolver,
-    reason_of,
-    unready_member,
-)
+from quorate.diagnose.network.dns import BETWEEN_NODES, DNS_PODS, NO_ANSWER, Reason, of_resolver, reason_of
 from quorate.diagnose.network.routes import failing_silently
 from quorate.diagnose.network.settings import addresses_in
 from quorate.diagnose.network.walk import broken_link
@@ -25,28 +16,12 @@ from quorate.diagnose.workload import desired_pods
 from quorate.kube.objects import name_of, status_of
 from quorate.kube.pod import is_ready
 from quorate.kube.selectors import of_labels
-from quorate.model.command import command, get, kubectl, placeholder
-from quorate.model.events import BYPASSED, NO_DNS_ANSWER, ONE_NODE
-from quorate.model.fix import Fix, Manual, ObjectRef, replace_field, scale
+from quorate.model.command import kubectl, placeholder
+from quorate.model.events import BYPASSED, ONE_NODE
+from quorate.model.fix import Fix, ObjectRef, replace_field, scale
 from quorate.model.pod_state import state_of
 
 SYSTEM, LABELS = "kube-system", {"k8s-app": "kube-dns"}
-
-
-@cause("The kubelet has no cluster DNS configured", "run", needs=("events", "pods"))
-def cluster_dns_unset(case: Case) -> Hypothesis | None:
-    """The kubelet of a node has no address of the cluster's DNS, so pods there ask the DNS of the node, which knows no Services."""
-    for pod in case.pods:
-        for event in case.events_of(pod.pod, "MissingClusterDNS")[-1:]:
-            node = pod.node or "its node"
-            sentence = f"the kubelet of {node} has no clusterDNS, so {pod.name} asks the DNS of the node: names of Services have no address there, others have"
-            advice = Fix(
-                "Set clusterDNS in /var/lib/kubelet/config.yaml of the node to the address of the Service kube-dns, and clusterDomain to cluster.local. "
-                "Restart the kubelet, then let the pods of that node be created again",
-                (get("service", "kube-dns", n=SYSTEM), get(raw=f"/api/v1/nodes/{node}/proxy/configz")),
-            )
-            return Assessment(f"Node/{node}", pod).proves(event, pod.label).finding(sentence, advice)
-    return None
 
 
 @cause("Cluster DNS is not ready", "run", "origin", needs=("pods", "deployments", "services"))
@@ -131,19 +106,11 @@ def _host_and_reason(case: Case, problem: LoggedProblem) -> tuple[str, Reason | 
 
 def _unknown(case: Case, problem: LoggedProblem, host: str) -> Reason:
     """Return what the message says by itself, and how to find out more."""
-    is_silent, pod = NO_ANSWER.search(problem.text), problem.first.name
+    is_silent, setting = NO_ANSWER.search(problem.text), case.setting_with(host) if host else None
     if is_silent and (server := re.search(r"(?:\bon |->)\[?([\da-f.:]+?)\]?:53\b", problem.text)):
         text = f"the DNS server {server[1]} does not answer, so this is not about the name"
         return Reason(text, BETWEEN_NODES, title="The cluster's DNS does not answer")
-    if not is_silent and (member := unready_member(case, host)) is not None:
-        return member
-    ask = kubectl("debug", pod, n=case.namespace, it=True, image="busybox").running(
-        "nslookup", host or placeholder("name")
-    )
-    place, setting = (
-        service_named(case.evidence, host, case.namespace) if host else None,
-        case.setting_with(host or "\0"),
-    )
+    debug = kubectl("debug", problem.first.name, n=case.namespace, it=True, image="busybox")
     summary = "Ask the DNS for it from a pod, and see the log of CoreDNS"
     if is_silent or not host:
         text = (
@@ -151,62 +118,32 @@ def _unknown(case: Case, problem: LoggedProblem, host: str) -> Reason:
         )
     elif case.service_of_host(host) is not None:
         text = "the Service exists, so the pod does not ask the cluster's DNS, or that fails"
-    elif place is not None:
-        text = f"the DNS knows no such name, so there is probably no Service {place[1]} in its namespace"
-        summary, ask = (
-            "See how the Service is called and in which namespace it is, and correct the address",
-            get("services", A=True),
-        )
+    elif member := re.fullmatch(r"([\w-]+-\d+)\.([a-z][\w-]*)(?:\.[\w-]+\.svc.*)?", host):
+        text = f"the name of the pod {member[1]} exists only while that is ready, and only with the right namespace and domain"
+        summary = f"See why {member[1]} is not ready. If the members have to find each other first, set publishNotReadyAddresses in the Service"
     else:
-        at = f" ({setting.where})" if setting is not None else ""
-        text, summary = (
-            f"no DNS server has an address for this name outside of the cluster{at}",
-            f"Check the name where it is configured{at}",
+        place, at = service_named(case.evidence, host, case.namespace), f" ({setting.where})" if setting else ""
+        text = (
+            f"there is probably no Service {place[1]}{at}"
+            if place
+            else f"no DNS server has an address for this name outside of the cluster{at}"
         )
-    return Reason(text, problem.advice(summary, ask), title=problem.title())
+        summary = f"Check the name where it is configured{at}"
+    advice = problem.advice(summary, debug.running("nslookup", host or placeholder("name")))
+    return Reason(text, advice, title=problem.title())
 
 
 def _by_lookups(case: Case) -> Hypothesis | None:
     """Judge the lookups in a pasted text, which show where the cluster's DNS answers and where it does not."""
     if (event := case.last_event(BYPASSED, ONE_NODE)) is None:
         return None
-    advice = BETWEEN_NODES
-    if event.reason == ONE_NODE and event.message.startswith(NO_DNS_ANSWER):
-        title, why = (
-            "Cluster DNS is running but unreachable from pods",
-            "what pods send to those on other nodes gets lost, or kube-proxy does not run on the node of the client",
-        )
-    elif event.reason == ONE_NODE:
-        title, why = (
-            "Cross-node pod networking is broken",
-            "it works, but the network between the nodes does not carry what pods send to those on other nodes",
-        )
-    elif "on the same node" in event.message:
-        title, why = (
-            "Bridged traffic between pods of one node bypasses kube-proxy",
-            "the answer comes back over the bridge, past the rules of the Service, as br_netfilter is not on",
-        )
-        step = command("sudo", "modprobe", "br_netfilter") & command(
-            "sudo", "sysctl", w="net.bridge.bridge-nf-call-iptables=1"
-        )
-        advice = replace(
-            advice,
-            title="On each node load br_netfilter and let it filter, also in /etc/modules-load.d and /etc/sysctl.d",
-            steps=(Manual(step),),
-        )
-    else:
-        title, why = (
-            "A Service's ClusterIP does not route to its pods",
-            "the DNS itself works. The node of the client does not pass on the address of the Service",
-        )
-        steps = kubectl("logs", n=SYSTEM, l="k8s-app=kube-proxy", tail=50), case.show("service,endpoints")
-        advice = replace(
-            advice,
-            title="Look at kube-proxy, or what replaces it, on the node of the client, and whether the Service has endpoints",
-            steps=steps,
-        )
-    return (
-        Assessment()
-        .suggests(event.message, "the lookups in the text")
-        .finding(f"{event.message}: {why}", advice, title=title)
+    why, advice = (
+        "the network between the nodes does not carry what pods send, or kube-proxy does not run",
+        BETWEEN_NODES,
     )
+    if event.reason == BYPASSED:
+        why = "the DNS itself works, but kube-proxy or br_netfilter on the client's node does not pass it on"
+        summary = "Look at both, and whether the Service has endpoints"
+        advice = Fix(summary, (kubectl("logs", n=SYSTEM, l="k8s-app=kube-proxy", tail=50),))
+    seen = Assessment().suggests(event.message, "the lookups in the text")
+    return seen.finding(f"{event.message}: {why}", advice, title="Cluster DNS is running but unreachable from pods")

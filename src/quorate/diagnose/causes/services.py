@@ -42,12 +42,6 @@ def service_selector_too_wide(case: Case) -> Hypothesis | None:
     return broken_link(case, "service-selector-too-wide")
 
 
-@cause("Port names of a Service and its endpoints differ", "run", needs=("services", "endpoints"))
-def endpoints_unfit(case: Case) -> Hypothesis | None:
-    """The endpoints that somebody wrote for a Service without a selector have ports of other names than the Service, so it leads nowhere."""
-    return broken_link(case, "endpoints-unfit")
-
-
 @cause("A Service names a port that no container has", "run", needs=SERVERS)
 def target_port_name_missing(case: Case) -> Hypothesis | None:
     """A Service forwards to a port by a name that no container has, so it has addresses but no port, and no connection gets through."""
@@ -58,12 +52,6 @@ def target_port_name_missing(case: Case) -> Hypothesis | None:
 def service_protocol_wrong(case: Case) -> Hypothesis | None:
     """A Service forwards UDP to a port on which the pods speak TCP, or the other way round."""
     return broken_link(case, "service-protocol-wrong")
-
-
-@cause("A Service's Local traffic policy routes only within a node", "run", needs=SERVERS)
-def traffic_policy_local(case: Case) -> Hypothesis | None:
-    """A Service leads only to pods on the node of its caller (internalTrafficPolicy: Local), and callers run where it has none."""
-    return broken_link(case, "traffic-policy-local")
 
 
 @cause("A Service forwards to a port on which nothing listens", "run", needs=SERVERS)
@@ -77,18 +65,9 @@ def port_unserved(case: Case) -> Hypothesis | None:
     """The pods behind a Service run, but do not serve its port: they run another program, or listen only for themselves."""
     if (event := case.last_event(FORWARD_FAILED)) is None:
         return broken_link(case, "port-unserved")
-    seen = Assessment().proves(
-        f"port-forward reached the pod, and its port {event.message} refused the connection",
-        "the output of the command",
-    )
-    advice = Fix(
-        "Forward to the port on which the program listens, as its log or configuration says. If it is this one, the program is not up yet, or has stopped",
-        (case.show_logs(case.resource),),
-    )
-    where = case.label if case.kind == "Pod" else f"the pod behind {case.label}"
-    return seen.finding(
-        f"nothing listens on port {event.message} in {where}", advice, title="Nothing listens on the port"
-    )
+    sentence = f"nothing listens on port {event.message} in {case.label}: it refuses port-forward"
+    advice = Fix("Forward to the port on which the program listens", (case.show_logs(case.resource),))
+    return Assessment().proves(sentence, "the output of the command").finding(sentence, advice)
 
 
 def _needs_names(case: Case) -> bool:
@@ -128,9 +107,7 @@ def headless_service_missing(case: Case) -> Hypothesis | None:
     advice, objects = as_advice(fix, also=meant, risk="none for running pods"), [case.label, f"Service/{name}"]
     if (full := full_count(case.evidence, case.namespace, "services")) is not None:
         sentence, advice, objects = f"{sentence}, and {full.text}", full.before(advice), [full.label, *objects]
-    assessment = _without_names(
-        case, f"there is no Service {name} in {case.namespace}", f"{case.label} spec.serviceName"
-    )
+    assessment = _without_names(case, f"there is no Service {name}", f"{case.label} spec.serviceName")
     # Members that have found each other lose each other when the next one restarts.
     is_problem = _needs_names(case) or (case.desired > 1 and not case.unhealthy_pods and not case.missing_count)
     return assessment.finding(sentence, advice, objects, severity="problem" if is_problem else "notice")
@@ -155,16 +132,9 @@ def service_not_headless(case: Case) -> Hypothesis | None:
             f"do not delete Service {name}: its address may not come back",
         )
     # Charts do so on purpose for members without data, such as proxies and caches, which nobody calls by name.
-    is_meant = (
-        "helm" in str(case.obj["metadata"]).lower()
-        and not case.spec.get("volumeClaimTemplates")
-        and not case.unhealthy_pods
-    )
+    is_chart = "helm" in str(case.obj["metadata"]).lower()
+    is_meant = is_chart and not case.spec.get("volumeClaimTemplates") and not case.unhealthy_pods
     sentence = f"Service {name} is not headless (clusterIP {ip}): {case.name}-0.{name}.{case.namespace}.svc has no address of its own"
     assessment = _without_names(case, f"Service {name} has the cluster IP {ip}", f"Service/{name} spec.clusterIP")
-    return assessment.finding(
-        sentence,
-        advice,
-        [f"Service/{name}", case],
-        severity="problem" if _needs_names(case) and not is_meant else "notice",
-    )
+    is_problem = _needs_names(case) and not is_meant
+    return assessment.finding(sentence, advice, [service, case], severity="problem" if is_problem else "notice")

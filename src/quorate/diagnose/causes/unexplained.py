@@ -10,7 +10,6 @@ from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.logs.messages import deciding_line, unfinished_work
 from quorate.diagnose.logs.problems import OF_CLIENTS, STILL, LoggedProblem, logged_problems
 from quorate.diagnose.logs.refusals import waiting
-from quorate.diagnose.network.dns import several_unreached
 from quorate.diagnose.network.servers import passes_on, runs, server_of
 from quorate.diagnose.network.settings import setting_in
 from quorate.diagnose.nodes.states import lost_node_in
@@ -179,8 +178,6 @@ def logged_error(case: Case) -> Hypothesis | None:
         return _quoted(case)
     if problem.first.stage == "init" and not (problem.phrase.advice or problem.kind in ADVICE):
         return None  # The finding about the init container quotes the line.
-    if (unreached := several_unreached(case, problem)) is not None:
-        return unreached
     message = problem.message
     is_of_client = problem.kind in OF_CLIENTS or (message.phrase.servers and not runs(case.obj, message.phrase.servers))
     server = server_of(case, message) if is_of_client else None

@@ -271,29 +271,21 @@ def service_named(evidence: Evidence, host: str, namespace: str) -> tuple[str, s
         if evidence.get("services", namespace, labels[1]) is not None:
             return namespace, labels[1]  # a pod of a headless Service
         return (labels[1], labels[0]) if evidence.get("namespaces", "", labels[1]) is not None else None
-    if len(labels) == 3 and evidence.get("services", labels[2], labels[1]) is not None:
-        return labels[2], labels[1]
-    return None
+    return (labels[2], labels[1]) if len(labels) == 3 and evidence.get("services", labels[2], labels[1]) else None
 
 
-_CROSSED_OUT = lazy_regex(r"(?=.*[x*])(?:[x*]{1,3}|\d{1,3})(?:\.(?:[x*]{1,3}|\d{1,3})){3}", re.I)
 CLUSTER = lazy_regex(r"\.(svc|local|internal|cluster|lan)(\.|$)|^[^.]*$", re.I)
 """Names that are of the cluster or of its network."""
 
 
 _WITH_NAMESPACE = lazy_regex(r"[\w-]+\.(?!(?:cloud|online|network|services|example|social)$)[\w-]{6,}")
 """A Service with its namespace, rather than a domain: few end in so long a word."""
-_EXAMPLES = tuple(map(ipaddress.ip_network, ("192.0.2.0/24", "198.51.100.0/24", "203.0.113.0/24", "2001:db8::/32")))
-"""Networks of documentation (RFC 5737 and 3849): who makes a dump anonymous puts them in the place of public addresses."""
 
 
 def is_outside(evidence: Evidence, host: str, namespace: str) -> bool:
-    """Whether a host is neither a Service nor a pod, nor in a private network. An address whose digits were crossed out is not known."""
-    if _CROSSED_OUT.fullmatch(host):
-        return False
+    """Whether a host is neither a Service nor a pod, nor in a private network."""
     try:
-        address = ipaddress.ip_address(host.strip("[]"))
-        return address.is_global or any(address in network for network in _EXAMPLES)
+        return ipaddress.ip_address(host.strip("[]")).is_global
     except ValueError:
         if _WITH_NAMESPACE.fullmatch(host) and not evidence.was_read("namespaces"):
             return False

@@ -8,24 +8,23 @@ from quorate.diagnose.advice.steps import as_advice
 from quorate.diagnose.case import Case
 from quorate.diagnose.cluster.admission import full_count
 from quorate.diagnose.network.calls import SLICES, may_listen
-from quorate.diagnose.network.complaints import complaining_callers
 from quorate.diagnose.network.listening import logged_ports
 from quorate.diagnose.network.names import is_unserved
 from quorate.diagnose.network.ports import SIDE_PORTS, declared_ports, is_headless, port_names, ports_of
 from quorate.diagnose.network.routes import Break, Route
 from quorate.diagnose.network.servers import runs
 from quorate.diagnose.network.settings import pod_spec
-from quorate.diagnose.selection import labels_of_pods, selected_workloads, services_selecting
+from quorate.diagnose.selection import labels_of_pods, selected_workloads
 from quorate.diagnose.target import workloads
 from quorate.diagnose.workload import ROLLED_OUT, desired_pods
 from quorate.kube import Obj
 from quorate.kube.objects import WORKLOADS, containers_in, field_at, label_of, labels_of, name_of
-from quorate.kube.pod import is_ready, node_of
+from quorate.kube.pod import is_ready
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.selectors import of_labels
 from quorate.kube.suggestions import nearest
 from quorate.model.command import NUMBER
-from quorate.model.fix import Fix, ObjectRef, Patch, add_field, replace_field
+from quorate.model.fix import Fix, ObjectRef, Patch, replace_field
 from quorate.model.unknown_fields import NO_ENDPOINTS, is_from_text
 from quorate.software.configuration import image_name
 from quorate.software.servers import at_port
@@ -94,33 +93,13 @@ def no_selector(route: Route) -> Break | None:
     return Break(MISMATCH, f"Service {case.name} leads nowhere: {fact}", fact, f"{case.label} spec.selector", advice)
 
 
-def unfit_endpoints(route: Route) -> Break | None:
-    """The ports of written endpoints belong to those of their Service by name."""
-    case = route.service
-    written = None if case.spec.get("selector") else case.find("endpoints", case.name)
-    wanted = [p.name for p in ports_of(case.obj)]
-    for i, subset in enumerate(written.get("subsets") or () if written and wanted else ()):
-        if (names := [str(p.get("name") or "") for p in subset.get("ports") or ()]) and not {*names} & {*wanted}:
-            has, needs = (f"named {n}" if n else "without a name" for n in (names[0], wanted[0]))
-            fact, ref = (
-                f"the port of its endpoints is {has}, and that of the Service {needs}",
-                case.ref_to("Endpoints", case.name),
-            )
-            advice = Fix("Give both ports the same name", (add_field(ref, f"/subsets/{i}/ports/0/name", wanted[0]),))
-            sentence = (
-                f"Service {case.name} leads nowhere: {fact}. They belong together only if they have the same name"
-            )
-            return Break("endpoints-unfit", sentence, fact, ref.label, advice, (case, ref), certain=True, alone=True)
-    return None
-
-
 def selects_none(route: Route) -> Break | None:
     """The selector misses the pods that the Service is there for, or these do not exist."""
     case, selected = route.service, field_at(route.service.spec, "selector")
     workload = _intended(route) if selected else None
     fix = workload and misconfigurations.service_selector_mismatch(case.scope, case.obj, workload)
     if not workload or not fix:
-        return _nothing_behind(route, workload) if selected and not route.servers and case.was_read("pods") else None
+        return _nothing_behind(route) if selected and not route.servers and case.was_read("pods") else None
     labels, label = labels_of_pods(workload), label_of(workload)
     key = next(k for k, v in selected.items() if labels.get(k) != v)
     selects = "does not select" if workload["kind"] == "Pod" else "selects none of the pods of"
@@ -138,7 +117,7 @@ def selects_none(route: Route) -> Break | None:
     )
 
 
-def _nothing_behind(route: Route, intended: Obj | None) -> Break:
+def _nothing_behind(route: Route) -> Break:
     case, selected = route.service, field_at(route.service.spec, "selector")
     fact = f"it selects {_text(selected)}, and no pod or workload of {case.namespace} has that"
     ingress = "" if any(map(is_from_text, case.listed("pods"))) else route.ingress  # A table hides the labels of pods.
@@ -162,24 +141,11 @@ def _nothing_behind(route: Route, intended: Obj | None) -> Break:
                 "set neither the label nor another selector by hand: clients would write to a member that does not lead",
             )
             sentence = f"no pod is behind Service {case.name}: it selects {_text(roles)}, and no member of {label_of(group)} has that role"
-            title = "No member has the role that a Service selects"
-            return replace(
-                broken, sentence=sentence, advice=advice, objects=(group,), title=title, suspect=ObjectRef.of(group)
-            )
-    if intended is not None:
-        # Its selector has what looks like a role. A single member needs none.
-        lacking = {k: v for k, v in selected.items() if labels_of_pods(intended).get(k) != v}
-        patch = replace_field(case.ref, "/spec/selector", _own_labels(intended))
-        advice = Fix(
-            f"Give the label to the pod that has this role, or let the Service select {label_of(intended)}",
-            (patch,) if desired_pods(intended) == 1 else broken.advice.steps,
-        )
-        sentence = f"Service {case.name} selects none of the pods of {label_of(intended)}: it requires {_text(lacking)}, which they lack"
-        return replace(broken, sentence=sentence, advice=advice, title="", certain=True)
+            title, ref = "No member has the role that a Service selects", ObjectRef.of(group)
+            return replace(broken, sentence=sentence, advice=advice, objects=(group,), title=title, suspect=ref)
     if (full := full_count(case.evidence, case.namespace, "deployments.apps", "count/statefulsets.apps")) is not None:
-        return replace(
-            broken, sentence=f"{broken.sentence}, and {full.text}", advice=full.before(broken.advice), objects=(full,)
-        )
+        sentence = f"{broken.sentence}, and {full.text}"
+        return replace(broken, sentence=sentence, advice=full.before(broken.advice), objects=(full,))
     return broken
 
 
@@ -191,28 +157,21 @@ def selects_others(route: Route) -> Break | None:
     targets = {p.target for p in ports_of(case.obj)}
     serving = [w for w in servers if any(p.number in targets for p in declared_ports(pod_spec(w)))]
     own = next((w for w in servers if name_of(w) == case.name), serving[0] if len(serving) == 1 else None)
-    for other in (w for w in servers if own is not None and not _is_related(w, own)):
-        assert own is not None
-        its_own = [
-            s
-            for s in services_selecting(case.evidence, case.namespace, labels_of_pods(other))
-            if own not in case.servers_of(s)
-        ]
-        if not (its_own and name_of(own) == case.name) and not (own in serving and other not in serving):
+    if own is None:
+        return None
+    for other in (w for w in servers if not _is_related(w, own)):
+        has_its_own = any(own not in case.servers_of(s) for s in case.other(other).services)
+        if not (has_its_own and name_of(own) == case.name) and not (own in serving and other not in serving):
             continue
         selected, right = _text(case.spec["selector"]), _own_labels(own)
-        advice = Fix(
-            f"Let the Service select only the pods of {name_of(own)}",
-            (replace_field(case.ref, "/spec/selector", right),),
-        )
+        patch = replace_field(case.ref, "/spec/selector", right)
+        advice = Fix(f"Let the Service select only the pods of {name_of(own)}", (patch,))
         if of_labels(right).matches(labels_of_pods(other)):
             summary = f"Give the pods of {name_of(other)} other labels than {selected}. If its selector has them, it has to be created again"
             advice = Fix(summary, (case.show(label_of(other).lower(), o="yaml"),))
-        fact = f"{selected} also selects the pods of {name_of(other)}, which {'has a Service of its own' if its_own else 'declares none of its ports'}"
+        fact, where = f"{selected} also selects the pods of {name_of(other)}", f"{case.label} spec.selector"
         sentence = f"Service {case.name} sends a part of its requests to {name_of(other)}: it selects {selected}, which both have"
-        return Break(
-            "service-selector-too-wide", sentence, fact, f"{case.label} spec.selector", advice, certain=True, alone=True
-        )
+        return Break("service-selector-too-wide", sentence, fact, where, advice, certain=True, alone=True)
     return None
 
 
@@ -245,17 +204,14 @@ def target_name_missing(route: Route) -> Break | None:
         return None
     if any(map(is_from_text, route.service.listed("pods"))):
         return None  # kubectl describe does not print the names of ports
-    have, is_side = (
-        f"they have {port_names(declared)}" if declared else "they declare no ports",
-        SIDE_PORTS.search(f"{port.name} {port.target}"),
-    )
-    similar, same = (
-        nearest(port.target, (p.name for p in declared if p.name), 1),
+    have = f"they have {port_names(declared)}" if declared else "they declare no ports"
+    is_side = SIDE_PORTS.search(f"{port.name} {port.target}")
+    similar = nearest(port.target, (p.name for p in declared if p.name), 1)
+    same, only = (
         [p for p in declared if p.number == port.number],
+        declared if len(declared) == 1 and not is_side else [],
     )
-    fitting = (
-        same or [p for p in declared if p.name in similar] or (declared if len(declared) == 1 and not is_side else [])
-    )
+    fitting = same or [p for p in declared if p.name in similar] or only
     fact = f"the port named {port.target}, which no container of its pods has: {have}"
     right = next((p.name or p.number for p in fitting), None)
     broken = _at_port(route, "target-port-name-missing", f"to {fact}", f"it names {fact}", "targetPort", right)
@@ -284,44 +240,11 @@ def protocol_differs(route: Route) -> Break | None:
     if not (lacking := min(spoken - served, default="")):
         return None
     if port.protocol in spoken:
-        if route.failure is None or not route.failure.mentions(lacking.lower()):
-            return None
-        added = {
-            "name": f"{lacking.lower()}-{port.number}",
-            "port": port.number,
-            "targetPort": port.target,
-            "protocol": lacking,
-        }
-        named = add_field(route.service.ref, f"{port.path}/name", port.name or f"{port.protocol.lower()}-{port.number}")
-        advice = Fix(f"Add the same port for {lacking}", (named, add_field(route.service.ref, "/spec/ports/-", added)))
-        what, fact = (
-            f"only over {port.protocol}, and its callers use {lacking}",
-            f"its pods declare it as {lacking}, too",
-        )
-        return replace(_at_port(route, "service-protocol-wrong", what, fact, "protocol", None), advice=advice)
+        return None  # Pods declare both where their callers need one.
     is_known = bool(same) or any(runs(w, tuple(at_port(port.target, unless_speaks="udp"))) for w in route.servers)
     fact = f"its pods listen on {same[0].number} over {lacking}" if same else "its pods and their clients speak TCP"
     broken = _at_port(route, "service-protocol-wrong", f"over {port.protocol}; {fact}", fact, "protocol", lacking)
     return replace(broken, certain=is_known, alone=is_known and not is_chosen)
-
-
-def only_on_its_node(route: Route) -> Break | None:
-    """With internalTrafficPolicy Local it leads nowhere on nodes without one of its pods."""
-    case = route.service
-    if case.spec.get("internalTrafficPolicy") != "Local" or not _forwards(route):
-        return None
-    nodes = {node_of(p) for p in route.pods if is_ready(p)}
-    for workload, complaint in complaining_callers(case.evidence, case.obj) if nodes and "" not in nodes else ():
-        pod = case.other(workload).find("pods", complaint.pod)
-        if pod is not None and node_of(pod) not in ("", *nodes):
-            fact = f"{complaint.pod} calls it from {node_of(pod)}, and its pods run on {', '.join(sorted(nodes)[:3])}"
-            advice = Fix(
-                "Set internalTrafficPolicy to Cluster. If each node is meant to have a server of its own, see why this one has none",
-                (Patch(case.ref, {"spec": {"internalTrafficPolicy": "Cluster"}}),),
-            )
-            sentence = f"Service {case.name} has internalTrafficPolicy Local, so it leads nowhere on nodes without one of its pods: {fact}"
-            return Break("traffic-policy-local", sentence, fact, f"{case.label} spec", advice, certain=True)
-    return None
 
 
 def target_unserved(route: Route) -> Break | None:
@@ -344,41 +267,26 @@ def target_unserved(route: Route) -> Break | None:
         return replace(broken, alone=True, title="A Service forwards to the wrong port of its pods")
     if may_listen(case.evidence, case.obj, port.target):
         return None
-    numbers = {p.number for p in unused} or {
-        n
-        for pod in route.pods[:1]
-        for c in containers_in(pod["spec"])
-        for n in logged_ports(case.evidence, pod, c["name"])
-    } - targets
+    logged = (logged_ports(case.evidence, p, c["name"]) for p in route.pods[:1] for c in containers_in(p["spec"]))
+    numbers = {p.number for p in unused} or {n for found in logged for n in found} - targets
     right = port.number if port.number in numbers else min(numbers) if len(numbers) == 1 else None
     is_refused = route.failure is not None and route.failure.is_exact and route.failure.mentions("refused")
     if not numbers and not (is_refused and any(map(is_ready, route.pods)) and port.target != port.number):
         return None
-    fact = (
-        f"they listen on {' and '.join(map(str, [right] if right else sorted(numbers)))}"
-        if numbers
-        else "they are ready, and refuse it"
-    )
+    listed = " and ".join(map(str, [right] if right else sorted(numbers)))
+    fact = f"they listen on {listed}" if listed else "they are ready, and refuse it"
     what = f"to port {port.target}, on which its pods do not listen: {fact}"
-    # A port without a target of its own is hardly a slip, unless the pods are seen to serve on another and nobody does well.
-    is_forgotten = (
-        port.number in (80, 443)
-        and len(targets) == 1
-        and bool(unused)
-        and may_listen(case.evidence, case.obj, right or 0)
-    )
-    alone = (
-        right is not None
-        and not SIDE_PORTS.search(port.name)
-        and (port.target != port.number or (is_forgotten and not _has_other_service(route, right)))
-    )
-    return replace(
-        _at_port(route, "target-port-unserved", what, fact, "targetPort", right),
-        certain=is_refused and right is not None,
-        alone=alone,
-    )
+    broken = _at_port(route, "target-port-unserved", what, fact, "targetPort", right)
+    if right is None:
+        return broken
+    is_slip = port.target != port.number or (len(targets) == 1 and bool(unused) and _is_forgotten(route, right))
+    return replace(broken, certain=is_refused, alone=is_slip and not SIDE_PORTS.search(port.name))
 
 
-def _has_other_service(route: Route, number: int) -> bool:
-    names = {number, *(p.name for p in route.declared if p.number == number)}
-    return any(p.target in names for w in route.servers for s in route.service.other(w).services for p in ports_of(s))
+def _is_forgotten(route: Route, right: int) -> bool:
+    """A port without a target of its own is hardly a slip, unless the pods are seen to serve on another that no Service has."""
+    names = {right, *(p.name for p in route.declared if p.number == right)}
+    served = {p.target for w in route.servers for s in route.service.other(w).services for p in ports_of(s)}
+    return (
+        route.port.number in (80, 443) and not names & served and may_listen(route.evidence, route.service.obj, right)
+    )

@@ -17,9 +17,8 @@ from quorate.kube import Obj
 from quorate.kube.names import repository
 from quorate.kube.objects import command_words, containers_in, label_of, name_of, spec_of
 from quorate.kube.regexes import lazy_regex
-from quorate.model.command import VALUE
 from quorate.model.evidence import Evidence, remembered
-from quorate.model.fix import Fix, Patch, patch_container, set_env
+from quorate.model.fix import Fix
 from quorate.model.logs.messages import SERVED, log_of
 from quorate.model.pod_state import PodState
 from quorate.model.redaction import redact
@@ -33,12 +32,6 @@ _NO_WORK = lazy_regex(
 _OWN_HOST = lazy_regex(r"(?<![\d.])(?:127\.0\.0\.1|localhost|\[::1\])")
 _STARTS = lazy_regex(r"\b(?:listen\w*|running|serving|started|bound|ready|local|server|available)\b", re.I)
 _BINDS = lazy_regex(r"(?:^|[_.-])(?:bind\w*|listen\w*)|^(?:host|addr\w*|ip|b|\w+_urls|\w+_run_host)$", re.I)
-HOST_VARIABLES = {
-    "Uvicorn running on": {"UVICORN_HOST": "0.0.0.0"},
-    "* Running on": {"FLASK_RUN_HOST": "0.0.0.0"},
-    "* Listening on": {"BINDING": "0.0.0.0"},
-}
-"""What frameworks log when they start, and the variable that says where they listen."""
 
 
 def _listening_lines(evidence: Evidence, pod: Obj, container: str) -> list[str]:
@@ -144,10 +137,8 @@ def runs_no_server(route: Route) -> Break | None:
     elif twin is not None:
         # Of two with one program, it belongs to the one that has not changed to it, or after which it is named.
         is_named = command.split(" ")[0].rpartition("/")[2] == name_of(twin)
-        what, alone = (
-            f"{what}, the program of {label_of(twin)}",
-            is_named or bool(earlier and not _earlier(case.other(twin), container)),
-        )
+        what += f", the program of {label_of(twin)}"
+        alone = is_named or bool(earlier and not _earlier(case.other(twin), container))
         is_other = number not in [p.number for p in declared_ports(pod_spec(twin))]
         if not (alone or (failure is not None and failure.mentions("unimplemented")) or (is_refused and is_other)):
             return None
@@ -155,28 +146,16 @@ def runs_no_server(route: Route) -> Break | None:
         return None
     if earlier is not None:
         what += f"; revision {earlier[0].number} ran {redact(_command(earlier[1]))[:120] or earlier[1].get('image')}"
-    broken = _unserved(
-        route, case, pod, number, f"container {container['name']} {what}", _run_the_server(case, container, earlier)
-    )
-    return replace(broken, alone=alone)
+    advice = Fix("Correct its image or command, so that it runs its own server", (case.show_yaml(),), REPLACED)
+    if earlier is not None:
+        advice = Fix(
+            f"Go back to revision {earlier[0].number}, which ran the server", (undo_patch(case, earlier[0]),), REPLACED
+        )
+    return replace(_unserved(route, case, pod, number, f"container {container['name']} {what}", advice), alone=alone)
 
 
 def _without_options(container: Obj) -> tuple[str, str]:
     return _program(container)[0], _command(container).split(" -")[0]
-
-
-def _run_the_server(case: Case, container: Obj, earlier: tuple[Revision, Obj] | None) -> Fix:
-    if earlier is not None:
-        return Fix(
-            f"Go back to revision {earlier[0].number}, which ran the server", (undo_patch(case, earlier[0]),), REPLACED
-        )
-    if not (fields := [f for f in ("command", "args") if container.get(f)]):
-        return Fix(
-            "Set the image of its server", (patch_container(case.obj, container["name"], image=VALUE),), REPLACED
-        )
-    place = f"/spec/template/spec/containers/{containers_in(case.pod_spec).index(container)}"
-    patch = Patch(case.ref, [{"op": "remove", "path": f"{place}/{f}"} for f in fields], "json")
-    return Fix(f"Correct its {' and '.join(fields)}. Without them it runs what its image starts", (patch,), REPLACED)
 
 
 def listens_elsewhere(route: Route) -> Break | None:
@@ -191,7 +170,11 @@ def listens_elsewhere(route: Route) -> Break | None:
     own = [t for t in log if re.search(rf"(?<![\d.]){number}\b", t) and _STARTS.search(t) and not OF_SERVER.search(t)]
     if own and all(map(_OWN_HOST.search, own)):
         fact = f"container {name} listens on this port only for its own pod (127.0.0.1): {own[0].strip()[:160]}"
-        broken = _unserved(route, case, pod, number, fact, _listen_for_all(case, name, own[0]))
+        advice = Fix("Let it listen on 0.0.0.0", (list_variables(case),), REPLACED)
+        for setting in case.settings:
+            if (local := _OWN_HOST.search(setting.value)) and _BINDS.search(setting.key):
+                advice = correct_setting(case, setting, local[0], "0.0.0.0")
+        broken = _unserved(route, case, pod, number, fact, advice)
         is_untried = (
             case.is_asked_for and len(pod.containers) == 1 and not is_probed and not any(map(SERVED.search, log))
         )
@@ -209,15 +192,3 @@ def listens_elsewhere(route: Route) -> Break | None:
     elif has_data(container):
         return None  # A database opens the ports for its peers first, and that for its clients when it is ready.
     return _unserved(route, case, pod, number, fact, advice)
-
-
-def _listen_for_all(case: Case, container: str, line: str) -> Fix:
-    for setting in case.settings:
-        if (local := _OWN_HOST.search(setting.value)) and _BINDS.search(setting.key):
-            return correct_setting(case, setting, local[0], "0.0.0.0")
-    values = next((v for start, v in HOST_VARIABLES.items() if start in line), None)
-    return Fix(
-        "Let it listen on 0.0.0.0",
-        (set_env(case.obj, container, values) if values else list_variables(case),),
-        REPLACED,
-    )

@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Iterator
+from dataclasses import replace
 from difflib import SequenceMatcher
 
 from quorate.diagnose.advice.steps import expose
@@ -12,11 +13,11 @@ from quorate.diagnose.network.complaints import logs_were_read
 from quorate.diagnose.network.ports import declared_ports, is_headless, ports_of
 from quorate.diagnose.network.routes import Break, Route, correct_address, failing_silently, failure_of, may_suffer
 from quorate.diagnose.network.servers import runs
-from quorate.diagnose.network.settings import pod_spec
+from quorate.diagnose.network.settings import Setting, pod_spec
 from quorate.diagnose.selection import labels_of_pods, services_selecting
 from quorate.diagnose.workload import ROLLED_OUT
 from quorate.kube import Obj
-from quorate.kube.objects import WORKLOADS, name_of, namespace_of
+from quorate.kube.objects import WORKLOADS, label_of, name_of, namespace_of
 from quorate.model.command import VALUE, get
 from quorate.model.evidence import Evidence
 from quorate.model.fix import Fix, ObjectRef, replace_field
@@ -45,53 +46,29 @@ def service_missing(case: Case, call: Call) -> Break | None:
     advice = Fix(f"Create the Service, or correct {setting.where}", (get("services", n=call.namespace),))
     if fitting is not None:
         right = name_from(case, fitting)
-        fact, advice = f"{fact}; {right} exists", correct_address(case, setting, *_old_and_new(call, fitting, right))
+        member = call.host.partition(".")[0]  # The name of a member keeps its first word.
+        new = right if member == call.name else f"{member}.{right}"
+        fact, advice = f"{fact}; {right} exists", correct_address(case, setting, call.host, new)
     elif workload is not None:
         target = next((p.number for p in declared_ports(pod_spec(workload))), None)
         advice = Fix("Create the Service", (expose(workload, call.name, call.port or target or 80, target),))
+    counts = "services", "services.loadbalancers", "services.nodeports"
     if fitting is not None or call.is_secret:
         objects.insert(0, setting.holder)
-    elif (
-        full := full_count(evidence, call.namespace, "services", "services.loadbalancers", "services.nodeports")
-    ) is not None:
+    elif (full := full_count(evidence, call.namespace, *counts)) is not None:
         fact, advice, objects = f"{fact}, and {full.text}", full.before(advice), [full.label, *objects]
         quota = ObjectRef.of(full.quota) if workload is not None else None
-    is_waiting = (
-        fitting is not None
-        and not any(c.service is fitting for c in case.calls)
-        and (
-            is_slip(call.name, name_of(fitting))
-            or (call.address.sure and (_is_quiet(case) or bool(failing_silently(case))))
-        )
-    )
-    is_needed = call.address.sure and bool(failing_silently(case)) and not logs_were_read(evidence, case.obj)
-    alone = may_suffer(case) and (workload is not None or is_waiting or is_needed)
-    return Break(
-        "called-service-missing",
-        f"{case.label} {fact}",
-        f"it {fact}",
-        setting.holder,
-        advice,
-        (*objects,),
-        certain=True,
-        alone=alone,
-        suspect=quota,
-    )
+    is_quiet, is_failing = not logs_were_read(evidence, case.obj), bool(failing_silently(case))
+    if fitting is not None and not any(c.service is fitting for c in case.calls):
+        is_needed = is_slip(call.name, name_of(fitting)) or (call.address.sure and (is_quiet or is_failing))
+    else:
+        is_needed = workload is not None or (call.address.sure and is_quiet and is_failing)
+    broken = _of_caller(case, "called-service-missing", fact, setting, advice, *objects)
+    return replace(broken, alone=is_needed and may_suffer(case), suspect=quota)
 
 
-def _is_quiet(case: Case) -> bool:
-    """Whether no log was read that would complain."""
-    return not logs_were_read(case.evidence, case.obj)
-
-
-def _old_and_new(call: Call, fitting: Obj, right: str) -> tuple[str, str]:
-    """Return what to replace by what. The names of members keep their first word, and a list has several of them."""
-    member, value = call.host.partition(".")[0], call.address.setting.value
-    if member == call.name:
-        return call.host, right
-    old, new = f".{call.name}.{call.namespace}", f".{name_of(fitting)}.{namespace_of(fitting)}"
-    is_list = old in call.host and re.fullmatch(r"[\w.:,-]+", value) is not None
-    return (value, value.replace(old, new)) if is_list else (call.host, f"{member}.{right}")
+def _of_caller(case: Case, cause: str, fact: str, setting: Setting, advice: Fix, *objects: str) -> Break:
+    return Break(cause, f"{case.label} {fact}", f"it {fact}", setting.holder, advice, objects, certain=True)
 
 
 def name_from(case: Case, service: Obj) -> str:
@@ -159,32 +136,19 @@ def port_missing(case: Case, call: Call) -> Break | None:
     ports = [str(p.number) for p in ports_of(service)]
     listed, right = ", ".join(ports), ports[0] if len(ports) == 1 else ""
     fact = f"calls {call.text}, as {call.where} says, but Service {name_from(case, service)} has port {listed}"
-    others = [s for s in evidence.list("services", call.namespace) if all(c.service is not s for c in case.calls)]
     if call.is_secret:
         fact = (
             f"does not reach its server: the port in {call.where} is not one of Service {call.name}, which has {listed}"
         )
-    if (meant := only_server(evidence, [service, *others], call.port)) not in (None, service):
-        setting, fact = call.address.setting, f"{fact}; {call.port} is the port of Service {name_of(meant or {})}"
-        advice = correct_address(case, setting, call.host, call.host.replace(call.name, name_of(meant or {}), 1))
-    elif call.address.implied and not call.is_secret:
+    if call.address.implied and not call.is_secret:
         advice = correct_address(case, setting, call.host, right and f"{call.host}:{right}")
     else:
         advice = correct_address(case, setting, str(call.port), right)
     # Such as the address for TLS, which is written beside the one that is used.
     is_spare = any(c.service is service and c.port and has_port(evidence, service, c.port) for c in case.calls)
-    alone = may_suffer(case) and not is_spare and (not call.address.implied or _is_quiet(case))
-    objects = setting.holder, case, f"Service/{call.name}"
-    return Break(
-        "call-port-wrong",
-        f"{case.label} {fact}",
-        f"it {fact}",
-        setting.holder,
-        advice,
-        objects,
-        certain=True,
-        alone=alone,
-    )
+    is_used = not is_spare and not (call.address.implied and logs_were_read(evidence, case.obj))
+    broken = _of_caller(case, "call-port-wrong", fact, setting, advice, setting.holder, case.label, label_of(service))
+    return replace(broken, alone=is_used and may_suffer(case))
 
 
 @per_case
@@ -218,32 +182,13 @@ def renumbered(service: Case) -> Break | None:
     )
 
 
-def backends(spec: Obj) -> Iterator[tuple[str, str, int | str | None]]:
-    """Yield the Services to which an Ingress sends: the path of the field, the name, and the port."""
-    found = [("/spec/defaultBackend", spec.get("defaultBackend"))]
-    for i, rule in enumerate(spec.get("rules") or ()):
-        paths = enumerate((rule.get("http") or {}).get("paths") or ())
-        found += [(f"/spec/rules/{i}/http/paths/{j}/backend", path.get("backend")) for j, path in paths]
-    for field, backend in ((f, b) for f, b in found if b):
-        if backend.get("serviceName"):  # until networking.k8s.io/v1
-            yield field, backend["serviceName"], backend.get("servicePort")
-        elif service := backend.get("service"):
-            port = service.get("port") or {}
-            yield field, str(service.get("name")), port.get("name") or port.get("number")
-
-
 def backend_missing(case: Case, field: str, name: str, wanted: int | str | None) -> Break | None:
     """An Ingress sends to a Service or a port that does not exist. It leads to no other namespace than its own."""
-    service = case.service_named(name)
-    if service is not None:
+    if (service := case.service_named(name)) is not None:
         # Rather the port behind which the pods listen where the Ingress sends to, or one for HTTP.
         ports = sorted(ports_of(service), key=lambda p: (p.target != wanted, "http" not in p.name))
-        if (
-            not ports
-            or wanted is None
-            or service["spec"].get("type") == "ExternalName"
-            or any(wanted in (p.name, p.number) for p in ports)
-        ):
+        is_there = wanted is None or any(wanted in (p.name, p.number) for p in ports)
+        if is_there or not ports or service["spec"].get("type") == "ExternalName":
             return None
         fact = f"Service {name} has no port {wanted}: it has {', '.join(str(p.number) for p in ports)}"
         change = replace_field(case.ref, f"{field}/service/port", {"number": ports[0].number})
@@ -258,12 +203,7 @@ def backend_missing(case: Case, field: str, name: str, wanted: int | str | None)
         elif case.was_read("services"):
             fact, right = f"there is no Service {name}", name_of(meant) if meant is not None else ""
             summary = f"Correct the name in the Ingress{f': {right} exists' if right else ', or create the Service'}"
-            advice = Fix(
-                summary,
-                (case.show("services"), replace_field(case.ref, f"{field}/service/name", right or VALUE))[
-                    bool(right) :
-                ],
-            )
+            advice = Fix(summary, (replace_field(case.ref, f"{field}/service/name", right or VALUE),))
         else:
             return None
     sentence = f"Ingress {case.name} sends requests to {name}, but {fact}"

@@ -2,7 +2,6 @@
 
 import re
 from collections.abc import Iterator
-from copy import deepcopy
 from dataclasses import dataclass
 
 from quorate.diagnose.case import Case
@@ -11,17 +10,15 @@ from quorate.diagnose.network.complaints import Complaint, complaints_of, host_o
 from quorate.diagnose.network.ports import SIDE_PORTS, declared_ports, ports_of
 from quorate.diagnose.network.routes import Break, Failure, failure_of
 from quorate.diagnose.network.settings import pod_spec
-from quorate.diagnose.selection import labels_of_pods, selected_workloads
+from quorate.diagnose.selection import labels_of_pods
 from quorate.diagnose.target import workloads
 from quorate.diagnose.workload import desired_pods, pods_of, workload_of
 from quorate.kube import Obj
 from quorate.kube.network_policies import NAMESPACE_LABEL, POLICIES, NetworkPolicies
 from quorate.kube.objects import containers_in, field_at, labels_of, name_of, namespace_of
 from quorate.kube.regexes import lazy_regex
-from quorate.kube.selectors import of_labels
-from quorate.kube.suggestions import nearest
 from quorate.model.evidence import Evidence, remembered
-from quorate.model.fix import Create, Fix, ObjectRef, add_field, new_object, replace_field, value_at
+from quorate.model.fix import Create, Fix, ObjectRef, add_field, new_object
 from quorate.software.configuration import has_pattern
 from quorate.software.servers import entries_of
 
@@ -36,7 +33,6 @@ _OF_PEERS = lazy_regex(
     r"peer|gossip|raft|intra|inter|transport|cluster|bus|election|follower|quorum|controller|dist|repl|serf"
 )
 """Names of the ports on which members speak with each other."""
-Path = tuple[str | int, ...]
 
 
 def peer_of(evidence: Evidence, workload: Obj) -> Obj:
@@ -75,7 +71,6 @@ class Blocked:
     """A connection of the workload `source` that a policy keeps out. `port` None: on every port.
 
     target  the workload at the other end, and `peer` its pod; None with the peers DNS and EXTERNAL_PEER
-    slip    where a selector of the policy selects nothing, and the labels with which it would admit the connection
     """
 
     policy: Obj
@@ -86,12 +81,11 @@ class Blocked:
     protocol: str
     failure: Failure | None
     call: Call | None = None
-    slip: tuple[Path, dict[str, str]] | None = None
 
     def as_break(self, source: Case) -> Break | None:
         """Not every network enforces policies, and a workload may do without a server: one that serves in silence does."""
         is_down = bool(source.in_stage("unready", "crashing", "init", "failed"))
-        if self.failure is None and not (is_down or self.slip) and logs_were_read(source.evidence, self.source):
+        if self.failure is None and not is_down and logs_were_read(source.evidence, self.source):
             return None
         to = name_of(self.target) if self.target else "the cluster's DNS" if self.peer is DNS else self.peer["host"]
         what = (
@@ -99,31 +93,12 @@ class Blocked:
             if self.target is self.source
             else f"{source.name} from reaching {to}"
         )
-        what += f" on port {self.port}" * (self.port is not None) + " over UDP" * (
-            self.protocol == "UDP" and self.peer is not DNS
-        )
+        what += f" on port {self.port}" if self.port is not None else ""
+        what += " over UDP" if self.protocol == "UDP" and self.peer is not DNS else ""
         ref, advice = ObjectRef.of(self.policy), self._admit(source.evidence)
-        if self.slip is not None:
-            path, right = self.slip
-            wanted = value_at(self.policy, path)
-            old, new = (
-                ", ".join(f"{k}={v}" for k, v in a.items() - b.items()) for a, b in ((wanted, right), (right, wanted))
-            )
-            kind = "namespace" if "namespaceSelector" in path else "pod"
-            what += f": it selects the label {old}, which no {kind} has; the right one is {new}"
-            advice = Fix(
-                "Correct the label in the policy", (replace_field(ref, "".join(f"/{p}" for p in path), right),)
-            )
-        fact = f"no rule admits the connection of {source.name} to {to}"
+        sentence, fact = f"{ref.label} keeps {what}", f"no rule admits the connection of {source.name} to {to}"
         return Break(
-            "network-policy-blocks",
-            f"{ref.label} keeps {what}",
-            fact,
-            ref.label,
-            advice,
-            (ref, source),
-            ref,
-            failure=self.failure,
+            "network-policy-blocks", sentence, fact, ref.label, advice, (ref, source), ref, failure=self.failure
         )
 
     def _admit(self, evidence: Evidence) -> Fix:
@@ -137,11 +112,8 @@ class Blocked:
             "Egress" in (spec.get("policyTypes") or ())
             and bool(only_egress.denying(sender, self.peer, self.port, self.protocol))
         )
-        direction, side, own, other = (
-            ("egress", "to", self.source, self.target)
-            if is_egress
-            else ("ingress", "from", self.target or {}, self.source)
-        )
+        direction, side = ("egress", "to") if is_egress else ("ingress", "from")
+        own, other = (self.source, self.target) if is_egress else (self.target or {}, self.source)
         rule: Obj = {side: [_as_peer(other, namespace) if other else {"ipBlock": {"cidr": "0.0.0.0/0"}}]}
         rule |= {"ports": [{"protocol": self.protocol, "port": self.port}]} if self.port is not None else {}
         rule = TO_DNS if self.peer is DNS else rule
@@ -149,16 +121,10 @@ class Blocked:
         if spec.get(direction) and spec.get("podSelector"):
             return Fix(summary, (add_field(ObjectRef.of(self.policy), f"/spec/{direction}/-", rule),))
         spec = {**_as_peer(own, namespace), "policyTypes": [direction.capitalize()], direction: [rule]}
-        return Fix(
-            summary,
-            (
-                Create.of(
-                    new_object(
-                        "networking.k8s.io/v1", "NetworkPolicy", f"{name_of(own)}-{direction}", namespace, spec=spec
-                    )
-                ),
-            ),
+        policy = new_object(
+            "networking.k8s.io/v1", "NetworkPolicy", f"{name_of(own)}-{direction}", namespace, spec=spec
         )
+        return Fix(summary, (Create.of(policy),))
 
 
 def _as_peer(workload: Obj, namespace: str) -> Obj:
@@ -181,8 +147,7 @@ def blocked_connections(evidence: Evidence) -> tuple[Blocked, ...]:
             policy = refusing(evidence, source, peer, port, protocol)
             if policy is not None and not (peer is DNS and namespace_of(policy) == "kube-system"):
                 failure = failure_of(case, call) if call is not None else failure
-                policy, slip = (target and _slip(evidence, source, peer, port, protocol)) or (policy, None)
-                found.append(Blocked(policy, workload, target, peer, port, protocol, failure, call, slip))
+                found.append(Blocked(policy, workload, target, peer, port, protocol, failure, call))
     return tuple(found)
 
 
@@ -193,10 +158,8 @@ def _failure(complaint: Complaint | None) -> Failure | None:
 def _of_calls(case: Case) -> Iterator[Needed]:
     for call in case.service_calls:
         for server in (s for s in case.servers_of(call.service or {}) if s is not case.obj):
-            peer, ports = (
-                peer_of(case.evidence, server),
-                [p for p in ports_of(call.service or {}) if call.port in (None, p.number)],
-            )
+            peer = peer_of(case.evidence, server)
+            ports = [p for p in ports_of(call.service or {}) if call.port in (None, p.number)]
             # Where no port is written, any will do.
             number = ports[0].number_at(peer) if len(ports) == 1 or (ports and call.port) else call.port
             yield server, peer, number, ports[0].protocol if ports else "TCP", None, call
@@ -241,61 +204,3 @@ def _of_members(case: Case) -> Iterator[Needed]:
                 ports += [(number, "TCP") for number in server.peer_ports]
         for port, protocol in ports or [(p.number, p.protocol) for p in declared] or [(None, "TCP")]:
             yield case.obj, peer, port, protocol, _failure(next(iter(logged), None)), None
-
-
-def _slip(
-    evidence: Evidence, source: Obj, target: Obj, port: int | None, protocol: str
-) -> tuple[Obj, tuple[Path, dict[str, str]]] | None:
-    """Return a policy with a selector that selects nothing, and that would admit a connection with nearly the same labels."""
-    namespaces = dict.fromkeys(map(namespace_of, (target, source)))
-    policies = [p for namespace in namespaces for p in evidence.list(POLICIES, namespace)]
-    for policy, path in (idle for namespace in namespaces for idle in idle_selectors(evidence, namespace)):
-        for pod in (source, target):
-            labels = (
-                _namespace_labels(evidence, namespace_of(pod)) or {} if "namespaceSelector" in path else labels_of(pod)
-            )
-            if right := _corrected(value_at(policy, path), labels):
-                changed = deepcopy(policy)
-                value_at(changed, path[:-1])["matchLabels"] = right
-                tried = NetworkPolicies(
-                    [changed if p is policy else p for p in policies], lambda n: _namespace_labels(evidence, n)
-                )
-                if not tried.denying(source, target, port, protocol):
-                    return policy, (path, right)
-    return None
-
-
-def _corrected(wanted: Obj, labels: dict[str, str]) -> dict[str, str]:
-    """Return the labels that fit, where each wanted one has a similar value, or the same under another key; else nothing."""
-    keys = [
-        key
-        if labels.get(key) == value or nearest(str(value), [labels.get(key) or " "])
-        else next((k for k, v in labels.items() if v == value), "")
-        for key, value in wanted.items()
-    ]
-    return {key: labels[key] for key in keys} if all(keys) else {}
-
-
-@remembered
-def idle_selectors(evidence: Evidence, namespace: str) -> list[tuple[Obj, Path]]:
-    """Return the policies of a namespace with the paths of their matchLabels that select nothing."""
-    namespaces = [_namespace_labels(evidence, name_of(n)) or {} for n in evidence.list("namespaces")]
-    found = []
-    for policy in evidence.list(POLICIES, namespace):
-        paths: list[Path] = [("spec", "podSelector", "matchLabels")]
-        for direction, side in (("ingress", "from"), ("egress", "to")):
-            for i, rule in enumerate(policy["spec"].get(direction) or ()):
-                peers = range(len((rule or {}).get(side) or ()))
-                paths += [
-                    ("spec", direction, i, side, j, f"{kind}Selector", "matchLabels")
-                    for j in peers
-                    for kind in ("pod", "namespace")
-                ]
-        for path, wanted in ((path, of_labels(labels)) for path in paths if (labels := value_at(policy, path))):
-            is_used = (
-                not namespaces or any(map(wanted.matches, namespaces))
-                if "namespaceSelector" in path
-                else selected_workloads(evidence, namespace, wanted)
-            )
-            found += [] if is_used else [(policy, path)]
-    return found

@@ -11,7 +11,7 @@ from quorate.diagnose.selection import unique
 from quorate.diagnose.target import workloads
 from quorate.diagnose.workload import workload_of
 from quorate.kube import Obj
-from quorate.kube.objects import containers_in, name_of
+from quorate.kube.objects import containers_in
 from quorate.model.evidence import Evidence, remembered
 from quorate.model.logs.messages import LogMessage
 from quorate.software.servers import by_name, has_data, runs_one_of
@@ -43,15 +43,7 @@ def possible_servers(case: Case, message: LogMessage) -> list[Obj]:
     software = (host,) if host else protocol_of(case.evidence, case.obj, message)
     if not software or runs(case.obj, software):
         return []
-    found = [w for w in workloads(case.evidence, case.namespace) if w["kind"] != "Job" and runs(w, software)]
-    return [w for w in found if _is_in_log(case, w)] or found if len(found) > 1 else found
-
-
-def _is_in_log(client: Case, server: Obj) -> bool:
-    """Whether a client's log has the address of a server: many say whom they will call before they say what went wrong."""
-    addresses = [f"{name_of(s)}{end}" for s in client.other(server).services for end in (":", f".{client.namespace}")]
-    lines = (line.text for pod in client.pods[:1] for c in pod.containers for line in client.log_of(pod, c["name"]))
-    return any(address in text for text in lines for address in addresses)
+    return [w for w in workloads(case.evidence, case.namespace) if w["kind"] != "Job" and runs(w, software)]
 
 
 def troubled_clients(case: Case, *kinds: str) -> Iterator[tuple[Case, LoggedProblem]]:
@@ -68,13 +60,6 @@ def troubled_clients(case: Case, *kinds: str) -> Iterator[tuple[Case, LoggedProb
 @remembered
 def _with_problems(evidence: Evidence, namespace: str) -> list[Obj]:
     return [w for w in workloads(evidence, namespace) if logged_problems(Case(evidence, w))]
-
-
-def troubled_callers(case: Case, kind: str) -> Iterator[tuple[Case, LoggedProblem]]:
-    """Yield the workloads that call this one by their settings and whose logs say such a thing, about whatever."""
-    for caller in map(case.other, unique(w for s in case.services for w, _ in case.callers_of(s) if w is not case.obj)):
-        if (problem := logged(caller, kind)) is not None:
-            yield caller, problem
 
 
 def passes_on(case: Case, message: LogMessage) -> Obj | None:

@@ -155,20 +155,6 @@ def _arguments(words: list[str], holder: str) -> Iterator[Setting]:
             yield from _lines(word, holder, "its command")
 
 
-def secret_settings(workload: Obj) -> Iterator[Setting]:
-    """Yield what the containers take from Secrets: without values, as these are not read; without a key for a whole Secret."""
-    spec = pod_spec(workload)
-    containers = all_containers_in(spec)
-    for container in containers:
-        for variable in container.get("env") or ():
-            if ref := (variable.get("valueFrom") or {}).get("secretKeyRef"):
-                yield Setting(variable["name"], "", f"Secret/{ref.get('name')}", str(ref.get("key")), container["name"])
-    for container in containers:
-        for source in container.get("envFrom") or ():
-            if ref := source.get("secretRef"):
-                yield Setting("", "", f"Secret/{ref.get('name')}", "", container["name"])
-
-
 _REFERENCE = lazy_regex(r"\$\((\w[\w.-]*)\)")
 
 

@@ -9,6 +9,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from quorate.diagnose.case import Case, per_case
+from quorate.diagnose.graph import backends
 from quorate.diagnose.hypothesis import Hypothesis, most_certain
 from quorate.diagnose.network import dns, endpoints, listening, names
 from quorate.diagnose.network.calls import Call
@@ -18,11 +19,10 @@ from quorate.diagnose.network.routes import Break, Route, failure_of
 
 OF_CALL = ((names.service_missing, "unresolved"), (dns.not_asked, "unresolved"), (names.port_missing, "refused"))
 """The links on the side of the caller, each with the kind of message that it logs if the link is broken."""
-OF_SERVICE = (endpoints.no_selector, endpoints.unfit_endpoints, endpoints.selects_none, endpoints.selects_others)
+OF_SERVICE = (endpoints.no_selector, endpoints.selects_none, endpoints.selects_others)
 OF_PORT = (
     endpoints.target_name_missing,
     endpoints.protocol_differs,
-    endpoints.only_on_its_node,
     listening.runs_no_server,
     endpoints.target_unserved,
     listening.listens_elsewhere,
@@ -83,7 +83,7 @@ def _of_service(service: Case) -> dict[int | None, Break]:
 
 
 def _of_ingress(case: Case) -> Iterator[Break]:
-    for field, name, wanted in names.backends(case.spec):
+    for field, name, wanted in backends(case.spec):
         if (broken := names.backend_missing(case, field, name, wanted)) is not None:
             yield broken
         elif (service := case.service_named(name)) is not None:
