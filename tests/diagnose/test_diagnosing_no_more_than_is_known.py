@@ -64,18 +64,6 @@ def _certificate(cluster: Cluster) -> None:
     made["apiVersion"] = "cert-manager.io/v1"
 
 
-@pytest.mark.parametrize(("host", "is_meant"), [("www.shop.example", True), ("www.other.example", False)])
-def test_an_ingress_is_led_to_the_secret_of_the_certificate_for_its_host(
-    host: str, is_meant: bool, tmp_path: Path
-) -> None:
-    cluster = Cluster()
-    _certificate(cluster)
-    cluster.add("Ingress", "www", {"tls": [{"hosts": [host], "secretName": "www-tls"}]})
-    found = cluster.first(tmp_path, "ingress/www")
-    assert found is not None and found.cause == "ingress-certificate-missing"
-    assert ('"issued"' in shell_lines(found.advice.steps)[0]) == is_meant
-
-
 def test_a_pod_names_the_certificate_instead_of_its_secret(tmp_path: Path) -> None:
     cluster = Cluster()
     _certificate(cluster)

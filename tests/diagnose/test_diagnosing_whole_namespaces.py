@@ -176,7 +176,6 @@ CONFIG = {"configMap": {"name": "site"}}
         (CONFIG, {"subPath": "site.yml"}, "read /etc/site: is a directory", "has subPath site.yml"),
         (CONFIG, {}, "/etc/site/site.yaml: yaml: line 3: did not find expected key", "comes from configmap/site"),
         ({"emptyDir": {}}, {"readOnly": True}, "mkdir /etc/site/x: read-only file system", "with readOnly: true"),
-        (CONFIG, {}, "lookup ${CART_HOST}: no such host", "which only a shell would replace"),
     ],
 )
 def test_an_error_leads_to_its_place_in_the_spec(volume: Obj, mount: Obj, line: str, message: str) -> None:

@@ -95,11 +95,7 @@ def advice(env: dict[str, str], line: str) -> tuple[str, ...]:
         ({"DB_HOST": "db", "DB_PORT": "5433"}, "dial tcp db:5433: i/o timeout", "DB_PORT=5432"),
         ({"PGHOST": "db", "PGPORT": "5433"}, "timeout expired", "PGPORT=5432"),
         ({"DB_HOST": "cache", "DB_PORT": "5432"}, "dial tcp cache:5432: i/o timeout", "DB_HOST=db"),
-        (
-            {"DB_HOST": "db.shop.svc.cluster.lokal"},
-            UNRESOLVED.format("db.shop.svc.cluster.lokal"),
-            "DB_HOST=db.shop.svc",
-        ),
+        ({"DB_HOST": "db.shop.svc.cluster.lokal"}, UNRESOLVED.format("db.shop.svc.cluster.lokal"), "DB_HOST=db"),
         ({"DB_HOST": "db.shop.cluster.local"}, UNRESOLVED.format("db.shop.cluster.local"), "DB_HOST=db"),
         ({"CACHE_URL": "redis://redis:6379"}, UNRESOLVED.format("redis"), "CACHE_URL=redis://cache:6379"),
         ({"SEEDS": "db-0.db.old.svc,db-1.db.old.svc"}, "no such host", "SEEDS=db-0.db.shop.svc,db-1.db.shop.svc"),

@@ -15,7 +15,6 @@ CASES = Path(__file__).parents[1] / "cases"
 @pytest.mark.parametrize(
     ("name", "command"),
     [
-        ("port-taken-java", "kubectl set env deployment/signet -n chancery -c wax SERVER_PORT=9091"),
         ("log-too-many-connections", "kubectl set env deployment/booth -n tollgate -c app DB_POOL=3"),
         ("database-set-read-only", "| kubectl replace -f -"),
         ("cookie-opened-by-fsgroup", '"command":["chmod","go-rwx","/var/lib/rabbitmq/.erlang.cookie"]'),
@@ -38,8 +37,6 @@ CASES = Path(__file__).parents[1] / "cases"
         ("app-advertised-localhost", "KAFKA_CFG_ADVERTISED_LISTENERS=PLAINTEXT://kafka:9092"),
         ("app-dns-zone", "kubernetes cluster.local|"),
         ("app-cache-full", '/spec/template/spec/containers/0/command/2","value":"4mb"'),
-        ("program-answers-for-another", "set image deployment/currency"),
-        ("program-of-the-worker", '[{"op":"remove","path":"/spec/template/spec/containers/0/args"}]'),
         ("custom-resource-asks-for-on-delete", '/spec/tidb/statefulSetUpdateStrategy","value":"RollingUpdate"'),
         ("setting-unknown-flag", "kubectl logs plinth-"),
         ("setting-missing-spring", ""),

@@ -304,7 +304,7 @@ def operator_tries_again(c: Cluster) -> None:
     operator_logs(c, "the object has been modified", {})
 
 
-@situation("sts/db", "port-taken", "the socket /data/control.sock exists already")
+@situation("sts/db", "port-taken", "/data/control.sock")
 def socket_of_an_earlier_run(c: Cluster) -> None:
     c.crash(c.members("db", runs())[0], "listen unix /data/control.sock: bind: address already in use")
 

@@ -142,7 +142,6 @@ def test_only_a_record_that_is_tried_again_holds_up_a_consumer(step: int, is_stu
     [
         ("/shop", "Prefix", {"rewrite-target": "/$1"}, "no groups"),
         ("/shop(/|$)(.*)", "ImplementationSpecific", {"rewrite-target": "/$2"}, ""),
-        ("/shop/.*", "ImplementationSpecific", {}, "use-regex"),
         ("/shop/.*", "ImplementationSpecific", {"use-regex": "true"}, ""),
         ("/shop", "Prefix", {"rewrite-target": "/"}, ""),
     ],

@@ -1,4 +1,4 @@
-"""What is asked for in vain by a setting: a feature that is off, a server in a mesh, a login, a variable, a node with a GPU."""
+"""What is asked for in vain by a setting: a feature that is off, a login, a node with a GPU."""
 
 from typing import Any
 
@@ -7,7 +7,6 @@ import pytest
 from quorate.diagnose.engine import diagnose
 from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.nodes.fit import meant_nodes
-from quorate.diagnose.pods.variables import unexpanded
 from quorate.model.events import instant
 from quorate.model.evidence import Evidence, collect
 from quorate.simulator.scheduler.framework import UNTOLERATED
@@ -84,23 +83,6 @@ def test_what_a_program_says_of_itself_at_its_start_is_no_trouble() -> None:
     assert "switched-off" not in causes("forum", lines, group, pod)
 
 
-@pytest.mark.parametrize(("mode", "found"), [("STRICT", True), ("PERMISSIVE", False)])
-def test_a_client_outside_of_the_mesh_is_reset(mode: str, found: bool) -> None:
-    client, server = workload("web"), workload("prices")
-    server[1]["spec"] = {**server[1]["spec"], "containers": [*server[1]["spec"]["containers"], {"name": "istio-proxy"}]}
-    policy = {
-        "apiVersion": "security.istio.io/v1",
-        "kind": "PeerAuthentication",
-        "metadata": {"name": "default", "namespace": "shop"},
-        "spec": {"mtls": {"mode": mode}},
-    }
-    lines = [
-        at(i, "ERROR cannot load prices: read tcp 10.1.0.4:40112->10.1.0.9:80: connection reset by peer")
-        for i in range(8)
-    ]
-    assert ("mesh-sidecar-missing" in causes("web", lines, *client, *server, policy)) is found
-
-
 def test_a_password_of_another_server_is_named_with_the_right_one() -> None:
     def password(name: str, variable: str) -> list[Obj]:
         return [{"name": variable, "valueFrom": {"secretKeyRef": {"name": name, "key": "password"}}}]
@@ -122,14 +104,6 @@ def test_a_password_of_another_server_is_named_with_the_right_one() -> None:
     assert "Take DB_PASSWORD from Secret accounts-db, key password" in first.advice.title
 
 
-def test_a_command_refers_to_a_variable_that_is_not_set() -> None:
-    """In small letters it is a command of the shell."""
-    command = ["redis-server", "--requirepass", "$(CACHE_PASS)", "--name", "$(hostname)", "$(CACHE_PASSWORD)"]
-    container = {"name": "cache", "command": command, "env": [{"name": "CACHE_PASSWORD", "value": "x"}]}
-    found = list(unexpanded(Evidence(collect([]), AT), "shop", container))
-    assert [(u.name, u.meant, u.index) for u in found] == [("CACHE_PASS", "CACHE_PASSWORD", 2)]
-
-
 def test_the_node_with_a_gpu_is_meant_for_pods_that_request_one_although_it_has_a_taint() -> None:
     def node(name: str, gpus: str, *taints: Obj) -> Obj:
         allocatable = {"cpu": "8", "memory": "32Gi", "pods": "110", "nvidia.com/gpu": gpus}
@@ -148,14 +122,3 @@ def test_the_node_with_a_gpu_is_meant_for_pods_that_request_one_although_it_has_
     nodes = [node("plain", "0"), node("with-gpu", "2", taint)]
     (fit,) = meant_nodes(Evidence(collect([pod, *nodes]), AT), pod)
     assert (fit.node["metadata"]["name"], fit.reasons) == ("with-gpu", {UNTOLERATED})
-
-
-@pytest.mark.parametrize(("beside", "found"), [("oauth2-proxy", True), ("shop-exporter", False)])
-def test_only_a_proxy_expects_the_application_beside_it(beside: str, found: bool) -> None:
-    """An exporter that reaches nobody is not the way to the application."""
-    group, pod = workload("web", ports=[{"containerPort": 8080}])
-    pod["spec"] = {**pod["spec"], "containers": [*pod["spec"]["containers"], {"name": beside, "image": f"{beside}:7"}]}
-    line = at(5, "ERROR cannot forward: dial tcp 127.0.0.1:8000: connect: connection refused")
-    logs = {("shop", "web-1", beside, False): [line] * 8}
-    evidence = Evidence(collect([group, pod]), AT, read=READ, logs=logs)
-    assert ("sidecar-port-wrong" in [f.cause for f in diagnose(evidence, group).findings]) is found

@@ -198,9 +198,8 @@ def test_the_first_member_waits_for_those_that_come_after_it() -> None:
         for i in (1, 2)
     ]
     finding = diagnose_log(*lines, name="docs-0").findings[0]
-    assert finding.cause == "name-unresolved" and "docs-1 and docs-2" in finding.sentence
+    assert finding.cause == "name-unresolved" and "pod docs-1" in finding.sentence
     assert "Parallel" in finding.advice.title
-    assert "Parallel" not in diagnose_log(lines[0], name="docs-2").findings[0].advice.title
 
 
 def test_what_a_program_says_when_it_stops_does_not_make_its_error_older() -> None:

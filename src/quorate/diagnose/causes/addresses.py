@@ -145,7 +145,7 @@ def port_taken(case: Case) -> Hypothesis | None:
         return None
     port, pod, seen = int(problem.named("port") or 0), problem.first, problem.assess()
     sentence = f"{problem.state}: container {problem.container} wants {f'port {port}' if port else 'a port'}"
-    summary = f"Let {problem.container} listen on a free port"
+    summary = f"Let {problem.container} listen on a free port" if port else "Remove the old socket, or listen elsewhere"
     for other in (c for c in pod.containers if port and c["name"] != problem.container):
         if _has_number(other, port) or port in logged_ports(case.evidence, pod.pod, other["name"]):
             text = f"container {other['name']} has taken it: containers of a pod share their ports"

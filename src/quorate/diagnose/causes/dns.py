@@ -16,7 +16,7 @@ from quorate.diagnose.workload import desired_pods
 from quorate.kube.objects import name_of, status_of
 from quorate.kube.pod import is_ready
 from quorate.kube.selectors import of_labels
-from quorate.model.command import kubectl, placeholder
+from quorate.model.command import get, kubectl, placeholder
 from quorate.model.events import BYPASSED, ONE_NODE
 from quorate.model.fix import Fix, ObjectRef, replace_field, scale
 from quorate.model.pod_state import state_of
@@ -120,7 +120,8 @@ def _unknown(case: Case, problem: LoggedProblem, host: str) -> Reason:
         text = "the Service exists, so the pod does not ask the cluster's DNS, or that fails"
     elif member := re.fullmatch(r"([\w-]+-\d+)\.([a-z][\w-]*)(?:\.[\w-]+\.svc.*)?", host):
         text = f"the name of the pod {member[1]} exists only while that is ready, and only with the right namespace and domain"
-        summary = f"See why {member[1]} is not ready. If the members have to find each other first, set publishNotReadyAddresses in the Service"
+        summary = f"See why {member[1]} is not ready. Members that have to find each other first need publishNotReadyAddresses and podManagementPolicy: Parallel"
+        return Reason(text, Fix(summary, (get("pod", member[1], n=case.namespace),)))
     else:
         place, at = service_named(case.evidence, host, case.namespace), f" ({setting.where})" if setting else ""
         text = (
@@ -137,13 +138,10 @@ def _by_lookups(case: Case) -> Hypothesis | None:
     """Judge the lookups in a pasted text, which show where the cluster's DNS answers and where it does not."""
     if (event := case.last_event(BYPASSED, ONE_NODE)) is None:
         return None
-    why, advice = (
-        "the network between the nodes does not carry what pods send, or kube-proxy does not run",
-        BETWEEN_NODES,
-    )
+    why = "the network between the nodes does not carry what pods send, or kube-proxy does not run"
     if event.reason == BYPASSED:
         why = "the DNS itself works, but kube-proxy or br_netfilter on the client's node does not pass it on"
-        summary = "Look at both, and whether the Service has endpoints"
-        advice = Fix(summary, (kubectl("logs", n=SYSTEM, l="k8s-app=kube-proxy", tail=50),))
     seen = Assessment().suggests(event.message, "the lookups in the text")
-    return seen.finding(f"{event.message}: {why}", advice, title="Cluster DNS is running but unreachable from pods")
+    return seen.finding(
+        f"{event.message}: {why}", BETWEEN_NODES, title="Cluster DNS is running but unreachable from pods"
+    )

@@ -1,13 +1,15 @@
 """What the logs of callers say about their servers, and which call a message is about."""
 
 import re
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 
+from quorate.diagnose.logs.patterns import patterns_of
 from quorate.diagnose.network.calls import (
     IP_ADDRESS,
     LOCAL,
     MAX_PODS,
+    STILL,
     Call,
     all_callers_of,
     callers_of,
@@ -28,6 +30,7 @@ from quorate.kube.pod import is_ready
 from quorate.kube.regexes import lazy_regex
 from quorate.model.evidence import Evidence, remembered
 from quorate.model.logs.messages import LogMessage, log_of, messages_of
+from quorate.software.log_phrases import GENERAL, Phrase
 from quorate.software.servers import by_name, runs_one_of, usual_ports
 
 UNREACHABLE = ("refused", "unresolved")
@@ -37,6 +40,7 @@ ANY_SERVER = ("server", "host", "database", "broker", "backend", "upstream", "se
 LONGEST = 200
 STACK = 40
 """Lines around a message in which the frames of its stack trace are looked for."""
+HINT = Phrase("refused", "", GENERAL)
 _PACKAGE = lazy_regex(r"[a-z]{4,}(?=\d*[./:_-])")
 
 
@@ -185,3 +189,35 @@ def complaining_callers(evidence: Evidence, service: Obj) -> list[tuple[Obj, Com
     ports = [None, *(p.number for p in ports_of(service))]
     found = ((w, complaint_about(evidence, w, c)) for w, c in all_callers_of(evidence, service) if c.port in ports)
     return [(workload, complaint) for workload, complaint in found if complaint is not None]
+
+
+def hint_about(evidence: Evidence, workload: Obj, call: Call) -> Complaint | None:
+    """Return a lasting error in unknown words that mentions the server of a call: "failed to get cart" for cartservice.
+
+    It finds no server. It only shows that a call matters of which something else is known to be wrong.
+    """
+    stems = (re.sub(r"(?<=\w)(?:service|svc|server)$", "", w) for w in re.split(r"[^a-z]+", call.name))
+    words = [
+        w[: max(4, len(w) - 2)] for w in stems if len(w) > 3 and w not in (*ANY_SERVER, *name_of(workload).split("-"))
+    ]
+    others = {c.name for c in calls_of(evidence, workload) if c.service is not None} - {call.name}
+
+    def mentions(text: str) -> bool:
+        return any(w in text.lower() for w in words) and others.isdisjoint(re.findall(r"[\w-]+", text))
+
+    return repeated_error(evidence, workload, mentions) if words else None
+
+
+def repeated_error(evidence: Evidence, workload: Obj, is_meant: Callable[[str], object]) -> Complaint | None:
+    """Return such an error that names no address in known words, and that a workload's log repeats to its end."""
+    for pod, container in _logs(evidence, workload):
+        known = {m.text for m in messages_of(evidence, pod, container) if m.named("host")}
+        found = [
+            p for p in patterns_of(evidence, pod, container) if p.is_error and p.text not in known and is_meant(p.text)
+        ]
+        count = sum(p.count for p in found)
+        if found and found[-1].after <= STILL and (count > 1 or not is_ready(pod)):
+            return Complaint(
+                name_of(pod), LogMessage("refused", found[-1].text, HINT, count=count, at=found[-1].last_at)
+            )
+    return None

@@ -28,7 +28,7 @@ NO_ANSWER = lazy_regex(r"server misbehaving|SERVFAIL|EAI_AGAIN|temporary failure
 
 DNS_PODS = get("pods", n="kube-system", l="k8s-app=kube-dns", o="wide")
 BETWEEN_NODES = Fix(
-    "See whether the DNS pods run, and ask them from a pod on their own node. If only pods on other nodes get no answer, let the nodes pass what the "
+    "See whether the DNS pods and kube-proxy run. If only pods on other nodes get no answer, let the nodes pass what the "
     "network plugin sends between them: UDP 8472 for flannel and Cilium; UDP 4789, IP-in-IP or TCP 179 for Calico",
     (DNS_PODS, get("nodes", o="wide")),
     "a restart of the DNS or of the pods does not help for long",

@@ -32,6 +32,7 @@ from quorate.software.servers import at_port
 MISMATCH = "service-selector-mismatch"
 ROLE = lazy_regex(r"(?:role|Role|active|leader|primary|master)$")
 """Labels that members of a group get while they run."""
+_VERSION = lazy_regex(r"-v\d+$")
 UDP_PORTS = frozenset({53, 69, 123, 161, 162, 514, 1194, 1812, 1813, 3478, 5060, 5353, 6831, 6832, 8125, 51820})
 
 
@@ -176,8 +177,9 @@ def selects_others(route: Route) -> Break | None:
 
 
 def _is_related(one: Obj, other: Obj) -> bool:
-    images, others = ({image_name(c) for c in containers_in(pod_spec(w))} for w in (one, other))
-    return bool(images & others) or name_of(one).startswith(f"{name_of(other)}-")
+    """Whether two workloads have the same image, but for a version in its name, or one is named after the other."""
+    images, others = ({_VERSION.sub("", image_name(c)) for c in containers_in(pod_spec(w))} for w in (one, other))
+    return bool(images & others) or name_of(one).startswith(f"{_VERSION.sub('', name_of(other))}-")
 
 
 def _forwards(route: Route) -> bool:

@@ -46,9 +46,11 @@ def service_missing(case: Case, call: Call) -> Break | None:
     advice = Fix(f"Create the Service, or correct {setting.where}", (get("services", n=call.namespace),))
     if fitting is not None:
         right = name_from(case, fitting)
-        member = call.host.partition(".")[0]  # The name of a member keeps its first word.
-        new = right if member == call.name else f"{member}.{right}"
-        fact, advice = f"{fact}; {right} exists", correct_address(case, setting, call.host, new)
+        # The names of members keep their first word, and a list has several of them.
+        old, new = f".{call.name}.{call.namespace}", f".{name_of(fitting)}.{namespace_of(fitting)}"
+        is_list = old in call.host and re.fullmatch(r"[\w.:,-]+", setting.value)
+        old, new = (setting.value, setting.value.replace(old, new)) if is_list else (call.host, _renamed(call, right))
+        fact, advice = f"{fact}; {right} exists", correct_address(case, setting, old, new)
     elif workload is not None:
         target = next((p.number for p in declared_ports(pod_spec(workload))), None)
         advice = Fix("Create the Service", (expose(workload, call.name, call.port or target or 80, target),))
@@ -65,6 +67,11 @@ def service_missing(case: Case, call: Call) -> Break | None:
         is_needed = workload is not None or (call.address.sure and is_quiet and is_failing)
     broken = _of_caller(case, "called-service-missing", fact, setting, advice, *objects)
     return replace(broken, alone=is_needed and may_suffer(case), suspect=quota)
+
+
+def _renamed(call: Call, service: str) -> str:
+    member = call.host.partition(".")[0]
+    return service if member == call.name else f"{member}.{service}"
 
 
 def _of_caller(case: Case, cause: str, fact: str, setting: Setting, advice: Fix, *objects: str) -> Break:
@@ -140,7 +147,11 @@ def port_missing(case: Case, call: Call) -> Break | None:
         fact = (
             f"does not reach its server: the port in {call.where} is not one of Service {call.name}, which has {listed}"
         )
-    if call.address.implied and not call.is_secret:
+    others = [s for s in evidence.list("services", call.namespace) if all(c.service is not s for c in case.calls)]
+    if (meant := only_server(evidence, [service, *others], call.port)) and meant is not service:
+        setting, fact = call.address.setting, f"{fact}; {call.port} is the port of Service {name_of(meant)}"
+        advice = correct_address(case, setting, call.host, name_from(case, meant))
+    elif call.address.implied and not call.is_secret:
         advice = correct_address(case, setting, call.host, right and f"{call.host}:{right}")
     else:
         advice = correct_address(case, setting, str(call.port), right)

@@ -9,7 +9,7 @@ from quorate.diagnose.graph import backend_names
 from quorate.diagnose.hypothesis import Assessment, Concerned, Hypothesis, Severity
 from quorate.diagnose.logs.problems import logged_problems
 from quorate.diagnose.network.calls import Call, all_callers_of, is_awaited, pods_behind, specs_behind
-from quorate.diagnose.network.complaints import UNREACHABLE, complaint_about, passed_on, vague_complaint
+from quorate.diagnose.network.complaints import UNREACHABLE, complaint_about, hint_about, passed_on, vague_complaint
 from quorate.diagnose.network.ports import ContainerPort, ServicePort, declared_ports
 from quorate.diagnose.network.settings import Setting, words_of
 from quorate.diagnose.workload import ROLLED_OUT
@@ -76,7 +76,7 @@ def failure_of(case: Case, call: Call, kind: str = "refused") -> Failure | None:
     evidence, kinds = case.evidence, UNREACHABLE if kind == "unresolved" else (kind, "pool-empty")
     exact = complaint_about(evidence, case.obj, call, *kinds) or passed_on(evidence, case.obj, case.services, call)
     exact = exact if exact is not None and exact.message.kind in kinds else None
-    found = exact or vague_complaint(evidence, case.obj, call, kind)
+    found = exact or vague_complaint(evidence, case.obj, call, kind) or hint_about(evidence, case.obj, call)
     if found is not None:
         return Failure(found.text, found.where, found.since, found is exact, found.message.text)
     if is_awaited(evidence, case.obj, call):

@@ -1,6 +1,6 @@
 """The ConfigMaps and Secrets of pods: what refers to them, who makes them, and when they were changed."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 from dataclasses import dataclass
 
 from quorate.diagnose.case import Case, per_case
@@ -129,15 +129,6 @@ def maker_of(evidence: Evidence, namespace: str, name: str) -> Obj | None:
     """Return the custom resource from which the Secret `name` is made, one that reports a failure first."""
     found = (obj for obj, made in _makers(evidence, namespace) if made == name)
     return min(found, key=lambda o: not complaints(o), default=None)
-
-
-def maker_of_another(
-    evidence: Evidence, namespace: str, name: str, hosts: Sequence[str] = ()
-) -> tuple[Obj, str] | None:
-    """Return the certificate for these `hosts`, or else the resource of this name, with the other Secret that it makes."""
-    makers = [(o, m) for o, m in _makers(evidence, namespace) if o["kind"] in ("Certificate", *_OWN_NAME)]
-    found = [(o, m) for o, m in makers if (all(_covers(o, h) for h in hosts) if hosts else name_of(o) == name)]
-    return found[0] if len(found) == 1 and all(made != name for _, made in makers) else None
 
 
 def _covers(certificate: Obj, host: str) -> bool:
