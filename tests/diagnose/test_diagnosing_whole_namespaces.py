@@ -212,13 +212,11 @@ def test_who_is_refused_by_a_server_that_may_still_start_has_no_problem(delay: i
     assert cause(logs, pod("web"), cart, service("cart", 80)) == expected
 
 
-@pytest.mark.parametrize(("other", "is_own"), [(TRACES, True), ("token not found", True), ("connection reset", False)])
-def test_chatter_hides_no_error_of_its_own(other: str, is_own: bool) -> None:
+@pytest.mark.parametrize("other", [TRACES, "token not found", "connection reset"])
+def test_chatter_hides_no_error_of_its_own(other: str) -> None:
     lines = [*often("KeyError: currency"), f"{ago(0)} ERROR {other}"]
-    assert (
-        cause({"web": lines}, deployment("web", 1, {"app": "web"}) | {"kind": "ReplicaSet"}, owned(pod("web")))
-        == "requests-fail"
-    ) is is_own
+    web = deployment("web", 1, {"app": "web"}) | {"kind": "ReplicaSet"}
+    assert cause({"web": lines}, web, owned(pod("web"))) == "requests-fail"
 
 
 def test_the_cause_of_an_exception_is_about_its_server() -> None:

@@ -37,7 +37,7 @@ def test_a_finding_is_about_the_objects_of_its_assessment() -> None:
 
 
 def test_a_cause_adds_its_id_its_title_and_the_diagnosed_object() -> None:
-    @cause("It does not answer")
+    @cause("It does not answer", "requests")
     def service_silent(case: Case) -> Hypothesis | None:
         return Assessment().suggests("seen").finding("It fails")
 

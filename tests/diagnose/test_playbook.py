@@ -246,7 +246,7 @@ def test_list_and_explain(tmp_path: Path, capsys: pytest.CaptureFixture[str]) ->
     assert output("--list", "--playbooks", str(tmp_path)).endswith(" is valid: 1 playbook\n")
     assert parse(output("--explain", "KubePodNotReady"), "x").name == "KubePodNotReady"
     assert output("--explain", "replication-stopped").startswith("replication-stopped: Replication has stopped\n")
-    assert "not-ready" in json.loads(output("--explain", "node-lost", "-o", "json"))["explains"]
+    assert json.loads(output("--explain", "node-lost", "-o", "json"))["depth"] == "origin"
     with pytest.raises(SystemExit):
         main(["diagnose", "--explain", "KubePodNotRedy"])
     assert capsys.readouterr().err.endswith("playbook or cause: KubePodNotRedy (did you mean KubePodNotReady?)\n")

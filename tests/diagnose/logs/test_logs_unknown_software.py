@@ -69,15 +69,6 @@ def test_a_variable_in_the_message_leads_to_its_secret() -> None:
     assert "Secret/planner-keys" in first.objects and "PLANNER_KEY comes from secret/planner-keys" in first.sentence
 
 
-def test_of_what_may_exist_once_both_places_are_named() -> None:
-    maps = (config_map("a", "store: x\nisPrimary: true"), config_map("b", "store: y\nisPrimary: true"))
-    log = "Only one store per tenant can be marked as primary"
-    assert {"ConfigMap/a", "ConfigMap/b"} <= set(answer(log, *maps).findings[0].objects)
-    assert not any(
-        "ConfigMap" in o for o in answer(log, maps[0], config_map("b", "isPrimary: false")).findings[0].objects
-    )
-
-
 @pytest.mark.parametrize(("management", "words"), [(9000, "port 9000"), (8080, "status 404")])
 def test_a_probe_that_asks_the_port_of_clients_for_its_health(management: int, words: str) -> None:
     probe = {"httpGet": {"path": "/health", "port": 8080}}

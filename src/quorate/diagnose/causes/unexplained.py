@@ -188,7 +188,7 @@ def logged_error(case: Case) -> Hypothesis | None:
     return problem.assess().finding(
         f"{problem.state}: {message.meaning}{about}: {message.text}{source}",
         problem.advice(ADVICE.get(problem.kind, "Correct what this line of its log names"), problem.log_command),
-        [*problem.labels, case, server, *re.findall(r"\b(?:Secret|ConfigMap)/[\w.-]+", source)],
+        [*problem.labels, case, server, *services, *re.findall(r"\b(?:Secret|ConfigMap)/[\w.-]+", source)],
         title=problem.title(message.meaning),
         suspect=suspect,
         depth="symptom" if problem.kind == "refused" and not message.phrase.meaning else None,  # It does not say why.

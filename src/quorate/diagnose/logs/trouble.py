@@ -22,7 +22,7 @@ STILL = 12
 MOST = 0.5
 """With this share of the messages since it began, an error is what the program does, and no exception."""
 OF_REQUESTS = lazy_regex(
-    r"(?i)unauthori[sz]ed|\bforbidden\b|not.?found|validat|invalid (?:user|password|token|credential|input|request|e?mail|param)"
+    r"(?i)unauthori[sz]ed|\bforbidden\b|not.?found|no such (?!host|file|device)|validat|invalid (?:user|password|token|credential|input|request|e?mail|param)"
     r"|duplicate|unique.?(?:constraint|violation)|already exists|bad request|RoutingError|no route match|NoRouteFound|No\w+FoundException"
     r"|Cannot (?:GET|POST|HEAD) /|No static resource|Http404|broken pipe|ClientAbort|cancel|deprecat|declined|\b4\d\d\b(?![.:]\d| ?m?s\b)"
 )
