@@ -6,7 +6,7 @@ import pytest
 from scenarios.catalogue import SCENARIOS
 from scenarios.cluster import NAMESPACE, ScenarioCluster
 from scenarios.targets import parse_target
-from tests.diagnose.small_cluster import NOW, Cluster, runs, waits
+from tests.diagnose.small_cluster import NOW, Cluster, runs
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.diagnosing import diagnose_dump
@@ -56,21 +56,6 @@ def test_the_pod_tells_which_affinity_an_old_scheduler_means(kind: str, cause: s
     cluster.unscheduled(cluster.members("db", spec)[0], "3 node(s) didn't match pod affinity/anti-affinity")
     found = cluster.first(tmp_path, "sts/db")
     assert found is not None and found.cause == cause
-
-
-def _certificate(cluster: Cluster) -> None:
-    cluster.add("Secret", "issued", {})
-    made = cluster.add("Certificate", "front", {"secretName": "issued", "dnsNames": ["*.shop.example"]})
-    made["apiVersion"] = "cert-manager.io/v1"
-
-
-def test_a_pod_names_the_certificate_instead_of_its_secret(tmp_path: Path) -> None:
-    cluster = Cluster()
-    _certificate(cluster)
-    (pod,) = cluster.members("db", runs(envFrom=[{"secretRef": {"name": "front"}}]))
-    cluster.fail(pod, waits("CreateContainerConfigError", 'secret "front" not found'))
-    found = cluster.first(tmp_path, "sts/db")
-    assert found is not None and found.sentence.endswith("certificate.cert-manager.io/front writes Secret issued")
 
 
 def _staged(name: str) -> tuple[ScenarioCluster, str]:

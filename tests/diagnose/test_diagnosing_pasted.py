@@ -121,17 +121,12 @@ def test_what_only_sounds_like_an_error_is_called_harmless(tmp_path: Path, line:
     assert not diagnosis.findings and "is harmless" in diagnosis.headline
 
 
-@pytest.mark.parametrize(
-    ("message", "is_off"), [("The node was shut down.", True), ("We have updated the image.", False)]
-)
-def test_the_taint_for_nodes_without_power_is_named_only_if_one_is_off(
-    tmp_path: Path, message: str, is_off: bool
-) -> None:
+def test_the_taint_for_nodes_without_power_is_not_named_without_a_lost_node(tmp_path: Path) -> None:
     event = 'Multi-Attach error for volume "disk-a" Volume is already used by pod(s) orders-5f7d8c9b4d-x7k2p'
-    (tmp_path / "issue.md").write_text(f"{message}\n\n```\n{event}\n```\n")
+    (tmp_path / "issue.md").write_text(f"We have updated the image.\n\n```\n{event}\n```\n")
     (diagnosis,) = diagnose_dump([tmp_path / "issue.md"], DiagnosisRequest()).diagnoses
     assert diagnosis.findings[0].cause == "volume-multi-attach"
-    assert any("out-of-service" in c for c in shell_lines(diagnosis.findings[0].advice.steps)) == is_off
+    assert not any("out-of-service" in c for c in shell_lines(diagnosis.findings[0].advice.steps))
 
 
 def test_a_node_is_not_called_silent_if_its_events_were_cut_off(tmp_path: Path) -> None:

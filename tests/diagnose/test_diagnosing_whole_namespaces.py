@@ -173,9 +173,8 @@ CONFIG = {"configMap": {"name": "site"}}
 @pytest.mark.parametrize(
     ("volume", "mount", "line", "message"),
     [
-        (CONFIG, {"subPath": "site.yml"}, "read /etc/site: is a directory", "has subPath site.yml"),
-        (CONFIG, {}, "/etc/site/site.yaml: yaml: line 3: did not find expected key", "comes from configmap/site"),
-        ({"emptyDir": {}}, {"readOnly": True}, "mkdir /etc/site/x: read-only file system", "with readOnly: true"),
+        (CONFIG, {"subPath": "site.yml"}, "read /etc/site: is a directory", "subPath site.yml of its mount"),
+        (CONFIG, {}, "/etc/site/site.yaml: yaml: line 3: did not find expected key", "site.yaml of configmap/site"),
     ],
 )
 def test_an_error_leads_to_its_place_in_the_spec(volume: Obj, mount: Obj, line: str, message: str) -> None:

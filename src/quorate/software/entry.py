@@ -530,8 +530,6 @@ class Health(Section):
     """In the command or path of a probe that fails while a restarted member waits for those that stopped after it."""
     waits_unless: Pattern = ""
     """Settings with which it does not wait for them."""
-    without_login: Pattern = ""
-    """In the command of a probe that succeeds although authentication fails."""
     ready_as_replica: bool = False
     """Healthy replicas are ready, too."""
     waiting: Waiting | None = None

@@ -2,9 +2,7 @@
 
 import copy
 import json
-import tarfile
 from pathlib import Path
-from typing import Any
 
 import pytest
 from click.testing import CliRunner
@@ -179,35 +177,6 @@ def test_no_node_is_uncordoned_that_has_failed_since(cluster: ScenarioCluster) -
     diagnosis = diagnose(Evidence(collect(objects), cluster.evidence().now), cluster.get(STS, "db"))
     (finding,) = [f for f in diagnosis.findings if f.cause == "nodes-cordoned"]
     assert shell_lines(finding.advice.steps) == tuple(f"kubectl uncordon {n}" for n in nodes[1:4])
-
-
-def test_a_database_with_a_volume_gets_no_older_image_back(tmp_path: Path) -> None:
-    """The newer version may have changed its data."""
-    case = json.loads((CASES / "server-changed-image.json").read_text())
-    with tarfile.open(CASES / "server-changed-image.tar.xz") as archive:
-        archive.extractall(tmp_path, filter="data")
-    answers = []
-    for is_kept in (False, True):
-        for file in tmp_path.rglob("*.json") if is_kept else ():
-            file.write_text(json.dumps(with_claim(json.loads(file.read_text()), "postgres")))
-        words = [*case["target"].split(), "--now", case["now"], "--dump", str(tmp_path), "-o", "json"]
-        answer = json.loads(CliRunner().invoke(app, ["diagnose", *words]).stdout)
-        answers += [f for d in answer["diagnoses"] for f in d["findings"] if f["check"] == "server-changed"][:1]
-    assert ["rollout undo" in " ".join(a["fix"]["commands"]) for a in answers] == [True, False]
-
-
-def with_claim(value: Any, image: str) -> Any:
-    """Return the objects with a claim in each pod and template that runs an image."""
-    if isinstance(value, list):
-        return [with_claim(v, image) for v in value]
-    if not isinstance(value, dict):
-        return value
-    found = {k: with_claim(v, image) for k, v in value.items()}
-    if any(isinstance(c, dict) and image in str(c.get("image")) for c in found.get("containers") or ()):
-        mount = {"name": "kept", "mountPath": "/var/lib/postgresql/data"}
-        found["containers"] = [c | {"volumeMounts": [mount]} for c in found["containers"]]
-        found["volumes"] = [{"name": "kept", "persistentVolumeClaim": {"claimName": "kept"}}]
-    return found
 
 
 def test_no_advice_lets_an_update_restart_a_second_member_of_etcd() -> None:

@@ -27,10 +27,6 @@ CASES = Path(__file__).parents[1] / "cases"
             "members-named-under-another-service",
             """'{"spec":{"serviceName":"blocks-headless"}}' -o yaml | kubectl replace --force --cascade=orphan""",
         ),
-        (
-            "two-passwords-of-one-user",
-            """{{index .data "MYSQL_PASSWORD"}}"}}' | kubectl patch configmap berths -n harbour""",
-        ),
         ("app-ingress-port", '"/spec/rules/0/http/paths/0/backend/service/port","value":{"number":8080}'),
         ("app-database-name", '{"SPRING_DATASOURCE_URL":"jdbc:postgresql://ledger-db:5432/postgresdb"}'),
         ("app-alias-of-nothing", '{"type":"ClusterIP","externalName":null}'),

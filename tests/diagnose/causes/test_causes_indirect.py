@@ -123,11 +123,6 @@ def old_pod_has_the_room(c: Cluster) -> None:
     c.unscheduled(c.rollout(spec)[1], "1 Insufficient memory, 2 node(s) didn't match Pod's node affinity/selector")
 
 
-@situation("deploy/web", "lock-held", "Recreate")
-def old_pod_leads(c: Cluster) -> None:
-    c.fail(c.rollout(runs())[1], log="starting\nattempting to acquire leader lease shop/web...")
-
-
 @situation("sts/copy", "volume-multi-attach", "db-0 of statefulset/db uses its volume", "podAffinity")
 def another_workload_has_the_volume(c: Cluster) -> None:
     c.claim("files")
@@ -147,13 +142,6 @@ def mount_times_out(c: Cluster, spec: Obj) -> Obj:
         "Unable to attach or mount volumes: unmounted volumes=[data]: timed out waiting for the condition",
     )
     return pod
-
-
-@situation("sts/db", "mount-failed", "name the same claim files")
-def one_claim_in_two_volumes(c: Cluster) -> None:
-    spec = runs(claim="files")
-    spec["volumes"].append({"name": "again", "persistentVolumeClaim": {"claimName": "files"}})
-    mount_times_out(c, spec)
 
 
 @situation("sts/db", "slow-ownership", "OnRootMismatch")
@@ -197,11 +185,6 @@ def pending_claim(c: Cluster, **spec: Any) -> Obj:
     wish = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "9Gi"}}, **spec}
     c.unscheduled(c.members("db", runs(claim="files"))[0], "pod has unbound immediate PersistentVolumeClaims")
     return c.add("PersistentVolumeClaim", "files", wish, {"phase": "Pending"})
-
-
-@situation("sts/db", "claim-outdated", "volume.kubernetes.io/selected-node-")
-def claim_for_a_node_that_is_gone(c: Cluster) -> None:
-    pending_claim(c, storageClassName="quick")["metadata"]["annotations"] = {"volume.kubernetes.io/selected-node": "n9"}
 
 
 @situation("sts/db", "no-matching-volume", "it has 5Gi")
@@ -293,7 +276,7 @@ def operator_logs(c: Cluster, error: str, status: Obj) -> None:
     c.logs["books-operator-0", "main"] = json.dumps(line)
 
 
-@situation("ledger/main-book", "custom-resource-failing", "create role books-services --verb=create")
+@situation("ledger/main-book", "custom-resource-failing", 'cannot create resource "services"')
 def only_the_operator_says_why(c: Cluster) -> None:
     refusal = 'User "system:serviceaccount:shop:books" cannot create resource "services" in API group "" in the namespace "shop"'
     operator_logs(c, refusal, {"phase": "Failed"})

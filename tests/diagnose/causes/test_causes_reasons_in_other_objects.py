@@ -3,7 +3,7 @@
 from pathlib import Path
 
 import pytest
-from tests.diagnose.small_cluster import EARLIER, LONG_AGO, NOW, Cluster, Obj, runs, waits
+from tests.diagnose.small_cluster import EARLIER, LONG_AGO, Cluster, Obj, runs, waits
 
 from quorate.diagnose.hypothesis import Hypothesis
 from quorate.model.kubectl import shell_lines
@@ -15,22 +15,6 @@ def found(cluster: Cluster, folder: Path, ask: str = "sts/db") -> Hypothesis:
     finding = cluster.first(folder, ask)
     assert finding is not None
     return finding
-
-
-@both
-@pytest.mark.parametrize("node", ["n0", "n1"])
-def test_a_volume_that_is_not_detached(tmp_path: Path, node: str, is_so: bool) -> None:
-    cluster = Cluster()
-    cluster.claim("books")
-    (pod,) = cluster.members("db", runs(claim="books"))
-    cluster.fail(pod, waits("ContainerCreating"))
-    cluster.event(pod, "FailedAttachVolume", "Multi-Attach error for volume pv-books" if node == "n1" else "timed out")
-    spec = {"attacher": "disks.example", "nodeName": node, "source": {"persistentVolumeName": "pv-books"}}
-    kept = cluster.add("VolumeAttachment", "csi-1", spec, {"detachError": {"message": "disk is busy"}})
-    kept.update(
-        apiVersion="storage.k8s.io/v1", metadata={"name": "csi-1", "deletionTimestamp": EARLIER if is_so else NOW}
-    )
-    assert (f"from {node}: disk is busy" in found(cluster, tmp_path).sentence) is is_so
 
 
 @pytest.mark.parametrize(("path", "is_so"), [("/minio/health/cluster", True), ("/minio/health/ready", False)])

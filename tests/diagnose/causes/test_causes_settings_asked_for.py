@@ -83,27 +83,6 @@ def test_what_a_program_says_of_itself_at_its_start_is_no_trouble() -> None:
     assert "switched-off" not in causes("forum", lines, group, pod)
 
 
-def test_a_password_of_another_server_is_named_with_the_right_one() -> None:
-    def password(name: str, variable: str) -> list[Obj]:
-        return [{"name": variable, "valueFrom": {"secretKeyRef": {"name": name, "key": "password"}}}]
-
-    servers = [
-        workload(n, "mongo:7", env=password(n, "MONGO_INITDB_ROOT_PASSWORD")) for n in ("accounts-db", "stock-db")
-    ]
-    address = {"name": "DB_HOST", "value": "accounts-db:27017"}
-    client = workload("accounts", env=[address, *password("stock-db", "DB_PASSWORD")])
-    service = {
-        "apiVersion": "v1",
-        "kind": "Service",
-        "metadata": {"name": "accounts-db", "namespace": "shop", "uid": "service"},
-        "spec": {"selector": {"app": "accounts-db"}, "clusterIP": "10.96.0.9", "ports": [{"port": 27017}]},
-    }
-    lines = [at(i, "ERROR accounts-db:27017: MongoServerError: Authentication failed.") for i in range(8)]
-    first = findings("accounts", lines, *client, *(o for s in servers for o in s), service)[0]
-    assert first.cause == "login-refused"
-    assert "Take DB_PASSWORD from Secret accounts-db, key password" in first.advice.title
-
-
 def test_the_node_with_a_gpu_is_meant_for_pods_that_request_one_although_it_has_a_taint() -> None:
     def node(name: str, gpus: str, *taints: Obj) -> Obj:
         allocatable = {"cpu": "8", "memory": "32Gi", "pods": "110", "nvidia.com/gpu": gpus}

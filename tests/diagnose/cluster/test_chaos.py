@@ -5,8 +5,7 @@ from typing import Any
 import pytest
 
 from quorate.diagnose.cluster.chaos import Experiment, experiments_of
-from quorate.kube.clock import MINUTE
-from quorate.kube.times import parse_time, time_text
+from quorate.kube.times import parse_time
 from quorate.model.evidence import Evidence, collect
 from quorate.model.fix import ObjectRef, Patch
 
@@ -22,19 +21,6 @@ POD: Obj = {
 
 def running(*objects: Obj) -> tuple[Experiment, ...]:
     return experiments_of(Evidence(collect([POD, *objects]), NOW))
-
-
-def event(reason: str, minutes_ago: int, kind: str = "NetworkChaos") -> Obj:
-    verb = {"Applied": "apply", "Recovered": "recover"}[reason]
-    return {
-        "apiVersion": "v1",
-        "kind": "Event",
-        "metadata": {"name": f"loss.{reason}", "namespace": "shop"},
-        "reason": reason,
-        "involvedObject": {"kind": kind, "name": "loss", "namespace": "shop"},
-        "message": f"Successfully {verb} chaos for shop/cart-1",
-        "lastTimestamp": time_text(NOW - minutes_ago * MINUTE),
-    }
 
 
 def engine(status: str, state: str = "active") -> Obj:
@@ -95,9 +81,6 @@ def routes(**match: Obj) -> list[Obj]:
 @pytest.mark.parametrize(
     ("objects", "expected"),
     [
-        ([event("Applied", 20)], ["NetworkChaos/loss"]),
-        ([event("Applied", 20), event("Recovered", 5)], []),
-        ([event("Applied", 20, "PodChaos")], []),
         ([engine("initialized")], ["ChaosEngine/hog"]),
         ([engine("completed")], []),
         ([engine("initialized", "stop")], []),

@@ -59,8 +59,6 @@ GROUP = "rbac.authorization.k8s.io"
 @pytest.mark.parametrize(
     ("account", "group", "verbs", "expected"),
     [
-        ({"name": "app", "namespace": "staging"}, "", ["list"], "service account app of namespace staging instead"),
-        ({"name": "application", "namespace": "shop"}, "", ["list"], "account application of namespace shop instead"),
         ({"name": "app", "namespace": "shop"}, "apps", ["list"], "on pods of API groups ['apps']"),
         ({"name": "app"}, "", ["get"], "allows only get on pods"),
         ({"name": "app"}, "", ["list"], None),

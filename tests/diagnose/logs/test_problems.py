@@ -25,13 +25,16 @@ def diagnose_log(*lines: str, name: str = "db-0") -> Diagnosis:
 @pytest.mark.parametrize(
     ("line", "cause"),
     [
-        ("[ERROR] --initialize specified but the data directory has files in it. Aborting.", "logged-error"),
+        (
+            "[ERROR] --initialize specified but the data directory has files in it. Aborting.",
+            "data-directory-not-empty",
+        ),
         ('FATAL:  data directory "/pgdata/data" has group or world access', "logged-error"),
         ("Error: Missing required environment variable: API_KEY", "setting-wrong"),
         ("write /data/wal/000012: no space left on device", "volume-full"),
         (
             'provision "shop/a": unexpected error getting claim reference: selfLink was empty, can\'t make reference',
-            "client-version-wrong",
+            "logged-error",
         ),
         ("chown: /var/lib/store: Operation not permitted", "logged-error"),
         ("Service init failed: unable to open database file", "logged-error"),
@@ -177,7 +180,7 @@ def test_a_file_that_a_script_tried_does_not_outweigh_what_the_server_says_last(
         "rm: cannot remove '/store/leaving.log': No such file or directory",
         "2026-03-02 09:12:42.675047 E | etcdserver: the member has been permanently removed from the cluster",
     )
-    assert result.findings[0].cause == "logged-error" and "was removed" in result.findings[0].sentence
+    assert result.findings[0].cause == "not-a-member" and "was removed" in result.findings[0].sentence
 
 
 def test_the_severity_of_a_log_collector_is_no_error() -> None:
@@ -224,7 +227,7 @@ def test_the_log_of_one_member_does_not_say_which_has_the_newest_data() -> None:
     position = "[Note] WSREP: Found saved state: 6d2d8407-fde7-11f0-b8b7-7c73aa10b1d2:41, safe_to_bootstrap: 0"
     refused = "[ERROR] WSREP: It may not be safe to bootstrap the cluster from this node."
     advice = diagnose_log(position, refused, name="orders-galera-0").findings[0].advice
-    assert advice is not None and "find the member with the newest data" in advice.title
+    assert advice is not None and "before the one with the newest data is known" in advice.title
 
 
 def test_the_port_of_a_client_is_not_that_of_a_server() -> None:

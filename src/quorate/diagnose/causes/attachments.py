@@ -9,21 +9,16 @@ from quorate.diagnose.hypothesis import Assessment
 from quorate.diagnose.nodes.daemons import missing_driver
 from quorate.diagnose.storage import ATTACHMENTS, Break, VolumePath
 from quorate.diagnose.workload import workload_of
-from quorate.kube import Obj
 from quorate.kube.claims import node_of
-from quorate.kube.clock import MINUTE
-from quorate.kube.objects import command_words, field_at, label_of, name_of
-from quorate.kube.pod import claim_names
+from quorate.kube.objects import field_at, label_of, name_of
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.taints import OUT_OF_SERVICE
 from quorate.model.command import kubectl, placeholder
 from quorate.model.components import pod_down_on, words_of
-from quorate.model.events import Event, deleted_at
+from quorate.model.events import Event
 from quorate.model.fix import Manual, ObjectRef, Patch
 from quorate.model.pod_state import PodState, state_of
 
-DETACHING = 2 * MINUTE
-"""Drivers report errors, and try again, while a cloud is still at a detachment that will succeed."""
 _MULTI_ATTACH = lazy_regex(
     r"(?i)Multi-Attach error|already (?:exclusively )?attached to (?:one|another|node|an instance)|already (?:being )?used by"
     r"|attached to (?:a )?different node|RESOURCE_IN_USE_BY_ANOTHER_RESOURCE|VolumeInUse|vol-\w+ is not 'available'"
@@ -35,8 +30,8 @@ _UNREGISTERED = lazy_regex(
 _ATTACHER = lazy_regex(r"timed out waiting for external-attacher of (\S+)")
 _TIMED_OUT = lazy_regex(r"(?i)^Unable to (?:attach or )?mount volumes|timeout expired waiting for volumes")
 """What the kubelet says besides, while it waits: it does not give the reason."""
+_OF_FILE_SERVER = lazy_regex(r"mount\.nfs4?: |mount error\(")
 _OF_OTHER_OBJECT = lazy_regex(r"(?i)(configmap|secret)s? \"|references non-existent|is not bound")
-_RECURSIVE = lazy_regex(r"\bch(?:own|mod|grp) (?:-\w*R\w*|--recursive)\b")
 
 
 def volume_in_use(path: VolumePath) -> Break | None:
@@ -48,28 +43,11 @@ def volume_in_use(path: VolumePath) -> Break | None:
     return Break(reported, values={"user": next(users, "another pod")})
 
 
-def _stuck_detachment(path: VolumePath) -> Obj | None:
-    """Return an attachment that stays with an error. Until it is gone, no node gets the volume, not even the same one."""
-    is_shared = any(mode.endswith("Many") for mode in path.spec.get("accessModes") or ())
-    for attachment in path.attachments:
-        since, node = deleted_at(attachment), node_of(attachment)
-        is_stuck = (
-            field_at(attachment, "status", "detachError") and since is not None and path.case.now - since >= DETACHING
-        )
-        if (
-            is_stuck
-            and node not in path.case.unreachable_nodes
-            and (not is_shared or any(p.node == node for p in path.pods))
-        ):
-            return attachment
-    return None
-
-
 def volume_multi_attach(path: VolumePath) -> Break | None:
     """The volume is still attached to another node, and can be attached to only one."""
     case, waiting = path.case, path.waiting
     event = next((e for e in reversed(waiting.attach) if _MULTI_ATTACH.search(e.message)), None) if waiting else None
-    if waiting is None or event is None or _stuck_detachment(path):
+    if waiting is None or event is None:
         return None
     pod, seen = waiting.pod, Assessment(waiting.pod).proves(event, waiting.pod.label)
     if not case.evidence.was_read(ATTACHMENTS):
@@ -110,19 +88,7 @@ def _shared_with(case: Case, pod: PodState, user: PodState, seen: Assessment) ->
 
 def volume_attach_failed(path: VolumePath) -> Break | None:
     """The volume cannot be attached to the node."""
-    if (waiting := path.waiting) is None:
-        return None
-    if stuck := _stuck_detachment(path):
-        label, why = f"VolumeAttachment/{name_of(stuck)}", stuck["status"]["detachError"].get("message", "")
-        seen = Assessment(label, waiting.pod).proves(why, f"{label} status.detachError", deleted_at(stuck))
-        values = {
-            "attachment": name_of(stuck),
-            "driver": stuck["spec"].get("attacher", ""),
-            "holder": node_of(stuck),
-            "why": why,
-        }
-        return Break(seen, "detachment-stuck", values, pod=waiting.pod)
-    if not waiting.attach:
+    if (waiting := path.waiting) is None or not waiting.attach:
         return None
     link = _reported(path.case, waiting.pod, waiting.attach[-1])
     return link if link.row else replace(link, driver="".join(_ATTACHER.findall(link.message)[:1]) or path.driver)
@@ -130,7 +96,8 @@ def volume_attach_failed(path: VolumePath) -> Break | None:
 
 def _reported(case: Case, pod: PodState, event: Event) -> Break:
     """Return what an event of the attacher or the kubelet says, or why the driver that it misses does not run on the node."""
-    seen = Assessment(pod, f"Node/{pod.node}" if pod.node else None).proves(event, pod.label)
+    is_of_node = pod.node and not _OF_FILE_SERVER.search(event.message)
+    seen = Assessment(pod, f"Node/{pod.node}" if is_of_node else None).proves(event, pod.label)
     if _TIMED_OUT.search(event.message):
         seen.contradicts("a timeout does not say why")
     if not (match := _UNREGISTERED.search(event.message)):
@@ -145,51 +112,24 @@ def _reported(case: Case, pod: PodState, event: Event) -> Break:
 
 def slow_ownership(path: VolumePath) -> Break | None:
     """The kubelet changes the owner of every file on a large volume (fsGroup) before it starts the pod."""
-    for pod in (p for p in path.pods if p.stage in ("creating", "init", "config")):
-        if work := _work_on_every_file(path, pod, seen := Assessment(pod)):
+    case, files = path.case, f"every file on {path.name or 'its volume'}"
+    for pod in (p for p in path.pods if p.stage in ("creating", "init", "config") and not p.restarts):
+        context, seen = field_at(pod.spec, "securityContext"), Assessment(pod)
+        work = f"the kubelet has changed the owner of {files} to fsGroup {context.get('fsGroup', '')}".rstrip()
+        for event in reversed(case.events_of(pod.pod, "VolumePermissionChangeInProgress", "Failed")):
+            if event.reason == "Failed" and "stage container volume configuration" not in event.message:
+                continue
+            if count := event.message.partition("processed ")[2].rstrip("."):
+                work += f" ({count} so far)"
+            work = f"CRI-O has given {files} its SELinux label" if event.reason == "Failed" else work
+            return Break(seen.proves(event, pod.label), values={"work": work}, pod=pod)
+        # Before 1.33 no event tells of it: the volume is attached, and the kubelet only says that it has waited in vain.
+        changes_all = "fsGroup" in context and context.get("fsGroupChangePolicy") != "OnRootMismatch"
+        only_waits = path.waiting and all(_TIMED_OUT.search(event.message) for event in path.waiting.mount)
+        if changes_all and only_waits and case.events_of(pod.pod, "SuccessfulAttachVolume"):
+            seen.suggests("its volume is attached, and no event names an error of the mount", f"event on {pod.label}")
             return Break(seen, values={"work": work}, pod=pod)
     return None
-
-
-def _work_on_every_file(path: VolumePath, pod: PodState, seen: Assessment) -> str:
-    """Return who goes through the volume before the pod starts, and add the evidence; "" if nobody does."""
-    case, files, context = (
-        path.case,
-        f"every file on {path.name or 'its volume'}",
-        pod.spec.get("securityContext") or {},
-    )
-    by_kubelet = f"the kubelet has changed the owner of {files} to fsGroup {context.get('fsGroup', '')}".rstrip()
-    for event in reversed(case.events_of(pod.pod, "VolumePermissionChangeInProgress", "Failed")):
-        if event.reason != "Failed" and not pod.restarts:
-            seen.proves(event, pod.label)
-            count = event.message.partition("processed ")[2].rstrip(".")
-            return by_kubelet + (f" ({count} so far)" if count else "")
-        if "stage container volume configuration" in event.message and path.name:
-            seen.proves(event, pod.label)
-            return f"CRI-O has given {files} its SELinux label"
-    command = _RECURSIVE.search(" ".join(map(str, command_words(pod.container_spec()))))
-    if pod.stage == "init" and command and pod.running_since is not None and not pod.restarts and case.is_late(pod):
-        seen.suggests(
-            f"init container {pod.container} runs {command[0]}, and has not ended", pod.status_path, pod.running_since
-        )
-        return f"init container {pod.container} has gone through {files} ({command[0]})"
-    # Before 1.33 no event tells of it: the volume is attached, and the kubelet only says that it has waited in vain.
-    changes_all = "fsGroup" in context and context.get("fsGroupChangePolicy") != "OnRootMismatch"
-    only_waits = path.waiting and all(_TIMED_OUT.search(event.message) for event in path.waiting.mount)
-    if (
-        changes_all
-        and only_waits
-        and case.events_of(pod.pod, "SuccessfulAttachVolume")
-        and not _is_named_twice(path, pod)
-    ):
-        seen.suggests("its volume is attached, and no event names an error of the mount", f"event on {pod.label}")
-        seen.missing(f'the log of the kubelet of {pod.node}, which would say "Setting volume ownership"')
-        return by_kubelet
-    return ""
-
-
-def _is_named_twice(path: VolumePath, pod: PodState) -> bool:
-    return claim_names(pod.pod).count(path.name) > 1
 
 
 def mount_failed(path: VolumePath) -> Break | None:
@@ -198,7 +138,5 @@ def mount_failed(path: VolumePath) -> Break | None:
         return None
     telling = [e for e in reversed(waiting.mount) if not _TIMED_OUT.search(e.message)]
     own = [e for e in telling or waiting.mount[-1:] if not _OF_OTHER_OBJECT.search(e.message)]
-    if own and not telling and _is_named_twice(path, waiting.pod):
-        return Break(Assessment(waiting.pod, path.case).suggests(own[0]), "claim-named-twice", pod=waiting.pod)
     event = max(own, key=lambda e: bool((m := path.case.meaning_of(e.message)) and m.is_exact), default=None)
     return _reported(path.case, waiting.pod, event) if event else None

@@ -10,25 +10,19 @@ from quorate.diagnose.cluster.rbac import access_fault, grant_advice, refused_ac
 from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.logs.faults import Fault, fault_of, server_fault, setting_named, shown
 from quorate.diagnose.logs.problems import logged
-from quorate.diagnose.logs.refusals import HANDSHAKES, LOGINS, refusing_server
 from quorate.diagnose.network.settings import Setting, words_of
 from quorate.diagnose.pods.configuration import ConfigReference, changes_of, config_references, maker_of
-from quorate.diagnose.pods.containers import volatile_place
-from quorate.diagnose.target import workloads
-from quorate.diagnose.workload import ROLLED_OUT
 from quorate.kube.clock import MINUTE, Instant
-from quorate.kube.objects import annotations_of, containers_in, field_at, label_of
+from quorate.kube.objects import field_at, label_of
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.suggestions import nearest
 from quorate.model.command import Command, kubectl, placeholder
-from quorate.model.fix import Fix, Manual, ObjectRef, patch_container, restart, set_annotations
+from quorate.model.fix import Fix, ObjectRef
 from quorate.model.operator_status import complaints
 from quorate.model.unknown_fields import LINE_BREAK
-from quorate.software.log_phrases import KIND_ENTRIES
-from quorate.software.servers import by_name, has_data
+from quorate.software.servers import by_name
 
 _USER = r"(?<![a-z])user(?:name)?$"
-_NO_ROLE = lazy_regex(r'RBAC: \[?(cluster)?role\.rbac\.authorization\.k8s\.io \\*"([^"\\]+)\\*" not found')
 
 
 @cause("RBAC denies its ServiceAccount (Forbidden)", "run", needs=("pods", "rolebindings", "roles"))
@@ -36,11 +30,6 @@ def api_access_refused(case: Case) -> Hypothesis | None:
     """The Kubernetes API refuses what an application wants to do: no role allows it to the service account of its pods."""
     if (fault := fault_of(case, "forbidden") or server_fault(case, "forbidden")) is None:
         return None
-    if absent := _NO_ROLE.search(fault.problem.text):
-        kind = "ClusterRole" if absent[1] else "Role"
-        fix = Fix(f"Create {kind} {absent[2]} again, as its chart or manifests have it", risk=fault.kind.risk)
-        what = f"its service account is bound to {kind} {absent[2]}, which does not exist"
-        return fault.finding(what, fix, [f"{kind}/{absent[2]}"])
     lines = (fault.problem.text, *(line.text for line in reversed(fault.problem.log)))
     refused = next(filter(None, map(refused_access, lines)), None)
     if refused is None:
@@ -98,7 +87,7 @@ _CERTIFICATE = lazy_regex(r"(?i)tls|cert|ssl")
 def certificate_refused(case: Case) -> Hypothesis | None:
     """A TLS connection fails because of a certificate: it has expired, is for another name, or comes from an unknown authority."""
     if (fault := fault_of(case, "certificate")) is None:
-        return refusing_server(case, HANDSHAKES)
+        return None
     if fault.problem.phrase.advice:
         return fault.finding()
     message, server = f"{fault.problem.text} {fault.echo.text if fault.echo else ''}", fault.server
@@ -134,40 +123,6 @@ def _failing_maker(case: Case, secret: ConfigReference) -> ObjectRef | None:
     return ObjectRef.of(maker) if maker is not None and complaints(maker) else None
 
 
-_IDENTITIES = {
-    "AWS": "eks.amazonaws.com/role-arn",
-    "Google Cloud": "iam.gke.io/gcp-service-account",
-    "Azure": "azure.workload.identity/client-id",
-}
-"""The annotations that give a ServiceAccount an identity in a cloud."""
-_CLOUD_KEYS = lazy_regex(r"AWS_ACCESS_KEY|_CREDENTIALS|AZURE_(?:CLIENT_SECRET|STORAGE_)")
-_DENIED = lazy_regex(r"(?i)access ?denied|not authorized|unauthorized|forbidden|\b40[13]\b|credentials")
-_NODE_ROLE = lazy_regex(r":assumed-role/([^/\s]+)/i-[0-9a-f]+")
-
-
-@cause("Cloud IAM denies its ServiceAccount", "run", "origin", needs=("pods", "serviceaccounts"))
-def cloud_access_refused(case: Case) -> Hypothesis | None:
-    """A cloud does not let a workload in: its ServiceAccount has no identity there, or one that may not do this."""
-    problem = logged(case, "no-identity") or logged(case, "archive")
-    if problem is None or (problem.kind == "archive" and not _DENIED.search(problem.text)):
-        return None
-    fault, name = Fault(case, problem), str(problem.first.spec.get("serviceAccountName") or "default")
-    account = case.find("serviceaccounts", name)
-    in_use = (a for o in case.evidence.list("serviceaccounts") for a in _IDENTITIES.values() if a in annotations_of(o))
-    usual = _IDENTITIES.get(problem.phrase.software) or next(in_use, "")
-    has_keys = _CLOUD_KEYS.search(str(problem.spec.get("env")))
-    if account is not None and usual and usual not in annotations_of(account) and not has_keys:
-        annotate = set_annotations(ObjectRef.of(account), {usual: placeholder("identity")})
-        kind = KIND_ENTRIES["no-identity"]
-        what = f"ServiceAccount {name} has no annotation {usual}, so its pods have no identity of their own"
-        return fault.finding(what, Fix(kind.fix, (annotate, *fault.restart), kind.risk), [account])
-    if problem.kind == "archive":
-        return None  # Nothing shows that it should have an identity.
-    role = _NODE_ROLE.search(problem.text)
-    what = f"it comes with the role of its node ({role[1]}), as it gets none of its own" if role else ""
-    return fault.finding(what, blamed=[account], depth="reason")
-
-
 _PASSWORD = lazy_regex(r"(?i)pass|pwd|\bpw\b|token|secret|cred|auth|dsn|ur[il]|api_?key")
 _IN_URL = lazy_regex(r"://[^:/@\s]*:([^@\s/]+)@")
 
@@ -176,7 +131,7 @@ _IN_URL = lazy_regex(r"://[^:/@\s]*:([^@\s/]+)@")
 def login_refused(case: Case) -> Hypothesis | None:
     """A server refuses the login of an application: its password, user or token is wrong, or it may not connect from there."""
     if (fault := fault_of(case, "login-denied", "key-refused")) is None:
-        return refusing_server(case, LOGINS)
+        return None
     secret = _credential(fault)
     if (found := _line_break(fault, secret)) is not None:
         return found
@@ -238,19 +193,11 @@ def _unlike_its_server(fault: Fault, server: Case, secret: ConfigReference | Non
         given = [s for s in client.settings if s.value == user or f"//{user}:" in s.value]
         fix = correct_setting(client, given[0], user, created.value) if len(given) == 1 else None
         return fault.finding("", fix, because=because) if nearest(user, [created.value], 1) else None
-    if secret is not None:
-        return _of_another_server(fault, server, secret)
     ours, theirs = _plain_passwords(client), _plain_passwords(server)
-    if not ours or not theirs or ours.keys() & theirs.keys():
+    if secret or not ours or not theirs or ours.keys() & theirs.keys():
         return None
     wrong, right = next(iter(ours.values())), next(iter(theirs.values()))
     fix = Fix(f"Write the password in {right.where} into {wrong.where}, too, then restart {client.label}")
-    if wrong.value in ours and all(s.holder.startswith("ConfigMap/") and s.key == s.place for s in (wrong, right)):
-        # It goes from one command to the other, so that it is not printed.
-        template = 'go-template={"data":{"' + wrong.key + '":"{{index .data "' + right.key + '"}}"}}'
-        ref = client.ref_to(*wrong.holder.split("/"))
-        write = kubectl("patch", "configmap", ref.name, n=ref.namespace, patch_file="/dev/stdin")
-        fix = replace(fix, steps=(Manual(server.show(right.holder.lower(), o=template) | write, ref), *fault.restart))
     return fault.finding("", fix, [wrong.holder], because=f"{wrong.where} has another password than {right.where}")
 
 
@@ -261,23 +208,6 @@ def _plain_passwords(case: Case) -> dict[str, Setting]:
     return found | {s.value: s for s in sorted(plain, key=lambda s: "root" in words_of(s.key))}
 
 
-def _of_another_server(fault: Fault, server: Case, used: ConfigReference) -> Hypothesis | None:
-    own = _passwords(server)
-    if not used.variable or len({r.name for r in own}) != 1 or own[0].name == used.name:
-        return None
-    owner = next((c for c in _sharing(fault.client, used.label) if _is_database(c)), None)
-    right = next((r for r in own if r.key == used.key), own[0])
-    if owner is None or not right.key:
-        return None
-    variable = {"name": used.variable, "valueFrom": {"secretKeyRef": {"name": right.name, "key": right.key}}}
-    fix = Fix(
-        f"Take {used.variable} from Secret {right.name}, key {right.key}. Change neither Secret: others use them",
-        (patch_container(fault.client.obj, fault.problem.container, env=[variable]),),
-    )
-    because = f"it uses Secret {used.name} of {owner.label}, and {server.label} has Secret {right.name}"
-    return fault.finding("", fix, [fault.client, used.label], because=because)
-
-
 @cause("Stale credentials: a key or password changed after the pod started", "run", "origin", needs=CALLERS)
 def credentials_outdated(case: Case) -> Hypothesis | None:
     """A workload still has a key or password that was changed since it has started, and the other side has the new one."""
@@ -285,34 +215,12 @@ def credentials_outdated(case: Case) -> Hypothesis | None:
         return None
     started, first = _started(case), fault.problem.message.first_at
     is_token = fault.problem.kind == "signature"
-    sources = _secrets(case) if is_token else filter(None, [_credential(fault)])
-    for source in dict.fromkeys(r.label for r in sources) if started and not fault.problem.phrase.advice else ():
-        times = [(c.at, c.text) for c in changes_of(case) if c.holder == source and c.at > started]
-        for other in _sharing(case, source):
-            # A database takes the password of its settings only if it begins without data.
-            is_server = fault.server is not None and other.obj is fault.server.obj
-            reads_anew = is_token or (is_server and all(map(volatile_place, other.pods)))
-            if reads_anew and _started(other) > started + 10 * MINUTE:
-                times.append(
-                    (_started(other), f"{other.label} has read {source} again {case.age(_started(other))} ago")
-                )
-        for at, text in times:
-            if first is None or first >= at - MINUTE:
-                older = [c for c in (case, *_sharing(case, source)) if _started(c) < at and not _is_database(c)]
-                steps = tuple(restart(c.ref) for c in older if c.kind in ROLLED_OUT)
-                fix = Fix(f"Restart all that still have what {source} said before", steps)
-                return fault.finding("", fix, [source], because=f"{text}, after {case.label} had started")
+    sources = {r.label for r in (_secrets(case) if is_token else [_credential(fault)]) if r is not None}
+    for change in changes_of(case) if started and not fault.problem.phrase.advice else ():
+        if change.holder in sources and change.at > started and (first is None or first >= change.at - MINUTE):
+            fix = Fix(f"Restart all that still have what {change.holder} said before", fault.restart)
+            return fault.finding("", fix, [change.holder], because=f"{change.text}, after {case.label} had started")
     return fault.finding(depth="mechanism") if is_token else None
-
-
-def _sharing(case: Case, source: str) -> list[Case]:
-    """Return the other workloads that use a Secret."""
-    others = (case.other(w) for w in workloads(case.evidence, case.namespace) if w is not case.obj)
-    return [c for c in others if any(r.label == source for r in _secrets(c))]
-
-
-def _is_database(case: Case) -> bool:
-    return any(map(has_data, containers_in(case.pod_spec)))
 
 
 def _started(case: Case) -> Instant:

@@ -11,7 +11,7 @@ from quorate.diagnose.storage import CLASSES, Break, VolumePath, pending_claims,
 from quorate.diagnose.symptoms import overdue
 from quorate.kube import Obj, claims
 from quorate.kube.clock import MINUTE, SECOND
-from quorate.kube.objects import annotations_of, finalizers_of, labels_of, name_of, status_of
+from quorate.kube.objects import finalizers_of, labels_of, name_of, status_of
 from quorate.kube.pod import claim_names, is_terminating
 from quorate.kube.quantity import compare
 from quorate.kube.selectors import selector, text
@@ -20,7 +20,7 @@ from quorate.model.command import placeholder
 from quorate.model.components import operator_down
 from quorate.model.events import deleted_at, transition_at
 from quorate.model.external_owners import owner_of_object
-from quorate.model.fix import Delete, ObjectRef, Patch, Step, remove_field, set_annotations
+from quorate.model.fix import Delete, ObjectRef, Patch, Step, remove_field
 from quorate.model.wording import verb
 
 NO_PROVISIONER = "kubernetes.io/no-provisioner"
@@ -49,7 +49,10 @@ def claim_missing(path: VolumePath) -> Break | None:
     case, pods = path.case, [p for p in path.pods if p.stage in ("unscheduled", "creating")]
     if path.claim or not path.name or not pods:
         return None
-    seen = path.scheduler_says(f'"{path.name}" not found') or path.assess()
+    said = path.scheduler_says(f'"{path.name}" not found')
+    if not said and not case.was_read("persistentvolumeclaims"):
+        return None
+    seen = said or path.assess()
     if case.was_read("persistentvolumeclaims"):
         seen.proves(
             f"there is no claim {path.name} in {case.namespace}", f"{pods[0].label} spec.volumes", pods[0].since
@@ -105,16 +108,10 @@ def claim_terminating(path: VolumePath) -> Break | None:
 
 
 def claim_outdated(path: VolumePath) -> Break | None:
-    """A claim that was never bound still asks for what no longer holds: the class of an earlier template, or a node that is gone."""
+    """A claim that was never bound still asks for the class of an earlier template."""
     if not path.needs_volume or path.source or not path.is_older(PATIENCE) or waits_for_node(path):
         return None
-    case, ref, node = path.case, ObjectRef.of(path.claim), annotations_of(path.claim).get(claims.SELECTED_NODE)
-    is_unlisted = node and case.evidence.was_read("nodes") and case.all_nodes and not case.node_named(node)
-    if node and (is_unlisted or any(f'"{node}" not found' in event.message for event in path.events)):
-        seen = path.assess().proves(f"{node} does not exist", f"{path.label} annotation {claims.SELECTED_NODE}")
-        return Break(
-            seen, "selected-node-gone", {"selected": node}, (set_annotations(ref, {claims.SELECTED_NODE: None}),)
-        )
+    case, ref = path.case, ObjectRef.of(path.claim)
     templates = (
         t for t in case.spec.get("volumeClaimTemplates") or () if path.name.startswith(f"{name_of(t)}-{case.name}-")
     )
@@ -177,10 +174,8 @@ def _why_none_fits(path: VolumePath) -> str:
         return f"volume {path.volume_name} does not exist"
     volumes = [path.volume] if path.volume else path.case.all_volumes
     free = [v for v in volumes if not v["spec"].get("claimRef") or claims.is_volume_bound_to(v, path.claim)]
-    if not free and path.volume:
-        return f"volume {path.volume_name} belongs to claim {path.volume['spec']['claimRef'].get('name')}"
     if not free:
-        return f"all {len(volumes)} volumes belong to other claims" if volumes else "there are no volumes"
+        return "no volume that it may take is free"
     _, why, name = max((*_mismatch(path.claim, volume), name_of(volume)) for volume in free)
     return why and f"volume {name} does not fit: {why}"
 
@@ -270,34 +265,18 @@ def _change_class(path: VolumePath, seen: Assessment, meant: str, **values: str)
 
 def provisioning_failed(path: VolumePath) -> Break | None:
     """The provisioner tries to create the volume and fails."""
-    last, started = path.event("ProvisioningFailed", "ProvisioningSucceeded"), path.event("Provisioning")
-    if path.phase != "Pending" or (last and (last.reason != "ProvisioningFailed" or _class_not_found(last.message))):
+    last = path.event("ProvisioningFailed", "ProvisioningSucceeded")
+    if path.phase != "Pending" or not last or last.reason != "ProvisioningFailed" or _class_not_found(last.message):
         return None
-    seen = path.assess(f"StorageClass/{path.class_name}")
+    seen = path.assess(f"StorageClass/{path.class_name}").proves(last, path.label)
     values = {"modes": "".join(f" ({mode})" for mode in path.spec.get("accessModes") or () if mode != "ReadWriteOnce")}
-    if last is not None:
-        return Break(seen.proves(last, path.label), values=values, message=last.message)
-    if started is None or started.count < 4:
-        return None
-    # Each try emits two events, and the rate limit for events then suppresses the second one, which has the error.
-    seen.suggests(
-        f"provisioning started {started.count} times and never finished", f"event on {path.label}", started.first
-    )
-    return Break(
-        seen.missing("the error is not known: repeated events are suppressed"), values=values, driver=path.driver
-    )
+    return Break(seen, values=values, message=last.message)
 
 
 def storage_capacity(path: VolumePath) -> Break | None:
     """No node has enough free storage for the pod's claim, as far as the storage driver tells the scheduler."""
-    if path.phase == "Bound" or not (reported := path.scheduler_says("did not have enough free storage")):
-        return None
-    need = (
-        f"{claims.requested_storage(path.claim)} free for class {path.class_name}"
-        if path.claim
-        else "enough free storage"
-    )
-    return Break(reported, values={"need": need}, driver=path.driver)
+    said = None if path.phase == "Bound" else path.scheduler_says("did not have enough free storage")
+    return Break(said, driver=path.driver) if said else None
 
 
 def provisioner_silent(path: VolumePath) -> Break | None:
@@ -348,8 +327,5 @@ def volume_resize_pending(path: VolumePath) -> Break | None:
         return Break(seen.proves(failed, path.label), "resize-fails", values, message=failed.message)
     if "FileSystemResizePending" in conditions:
         return Break(seen, "resize-needs-mount", values)
-    if path.storage_class and not path.storage_class.get("allowVolumeExpansion"):
-        patch = Patch(ObjectRef.of(path.storage_class), misconfigurations.EXPANDABLE, "strategic")
-        return Break(seen, "resize-not-allowed", values, (patch,))
     is_new = since is not None and path.case.now - since < PATIENCE
     return Break(seen, values=values, driver=path.driver, severity="notice" if is_new else "problem")

@@ -3,23 +3,16 @@
 import re
 from collections.abc import Iterator
 from dataclasses import replace
-from posixpath import dirname
+from posixpath import basename
 
 from quorate.diagnose.advice.steps import edit_by_hand
-from quorate.diagnose.case import LONG_RUNNING_KINDS, Case, clause, names
+from quorate.diagnose.case import Case, clause, names
 from quorate.diagnose.causes import cause
 from quorate.diagnose.cluster.admission import full_count
 from quorate.diagnose.hypothesis import Assessment, Hypothesis, Strength
-from quorate.diagnose.logs.faults import Fault, fault_of, faults_of, named_setting, shown
-from quorate.diagnose.logs.problems import (
-    SOURCE_LINE,
-    TOKEN,
-    LoggedProblem,
-    failing_without_reason,
-    read_without_value,
-    without_token,
-)
-from quorate.diagnose.network.settings import Setting, words_of
+from quorate.diagnose.logs.faults import Fault, fault_of, named_setting, shown
+from quorate.diagnose.logs.problems import SOURCE_LINE, LoggedProblem, failing_without_reason, read_without_value
+from quorate.diagnose.network.settings import Setting
 from quorate.diagnose.pods.configuration import (
     RESOURCES,
     ConfigReference,
@@ -28,7 +21,7 @@ from quorate.diagnose.pods.configuration import (
     keys_of,
     maker_of,
 )
-from quorate.diagnose.pods.files import given_file, is_hidden, misplaced_file, source_of
+from quorate.diagnose.pods.files import given_file, is_hidden, mounted_files, source_of
 from quorate.diagnose.rollouts import TemplateChange, advice_with_rollback, latest_changes, undo_patch
 from quorate.kube.clock import SECOND
 from quorate.kube.objects import WORKLOADS, label_of, name_of
@@ -157,9 +150,7 @@ def _who_makes_it(
         show = case.describe(f"{maker['kind'].lower()}.{maker['apiVersion'].rpartition('/')[0]}/{name_of(maker)}")
         fix = Fix(f"See why the operator has not made it from {label_of(maker)}, and correct that", (show,), by_hand)
     elif owner is not None and owner.label and ref.name.startswith(owner.label.partition("/")[2]):
-        summary = f"The operator of {owner.label} probably has to make it: see its status and the log of the operator"
-        fix = Fix(summary, (case.describe(owner.resource),), by_hand)
-        objects.append(owner.label)
+        fix = Fix(f"See why the operator of {owner.label} has not made it", (case.describe(owner.resource),), by_hand)
     else:
         similar = "".join(f" to {n}" for n in nearest(ref.name, [name_of(o) for o in case.listed(resource)], 1))
         summary = f"Create {ref.holder} {ref.name} (or correct its name in {ref.where}{similar}): the kubelet retries by itself"
@@ -180,14 +171,6 @@ def _creation(case: Case, pod: PodState, ref: ConfigReference) -> Manual:
 
 # Changes
 
-_LIMITS = ("pool-empty", "too-large", "too-many-requests", "too-many-files", "too-slow", "no-slots")
-"""Kinds that say that a limit was reached."""
-_ANY = lazy_regex(
-    r".{0,3}|variable|container|config|server|service|name|host|port|path|user|data\w*|default|enabled?|value|size|https?|type|"
-    r"mode|level|file|client|error|time|number|count|request"
-)
-"""Words of settings that stand in any message."""
-
 
 @cause(
     "A configuration change broke the application",
@@ -196,15 +179,7 @@ _ANY = lazy_regex(
     needs=("pods", "configmaps", "replicasets", "controllerrevisions"),
 )
 def setting_changed(case: Case) -> Hypothesis | None:
-    """A variable, ConfigMap or Secret was changed just before the trouble began, and the log is about it or gives no reason."""
-    for fault in (f for f in faults_of(case) if f.kind.advice and f.problem.kind not in ("refused", "no-leader")):
-        problem = fault.problem
-        changes = changes_before(case, problem.message.first_at or case.now)
-        message = f"{problem.text} {problem.message.meaning}".lower()
-        for change in latest_changes(case) if any(c.holder == case.label for c in changes) else ():
-            is_meant = any(w in message for w in words_of(change.what) if not _ANY.fullmatch(w))
-            if is_meant and change.what.startswith("variable ") and not is_raised_limit(problem.kind, change):
-                return fault.finding("", _take_back(fault, change), [case], because=f"its last revision {change.text}")
+    """A ConfigMap or Secret was changed just before the crashes began, and the log gives no reason."""
     pods = [p for p in failing_without_reason(case) if p.stage == "crashing"]
     for write in changes_before(case, pods[0].since) if pods else ():
         if write.holder == case.label:
@@ -220,12 +195,6 @@ def setting_changed(case: Case) -> Hypothesis | None:
 _SAME_FILE = "a rollback does not help, and a pod that still runs would fail after a restart: both read the same file"
 
 
-def is_raised_limit(kind: str, change: TemplateChange) -> bool:
-    """Whether a message says that a limit was reached, and the change only raised a number."""
-    old, new = (re.fullmatch(r"(\d+)([a-zA-Z]*)", value) for value in (change.old, change.new))
-    return kind in _LIMITS and old is not None and new is not None and old[2] == new[2] and int(new[1]) >= int(old[1])
-
-
 def _take_back(fault: Fault, change: TemplateChange) -> Fix:
     case, name, old = fault.client, change.what.split()[1], change.old
     if old and not change.is_secret and "@" not in old and not old.startswith("{"):
@@ -235,12 +204,12 @@ def _take_back(fault: Fault, change: TemplateChange) -> Fix:
 
 # Settings and files that a log complains about
 
+_TOKEN = "/var/run/secrets/kubernetes.io"
+
 
 @cause("A setting is missing or invalid", "run", needs=("pods", "configmaps"))
 def setting_wrong(case: Case) -> Hypothesis | None:
     """An application lacks a setting that it needs, or does not understand one: a variable, a flag, a line of its configuration."""
-    if without_token(case) is not None:
-        return None
     fault = fault_of(case, "missing-setting", "invalid-setting")
     read = read_without_value(case) if fault is None or not fault.problem.named("variable") else None
     # That it read a variable last counts only beside a slip: it may do without, or the image has a value.
@@ -317,15 +286,10 @@ def _missing(fault: Fault) -> Hypothesis | None:
 
 
 def _misspelt(fault: Fault) -> Hypothesis | None:
-    """Find the variable that it is given in place of the one that it needs, or the key in its ConfigMap."""
+    """Find the variable that it is given in place of the one that it needs."""
     case, problem, variable = fault.client, fault.problem, fault.problem.named("variable")
     what = f"container {problem.container} needs the setting {variable}"
     given = [s for s in case.settings if s.key]
-    for ref in (r for r in config_references(problem.first.pod) if r.variable == variable):
-        if _lacks(case, ref) == "key":  # It is optional, so the pod starts without.
-            has = "".join(f", but {key}" for key in nearest(ref.key, keys_of(ref.find(case) or {}), 1))
-            fix = Fix(f"Give {ref.label} the key {ref.key}: the next start reads it")
-            return fault.finding(what, fix, [ref.label], because=f"{ref.label} has no key {ref.key}{has}")
     other = next((s for s in given if is_respelt(s.key, variable) or nearest(variable, [s.key], 1)), None)
     if other is None or any(s.key == variable for s in given):
         return None
@@ -342,44 +306,34 @@ def _or_roll_back(fault: Fault, fix: Fix) -> Fix:
 @cause("A required file is not found", "run", needs=("pods", "configmaps"))
 def file_missing(case: Case) -> Hypothesis | None:
     """An application lacks a file, library or module: it is not in the image, or not where a volume is mounted."""
-    fault = fault_of(case, "missing-file", "wrong-runtime")
-    problem = fault.problem if fault is not None else without_token(case)
-    if problem is None or (problem.first.exit is not None and problem.first.exit.reason == "StartError"):
+    if (fault := fault_of(case, "missing-file", "wrong-runtime")) is None:
+        return None
+    problem = fault.problem
+    if problem.first.exit is not None and problem.first.exit.reason == "StartError":
         return None  # The container runtime says that, not the application: its command is wrong.
     given = given_file(problem.first.spec, problem.spec, problem.text) or ("", "")
-    file = (problem.named("file") or problem.named("name") or given[0]) if fault else f"{TOKEN}/serviceaccount/token"
-    fault, lacks = fault or Fault(case, problem), f"container {problem.container} lacks {file or 'a file'}"
+    file = problem.named("file") or problem.named("name") or given[0]
+    lacks = f"container {problem.container} lacks {file or 'a file'}"
     if file and (found := _in_volumes(fault, file)) is not None:
-        source, why, fix = found
-        return fault.finding(lacks, _or_roll_back(fault, fix), [source.replace(" ", "/") or case], because=why)
+        source, why, do = found
+        return fault.finding(lacks, advice_with_rollback(case, do), [source.replace(" ", "/") or case], because=why)
     is_exact = problem.phrase.meaning or problem.kind == "wrong-runtime"
     what = "" if is_exact else f"{lacks}: it is not in {problem.spec.get('image') or 'its image'}"
     return fault.finding(what, _or_roll_back(fault, problem.advice(fault.kind.fix)))
 
 
-def _in_volumes(fault: Fault, file: str) -> tuple[str, str, Fix] | None:
-    """Return the volume that should have a file, why it does not, and the correction; None if the image should have it."""
+def _in_volumes(fault: Fault, file: str) -> tuple[str, str, str] | None:
+    """Return the volume that should have a file, why it does not, and what to do; None if the image should have it."""
     case, pod, container = fault.client, fault.problem.first.spec, fault.problem.spec
-    mount, can_patch = fault.problem.volume_at(file), case.kind in LONG_RUNNING_KINDS
-    if file.startswith(TOKEN) and mount is None:
-        patch = Patch(case.ref, {"spec": {"template": {"spec": {"automountServiceAccountToken": True}}}}, "strategic")
-        fix = Fix("Set automountServiceAccountToken to true in the pod template", (patch,) if can_patch else ())
-        return "", "its pods get no token of their service account (automountServiceAccountToken)", fix
-    mounts = {m["mountPath"]: m for m in container.get("volumeMounts") or ()}
-    source = source_of(mount[1]) if mount else ""
-    part = mounts[mount[0]].get("subPath") if mount and source.startswith(tuple(RESOURCES)) else ""
-    if part and part not in keys_of(case.config_map_named(source.partition(" ")[2]) or {}):
-        why = f"its mount has subPath {part}, and for a key that {source} does not have the kubelet mounts an empty folder"
-        return source, why, Fix(f"Correct subPath, or give {source} the key {part}; then restart its pods")
-    if (other := misplaced_file(case, pod, container, file)) is not None:
-        old, new = (p if other.path in mounts else dirname(p) for p in (other.path, other.wanted))
-        move = (Patch(case.ref, (f"mountPath: {old}\n", f"mountPath: {new}\n"), "text"),) if new and can_patch else ()
-        why = f"{other.source} has it, but is mounted at {other.path}{f', not at {other.wanted}' if new else ''}"
-        return other.source, why, Fix("Mount it where the program looks for it: correct mountPath", move)
-    if mount is None:
-        return None
+    for path, source in mounted_files(case, pod, container):
+        if basename(path) == basename(file) and path != file:
+            return source, f"{source} has it, but is mounted at {path}", "Correct mountPath to where it is looked for"
+    if (mount := fault.problem.volume_at(file)) is None:
+        do = "Set automountServiceAccountToken to true in the pod template"
+        return ("", "its pods get no token of their service account", do) if file.startswith(_TOKEN) else None
+    source = source_of(mount[1])
     if file.rstrip("/") == mount[0].rstrip("/") or is_hidden(case, pod, container, file):
-        fix = Fix(f"Mount {source} at a folder of its own, or each of its files alone with subPath")
-        return source, f"{source} is mounted at {mount[0]} and hides what the image has there", fix
-    fix = Fix(f"Put {file} into {source}, or mount the right one")
-    return source, f"{source}, which is mounted at {mount[0]}, does not have it", fix
+        do = f"Mount {source} at a folder of its own, or each of its files alone with its key as subPath"
+        return source, f"{source} is mounted at {mount[0]} and hides what the image has there", do
+    do = f"Put {file} into {source}, or mount the right one"
+    return source, f"{source}, which is mounted at {mount[0]}, does not have it", do

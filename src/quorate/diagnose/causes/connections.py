@@ -2,7 +2,6 @@
 
 import re
 
-from quorate.checks.misconfigurations import RECREATE
 from quorate.diagnose.advice.settings import correct_setting
 from quorate.diagnose.case import Case
 from quorate.diagnose.causes import CALLERS, cause
@@ -21,17 +20,15 @@ from quorate.diagnose.logs.faults import (
 from quorate.diagnose.logs.messages import own_frame
 from quorate.diagnose.logs.problems import failing_without_reason
 from quorate.diagnose.network.settings import Setting, words_of
-from quorate.diagnose.pods.crashes import restarted_by_probe
 from quorate.diagnose.pods.probes import find_flaw, probe_of
-from quorate.diagnose.pods.states import waits_to_lead
 from quorate.diagnose.rollouts import configured_at, latest_changes, undo_patch
 from quorate.diagnose.workload import workload_of
 from quorate.kube import Obj
-from quorate.kube.clock import MINUTE, SECOND
-from quorate.kube.objects import containers_in, controller_of, name_of, status_of, uid_of
+from quorate.kube.clock import SECOND
+from quorate.kube.objects import containers_in, name_of, status_of, uid_of
 from quorate.kube.pod import claim_names
 from quorate.kube.regexes import lazy_regex
-from quorate.model.fix import Fix, Patch, Step, Wait, scale, set_env
+from quorate.model.fix import Fix, Step, Wait, scale, set_env
 from quorate.model.logs.lines import lasting_lines
 from quorate.model.logs.messages import messages_of
 from quorate.model.wording import plural
@@ -146,16 +143,6 @@ def connections_leaked(case: Case) -> Hypothesis | None:
     return fault.finding(what, fix, because=f"its log says {plural(leak.count, 'time')}: {leak.text[:200]}")
 
 
-@cause("Client and server versions are incompatible", "run")
-def client_version_wrong(case: Case) -> Hypothesis | None:
-    """A client program, such as that of a backup, does not fit the version of the server that it uses."""
-    if (fault := fault_of(case, "other-release")) is None:
-        return None
-    owner, image = controller_of(case.obj) or {}, fault.problem.spec.get("image")
-    maker = f"CronJob/{owner['name']}" if owner.get("kind") == "CronJob" else case.label
-    return fault.finding(f"{fault.what}{f'; {maker} has image {image}' if image else ''}", blamed=[maker])
-
-
 _DEMANDS = lazy_regex(
     r"(?i)no encryption|SSL off|insecure transport|secure_transport|only allow (?:SSL|TLS)|secure connection|x15|STARTTLS|"
     r"HTTP request.{0,20} to (?:an )?HTTPS|plaintext (?:http )?traffic|confidentiality|SSL listener|HTTP status 400"
@@ -245,16 +232,6 @@ def _is_a_moment(setting: Setting) -> bool:
     return bool(unit) and 0 < float(found[1]) * (1000 if unit == "s" else 1) <= 20
 
 
-@cause("Thread deadlock", "run")
-def threads_deadlocked(case: Case) -> Hypothesis | None:
-    """Threads of an application wait for each other's locks, and so for ever."""
-    if (fault := fault_of(case, "deadlock")) is None:
-        return None
-    log = fault.problem.log
-    place = next(filter(None, (own_frame(log, w.text) for w in log if re.fullmatch(r'"[^"]+":', w.text))), "")
-    return fault.finding(f"{fault.what}{f', in {place}' if place else ''}", fault.fix(*fault.restart))
-
-
 _OF_A_FILE = lazy_regex(r"(?i)temporarily unavailable|director|file")
 _HOLDS = lazy_regex(r"(?i)(?:holding the lock:|(?:blocked|held|locked) by (?:process|pid|thread|transaction)) #?(\d+)")
 
@@ -269,15 +246,13 @@ def lock_held(case: Case) -> Hypothesis | None:
     if claim := _shared_data(case, fault):
         return _one_directory(case, fault, claim)
     if fault is None:
-        return _behind_old_leader(case)
+        return None
     pod, process = _holder(fault)
     if not pod and fault.problem.phrase.meaning:
         return fault.finding()
     name = name_of(pod) if pod else ""
     who = f"{name} ({process})" if name and process else name or process or fault.problem.named("holder")
     fix = fault.fix(case.show_logs(name, all_containers=True) if pod else case.show("pods,jobs", o="wide"))
-    if case.kind == "Deployment" and case.strategy != "Recreate" and name in {p.name for p in case.outdated}:
-        fix = _recreate(case)
     waiter = "its clients wait" if fault.server is case else f"container {fault.problem.container} waits"
     blamed = [workload_of(case.evidence, pod), pod] if pod else []
     # What it cannot do while it waits, such as to migrate, follows from the lock.
@@ -306,30 +281,6 @@ def _holder(fault: Fault) -> tuple[Obj | None, str]:
         claims = {*claim_names(problem.first.pod)}
         found = [p for p in others if claims & {*claim_names(p)} and status_of(p).get("phase") == "Running"]
     return next(iter(found), None), f"process {number}" if number else ""
-
-
-def _recreate(case: Case) -> Fix:
-    return Fix(
-        "Let the old pod end before the new one starts: set strategy.type to Recreate",
-        (Patch(case.ref, RECREATE, "strategic"),),
-        f"{case.name} does not serve while its pod is replaced",
-    )
-
-
-def _behind_old_leader(case: Case) -> Hypothesis | None:
-    """Find a new pod that passes its probes only when it leads, while the rolling update keeps the old leader until it does."""
-    old = [p for p in case.outdated if p.stage == "ready"]
-    if case.kind != "Deployment" or case.strategy != "RollingUpdate" or len(old) < max(1, case.desired):
-        return None
-    for pod in filter(case.updated, case.in_stage("crashing", "unready", "standby")):
-        is_held = restarted_by_probe(case, pod) if pod.stage == "crashing" else pod.in_stage_for(case.now, 5 * MINUTE)
-        if is_held and (line := waits_to_lead(case.evidence, pod.pod, pod.container)):
-            assessment = Assessment(pod, case).suggests(
-                f"its log ends with: {line[:200]}", f"log of {pod.label}", pod.since
-            )
-            sentence = f"{pod.name} is ready only when it leads, and the rolling update keeps the leader {old[0].name} until then"
-            return assessment.finding(sentence, _recreate(case))
-    return None
 
 
 def _shared_data(case: Case, fault: Fault | None) -> str:

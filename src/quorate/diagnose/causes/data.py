@@ -150,12 +150,7 @@ def data_of_another_cluster(case: Case) -> Hypothesis | None:
     """The data on a volume belongs to another cluster: the software was installed again, or a member founded a cluster of its own."""
     if (problem := logged(case, "other-cluster")) is None:
         return None
-    given, stored = problem.named("name"), problem.named("holder")
-    summary = f"{place_of(problem).data} belongs to another cluster"
-    if stored and (setting := next((s for s in case.settings if given and s.value.strip("\"' ") == given), None)):
-        advice = replace(correct_setting(case, setting, given, stored), risk=RISKS[problem.kind])
-        return from_log(problem, f"{summary} ({stored}, and {setting.where} says {given})", advice, setting.holder)
-    return from_log(problem, summary)
+    return from_log(problem, f"{place_of(problem).data} belongs to another cluster")
 
 
 @cause("The data layout does not match the configured count", "run", needs=("pods", "configmaps"))
@@ -203,9 +198,14 @@ def volume_full(case: Case) -> Hypothesis | None:
     problem = logged(case, "disk-full")
     if problem is None or problem.first.reason == "Evicted":
         return None
-    if problem.is_running and problem.phrase.servers and not runs_one_of(problem.spec, problem.phrase.servers):
-        server = server_of(case, problem.message)
-        who = f"{problem.phrase.software}{f' ({label_of(server)})' if server else ''}"
+    # A client without a PVC passes on what its server says.
+    called = (s for s in case.called_servers() if s is not case.obj and logged(case.other(s), "disk-full"))
+    server = None if place_of(problem).mount or place_of(problem).claim else next(called, None)
+    if server or (
+        problem.is_running and problem.phrase.servers and not runs_one_of(problem.spec, problem.phrase.servers)
+    ):
+        server = server or server_of(case, problem.message)
+        who = label_of(server) if server else problem.phrase.software
         advice = Fix("Free space on the volume of the server, or expand its claim", (problem.log_command,))
         found = from_log(problem, f"the disk of {who} is full", advice)
         return found and replace(

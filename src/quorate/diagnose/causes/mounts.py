@@ -108,12 +108,12 @@ def file_too_open(case: Case) -> Hypothesis | None:
 
 @cause("The container's root file system is read-only", "run")
 def read_only_root(case: Case) -> Hypothesis | None:
-    """The application writes to its own file system, and readOnlyRootFilesystem forbids that; or to a volume that it mounts with readOnly."""
+    """The application writes to its own file system, and readOnlyRootFilesystem forbids that."""
     if (problem := logged(case, "read-only-files")) is None:
         return None
     file = problem.named("file") or "".join(re.findall(r"(?<![\w/.])/[\w.@/-]*\w", problem.text)[:1])
-    if mounted := problem.volume_at(file):
-        return _read_only_mount(problem, *mounted)
+    if problem.volume_at(file):
+        return None  # The mount is read-only, or the disk has become so after errors.
     # A description has the mounts, but not the security context.
     is_described = (
         file and is_from_text(problem.first.pod) and problem.spec.get("volumeMounts") and not _security(problem)
@@ -135,26 +135,6 @@ def read_only_root(case: Case) -> Hypothesis | None:
     )
     summary = f"container {problem.container} writes to {file or 'its own file system'}, and readOnlyRootFilesystem forbids that"
     return from_log(problem, summary, advice)
-
-
-def _read_only_mount(problem: LoggedProblem, path: str, volume: Obj) -> Hypothesis | None:
-    mount = next(m for m in problem.spec["volumeMounts"] if m["mountPath"] == path)
-    if FILLED & volume.keys():
-        do, why = (
-            "Let an init container copy these files to an emptyDir, and use the copy",
-            ", and which is always read-only",
-        )
-    elif mount.get("readOnly") or (volume.get("persistentVolumeClaim") or {}).get("readOnly"):
-        do, why = "Take readOnly out, if this data is its own", " with readOnly: true"
-    else:
-        return None  # A disk becomes read-only after errors.
-    advice = advice_with_rollback(
-        problem.case, do, problem.log_command, risk="if another pod writes there, two writers may damage the data"
-    )
-    found = from_log(
-        problem, f"container {problem.container} writes to {source_of(volume)}, which it mounts at {path}{why}", advice
-    )
-    return found and replace(found, title="The container mounts its volume read-only")
 
 
 @cause("Permission denied on the volume", "run")
@@ -205,11 +185,6 @@ def _grant_access(problem: LoggedProblem, place: Place) -> Fix:
     risk = (
         "a change of fsGroup on a large volume makes the next start slow, unless fsGroupChangePolicy is OnRootMismatch"
     )
-    if re.search(r"\bchown\b", problem.text):
-        return problem.advice(
-            f"Only root may change the owner of files, and on NFS not even root: switch that step off. {do}",
-            problem.log_command,
-        )
     if group and case.kind in WORKLOADS:
         return Fix(do, (patch_pod_spec(case.ref, securityContext={"fsGroup": group}),), risk)
     return problem.advice(do, case.show(case.resource, o="jsonpath={.spec..securityContext}"), risk=risk)

@@ -6,20 +6,12 @@ from quorate.checks.finalizers import finalizer_owner
 from quorate.diagnose.case import Case
 from quorate.diagnose.causes import cause
 from quorate.diagnose.cluster.chaos import Experiment, experiments_of
-from quorate.diagnose.cluster.controllers import (
-    MANAGER,
-    OBSERVE_LIMIT,
-    last_controller_event,
-    leader_of,
-    peers,
-    unobserved_for,
-)
-from quorate.diagnose.cluster.custom_resources import references, spec_error
-from quorate.diagnose.cluster.rbac import grant_advice, refused_access
+from quorate.diagnose.cluster.controllers import MANAGER, OBSERVE_LIMIT, leader_of, unobserved_for
+from quorate.diagnose.cluster.custom_resources import references, spec_errors
 from quorate.diagnose.graph import concerned_objects
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.kind_names import custom_resource
-from quorate.diagnose.logs.messages import OperatorError, operator_error
+from quorate.diagnose.logs.messages import operator_error
 from quorate.diagnose.logs.problems import logged_problems
 from quorate.diagnose.network.calls import pods_behind
 from quorate.diagnose.unfinished_change import unfinished_change
@@ -50,7 +42,10 @@ def custom_resource_failing(case: Case) -> Hypothesis | None:
     """The operator of a custom resource reports that it fails, or has not processed its newest spec."""
     if not is_custom(case.obj) or is_terminating(case.obj) or _is_past_run(case):
         return None
-    return spec_error(case) or _reported(case) or _ignored(case)
+    if error := next(spec_errors(case), ""):
+        advice = Fix("Correct that in the custom resource", (case.show(case.ref.argument, o="yaml"),))
+        return Assessment(case).suggests(error, f"{case.label} spec").finding(error, advice)
+    return _reported(case) or _ignored(case)
 
 
 def _reported(case: Case) -> Hypothesis | None:
@@ -95,18 +90,12 @@ def _reported(case: Case) -> Hypothesis | None:
     elif troubled is None and (error := operator_error(case.evidence, case.obj)):
         assessment.notes(error.text, error.where)
         sentence += f"; its operator logs: {error.text}"
-        advice = _advice_for(error)
+        advice = Fix("Correct what its operator names: it then tries again by itself", (error.command,))
     # Without a time nobody can tell whether work has only begun. Who pastes it has waited.
     is_new = first.kind == "busy" and first.since is None and not is_from_text(case.obj)
     return assessment.finding(
         sentence, advice, title=title, since=first.since, severity="notice" if is_new else "problem", suspect=troubled
     )
-
-
-def _advice_for(error: OperatorError) -> Fix:
-    if refused := refused_access(error.text):
-        return grant_advice(refused)
-    return Fix("Correct what its operator names: it then tries again by itself", (error.command,))
 
 
 def _is_past_run(case: Case) -> bool:
@@ -133,12 +122,7 @@ def _troubled(case: Case) -> ObjectRef | None:
 
 
 def _ignored(case: Case) -> Hypothesis | None:
-    """Find a spec that its operator has not processed: it does not run, or logs why it cannot."""
-    error = None if case.status else operator_error(case.evidence, case.obj)
-    if error is not None and case.kind.lower() in error.line.lower():
-        advice = _advice_for(error)
-        assessment = Assessment(case, error.pod).suggests(error.text, error.where)
-        return assessment.finding(f"{case.label} has no status, and its operator logs: {error.text}", advice)
+    """Find a spec that its operator has not processed."""
     observed, changed = case.status.get("observedGeneration"), case.spec_changed_at or created_at(case.obj)
     if not isinstance(observed, int) or observed >= case.generation or changed is None or case.now - changed < LATELY:
         return None
@@ -201,13 +185,7 @@ def _why_no_revision(case: Case, assessment: Assessment) -> str:
             why = f"quota {name_of(quota)} allows {hard} {resource}, and {used} exist"
             assessment.proves(why, f"ResourceQuota/{name_of(quota)} status.used")
             return why
-    if not peers(case).processed_after and last_controller_event(case, own=True) is None:
-        return ""
-    assessment.suggests("the controller has processed other objects since, but not this one")
-    assessment.missing(
-        "the error is only in the log of the controller manager: it emits no event for a revision that it cannot create"
-    )
-    return "the controller works, so most likely its new revision is refused"
+    return ""
 
 
 @cause("Its owner reverts direct changes", "rollout", needs=("controllerrevisions", "replicasets"))

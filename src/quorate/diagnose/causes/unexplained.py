@@ -173,7 +173,8 @@ def _ends_at_once(case: Case) -> Hypothesis | None:
 @cause("The log reports an error", "run", "message", needs=("pods", "services"))
 def logged_error(case: Case) -> Hypothesis | None:
     """A known phrase in the log says what is wrong. If it is about a server, the search goes on there."""
-    problem = next(iter(logged_problems(case)), None)
+    # What a program says after its disk has failed, such as that its data is damaged, follows from that.
+    problem = min(logged_problems(case), key=lambda p: p.kind != "disk-fails", default=None)
     if problem is None:
         return _quoted(case)
     if problem.first.stage == "init" and not (problem.phrase.advice or problem.kind in ADVICE):

@@ -48,9 +48,6 @@ claim-outdated:
   summary: 'claim {claim} cannot be bound: it is of an earlier template and has {has}, while {workload} now asks for {wanted}'
   do: 'Delete the claim and its pod: {workload} creates both again, from its template'
   risk: &unbound a PVC that was never bound holds no data
-selected-node-gone:
-  summary: 'claim {claim} cannot be bound: the scheduler chose {selected} for it, and that node is gone'
-  do: 'Take that choice out of the claim: the scheduler then makes a new one'
 
 no-matching-volume:
   title: No PersistentVolume matches the PVC
@@ -105,7 +102,7 @@ provisioning-failed:
 storage-capacity:
   title: No node has enough free storage
   phase: scheduling
-  summary: '{pods} cannot be scheduled: no node is known to have {need}'
+  summary: '{pods} cannot be scheduled: no node is known to have enough free storage for {subject}'
   do: Free storage on a node, add some, or claim less. If no CSIStorageCapacity is listed for the class, its driver publishes none
   show: [kubectl get csistoragecapacities -A]
 
@@ -172,14 +169,6 @@ volume-attach-failed:
   summary: '{pod} cannot start: its volume cannot be attached to {node}'
   do: 'Check the CSI driver: its controller attaches volumes, its node plugin mounts them'
   show: [kubectl get volumeattachments, &csi kubectl get pods -A -o wide | grep -i csi]
-detachment-stuck:
-  title: The volume cannot be detached
-  summary: '{pod} cannot start: VolumeAttachment/{attachment} stays in deletion, as {driver} does not detach volume {volume} from {holder}: {why}'
-  do: >-
-    Read in the log of the controller of {driver} (container csi-attacher) why it fails, and see at the storage whether {holder} still
-    has the volume
-  show: ['kubectl describe volumeattachment {attachment}', *csi]
-  risk: 'keep the PVC, and the finalizer of the attachment: without it the volume counts as detached while the node may still have it'
 driver-not-on-node:
   summary: '{pod} cannot start: its CSI driver {driver} does not run on {node}{why}'
   do: 'Let the node plugin of {driver} run on {node}: its DaemonSet must tolerate the taints of the node and fit on it'
@@ -202,16 +191,12 @@ mount-failed:
   summary: '{pod} cannot start: its node cannot mount its volume'
   do: 'Fix what the message reports: the file system, the driver on the node, or the network to the storage'
   show: [*pod, *csi]
-claim-named-twice:
-  title: Two volumes name the same claim
-  summary: '{pod} cannot start: two of its volumes name the same claim {claim}, which the kubelet mounts only once for a pod'
-  do: Let only one volume name the claim, and use that in all its volumeMounts, each with its own subPath
 
 volume-resize-pending:
   title: A PVC expansion is pending
   phase: upkeep
   summary: 'claim {claim} has not grown {size}: {driver} has not done it yet'
-  do: See whether {driver} runs with a resizer (csi-resizer), and what that logs
+  do: See whether its class allows expansion, whether {driver} runs with a resizer (csi-resizer), and what that logs
   show: [&claim 'kubectl describe pvc {claim} -n {namespace}', *csi]
 resize-fails:
   summary: 'claim {claim} has not grown {size}: the driver fails'
@@ -222,6 +207,3 @@ resize-needs-mount:
   do: Restart its pod if this lasts. If no pod uses the claim, mount it once in any pod
   show: [*claim]
   risk: 'do not delete the claim: it has the data'
-resize-not-allowed:
-  summary: 'claim {claim} has not grown {size}: its class {storage_class} does not allow expansion'
-  do: If {driver} can expand volumes, allow it in the class. Otherwise the data has to move to a larger volume

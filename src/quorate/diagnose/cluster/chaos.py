@@ -6,7 +6,6 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from typing import Any
 
-from quorate.diagnose.advice.settings import patch_config_map
 from quorate.diagnose.advice.steps import edit_by_hand
 from quorate.diagnose.cluster.custom_resources import fields_in
 from quorate.diagnose.kind_names import custom_resources
@@ -15,11 +14,10 @@ from quorate.diagnose.network.settings import words_of
 from quorate.diagnose.target import workloads
 from quorate.diagnose.workload import pods_of
 from quorate.kube import Obj
-from quorate.kube.clock import HOUR, MINUTE, Instant
+from quorate.kube.clock import MINUTE, Instant
 from quorate.kube.objects import (
     controller_of,
     has_condition,
-    key_of,
     key_text,
     labels_of,
     name_of,
@@ -81,11 +79,7 @@ def experiments_of(evidence: Evidence) -> tuple[Experiment, ...]:
     found = (
         readers.get(r.partition(".")[2], _of_any_tool)(evidence, obj) for r in resources for obj in evidence.list(r)
     )
-    return (*filter(None, found), *_of_flags(evidence), *(() if resources else _of_events(evidence)))
-
-
-def _pause(subject: ObjectRef) -> tuple[str, Step]:
-    return "end it", set_annotations(subject, {"experiment.chaos-mesh.org/pause": "true"})
+    return (*filter(None, found), *_of_flags(evidence))
 
 
 def _of_chaos_mesh(evidence: Evidence, obj: Obj) -> Experiment | None:
@@ -101,7 +95,8 @@ def _of_chaos_mesh(evidence: Evidence, obj: Obj) -> Experiment | None:
     if ONCE.search(action) or not pods:  # Pods that were killed have successors with other names.
         pods = _selected(evidence, obj)
     subject = ObjectRef(owner["kind"], namespace_of(obj), owner["name"]) if owner else ObjectRef.of(obj)
-    return Experiment(subject, " ".join((action, *values)).strip() or obj["kind"], since, pods, _pause(subject))
+    pause = set_annotations(subject, {"experiment.chaos-mesh.org/pause": "true"})
+    return Experiment(subject, " ".join((action, *values)).strip() or obj["kind"], since, pods, ("end it", pause))
 
 
 def _of_any_tool(evidence: Evidence, obj: Obj) -> Experiment | None:
@@ -162,17 +157,17 @@ def _of_route(evidence: Evidence, obj: Obj) -> Experiment | None:
 def _of_flags(evidence: Evidence) -> Iterator[Experiment]:
     """Yield the flags of flagd (https://flagd.dev/reference/flag-definitions) that are on, and make a service fail."""
     for config_map in evidence.list("configmaps"):
-        for key, text in (config_map.get("data") or {}).items():
+        for text in (config_map.get("data") or {}).values():
             try:
                 document = json.loads(without_placeholders(text)) if '"defaultVariant"' in text else {}
                 yield from filter(
-                    None, [_of_flag(evidence, config_map, key, document, name) for name in document.get("flags", ())]
+                    None, [_of_flag(evidence, config_map, document, name) for name in document.get("flags", ())]
                 )
             except (ValueError, TypeError, AttributeError):
                 continue  # not a file of flags
 
 
-def _of_flag(evidence: Evidence, config_map: Obj, key: str, document: Obj, name: str) -> Experiment | None:
+def _of_flag(evidence: Evidence, config_map: Obj, document: Obj, name: str) -> Experiment | None:
     flag, words = document["flags"][name], words_of(name)
     variant, variants, description = (
         flag.get("defaultVariant"),
@@ -191,10 +186,7 @@ def _of_flag(evidence: Evidence, config_map: Obj, key: str, document: Obj, name:
     ]
     best = max((fit for fit, _ in fits), default=0)
     pods = frozenset(pod for fit, pod in fits if fit == best > 0)
-    turned_off = {**document, "flags": {**document["flags"], name: {**flag, "defaultVariant": off}}}
-    step: Step = patch_config_map(*key_of(config_map), key, json.dumps(turned_off))
-    if without_placeholders(text := config_map["data"][key]) != text:  # A patch would write what was redacted.
-        step = edit_by_hand(ObjectRef.of(config_map))
+    step = edit_by_hand(ObjectRef.of(config_map))
     effect = f"feature flag {name} is set to {variant}: {description}".removesuffix(": ")
     return Experiment(ObjectRef.of(config_map), effect, None, pods, ("set the flag to off", step)) if pods else None
 
@@ -204,19 +196,3 @@ def _common_start(words: tuple[str, ...], name: str) -> int:
     parts = words_of(name.removesuffix("service"))
     starts = {"".join(parts[:i]) for i in range(1, len(parts) + 1)}
     return max((i for i in range(1, len(words) + 1) if "".join(words[:i]) in starts), default=0)
-
-
-def _of_events(evidence: Evidence) -> Iterator[Experiment]:
-    """Yield the experiments of Chaos Mesh that were not read, but have reported that they disturb pods, and not yet their end."""
-    applied: dict[ObjectRef, dict[str, Instant]] = {}
-    for event in sorted(
-        (*evidence.events_in(None, "Applied"), *evidence.events_in(None, "Recovered")), key=lambda e: e.last
-    ):
-        if event.kind.endswith("Chaos") and (pod := re.search(r"chaos for ([^/\s]+/[^/\s]+)", event.message)):
-            pods = applied.setdefault(ObjectRef(event.kind, event.namespace, event.name), {})
-            pods.pop(pod[1], None)
-            if event.reason == "Applied" and evidence.now - event.last < (LATELY if event.kind == "PodChaos" else HOUR):
-                pods[pod[1]] = event.last
-    for subject, pods in applied.items():
-        if pods:
-            yield Experiment(subject, subject.kind, min(pods.values()), frozenset(pods), _pause(subject))

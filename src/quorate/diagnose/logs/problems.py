@@ -27,7 +27,7 @@ from quorate.model.fix import Fix, Step
 from quorate.model.logs.lines import LogLine
 from quorate.model.logs.messages import ASIDE, OVER, PEER_KINDS, SILENCE, LogMessage, has_ended, messages_of
 from quorate.model.pod_state import PodState, failing_containers
-from quorate.model.unknown_fields import UNNAMED_CONTAINER, is_from_text
+from quorate.model.unknown_fields import UNNAMED_CONTAINER
 from quorate.software.configuration import image_name
 from quorate.software.log_phrases import GENERAL, Phrase
 from quorate.software.servers import is_named_after, runs_one_of
@@ -433,20 +433,6 @@ def _is_of_the_start(pod: PodState, message: LogMessage, now: Instant) -> bool:
     if message.at is None or pod.since is None:
         return False
     return message.at < pod.since or (message.at <= pod.since + START and now - message.at >= SILENCE)
-
-
-# Clients of the Kubernetes API that find no token of a service account, and say only that they have no configuration.
-
-TOKEN = "/var/run/secrets/kubernetes.io"
-NO_CONFIGURATION = "no configuration has been provided"
-
-
-def without_token(case: Case) -> LoggedProblem | None:
-    """Return the problem of pods that get no token and whose client looks for one."""
-    problem = logged(case, "missing-setting")
-    if problem is None or NO_CONFIGURATION not in problem.text or is_from_text(problem.first.pod):
-        return None
-    return None if problem.volume_at(f"{TOKEN}/serviceaccount/token") else problem
 
 
 # Variables that a program was reading when it ended: the source lines in its stack trace name them, the error itself often does

@@ -1,15 +1,12 @@
 """Files that a program does not find: a volume hides them, or they are mounted elsewhere."""
 
-from collections import Counter
-from dataclasses import dataclass
-from posixpath import basename, join
+from collections.abc import Iterator
+from posixpath import join
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.network.settings import pod_spec
 from quorate.diagnose.rollouts import latest_changes
-from quorate.diagnose.target import workloads
 from quorate.kube import Obj
-from quorate.kube.objects import all_containers_in, command_words, containers_in, label_of
+from quorate.kube.objects import all_containers_in, command_words
 from quorate.kube.regexes import lazy_regex
 
 PROGRAM = lazy_regex(
@@ -75,53 +72,11 @@ def files_in(case: Case, volume: Obj) -> list[str]:
     return [paths.get(key, key) for key in keys if not paths or key in paths]
 
 
-@dataclass(frozen=True, slots=True)
-class MisplacedFile:
-    """A file from a volume. `path`: where it is mounted. `wanted`: where it should be; "" if nothing shows that.
-
-    like  the workload with the same image that has it there; "" if the program itself names the path
-    """
-
-    source: str
-    path: str
-    wanted: str
-    like: str = ""
-
-
-def misplaced_file(case: Case, spec: Obj, container: Obj, file: str) -> MisplacedFile | None:
-    """Return the file of a volume that has the name of a missing one; None if no volume has it, or it is in its place."""
-    mounted = _mounted(case, spec, container).get(basename(file))
-    if mounted is None:
-        return None
-    path, source = mounted
-    if file.startswith("/"):
-        return None if file == path else MisplacedFile(source, path, file)
-    found = Counter(
-        (there[0], label_of(other))
-        for other in workloads(case.evidence, case.namespace)
-        if other is not case.obj
-        for same in containers_in(pod_spec(other))
-        if same.get("image") == container.get("image")
-        and (there := _mounted(case, pod_spec(other), same).get(basename(file))) is not None
-    )
-    if not found:
-        return MisplacedFile(source, path, "")
-    usual = Counter(p for p, _ in found).most_common(1)[0][0]
-    like = next(name for p, name in found if p == usual)
-    return None if usual == path else MisplacedFile(source, path, usual, like)
-
-
-def _mounted(case: Case, spec: Obj, container: Obj) -> dict[str, tuple[str, str]]:
-    """Return the files that ConfigMaps give a container: by name, with their path and the ConfigMap."""
-    volumes = {v["name"]: v for v in spec.get("volumes") or ()}
-    found: dict[str, tuple[str, str]] = {}
+def mounted_files(case: Case, pod_spec: Obj, container: Obj) -> Iterator[tuple[str, str]]:
+    """Yield the path of each file that a ConfigMap gives a container, and that ConfigMap."""
+    volumes = {v["name"]: v for v in pod_spec.get("volumes") or ()}
     for mount in container.get("volumeMounts") or ():
-        volume = volumes.get(mount.get("name")) or {}
-        files = files_in(case, volume)
-        if part := mount.get("subPath"):
-            files = [f for f in files if f == part]
-            # A single file may have another name where it is mounted.
-            found |= {basename(mount["mountPath"]): (mount["mountPath"], source_of(volume)) for _ in files}
-        else:
-            found |= {basename(f): (join(mount["mountPath"], f), source_of(volume)) for f in files}
-    return found
+        volume, path, part = volumes.get(mount.get("name")) or {}, mount["mountPath"], mount.get("subPath")
+        for file in files_in(case, volume):
+            if not part or part == file:
+                yield path if part else join(path, file), source_of(volume)

@@ -230,9 +230,3 @@ def is_standby(evidence: Evidence, pod: Obj, container: str) -> bool:
         return False
     holders = (str(lease["spec"].get("holderIdentity")) for lease in evidence.list(LEASES, namespace_of(pod)))
     return bool(role["standby"] or (role["waits"] and any(holder.startswith(leaders) for holder in holders)))
-
-
-def waits_to_lead(evidence: Evidence, pod: Obj, container: str) -> str:
-    """Return the line with which a log ends if it says that the container waits while another one leads; else ""."""
-    role, last = _role(evidence, pod, container), [line.text for line in log_of(evidence, pod, container)[-2:]]
-    return role.string if role is not None and not role["leads"] and role.string in last else ""

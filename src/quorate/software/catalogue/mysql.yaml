@@ -68,7 +68,6 @@ health:
   # InnoDB recovers before the server listens.
   fails-in-recovery: '^port |\b(?:mysql|mariadb)|healthcheck\.sh'
   ready-as-replica: true
-  without-login: \b(?:mysqladmin|mariadb-admin)\b[\s\S]*\bping\b
   readiness:
   - image: mysql
     probe: {exec: {command: [mysqladmin, ping, -h, "127.0.0.1"]}}

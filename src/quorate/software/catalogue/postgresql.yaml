@@ -81,7 +81,6 @@ health:
   ready-as-replica: true
   # The port is open meanwhile, and pg_isready exits with 1.
   fails-in-recovery: pg_isready(?!.*(?:\|\| *(?:true|test|\[)|\$\?))|psql
-  without-login: \bpg_isready\b
   readiness:
   - image: postgres
     probe: {exec: {command: [pg_isready, -U, postgres]}}

@@ -150,12 +150,19 @@ phrases:
   risk: 'do not delete the queue to declare it anew: its messages are on the volume of that member'
   examples: ["NOT_FOUND - home node 'rabbit@queue-1' of durable queue 'orders' in vhost '/' is down or inaccessible", "NOT_FOUND - queue 'orders' in vhost '/' process is stopped by supervisor"]
 - kind: full
-  pattern: '(?:memory|disk) resource limit alarm set|disk (?:free )?space is insufficient\. Free bytes|vm_memory_high_watermark set\. Memory used'
-  over: 'alarm .{0,40}cleared|vm_memory_high_watermark clear|Free disk space is sufficient'
-  meaning: 'it has less free memory or disk than it wants, so it takes no messages from any publisher'
-  advice: 'See which queues have many messages, and why their consumers do not take them. Then give it more memory, or a larger volume; disk_free_limit should be about its memory'
+  pattern: 'disk resource limit alarm set|disk (?:free )?space is insufficient\. Free bytes'
+  over: 'alarm .{0,40}cleared|Free disk space is sufficient'
+  meaning: 'it has less free disk space than it wants, so it takes no messages from any publisher'
+  advice: 'See which queues have many messages, and why their consumers do not take them. Then give it a larger volume; disk_free_limit should be about its memory'
   risk: 'purge no queue before it is known that nobody needs its messages'
-  examples: ['free disk space is insufficient. Free bytes: 40000000. Limit: 50000000', 'memory resource limit alarm set on node rabbit@queue-0.']
+  examples: 'free disk space is insufficient. Free bytes: 40000000. Limit: 50000000'
+- kind: full
+  pattern: 'memory resource limit alarm set|vm_memory_high_watermark set\. Memory used'
+  over: 'alarm .{0,40}cleared|vm_memory_high_watermark clear'
+  meaning: 'it has less free memory than it wants, so it takes no messages from any publisher'
+  advice: 'See which queues have many messages, and why their consumers do not take them. Then give it more memory'
+  risk: 'purge no queue before it is known that nobody needs its messages'
+  examples: 'memory resource limit alarm set on node rabbit@queue-0.'
 - kind: leak
   pattern: 'number of channels .{0,80}reached the maximum allowed limit'
   meaning: 'a client opens channel after channel, and closes none'
