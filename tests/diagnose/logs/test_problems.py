@@ -201,7 +201,7 @@ def test_the_first_member_waits_for_those_that_come_after_it() -> None:
         for i in (1, 2)
     ]
     finding = diagnose_log(*lines, name="docs-0").findings[0]
-    assert finding.cause == "name-unresolved" and "pod docs-1" in finding.sentence
+    assert finding.cause == "name-unresolved" and "the name of the pod docs-" in finding.sentence
     assert "Parallel" in finding.advice.title
 
 

@@ -171,9 +171,9 @@ def listens_elsewhere(route: Route) -> Break | None:
     if own and all(map(_OWN_HOST.search, own)):
         fact = f"container {name} listens on this port only for its own pod (127.0.0.1): {own[0].strip()[:160]}"
         advice = Fix("Let it listen on 0.0.0.0", (list_variables(case),), REPLACED)
-        for setting in case.settings:
-            if (local := _OWN_HOST.search(setting.value)) and _BINDS.search(setting.key):
-                advice = correct_setting(case, setting, local[0], "0.0.0.0")
+        for bind in case.settings:
+            if (local := _OWN_HOST.search(bind.value)) and _BINDS.search(bind.key):
+                advice = correct_setting(case, bind, local[0], "0.0.0.0")
         broken = _unserved(route, case, pod, number, fact, advice)
         is_untried = (
             case.is_asked_for and len(pod.containers) == 1 and not is_probed and not any(map(SERVED.search, log))
