@@ -6,7 +6,7 @@ import pytest
 from scenarios.catalogue import SCENARIOS
 from scenarios.cluster import NAMESPACE, ScenarioCluster
 from scenarios.targets import parse_target
-from tests.diagnose.small_cluster import NOW, Cluster, runs
+from tests.diagnose.small_cluster import NOW
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.diagnosing import diagnose_dump
@@ -43,19 +43,6 @@ def test_an_evicted_pod_is_over_once_it_is_replaced(other: str, is_blamed: bool,
 def test_the_lowest_members_do_not_tell_the_size_of_a_set(tmp_path: Path) -> None:
     (found,) = _table(tmp_path, "db-0 1/1 Running", "db-1 0/1 CrashLoopBackOff")
     assert found.blast_radius.text() == "1 of the 2 pods that were read are ready, and there may be more"
-
-
-@pytest.mark.parametrize(
-    ("kind", "cause"), [("podAffinity", "pod-affinity-unmatched"), ("podAntiAffinity", "anti-affinity")]
-)
-def test_the_pod_tells_which_affinity_an_old_scheduler_means(kind: str, cause: str, tmp_path: Path) -> None:
-    cluster = Cluster()
-    cluster.objects.clear()
-    term = {"topologyKey": "zone", "labelSelector": {"matchLabels": {"app": "cache"}}}
-    spec = runs(pod={"affinity": {kind: {"requiredDuringSchedulingIgnoredDuringExecution": [term]}}})
-    cluster.unscheduled(cluster.members("db", spec)[0], "3 node(s) didn't match pod affinity/anti-affinity")
-    found = cluster.first(tmp_path, "sts/db")
-    assert found is not None and found.cause == cause
 
 
 def _staged(name: str) -> tuple[ScenarioCluster, str]:

@@ -73,7 +73,6 @@ def test_a_rollback_that_only_removes_a_field_has_its_time(cluster: ScenarioClus
     assert diagnosis.first is not None and diagnosis.first.cause == "broken-rollback"
     assert diagnosis.first.grade == "confirmed" and not diagnosis.first.evidence_against
     assert diagnosis.onset is not None and 14 * MINUTE < diagnosis.at - diagnosis.onset < 16 * MINUTE
-    assert any("changed 10m after the pod" in e.message for e in diagnosis.first.evidence_for)
     assert not undo_commands(diagnosis)
 
 

@@ -11,16 +11,7 @@ from quorate.diagnose.logs.messages import Meaning, meaning_of
 from quorate.diagnose.network.calls import Call, callers_of, calls_of, ready_behind, servers_of, service_of_host
 from quorate.diagnose.network.settings import Setting, settings_of
 from quorate.diagnose.nodes.states import node_states
-from quorate.diagnose.pods.states import (
-    awaited_job,
-    crash_loop_start,
-    estimated_start,
-    fixed_since,
-    has_recovered,
-    is_at_work,
-    is_standby,
-    successful_retry,
-)
+from quorate.diagnose.pods.states import crash_loop_start, fixed_since, has_recovered, is_standby
 from quorate.diagnose.selection import services_selecting
 from quorate.diagnose.workload import Revision, desired_pods, made_from, pods_of, revisions_of
 from quorate.kube import Obj
@@ -380,7 +371,7 @@ class Case(DiagnosedObject):
             if pod.stage == "crashing" and has_recovered(self.evidence, pod):
                 pods[i] = replace(pod, stage="ready")
             elif pod.stage in ("crashing", "init"):
-                started = crash_loop_start(pod, self.events_of(pod.pod, "BackOff")) or estimated_start(pod)
+                started = crash_loop_start(pod, self.events_of(pod.pod, "BackOff"))
                 pods[i] = pod if started is None else replace(pod, since=started)
             elif pod.reason == "Evicted" and (evictions := self.events_of(pod.pod, "Evicted")):
                 pods[i] = replace(pod, since=evictions[0].first)
@@ -411,11 +402,6 @@ class Case(DiagnosedObject):
     def ready_nodes(self) -> frozenset[str]:
         """Nodes whose Ready condition is True."""
         return node_states(self.evidence).ready
-
-    def awaited_job(self, pod: PodState) -> Obj | None:
-        """Return the Job that runs as it should and for which a pod waits before it starts; None if there is none."""
-        job = awaited_job(self.evidence, pod.pod, pod.container) if pod.stage == "init" else None
-        return job if job is not None and is_at_work(self.evidence, job) else None
 
     def in_stage(self, *stages: Stage) -> list[PodState]:
         """Return the pods in these stages. Of a text, those come first of which it shows more than a row of a table."""
@@ -478,17 +464,12 @@ class Case(DiagnosedObject):
                 break
         return change
 
-    @cached_property
-    def retry(self) -> Obj | None:
-        """The later pod that has done the work of this failed pod; None if there is none."""
-        return successful_retry(self.evidence, self.obj) if self.kind == "Pod" else None
-
     def was_replaced(self, pod: PodState) -> bool:
         """Whether a failed pod has been replaced by a healthy one, so that its failure no longer matters."""
         if pod.stage != "failed":
             return False
         if self.kind == "Pod":
-            return self.retry is not None
+            return False
         if self.kind == "Job":
             continues = self.in_stage("ready", "succeeded") and len(self.in_stage("failed")) < 2
             return self.condition_failed is None and (bool(continues) or bool(self.status.get("completionTime")))

@@ -26,7 +26,7 @@ from quorate.diagnose.symptoms import (
 from quorate.diagnose.timeline import shorten, timeline_of
 from quorate.kube import Obj
 from quorate.kube.names import LEASES
-from quorate.kube.objects import field_at, name_of
+from quorate.kube.objects import field_at
 from quorate.model.events import instant
 from quorate.model.evidence import Evidence
 from quorate.model.fix import Fix
@@ -180,8 +180,6 @@ def _relevant(verdict: Verdict, findings: list[Hypothesis]) -> list[Hypothesis]:
 
 def _headline(case: Case, verdict: Verdict, symptoms: list[Symptom], findings: list[Hypothesis]) -> str:
     name = shown_name(case.ref)
-    if verdict == "healthy" and case.retry is not None:
-        return f"{name} failed, but pod/{name_of(case.retry)} has succeeded since"
     if verdict == "healthy":
         seen = f"{case.ready} of {case.desired} ready" if case.desired and case.is_ready_known else ""
         if unread := unread_parts(case):

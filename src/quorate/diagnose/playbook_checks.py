@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass
 
 from quorate.diagnose.case import Case
-from quorate.diagnose.cluster.controllers import MANAGER, SCHEDULER, leader_of, peers
+from quorate.diagnose.cluster.controllers import MANAGER, SCHEDULER, leader_of
 from quorate.diagnose.nodes.scheduling import scheduling_failure, volume_affinity_text
 from quorate.diagnose.nodes.states import format_quantity, most_free_node
 from quorate.diagnose.pods.crashes import crashes, describe_exit
@@ -22,7 +22,7 @@ from quorate.kube.times import time_text
 from quorate.model.events import Event, created_at, deleted_at, instant, transition_at
 from quorate.model.external_owners import SYSTEM_MANAGERS, owner_of_object
 from quorate.model.replication import quorum_word
-from quorate.model.wording import plural, verb
+from quorate.model.wording import plural
 
 
 @dataclass(frozen=True, slots=True)
@@ -195,12 +195,6 @@ def _control_plane(case: Case) -> Observation:
             signals += _signal(
                 instant(terminated.get("finishedAt")), f"{name} exited with code {terminated.get('exitCode')}"
             )
-    waiting = peers(case).waiting
-    if waiting:
-        lines.append(
-            f"{plural(len(waiting), 'other object')} of this kind {verb(len(waiting), 'is')} not observed "
-            f"either: {', '.join(waiting[:3])}"
-        )
     return Observation(read, lines, signals, has_lease, "" if has_lease else "no Leases were read")
 
 

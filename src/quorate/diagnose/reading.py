@@ -6,7 +6,6 @@ from functools import cached_property
 
 from quorate.checks.finalizers import remaining_resources
 from quorate.diagnose.case import Case
-from quorate.diagnose.cluster.api_servers import api_service
 from quorate.diagnose.cluster.controllers import WATCHED
 from quorate.diagnose.detection import culprits_of
 from quorate.diagnose.network.calls import callers_of, calls_of, servers_of
@@ -22,7 +21,7 @@ from quorate.kube import Obj, api_resources
 from quorate.kube.api_resources import API_SERVICES, resource_of
 from quorate.kube.names import LEASES
 from quorate.kube.network_policies import POLICIES
-from quorate.kube.objects import WORKLOADS, controller_of, labels_of, namespace_of, status_of, uid_of
+from quorate.kube.objects import WORKLOADS, controller_of, has_condition, labels_of, namespace_of, status_of, uid_of
 from quorate.kube.pod import claim_names, is_finished, is_ready, is_terminating
 from quorate.model.components import matches
 from quorate.model.events import about_of
@@ -168,7 +167,7 @@ SERVERS = (ListRequest("services", "everywhere"), ListRequest("pods", "everywher
 
 def server_requests(evidence: Evidence) -> list[ListRequest]:
     """Return requests for the servers of API groups if one is down."""
-    return [] if all(api_service(s).is_available for s in evidence.list(API_SERVICES)) else [*SERVERS]
+    return [*SERVERS] if any(has_condition(s, "Available", "False") for s in evidence.list(API_SERVICES)) else []
 
 
 def further_requests(cases: Iterable[Case]) -> list[ListRequest]:

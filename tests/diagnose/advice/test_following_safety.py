@@ -143,7 +143,9 @@ def test_a_partition_stays_while_the_newest_revision_does_not_work(cluster: Scen
     cluster.statefulset(updateStrategy={"type": "RollingUpdate", "rollingUpdate": {"partition": 2}})
     cluster.annotate_template(STS, "db", fault="NeverReady")
     cluster.run(HOUR)
-    assert commands(cluster, "partition-forgotten") == [f"kubectl describe pod db-2 -n {NAMESPACE}"]
+    findings = diagnose(cluster.evidence(), cluster.get(STS, "db")).findings
+    assert findings and all(f.cause != "partition-forgotten" for f in findings)
+    assert not any("partition" in c for f in findings for c in shell_lines(f.advice.steps))
 
 
 def test_a_service_that_cannot_be_headless_is_not_deleted(cluster: ScenarioCluster) -> None:

@@ -18,10 +18,6 @@ CASES = Path(__file__).parents[1] / "cases"
         ("log-too-many-connections", "kubectl set env deployment/booth -n tollgate -c app DB_POOL=3"),
         ("database-set-read-only", "| kubectl replace -f -"),
         ("cookie-opened-by-fsgroup", '"command":["chmod","go-rwx","/var/lib/rabbitmq/.erlang.cookie"]'),
-        (
-            "share-driver-not-on-new-pool",
-            'csi-smb-node -n kube-system -p \'{"spec":{"template":{"spec":{"nodeSelector":{"pool":null}}}}}',
-        ),
         ("tokens-of-a-ring-changed", """configmap ring -n orbit -p '{"data":{"CASSANDRA_NUM_TOKENS":"256"}}'"""),
         (
             "members-named-under-another-service",
@@ -33,7 +29,6 @@ CASES = Path(__file__).parents[1] / "cases"
         ("app-advertised-localhost", "KAFKA_CFG_ADVERTISED_LISTENERS=PLAINTEXT://kafka:9092"),
         ("app-dns-zone", "kubernetes cluster.local|"),
         ("app-cache-full", '/spec/template/spec/containers/0/command/2","value":"4mb"'),
-        ("custom-resource-asks-for-on-delete", '/spec/tidb/statefulSetUpdateStrategy","value":"RollingUpdate"'),
         ("setting-unknown-flag", "kubectl logs plinth-"),
         ("setting-missing-spring", ""),
         ("file-missing-module", ""),

@@ -69,7 +69,6 @@ BY_COMMANDS = (
     "target-port-name-missing.target_port_with_another_name",
     "called-workload-at-zero.database_scaled_to_zero",
     "network-policy-blocks.policy_between_members",
-    "resize-pending.resize_without_room",
     "cronjob-run-unfinished.run_that_hangs",
 )
 """Faults that commands can end; variants that get the same commands are left out.

@@ -73,12 +73,6 @@ def no_member_leads(c: Cluster) -> None:
     c.fail(c.members("desk", after("sh", "-c", "until pg_isready -h db-rw -p 5432; do sleep 1; done"))[0], init=True)
 
 
-@situation("sts/desk", "init-stuck", "rates.example.com:5432")
-def init_container_gives_up_on_a_server_outside(c: Cluster) -> None:
-    spec = after("timeout", "30", "check", env=[{"name": "DB_ADDR", "value": "rates.example.com:5432"}])
-    c.crash(c.members("desk", spec)[0], init=True, exitCode=124)
-
-
 @situation("sts/desk", "logged-error", "Job (desk-schema) that does not exist")
 def awaited_job_was_removed(c: Cluster) -> None:
     c.crash(
@@ -114,13 +108,6 @@ def ingress_controller_is_refused_by_the_pods(c: Cluster) -> None:
     c.members("ingress", runs("controller:1"))
     line = f'connect() failed (111: Connection refused) while connecting to upstream, upstream: "http://{pod["status"]["podIP"]}:80/"\n'
     c.logs["ingress-0", "main"] = line * 3
-
-
-@situation("deploy/web", "insufficient-memory", '"maxSurge":0')
-def old_pod_has_the_room(c: Cluster) -> None:
-    spec = runs(pod={"nodeSelector": {"big": "yes"}}, resources={"requests": {"memory": "6Gi"}})
-    c.nodes[0]["metadata"]["labels"]["big"] = "yes"
-    c.unscheduled(c.rollout(spec)[1], "1 Insufficient memory, 2 node(s) didn't match Pod's node affinity/selector")
 
 
 @situation("sts/copy", "volume-multi-attach", "db-0 of statefulset/db uses its volume", "podAffinity")
@@ -172,13 +159,6 @@ def volumes_of_all_members_are_full(c: Cluster) -> None:
         c.claim(f"files-{i}")
         pod["spec"].update(runs(claim=f"files-{i}"))
         c.crash(pod, "write /data/log: no space left on device")
-
-
-@situation("sts/db", "volume-zone", "no node has the label disks.example/zone")
-def driver_has_not_labelled_the_nodes(c: Cluster) -> None:
-    term = {"matchExpressions": [{"key": "disks.example/zone", "operator": "In", "values": ["a"]}]}
-    c.claim("files", nodeAffinity={"required": {"nodeSelectorTerms": [term]}})
-    c.unscheduled(c.members("db", runs(claim="files"))[0], "3 node(s) had volume node affinity conflict")
 
 
 def pending_claim(c: Cluster, **spec: Any) -> Obj:

@@ -98,24 +98,10 @@ def upgrade(job_fails: bool) -> tuple[Obj, ...]:
     )
 
 
-@pytest.mark.parametrize("line", ["checking the schema", "12 pending migrations"])
-def test_pods_that_wait_for_a_running_migration_are_in_progress(line: str) -> None:
-    diagnosis = answer(*upgrade(job_fails=False), log={("tickets-web-bbb-x", "wait-for-db"): [line]})
-    assert diagnosis.verdict == "progressing", diagnosis.headline
-    assert "tickets-migrate-12" in diagnosis.headline
-    assert "Do not go back" in diagnosis.findings[0].advice.title
-
-
 @pytest.mark.parametrize("pod", [("tickets-web-bbb-x", "wait-for-db"), ("tickets-migrate-12-k", "migrate")])
 def test_a_migration_that_waits_for_its_database_is_a_problem(pod: tuple[str, str]) -> None:
     log = {pod: ["waiting for db:5432", "connect to db:5432: Connection refused"]}
     assert answer(*upgrade(job_fails=False), log=log).verdict == "problem"
-
-
-def test_pods_that_wait_for_a_failing_migration_lead_to_its_job() -> None:
-    diagnosis = answer(*upgrade(job_fails=True))
-    assert diagnosis.verdict == "problem"
-    assert diagnosis.findings[0].caused_by is not None and diagnosis.findings[0].caused_by.kind == "Job"
 
 
 @pytest.mark.parametrize("job_fails", [True, False])
@@ -144,22 +130,3 @@ def pending(image: str, priority: int) -> Obj:
 )
 def test_placeholders_may_wait_for_a_node(image: str, priority: int, verdict: str) -> None:
     assert answer(pending(image, priority)).verdict == verdict
-
-
-def task(name: str, number: str, phase: str, created: str, **labels: str) -> Obj:
-    code = 0 if phase == "Succeeded" else 1
-    state = {"terminated": {"exitCode": code, "reason": "Error" if code else "Completed", "finishedAt": created}}
-    status = {"phase": phase, "containerStatuses": [{"name": "base", "restartCount": 0, "state": state}]}
-    spec = {"restartPolicy": "Never", "nodeName": "node-1", "containers": [{"name": "base", "image": "etl:4"}]}
-    found = {"task_id": "load", "run_id": "monday", "try_number": number, **labels}
-    return obj("Pod", name, spec, status, labels=found, creationTimestamp=created)
-
-
-def test_a_failed_task_that_a_later_try_has_done_is_no_problem() -> None:
-    failed = task("sales-load-a1b2c3d4", "1", "Failed", "2026-03-02T03:00:00Z")
-    done = task("sales-load-k9x8w7v6", "2", "Succeeded", "2026-03-02T03:05:00Z")
-    diagnosis = answer(failed, done)
-    assert diagnosis.verdict == "healthy" and "sales-load-k9x8w7v6 has succeeded" in diagnosis.headline
-    again = task("sales-load-k9x8w7v6", "2", "Failed", "2026-03-02T03:05:00Z")
-    other = task("sales-load-k9x8w7v6", "1", "Succeeded", "2026-03-02T03:05:00Z", run_id="tuesday")
-    assert answer(failed, again).verdict == answer(failed, other).verdict == "problem"

@@ -3,7 +3,7 @@
 from pathlib import Path
 
 import pytest
-from tests.diagnose.small_cluster import EARLIER, LONG_AGO, Cluster, Obj, runs, waits
+from tests.diagnose.small_cluster import LONG_AGO, Cluster, runs, waits
 
 from quorate.diagnose.hypothesis import Hypothesis
 from quorate.model.kubectl import shell_lines
@@ -23,34 +23,6 @@ def test_a_probe_of_the_whole_group(tmp_path: Path, path: str, is_so: bool) -> N
     for pod in cluster.members("db", runs(readinessProbe={"httpGet": {"path": path, "port": 9000}}), 3):
         cluster.fail(pod, {"running": {"startedAt": LONG_AGO}})
     assert ("whole group" in found(cluster, tmp_path).sentence) is is_so
-
-
-@pytest.mark.parametrize("code", [1, 135])
-@pytest.mark.parametrize(
-    ("offered", "limits", "is_so"), [("1Gi", {}, True), ("0", {}, False), ("1Gi", {"hugepages-2Mi": "64Mi"}, False)]
-)
-def test_a_bus_error(tmp_path: Path, code: int, offered: str, limits: Obj, is_so: bool) -> None:
-    cluster = Cluster()
-    cluster.nodes[0]["status"]["allocatable"]["hugepages-2Mi"] = offered
-    cluster.crash(cluster.members("db", runs(resources={"limits": limits}))[0], "Bus error", exitCode=code)
-    assert ("huge pages" in found(cluster, tmp_path).sentence) is is_so
-
-
-@both
-@pytest.mark.parametrize("kind", ["CronJob", "ReplicaSet"])
-def test_another_workload_has_filled_the_nodes(tmp_path: Path, kind: str, is_so: bool) -> None:
-    cluster, spec = Cluster(), runs(resources={"requests": {"cpu": "1200m"}})
-    owner = cluster.add(kind, "sweep", {})
-    for i in range(9):
-        name = f"sweep-{i if is_so else 0}"
-        job = cluster.add("Job", name, {}, owner=owner) if kind == "CronJob" else owner
-        job["apiVersion"] = "batch/v1" if kind == "CronJob" else "apps/v1"
-        pod = cluster.pod(f"sweep-{i}-x", spec, job, {}, i % 3)
-        pod["metadata"]["creationTimestamp"] = EARLIER if is_so and i > 1 else LONG_AGO
-    cluster.unscheduled(cluster.members("db", runs(resources={"requests": {"cpu": "500m"}}))[0], "3 Insufficient cpu")
-    finding = found(cluster, tmp_path)
-    assert (f"{kind.lower()}/sweep" in finding.sentence) is is_so
-    assert any("--requests" in c for c in shell_lines(finding.advice.steps)) is not is_so
 
 
 def test_a_smaller_request_leaves_room_on_an_empty_node(tmp_path: Path) -> None:

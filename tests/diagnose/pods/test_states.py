@@ -3,7 +3,7 @@ from typing import Any
 
 import pytest
 
-from quorate.diagnose.pods.states import crash_loop_start, estimated_start
+from quorate.diagnose.pods.states import crash_loop_start
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.kube.times import parse_time
 from quorate.model.events import Event
@@ -64,24 +64,6 @@ def test_a_pod_that_is_well_has_no_loop() -> None:
     well["status"]["conditions"][0]["status"] = "True"
     well["status"]["containerStatuses"][0]["state"] = {"running": {"startedAt": "2026-01-01T11:40:01Z"}}
     assert crash_loop_start(state_of(well, NOW + SECOND), [backed_off(FIRST)]) is None
-
-
-@pytest.mark.parametrize(
-    ("wait", "restarts", "started"),
-    [
-        (
-            "40s",
-            9,
-            ENDED - 32 * SECOND,
-        ),  # the third crash in a row, after waits of 10 and 20 s; the others were long ago
-        ("5m0s", 12, NOW - 20 * MINUTE),  # all restarts, but not before the pod
-    ],
-)
-def test_without_events_the_wait_tells(wait: str, restarts: int, started: int) -> None:
-    pod = crashing(restarts)
-    message = f"back-off {wait} restarting failed container=etcd pod=etcd-0_default(u)"
-    pod["status"]["containerStatuses"][0]["state"]["waiting"]["message"] = message
-    assert estimated_start(state_of(pod, NOW)) == started
 
 
 def test_an_eviction_has_its_own_time() -> None:

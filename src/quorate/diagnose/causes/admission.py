@@ -2,24 +2,28 @@
 
 import re
 from collections.abc import Callable, Iterator
-from functools import wraps
+from functools import reduce, wraps
 
 from quorate.diagnose.advice.steps import as_settings
 from quorate.diagnose.case import Case, CreationFailure
 from quorate.diagnose.causes import Cause, cause
-from quorate.diagnose.cluster.admission import MESSAGES, Refusal, full_count, needed_limits, refusal_of, wanted_objects
+from quorate.diagnose.cluster.admission import (
+    MESSAGES,
+    WEBHOOKS,
+    Refusal,
+    full_count,
+    needed_limits,
+    refusal_of,
+    webhooks_named,
+)
 from quorate.diagnose.hypothesis import Assessment, Depth, Hypothesis
 from quorate.diagnose.network.calls import calls_of
 from quorate.diagnose.network.names import unserved_workload
-from quorate.diagnose.network.policies import closed_from_outside
-from quorate.diagnose.network.ports import ports_of
 from quorate.diagnose.nodes.scheduling import Explanation
 from quorate.diagnose.target import workloads
-from quorate.kube import Obj
 from quorate.kube.clock import MINUTE
-from quorate.kube.objects import WORKLOADS, containers_in, label_of, name_of, resources_of
+from quorate.kube.objects import WORKLOADS, containers_in, name_of, resources_of
 from quorate.kube.quantity import add, parse, subtract
-from quorate.kube.quota import matches_scopes, scopes_of, usage
 from quorate.kube.suggestions import nearest
 from quorate.model.command import VALUE, get, grep
 from quorate.model.events import CHANGED, REFUSED, WEBHOOK_FAILED
@@ -48,7 +52,7 @@ def refusal(title: str, *needs: str, depth: Depth = "reason") -> Callable[[Expla
                 fix = Fix("Wait: the pauses between its tries double, up to 17 minutes")
                 sentence = f"{case.label} waits for the next try of its controller: {meaning}"
                 return assessment.finding(sentence, fix, title="The refusal is over", severity="progress")
-            if not found.is_stated:
+            if not found.message:
                 assessment.missing("the message of the API server was not seen: events expire after an hour")
             objects = [*(meaning.objects or [case]), *(f"Pod/{n}" for n in case.missing)]
             return assessment.finding(meaning.text, meaning.fix, objects, title=meaning.title, suspect=meaning.suspect)
@@ -65,14 +69,14 @@ def _of_client(case: Case) -> Refusal | None:
         return None
     match = re.search(MESSAGES["webhook_unreachable"], event.message, re.S) or re.match("()(.*)", event.message, re.S)
     failure = CreationFailure("pod", "", event.message, "the output of the command", event.last)
-    return match and Refusal("webhook_unreachable", match, failure, True)
+    return match and Refusal("webhook_unreachable", match, failure)
 
 
 @refusal("The API server rejects the pods", depth="mechanism")
 def creation_refused(case: Case, refused: Refusal) -> Explanation:
     """The API server refuses what the controller tries to create, for a reason that no other cause covers."""
     fix = Fix("Correct the template as the message says", (case.show("events", field_selector="reason=FailedCreate"),))
-    return Explanation(f"{refused.subject} cannot be created: {refused.message or 'the reason was not read'}", fix)
+    return Explanation(refused.text, fix)
 
 
 @refusal("Pod Security rejects the pods", "namespaces")
@@ -118,15 +122,12 @@ def service_account_missing(case: Case, refused: Refusal) -> Explanation | str:
     return Explanation(sentence, fix, [case, f"ServiceAccount/{name}"])
 
 
-@refusal("The workload's name is too long")
+@refusal("The workload's name is too long, or not valid")
 def name_too_long(case: Case, refused: Refusal) -> Explanation:
     """The name of the workload is too long or has a dot: the API server refuses the labels or names that are made from it."""
     value, limit = refused.match.groups()
-    sentence = f"{refused.subject} cannot be created: {refused.message}"
     if not value.startswith(case.name[:40]):
-        return Explanation(
-            sentence, Fix(f"Correct {value} in the template"), title="A value in the template is not valid"
-        )
+        return Explanation(refused.text, Fix(f"Correct {value} in the template"), title="A value is not valid")
     # The StatefulSet controller appends a hash of 11 characters for the label controller-revision-hash.
     added = max(len(value) - len(case.name), 11 if case.kind == "StatefulSet" else 0)
     fix = Fix(
@@ -135,11 +136,7 @@ def name_too_long(case: Case, refused: Refusal) -> Explanation:
         "claims are named after their StatefulSet: keep those that have data until it is moved",
     )
     flaw = f"{len(case.name)} characters" if limit else "a dot"
-    return Explanation(
-        f"the name of {case.label} has {flaw}, and {sentence}",
-        fix,
-        title="" if limit else "The workload's name has a dot",
-    )
+    return Explanation(f"the name of {case.label} has {flaw}, and {refused.text}", fix)
 
 
 # ResourceQuotas and LimitRanges.
@@ -188,11 +185,7 @@ def quota_exceeded(case: Case, refused: Refusal) -> Explanation | str:
     over = needed_limits({"spec": {"hard": hard}, "status": {"used": used}}, requested)
     missing = ", ".join(f"{n}={subtract(total, hard[n])}" for n, total in over.items())
     # The new limits let everything in that is missing, not only the next pod.
-    total: dict[str, str] = {}
-    for resource, obj in wanted_objects(case):
-        if quota is not None and matches_scopes(resource, obj, scopes_of(quota)):
-            total |= {n: add(total.get(n, "0"), amount) for n, amount in usage(resource, obj).items()}
-    total |= {n: max(amount, total.get(n, "0"), key=parse) for n, amount in requested.items()}
+    total = {n: reduce(add, [amount] * max(case.missing_count, 1)) for n, amount in requested.items()}
     patches = [Patch(ref, {"spec": {"hard": needed_limits(quota, total)}})] if quota is not None else []
     fix = Fix(
         f"Raise quota {name} by {missing}, or free some of what it counts",
@@ -207,17 +200,14 @@ def quota_exceeded(case: Case, refused: Refusal) -> Explanation | str:
 
 def _unspecified(case: Case, quota: str, text: str) -> Explanation:
     """The quota has room, but counts only pods that say how much they need."""
-    unset = dict.fromkeys(re.findall(r"\b(?:(limits|requests)\.)?(cpu|memory)\b(?!-)", text))
-    kinds: dict[str, dict[str, str]] = {}
-    for kind, resource in unset:
-        kinds.setdefault(kind or "requests", {})[resource] = {"cpu": "100m", "memory": "256Mi"}[resource]
-    named = ",".join(f"{kind}.{resource}" for kind, amounts in kinds.items() for resource in amounts)
+    unset = re.findall(r"\b(?:(limits|requests)\.)?(cpu|memory)\b(?!-)", text)
+    kinds = {kind or "requests": {r: VALUE for k, r in unset if k == kind} for kind, _ in unset}
     fix = Fix(
-        f"Let the containers of {case.label} say what they need: {named}. Begin with what they use on average",
+        f"Let the containers of {case.label} say what they need",
         (case.describe("resourcequota", quota), set_resources(case.obj, "", **kinds)),
         "a container that uses more memory than its limit is killed",
     )
-    sentence = f"quota {quota} requires every pod to set {named}, and the pods of {case.label} do not"
+    sentence = f"quota {quota} requires every pod to set {text.strip()}, and the pods of {case.label} do not"
     return Explanation(sentence, fix, [f"ResourceQuota/{quota}"], "A resource quota demands requests or limits")
 
 
@@ -240,13 +230,6 @@ def service_quota_full(case: Case) -> Hypothesis | None:
 
 # Webhooks, and changes.
 
-WEBHOOKS = ("validatingwebhookconfigurations", "mutatingwebhookconfigurations")
-
-
-def _configurations(case: Case, webhook: str) -> list[Obj]:
-    found = (c for resource in WEBHOOKS for c in case.evidence.list(f"{resource}.admissionregistration.k8s.io"))
-    return [c for c in found if any(w.get("name") == webhook for w in c.get("webhooks") or ())]
-
 
 @refusal("An admission webhook denies the pods", WEBHOOKS[0])
 def webhook_refused(case: Case, refused: Refusal) -> Explanation:
@@ -255,20 +238,15 @@ def webhook_refused(case: Case, refused: Refusal) -> Explanation:
     shown = get(",".join(WEBHOOKS), o="yaml") | grep(name, B=20)
     fix = Fix(f"Change the template as {name} requires, or ask its owner to allow it", (shown,))
     sentence = f"webhook {name} refuses {refused.subject}: {reason.strip() or 'it gives no reason'}"
-    return Explanation(sentence, fix, [case, *_configurations(case, name)])
+    return Explanation(sentence, fix, [case, *webhooks_named(case, refused.message)])
 
 
 _FAILED_CALLS = {
-    "is before": (
-        "has a certificate that is not valid yet",
-        "Compare the clocks of the control plane and of its issuer",
+    "expired(?!.*is before)": ("has a certificate that has expired", "Renew its certificate"),
+    "x509": (
+        "has a certificate that the API server does not trust",
+        "Issue it for SERVICE.NAMESPACE.svc, and put its authority into caBundle",
     ),
-    "has expired": (
-        "has a certificate that has expired",
-        "Renew its certificate, and see why that did not happen by itself",
-    ),
-    "unknown authority": ("has a certificate that the API server does not trust", "Put its authority into caBundle"),
-    "x509": ("has a certificate for another name", "Issue its certificate for SERVICE.NAMESPACE.svc"),
     "no endpoints": ("has no ready pod", "Bring its server back"),
     "connection refused": ("refuses the connection", "Bring its server back, or correct the targetPort of its Service"),
     'service "': (
@@ -290,7 +268,7 @@ def webhook_unreachable(case: Case, refused: Refusal) -> Explanation:
     name, message = refused.match.groups()
     address = re.search(r"https://([a-z0-9-]+)\.([a-z0-9-]+)\.svc", message)
     service = case.evidence.get("services", address[2], address[1]) if address else None
-    name, found = name or (address[1] if address else ""), _configurations(case, name)
+    name, found = name or (address[1] if address else ""), webhooks_named(case, refused.message)
     reason = re.sub(r"https://\S+", "", message)
     problem, summary = next(row for pattern, row in _FAILED_CALLS.items() if re.search(pattern, reason, re.I))
     steps = [get(ObjectRef.of(c).argument, o="yaml") for c in found] or [get(",".join(WEBHOOKS))]
@@ -299,47 +277,26 @@ def webhook_unreachable(case: Case, refused: Refusal) -> Explanation:
     # If its pods are ready, the Service may lead to the wrong port.
     server = service and (service if case.ready_behind(service) else next(iter(case.servers_of(service)), service))
     if server and ObjectRef.of(server) == case.ref and case.creation_failures:
-        sentence = f"{case.label} answers webhook {name}, which also concerns its own pods: as none of them runs, none can be created"
+        problem, server = f"{problem}, and keeps its own pods from being created", None
         summary = f"Set failurePolicy to Ignore until it runs, and exclude {case.namespace} in the namespaceSelector"
-        patches = (Patch(ObjectRef.of(c), ("failurePolicy: Fail", "failurePolicy: Ignore"), "text") for c in found)
-        return Explanation(sentence, Fix(summary, tuple(patches), risk), [case, *found])
-    if service and problem.startswith("does not answer") and (policy := _closed_by(case, service)):
-        problem, found = f"is closed to the API server by {label_of(policy)}", [policy, *found]
-        summary = (
-            f"Let {label_of(policy)} admit the addresses of the control plane (ipBlock) to the port of the webhook"
-        )
     sentence = f"webhook {name} {problem}, so {refused.subject} cannot be created: {message.strip()}"
     suspect = ObjectRef.of(server) if server else None
     return Explanation(sentence, Fix(summary, tuple(steps), risk), [case, *found], f"Webhook {name} {problem}", suspect)
-
-
-def _closed_by(case: Case, service: Obj) -> Obj | None:
-    """Return the policy that admits no address outside of the pods to the port of a webhook."""
-    for pod, port in zip(case.ready_behind(service), ports_of(service), strict=False):
-        return closed_from_outside(case.evidence, pod, port.number_at(pod) or 0)
-    return None
 
 
 @cause("The API server rejects a change", "creation", "mechanism", needs=("events",))
 def change_refused(case: Case) -> Hypothesis | None:
     """The API server refuses a change of an object, as the output of kubectl or Helm says, or that its controller deletes an old pod."""
     event = case.last_event(REFUSED)
-    if event is not None and "disruption budget" not in event.message:  # The budget is a cause of its own.
-        meaning, change = case.meaning_of(event.message), case.last_event(CHANGED)
-        is_immutable = "updates to statefulset spec for fields other than" in event.message
-        summary = (meaning and meaning.advice) or "Correct what the message names, and apply it again"
-        fix = Fix(summary, (Delete(case.ref, orphan=True) if is_immutable else case.show_yaml(),))
-        what, why = f" ({change.message})" if change else "", f"{meaning.text}: " if meaning else ""
-        sentence = f"a change of {case.label}{what} is refused, so it stays as it was: {why}{event.message}"
-        return Assessment().proves(event.message, "the output of the command", event.last).finding(sentence, fix)
-    denials = [e for e in case.events if e.reason == "FailedDelete" and re.search("denied|webhook", e.message)]
-    if not denials or case.now - denials[-1].last > LONGEST_RETRY or not (case.outdated or case.pods[case.desired :]):
+    if case.outdated or case.pods[case.desired :]:
+        denials = (e for e in reversed(case.events) if e.reason == "FailedDelete" and "denied" in e.message)
+        event = event or next((e for e in denials if case.now - e.last <= LONGEST_RETRY), None)
+    if event is None or "disruption budget" in event.message:  # The budget is a cause of its own.
         return None
-    fix = Fix(
-        "Find out what this webhook or policy protects, and meet its condition. The controller tries again by itself",
-        (get(WEBHOOKS[0]),),
-        "operators refuse it while a member must not stop: do not remove the webhook",
-    )
-    return (
-        Assessment().proves(denials[-1]).finding(f"{case.label} cannot remove an old pod: {denials[-1].message}", fix)
-    )
+    meaning, change = case.meaning_of(event.message), case.last_event(CHANGED)
+    is_immutable = "updates to statefulset spec for fields other than" in event.message
+    summary = (meaning and meaning.advice) or "Meet the condition that the message names"
+    fix = Fix(summary, (Delete(case.ref, orphan=True) if is_immutable else case.show_yaml(),))
+    what, why = f" ({change.message})" if change else "", f"{meaning.text}: " if meaning else ""
+    sentence = f"a change of {case.label}{what} is refused, so it stays as it was: {why}{event.message}"
+    return Assessment().proves(event).finding(sentence, fix)

@@ -1,15 +1,13 @@
 """Causes in the number of replicas."""
 
 import json
-import math
 import re
 from collections import Counter
 from collections.abc import Iterator
 
 from quorate.diagnose.case import Case
 from quorate.diagnose.causes import cause
-from quorate.diagnose.cluster.api_servers import service_of_group
-from quorate.diagnose.cluster.autoscaling import AUTOSCALERS, scalings, target_of, vertical_autoscaler
+from quorate.diagnose.cluster.autoscaling import AUTOSCALERS, scalings, target_of
 from quorate.diagnose.graph import backend_names
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.kind_names import custom_resources
@@ -28,19 +26,16 @@ from quorate.kube.objects import (
     find_condition,
     has_condition,
     label_of,
-    labels_of,
     name_of,
-    status_of,
 )
-from quorate.kube.pod import is_terminating
-from quorate.kube.quantity import parse
+from quorate.kube.pod import condition, is_terminating
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.suggestions import nearest
-from quorate.model.command import get, kubectl, placeholder, without_placeholders
+from quorate.model.command import get, kubectl, without_placeholders
 from quorate.model.components import component_down
 from quorate.model.events import transition_at
 from quorate.model.external_owners import owner_of_object
-from quorate.model.fix import ALL_CONTAINERS, Delete, Fix, ObjectRef, Patch, Remedy, patch_pod_spec, scale
+from quorate.model.fix import Delete, Fix, ObjectRef, Patch, Remedy, scale, set_resources
 from quorate.model.logs.messages import messages_of
 from quorate.model.replication import members_needed, quorum_word
 from quorate.model.unknown_fields import AT_LEAST
@@ -49,13 +44,8 @@ from quorate.model.wording import some, verb
 HPA = "HorizontalPodAutoscaler"
 SETTLING = 3 * MINUTE
 """So long an autoscaler may lack metrics of new pods."""
-TOLERANCE = 1.1
-"""An autoscaler acts only if the load is a tenth above its target."""
 EXHAUSTED = ("too-many-connections", "pool-empty", "too-many-requests", "full", "locked", "deadlock")
-_REQUEST = lazy_regex(
-    r"missing request for ([\w./-]+)(?: (?:in|on) container (\S+)(?: \w+ [Pp]od (?:\S+/)?(\S+)-\w{8,10}-\w{5}\b)?)?"
-)
-_GROUP = lazy_regex(r"\b(custom\.|external\.|)metrics\.k8s\.io|from (?:resource|(custom|external)) metrics API")
+_REQUEST = lazy_regex(r"missing request for ([\w./-]+)(?: (?:in|on) container (\S+))?")
 
 
 def _target(case: Case) -> Obj | None:
@@ -86,33 +76,20 @@ def autoscaler_at_maximum(case: Case) -> Hypothesis | None:
     most = int(case.spec.get("maxReplicas") or 0) if case.kind == HPA else 0
     if not 0 < most <= int(case.status.get("currentReplicas") or 0):
         return None
-    (share, metric), target = max(_loads(case), default=(0, "")), _target(case)
+    limited, target = condition(case.obj, "ScalingLimited") or {}, _target(case)
     # More pods would take still more of what a server lacks.
-    if share <= TOLERANCE or (target and logged(case.other(target), *EXHAUSTED)):
+    if limited.get("reason") != "TooManyReplicas" or (target and logged(case.other(target), *EXHAUSTED)):
         return None
-    load, needed = f"{metric} is still at {share:.0%} of the target", math.ceil(most * share)
     advice = Fix(
-        f"By its load it needs {needed} pods. Allow them if the nodes have room, or find out why each request costs so much",
-        (Patch(case.ref, {"spec": {"maxReplicas": needed}}),),
+        "Allow more pods if the nodes have room, or find out why each request costs so much",
+        (case.describe("hpa", case.name), Patch(case.ref, {"spec": {"maxReplicas": 2 * most}})),
         "more pods open more connections to its database",
     )
-    sentence = f"autoscaler {case.name} has {_scaled(case)} at its maximum of {most} pods, and {load}"
-    return Assessment(case, target).suggests(load, f"{case.label} status.currentMetrics").finding(sentence, advice)
-
-
-def _metrics(listed: list[Obj] | None) -> dict[str, Obj]:
-    parts = (part for metric in listed or () for part in metric.values() if isinstance(part, dict))
-    return {str(part.get("name") or field_at(part, "metric").get("name")): part for part in parts}
-
-
-def _loads(case: Case) -> Iterator[tuple[float, str]]:
-    """Yield the value of each metric as a share of its target, and its name."""
-    current = _metrics(case.status.get("currentMetrics"))
-    for name, metric in _metrics(case.spec.get("metrics")).items():
-        target, value = field_at(metric, "target"), field_at(current, name, "current")
-        for unit in ("averageUtilization", "averageValue", "value"):
-            if target.get(unit) and value.get(unit):
-                yield float(parse(str(value[unit])) / parse(str(target[unit]))), name
+    sentence = f"autoscaler {case.name} has {_scaled(case)} at its maximum of {most} pods, and the load calls for more"
+    assessment = Assessment(case, target).suggests(
+        str(limited.get("message")), f"{case.label} condition ScalingLimited"
+    )
+    return assessment.finding(sentence, advice)
 
 
 @cause(
@@ -156,56 +133,37 @@ def autoscaler_without_metrics(case: Case) -> Hypothesis | None:
         return None
     if request := _REQUEST.search(problem):
         return _without_request(case, assessment, *request.groups(""))
-    named = _GROUP.search(problem)
-    group = f"{(named[1] or named[2] or '').strip('.')}.metrics.k8s.io".lstrip(".") if named else ""
-    service, suspect = service_of_group(case.evidence, group) if group else None, None
-    do = "See whether metrics-server or the adapter has this metric, and whether each container requests what is measured"
-    if service is not None and not service.is_available:
-        problem, suspect = f"{group} does not answer", ObjectRef("APIService", "", service.name)
-        do = f"Bring the server of {group} back"
-    elif "unable to handle the request" in problem:
-        suspect = component_down(case.evidence, "metrics-server")
-    elif group and not service and ("find the requested" in problem or case.evidence.was_read(API_SERVICES)):
-        problem = f"nothing in the cluster serves {group}"
-        do = (
-            "Install metrics-server"
-            if group.startswith("metrics")
-            else "Install an adapter, such as prometheus-adapter"
-        )
+    advice = Fix(
+        "See that metrics-server, or the adapter for other metrics, is installed, runs, and has this metric",
+        (case.describe("hpa", case.name), get("apiservices"), kubectl("top", "pods", n=case.namespace)),
+    )
+    down = (s for s in case.evidence.list(API_SERVICES) if has_condition(s, "Available", "False"))
+    suspect = next((ObjectRef.of(s) for s in down if f".{s['spec'].get('group')})" in problem), None)
+    if "unable to handle the request" in problem:
+        suspect = suspect or component_down(case.evidence, "metrics-server")
     elif "pods might be unready" in problem or "no pods returned" in problem:
         suspect = case.ref_to(*target_of(case.obj))
-    advice = Fix(do, (case.describe("hpa", case.name), get("apiservices"), kubectl("top", "pods", n=case.namespace)))
     sentence = f"autoscaler {case.name} does not scale {_scaled(case)}: {problem}"
     return assessment.finding(sentence, advice, suspect=suspect)
 
 
-def _without_request(
-    case: Case, assessment: Assessment, resource: str, container: str, of_pod: str
-) -> Hypothesis | None:
-    kind, name = target_of(case.obj)
-    kind, name = kind or "Deployment", name or of_pod
-    where = f"{f'container {container}' if container else 'a container'} of {kind.lower()} {name or '<name>'}"
-    amount = {"requests": {resource: {"cpu": "100m", "memory": "128Mi"}.get(resource, "1")}}
-    target = case.ref_to(kind, name or placeholder("name"))
-    change = patch_pod_spec(target, containers=[{"name": container or ALL_CONTAINERS, "resources": amount}])
-    own = field_at(_target(case), "spec", "template", "spec").get("containers") or ()
-    may_be_injected = container and own and all(c.get("name") != container for c in own)
+def _without_request(case: Case, assessment: Assessment, resource: str, container: str) -> Hypothesis | None:
+    target = _target(case)
+    where = f"{f'container {container}' if container else 'a container'} of {_scaled(case)}"
+    own = [c["name"] for c in field_at(target, "spec", "template", "spec").get("containers") or ()]
+    amount = {resource: {"cpu": "100m", "memory": "128Mi"}.get(resource, "1")}
+    change = [set_resources(target, container, requests=amount)] if target and container in ("", *own) else []
     advice = Fix(
-        f"Give {where} a request for {resource}: the autoscaler measures the use in percent of it"
-        ". For an injected container, set that where it is injected",
-        (kubectl("top", "pods", n=case.namespace, containers=True), *(() if may_be_injected else (change,))),
+        f"Give {where} a request for {resource}: the autoscaler measures the use in percent of it",
+        (kubectl("top", "pods", n=case.namespace, containers=True), *change),
     )
     sentence = f"autoscaler {case.name} cannot measure the load: {where} requests no {resource}"
-    return assessment.finding(sentence, advice, [case, f"{kind}/{name}" if name else None])
+    return assessment.finding(sentence, advice, [case, target])
 
 
-@cause(
-    "Two autoscalers scale the same pods",
-    "upkeep",
-    needs=("horizontalpodautoscalers", "verticalpodautoscalers.autoscaling.k8s.io"),
-)
+@cause("Two autoscalers scale the same pods", "upkeep", needs=("horizontalpodautoscalers",))
 def autoscalers_conflict(case: Case) -> Hypothesis | None:
-    """Two autoscalers have the same pods: two HorizontalPodAutoscalers, or one and a VerticalPodAutoscaler on the same resource."""
+    """Two HorizontalPodAutoscalers have the same pods."""
     if case.kind != HPA:
         return None
     same = [a for a in case.listed(AUTOSCALERS) if target_of(a) == target_of(case.obj)]
@@ -218,7 +176,7 @@ def autoscalers_conflict(case: Case) -> Hypothesis | None:
         both = " and ".join(sorted({case.name, *named}))
         return assessment.finding(f"autoscalers {both} find the same pods, so neither scales", advice)
     if len(same) < 2:
-        return _vertical(case)
+        return None
     both, newest = " and ".join(map(name_of, same)), max(same, key=lambda a: (created_at(a), name_of(a)))
     assessment = assessment if is_ambiguous else Assessment()
     assessment.proves(f"{both} have the same target", f"{case.label} spec.scaleTargetRef")
@@ -228,22 +186,6 @@ def autoscalers_conflict(case: Case) -> Hypothesis | None:
     )
     effect = "so neither does" if is_ambiguous else "and each undoes what the other does"
     return assessment.finding(f"autoscalers {both} both scale {_scaled(case)}, {effect}", advice, [newest, *same])
-
-
-def _vertical(case: Case) -> Hypothesis | None:
-    kind, name = target_of(case.obj)
-    other = vertical_autoscaler(case.evidence, {"kind": kind, "metadata": {"name": name, "namespace": case.namespace}})
-    policies = field_at(other, "spec", "resourcePolicy").get("containerPolicies") or [{}]
-    sized = {r for p in policies if p.get("mode") != "Off" for r in p.get("controlledResources") or ("cpu", "memory")}
-    shared = " and ".join(sorted(sized & _metrics(case.spec.get("metrics")).keys()))
-    if other is None or not shared:
-        return None
-    advice = Fix(
-        f"Let {name_of(other)} only recommend, or let {case.name} scale by another metric",
-        (Patch(ObjectRef.of(other), {"spec": {"updatePolicy": {"updateMode": "Off"}}}),),
-    )
-    sentence = f"autoscalers {case.name} (number of pods) and {name_of(other)} (their size) both react to {shared}"
-    return Assessment(case, other).proves(sentence, f"{label_of(other)} spec").finding(sentence, advice)
 
 
 @cause(
@@ -377,7 +319,7 @@ def called_workload_at_zero(case: Case) -> Hypothesis | None:
     # Nobody can complain about a worker without a Service.
     misses = (c.message.kind in UNREACHABLE for w in running for c in complaints_of(case.evidence, w))
     is_missed = callers or (stops and (not services or case.is_asked_for or any(misses)))
-    advice = _start_again(case, services, max(stops, default=(1, 0))[0])
+    advice = _start_again(case, max(stops, default=(1, 0))[0])
     title = "" if callers else "A workload is scaled to 0"
     return assessment.finding(sentence, advice, title=title, severity="problem" if is_missed else "notice")
 
@@ -402,22 +344,8 @@ def _is_scaled_on_demand(case: Case) -> bool:
     return any(field_at(obj, "spec", "scaleTargetRef").get("name") == case.name for obj in objects)
 
 
-def _start_again(case: Case, services: list[Obj], replicas: int) -> Fix:
+def _start_again(case: Case, replicas: int) -> Fix:
     if case.kind == "DaemonSet":
         return Fix("Label the nodes on which it is to run, or correct its selector", (get("nodes", show_labels=True),))
-    selector = services[0]["spec"].get("selector") or {} if services else {}
-    for other in case.listed("deployments.apps") if len(selector) > 1 else ():
-        # Another release of the same application differs in one label, and has no Service.
-        labels = labels_of(field_at(other, "spec", "template"))
-        differing = {k: labels.get(k) for k, v in selector.items() if labels.get(k) != v}
-        is_release = len(differing) == 1 and all(differing.values()) and status_of(other).get("readyReplicas")
-        if is_release and not case.other(other).services and _programs(other) == _programs(case.obj):
-            switch = Patch(ObjectRef.of(services[0]), {"spec": {"selector": differing}})
-            return Fix(f"If {label_of(other)} has taken its place, let the Service select that", (switch,))
     remedy = Remedy("scale", case.label, (("to", replicas),))
     return Fix("Scale it up again, unless it was stopped on purpose", (scale(case.ref, replicas),), remedies=(remedy,))
-
-
-def _programs(workload: Obj) -> list[str]:
-    containers = field_at(workload, "spec", "template", "spec").get("containers") or ()
-    return [str(container.get("image")).rsplit(":", 1)[0] for container in containers]

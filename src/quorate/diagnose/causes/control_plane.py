@@ -2,29 +2,25 @@
 
 from quorate.diagnose.case import Case, clause
 from quorate.diagnose.causes import cause
-from quorate.diagnose.cluster.api_servers import api_service
 from quorate.diagnose.cluster.controllers import (
     MANAGER,
     OBSERVE_LIMIT,
     SCHEDULER,
     last_controller_event,
     leader_of,
-    peers,
     unobserved_for,
 )
 from quorate.diagnose.hypothesis import Assessment, Concerned, Hypothesis
 from quorate.diagnose.nodes.scheduling import scheduling_failure
-from quorate.diagnose.workload import CERTIFICATE_REQUESTS
 from quorate.kube.claims import SELECTED_NODE
 from quorate.kube.clock import MINUTE, SECOND
-from quorate.kube.objects import annotations_of, name_of, status_of
+from quorate.kube.objects import annotations_of, field_at
 from quorate.kube.pod import condition, is_terminating
 from quorate.model.command import get, grep, kubectl
 from quorate.model.components import component_down, find_component
-from quorate.model.events import created_at
+from quorate.model.events import created_at, transition_at
 from quorate.model.fix import Fix, Manual, ObjectRef
-from quorate.model.unknown_fields import is_from_text
-from quorate.model.wording import plural, some, verb
+from quorate.model.wording import plural, verb
 
 CONTROLLED = ("leases", "statefulsets", "deployments", "pods", "events")
 
@@ -67,7 +63,7 @@ def controller_down(case: Case) -> Hypothesis | None:
     if leader is not None and not leader.is_healthy:
         assessment.proves(leader.text, leader.label, leader.renewed).notes(undone, case.label)
         sentence = "the controller manager is not the leader"
-    elif leader or not case.unobserved or peers(case).processed_after or last_controller_event(case, own=False):
+    elif leader or not case.unobserved or last_controller_event(case, own=False):
         return None
     else:
         assessment.suggests(undone, case.label).missing(f"the Lease of {MANAGER} was not read: some clusters hide it")
@@ -83,14 +79,12 @@ def controller_backlogged(case: Case) -> Hypothesis | None:
     """The controller manager runs, but its controller for this kind processes nothing: it hangs, is throttled, or has a backlog."""
     if not (undone := _unprocessed(case)) or ((leader := leader_of(case, MANAGER)) and not leader.is_healthy):
         return None
-    # Only events would show a refusal. Other objects and events show that the controller works.
+    # Only events would show a refusal. Its other events show that the controller works.
     if not case.unobserved and (case.kind == "Job" or not case.pods_read or not case.listed("events")):
         return None
-    if case.unobserved and (peers(case).processed_after or last_controller_event(case, own=True)):
+    if case.unobserved and last_controller_event(case, own=True):
         return None
     assessment = Assessment().suggests(undone, case.label)
-    if waiting := peers(case).waiting:
-        assessment.suggests(f"others of this kind wait, too: {some(waiting)}")
     sentence = f"the {case.kind} controller does not process {case.label}: it hangs, is throttled, or has a backlog"
     summary = "Check the log of the controller manager for throttling and errors, then restart it"
     return assessment.finding(sentence, _repair(MANAGER, summary))
@@ -115,8 +109,6 @@ def scheduler_silent(case: Case) -> Hypothesis | None:
         assessment.contradicts(leader.text, leader.label)
     elif leader is not None:
         assessment.proves(leader.text, leader.label, leader.renewed)
-    elif is_from_text(pods[0].pod):
-        sentence = "the scheduler does not work, or schedulerName names one that does not run"
     found = find_component(case.evidence, [SCHEDULER if name == "default-scheduler" else name])
     objects: list[Concerned] = [found.subject if found else None, *pods]
     suspect = found.subject if found and found.is_down else None
@@ -126,46 +118,41 @@ def scheduler_silent(case: Case) -> Hypothesis | None:
 @cause("An aggregated APIService is unavailable", "requests", needs=("apiservices", "services", "pods"))
 def api_service_down(case: Case) -> Hypothesis | None:
     """An API group is not served: the server in the cluster that its APIService names does not answer."""
-    api = api_service(case.obj) if case.kind == "APIService" else None
-    if api is None or api.is_available or (api.since is not None and case.now - api.since < MINUTE):
+    if case.kind != "APIService":
         return None
-    space, name = api.server or ("", "")
+    state = condition(case.obj, "Available") or {}
+    since, message = transition_at(state), str(state.get("message") or state.get("reason"))
+    if state.get("status") != "False" or case.now - (since or 0) < MINUTE:
+        return None
+    group, (space, name) = (
+        case.spec.get("group"),
+        (field_at(case.spec, "service").get(k, "") for k in ("namespace", "name")),
+    )
     service = case.evidence.get("services", space, name)
     suspect = next((ObjectRef.of(w) for w in (case.servers_of(service) if service else ())), None)
     fix = Fix(
-        f"Bring the server of {api.group} back. If it was removed for good, delete {case.name}: it blocks the deletion of every namespace",
+        f"Bring the server of {group} back. If it was removed for good, delete {case.name}: it blocks the deletion of every namespace",
         (get("endpoints,pods", n=space) | grep(name),),
         "without its APIService, clients that need the group fail",
     )
-    assessment = Assessment().proves(api.message or api.reason, f"{case.label} condition Available", api.since)
-    sentence = f"API group {api.group} is not served by Service {space}/{name}: {api.message or api.reason}"
-    return assessment.finding(sentence, fix, suspect=suspect)
-
-
-_WITHOUT_CERTIFICATE = {
-    "kubernetes.io/kubelet-serving": "kubectl logs and exec fail there, and metrics-server gets no values",
-    "kubernetes.io/kube-apiserver-client-kubelet": "the node does not join the cluster, or loses it",
-}
+    assessment = Assessment().proves(message, f"{case.label} condition Available", since)
+    return assessment.finding(
+        f"API group {group} is not served by Service {space}/{name}: {message}", fix, suspect=suspect
+    )
 
 
 @cause("Kubelet CSRs are pending approval", "upkeep", needs=())
 def kubelet_certificate_pending(case: Case) -> Hypothesis | None:
     """Certificates of kubelets wait for approval: without them a node does not join, or the API server gets no logs from it."""
-    if (signer := case.spec.get("signerName")) not in _WITHOUT_CERTIFICATE:
+    since = created_at(case.obj)
+    if (
+        "kubelet" not in str(case.spec.get("signerName"))
+        or case.status.get("conditions")
+        or case.now - (since or 0) < MINUTE
+    ):
         return None
-    # Tell it the same way at each request: a kubelet makes a new one every quarter of an hour.
-    requests = (r for r in case.evidence.list(CERTIFICATE_REQUESTS) if r["spec"].get("signerName") == signer)
-    pending = [r for r in requests if not status_of(r).get("conditions") and case.now - (created_at(r) or 0) > MINUTE]
-    if case.obj not in pending:
-        return None
-    nodes = sorted({str(r["spec"].get("username")).removeprefix("system:node:") for r in pending})
-    fix = Fix(
-        f"Approve them, if these are machines of yours: {some(nodes)}",
-        (Manual(kubectl("certificate", "approve", *sorted(map(name_of, pending)))),),
-        "with the certificate, a machine can pose as the node of that name",
-    )
-    assessment = Assessment(*(f"Node/{n}" for n in nodes if ":" not in n), case)
-    assessment.proves("no controller has approved or denied it", case.label, created_at(case.obj))
-    return assessment.finding(
-        f"the kubelet of {some(nodes)} waits for its certificate: {_WITHOUT_CERTIFICATE[signer]}", fix
-    )
+    node = str(case.spec.get("username")).removeprefix("system:node:")
+    approve = Manual(kubectl("certificate", "approve", case.name))
+    fix = Fix(f"Approve it, if {node} is a machine of yours", (approve,), "with it, a machine can pose as that node")
+    assessment = Assessment(f"Node/{node}", case).proves("no controller has approved or denied it", case.label, since)
+    return assessment.finding(f"the kubelet of {node} waits for its certificate: it cannot join, or serve logs", fix)

@@ -8,6 +8,7 @@ from quorate.checks.misconfigurations import ALWAYS_ALLOW
 from quorate.diagnose.advice.steps import as_advice
 from quorate.diagnose.case import Case, clause, names
 from quorate.diagnose.causes import SCHEDULING, cause
+from quorate.diagnose.cluster.admission import webhooks_named
 from quorate.diagnose.graph import concerned_objects
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.symptoms import overdue
@@ -15,11 +16,12 @@ from quorate.kube import Obj
 from quorate.kube.budgets import BUDGETS, Budget
 from quorate.kube.clock import MINUTE, SECOND
 from quorate.kube.objects import field_at, finalizers_of, label_of, name_of, spec_of, status_of
-from quorate.kube.pod import container_statuses, grace_period, is_finished, is_terminating
+from quorate.kube.pod import grace_period, is_finished, is_terminating
 from quorate.kube.regexes import lazy_regex
 from quorate.model.command import Command, describe, get
 from quorate.model.events import REFUSED, deleted_at, instant
 from quorate.model.fix import Fix, ObjectRef, Patch, Remedy
+from quorate.model.pod_state import PodState
 from quorate.model.unknown_fields import is_from_text
 from quorate.model.wording import some, verb
 
@@ -91,18 +93,13 @@ def _by_count(case: Case) -> Hypothesis | None:
     closed = [b for b in budgets if status_of(b).get("disruptionsAllowed") == 0]
     if len(closed) != 1:
         return None
-    budget, spec = closed[0], closed[0]["spec"]
-    assessment = Assessment(budget, case).suggests("it allows 0 disruptions", f"{label_of(budget)} status")
-    for event in refused[-1:]:
-        assessment.proves(event)
-    what = f"does not allow the eviction of {names(case.pods)}" if refused else "allows no eviction now"
-    given = "".join(f" ({k} {spec[k]})" for k in ("minAvailable", "maxUnavailable") if k in spec)
+    assessment = Assessment(closed[0], case).suggests("it allows 0 disruptions", f"{label_of(closed[0])} status")
     advice = Fix(
-        "If all its pods are ready, run one more replica, or let it allow one unavailable pod (maxUnavailable: 1). Else get them ready first",
-        (case.show("pods"), case.describe("pdb", name_of(budget))),
+        "If all its pods are ready, run one more replica, or set maxUnavailable to 1. Else get them ready first",
+        (case.show("pods"), case.describe("pdb", name_of(closed[0]))),
         "do not evict past the budget: it protects the other members",
     )
-    return assessment.finding(f"budget {name_of(budget)}{given} {what}, so a drain waits", advice)
+    return assessment.finding(f"budget {name_of(closed[0])} allows no eviction now, so a drain waits", advice)
 
 
 @cause("Two PodDisruptionBudgets select the same pods", "rollout", needs=("poddisruptionbudgets", "pods"))
@@ -131,7 +128,9 @@ def budgets_overlap(case: Case) -> Hypothesis | None:
 @cause("A finalizer blocks deletion", "deletion")
 def finalizer_stuck(case: Case) -> Hypothesis | None:
     """An object should be gone, but a finalizer keeps it: the controller that set it has not removed it."""
-    held = [p.pod for p in case.in_stage("terminating") if finalizers_of(p.pod) and (overdue(case, p) or _ended(p.pod))]
+    held = [
+        p.pod for p in case.in_stage("terminating") if finalizers_of(p.pod) and (overdue(case, p) or is_finished(p.pod))
+    ]
     # Who pastes it has waited.
     has_waited = case.now - (deleted_at(case.obj) or case.now) >= MINUTE or is_from_text(case.obj)
     if not held and has_waited and case.kind not in ("Pod", "PersistentVolumeClaim", "Namespace"):
@@ -144,15 +143,8 @@ def finalizer_stuck(case: Case) -> Hypothesis | None:
         f"{what}: deleted, with the finalizer(s) {', '.join(finalizers_of(held[0]))}", "metadata.finalizers", since
     )
     show = case.show(ObjectRef.of(held[0]).argument, o="jsonpath={.metadata.finalizers}")
-    if case.kind == "CustomResourceDefinition":  # It waits for the objects of its kind.
-        show = get(case.name, A=True, o="custom-columns=NAME:.metadata.name,FINALIZERS:.metadata.finalizers")
     sentence = f"{what} {verb(held, 'is')} kept by {keeper.finalizer}{case.lasting(since)}"
     return _kept(case, assessment, sentence, keeper.finalizer, held, show)
-
-
-def _ended(pod: Obj) -> bool:
-    states = [s.get("state") or {} for s in container_statuses(pod)]
-    return is_finished(pod) or (bool(states) and all("terminated" in s for s in states))
 
 
 def _kept(
@@ -160,11 +152,8 @@ def _kept(
 ) -> Hypothesis | None:
     """Say why the controller of a finalizer does not remove it. The advice never is to take it out."""
     keeper = finalizer_owner(case.evidence, finalizer)
-    warnings = [e for obj in held for e in case.events_of(obj) if e.warning and e.last >= (deleted_at(obj) or 0)]
-    if warnings and keeper.down is None and held[0]["kind"] != "Pod":
-        advice = Fix("Remove the reason that its controller names: it then removes the finalizer", (show,), RISK)
-        sentence += f"; its controller fails to clean up: {warnings[-1].message}"
-        return assessment.suggests(warnings[-1]).finding(sentence, advice)
+    for event in [e for obj in held for e in case.events_of(obj) if e.warning and obj["kind"] != "Pod"][-1:]:
+        sentence += f" (its last warning: {event.message})"
     is_known = keeper.controller or finalizer in BUILT_IN
     also = (
         "" if is_known else ". Only if it is gone for good, whoever knows what it guards may clean up and take it out"
@@ -229,15 +218,8 @@ def _failure(case: Case, conditions: dict[str, str], *steps: str) -> Hypothesis 
         )
         advice = Fix(do, (describe("apiservice", api.name),), RISK)
         return assessment.finding(sentence, advice, [case, api], suspect=api)
-    hooks = [
-        hook
-        for kind in ("validating", "mutating")
-        for hook in case.evidence.list(f"{kind}webhookconfigurations.admissionregistration.k8s.io")
-        if any(f'"{w.get("name")}"' in message for w in hook.get("webhooks") or ())
-    ]
-    do = f"Bring the server of {label_of(hooks[0])} back" if hooks else "Remove the reason that the message names"
-    advice = Fix(do, (get(ObjectRef.of([*hooks, case.obj][0]).argument, o="yaml"),), RISK)
-    return assessment.finding(f"{case.label} is not deleted: {message}", advice, [*hooks, case])
+    advice = Fix("Remove the reason that the message names", (get("namespace", case.name, o="yaml"),), RISK)
+    return assessment.finding(f"{case.label} is not deleted: {message}", advice, [*webhooks_named(case, message), case])
 
 
 def _finalizers(case: Case, conditions: dict[str, str]) -> Hypothesis | None:
@@ -260,35 +242,27 @@ def _finalizers(case: Case, conditions: dict[str, str]) -> Hypothesis | None:
 def terminating_stuck(case: Case) -> Hypothesis | None:
     """A pod still exists after its grace period although its node answers: the kubelet cannot stop it. Or its preStop hook does not end."""
     ending = [p for p in case.in_stage("terminating") if p.since is not None and p.node not in case.unreachable_nodes]
-    pods = [p for p in ending if overdue(case, p) and not finalizers_of(p.pod)]
-    hooks = [
-        (p, " ".join(map(str, field_at(c, "lifecycle", "preStop", "exec").get("command") or ())))
-        for p in ending
-        for c in p.containers
-        if not overdue(case, p) and p.in_stage_for(case.now, LONG_HOOK) and case.kind in ("StatefulSet", "Pod")
-    ]
-    pod, hook = (
-        (pods[0], "") if pods else next((h for h in hooks if h[1] and "sleep" not in h[1].split()[-2:]), (None, ""))
-    )
-    if pod is None:
+    hooked = [p for p in ending if not overdue(case, p) and _waits_in_hook(case, p)]
+    pods = [p for p in ending if overdue(case, p) and not finalizers_of(p.pod)] or hooked
+    if not pods:
         return None
-    assessment = Assessment(*pods or [pod])
+    pod, assessment = pods[0], Assessment(*pods)
     assessment.suggests(f"{pod.name} is Terminating{case.lasting(pod.since)}", pod.label, pod.since)
-    risk = "a forced deletion only removes the object: its processes may keep writing beside those of the new pod"
-    if hook:
-        do = "See in its log what the hook waits for, mostly other members, and give it that. If it moves data, let it finish"
-        return assessment.finding(
-            f"{pod.name} does not terminate{case.lasting(pod.since)}: its preStop hook seems to wait: {hook[:300]}",
-            Fix(do, (case.show_logs(pod.name),), risk),
-            title="Its preStop hook does not end",
-            waits_for=[p.label for p in case.unhealthy_pods if p.stage != "terminating"],
-        )
-    sentence = f"{clause(pods, 'does')} not terminate: node {pod.node} has not stopped it after its grace period"
+    why = f"node {pod.node} has not stopped it after its grace period"
     do = f"Check the kubelet of {pod.node}: an unmount, the network plugin or the container runtime may hang"
+    if pod in hooked:
+        why, do = "its preStop hook seems to wait", "See what the hook waits for. If it moves data, let it finish"
     for event in case.events_of(pod.pod, "FailedKillPod", "FailedUnMount", "FailedPreStopHook", "KillingFailed")[-1:]:
         assessment.suggests(event)
-        sentence, meaning = f"{sentence}: {event.message[-400:]}", case.meaning_of(event.message)
-        do = meaning.advice if meaning is not None and meaning.is_exact and meaning.advice else do
+        why += f": {event.message[-400:]}"
     if pod.node not in case.ready_nodes:
         assessment.missing(f"node {pod.node} was not read, so it may not answer")
-    return assessment.finding(sentence, Fix(do, (case.describe("pod", pod.name), describe("node", pod.node)), risk))
+    risk = "a forced deletion only removes the object: its processes may keep writing beside those of the new pod"
+    advice = Fix(do, (case.describe("pod", pod.name), describe("node", pod.node)), risk)
+    return assessment.finding(f"{clause(pods, 'does')} not terminate: {why}", advice)
+
+
+def _waits_in_hook(case: Case, pod: PodState) -> bool:
+    hooks = (" ".join(field_at(c, "lifecycle", "preStop", "exec").get("command") or ()) for c in pod.containers)
+    is_late = case.kind in ("StatefulSet", "Pod") and pod.in_stage_for(case.now, LONG_HOOK)
+    return is_late and any(hook and "sleep" not in hook.split()[-2:] for hook in hooks)

@@ -1,26 +1,17 @@
 """Causes for which an image cannot be pulled: one row for each error of the kubelet."""
 
-import re
 from collections.abc import Callable
 
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.causes import cause
 from quorate.diagnose.hypothesis import Depth, Hypothesis
-from quorate.diagnose.kind_names import custom_objects
 from quorate.diagnose.nodes.scheduling import allowed_nodes
-from quorate.diagnose.pods.images import (
-    KNOWN,
-    FailingPull,
-    architecture_advice,
-    architecture_of,
-    cloud_login,
-    failing_pulls,
-)
+from quorate.diagnose.pods.images import KNOWN, FailingPull, architecture_advice, architecture_of, failing_pulls
 from quorate.diagnose.rollouts import advice_with_rollback
-from quorate.kube.names import full_name, registry, registry_host
+from quorate.kube.names import registry, registry_host
 from quorate.kube.objects import WORKLOADS, name_of
 from quorate.model.command import Command, kubectl, placeholder
-from quorate.model.fix import Fix, Manual, ObjectRef, patch_container, patch_pod_spec
+from quorate.model.fix import Fix, Manual, patch_container, patch_pod_spec
 
 PULLS = ("pods", "events")
 
@@ -32,30 +23,20 @@ def _finding(case: Case, advise: Callable[[Case, FailingPull, str], Fix], *error
     fields = {
         "image": pull.image,
         "nodes": ", ".join(sorted({p.node for p in pull.pods} - {""})) or "its node",
-        "host": f"the proxy {proxy} of the container runtime" if (proxy := _proxy(pull)) else registry(pull.image),
+        "host": registry(pull.image),
         "architecture": architecture_of(case, pull.first.node) or "the architecture",
         "login": f"Put credentials into {pull.secrets[0]}" if pull.secrets else "Give the pod an imagePullSecret",
     }
     row = KNOWN.errors[pull.error]
     problem, summary = row.problem.format(**fields), row.advice.format(**fields)
-    assessment, title = pull.assess(), row.title
+    assessment = pull.assess()
     if not pull.error:
         assessment.missing("the kubelet does not say why the pull fails; a wrong name or tag is the usual reason")
     if pull.run_by:
         assessment.notes(f"{pull.run_by} runs this image, so it exists or did exist")
-    if pull.error == "not-found" and (other := pull.meant or _moved(pull.image)):
-        problem += (
-            f": perhaps {other} is meant, by what other pods run"
-            if pull.meant
-            else f" any more: it was moved to {other}"
-        )
-    if pull.error in ("", "damaged") and (meaning := case.meaning_of(pull.message)) and meaning.is_exact:
-        title, summary = meaning.title(), meaning.advice or summary
-    certificates = custom_objects(case.evidence, "certificate") if pull.error == "certificate" else ()
-    own = (ObjectRef.of(c) for c in certificates if _host(pull) in (c["spec"].get("dnsNames") or ()))
     sentence = f"{names(pull.pods)} cannot start: {problem}"
     depth: Depth | None = None if pull.error else "mechanism"
-    return assessment.finding(sentence, advise(case, pull, summary), title=title, suspect=next(own, None), depth=depth)
+    return assessment.finding(sentence, advise(case, pull, summary), title=row.title, depth=depth)
 
 
 @cause("Invalid image name", "start")
@@ -113,22 +94,8 @@ def pull_secret_missing(case: Case) -> Hypothesis | None:
     return None
 
 
-def _moved(image: str) -> str:
-    name = full_name(image)
-    return next((new + name.removeprefix(old) for old, new in KNOWN.moved.items() if name.startswith(old)), "")
-
-
-def _proxy(pull: FailingPull) -> str:
-    return next(iter(re.findall(r"proxyconnect tcp: dial tcp:? (?:lookup )?([\w.-]+)", pull.message)), "")
-
-
-def _host(pull: FailingPull) -> str:
-    return _proxy(pull) or registry_host(pull.image).partition(":")[0]
-
-
 def _set_image(case: Case, pull: FailingPull, summary: str) -> Fix:
-    known = pull.meant or _moved(pull.image) if pull.error == "not-found" else ""
-    patch = patch_container(case.obj, pull.first.container, image=known or placeholder("image:tag"))
+    patch = patch_container(case.obj, pull.first.container, image=placeholder("image:tag"))
     return advice_with_rollback(case, summary, patch)
 
 
@@ -144,8 +111,6 @@ def _use_other_nodes(case: Case, pull: FailingPull, _: str) -> Fix:
 
 
 def _log_in(case: Case, pull: FailingPull, summary: str) -> Fix:
-    if not pull.secrets and (role := cloud_login(pull.image)):
-        return role
     secret = next(iter(pull.secrets), "registry-login")
     login = _create_secret(case, pull, secret).followed_by("--dry-run=client", "-o", "yaml") | kubectl("apply", f="-")
     use = (
@@ -163,11 +128,8 @@ def _create_secret(case: Case, pull: FailingPull, secret: str) -> Command:
 
 
 def _check_connection(case: Case, pull: FailingPull, summary: str) -> Fix:
-    if _proxy(pull):
-        summary = f"Correct HTTPS_PROXY of the container runtime on the nodes, or put {registry(pull.image)} into its NO_PROXY"
     # The image for the check must come from another registry.
     tools = "registry.k8s.io/e2e-test-images/busybox:1.29-4" if registry(pull.image) == "docker.io" else "busybox"
     debug = kubectl("debug", f"node/{pull.first.node or placeholder('node')}", it=True, image=tools)
-    return Fix(
-        summary, (debug.running("nslookup", _host(pull)),) if pull.error in ("unresolved", "unreachable") else ()
-    )
+    look_up = debug.running("nslookup", registry_host(pull.image).partition(":")[0])
+    return Fix(summary, (look_up,) if pull.error in ("unresolved", "unreachable") else ())

@@ -1,61 +1,97 @@
 """Causes in Jobs and CronJobs. Each leads on to the Job whose pods show the reason."""
 
+from dataclasses import dataclass
+
 from quorate.diagnose.advice.steps import run_now
-from quorate.diagnose.case import Case
+from quorate.diagnose.case import Case, per_case
 from quorate.diagnose.causes import cause
-from quorate.diagnose.cluster.controllers import MANAGER, leader_of
-from quorate.diagnose.cluster.cron_runs import CronRuns, runs_of
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
-from quorate.diagnose.pods.containers import why_it_never_ends
+from quorate.diagnose.pods.containers import words
 from quorate.diagnose.pods.crashes import crashes
 from quorate.diagnose.workload import outcome
 from quorate.kube import Obj, cron
-from quorate.kube.clock import DAY, HOUR, MINUTE, SECOND
-from quorate.kube.objects import annotations_of, field_at, labels_of, name_of, status_of
-from quorate.kube.pod import condition
+from quorate.kube.clock import DAY, HOUR, MINUTE, SECOND, Duration, Instant
+from quorate.kube.objects import annotations_of, containers_in, field_at, name_of, status_of
+from quorate.kube.pod import condition, is_terminating
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.times import human_duration, time_text
-from quorate.model.command import get, placeholder
 from quorate.model.events import created_at, instant, transition_at
 from quorate.model.fix import Delete, Fix, Patch
-from quorate.model.pod_state import PodState, containers_done
+from quorate.model.pod_state import containers_done
 from quorate.model.unknown_fields import is_from_text
 from quorate.model.wording import plural, verb
+from quorate.software.servers import has_data
 
 RUNS = ("cronjobs", "jobs", "pods", "events")
 MANY = 3
 """So many missed or parallel runs are no longer a slow one."""
 RESUME = "Whoever suspended it may have had a reason, such as a migration: ask first, then resume it"
 
+MAX_MISSED = 200
+
+
+@dataclass(frozen=True, slots=True)
+class CronRuns:
+    """What the schedule, the status and the remaining Jobs of a CronJob tell.
+
+    jobs      oldest first
+    running   the names of those that have not ended
+    last      when a run was last started
+    missed    how many were due since then, up to MAX_MISSED
+    interval  between the next two runs; 0 if there are none
+    longest   of the successful runs; 0 if none is left
+    """
+
+    jobs: list[Obj]
+    running: list[str]
+    last: Instant | None
+    missed: int
+    interval: Duration
+    longest: Duration
+
+    @property
+    def missed_text(self) -> str:
+        return f"{'more than ' if self.missed == MAX_MISSED else ''}{plural(self.missed, 'run')}"
+
+
+@per_case
+def runs_of(case: Case) -> CronRuns:
+    """Return the runs of a CronJob; none for other objects."""
+    if case.kind != "CronJob":
+        return CronRuns([], [], None, 0, 0, 0)
+    jobs = sorted(case.evidence.owned("jobs.batch", case.obj), key=lambda j: created_at(j) or 0)
+    running = [name_of(j) for j in jobs if outcome(j) is None and not is_terminating(j)]
+    listed = [str(ref.get("name")) for ref in case.status.get("active") or ()]
+    last = instant(case.status.get("lastScheduleTime"))
+    # A run that was due within the last minute may still start.
+    missed = sum(at <= case.now - MINUTE for at in _due(case, last or created_at(case.obj) or case.now, MAX_MISSED))
+    coming = _due(case, case.now, 2)
+    times = [(instant(status_of(j).get("startTime")), instant(status_of(j).get("completionTime"))) for j in jobs]
+    longest = max((end - start for start, end in times if start and end), default=0)
+    return CronRuns(
+        jobs, running if jobs else listed, last, missed, coming[1] - coming[0] if coming[1:] else 0, longest
+    )
+
+
+def _due(case: Case, after: Instant, count: int) -> list[Instant]:
+    """Return so many times of the schedule, but only two that are still to come."""
+    try:
+        schedule = cron.parse(str(case.spec.get("schedule") or ""), str(case.spec.get("timeZone") or ""))
+    except cron.ScheduleError:
+        return []
+    times = [after]
+    while len(times) <= count and times[-2:][0] <= case.now and (at := schedule.next(times[-1])) is not None:
+        times.append(at)
+    return times[1:]
+
 
 def _patch(case: Case, **spec: object) -> Patch:
     return Patch(case.ref, {"spec": spec})
 
 
-@cause("A CronJob's schedule never fires", "creation", needs=("cronjobs", "events"))
-def cronjob_schedule_invalid(case: Case) -> Hypothesis | None:
-    """The schedule of a CronJob can never start a run: it cannot be parsed, its time zone does not exist, or no day matches it."""
-    if case.kind != "CronJob" or "schedule" not in case.spec or case.spec.get("suspend"):
-        return None
-    schedule, zone = str(case.spec["schedule"]), str(case.spec.get("timeZone") or "")
-    try:
-        problem = "" if cron.parse(schedule, zone).next(case.now) else f"no day matches its schedule {schedule!r}"
-    except cron.ScheduleError as error:
-        problem = f"its schedule {schedule!r} is invalid: {error}"
-    # The controller manager may know other time zones than this machine.
-    event = case.last_event("UnknownTimeZone", "UnparseableSchedule", "UnParseableCronJobSchedule", "InvalidSchedule")
-    problem = problem or (event.message if event and event.last > (case.spec_changed_at or 0) else "")
-    field = "timeZone" if "zone" in problem.lower() else "schedule"
-    advice = Fix(f"Correct its {field}", (_patch(case, **{field: placeholder(field)}),))
-    sentence = f"{case.label} never runs: {problem}"
-    return Assessment().proves(problem, f"{case.label} spec").finding(sentence, advice) if problem else None
-
-
 _UNNOTICED = lazy_regex(r"(?i)back-?up|dump|snapshot|renew|rotat|prune|clean")
 """Work that is missed only when it is too late."""
-_MEANT = lazy_regex(
-    r"(?i)\b(?:finished|done|retired|deprecated|replaced by|no longer|kept for|on purpose|intentional|disabled|by hand|manual)"
-)
+_MEANT = lazy_regex(r"(?i)\b(?:finished|done|retired|deprecated|replaced by|no longer|on purpose|intentional|by hand)")
 
 
 @cause("A CronJob is suspended", "creation", needs=("cronjobs",))
@@ -70,51 +106,40 @@ def cronjob_suspended(case: Case) -> Hypothesis | None:
     sentence = f"{case.label} starts no runs, because it is suspended"
     risk = "without a startingDeadlineSeconds the run that was due last starts at once"
     advice = Fix(RESUME, (_patch(case, suspend=False),), risk)
-    if runs.last is None:  # It may be a template for runs that people start.
-        return assessment.finding(sentence, advice, severity="notice")
-    notes = " ".join(
-        str(text) for key, text in annotations_of(case.obj).items() if "kubernetes.io/last-applied" not in key
-    )
-    is_meant = _MEANT.search(notes) or (case.now - runs.last > 21 * DAY and not _UNNOTICED.search(case.name))
-    sentence += f"; the last one was due at {time_text(runs.last)}"
+    # One that has never run may be a template for runs that people start, and one that rests for weeks is retired.
+    is_meant = runs.last is None or (case.now - runs.last > 21 * DAY and not _UNNOTICED.search(case.name))
+    is_meant |= any(_MEANT.search(text) for key, text in annotations_of(case.obj).items() if "applied" not in key)
+    sentence += f"; the last one was due at {time_text(runs.last)}" if runs.last else ""
     return assessment.finding(sentence, advice, severity="notice" if is_meant else "problem")
 
 
-@cause("A CronJob misses its schedule", "rollout", "symptom", needs=("cronjobs", "events", "leases"))
+@cause("A CronJob misses its schedule", "rollout", "symptom", needs=("cronjobs", "events"))
 def cronjob_not_started(case: Case) -> Hypothesis | None:
     """Runs of a CronJob were due and did not start: their starting deadline passed first, or no controller manager works."""
     runs, deadline = runs_of(case), case.spec.get("startingDeadlineSeconds")
-    event = (
-        case.last_event("MissSchedule", "TooManyMissedTimes", "FailedNeedsStart") if case.kind == "CronJob" else None
-    )
-    is_told = event is not None and "schedule" not in case.spec
-    if not (runs.missed or is_told) or runs.running or case.spec.get("suspend") or case.creation_failures:
+    if case.kind != "CronJob" or runs.running or case.spec.get("suspend") or case.creation_failures:
         return None
-    count = runs.missed_text if runs.missed else "runs"
-    assessment = Assessment().suggests(
-        f"{count} were due, and none started", f"{case.label} status.lastScheduleTime", runs.last
-    )
+    if not runs.interval and "schedule" in case.spec:
+        sentence = f"{case.label} never runs: its schedule {case.spec['schedule']!r} or its timeZone has no next time"
+        advice = Fix("Correct its schedule or its timeZone", (case.describe(case.resource),))
+        return Assessment().suggests(sentence, f"{case.label} spec").finding(sentence, advice, depth="reason")
+    if not runs.missed:
+        return None
+    sentence = f"{case.label} has not started {runs.missed_text} that became due"
+    assessment = Assessment().suggests(sentence, f"{case.label} status.lastScheduleTime", runs.last)
+    event = case.last_event("MissSchedule", "TooManyMissedTimes", "FailedNeedsStart", "UnknownTimeZone")
     if event is not None:
-        assessment.suggests(event, case.label)
-    lead = f"{count} of {case.label} {'has' if runs.missed == 1 else 'have'} not started"
-    advice = Fix(
-        "Give the runs some minutes to start (startingDeadlineSeconds)", (_patch(case, startingDeadlineSeconds=300),)
+        assessment.suggests(event)
+    is_short = deadline is not None and int(deadline) < 10  # The controller may look only every ten seconds.
+    if is_short:
+        why = f"its startingDeadlineSeconds of {deadline} s is too short"
+        advice = Fix("Give the runs some minutes to start", (_patch(case, startingDeadlineSeconds=300),))
+        return assessment.finding(f"{sentence}: {why}", advice, depth="reason")
+    sentence += f": {event.message}" if event else ""
+    advice = Fix("See what its events say, and whether the controller manager works", (case.describe(case.resource),))
+    return (
+        assessment.finding(sentence, advice) if runs.missed > 1 or case.now - (runs.last or 0) >= 5 * MINUTE else None
     )
-    if event is not None and deadline is None:
-        return assessment.finding(f"{lead}: {event.message}", advice, depth="reason")
-    if deadline is not None and int(deadline) < 10:  # The controller may look only every ten seconds.
-        reason = f"its startingDeadlineSeconds of {deadline} s is shorter than the time in which the controller reacts"
-        return assessment.finding(f"{lead}: {reason}", advice, depth="reason")
-    advice = Fix(
-        "See whether the controller manager works",
-        (case.describe(case.resource), get("lease", MANAGER, n="kube-system")),
-    )
-    if (leader := leader_of(case, MANAGER)) and not leader.is_healthy:
-        assessment.proves(f"no instance renews the Lease {MANAGER}", f"{leader.label} spec.renewTime", leader.renewed)
-        return assessment.finding(f"{lead}: the controller manager does not work", advice, depth="mechanism")
-    if runs.missed < 2 and case.now - (runs.last or 0) < 5 * MINUTE:
-        return None
-    return assessment.missing("no event says why: events expire after an hour").finding(lead, advice)
 
 
 @cause("A CronJob's Job does not finish", "creation", needs=RUNS)
@@ -137,26 +162,18 @@ def cronjob_run_unfinished(case: Case) -> Hypothesis | None:
     assessment.suggests(
         f"{plural(behind, 'further run')} became due, and {job} has not ended", f"{case.label} status", started
     )
-    if runs.longest:
-        assessment.notes(f"successful runs took up to {human_duration(runs.longest)}", "status of its Jobs")
-    for pod in case.other(found).pods[:1] if (found := case.find("jobs.batch", job)) else ():
-        for line in case.log_of(pod, pod.containers[0]["name"])[-1:]:
-            assessment.notes(f"its last log line: {line.text}", f"log of {pod.label}")
     return assessment.finding(
         f"run {job} of {case.label} has not ended for {human_duration(age)}, and {effect}",
-        _end_runs(case, runs, policy),
+        _end_runs(case, runs),
         severity="problem" if behind >= MANY or age > 3 * runs.longest > 0 else "notice",
         suspect=case.ref_to("Job", job),
     )
 
 
-def _end_runs(case: Case, runs: CronRuns, policy: str) -> Fix:
+def _end_runs(case: Case, runs: CronRuns) -> Fix:
     """A deadline ends the next runs that hang. The present one a person has to end."""
     job = runs.running[0]
     log = case.show_logs(f"job/{job}", all_containers=True)
-    if policy == "Replace":
-        summary = f"Let a run end before the next one begins (concurrencyPolicy Forbid). If {job} should long be done, see what it waits for"
-        return Fix(summary, (log, _patch(case, concurrencyPolicy="Forbid")), "runs that are due meanwhile are left out")
     deadline = max(10 * MINUTE, runs.interval, 3 * runs.longest) // SECOND
     limit = _patch(case, concurrencyPolicy="Forbid", jobTemplate={"spec": {"activeDeadlineSeconds": deadline}})
     others = f", and so the other {len(runs.running) - 1}" if runs.running[1:] else ""
@@ -241,39 +258,41 @@ def job_failed(case: Case) -> Hypothesis | None:
     return assessment.finding(f"{case.label} has failed: {failure}", advice)
 
 
+_ENDLESS = lazy_regex(r"proxy|tail .*-[fF]|sleep inf|while (?:true|:)")
+
+
 @cause("A container that never exits keeps the Job from completing", "rollout", needs=("pods", "jobs"))
 def job_kept_open(case: Case) -> Hypothesis | None:
     """The work of a Job has ended, but another ordinary container of its pod runs on, so the Job never completes."""
-    found = (
-        _kept_open(case, pod, done) for pod in case.in_stage("ready", "unready") if (done := containers_done(pod.pod))
-    )
-    return next(filter(None, found), None)
+    for pod in case.in_stage("ready", "unready"):
+        done = containers_done(pod.pod)
+        names = sorted(str(s["name"]) for s in done)
+        running = [c for c in pod.containers if c["name"] not in names]
+        ended = (
+            max((instant(field_at(s, "state", "terminated").get("finishedAt")) or 0 for s in done), default=0) or None
+        )
+        # Several containers may share the work, and some take longer. Who pastes it has waited.
+        patience = 0 if case.evidence.text else 2 * MINUTE if all(_never_ends(case, c) for c in running) else HOUR
+        if not done or not running or case.now - (ended or case.now) < patience:
+            continue
+        work, kept = ", ".join(names), ", ".join(c["name"] for c in running)
+        advice = Fix(
+            f"Declare {kept} as a sidecar, which ends with the work: an init container with restartPolicy: Always. "
+            "If a webhook injects it, let it inject a native sidecar, or none into Jobs",
+            (case.show_logs(pod.name, names[0]),),
+            "see in its log that the work is done before you delete the Job: one that is created again does the work again",
+        )
+        fact = f"{work} {verb(names, 'has')} done its work, and {kept}, an ordinary container, runs on"
+        assessment = Assessment(case, pod).suggests(fact, f"{pod.label} status", ended)
+        return assessment.finding(f"{fact} and keeps {case.label} open", advice)
+    return None
 
 
-def _kept_open(case: Case, pod: PodState, done: list[Obj]) -> Hypothesis | None:
-    names = sorted(str(s["name"]) for s in done)
-    running = {c["name"]: why_it_never_ends(c, case.pod_spec) for c in pod.containers if c["name"] not in names}
-    ended = max(instant(field_at(s, "state", "terminated").get("finishedAt")) or 0 for s in done) or None
-    # Several containers may share the work, and some take longer. Who pastes it has waited.
-    patience = HOUR if not all(running.values()) else 0 if case.evidence.text else 2 * MINUTE
-    if not running or case.now - (ended or case.now) < patience:
-        return None
-    work, kept = ", ".join(names), ", ".join(running)
-    assessment = Assessment(case, pod).suggests(
-        f"{work} ended with exit code 0, and {kept} still runs", f"{pod.label} status", ended
-    )
-    for reason in filter(None, running.values()):
-        assessment.notes(reason, f"{pod.label} spec.containers")
-    advice = Fix(
-        f"Declare {kept} as a sidecar: an init container with restartPolicy: Always (Kubernetes 1.29 and later), which ends with the work. "
-        "If a webhook injects it, let it inject a native sidecar, or none into Jobs. Or let the work tell it to end",
-        (case.show_logs(pod.name, names[0]),),
-        "see in its log that the work is done before you delete the Job: one that is created again does the work again",
-    )
-    has = "have done their work" if names[1:] else "has done its work"
-    return assessment.finding(
-        f"{work} {has}, and {kept}, an ordinary container, runs on and keeps {case.label} open", advice
-    )
+def _never_ends(case: Case, container: Obj) -> bool:
+    """Whether a container was injected, serves, or follows something for ever."""
+    is_injected = container["name"] not in {c["name"] for c in containers_in(case.pod_spec)}
+    serves = any(map(container.get, ("ports", "readinessProbe", "livenessProbe"))) or has_data(container)
+    return is_injected or serves or bool(_ENDLESS.search(f"{container.get('image')} {words(container)}"))
 
 
 @cause("A Job is suspended", "creation", needs=("jobs",))
@@ -283,13 +302,8 @@ def job_suspended(case: Case) -> Hypothesis | None:
         return None
     since = transition_at(condition(case.obj, "Suspended")) or created_at(case.obj)
     assessment = Assessment().proves(f"it has been suspended{case.lasting(since)}", f"{case.label} spec.suspend", since)
-    sentence = f"{case.label} starts no pods, because it is suspended"
-    advice = Fix(RESUME, (_patch(case, suspend=False),))
-    if queue := labels_of(case.obj).get("kueue.x-k8s.io/queue-name"):
-        sentence += f": it waits in queue {queue}"
-        summary = f"See why queue {queue} does not admit it: mostly its quota is used up. Do not resume it by hand: the queue would suspend it again"
-        advice = Fix(summary, (case.show("workloads.kueue.x-k8s.io"), case.describe("localqueue", queue)))
+    advice = Fix(RESUME, (_patch(case, suspend=False),), "a queue that holds it back would suspend it again")
     # A queue holds a Job back for minutes, and people create Jobs that are to start later.
-    return assessment.finding(
-        sentence, advice, severity="notice" if case.now - (since or 0) < 10 * MINUTE else "problem"
-    )
+    is_new = case.now - (since or 0) < 10 * MINUTE
+    sentence = f"{case.label} starts no pods, because it is suspended"
+    return assessment.finding(sentence, advice, severity="notice" if is_new else "problem")

@@ -1,7 +1,5 @@
 """Causes on the node of a pod."""
 
-from collections.abc import Iterator
-from fractions import Fraction
 from typing import NamedTuple
 
 from quorate.diagnose.advice.steps import show_pods_on
@@ -9,22 +7,17 @@ from quorate.diagnose.case import Case, clause, names, per_case
 from quorate.diagnose.causes import SCHEDULING, cause
 from quorate.diagnose.hypothesis import Assessment, Hypothesis, Severity, Strength
 from quorate.diagnose.logs.problems import logged
-from quorate.diagnose.nodes.daemons import missing_plugin
 from quorate.diagnose.nodes.scheduling import events_of_its_pods, find_unschedulable
-from quorate.diagnose.nodes.states import PRESSURES, UNWELL, format_quantity
-from quorate.diagnose.workload import ROLLED_OUT, pods_on, workload_of
-from quorate.kube import Obj
+from quorate.diagnose.nodes.states import PRESSURES, UNWELL
+from quorate.diagnose.workload import ROLLED_OUT
 from quorate.kube.clock import HOUR, MINUTE, Instant
-from quorate.kube.objects import conditions_of, has_condition, name_of, status_of, uid_of
+from quorate.kube.objects import has_condition, name_of, uid_of
 from quorate.kube.pod import condition, is_finished
-from quorate.kube.quantity import parse
 from quorate.kube.regexes import lazy_regex
-from quorate.kube.times import human_duration
 from quorate.model.command import describe, get, kubectl, placeholder
 from quorate.model.components import NETWORK_PLUGINS, pod_down_on
-from quorate.model.events import created_at, instant, transition_at
-from quorate.model.evidence import Evidence
-from quorate.model.fix import Fix, ObjectRef, Step, cordon, patch_pod_spec, remove_field, set_resources
+from quorate.model.events import created_at, transition_at
+from quorate.model.fix import Fix, Step, patch_pod_spec, remove_field, set_resources
 from quorate.model.pod_state import PodState, marked_by_node_controller
 from quorate.model.wording import some, verb
 
@@ -81,28 +74,22 @@ def _without_node(case: Case, assessment: Assessment, name: str, effect: str) ->
         assessment.missing("the nodes were not read")
         return assessment.finding(f"node {name} does not answer{effect}", _bring_back(name, case.pods))
     assessment.proves(f"node {name} does not exist", f"Node/{name}")
-    if case.kind != "Pod" and case.pod_spec.get("nodeName") == name:
-        summary = f"Remove nodeName from the template of {case.label}: the scheduler then finds a node"
-        fix = Fix(summary, (remove_field(case.ref, "/spec/template/spec/nodeName"),), "its pods are replaced")
-        sentence = f"the template of {case.label} binds its pods to node {name}, which does not exist"
-        return assessment.finding(sentence, fix, [case], title="Its pods are bound to a node that does not exist")
     summary = "If it was removed on purpose, its pods are replaced within minutes. If not, see why its kubelet did not register"
-    return assessment.finding(f"node {name} no longer exists{effect}", Fix(summary, (get("nodes"), show_pods_on(name))))
+    fix = Fix(summary, (get("nodes"),))
+    if case.kind != "Pod" and case.pod_spec.get("nodeName") == name:
+        fix = Fix("Remove nodeName from the template", (remove_field(case.ref, "/spec/template/spec/nodeName"),))
+    return assessment.finding(f"node {name} does not exist{effect}", fix, [case, *assessment.objects])
 
 
 def _not_ready(case: Case, assessment: Assessment, lost: list[str], message: str, effect: str) -> Hypothesis | None:
     """The kubelet answers and says what it lacks, so the node must not be treated as powered off."""
-    name, meaning, plugin = lost[0], case.meaning_of(message), None
+    name, meaning = lost[0], case.meaning_of(message)
     sentence = f"node {some(lost)} is not ready ({f'{meaning.text}: ' if meaning else ''}{message}){effect}"
     summary = (
         f"Bring back on {name} what its kubelet names (journalctl -u kubelet): the node then becomes ready by itself"
     )
     fix = Fix((meaning and meaning.advice) or summary, (describe("node", name), show_pods_on(name)))
-    if "network" in message.lower():
-        plugin = pod_down_on(case.evidence, name, NETWORK_PLUGINS)
-        if missing := missing_plugin(case.evidence, name, NETWORK_PLUGINS):
-            assessment.suggests(missing.text, missing.where)
-            sentence, fix = f"{sentence}. {missing.text}", missing.advice
+    plugin = pod_down_on(case.evidence, name, NETWORK_PLUGINS) if "network" in message.lower() else None
     return assessment.finding(sentence, fix, title="A node is not ready", suspect=plugin)
 
 
@@ -128,19 +115,13 @@ def node_disk_full(case: Case) -> Hypothesis | None:
         assessment = Assessment().proves("DiskPressure is True", f"{case.label} status.conditions")
         sentence = f"the disk of node {case.name} is nearly full: its kubelet evicts pods and takes no new ones"
         return assessment.finding(sentence, _free_disk(case.name))
-    for pod, message in _start_failures(case):
-        if _FULL.search(message):
+    for pod in case.in_stage("image", "creating", "config"):
+        events = [e.message for e in case.events_of(pod.pod) if e.warning]
+        for message in filter(_FULL.search, (pod.message, *events[:-5:-1])):
             assessment = Assessment(f"Node/{pod.node}" if pod.node else None, pod).proves(message, pod.label, pod.since)
             sentence = f"{pod.name} cannot start: the disk of {pod.node or 'its node'} is full: {message}"
             return assessment.finding(sentence, _free_disk(pod.node))
     return None
-
-
-def _start_failures(case: Case) -> Iterator[tuple[PodState, str]]:
-    """Yield what the kubelet has last said about the pods that it cannot start."""
-    for pod in case.in_stage("image", "creating", "config"):
-        events = [e.message for e in case.events_of(pod.pod) if e.warning]
-        yield from ((pod, message) for message in (pod.message, *events[:-5:-1]))
 
 
 def _free_disk(node: str) -> Fix:
@@ -148,37 +129,22 @@ def _free_disk(node: str) -> Fix:
     return Fix(summary, (describe("node", node), get(raw=f"/api/v1/nodes/{node}/proxy/stats/summary")) if node else ())
 
 
-_PLANNED = lazy_regex(r"Scheduled|Maintenance|Upgrad|Updat|Drain|Voter")
-_FAULTS = lazy_regex(r"(?i)conntrack|read-?only|I/O error|deadlock|hung|corrupt|hardware error|link is down|\bxid\b")
+_FAULTS = lazy_regex(r"(?i)conntrack|read-?only|I/O error|deadlock|hung|corrupt|hardware error|link is down")
 
 
 @cause("A node reports a fault", "start", "origin", needs=SCHEDULING)
 def node_faulty(case: Case) -> Hypothesis | None:
-    """Pods fail on one node only, and that node reports a fault: of its kernel, its disk, its network, or its clock."""
+    """Pods fail on one node only, and that node reports a fault of its kernel, its disk or its network."""
     failing = case.in_stage("unready", "crashing", "creating", "init")
     name, *others = {p.node for p in failing} or {""}
-    well = {p.node for p in case.in_stage("ready")}
-    node = case.node_named(name) if not others and name not in well else None
-    if node is None or not (fault := next(_faults(case, node), "")):
+    if others or any(p.node == name for p in case.in_stage("ready")):
         return None
-    assessment = Assessment(node, *failing).suggests(fault, f"Node/{name}")
-    if well:
-        assessment.suggests(f"its pods on {some(sorted(well))} are well", case.label)
-    summary = f"Let the administrator of {name} correct this. Until then, cordon it, and let its pods start elsewhere"
-    fix = Fix(summary, (describe("node", name), cordon(name)), "the other nodes need room for its pods")
-    return assessment.finding(f"{clause(failing, 'is')} not well on {name}, which reports: {fault}", fix)
-
-
-def _faults(case: Case, node: Obj) -> Iterator[str]:
-    """Yield what a detector of problems or the kernel says about the node."""
-    for entry in conditions_of(node):
-        kind, state = str(entry.get("type")), entry.get("status")
-        is_bad = state == ("False" if kind.endswith(("Ready", "Healthy")) else "True")
-        if is_bad and kind not in ("Ready", "NetworkUnavailable", *PRESSURES) and not _PLANNED.search(kind):
-            yield f"{kind} is {state}: {entry.get('message') or entry.get('reason')}"
-    for event in reversed(case.evidence.events_named("Node", "", name_of(node))):
+    for event in reversed(case.evidence.events_named("Node", "", name)):
         if event.warning and case.now - event.last < HOUR and _FAULTS.search(f"{event.reason} {event.message}"):
-            yield f"{event.reason}: {event.message}"
+            fix = Fix(f"Let the administrator of {name} correct this", (describe("node", name),))
+            sentence = f"{clause(failing, 'is')} not well on {name}, which reports: {event.message}"
+            return Assessment(f"Node/{name}", *failing).suggests(event).finding(sentence, fix)
+    return None
 
 
 # Evictions by the kubelet.
@@ -217,7 +183,7 @@ def _assess(case: Case, evictions: list[Eviction], goes_on: bool) -> tuple[Asses
     times = [e.at for e in evictions if e.at is not None and e.at >= changed]
     repeats = len(times) > 1 and times[-1] - times[0] > MINUTE / 2 and case.now - times[-1] < HOUR
     active = [p for p in case.pods if p.stage not in ("failed", "unscheduled", "terminating")]
-    is_missed = not case.retry if case.kind == "Pod" else len(active) < case.desired
+    is_missed = case.kind == "Pod" or len(active) < case.desired
     sentence = f"{some(pods)} {verb(pods, 'was')} evicted" + (
         f" {len(evictions)} times" if len(evictions) > len(pods) else ""
     )
@@ -266,78 +232,21 @@ def evicted(case: Case) -> Hypothesis | None:
     fix = Fix(summary, (describe("node", name),) if name else ())
     if "ephemeral-storage" in last.message or "disk space" in short:
         fix = _free_disk(name)
-    if (consumer := largest_consumer(case.evidence, name)) is None:
-        return assessment.finding(sentence, fix, objects, severity=severity)
-    ref = consumer.workload
-    used = f"{ref.label} in {ref.namespace} used {format_quantity('memory', consumer.excess)} more than it requests"
-    summary = f"Give container {consumer.container} of {ref.label} a request and a limit for {consumer.resource}, and see why it uses so much"
-    fix = Fix(summary, fix.steps, "with a limit, its own pods end when they reach it, and no longer its neighbours")
-    suspect = ref if ref != case.ref else None
-    return assessment.finding(f"{used}, and {sentence}", fix, [ref.label, *objects], severity=severity, suspect=suspect)
-
-
-_USE = lazy_regex(r"resource: ([\w-]+).*?Container (\S+) was using (\d+\w*), \D+(\d+\w*)")
-
-
-class Consumer(NamedTuple):
-    """A workload whose container used `excess` bytes more of a resource than it requests."""
-
-    excess: Fraction
-    workload: ObjectRef
-    container: str
-    resource: str
-
-
-def largest_consumer(evidence: Evidence, node: str) -> Consumer | None:
-    """Return the workload that, by the kubelet's messages, used far more than all others that it evicted from the node."""
-    found = []
-    for pod in pods_on(evidence, node):
-        if match := _USE.search(str(status_of(pod).get("message"))):
-            workload = ObjectRef.of(workload_of(evidence, pod))
-            found.append(Consumer(parse(match[3]) - parse(match[4]), workload, match[2], match[1]))
-    most = max(found, key=lambda c: c.excess, default=None)
-    if most is None or most.excess < parse("500Mi"):
-        return None
-    return most if all(c.workload == most.workload or 4 * c.excess <= most.excess for c in found) else None
-
-
-_OF_TIME = lazy_regex(r"(?i)not yet valid|has expired|used before issued|issued in the future|NotBefore|\b(nbf|iat)\b")
-_OWN_TIME = lazy_regex(r"current time (\S+) is (?:before|after)")
+    return assessment.finding(sentence, fix, objects, severity=severity)
 
 
 @cause("Clock skew between machines", "start", "origin", needs=("pods", "events"))
 def clock_skew(case: Case) -> Hypothesis | None:
     """A server refuses requests because the clocks of two machines differ."""
-    problem = logged(case, "clock") or logged(case, "certificate", "login-denied")
-    for pod, message in (*([(problem.first, problem.text)] if problem else ()), *_start_failures(case)):
-        if _OF_TIME.search(message) and (error := _clock_error(case, pod, message)):
-            sentence = f"the clock of {pod.node} is {error}"
-            assessment = Assessment(f"Node/{pod.node}", pod, case).proves(sentence, f"Node/{pod.node}")
-            assessment.notes(message, pod.label)
-            return assessment.finding(f"{sentence}, so {pod.name} fails: {message}", _synchronise([pod.node]))
-    if problem is None or problem.kind != "clock":
+    if (problem := logged(case, "clock")) is None:
         return None
     nodes = sorted({p.node for p in problem.pods if p.node})
-    sentence = (
-        f"{problem.state}: the clock of {some(nodes) or 'its node'} differs from that of its server: {problem.text}"
-    )
-    return problem.assess().finding(sentence, _synchronise(nodes), [*(f"Node/{n}" for n in nodes), *problem.pods, case])
-
-
-def _clock_error(case: Case, pod: PodState, message: str) -> str:
-    """Compare the time of its node, as the message has it, with that of the cluster; "" if they agree."""
-    match, created = _OWN_TIME.search(message), created_at(pod.pod)
-    if match and (own := instant(match[1])) is not None:
-        if own > case.now + MINUTE:
-            return f"{human_duration(own - case.now)} ahead"
-        if created is not None and own < created - MINUTE:
-            return f"at least {human_duration(created - own)} behind"
-    return ""
-
-
-def _synchronise(nodes: list[str]) -> Fix:
-    return Fix(
+    fix = Fix(
         "Synchronise the clocks: containers have that of their node, so look at its chrony or ntpd",
         tuple(kubectl("debug", f"node/{node}", it=True, image="busybox").running("date", "-u") for node in nodes[:2]),
         "new certificates or tokens do not help: the old ones are valid by the right time",
     )
+    sentence = (
+        f"{problem.state}: the clock of {some(nodes) or 'its node'} differs from that of its server: {problem.text}"
+    )
+    return problem.assess().finding(sentence, fix, [*(f"Node/{n}" for n in nodes), *problem.pods, case])

@@ -1,8 +1,11 @@
-"""Constraints of the scheduler on where a pod may run. nodes/scheduling.py decides which of them is the cause."""
+"""Constraints on where a pod may run and has room. nodes/scheduling.py decides which of them is the cause."""
 
-from quorate.diagnose.case import Case, clause
+from fractions import Fraction
+
+from quorate.checks.misconfigurations import MORE_ATTACHMENTS, attach_limits
+from quorate.diagnose.advice.steps import as_advice, as_settings
+from quorate.diagnose.case import Case, clause, names
 from quorate.diagnose.causes import SCHEDULING, cause
-from quorate.diagnose.causes.capacity import end_old_pod_first, kept_old_pods
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.nodes.scheduling import (
     CORDONED,
@@ -12,6 +15,7 @@ from quorate.diagnose.nodes.scheduling import (
     UnschedulablePods,
     allowed_nodes,
     constraint,
+    events_of_its_pods,
     expressions_text,
     find_unschedulable,
     node_names,
@@ -20,20 +24,45 @@ from quorate.diagnose.nodes.scheduling import (
     selector_text,
     volume_affinity_text,
 )
-from quorate.diagnose.nodes.states import UNWELL, is_control_plane, taint_text, untolerated_taints
+from quorate.diagnose.nodes.states import (
+    UNWELL,
+    FreeCapacity,
+    format_quantity,
+    is_control_plane,
+    is_device,
+    most_free_node,
+    offers,
+    requested,
+    taint_text,
+    untolerated_taints,
+)
 from quorate.diagnose.rollouts import advice_with_rollback
-from quorate.diagnose.workload import ROLLED_OUT
+from quorate.diagnose.workload import ROLLED_OUT, pods_on, workload_of
 from quorate.kube import Obj
 from quorate.kube.claims import affinity_expressions
 from quorate.kube.names import CONTROL_PLANE
-from quorate.kube.objects import labels_of, name_of
+from quorate.kube.objects import containers_in, label_of, labels_of, name_of, namespace_of
+from quorate.kube.pod import condition, is_finished
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.selectors import matches_selector, node_selector_matches, required_affinity, text
 from quorate.kube.suggestions import nearest
 from quorate.kube.taints import NODE_STATE_TAINTS
-from quorate.model.command import describe, get, kubectl, placeholder
+from quorate.model.command import describe, get, placeholder
+from quorate.model.components import component_down
 from quorate.model.disruption import gate
-from quorate.model.fix import Fix, Manual, ObjectRef, Remedy, Step, cordon, patch_pod_spec, scale, set_labels
+from quorate.model.fix import (
+    Fix,
+    ObjectRef,
+    Patch,
+    Remedy,
+    Step,
+    cordon,
+    patch_pod_spec,
+    remove_field,
+    scale,
+    set_labels,
+    set_resources,
+)
 from quorate.model.pod_state import PodState
 from quorate.model.unknown_fields import is_from_text
 from quorate.model.wording import verb
@@ -63,10 +92,9 @@ def node_selector_unmatched(case: Case, blocked: UnschedulablePods) -> Explanati
     wanted = pod.spec.get("nodeSelector") or {}
     if not wanted or (is_from_text(pod.pod) and [*wanted.values()] == ["linux"]):
         # `kubectl describe` prints a nodeSelector, but no affinity.
-        field = "node affinity" if any(c.get("image") for c in pod.containers) else "nodeSelector or node affinity"
         shown = case.show("pod", pod.name, o="jsonpath={.spec.nodeSelector}{.spec.affinity}")
-        fix = Fix("Compare them with the labels of the nodes. Label a node, or correct the template", (shown, LABELS))
-        return Explanation(f"no node has the labels that its {field} asks for", fix)
+        fix = Fix("Label a node, or correct the template", (shown, LABELS))
+        return Explanation("no node has the labels that its nodeSelector or node affinity asks for", fix)
     key = min(wanted, key=lambda k: sum(labels.get(k) == wanted[k] for labels in known))
     why = f"no node has the label(s) {selector_text(pod.pod)}"
     if "kubernetes.io/" in key:  # Such a label says what a node is. To write another value does not make it so.
@@ -147,54 +175,38 @@ def taints_untolerated(case: Case, blocked: UnschedulablePods) -> Explanation | 
         return Explanation(why, fix, nodes, "The nodes take no pods at present")
     ordinary = [t for t in taints if t["key"] not in CONTROL_PLANE]
     if taints and not ordinary:
-        return _of_control_plane(case, blocked, taints[0]["key"])
-    return _tolerate(case, pod, f"it does not tolerate the taints of the nodes ({why})", ordinary)
+        summary = (
+            "Let the pods run on a worker, or add one. Only if the control plane is meant to run them, remove its taint"
+        )
+        why += ", which keeps ordinary pods away from control planes"
+        return Explanation(why, Fix(summary, (TAINTS,), "they could take memory from the API server and etcd"), nodes)
+    return _tolerate(case, f"it does not tolerate the taints of the nodes ({why})", ordinary)
 
 
-def _tolerate(case: Case, pod: PodState, why: str, taints: list[Obj]) -> Explanation:
+def _tolerate(case: Case, why: str, taints: list[Obj]) -> Explanation:
     risk = "the taint keeps the nodes for others: ask who set it"
     if not taints:
         return Explanation(why, Fix("If these pods may run there, add a toleration to the template", (TAINTS,), risk))
     taint = {k: v for k, v in taints[0].items() if k in ("key", "value", "effect") and v}
     summary = f"If these pods may run there, add a toleration for {taint_text(taint)}. If not, add nodes without it"
-    if near := next((t for t in pod.spec.get("tolerations") or () if t.get("key") == taint["key"]), None):
-        why += f"; the toleration is {taint_text(near).removesuffix(':None')}"
-        summary = f"Correct the toleration: the taint is {taint_text(taint)}"
-    # A patch replaces the whole list.
-    tolerations = [*(t for t in case.pod_spec.get("tolerations") or () if t != near), taint]
+    tolerations = [*(case.pod_spec.get("tolerations") or ()), taint]  # A patch replaces the whole list.
     return Explanation(why, Fix(summary, (TAINTS, *_patch(case, tolerations=tolerations)), risk))
-
-
-def _of_control_plane(case: Case, blocked: UnschedulablePods, key: str) -> Explanation:
-    nodes, keeps = blocked.nodes, f"the taint {key}, which keeps ordinary pods away from control planes"
-    if 0 < len(nodes) < len(case.all_nodes):
-        field = "nodeSelector" if selector_text(blocked.first.pod) else "affinity or volume"
-        fix = advice_with_rollback(case, f"Correct its {field}, unless it has to run on the control plane", LABELS)
-        why = f"its {field} allows only {node_names(nodes)}, with {keeps}"
-        return Explanation(why, fix, [case], "The pod asks for a node of the control plane")
-    fix = Fix(
-        "Add a worker node. If this cluster is meant to run everything on its control plane, remove the taint",
-        (Manual(kubectl("taint", "nodes", f"{key}:NoSchedule-", all=True)),),
-        "pods then share the machine with the API server and etcd, and can take memory from them",
-    )
-    which = f"{node_names(case.all_nodes)}, the only node," if len(case.all_nodes) == 1 else "every node"
-    return Explanation(f"{which} has {keeps}", fix, nodes, "The cluster has only control plane nodes")
 
 
 @constraint("Anti-affinity excludes every node", "anti-affinity rules")
 def anti_affinity(case: Case, blocked: UnschedulablePods) -> Explanation:
     """Required pod anti-affinity needs more nodes or zones than the cluster has."""
     pod = blocked.first
-    if blocked.nodes and (volume := pinned_volume(case, pod)) is not None:
-        return _beside_a_peer(case, blocked, volume)
     terms = required_terms(pod.spec, "podAntiAffinity") or required_terms(case.pod_spec, "podAntiAffinity")
     key = next((str(t.get("topologyKey")) for t in terms), "")
     count = len({labels_of(n).get(key) for n in blocked.nodes} - {None})
     if not blocked.nodes and key == "kubernetes.io/hostname":
         count = blocked.failure.count(blocked.reason)
-    if count == case.desired and (kept_old_pods(case, pod) or (case.kind == "Deployment" and not blocked.nodes)):
-        why = f"anti-affinity: a rollout creates 1 more pod than the {count} {key} domains can hold"
-        return Explanation(why, end_old_pod_first(case, "add a node"))
+    if count == case.desired and case.kind == "Deployment" and (case.ready >= count or not blocked.nodes):
+        no_surge = {"spec": {"strategy": {"rollingUpdate": {"maxSurge": 0, "maxUnavailable": 1}}}}
+        summary = "Let the rollout end an old pod before it creates a new one (maxSurge 0), or add a node"
+        fix = Fix(summary, (Patch(case.ref, no_surge, "strategic"),), "during a rollout one pod fewer serves")
+        return Explanation(f"anti-affinity: a rollout creates 1 more pod than the {count} {key} domains can hold", fix)
     why, fewer = "every node runs a pod that it must avoid", []
     if 0 < count < case.desired:
         why = f"{case.desired} pods need different {key} domains, and there are {count}"
@@ -206,17 +218,6 @@ def anti_affinity(case: Case, blocked: UnschedulablePods) -> Explanation:
         tuple(Remedy("scale", case.label, (("to", count),)) for _ in fewer),
     )
     return Explanation(f"anti-affinity: {why}", fix)
-
-
-def _beside_a_peer(case: Case, blocked: UnschedulablePods, volume: Obj) -> Explanation:
-    name = volume["spec"].get("claimRef", {}).get("name", "")
-    why = f"the volume of its claim {name} is on {node_names(blocked.nodes)}, where a pod runs that it must avoid"
-    fix = Fix(
-        f"Add a node where {name} can be used, or copy its data to a volume elsewhere. WaitForFirstConsumer in the class prevents this",
-        (describe("pv", name_of(volume)),),
-        f"{name} may have data: do not delete it before the member has them elsewhere",
-    )
-    return Explanation(why, fix, [f"PersistentVolumeClaim/{name}"])
 
 
 @constraint("No running pod matches the pod affinity", "pod affinity rules")
@@ -231,15 +232,14 @@ def pod_affinity_unmatched(case: Case, blocked: UnschedulablePods) -> Explanatio
 @constraint("Topology spread excludes every node", "topology spread")
 def topology_spread(case: Case, blocked: UnschedulablePods) -> Explanation:
     """A topology spread constraint excludes every node: the spread would become too uneven."""
-    details = []
-    for rule in blocked.first.spec.get("topologySpreadConstraints") or ():
-        key, least = str(rule.get("topologyKey")), rule.get("minDomains")
-        count = len({labels_of(n).get(key) for n in case.all_nodes} - {None})
-        if rule.get("whenUnsatisfiable") != "ScheduleAnyway":
-            skew = f"maxSkew {rule.get('maxSkew', 1)} over {f'{count} ' if count else ''}{key}"
-            details.append(f"no node has the label {key}" if case.all_nodes and not count else skew)
-            details += [f"minDomains {least}"] if least else []
-    summary = "Add nodes in the missing domains, raise maxSkew, or use whenUnsatisfiable: ScheduleAnyway"
+    rules = blocked.first.spec.get("topologySpreadConstraints") or ()
+    details = [
+        f"maxSkew {r.get('maxSkew', 1)} over {r.get('topologyKey')}"
+        + (f", minDomains {r['minDomains']}" if r.get("minDomains") else "")
+        for r in rules
+        if r.get("whenUnsatisfiable") != "ScheduleAnyway"
+    ]
+    summary = "Add or label nodes in the missing domains, raise maxSkew, or use whenUnsatisfiable: ScheduleAnyway"
     why = f"no node satisfies the spread constraints ({'; '.join(details) or 'not known'})"
     return Explanation(why, advice_with_rollback(case, summary, LABELS))
 
@@ -270,11 +270,6 @@ def volume_zone(case: Case, blocked: UnschedulablePods) -> Explanation:
     elif case.all_nodes and not there and _NAMES_NODE.search(key):
         where = f"node {values} does not exist any more"
         summary = f"Bring {values} back under the same name: its disk has the data. Only if it is lost for good, restore the data from the peers or a backup into a new claim"
-    elif case.all_nodes and not any(key in labels_of(n) for n in case.all_nodes):
-        where = f"no node has the label {key} at all"
-        summary = (
-            "Get the node plugin of its driver to run, which sets this label, or label the nodes that can reach it"
-        )
     elif case.all_nodes and not there:
         where = "no node is there"
     claim, name = volume["spec"].get("claimRef", {}).get("name"), name_of(volume)
@@ -295,3 +290,152 @@ def scheduling_gated(case: Case) -> Hypothesis | None:
         (case.show(case.resource, o="jsonpath={.spec.template.spec.schedulingGates}"),),
     )
     return Assessment(*pods).proves(why, f"{pods[0].label} spec.schedulingGates", pods[0].since).finding(why, fix)
+
+
+# No node has room for it.
+
+AUTOSCALERS = ("cluster-autoscaler", "karpenter")
+
+
+@constraint("Not enough CPU on the nodes", "Insufficient cpu")
+def insufficient_cpu(case: Case, blocked: UnschedulablePods) -> Explanation:
+    """No node has enough free CPU for the pod."""
+    return _shortage(case, blocked, "cpu")
+
+
+@constraint("Not enough memory on the nodes", "Insufficient memory")
+def insufficient_memory(case: Case, blocked: UnschedulablePods) -> Explanation:
+    """No node has enough free memory for the pod."""
+    return _shortage(case, blocked, "memory")
+
+
+@constraint("Not enough of a resource on the nodes", "Too many pods", "Insufficient (?!cpu|memory)")
+def insufficient_other(case: Case, blocked: UnschedulablePods) -> Explanation:
+    """No node has enough of a resource other than CPU and memory: ephemeral storage, GPUs, or pods per node."""
+    resource = blocked.reason.split()[-1]
+    if resource == "pods":
+        fix = Fix("Add nodes, or raise what a node may run (maxPods of its kubelet)", (describe("nodes"),))
+        why = "every node that could take it already runs as many pods as it may, however much CPU and memory is free"
+        return Explanation(why, fix, title="The nodes are full: too many pods")
+    if is_device(resource) and case.all_nodes and not any(offers(n, resource) for n in case.all_nodes):
+        summary = (
+            f"Add a node with such a device, and see that the device plugin for {resource} runs there and finds it"
+        )
+        return Explanation(f"no node offers {resource}", Fix(summary, (describe("nodes"), get("daemonsets", A=True))))
+    return _shortage(case, blocked, resource)
+
+
+def _shortage(case: Case, blocked: UnschedulablePods, resource: str) -> Explanation:
+    """Say how much is missing, and where."""
+    pod, request = blocked.first, requested(blocked.first.pod, resource)
+    room = most_free_node(case.evidence, resource, *blocked.nodes)
+    is_tied = bool(blocked.nodes) and pinned_volume(case, pod) is not None
+    why = f"it requests {format_quantity(resource, request)} {resource}"
+    if not request:
+        why = f"what it requests of {resource} is more than any node has left. What other pods request counts, not what they use"
+    elif room is not None:
+        is_known = room.free is not None and room.free < request  # The pods of others may not have been read.
+        left = format_quantity(resource, room.free or Fraction(0)) if is_known else "too little"
+        which = "where its volume is" if is_tied else "the node with the most free capacity"
+        why += f", and {room.node}, {which}, has {left} of {format_quantity(resource, room.allocatable)} left"
+    summary = f"Add nodes with more {resource}, request less, or scale down something else"
+    if blocked.nodes and all(offers(n, resource) < request for n in blocked.nodes):
+        summary = f"Request less {resource}: even an empty node is too small. Or add larger nodes"
+    elif is_tied:
+        summary = f"Free {resource} on {node_names(blocked.nodes)}: move pods whose data is not there. Or request less"
+    smaller = _smaller_request(case, pod, resource, room)
+    fix = Fix(
+        summary,
+        (describe("node", room.node) if room else describe("nodes"), *filter(None, [smaller])),
+        "a change of requests restarts all pods; request no less than it really uses" if smaller else "",
+        (Remedy("resources", case.label, (("resource", resource),), as_settings(smaller) if smaller else None),),
+    )
+    return Explanation(why, fix, blocked.nodes if is_tied else (), suspect=component_down(case.evidence, *AUTOSCALERS))
+
+
+def _smaller_request(case: Case, pod: PodState, resource: str, room: FreeCapacity | None) -> Patch | None:
+    """Return the patch that makes the largest container fit; None if it would lose more than half of a request that a node can meet."""
+    if resource not in ("cpu", "memory") or room is None or room.free is None or not pod.containers:
+        return None
+    present, name = max((requested({"spec": {"containers": [c]}}, resource), c["name"]) for c in pod.containers)
+    # A pod that requests all of a node no longer fits once a DaemonSet has a pod there.
+    left = present - requested(pod.pod, resource) + min(room.free, room.allocatable * 9 / 10)
+    is_modest = left >= present / 2 or present > room.allocatable
+    if not (is_modest and 0 < left < present) or pod.spec.get("initContainers") or "resources" in pod.spec:
+        return None
+    amount = f"{int(left * 1000)}m" if resource == "cpu" else f"{left // 1024**2}Mi"
+    return set_resources(case.obj, name, requests={resource: amount})
+
+
+@constraint("The host port is already in use", "didn't have free ports")
+def host_port_taken(case: Case, blocked: UnschedulablePods) -> Explanation:
+    """The pod needs a host port, and another pod uses it on every node that could run the pod."""
+    ports = _host_ports(blocked.first.pod)
+    there = [p for n in blocked.nodes for p in pods_on(case.evidence, name_of(n)) if not is_finished(p)]
+    holders = [name_of(p) for p in there if _host_ports(p) & ports]
+    why = f"host port {', '.join(sorted(ports)) or 'it needs'} is taken on every node that could run it"
+    why += f", by {', '.join(holders[:3])}" if holders else ""
+    summary = "Use a Service or another port, or move what has the port: a node can run only one pod with it"
+    return Explanation(why, advice_with_rollback(case, summary))
+
+
+def _host_ports(pod: Obj) -> set[str]:
+    return {str(p["hostPort"]) for c in containers_in(pod["spec"]) for p in c.get("ports") or () if p.get("hostPort")}
+
+
+@constraint("The nodes are at their volume attachment limit", "exceed max volume count", needs=("csinodes",))
+def volume_limit(case: Case, blocked: UnschedulablePods) -> Explanation:
+    """The nodes already have the maximum number of volumes attached."""
+    limits = {f" ({driver}: {count})" for (_, driver), count in attach_limits(case.scope).items()}
+    fix = as_advice(MORE_ATTACHMENTS, get("volumeattachments"), also="; only attached volumes count, not unused claims")
+    return Explanation(f"the nodes have as many volumes as they can attach{min(limits, default='')}", fix)
+
+
+_PREEMPTOR = lazy_regex(r"Preempted by (?:a )?(?:pod )?(?:(\S+)/)?(\S+)")
+
+
+@cause("Preempted by higher-priority pods", "scheduling", needs=("pods", "events", "priorityclasses"))
+def preempted(case: Case) -> Hypothesis | None:
+    """The scheduler evicts this workload's pods for pods of higher priority (preemption)."""
+    marks = ((p, condition(p.pod, "DisruptionTarget") or {}) for p in case.pods)
+    victims = [p for p, mark in marks if mark.get("reason") == "PreemptionByScheduler"]
+    waiting, events = case.in_stage("unscheduled"), events_of_its_pods(case, "Preempted")
+    if not victims and not (events and (waiting or case.missing_count)):
+        return None
+    assessment, victim = Assessment(*victims, *waiting), names(victims) or events[-1].name
+    assessment.proves(events[-1] if events else f"{victim}: DisruptionTarget, PreemptionByScheduler")
+    # Events name the pod by uid, older ones by namespace and name.
+    space, name = match.groups() if events and (match := _PREEMPTOR.search(events[-1].message)) else ("", "")
+    pod = case.evidence.get("pods", space or case.namespace, name)
+    pod = pod or next(iter(case.evidence.objects.indexed("*", "uid", name)), None)
+    by = workload_of(case.evidence, pod) if pod else None
+    who = f"{label_of(by)} in {namespace_of(by)}" if by else "pods of higher priority"
+    fix = Fix(
+        f"Add nodes, or give {who} a lower PriorityClass if {case.label} matters more",
+        (get("priorityclass"),),
+        f"a higher priority for {case.label} would let it preempt others in turn",
+    )
+    return assessment.finding(f"{who} preempted {victim}", fix, [by, *victims, *waiting])
+
+
+_REJECTIONS = ("OutOf", "NodeAffinity", "NodePorts", "UnexpectedAdmissionError")
+"""Beginnings of status.reason when the kubelet's admission fails, for tables, which have no message."""
+
+
+@cause("A node rejects the pods that are bound to it", "scheduling")
+def rejected_by_node(case: Case) -> Hypothesis | None:
+    """The kubelet rejects the pods: they name their node, and it cannot take them."""
+    # Under pressure it says the same, and that is a trouble of the node.
+    failed = [p for p in case.in_stage("failed") if p.reason not in ("Evicted", "NodeShutdown")]
+    rejected = [p for p in failed if p.message.startswith("Pod was rejected") or p.reason.startswith(_REJECTIONS)]
+    if not rejected or case.was_replaced(rejected[0]):
+        return None
+    last = max(rejected, key=lambda p: p.since or 0)
+    message = last.message.removeprefix("Pod was rejected: ") or last.reason
+    summary = "Change in the pod or on the node what the kubelet names, or run the pod elsewhere"
+    steps: list[Step] = [describe("node", last.node)]
+    if case.pod_spec.get("nodeName") and case.kind != "Pod":
+        summary = "Take nodeName out of the pod template, so that the scheduler chooses a node with room"
+        steps.insert(0, remove_field(case.ref, "/spec/template/spec/nodeName"))
+    assessment = Assessment(case, *rejected[:3]).proves(f"{last.reason}: {message}", f"{last.label} status", last.since)
+    return assessment.finding(f"{last.node} rejects each pod of {case.label}: {message}", Fix(summary, tuple(steps)))

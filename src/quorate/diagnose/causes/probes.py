@@ -5,8 +5,6 @@ from quorate.diagnose.case import Case, clause, time_to_failure
 from quorate.diagnose.causes import cause
 from quorate.diagnose.hypothesis import Assessment, Hypothesis, Strength
 from quorate.diagnose.logs.messages import unfinished_work
-from quorate.diagnose.network.settings import addresses_in
-from quorate.diagnose.pods.containers import why_it_never_ends
 from quorate.diagnose.pods.crashes import ERROR_LINE, Crash, describe_exit, largest_crash, last_log_lines, log_command
 from quorate.diagnose.pods.probes import (
     NOT_LISTENING,
@@ -19,16 +17,14 @@ from quorate.diagnose.pods.probes import (
     probe_of,
     says_it_serves,
 )
-from quorate.diagnose.pods.states import awaited_job
 from quorate.diagnose.rollouts import advice_with_rollback
 from quorate.diagnose.workload import ROLLED_OUT
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE, SECOND
-from quorate.kube.objects import WORKLOADS, has_condition, name_of, resources_of
-from quorate.kube.quantity import compare
+from quorate.kube.objects import has_condition
 from quorate.kube.times import human_duration
 from quorate.model.command import describe
-from quorate.model.fix import Fix, Step, add_field, patch_container
+from quorate.model.fix import Fix, Step, patch_container
 from quorate.model.logs.messages import messages_of
 from quorate.model.pod_state import PodState
 from quorate.model.wording import plural, verb
@@ -82,8 +78,6 @@ def _killed_by(case: Case, which: Which) -> Hypothesis | None:
         return None
     result = probe.message.partition(": ")[2] or probe.target if probe is not None else "no result is reported"
     summary = "Find out why the application does not answer: nothing shows that the probe is wrong, so do not loosen it"
-    if meaning := case.meaning_of(result) if probe is not None and probe.handler == "exec" else None:
-        result, summary = f"{meaning.text}: {meaning.line}", meaning.advice or summary
     advice = advice_with_rollback(case, summary, log_command(case, pod))
     title = f"The application fails its {which} probe"
     return assessment.finding(f"{lead} fails: {result}", advice, title=title, depth="symptom")
@@ -110,10 +104,8 @@ def _misfit(
         assessment.notes(probe.message[:240], f"event on {pod.label}", probe.event.first)
     else:
         assessment.missing("no event shows the result of the probe")
-    fix = flaw.advice or Fix(
-        f"Correct the {flaw.part} of the {probe.which} probe", _set(case, pod, probe.which, flaw.changes)
-    )
-    advice = advice_with_rollback(case, fix.title, *(fix.steps or [case.describe("pod", pod.name)]), risk=fix.risk)
+    summary, steps = f"Correct the {flaw.part} of the {probe.which} probe", _set(case, pod, probe.which, flaw.changes)
+    advice = advice_with_rollback(case, summary, *(steps or [case.describe("pod", pod.name)]))
     return assessment.finding(f"{lead} {flaw.text}", advice, depth="reason" if flaw.is_certain else "mechanism")
 
 
@@ -140,8 +132,6 @@ def _why_too_early(case: Case, crash: Crash) -> str:
         return ""
     if lines:
         return f"its log ends amid the start, without an error: {lines[-1].text[:200]}"
-    if (case.usual_start or 0) > time_to_failure(probe.spec) // 2:
-        return f"its other pods took {human_duration(case.usual_start or 0)} to become ready"
     is_closed = probe.which == "startup" or NOT_LISTENING.search(probe.message)
     return "it does not answer yet when the time is over" if is_closed else ""
 
@@ -161,9 +151,6 @@ def slow_start(case: Case) -> Hypothesis | None:
     summary = "Add a startupProbe whose periodSeconds x failureThreshold is longer than the slowest start"
     if pod.container_spec().get("startupProbe"):
         summary = "Raise failureThreshold of the startup probe, so that it waits longer than the slowest start"
-    if (limit := resources_of(pod.container_spec(), "limits").get("cpu")) and compare(str(limit), "500m") <= 0:
-        sentence += f" with a cpu limit of {limit}"
-        summary += f", and raise the cpu limit ({limit}): most programs need more while they start"
     work = unfinished_work(case.log_of(pod))
     tries = max(30 * MINUTE, 5 * allowed) // (10 * SECOND)
     kept = handler_of(probe) | {k: v for k, v in probe.items() if k == "timeoutSeconds"}
@@ -193,32 +180,10 @@ def _closed_gates(pod: Obj) -> str:
     return ", ".join(g["conditionType"] for g in gates if not has_condition(pod, g["conditionType"]))
 
 
-@cause("An init container runs a server and never exits", "start")
-def init_never_ends(case: Case) -> Hypothesis | None:
-    """A server or proxy is declared as an ordinary init container: the kubelet waits for its end, which never comes."""
-    pods = [p for p in case.in_stage("init") if p.running_since is not None and case.is_late(p)]
-    if not pods or pods[0].container_spec().get("restartPolicy") == "Always":
-        return None
-    pod = pods[0]
-    reason, serves = why_it_never_ends(pod.container_spec(), {}), says_it_serves(case, pod)
-    if not reason or not serves or messages_of(case.evidence, pod.pod, pod.container):
-        return None
-    assessment = Assessment(case, *pods).suggests(reason, f"{pod.label} spec.initContainers", pod.running_since)
-    assessment.suggests(f"its log says: {serves}", f"log of {pod.label} ({pod.container})")
-    declared = case.pod_spec.get("initContainers") or () if case.kind in WORKLOADS else ()
-    paths = [f"/spec/template/spec/initContainers/{i}" for i, c in enumerate(declared) if c["name"] == pod.container]
-    advice = Fix(
-        f"Give {pod.container} restartPolicy: Always, which makes it a sidecar (Kubernetes 1.29 and later), or move it to the containers",
-        tuple(add_field(case.ref, f"{path}/restartPolicy", "Always") for path in paths),
-    )
-    sentence = f"{clause(pods, 'waits')} for the end of init container {pod.container}, which serves and never ends"
-    return assessment.finding(sentence, advice)
-
-
 @cause("An init container is stuck", "run", "symptom", needs=PROBED)
 def init_stuck(case: Case) -> Hypothesis | None:
     """An init container fails or does not finish, so the application is not started."""
-    pods = [p for p in case.in_stage("init") if (p.reason or p.exit or case.is_late(p)) and not case.awaited_job(p)]
+    pods = [p for p in case.in_stage("init") if p.reason or p.exit or case.is_late(p)]
     if not pods:
         return None
     pod, last = pods[0], "".join(last_log_lines(case, pods[0])[-1:])
@@ -230,20 +195,10 @@ def init_stuck(case: Case) -> Hypothesis | None:
     if not last:
         assessment.missing("its log was not read")
     sentence = f"{clause(pods, 'is')} not started: init container {pod.container} {state}{last and f': {last}'}"
-    suspect = None
-    if job := awaited_job(case.evidence, pod.pod, pod.container):
-        suspect = case.ref_to("Job", name_of(job))
-        sentence += f". It waits for {suspect.label}, which has not succeeded"
-        summary = f"Let {suspect.label} succeed: its log says why it does not"
-    elif pod.exit is None or pod.exit.code == 124:  # of the program timeout
+    if pod.exit is None or pod.exit.code == 124:  # of the program timeout
         summary = f"Check what {pod.container} waits for, and which errors it logs"
-        for address in [a for a in addresses_in([s for s in case.settings if s.container == pod.container]) if a.port][
-            :1
-        ]:
-            sentence += f". It probably waits for {address.host}:{address.port} ({address.setting.place})"
-            summary = f"See whether {address.host} runs, and whether pods reach its port {address.port}: a NetworkPolicy or a firewall may be between them"
     advice = advice_with_rollback(case, summary, case.show_logs(pod.name, pod.container))
-    return assessment.finding(sentence, advice, suspect=suspect)
+    return assessment.finding(sentence, advice)
 
 
 @cause("The node does not start the pod", "start", "symptom", needs=("pods", "events", "nodes"))
@@ -258,12 +213,9 @@ def start_silent(case: Case) -> Hypothesis | None:
         return None  # The node may well have reported a reason.
     last = events[-1] if events else None
     if last and last.reason in ("SuccessfulAttachVolume", "Pulled", "Created") and case.now - last.last < 2 * MINUTE:
-        step = Assessment(pod).proves(last, pod.label)
-        return step.finding(f"{pod.name} is being started: {last.message}", severity="progress")
+        return None
     assessment = Assessment(*pods).suggests(f"it has a node and has not started{age}", f"{pod.label} status", pod.since)
-    if last is None:
-        assessment.missing("no events about it are left: events expire after an hour")
-    elif last.reason == "Pulling" or any(e.reason.startswith("Failed") for e in events):
+    if last and (last.reason == "Pulling" or any(e.reason.startswith("Failed") for e in events)):
         assessment.contradicts(f"the node reports: {last.message}", f"event on {pod.label}", last.last)
     node = pod.node or "its node"
     sentence = (

@@ -4,10 +4,8 @@ import re
 from dataclasses import replace
 from fractions import Fraction
 
-from quorate.diagnose.advice.settings import correct_setting
 from quorate.diagnose.case import Case, clause
 from quorate.diagnose.causes import SCHEDULING, cause
-from quorate.diagnose.cluster.admission import has_default_limit
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
 from quorate.diagnose.logs.problems import logged
 from quorate.diagnose.network.complaints import complaint_about
@@ -19,16 +17,15 @@ from quorate.diagnose.rollouts import advice_with_rollback
 from quorate.diagnose.telemetry import DEGRADED, signs_about, troubled_callers
 from quorate.kube import Obj
 from quorate.kube.clock import MINUTE
-from quorate.kube.objects import all_containers_in, containers_in, name_of, resources_of, status_of
-from quorate.kube.pod import condition, container_statuses
+from quorate.kube.objects import all_containers_in, containers_in, resources_of, status_of
+from quorate.kube.pod import condition
 from quorate.kube.quantity import add, parse
 from quorate.kube.regexes import lazy_regex
 from quorate.model.command import describe, kubectl, placeholder
 from quorate.model.events import transition_at
-from quorate.model.fix import Fix, Patch, Remedy, set_resources
+from quorate.model.fix import Fix, Remedy, set_resources
 from quorate.model.pod_state import PodState
 from quorate.model.unknown_fields import UNKNOWN_EXIT_CODE
-from quorate.software.log_phrases import GENERAL
 
 RESTARTS = "the change restarts all pods, also those that still serve"
 
@@ -72,22 +69,14 @@ def crash_out_of_memory(case: Case) -> Hypothesis | None:
         assessment.missing("SIGKILL without the reason OOMKilled: something else may have killed it")
     sentence = f"{clause(crash.pods, 'crashes')}: {'init ' if pod.init else ''}container {pod.container} uses more memory than "
     sentence += f"its limit of {limit}" if limit else "the node has left"
-    if limit and has_default_limit(pod.pod, pod.container, "memory"):
-        ranges = [f"LimitRange/{name_of(r)}" for r in case.listed("limitranges")][:1]
-        sentence += f", which is the default of {''.join(ranges) or 'a LimitRange'}: it has no limit of its own"
-        objects += ranges
     summary = "Raise the memory limit (and request) above what it needs, or reduce its memory use. Begin with twice the limit, and look at what it then uses"
     advice = _raise_memory(case, pod, summary)
     if limit and (own := _runtime(case, container)) and own.size > SHARE * parse(limit):
-        place = f"{own.text} in {own.setting.where}"
-        sentence += f", as its {own.what} may grow to {format_quantity('memory', Fraction(own.size))} ({place})"
+        sentence += f", as its {own.what} may grow to {format_quantity('memory', Fraction(own.size))} ({own.text} in {own.setting.where})"
         objects.append(own.setting.holder)
-        summary = f"Let its {own.what} take at most three quarters of the limit ({place}), or raise the limit above it"
-        advice = _raise_memory(
-            case, pod, summary, f"{own.size * 3 // 2 >> 20}Mi" if own.size > 2 * SHARE * parse(limit) else ""
-        )
-        if own.is_share:  # It would fill a higher limit, too.
-            advice = Fix(summary, correct_setting(case, own.setting, own.number, "70").steps, RESTARTS)
+        summary = f"Let its {own.what} take at most three quarters of the limit, or raise the limit above it"
+        # A share would fill a higher limit, too.
+        advice = Fix(summary) if own.is_share else _raise_memory(case, pod, summary, f"{own.size * 3 // 2 >> 20}Mi")
     return assessment.finding(sentence, advice, objects, depth="reason" if crash.ended_by == "memory" else "mechanism")
 
 
@@ -103,17 +92,11 @@ def heap_exhausted(case: Case) -> Hypothesis | None:
             return found
         advice = _raise_memory(case, pod, found.advice.title)
         return replace(found, sentence=f"{found.sentence} (the limit is {limit})", advice=advice, depth="reason")
-    own, software = _runtime(case, problem.spec), problem.phrase.software
+    own = _runtime(case, problem.spec)
     bounds = ", ".join(filter(None, (own.text if own else "", limit and f"memory limit {limit}")))
-    sentence = f"{problem.state}: {'its runtime' if software == GENERAL else software} in container {pod.container} is out of memory{bounds and f' ({bounds})'}"
+    sentence = f"{problem.state}: the runtime in container {pod.container} is out of memory{bounds and f' ({bounds})'}"
     summary = "Give the runtime more memory (such as by -Xmx or --max-old-space-size), and the container a limit above that. If its use only grows, it has a leak"
-    steps = _raise_memory(case, pod, summary).steps[:1]
-    if own is not None and not own.is_share:
-        doubled = correct_setting(
-            case, own.setting, own.text, own.text.replace(own.number, f"{2 * float(own.number):g}")
-        )
-        steps = (*doubled.steps, *(steps if limit and 2 * own.size > SHARE * parse(limit) else ()))
-    return problem.assess().finding(sentence, Fix(summary, steps, RESTARTS))
+    return problem.assess().finding(sentence, Fix(summary, _raise_memory(case, pod, summary).steps[:1], RESTARTS))
 
 
 _TOO_LOW = lazy_regex(
@@ -134,21 +117,15 @@ def memory_limit_too_low(case: Case) -> Hypothesis | None:
         telling = _OF_RUNTIME if limit and parse(limit) < parse("12Mi") else _TOO_LOW
         events = [e.message for e in reversed(case.events_of(pod.pod, "FailedCreatePodSandBox", "Failed"))]
         if stated := next(filter(telling.search, (*events, pod.message, pod.exit.message if pod.exit else "")), ""):
-            assessment = Assessment(case, pod).proves(
-                stated, f"event on {pod.label}" if stated in events else pod.status_path, pod.since
-            )
-            assessment.notes(
-                f"the memory limit of {name} is {limit or 'not known'}", f"{pod.label} spec.containers[{name}]"
-            )
+            assessment = Assessment(case, pod).proves(stated, pod.label, pod.since)
             sentence = (
                 f"{pod.name} cannot start: the memory limit of {name}, {limit or 'not known'}, is too low to create it"
             )
             meant = f"{limit.removesuffix('m')}Mi" if re.fullmatch(r"\d{2,5}m?", limit) else "512Mi"
             summary = "Raise the memory limit to what the application needs. The unit may be wrong: Mi instead of Gi, m (thousandths), or none"
             is_same = resources_of(smallest, "requests").get("memory") == limit
-            return assessment.finding(
-                sentence, _raise_memory(case, replace(pod, container=name), summary, meant, request=is_same)
-            )
+            advice = _raise_memory(case, replace(pod, container=name), summary, meant, request=is_same)
+            return assessment.finding(sentence, advice)
     return None
 
 
@@ -174,10 +151,6 @@ def cpu_limit_low(case: Case) -> Hypothesis | None:
         )
         if seen := late[-1] if late else next((c for c in complaints if c and _LATE.search(c.text)), None):
             assessment = Assessment(pod, case).suggests(seen)
-            assessment.notes(
-                f"container {pod.container} may use {limit} of a cpu",
-                f"{case.label} spec.containers[{pod.container}].resources",
-            )
             top = kubectl("top", "pod", pod.name, n=case.namespace, containers=True)
             more = set_resources(case.obj, pod.container, limits={"cpu": "500m"})
             advice = advice_with_rollback(
@@ -200,26 +173,22 @@ def limit_reached(case: Case) -> Hypothesis | None:
     if sign is None or not case.template:
         return None
     assessment, sentence = Assessment().suggests(sign.text, "metrics", sign.since), f"{case.label}: {sign.text}"
-    if sign.kind == "volume-nearly-full":
-        show = case.describe("pvc", *filter(None, [sign.labels.get("persistentvolumeclaim", "")]))
-        return assessment.finding(sentence, Fix("Free space on its volume, or expand the claim", (show,)))
     if sign.kind not in RESOURCES:
         summary = "Find out which client holds the connections, and limit its pool; a higher maximum needs more memory"
-        return assessment.finding(sentence, Fix(summary, (case.show_logs(case.resource),)))
+        is_volume = sign.kind == "volume-nearly-full"
+        return assessment.finding(
+            sentence, Fix("Free space on its volume, or expand the claim" if is_volume else summary)
+        )
     harm = [s.text for s in signs if s.kind in DEGRADED][:1]
     harm += [f"{caller} is slow or fails at the same time" for caller in troubled_callers(case)[:3]]
     for text in harm:
         assessment.suggests(text, "metrics")
     resource = RESOURCES[sign.kind]
     container = next((c for c in containers_in(case.pod_spec) if sign.labels.get("container") in (None, c["name"])), {})
-    advice = Fix(
-        f"Raise its {resource} limit, or run more replicas", (kubectl("top", "pod", n=case.namespace, containers=True),)
-    )
-    if (limit := _limit(container, resource)) and case.kind != "Pod":
-        sentence += f"; the {resource} limit of {container['name']} is {limit}"
-        advice = Fix(
-            advice.title, (set_resources(case.obj, container["name"], limits={resource: add(limit, limit)}),), RESTARTS
-        )
+    limit = _limit(container, resource)
+    more = [set_resources(case.obj, container["name"], limits={resource: add(limit, limit)})] if limit else []
+    advice = Fix(f"Raise its {resource} limit, or run more replicas", tuple(more), RESTARTS)
+    sentence += f"; the {resource} limit of {container['name']} is {limit}" if limit else ""
     return assessment.finding(sentence, advice, severity="problem" if harm or case.unhealthy_pods else "notice")
 
 
@@ -239,21 +208,10 @@ def resize_pending(case: Case) -> Hypothesis | None:
         reason, since = found.get("reason") or status_of(pod.pod).get("resize"), transition_at(found)
         if found.get("status") == "False" or (reason not in RESIZES and found.get("type") != "PodResizePending"):
             continue
-        has = {s["name"]: s["resources"] for s in container_statuses(pod.pod) if s.get("resources")}
-        changed = [c for c in pod.containers if has.get(c["name"], c.get("resources")) != c.get("resources")]
-        wanted = "; ".join(f"{c['name']}: {_amounts(c)}" for c in changed) or "other resources"
-        back = {"spec": {"containers": [{"name": c["name"], "resources": has[c["name"]]} for c in changed]}}
-        advice = Fix(
-            "Ask for less, or run the pod on a node with more room. The pod runs on as it was: nothing is urgent",
-            (
-                describe("node", pod.node),
-                *([Patch(case.ref_to("Pod", pod.name), back, "strategic", "resize")] if changed else []),
-            ),
-            "the patch takes the resize back; to delete the pod interrupts what it serves" if changed else "",
-        )
-        assessment = Assessment(pod, case).proves(
-            found.get("message") or reason or "PodResizePending", f"{pod.label} status", since
-        )
+        wanted = "; ".join(f"{c['name']}: {_amounts(c)}" for c in pod.containers)
+        summary = "Ask for less, or run the pod on a node with more room. The pod runs on as it was: nothing is urgent"
+        advice = Fix(summary, (describe("node", pod.node),), "to delete the pod interrupts what it serves")
+        assessment = Assessment(pod, case).proves(found.get("message") or str(reason), f"{pod.label} status", since)
         sentence = f"{pod.name} was to get {wanted} in place, and its node {pod.node} {RESIZES.get(str(reason), 'has no room for it')}"
         is_new = reason == "Deferred" and since is not None and case.now - since < MINUTE
         return assessment.finding(sentence, advice, severity="notice" if is_new else "problem")

@@ -1,7 +1,7 @@
 """Causes for which a rollout does not finish."""
 
 from quorate.checks import misconfigurations
-from quorate.diagnose.advice.source import change_above, field_above
+from quorate.diagnose.advice.source import field_above
 from quorate.diagnose.advice.steps import as_advice
 from quorate.diagnose.case import Case, clause, names
 from quorate.diagnose.causes import cause
@@ -11,7 +11,7 @@ from quorate.diagnose.rollouts import blocking_pods, last_healthy, newest
 from quorate.diagnose.timeline import last_progress, time_per_pod
 from quorate.diagnose.unfinished_change import unfinished_change
 from quorate.kube.clock import HOUR, MINUTE, SECOND
-from quorate.kube.objects import containers_in, label_of, name_of
+from quorate.kube.objects import containers_in, label_of
 from quorate.kube.pod import condition
 from quorate.kube.times import human_duration
 from quorate.model.command import Command, kubectl
@@ -39,10 +39,6 @@ def broken_rollback(case: Case) -> Hypothesis | None:
         return None
     fact = f"{pod.name} is not ready and runs {old}, not the newest, {new}"
     assessment = Assessment(pod, case).proves(fact, pod.label, pod.since)
-    changed, created = case.spec_changed_at, created_at(pod.pod)
-    if changed is not None and created is not None and changed >= created:
-        later = f"the template was changed {human_duration(changed - created)} after the pod was created"
-        assessment.notes(later, f"{case.label} metadata.managedFields", changed)
     advice = Fix(
         f"The template is correct now, so delete {pod.name}. The new pod runs {new}, and the rollout continues",
         (case.delete_pod(pod.name),),
@@ -120,8 +116,7 @@ def on_delete_drift(case: Case) -> Hypothesis | None:
     assessment, since = _held_back(case, pods, "updateStrategy is OnDelete", "type")
     sentence = f"{clause(pods, 'runs')} an older revision: with OnDelete a pod is updated only when it is deleted"
     if owner and owner.ref and (field := field_above(case.evidence, case.obj, "on-delete-drift")):
-        change = change_above(case.evidence, case.obj, "on-delete-drift", owner.ref, "RollingUpdate")
-        advice = Fix(f"Set {field} of {owner.label} to RollingUpdate", (change,), "the pods are replaced one by one")
+        advice = Fix(f"Set {field} of {owner.label} to RollingUpdate", risk="the pods are replaced one by one")
         return assessment.finding(
             f"{sentence}, and {field} of {owner.label} asks for that", advice, [owner, case, *pods]
         )
@@ -141,7 +136,8 @@ def partition_forgotten(case: Case) -> Hypothesis | None:
     """A partition has kept the lower ordinals on an older revision for some time."""
     living = [p.pod for p in case.pods if p.stage != "failed"]
     found = misconfigurations.partition_forgotten(case.obj, living, case.update_hash) if case.partition else None
-    if found is None or unfinished_change(case):
+    # While pods of the newest revision fail, the partition does what it is for.
+    if found is None or unfinished_change(case) or any(map(case.updated, case.unhealthy_pods)):
         return None
     pods, old = [p for p in case.pods if p.pod in found[0]], last_healthy(case)
     assessment, since = _held_back(case, pods, f"partition is {case.partition}", "rollingUpdate.partition")
@@ -149,9 +145,6 @@ def partition_forgotten(case: Case) -> Hypothesis | None:
     advice = as_advice(found[1], also=back, remedies=(Remedy("partition", case.label, (("to", 0),)),))
     if case.unhealthy_pods:
         assessment.contradicts("not all of its pods are ready: the update may be held back on purpose")
-    if broken := [p for p in case.unhealthy_pods if case.updated(p)]:
-        do = f"Leave the partition as it is: {names(broken)} with the newest revision cannot serve. Correct that first{back}"
-        advice = Fix(do, (case.describe("pod", broken[0].name),))
     sentence = f"the partition of {case.partition} keeps {names(pods)} on an older revision{case.lasting(since)}"
     return assessment.finding(sentence, advice)
 
@@ -166,8 +159,7 @@ def _status(case: Case) -> Command:
 def progress_deadline(case: Case) -> Hypothesis | None:
     """The rollout has exceeded progressDeadlineSeconds: its new pods do not become available, for some other reason."""
     progressing = condition(case.obj, "Progressing") or {} if case.kind == "Deployment" else {}
-    waiting = [p for p in case.unhealthy_pods if case.updated(p)]
-    if progressing.get("reason") != "ProgressDeadlineExceeded" or (waiting and all(map(case.awaited_job, waiting))):
+    if progressing.get("reason") != "ProgressDeadlineExceeded":
         return None
     message = progressing.get("message") or progressing["reason"]
     assessment = Assessment().proves(message, f"{case.label} condition Progressing", transition_at(progressing))
@@ -181,7 +173,7 @@ def unhealthy_surge(case: Case) -> Hypothesis | None:
     """The rollout is stuck: its new pods do not become available, so the old ones stay."""
     old = [p for p in case.outdated if p.stage == "ready" and case.kind == "Deployment"]
     new = [p for p in case.unhealthy_pods if old and case.updated(p) and p.stage != "terminating"]
-    if not (late := [p for p in new if case.is_late(p) and case.awaited_job(p) is None]):
+    if not (late := [p for p in new if case.is_late(p)]):
         return None
     fact = f"{clause(late, 'does')} not become available, and {plural(len(old), 'old pod')} still {verb(old, 'serves')}"
     advice = Fix("Find out why the new pods are not available", (case.describe("pod", late[0].name),))
@@ -205,12 +197,7 @@ def rollout_in_progress(case: Case) -> Hypothesis | None:
         return None
     last, each = last_progress(case), time_per_pod(case) or 0
     outlook = f", one every {human_duration(each)}; about {human_duration(each * left)} left" if each else ""
-    if job := next((name_of(job) for job in map(case.awaited_job, unhealthy) if job), ""):
-        outlook = f": its new pods wait for Job/{job}, which runs"
-        assessment.proves(f"{unhealthy[0].name} waits for Job/{job}, which runs", f"Job/{job} status")
-        do = f"Wait until Job/{job} is done. Do not go back to an earlier revision, or delete the Job, while it changes the data"
-        advice = Fix(do, (case.show_logs(f"job/{job}", all_containers=True),))
-    elif last is not None and case.now - last.at <= _patience(case, each):
+    if last is not None and case.now - last.at <= _patience(case, each):
         assessment.proves(f"{last.message} {case.age(last.at)} ago", last.regarding, last.at)
     if any(p.stage in ("crashing", "image", "config", "failed", "lost") for p in unhealthy):
         assessment.contradicts("some of its pods fail")

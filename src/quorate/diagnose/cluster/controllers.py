@@ -1,16 +1,13 @@
-"""Signs of life of the control plane: Leases, events, writes, and other objects of the same kind."""
+"""Signs of life of the control plane: Leases and events."""
 
 from dataclasses import dataclass
 
-from quorate.diagnose.case import Case, DiagnosedObject
-from quorate.kube import Obj
+from quorate.diagnose.case import Case
 from quorate.kube.clock import MINUTE, SECOND, Duration, Instant
 from quorate.kube.names import LEASES
-from quorate.kube.objects import key_text, uid_of
 from quorate.kube.times import human_duration
 from quorate.model.events import Event, instant, parse_event
 from quorate.model.evidence import Evidence, remembered
-from quorate.model.external_owners import managed_fields_of, spec_writes
 
 MANAGER, SCHEDULER = "kube-controller-manager", "kube-scheduler"
 OBSERVE_LIMIT: Duration = 10 * SECOND
@@ -50,41 +47,10 @@ def leader_of(case: Case, component: str) -> Leader | None:
     return Leader(str(spec.get("holderIdentity") or ""), renewed, late, f"Lease/{component}")
 
 
-@dataclass(frozen=True, slots=True)
-class Peers:
-    """Other objects of the same kind: those with an unobserved spec, and those whose later spec was observed."""
-
-    waiting: list[str]
-    processed_after: list[str]
-
-
 _CONTROLLERS = ("statefulset", "deployment", "daemonset", "replicaset", "job", "cronjob", "node", "persistentvolume")
 MANAGER_CONTROLLERS = frozenset(f"{name}-controller" for name in _CONTROLLERS)
 """Controllers of the controller manager, by the names in their events."""
 WATCHED = {"StatefulSet": "statefulsets.apps", "Deployment": "deployments.apps", "DaemonSet": "daemonsets.apps"}
-
-
-def peers(case: Case) -> Peers:
-    unobserved: list[str] = []
-    processed: list[str] = []
-    since = case.spec_changed_at or case.now
-    for obj, at in _observed_specs(case.evidence, WATCHED[case.kind]) if case.kind in WATCHED else ():
-        if uid_of(obj) != uid_of(case.obj) and (at is None or at > since):
-            (unobserved if at is None else processed).append(key_text(obj))
-    return Peers(unobserved, processed)
-
-
-@remembered
-def _observed_specs(evidence: Evidence, resource: str) -> list[tuple[Obj, Instant | None]]:
-    """Return each object with when it was processed; None if its newest spec was not observed."""
-    objects = (DiagnosedObject(evidence, obj) for obj in evidence.list(resource))
-    return [(o.obj, processed_at(o.obj) if o.generation == o.observed else None) for o in objects]
-
-
-def processed_at(obj: Obj) -> Instant:
-    """Return when its controller last wrote the status, or when the spec was last written if that is later."""
-    writes = [w for w in managed_fields_of(obj) if w.subresource == "status" and w.manager == MANAGER]
-    return max((w.at or 0 for w in (*writes, *spec_writes(obj))), default=0)
 
 
 def unobserved_for(case: Case) -> Duration | None:

@@ -323,9 +323,7 @@ def logged_problems(case: Case) -> list[LoggedProblem]:
     troubled = [
         p
         for p in case.unhealthy_pods
-        if p.stage in ("crashing", "failed", "init", "unready")
-        and not case.was_replaced(p)
-        and case.awaited_job(p) is None
+        if p.stage in ("crashing", "failed", "init", "unready") and not case.was_replaced(p)
     ]
     unknown = [] if troubled else case.in_stage("unseen")[:MAX_PODS]
     # Each member of a group has data and a log of its own.

@@ -51,11 +51,6 @@ def refusing(evidence: Evidence, source: Obj, target: Obj, port: int | None, pro
     return next(iter(_policies(evidence).denying(source, target, port, protocol)), None)
 
 
-def closed_from_outside(evidence: Evidence, target: Obj, port: int) -> Obj | None:
-    """Return the policy that lets no address outside of the pods, such as that of the API server, reach a pod."""
-    return refusing(evidence, EXTERNAL_PEER, target, port)
-
-
 @remembered
 def _policies(evidence: Evidence) -> NetworkPolicies:
     return NetworkPolicies(evidence.list(POLICIES), lambda name: _namespace_labels(evidence, name))

@@ -23,7 +23,7 @@ from quorate.model.events import Event, transition_at
 from quorate.model.fix import Fix, ObjectRef
 from quorate.model.pod_state import PodState
 from quorate.model.unknown_fields import is_from_text
-from quorate.model.wording import plural, some, verb
+from quorate.model.wording import some
 
 CORDONED = "node(s) were unschedulable"
 OTHER_LABELS = "node(s) didn't match Pod's node affinity/selector"
@@ -34,22 +34,14 @@ VOLUME_ELSEWHERE = "node(s) didn't match PersistentVolume's node affinity"
 _HEAD = lazy_regex(r"^(\d+)/(\d+) nodes are available: ?")
 _PART = lazy_regex(r"(\d+) (.+?)(?=, \d+ |$)", re.S)
 _END = lazy_regex(r"\. (?=preemption|no new claims|not found|[A-Z]|$)|\.$")
-_PREDICATES = lazy_regex(r"^No nodes are available that match all of the (?:following )?predicates:+ ?(.*)", re.S)
-"""Up to 1.8: "Insufficient cpu (2), MatchNodeSelector (1)."."""
-_PREDICATE = lazy_regex(r"([A-Z][\w ./-]*?) \((\d+)\)")
 _OLD = {
     "Insufficient pods": "Too many pods",
     "node(s) didn't match node selector": OTHER_LABELS,
     "node(s) didn't match Pod's node affinity": OTHER_LABELS,
     "node(s) were not ready": UNWELL,
     "node(s) had volume node affinity conflict": VOLUME_ELSEWHERE,
-    "MatchNodeSelector": OTHER_LABELS,
-    "PodToleratesNodeTaints": "node(s) had taints that the pod didn't tolerate",
-    "MatchInterPodAffinity": "node(s) didn't match pod anti-affinity rules",
-    "NoVolumeNodeConflict": VOLUME_ELSEWHERE,
-    "NodeUnschedulable": CORDONED,
 }
-"""Earlier reasons, and names of predicates up to 1.8, with the words of today."""
+"""Earlier reasons, with the words of today."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -68,9 +60,6 @@ class SchedulingFailure:
 @lru_cache(maxsize=1024)
 def parse(message: str) -> SchedulingFailure | None:
     """Parse a message of the scheduler; None if it is not a scheduling failure."""
-    if (old := _PREDICATES.match(message)) is not None:
-        reasons = tuple((int(n), _OLD.get(reason, reason)) for reason, n in _PREDICATE.findall(old[1]))
-        return SchedulingFailure(max((n for n, _ in reasons), default=0), reasons, message)
     head = _HEAD.match(message)
     if head is None:
         # Up to 1.12 a PVC that is missing or unbound was a message of its own.
@@ -84,13 +73,7 @@ def parse(message: str) -> SchedulingFailure | None:
 def scheduling_failure(case: Case, pod: PodState) -> SchedulingFailure | None:
     """Return the scheduling failure from the pod's condition, or from its last FailedScheduling event."""
     events = reversed(case.events_of(pod.pod, "FailedScheduling"))
-    failure = parse(pod.message) or next(filter(None, (parse(event.message) for event in events)), None)
-    either = "pod affinity/anti-affinity"  # Up to 1.21 there was one reason for both.
-    if failure is None or not failure.count(either) or failure.count("affinity rules"):
-        return failure
-    is_near = required_terms(pod.spec, "podAffinity") and not required_terms(pod.spec, "podAntiAffinity")
-    exact = "pod affinity rules" if is_near else "pod anti-affinity rules"
-    return replace(failure, reasons=tuple((n, r.replace(either, exact)) for n, r in failure.reasons))
+    return parse(pod.message) or next(filter(None, (parse(event.message) for event in events)), None)
 
 
 # The analysis.
@@ -214,8 +197,6 @@ def constraint(title: str, *words: str, needs: tuple[str, ...] = ()) -> Callable
             if blocked is None or (found := explain(case, blocked)) is None:
                 return None
             sentence, objects = blocked.because(found.text), [*found.objects, *blocked.pods]
-            if not case.all_nodes and (cordoned := blocked.failure.count(CORDONED)):
-                sentence += f"; {plural(cordoned, 'further node')} {verb(cordoned, 'is')} cordoned"
             return blocked.assess(case).finding(
                 sentence, found.fix, objects, title=found.title, suspect=found.suspect, reach=blocked.share
             )

@@ -6,37 +6,14 @@ from dataclasses import dataclass
 
 from quorate.diagnose.network.settings import Setting
 from quorate.kube import Obj
-from quorate.kube.objects import command_words, containers_in
+from quorate.kube.objects import command_words
 from quorate.kube.quantity import parse
 from quorate.kube.regexes import lazy_regex
 from quorate.model.pod_state import PodState
-from quorate.software.servers import has_data
-
-# Containers that never end by themselves: proxies, log shippers, servers that a test needs.
-
-_HELPERS = lazy_regex(
-    r"proxy|sidecar|envoy|istio|linkerd|consul|mesh|cloud-?sql|pgbouncer|vault|agent|fluent|filebeat|promtail|vector|logging|"
-    r"shipper|otel|collector|exporter|dapr|dind|selenium|tunnel|vpn|gcsfuse|nginx|reloader|watcher|forwarder"
-)
-_ENDLESS = lazy_regex(
-    r"(?s)\btail (?:\S+ ){0,3}-\w*[fF]\b|\bsleep (?:inf\w*|\d+d|\d{5,})|\bwhile (?:true|:) ?;(?!.*\b(?:break|exit)\b)|"
-    r"--(?:watch|daemon|forever|follow|loop|listen)\b"
-)
 
 
 def words(container: Obj) -> str:
     return " ".join(map(str, command_words(container)))
-
-
-def why_it_never_ends(container: Obj, template: Obj) -> str:
-    """Say why a container never ends by itself; "" if it may. `template`: the pod's spec before admission, if it is known."""
-    name, image = str(container.get("name")), str(container.get("image") or "").rpartition("/")[2]
-    if template and name not in {c.get("name") for c in containers_in(template)}:
-        return f"{name} was injected into the pod, and is not in its template"
-    if found := _ENDLESS.search(words(container)):
-        return f"the command of {name} does not end by itself: {found[0]}"
-    serves = any(map(container.get, ("ports", "readinessProbe", "livenessProbe"))) or _HELPERS.search(f"{name} {image}")
-    return f"{name} serves until it is stopped" if serves or (has_data(container) and not words(container)) else ""
 
 
 # How much memory a runtime or database takes for itself, by its own settings, compared with the limit of its container.

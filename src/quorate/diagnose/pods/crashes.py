@@ -20,8 +20,8 @@ from quorate.model.logs.messages import messages_of
 from quorate.model.pod_state import LEAKS, Exit, PodState, exit_of
 from quorate.model.unknown_fields import UNKNOWN_EXIT_CODE
 
-EndedBy = Literal["itself", "memory", "runtime", "hook", "liveness", "startup", "signal"]
-"""memory: the kernel's OOM killer; runtime: it could not be started; hook: its postStart hook failed; signal: of an unknown sender."""
+EndedBy = Literal["itself", "memory", "runtime", "liveness", "startup", "signal"]
+"""memory: the kernel's OOM killer; runtime: it could not be started; signal: of an unknown sender."""
 KILLING_PROBES: tuple[EndedBy, ...] = ("startup", "liveness")
 NOT_STARTED = {"RunContainerError", "StartError", "ContainerCannotRun"}
 STOPPED = (0, 137, 143)
@@ -144,14 +144,15 @@ def ended_by(case: Case, pod: PodState) -> EndedBy:
     reasons = {pod.reason, pod.exit.reason if pod.exit is not None else ""}
     if "OOMKilled" in reasons:
         return "memory"
-    if reasons & NOT_STARTED:
+    if reasons & NOT_STARTED or failed_hook(case, pod):
         return "runtime"
-    # Where the application ends by itself, a hook that needs it fails, too.
-    was_stopped = pod.exit is None or pod.exit.code in STOPPED
-    if was_stopped and ("PostStartHookError" in reasons or events_about(case, pod, "FailedPostStartHook")):
-        return "hook"
     probe = next((which for which in KILLING_PROBES if _was_killed_by(case, pod, which)), None)
     return probe or ("signal" if signal_of(pod.exit) else "itself")
+
+
+def failed_hook(case: Case, pod: PodState) -> bool:
+    """Whether its postStart hook had it killed. Where the application ends by itself, a hook that needs it fails, too."""
+    return (pod.exit is None or pod.exit.code in STOPPED) and bool(events_about(case, pod, "FailedPostStartHook"))
 
 
 def _was_killed_by(case: Case, pod: PodState, which: str) -> bool:

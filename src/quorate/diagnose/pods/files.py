@@ -23,11 +23,8 @@ def mount_at(pod_spec: Obj, container: Obj, path: str) -> tuple[str, Obj] | None
     return None if mount is None else (mount["mountPath"], next((v for v in volumes if v["name"] == mount["name"]), {}))
 
 
-def is_hidden(case: Case, pod_spec: Obj, container: Obj, path: str, *, is_of_image: bool = False) -> bool:
-    """Whether the image probably has the file: the mount is new, or the file is a program and nothing fills the volume.
-
-    `is_of_image`: the image itself names it as its program.
-    """
+def is_hidden(case: Case, pod_spec: Obj, container: Obj, path: str) -> bool:
+    """Whether the image probably has the file: the mount is new, or the file is a program and nothing fills the volume."""
     mount = mount_at(pod_spec, container, path)
     if mount is None or path == mount[0]:
         return False
@@ -36,7 +33,7 @@ def is_hidden(case: Case, pod_spec: Obj, container: Obj, path: str, *, is_of_ima
     others = (c for c in all_containers_in(pod_spec) if c is not container)
     is_filled = any(m.get("name") == mount[1].get("name") for c in others for m in c.get("volumeMounts") or ())
     words = [str(w) for w in command_words(container)]
-    return not is_filled and bool(is_of_image or PROGRAM.search(path) or path in words)
+    return not is_filled and bool(PROGRAM.search(path) or path in words)
 
 
 _PATH = lazy_regex(r"(?<![\w/.:])/[\w.@-]+(?:/[\w.@-]+)*(?<!\.)")

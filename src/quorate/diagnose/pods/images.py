@@ -8,15 +8,14 @@ import msgspec
 
 from quorate.diagnose.case import Case, clause, per_case
 from quorate.diagnose.hypothesis import Assessment
-from quorate.diagnose.network.names import is_slip
 from quorate.diagnose.workload import ROLLED_OUT
 from quorate.kube import go_yaml
-from quorate.kube.names import full_name, repository
+from quorate.kube.names import full_name
 from quorate.kube.objects import containers_in, field_at, labels_of, name_of
 from quorate.kube.pod import is_ready
 from quorate.kube.regexes import lazy_regex
-from quorate.model.command import Command, get
-from quorate.model.fix import Fix, Manual, patch_pod_spec
+from quorate.model.command import get
+from quorate.model.fix import Fix, patch_pod_spec
 from quorate.model.pod_state import PodState
 
 
@@ -32,8 +31,6 @@ class Registries(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     """The content of images.yaml."""
 
     errors: dict[str, PullError]
-    moved: dict[str, str]
-    clouds: dict[str, str]
 
 
 KNOWN = msgspec.convert(go_yaml.load(Path(__file__).with_suffix(".yaml").read_bytes()), Registries)
@@ -47,7 +44,6 @@ class FailingPull:
 
     error    a key of `KNOWN.errors`; "" if the kubelet does not say why
     message  the newest that tells
-    meant    the image whose name is almost the same, and that other pods run
     run_by   a pod that runs this very image
     """
 
@@ -55,7 +51,6 @@ class FailingPull:
     image: str
     error: str
     message: str
-    meant: str
     run_by: str
 
     @property
@@ -70,7 +65,7 @@ class FailingPull:
         pod, out, text = self.first, Assessment(*self.pods), self.message or self.image
         # The cause is at the end of a long message.
         text = text if len(text) <= 240 else f"{text[:80]} ... {text[-160:]}"
-        add = out.proves if self.error not in ("", "ambiguous") and not self.meant else out.suggests
+        add = out.proves if self.error not in ("", "ambiguous") else out.suggests
         return add(
             f"{clause(self.pods, 'waits')} with {pod.reason}: {text}", f"{pod.status_path}.state.waiting", pod.since
         )
@@ -97,24 +92,14 @@ def _read(case: Case, image: str, pods: list[PodState]) -> FailingPull:
     running = {
         str(c.get("image")): name_of(p) for p in case.listed("pods") if is_ready(p) for c in containers_in(p["spec"])
     }
-    meant = _meant(image, sorted(running))
     # Registries refuse a name that they do not know as they refuse a wrong login. Docker's official images need none.
-    is_official = error == "ambiguous" and full_name(image).startswith("docker.io/library/")
-    is_anonymous = error in ("ambiguous", "unauthorized") and not pods[0].spec.get("imagePullSecrets")
-    if is_official or (meant and (is_anonymous or error == "unresolved")):
+    if (
+        error in ("ambiguous", "unauthorized")
+        and not pods[0].spec.get("imagePullSecrets")
+        and full_name(image).startswith("docker.io/library/")
+    ):
         error = "not-found"
-    return FailingPull(pods, image, error, message, meant, running.get(image, ""))
-
-
-def _meant(image: str, running: list[str]) -> str:
-    """Return the image as it would be without a slip in its registry or repository, by those that run."""
-    host, _, path = image.partition("/")
-    hosts = [other.partition("/")[0] for other in running]
-    if host not in hosts and (right := next((h for h in hosts if "." in h and "." in host and is_slip(host, h)), "")):
-        return f"{right}/{path}"
-    folder, _, name = repository(image).rpartition("/")
-    beside = {repository(i).rpartition("/")[2]: i for i in running if repository(i).rpartition("/")[0] == folder}
-    return "" if name in beside else next((i for other, i in beside.items() if is_slip(name, other)), "")
+    return FailingPull(pods, image, error, message, running.get(image, ""))
 
 
 def kind_of_error(message: str, image: str) -> str:
@@ -134,12 +119,3 @@ def architecture_advice(case: Case, wrong: str, right: str) -> Fix:
     summary = f"Build the image for {wrong or 'its nodes'}, too (docker build --platform linux/{wrong or '<architecture>'}), or keep the pods on nodes with {right or 'its architecture'}"
     keep = [patch_pod_spec(case.ref, nodeSelector={ARCHITECTURE: right})] if right and case.kind in ROLLED_OUT else []
     return Fix(summary, (get("nodes", L=ARCHITECTURE), *keep), "its pods are replaced" if keep else "")
-
-
-def cloud_login(image: str) -> Fix | None:
-    """Return how nodes get to pull from a registry of their own cloud, which needs no Secret; None for other registries."""
-    summary = "Let the nodes read from the registry, and check the tag. Outside of that cloud the pod needs an imagePullSecret"
-    for pattern, template in KNOWN.clouds.items():
-        if found := re.match(pattern, full_name(image)):
-            return Fix(summary, (Manual(Command.from_template(template).filled(found.groupdict())),))
-    return None

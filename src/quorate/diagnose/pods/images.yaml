@@ -56,13 +56,3 @@ errors:
   '':
     problem: 'image {image} cannot be pulled'
     advice: 'Check the name and the tag of {image}'
-# Folders of registries whose images were moved.
-moved:
-  docker.io/bitnami/: docker.io/bitnamilegacy/
-  k8s.gcr.io/: registry.k8s.io/
-  gcr.io/google_containers/: registry.k8s.io/
-# Registries from which the nodes of the same cloud pull without a Secret, and the command that allows it.
-clouds:
-  '\d+\.dkr\.ecr\.': 'aws iam attach-role-policy --role-name=<role-of-the-nodes> --policy-arn=arn:aws:iam::aws:policy/AmazonEC2ContainerRegistryReadOnly'
-  '(?P<name>\w+)\.azurecr\.io/': 'az aks update --name=<cluster> --resource-group=<group> --attach-acr={name}'
-  '(?:(?:\w+\.)?gcr\.io|[\w-]+-docker\.pkg\.dev)/(?P<project>[a-z0-9-]+)/': 'gcloud projects add-iam-policy-binding {project} --member=serviceAccount:<account-of-the-nodes> --role=roles/artifactregistry.reader'

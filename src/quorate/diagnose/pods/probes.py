@@ -13,7 +13,6 @@ from quorate.kube import Obj
 from quorate.kube.objects import field_at
 from quorate.kube.regexes import lazy_regex
 from quorate.model.events import Event
-from quorate.model.fix import Fix
 from quorate.model.logs.recovery_messages import NOT, SERVING
 from quorate.model.pod_state import PodState
 from quorate.model.unknown_fields import is_from_text
@@ -31,7 +30,6 @@ LISTENS = lazy_regex(
 """What servers log about the port on which they listen."""
 OF_SERVER = lazy_regex(r"(?i)\bconnect\w* (?:to|with)\b|\bdial\b|refused|\bwaiting\b|\bupstream\b|\bretry|\bproxy")
 """Lines about another server, whose port is not the own one."""
-_OF_HEALTH = lazy_regex(r"(?i)\b(?:management|health\w*|admin|actuator)\b.*")
 _OF_LISTENING = lazy_regex(r"(?i)port|listen|addr|bind|server|urls?$")
 _OWN_ADDRESS = lazy_regex(r"(?:\w+://)?(?:[+*]|0\.0\.0\.0|\[::1?\]|localhost|127\.0\.0\.1)?:?(\d{2,5})(?:[/;].*)?$")
 _LOCAL_PORT = lazy_regex(r"(?:localhost|127\.0\.0\.1|\[::1\]|addr[= ]\S*?):(\d{2,5})\b")
@@ -89,14 +87,12 @@ class ProbeFlaw:
 
     text        continues "the probe ..."
     changes     fields of the probe that repair it; None if that needs judgement
-    advice      what repairs it instead
     is_certain  no trouble of the application would look the same
     """
 
     part: str
     text: str
     changes: Obj | None = None
-    advice: Fix | None = None
     is_certain: bool = True
 
 
@@ -126,7 +122,7 @@ def find_flaw(case: Case, pod: PodState, probe: Probe) -> ProbeFlaw | None:
         flaw = _wrong_port(case, pod, probe, log)
     if flaw is None and TOO_SLOW.search(probe.message):
         flaw = _too_impatient(case, pod, probe, log)
-    return flaw or (None if _has_passed(case, pod, probe) else _turned_away(probe, log))
+    return flaw or (None if _has_passed(case, pod, probe) else _turned_away(probe))
 
 
 def fails_by_itself(case: Case, pod: PodState, killed_by: str) -> bool:
@@ -148,8 +144,7 @@ def _of_command(case: Case, probe: Probe) -> ProbeFlaw | None:
     meaning = case.meaning_of(probe.message.partition("probe failed:")[2])
     if meaning is None or meaning.kind != "login-denied":
         return None
-    advice = Fix(meaning.advice, (), "its data is whole: do not delete the PVC")
-    return ProbeFlaw("login", f"fails: {meaning.text}: {meaning.line}", advice=advice, is_certain=False)
+    return ProbeFlaw("login", f"fails: {meaning.text}: {meaning.line}", is_certain=False)
 
 
 def _misunderstood(probe: Probe, log: list[str]) -> ProbeFlaw | None:
@@ -169,30 +164,19 @@ def _misunderstood(probe: Probe, log: list[str]) -> ProbeFlaw | None:
         return ProbeFlaw(
             "scheme", f"speaks TLS to port {port}, which wants plain HTTP", {"httpGet": {"scheme": "HTTP"}}
         )
-    if text := next((text for pattern, text in _PROTOCOLS.items() if re.search(pattern, message)), ""):
-        return ProbeFlaw(
-            "protocol", text.format(port), {"httpGet": None, "grpc": {"port": port}} if "HTTP/2" in text else tcp
-        )
-    server = next((name for name in at_port(port, unless_speaks="http") if name not in WEB), "") if hung_up else ""
-    return (
-        ProbeFlaw("protocol", f"speaks HTTP to port {port}, which speaks the protocol of {server}", tcp)
-        if server
-        else None
-    )
+    text = next((text for pattern, text in _PROTOCOLS.items() if re.search(pattern, message)), "")
+    if hung_up and any(name not in WEB for name in at_port(port, unless_speaks="http")):
+        text = text or _PROTOCOLS["malformed HTTP"]
+    changes: Obj = {"httpGet": None, "grpc": {"port": port}} if "HTTP/2" in text else tcp
+    return ProbeFlaw("protocol", text.format(port), changes) if text else None
 
 
-def _turned_away(probe: Probe, log: list[str]) -> ProbeFlaw | None:
+def _turned_away(probe: Probe) -> ProbeFlaw | None:
     """Return the flaw that a status shows which blames the request. One of 5xx is the application's own verdict."""
     status = next(iter(re.findall(r"statuscode: (40[01345])", probe.message)), "")
     if status in ("401", "403"):
         return ProbeFlaw("login", f"asks {probe.path}, which wants a login (status {status})")
     text = f"asks {probe.path}, and the server answers with status {status}"
-    other = {
-        int(p) for line in log if status == "404" for part in _OF_HEALTH.findall(line) for p in LISTENS.findall(part)
-    }
-    if other and probe.port not in other:
-        text += f": by its log it answers such requests on port {min(other)}"
-        return ProbeFlaw("port", text, {"httpGet": {"port": min(other)}})
     return ProbeFlaw("path", text, is_certain=status != "400") if status else None
 
 
@@ -208,11 +192,6 @@ def _wrong_port(case: Case, pod: PodState, probe: Probe, log: list[str]) -> Prob
     if isinstance(port, str):
         is_unknown = is_from_text(pod.pod) and not any(p.get("name") for p in ports)  # Descriptions omit the names.
         return None if is_unknown else ProbeFlaw("port", f"has the wrong port: the container has no port named {port}")
-    grpc = [p.get("containerPort") for p in ports if probe.handler == "grpc" and p.get("name") == "grpc"]
-    if grpc and port not in grpc:
-        return ProbeFlaw(
-            "port", f"asks port {port}; the port named grpc is {grpc[0]}", {"grpc": {"port": grpc[0]}}, is_certain=False
-        )
     if port is None or any(str(port) in LISTENS.findall(line) for line in log):
         return None
     declared = {int(p["containerPort"]) for p in ports if p.get("containerPort")}

@@ -1,4 +1,4 @@
-"""What the status of a pod does not tell: it waits for a Job, stands by or has recovered, and since when it crashes."""
+"""What the status of a pod does not tell: a Job prepares it, it stands by or has recovered, and since when it crashes."""
 
 import re
 from collections.abc import Iterable
@@ -9,68 +9,34 @@ from quorate.kube import Obj
 from quorate.kube.clock import HOUR, MINUTE, SECOND, Duration, Instant
 from quorate.kube.names import LEASES
 from quorate.kube.objects import containers_in, controller_of, labels_of, name_of, namespace_of
-from quorate.kube.pod import is_ready, phase
+from quorate.kube.pod import is_ready
 from quorate.kube.regexes import lazy_regex
 from quorate.model.events import Event, created_at
 from quorate.model.evidence import Evidence
 from quorate.model.external_owners import spec_writes
 from quorate.model.logs.lines import parse_lines
-from quorate.model.logs.messages import (
-    CONNECTED,
-    NOT,
-    OCCASIONAL,
-    OVER,
-    UNREACHED,
-    LogMessage,
-    log_of,
-    messages_in,
-    messages_of,
-)
+from quorate.model.logs.messages import OCCASIONAL, OVER, UNREACHED, LogMessage, log_of, messages_in, messages_of
 from quorate.model.pod_state import FEW_RESTARTS, PodState, state_of
 from quorate.software.configuration import image_name
 from quorate.software.servers import images_where, is_named_after
 
 # The Job for which pods wait before they start: a migration or setup of their application.
 
-_WAITS = lazy_regex(r"(?i)wait|depend|migrat|schema|until|not (?:yet )?ready|pending|initiali[sz]")
 _PREPARES = lazy_regex(r"migrat|schema|set-?up|init|up(?:grad|date)|seed|bootstrap|provision|install|create|config")
 RELEASE = ("app.kubernetes.io/instance", "release", "app.kubernetes.io/part-of")
-
-
-def _unfinished_jobs(evidence: Evidence, obj: Obj) -> list[Obj]:
-    jobs = evidence.list("jobs.batch", namespace_of(obj))
-    return [j for j in jobs if outcome(j) in (None, "Failed") and not j["spec"].get("suspend") and not controller_of(j)]
 
 
 def preparing_job(evidence: Evidence, obj: Obj, created: Instant | None) -> Obj | None:
     """Return the unfinished Job of an object's release that prepares a change which was `created` then."""
     releases = {labels_of(obj).get(key) for key in RELEASE} - {None} or {name_of(obj).partition("-")[0]}
-    for job in _unfinished_jobs(evidence, obj):
+    for job in evidence.list("jobs.batch", namespace_of(obj)):
+        if outcome(job) not in (None, "Failed") or job["spec"].get("suspend") or controller_of(job):
+            continue
         is_own = any(name_of(job).startswith(f"{r}-") or r in map(labels_of(job).get, RELEASE) for r in releases)
         began = created_at(job)
         if is_own and _PREPARES.search(name_of(job)) and (not began or not created or abs(began - created) < HOUR):
             return job
     return None
-
-
-def awaited_job(evidence: Evidence, pod: Obj, container: str) -> Obj | None:
-    """Return the unfinished Job for which an init container waits; None if it is not known to wait for one."""
-    spec = container_named(pod["spec"].get("initContainers") or (), container)
-    if not spec or spec.get("restartPolicy") == "Always":
-        return None
-    log = [line.text for line in log_of(evidence, pod, container)[-20:]]
-    text = " ".join(map(str, (*map(spec.get, ("name", "command", "args", "env")), *log)))
-    named = next((j for j in _unfinished_jobs(evidence, pod) if name_of(j) in re.findall(r"[\w-]+", text)), None)
-    if named or not _WAITS.search(text) or any(m.kind != "migration" for m in messages_of(evidence, pod, container)):
-        return named
-    return preparing_job(evidence, pod, created_at(pod))
-
-
-def is_at_work(evidence: Evidence, job: Obj) -> bool:
-    """Whether the pods of a Job run, and none of them fails or says that something is wrong."""
-    pods = [state_of(p, evidence.now) for p in pods_of(evidence, job)]
-    fails = any(p.restarts or messages_of(evidence, p.pod, c["name"]) for p in pods for c in p.containers)
-    return any(p.stage in ("ready", "unready") for p in pods) and not fails and not job["status"].get("failed")
 
 
 # When a crash loop began. The Ready condition cannot tell: it changes at every restart.
@@ -94,17 +60,6 @@ def crash_loop_start(pod: PodState, back_offs: Iterable[Event]) -> Instant | Non
         if 0 < pod.exit.finished - started <= _loop_time(pod.restarts, run) + run
         else None
     )
-
-
-def estimated_start(pod: PodState) -> Instant | None:
-    """Return about when the loop began by the present wait, which doubles with each crash; None if that is not known."""
-    wait = re.search(r"\bback-off (?:(\d+)m)?(?:(\d+)s)? restarting failed", pod.message)
-    if wait is None or pod.exit is None or pod.exit.finished is None or pod.exit.duration is None:
-        return None
-    present = int(wait[1] or 0) * MINUTE + int(wait[2] or 0) * SECOND
-    crashes = min(BACK_OFF.index(present), pod.restarts) if present in BACK_OFF[:-1] else pod.restarts
-    start = max(pod.exit.finished - _loop_time(crashes, pod.exit.duration), created_at(pod.pod) or 0)
-    return min(start, pod.since or start)
 
 
 # Complaints and crashes that are over, as the server that they are about is back.
@@ -168,37 +123,8 @@ def fixed_since(evidence: Evidence, pod: PodState) -> str:
 
 
 def has_recovered(evidence: Evidence, pod: PodState) -> bool:
-    """Whether a container is ready after crashes for want of a server, which is back or which it has reached for the first time."""
-    message = _ended_with(evidence, pod) if pod.running_since is not None and is_ready(pod.pod) else None
-    if message is None:
-        return False
-    host = message.named("host").split(".")[0]
-    logs = (evidence.log(pod.pod, pod.container, previous) for previous in (True, False))
-    connects = [any(host in w and CONNECTED.search(w) and not NOT.search(w) for w in log) for log in logs if log]
-    return bool(fixed_since(evidence, pod) or (host and connects == [False, True]))
-
-
-# Workflow engines create a new pod for each try of a task.
-
-_OF_TRY = lazy_regex(r"(?i)(?:^|[/_.-])(?:try|retry|retries|attempt)(?:$|[_.-])|hash$|uid$|job[-_]?id$")
-_SUFFIX = lazy_regex(r"[-_.]?(?:retry|try|attempt)[-_.]?\d+$|-[a-z0-9]{5,12}$")
-
-
-def successful_retry(evidence: Evidence, pod: Obj) -> Obj | None:
-    """Return the later pod that has done, or does, the work of a failed pod; None if there is none."""
-    pods = evidence.list("pods", namespace_of(pod)) if phase(pod) == "Failed" and labels_of(pod) else ()
-    later = (p for p in pods if (created_at(p) or 0) > (created_at(pod) or 0) and _task(p) == _task(pod))
-    return next((p for p in later if phase(p) == "Succeeded" or is_ready(p)), None)
-
-
-def _task(pod: Obj) -> tuple[object, ...]:
-    labels = {key: value for key, value in labels_of(pod).items() if not _OF_TRY.search(key)}
-    return (
-        _SUFFIX.sub("", name_of(pod)),
-        labels,
-        controller_of(pod),
-        [c.get("image") for c in containers_in(pod["spec"])],
-    )
+    """Whether a container is ready after crashes for want of a server, which is back."""
+    return pod.running_since is not None and is_ready(pod.pod) and bool(fixed_since(evidence, pod))
 
 
 # The standby of a pair is not ready until it leads.
