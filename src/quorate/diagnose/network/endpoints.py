@@ -100,7 +100,7 @@ def selects_none(route: Route) -> Break | None:
     workload = _intended(route) if selected else None
     fix = workload and misconfigurations.service_selector_mismatch(case.scope, case.obj, workload)
     if not workload or not fix:
-        return _nothing_behind(route) if selected and not route.servers and case.was_read("pods") else None
+        return _nothing_behind(route, workload) if selected and not route.servers and case.was_read("pods") else None
     labels, label = labels_of_pods(workload), label_of(workload)
     key = next(k for k, v in selected.items() if labels.get(k) != v)
     selects = "does not select" if workload["kind"] == "Pod" else "selects none of the pods of"
@@ -118,7 +118,7 @@ def selects_none(route: Route) -> Break | None:
     )
 
 
-def _nothing_behind(route: Route) -> Break:
+def _nothing_behind(route: Route, intended: Obj | None) -> Break:
     case, selected = route.service, field_at(route.service.spec, "selector")
     fact = f"it selects {_text(selected)}, and no pod or workload of {case.namespace} has that"
     ingress = "" if any(map(is_from_text, case.listed("pods"))) else route.ingress  # A table hides the labels of pods.
@@ -144,6 +144,14 @@ def _nothing_behind(route: Route) -> Break:
             sentence = f"no pod is behind Service {case.name}: it selects {_text(roles)}, and no member of {label_of(group)} has that role"
             title, ref = "No member has the role that a Service selects", ObjectRef.of(group)
             return replace(broken, sentence=sentence, advice=advice, objects=(group,), title=title, suspect=ref)
+    if intended is not None:
+        # Its selector has what looks like a role. A single member needs none.
+        lacking = {k: v for k, v in selected.items() if labels_of_pods(intended).get(k) != v}
+        patch = replace_field(case.ref, "/spec/selector", _own_labels(intended))
+        summary = f"Give the label to the pod that has this role, or let the Service select {label_of(intended)}"
+        advice = Fix(summary, (patch,) if desired_pods(intended) == 1 else broken.advice.steps)
+        sentence = f"Service {case.name} selects none of the pods of {label_of(intended)}: it requires {_text(lacking)}, which they lack"
+        return replace(broken, sentence=sentence, advice=advice, title="", certain=True)
     if (full := full_count(case.evidence, case.namespace, "deployments.apps", "count/statefulsets.apps")) is not None:
         sentence = f"{broken.sentence}, and {full.text}"
         return replace(broken, sentence=sentence, advice=full.before(broken.advice), objects=(full,))
