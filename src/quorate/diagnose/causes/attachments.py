@@ -31,6 +31,7 @@ _ATTACHER = lazy_regex(r"timed out waiting for external-attacher of (\S+)")
 _TIMED_OUT = lazy_regex(r"(?i)^Unable to (?:attach or )?mount volumes|timeout expired waiting for volumes")
 """What the kubelet says besides, while it waits: it does not give the reason."""
 _OF_FILE_SERVER = lazy_regex(r"mount\.nfs4?: |mount error\(")
+_EXPORT = lazy_regex(r"(?<= )[\w.-]+:/[\w./-]*(?= )")
 _OF_OTHER_OBJECT = lazy_regex(r"(?i)(configmap|secret)s? \"|references non-existent|is not bound")
 
 
@@ -101,7 +102,8 @@ def _reported(case: Case, pod: PodState, event: Event) -> Break:
     if _TIMED_OUT.search(event.message):
         seen.contradicts("a timeout does not say why")
     if not (match := _UNREGISTERED.search(event.message)):
-        return Break(seen, message=event.message, pod=pod)
+        export = "".join(f" ({address})" for address in _EXPORT.findall(event.message)[:1])
+        return Break(seen, values={"export": export}, message=event.message, pod=pod)
     driver = match[1] or match[2]
     missing = missing_driver(case.evidence, pod.node, driver) if pod.node else None
     values = {"driver": driver, "why": f": {missing.text}" if missing else ", or has not registered there"}

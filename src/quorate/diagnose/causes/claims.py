@@ -49,10 +49,10 @@ def claim_missing(path: VolumePath) -> Break | None:
     case, pods = path.case, [p for p in path.pods if p.stage in ("unscheduled", "creating")]
     if path.claim or not path.name or not pods:
         return None
-    said = path.scheduler_says(f'"{path.name}" not found')
-    if not said and not case.was_read("persistentvolumeclaims"):
+    stated = path.scheduler_says(f'"{path.name}" not found')
+    if not stated and not case.was_read("persistentvolumeclaims"):
         return None
-    seen = said or path.assess()
+    seen = stated or path.assess()
     if case.was_read("persistentvolumeclaims"):
         seen.proves(
             f"there is no claim {path.name} in {case.namespace}", f"{pods[0].label} spec.volumes", pods[0].since
@@ -275,8 +275,8 @@ def provisioning_failed(path: VolumePath) -> Break | None:
 
 def storage_capacity(path: VolumePath) -> Break | None:
     """No node has enough free storage for the pod's claim, as far as the storage driver tells the scheduler."""
-    said = None if path.phase == "Bound" else path.scheduler_says("did not have enough free storage")
-    return Break(said, driver=path.driver) if said else None
+    stated = None if path.phase == "Bound" else path.scheduler_says("did not have enough free storage")
+    return Break(stated, driver=path.driver) if stated else None
 
 
 def provisioner_silent(path: VolumePath) -> Break | None:

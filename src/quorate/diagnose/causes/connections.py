@@ -17,7 +17,6 @@ from quorate.diagnose.logs.faults import (
     setting_named,
     shown,
 )
-from quorate.diagnose.logs.messages import own_frame
 from quorate.diagnose.logs.problems import failing_without_reason
 from quorate.diagnose.network.settings import Setting, words_of
 from quorate.diagnose.pods.probes import find_flaw, probe_of
@@ -138,7 +137,7 @@ def connections_leaked(case: Case) -> Hypothesis | None:
     leak = next((m for m in messages_of(case.evidence, problem.first.pod, problem.container) if m.kind == "leak"), None)
     if leak is None:
         return None
-    what = f"its pool is empty, because {own_frame(problem.log, leak.text) or 'it'} does not give connections back"
+    what = "its pool is empty, because it does not give connections back"
     fix = Fix(KIND_ENTRIES["leak"].fix, fault.restart or (problem.log_command,))
     return fault.finding(what, fix, because=f"its log says {plural(leak.count, 'time')}: {leak.text[:200]}")
 

@@ -188,7 +188,7 @@ mount-failed:
   title: The volume cannot be mounted
   phase: start
   depth: mechanism
-  summary: '{pod} cannot start: its node cannot mount its volume'
+  summary: '{pod} cannot start: its node cannot mount its volume{export}'
   do: 'Fix what the message reports: the file system, the driver on the node, or the network to the storage'
   show: [*pod, *csi]
 
