@@ -6,7 +6,13 @@ from quorate.checks.finalizers import finalizer_owner
 from quorate.diagnose.case import Case
 from quorate.diagnose.causes import cause
 from quorate.diagnose.cluster.chaos import Experiment, experiments_of
-from quorate.diagnose.cluster.controllers import MANAGER, OBSERVE_LIMIT, leader_of, unobserved_for
+from quorate.diagnose.cluster.controllers import (
+    MANAGER,
+    OBSERVE_LIMIT,
+    last_controller_event,
+    leader_of,
+    unobserved_for,
+)
 from quorate.diagnose.cluster.custom_resources import references, spec_errors
 from quorate.diagnose.graph import concerned_objects
 from quorate.diagnose.hypothesis import Assessment, Hypothesis
@@ -185,7 +191,11 @@ def _why_no_revision(case: Case, assessment: Assessment) -> str:
             why = f"quota {name_of(quota)} allows {hard} {resource}, and {used} exist"
             assessment.proves(why, f"ResourceQuota/{name_of(quota)} status.used")
             return why
-    return ""
+    if last_controller_event(case, own=True) is None:
+        return ""
+    assessment.suggests("the controller has processed other objects since, but not this one")
+    assessment.missing("the error is only in the log of the controller manager")
+    return "the controller works, so most likely its new revision is refused"
 
 
 @cause("Its owner reverts direct changes", "rollout", needs=("controllerrevisions", "replicasets"))

@@ -7,7 +7,7 @@ phrases:
   advice: 'Create the claim again, where it comes from, with ReadWriteOnce if one node is enough for its pods, or with a class of shared files (NFS, CephFS, EFS, Azure Files, Filestore): its access modes cannot be changed'
   examples: ['Volume capabilities MULTI_NODE_MULTI_WRITER not supported', 'failed to provision volume: Only support ReadWriteOnce access mode']
 - kind: no-room
-  pattern: 'Attachment ?Limit ?Exceeded|attachment limit|maximum (?:number|limit) of (?:\w+ )?(?:disks|volumes)|too many (?:disks|volumes) attached'
+  pattern: 'Attachment ?Limit ?Exceeded|attachment limit|(?<!QuotaExceeded: The )maximum (?:number|limit) of (?:\w+ )?(?:disks|volumes)|too many (?:disks|volumes) attached'
   meaning: 'the node has as many volumes as it can attach'
   advice: 'Let the pod run on another node, or add one. If this comes back, the driver counts on more room than the node has: tell it how many attachments are taken by disks and network interfaces of the machine'
   examples: ['AttachmentLimitExceeded: you cannot attach more volumes', 'The maximum number of data disks allowed to be attached to a VM of this size is 4']
