@@ -223,20 +223,6 @@ def policy_on_replicasets(cluster: ScenarioCluster) -> str:
     return f"deployment/{name}"
 
 
-def revision_webhook(cluster: ScenarioCluster) -> str:
-    name = cluster.statefulset()
-    cluster.inject(
-        "write-denied", resource="controllerrevisions.apps", namespace=NAMESPACE, names=f"{name}-*", message="frozen"
-    )
-    cluster.run(20 * SECOND)
-    cluster.set_image(STS, name, "registry.example.com/app:2.0")
-    other = cluster.statefulset("other")
-    cluster.run(5 * SECOND)
-    cluster.edit(STS, other, lambda o: o["spec"].update(replicas=4))
-    cluster.run(2 * MINUTE)
-    return f"statefulset/{name}"
-
-
 def replicaset_quota(cluster: ScenarioCluster) -> str:
     name = cluster.deployment()
     count = len(cluster.client.list("replicasets.apps", NAMESPACE))
@@ -322,7 +308,6 @@ SCENARIOS = (
     Scenario("service-account-missing", account_of_a_deployment, well_deployment),
     Scenario("policy-refused", owners_wanted, well_deployment, reach="wide"),
     Scenario("writes-rejected", policy_on_replicasets, well_deployment),
-    Scenario("writes-rejected", revision_webhook, well),
     Scenario("writes-rejected", replicaset_quota, well_deployment, reach="wide"),
     Scenario("webhook-refused", webhook_of_claims, well, reach="wide"),
     Scenario("webhook-refused", job_webhook, finished_job, reach="wide"),

@@ -52,7 +52,7 @@ def refusal(title: str, *needs: str, depth: Depth = "reason") -> Callable[[Expla
                 fix = Fix("Wait: the pauses between its tries double, up to 17 minutes")
                 sentence = f"{case.label} waits for the next try of its controller: {meaning}"
                 return assessment.finding(sentence, fix, title="The refusal is over", severity="progress")
-            if not found.message:
+            if not found.message or failure.where.startswith("ResourceQuota/"):
                 assessment.missing("the message of the API server was not seen: events expire after an hour")
             objects = [*(meaning.objects or [case]), *(f"Pod/{n}" for n in case.missing)]
             return assessment.finding(meaning.text, meaning.fix, objects, title=meaning.title, suspect=meaning.suspect)

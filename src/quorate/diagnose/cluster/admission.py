@@ -7,6 +7,7 @@ from quorate.diagnose.case import Case, CreationFailure, per_case
 from quorate.kube import Obj
 from quorate.kube.objects import name_of, status_of
 from quorate.kube.quantity import add, parse
+from quorate.kube.quota import matches_scopes, scopes_of, usage
 from quorate.model.command import VALUE
 from quorate.model.evidence import Evidence
 from quorate.model.fix import Fix, ObjectRef, Patch
@@ -54,10 +55,22 @@ def refusal_of(case: Case) -> Refusal | None:
     """Return why pods, claims or runs of the object are refused; None if nothing shows that they are."""
     failures = [f for f in case.creation_failures if f.what != "replicaset"]
     failure = max(failures, key=lambda f: bool(f.message.strip()), default=None)
-    if failure is None:
+    if (failure := failure or _by_quota(case)) is None:
         return None
     matches = ((cause, re.search(pattern, failure.message, re.S)) for cause, pattern in MESSAGES.items())
     return next(Refusal(cause, match, failure) for cause, match in matches if match)
+
+
+def _by_quota(case: Case) -> CreationFailure | None:
+    """Return what a full quota would say of a missing pod: events expire after an hour."""
+    pod = {"metadata": {}, "spec": case.pod_spec}
+    for quota in case.listed("resourcequotas") if case.missing_count and not case.waits_for_earlier_pod else ():
+        (hard, used), requested = amounts_of(quota), usage("pods", pod)
+        if matches_scopes("pods", pod, scopes_of(quota)) and (over := needed_limits(quota, requested)):
+            parts = [",".join(f"{n}={amounts.get(n, 0)}" for n in over) for amounts in (requested, used, hard)]
+            message = "exceeded quota: {}, requested: {}, used: {}, limited: {}".format(name_of(quota), *parts)
+            return CreationFailure("pod", "", message, f"ResourceQuota/{name_of(quota)}", None)
+    return None
 
 
 def amounts_of(quota: Obj) -> tuple[Obj, Obj]:
