@@ -217,10 +217,15 @@ def test_a_remedy_by_name(cluster: Cluster, run: Run) -> None:
     assert "quorate-fix" in {m["manager"] for m in scaled["metadata"]["managedFields"]}
     code, out, _ = run("--fix", "--yes", "--remedy", "scale", "--param", "to=1")
     assert code == 2 and "majority is 3" in out
+    node = (cluster.get("pod/web-0") or {})["spec"]["nodeName"]
+    # This etcd has no volumes, so the evicted member would say that it cannot rejoin.
+    code, out, _ = run("--fix", "--yes", "--no-exec", "--remedy", "drain", target=f"node/{node}")
+    assert code == 0, out
+    assert (cluster.get("pod/web-0") or {})["spec"]["nodeName"] != node
 
 
 def test_a_remedy_reads_the_lists_that_the_diagnosis_has_spared(cluster: Cluster, run: Run) -> None:
-    node = cluster.world.client().list("nodes")[0]["metadata"]["name"]
-    cluster.world.client().patch("nodes", "", node, {"spec": {"unschedulable": True}})
-    _, out, err = run("--fix", "--remedy", "uncordon", "--param", f"node={node}", "--dry-run")
-    assert f"uncordon {node}" in out, err
+    spec = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
+    cluster.apply([{"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "left"}, "spec": spec}])
+    _, out, err = run("--fix", "--remedy", "remove-claim", "--param", "claim=left", "--dry-run")
+    assert "delete PVC left" in out, err

@@ -213,7 +213,9 @@ def _fix(given: Input, request: DiagnosisRequest, options: Options) -> int:
     from quorate.diagnose.report.fixing import FixPrinter, fix_formats
 
     cluster, request = given.cluster, with_metrics(given, request)
-    to_fix = FixRequest(request, options.remedy or "", dict(options.parameters), options.dry_run, options.timeout)
+    to_fix = FixRequest(
+        request, options.remedy or "", dict(options.parameters), options.yes, options.dry_run, options.timeout
+    )
     where = f"{cluster.source} (context {cluster.context})" if cluster.context else cluster.source
     printer = FixPrinter(where, asks_user=not (options.yes or options.dry_run), err=options.output != "text")
     results = []

@@ -11,38 +11,43 @@ from quorate.sources.cluster.writer import ClusterWriter
 POD, SET = ObjectRef("Pod", "prod", "db-0"), ObjectRef("StatefulSet", "prod", "db")
 CLAIM, VOLUME = (ObjectRef("PersistentVolumeClaim", "prod", "data-db-0"), ObjectRef("PersistentVolume", "", "pv"))
 
-REFUSED: list[tuple[str, Action]] = [
-    ("finalizers by merge", Patch(POD, {"metadata": {"finalizers": []}})),
-    ("finalizers by null", Patch(POD, {"metadata": {"finalizers": None}})),
-    ("finalizers by json", Patch(POD, [{"op": "remove", "path": "/metadata/finalizers/0"}], "json")),
-    ("all metadata by json", Patch(POD, [{"op": "replace", "path": "/metadata", "value": {}}], "json")),
-    ("the whole object by json", Patch(POD, [{"op": "replace", "path": "", "value": {}}], "json")),
-    ("a claim", Delete(CLAIM)),
-    ("a volume", Delete(VOLUME)),
-    ("a set with its pods", Delete(SET)),
-    ("an object of another controller", Create(SET, {"metadata": {"ownerReferences": [{"kind": "Kafka"}]}})),
+REFUSED: list[tuple[str, str, Action]] = [
+    ("finalizers by merge", "undo", Patch(POD, {"metadata": {"finalizers": []}})),
+    ("finalizers by null", "undo", Patch(POD, {"metadata": {"finalizers": None}})),
+    ("finalizers by json", "undo", Patch(POD, [{"op": "remove", "path": "/metadata/finalizers/0"}], "json")),
+    ("all metadata by json", "undo", Patch(POD, [{"op": "replace", "path": "/metadata", "value": {}}], "json")),
+    ("the whole object by json", "undo", Patch(POD, [{"op": "replace", "path": "", "value": {}}], "json")),
+    ("a claim", "delete-pod", Delete(CLAIM)),
+    ("a volume", "remove-claim", Delete(VOLUME)),
+    ("a set with its pods", "recreate", Delete(SET)),
+    (
+        "an object of another controller",
+        "recreate",
+        Create(SET, {"metadata": {"ownerReferences": [{"kind": "Kafka"}]}}),
+    ),
 ]
 
 
-@pytest.mark.parametrize("do", [d for _, d in REFUSED], ids=[i for i, _ in REFUSED])
-def test_forbidden(do: Action) -> None:
-    assert forbidden_reason(do)
+@pytest.mark.parametrize(("remedy", "do"), [(r, d) for _, r, d in REFUSED], ids=[i for i, _, _ in REFUSED])
+def test_forbidden(remedy: str, do: Action) -> None:
+    assert forbidden_reason(remedy, do)
 
 
-ALLOWED: list[Action] = [
-    Delete(POD),
-    Evict(POD),
-    Delete(SET, orphan=True),
-    Patch(SET, [{"op": "replace", "path": "/spec/template", "value": {}}], "json"),
-    Patch(SET, {"metadata": {"resourceVersion": "1"}, "spec": {"replicas": 3}}),
-    Wait(POD, "gone", "uid"),
-    Create(SET, {"metadata": {"name": "db"}}),
+ALLOWED: list[tuple[str, Action]] = [
+    ("delete-pod", Delete(POD)),
+    ("drain", Evict(POD)),
+    ("recreate", Delete(SET, orphan=True)),
+    ("remove-claim", Delete(CLAIM)),
+    ("undo", Patch(SET, [{"op": "replace", "path": "/spec/template", "value": {}}], "json")),
+    ("scale", Patch(SET, {"metadata": {"resourceVersion": "1"}, "spec": {"replicas": 3}})),
+    ("drain", Wait(POD, "gone", "uid")),
+    ("recreate", Create(SET, {"metadata": {"name": "db"}})),
 ]
 
 
-@pytest.mark.parametrize("do", ALLOWED)
-def test_allowed(do: Action) -> None:
-    assert forbidden_reason(do) is None
+@pytest.mark.parametrize(("remedy", "do"), ALLOWED)
+def test_allowed(remedy: str, do: Action) -> None:
+    assert forbidden_reason(remedy, do) is None
 
 
 class Recorded:

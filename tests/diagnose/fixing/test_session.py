@@ -11,7 +11,7 @@ from scenarios.cluster import NAMESPACE, ScenarioCluster
 from scenarios.targets import parse_target
 
 from quorate.diagnose.diagnosing import diagnose_world
-from quorate.diagnose.fixing.executor import FixResult
+from quorate.diagnose.fixing.executor import FixResult, Plan
 from quorate.diagnose.fixing.session import FixRequest, FixTarget, fix, fix_each
 from quorate.diagnose.report.fixing import FixPrinter, fix_formats
 from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult
@@ -58,7 +58,10 @@ def repair(
         return yes
 
     request = question(target)
-    return fix(world_target(cluster.world), FixRequest(request, remedy, values, dry_run=dry_run, within=within), agree)
+    given = {k.replace("__", ".").replace("_", "-"): v for k, v in values.items()}
+    return fix(
+        world_target(cluster.world), FixRequest(request, remedy, given, yes=yes, dry_run=dry_run, within=within), agree
+    )
 
 
 def report(result: FixResult) -> Any:
@@ -162,16 +165,43 @@ def test_the_workload_is_healthy_afterwards(cluster: ScenarioCluster, case: FixC
 # -- remedies that the user names
 
 
-def test_old_pods_are_replaced_without_losing_the_majority(cluster: ScenarioCluster) -> None:
-    """Without a budget, too, the next is evicted after the one before is ready again."""
-    name = cluster.statefulset(annotations={"ready_after": "40s"}, updateStrategy={"type": "OnDelete"}, wait=False)
+def test_drain(cluster: ScenarioCluster) -> None:
+    name = cluster.statefulset(claims=False)
+    cluster.create(
+        "poddisruptionbudgets.policy",
+        "policy/v1",
+        "PodDisruptionBudget",
+        name,
+        {"maxUnavailable": 1, "selector": {"matchLabels": {"app": name}}},
+    )
+    cluster.run(5 * SECOND)
+    node = cluster.pods(name)[0]["spec"]["nodeName"]
+    result = repair(cluster, f"node/{node}", "drain")
+    assert result.state == "fixed", result.message
+    assert verbs(result)[0] == "patch" and "evict" in verbs(result)
+    assert all(p["spec"]["nodeName"] != node for p in cluster.pods(name))
+    back = repair(cluster, f"sts/{name}", "uncordon", node=node)
+    assert back.state == "fixed" and not cluster.get("nodes", node, "")["spec"].get("unschedulable")
+
+
+def test_a_drain_waits_for_the_majority(cluster: ScenarioCluster) -> None:
+    """Two of three members on one node without a budget: the second is evicted after the first is ready again."""
+    name = cluster.statefulset(claims=False, annotations={"ready_after": "40s"}, wait=False)
     cluster.run(4 * MINUTE)
-    cluster.set_image(STS, name, "registry.example.com/app:2.0")
-    cluster.run(MINUTE)
+    nodes = [p["spec"]["nodeName"] for p in cluster.pods(name)]
+    for node in {n["metadata"]["name"] for n in cluster.client.list("nodes")} - {nodes[0]}:
+        cluster.edit("nodes", node, lambda o: o["spec"].update(unschedulable=True), "")
+    for pod in cluster.pods(name)[1:]:
+        cluster.client.delete("pods", NAMESPACE, pod["metadata"]["name"])
+        cluster.run(4 * MINUTE)
+    assert {p["spec"]["nodeName"] for p in cluster.pods(name)} == {nodes[0]}
+    for node in {n["metadata"]["name"] for n in cluster.client.list("nodes")} - {nodes[0]}:
+        cluster.edit("nodes", node, lambda o: o["spec"].update(unschedulable=None), "")
     watcher = Majority(cluster, name)
-    result = repair(cluster, f"sts/{name}", "delete-pod", pod=f"{name}-0", within=HOUR)
+    result = repair(cluster, f"node/{nodes[0]}", "drain", within=HOUR)
     assert result.state == "fixed", result.message
     assert watcher.least == 2
+    assert all(p["spec"]["nodeName"] != nodes[0] for p in cluster.pods(name))
 
 
 class Majority:
@@ -206,9 +236,9 @@ def test_resources(cluster: ScenarioCluster) -> None:
 def test_recreate_keeps_pods_and_claims(cluster: ScenarioCluster) -> None:
     name = cluster.statefulset()
     before = {p["metadata"]["uid"] for p in cluster.pods(name)}
-    result = repair(cluster, f"sts/{name}", "start-together")
+    result = repair(cluster, f"sts/{name}", "recreate", spec__podManagementPolicy="Parallel")
     assert result.state == "fixed", result.message
-    assert verbs(result)[-3:] == ["delete", "watch", "create"]
+    assert verbs(result) == ["delete", "watch", "create"]
     assert cluster.get(STS, name)["spec"]["podManagementPolicy"] == "Parallel"
     assert {p["metadata"]["uid"] for p in cluster.pods(name)} == before
 
@@ -230,6 +260,20 @@ def test_expand(cluster: ScenarioCluster) -> None:
     assert "cannot shrink" in repair(cluster, f"pvc/{claim}", "expand", size="1Gi").message
 
 
+def test_what_a_new_replica_claims_is_changed_by_recreating(cluster: ScenarioCluster) -> None:
+    """As the remedy `expand` advises."""
+    name = cluster.statefulset()
+    shown = repair(cluster, f"sts/{name}", "expand", dry_run=True, claim=f"data-{name}-0", size="2Gi")
+    advice = next(risk for risk in report(shown)["plan"]["risks"] if "--remedy recreate" in risk)
+    field, _, size = advice.partition("--param ")[2].partition("=")
+    place = world_target(cluster.world)
+    result = fix(place, FixRequest(question(f"sts/{name}"), "recreate", {field: size}, yes=True), lambda _: True)
+    assert result.state == "fixed", result.message
+    assert repair(cluster, f"sts/{name}", "scale", to="4").state == "fixed"
+    sizes = [cluster.get(CLAIMS, f"data-{name}-{i}")["spec"]["resources"]["requests"]["storage"] for i in (0, 3)]
+    assert sizes == ["1Gi", "2Gi"]
+
+
 def test_a_partition_is_raised(cluster: ScenarioCluster) -> None:
     """It stops an update before it reaches more pods; those that have it keep it."""
     name = cluster.statefulset(annotations={"ready_after": "60s"}, wait=False)
@@ -245,18 +289,100 @@ def test_a_partition_is_raised(cluster: ScenarioCluster) -> None:
     assert all(p["spec"]["containers"][0]["image"].endswith("2.0") for p in cluster.pods(name))
 
 
-def test_scale(cluster: ScenarioCluster) -> None:
+def test_pause_and_scale(cluster: ScenarioCluster) -> None:
     name = cluster.deployment()
+    assert repair(cluster, f"deploy/{name}", "pause").state == "fixed"
+    assert cluster.get(DEPLOY, name)["spec"]["paused"] is True
+    assert "already paused" in repair(cluster, f"deploy/{name}", "pause").message
     assert repair(cluster, f"deploy/{name}", "scale", to="5").state == "fixed"
     assert len(cluster.pods(name)) == 5
 
 
-def test_no_remedy_deletes_claims(cluster: ScenarioCluster) -> None:
+def test_evict_and_cordon(cluster: ScenarioCluster) -> None:
+    name = cluster.statefulset()
+    uid = cluster.get("pods", f"{name}-0")["metadata"]["uid"]
+    assert repair(cluster, f"pod/{name}-0", "evict-pod").state == "fixed"
+    assert cluster.get("pods", f"{name}-0")["metadata"]["uid"] != uid
+    assert repair(cluster, "node/node-0", "cordon").state in ("fixed", "refused")
+    assert repair(cluster, f"sts/{name}", "cordon", node="node-1").state == "fixed"
+    assert cluster.get("nodes", "node-1", "")["spec"]["unschedulable"] is True
+
+
+# -- orphan claims
+
+
+def scaled_down(cluster: ScenarioCluster) -> str:
+    name = cluster.statefulset()
+    cluster.edit(STS, name, lambda o: o["spec"].update(replicas=2))
+    cluster.run(MINUTE)
+    return name
+
+
+def test_deleting_an_orphan_claim_requires_yes(cluster: ScenarioCluster) -> None:
+    name = scaled_down(cluster)
+    claim = f"data-{name}-2"
+    fixes: list[Plan] = []
+
+    def agree(shown: FixResult) -> bool:
+        assert shown.fix is not None
+        fixes.append(shown.fix)
+        return True
+
+    request = question(f"sts/{name}")
+    result = fix(world_target(cluster.world), FixRequest(request, "remove-claim", {"claim": claim}), agree)
+    assert result.state == "refused" and "--yes" in result.message, "agreeing at the prompt is not enough"
+    assert any("holds 1Gi" in fact for fact in fixes[0].facts)
+    assert cluster.get(CLAIMS, claim)
+    result = repair(cluster, f"sts/{name}", "remove-claim", claim=claim)
+    assert result.state == "fixed", result.message
+    assert all(c["metadata"]["name"] != claim for c in cluster.client.list(CLAIMS, NAMESPACE))
+
+
+@pytest.mark.parametrize("number", [0, 1])
+def test_a_claim_in_use_is_kept(cluster: ScenarioCluster, number: int) -> None:
+    name = scaled_down(cluster)
+    result = repair(cluster, f"sts/{name}", "remove-claim", claim=f"data-{name}-{number}")
+    assert result.state == "refused" and "is in use" in result.message
+
+
+def test_a_claim_of_a_missing_replica_is_kept(cluster: ScenarioCluster) -> None:
+    """No pod mounts it at present, but its pod will be recreated."""
+    name = cluster.statefulset()
+    cluster.inject("controller-stopped", controller="statefulset")
+    cluster.client.delete("pods", NAMESPACE, f"{name}-1")
+    cluster.run(MINUTE)
+    result = repair(cluster, f"sts/{name}", "remove-claim", claim=f"data-{name}-1")
+    assert "belongs to replica 1" in result.message
+
+
+def test_a_claim_of_a_cron_job_is_kept(cluster: ScenarioCluster) -> None:
+    name = scaled_down(cluster)
+    volume = {"name": "data", "persistentVolumeClaim": {"claimName": f"data-{name}-2"}}
+    pod = {"restartPolicy": "Never", "containers": [{"name": "main", "image": "backup"}], "volumes": [volume]}
+    cluster.create(
+        "cronjobs.batch",
+        "batch/v1",
+        "CronJob",
+        "backup",
+        {"schedule": "0 3 * * *", "jobTemplate": {"spec": {"template": {"spec": pod}}}},
+    )
+    assert "CronJob backup mounts it" in repair(cluster, f"sts/{name}", "remove-claim", claim=f"data-{name}-2").message
+
+
+def test_a_claim_with_an_owner_is_kept(cluster: ScenarioCluster) -> None:
+    name = scaled_down(cluster)
+    claim = f"data-{name}-2"
+    owner = {"apiVersion": "v1", "kind": "Pod", "name": "scratch", "uid": cluster.pods(name)[0]["metadata"]["uid"]}
+    cluster.edit(CLAIMS, claim, lambda o: o["metadata"].update(ownerReferences=[owner]))
+    assert "pod/scratch owns it" in repair(cluster, f"sts/{name}", "remove-claim", claim=claim).message
+
+
+def test_other_remedies_delete_no_claims(cluster: ScenarioCluster) -> None:
     name = cluster.statefulset(
         persistentVolumeClaimRetentionPolicy={"whenScaled": "Delete", "whenDeleted": "Delete"}, replicas=5
     )
     assert "their data would be lost" in repair(cluster, f"sts/{name}", "scale", to="4").message
-    assert "whenDeleted" in repair(cluster, f"sts/{name}", "start-together").message
+    assert "whenDeleted" in repair(cluster, f"sts/{name}", "recreate", spec__podManagementPolicy="Parallel").message
 
 
 # -- what keeps a machine from acting
@@ -316,8 +442,13 @@ def test_the_budget(cluster: ScenarioCluster) -> None:
         {"minAvailable": 5, "selector": {"matchLabels": {"app": name}}},
     )
     cluster.run(5 * SECOND)
-    result = repair(cluster, f"sts/{name}", "delete-pod", pod=f"{name}-0")
-    stopped(result, f"PodDisruptionBudget {name} allows no disruption now")
+    for remedy in ("delete-pod", "evict-pod"):
+        stopped(
+            repair(cluster, f"sts/{name}", remedy, pod=f"{name}-0"),
+            f"PodDisruptionBudget {name} allows no disruption now",
+        )
+    node = cluster.pods(name)[0]["spec"]["nodeName"]
+    stopped(repair(cluster, f"node/{node}", "drain"), "never allows")
 
 
 def test_an_operator(cluster: ScenarioCluster) -> None:
@@ -442,7 +573,7 @@ def test_the_manifest_of_a_deleted_set_is_never_lost(
     world = world_target(cluster.world)
     assert isinstance(world.writer, ClusterWriter)
     target = FixTarget(world.diagnose, DeletesThen(world.writer, error))
-    request = FixRequest(question(f"sts/{name}"), "start-together")
+    request = FixRequest(question(f"sts/{name}"), "recreate", {"spec.podManagementPolicy": "Parallel"}, yes=True)
     result = fix(target, request, lambda _: True)
     assert result.state == "partly" and "(the server may have done it)" in result.message
     assert report(result)["steps"][-1]["manifest"]["metadata"]["name"] == name
@@ -471,7 +602,7 @@ def test_one_at_a_time(cluster: ScenarioCluster) -> None:
     bad_update(cluster)
     bad_deployment(cluster)
     request = DiagnosisRequest((), NAMESPACE)
-    result = fix(world_target(cluster.world), FixRequest(request), lambda shown: True)
+    result = fix(world_target(cluster.world), FixRequest(request, yes=True), lambda shown: True)
     stopped(result, "one workload at a time")
 
 
@@ -508,8 +639,14 @@ def test_independent_causes_are_fixed_one_after_the_other(cluster: ScenarioClust
         ("delete-pod", {"pod": "db-9"}, "has no pod db-9"),
         ("delete-pod", {}, "specify the Pod"),
         ("uncordon", {"node": "node-9"}, "does not exist"),
-        ("uncordon", {}, "specify the Node"),
+        ("drain", {}, "specify the Node"),
         ("expand", {"claim": "data-db-0", "size": "1Gi"}, "cannot shrink"),
+        ("recreate", {}, "specify the change"),
+        ("recreate", {"spec.selector.matchLabels.app": "x"}, "would be orphaned"),
+        ("recreate", {"metadata.name": "x"}, "only fields under spec can be changed"),
+        ("recreate", {"spec.volumeClaimTemplates.logs.spec": "x"}, "volumeClaimTemplates holds data"),
+        ("recreate", {"spec.volumeClaimTemplates.data": "x"}, "write volumeClaimTemplates.NAME.FIELD"),
+        ("remove-claim", {}, "specify the PersistentVolumeClaim"),
         ("budget", {"budget": "x"}, "no PDB x selects"),
         ("quota", {"quota": "x"}, "does not exist"),
         ("fix-then-delete", {}, "no earlier revision"),
@@ -521,7 +658,7 @@ def test_impossible_remedies_are_explained(
     name = cluster.statefulset()
     before = cluster.world.store.revision
     request = question(f"sts/{name}")
-    result = fix(world_target(cluster.world), FixRequest(request, remedy, values), lambda shown: True)
+    result = fix(world_target(cluster.world), FixRequest(request, remedy, values, yes=True), lambda shown: True)
     stopped(result, message)
     assert cluster.world.store.revision == before
 
@@ -571,7 +708,7 @@ def test_a_server_that_does_not_answer_for_a_while_is_asked_again(cluster: Scena
             raise RequestError("connection refused")
         return target.diagnose(request)
 
-    request = FixRequest(question(bad_parallel(cluster)))
+    request = FixRequest(question(bad_parallel(cluster)), yes=True)
     result = fix(FixTarget(diagnose, target.writer), request, lambda _: True)
     assert result.state == "fixed" and calls > 2
 

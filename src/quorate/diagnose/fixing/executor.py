@@ -9,7 +9,7 @@ from quorate.checks.resources import CLAIMS, VOLUMES
 from quorate.kube import Obj, go_yaml
 from quorate.kube.budgets import BUDGETS
 from quorate.kube.clock import SECOND, Duration, Instant
-from quorate.kube.objects import generation_of, metadata_of, spec_of, status_of, uid_of, without
+from quorate.kube.objects import generation_of, metadata_of, spec_of, status_of, without
 from quorate.kube.pod import is_ready, is_terminating
 from quorate.kube.times import human_duration
 from quorate.model.disruption import WITH_PODS, gate
@@ -17,6 +17,10 @@ from quorate.model.evidence import Evidence, collect
 from quorate.model.fix import Action, Create, Delete, Evict, ObjectRef, Patch, Wait
 from quorate.sources.cluster.connection import RequestError
 from quorate.sources.cluster.writer import ClusterWriter
+
+# The plan of --fix: the actions of a fix, each with what must hold when it is sent.
+#
+# No step deletes without a grace period, removes a finalizer, or deletes a PVC unless the user asks: see `forbidden_reason`.
 
 
 class RemedyError(Exception):
@@ -50,11 +54,13 @@ class PlanStep:
 
 @dataclass(frozen=True, slots=True)
 class Plan:
-    """A planned fix. Its risks are shown before the user agrees."""
+    """A planned fix. `facts` are shown before the user agrees. `needs_yes`: the prompt is not enough, the user must give --yes."""
 
     summary: str
     steps: tuple[PlanStep, ...]
     risks: tuple[str, ...] = ()
+    facts: tuple[str, ...] = ()
+    needs_yes: bool = False
     remedy: str = ""
 
     @classmethod
@@ -63,16 +69,25 @@ class Plan:
         return cls(summary, (PlanStep(summary, action, expected),), risks)
 
 
-def forbidden_reason(action: Action) -> str | None:
+# Actions that no remedy may execute. Every step is checked before it is sent.
+
+
+CLAIM_REMEDY = "remove-claim"
+"""The only remedy that may delete a PVC. The user has to name it and to give --yes."""
+
+
+def forbidden_reason(remedy: str, action: Action) -> str | None:
     """Return why the action is never done automatically; None if it is allowed."""
     match action:
         case Patch(ref, body, "merge" | "json" as type):
             if any(map(_touches_finalizers, body)) if type == "json" else "finalizers" in metadata_of(body):
                 return f"the finalizers of {ref.argument} protect against data loss"
         case Delete(ref):
-            if ref.resource in (CLAIMS, VOLUMES):
+            if ref.resource == VOLUMES:
                 return f"{ref.argument} may be the only copy of its data"
-            if ref.resource != "pods" and not action.orphan:
+            if ref.resource == CLAIMS and remedy != CLAIM_REMEDY:
+                return f"{ref.argument} may be the only copy of its data: only {CLAIM_REMEDY} deletes a PVC, and only with --yes"
+            if ref.resource not in (CLAIMS, "pods") and not action.orphan:
                 return f"deleting {ref.argument} would delete its pods with it"
         case Create(ref, obj):
             if metadata_of(obj).get("ownerReferences"):
@@ -94,9 +109,13 @@ SERVER_FIELDS = ("managedFields", "resourceVersion", "generation", "uid", "creat
 
 def diff(old: Obj | None, new: Obj | None) -> str:
     """Return the diff; "" without changes. A deleted object takes one line."""
-    label = ObjectRef.of(new or old or {}).argument
+    if old is None and new is None:
+        return ""
+    obj = new or old or {}
+    label = ObjectRef.of(obj).argument
     if new is None:
-        return f"- {label} (uid {metadata_of(old or {}).get('uid')})\n"
+        uid = (old or {}).get("metadata", {}).get("uid")
+        return f"- {label} (uid {uid})\n"
     lines = unified_diff(_lines(old), _lines(new), f"{label} before", f"{label} after", n=2, lineterm="")
     return "\n".join(lines) + ("\n" if old != new else "")
 
@@ -106,7 +125,10 @@ def _lines(obj: Obj | None) -> list[str]:
         return []
     meta = without(obj["metadata"], *SERVER_FIELDS)
     annotations = {k: v for k, v in (meta.get("annotations") or {}).items() if "last-applied-configuration" not in k}
-    meta = {**meta, "annotations": annotations} if annotations else without(meta, "annotations")
+    if annotations:
+        meta["annotations"] = annotations
+    else:
+        meta.pop("annotations", None)
     shown = {**without(obj, "metadata", "status"), "metadata": meta}
     return go_yaml.dump(shown, sort_keys=True, width=1000).splitlines()
 
@@ -137,15 +159,23 @@ def find_drift(old: Obj, new: Obj | None) -> str | None:
     return None
 
 
+# The conditions that a fix can wait for.
+
+
 def is_met(wait: Wait, obj: Obj | None) -> bool:
-    """Whether the condition is met. `obj` is the present object, or None."""
+    """Whether the condition is met. `now` is the present object, or None."""
     match wait.until:
         case "gone":
             return obj is None or obj["metadata"].get("uid") != wait.uid
         case "observed":
-            return obj is not None and int(status_of(obj).get("observedGeneration") or 0) >= int(generation_of(obj))
+            if obj is None:
+                return False
+            observed = status_of(obj).get("observedGeneration") or 0
+            return int(observed) >= int(generation_of(obj))
         case "replaced":
-            return obj is not None and uid_of(obj) != wait.uid and is_ready(obj) and not is_terminating(obj)
+            if obj is None or obj["metadata"].get("uid") == wait.uid:
+                return False
+            return is_ready(obj) and not is_terminating(obj)
         case "ready" | "rolled-out":
             raise NotImplementedError(f"no remedy waits until a workload is {wait.until}")
         case _:
@@ -201,7 +231,7 @@ def preview(fix: Plan, writer: ClusterWriter) -> list[StepResult]:
     deleted: set[ObjectRef] = set()
     for step in fix.steps:
         try:
-            out.append(StepResult(step, "would", _dry_run(step, writer, deleted)))
+            out.append(StepResult(step, "would", _dry_run(fix, step, writer, deleted)))
         except (StepError, RequestError) as error:
             out.append(StepResult(step, "failed", message=str(error)))
         if isinstance(step.action, Delete):
@@ -209,7 +239,7 @@ def preview(fix: Plan, writer: ClusterWriter) -> list[StepResult]:
     return out
 
 
-def _dry_run(step: PlanStep, writer: ClusterWriter, deleted: set[ObjectRef]) -> str:
+def _dry_run(fix: Plan, step: PlanStep, writer: ClusterWriter, deleted: set[ObjectRef]) -> str:
     action = step.action
     if isinstance(action, Wait):
         return ""
@@ -221,7 +251,7 @@ def _dry_run(step: PlanStep, writer: ClusterWriter, deleted: set[ObjectRef]) -> 
             if error.code != 409:
                 raise
         return diff(step.expected or writer.read(action.ref), action.obj)
-    old = _current_object(step, writer, step.expected)
+    old = _current_object(fix, step, writer, step.expected)
     if not step.wait_for_budget:
         _check_disruption(step, writer)
     uid, version = _preconditions(step, old)
@@ -238,7 +268,7 @@ def execute(
     latest: dict[ObjectRef, Obj] = {}
     for number, step in enumerate(fix.steps):
         try:
-            result = StepResult(step, "done", _execute_step(step, writer, until, latest))
+            result = StepResult(step, "done", _execute_step(fix, step, writer, until, latest))
         except (StepError, RequestError) as error:
             result = StepResult(step, "failed", message=str(error), maybe_done=isinstance(error, UnansweredError))
         except KeyboardInterrupt:
@@ -252,21 +282,24 @@ def execute(
     return out
 
 
-def _execute_step(step: PlanStep, writer: ClusterWriter, until: Instant, latest: dict[ObjectRef, Obj]) -> str:
+def _execute_step(
+    fix: Plan, step: PlanStep, writer: ClusterWriter, until: Instant, latest: dict[ObjectRef, Obj]
+) -> str:
     action = step.action
     if isinstance(action, Wait):
         _wait_for(action, writer, until)
         return ""
     if isinstance(action, Create):
-        if reason := forbidden_reason(action):
+        reason = forbidden_reason(fix.remedy, action)
+        if reason is not None:
             raise StepError(reason)
         return diff(None, writer.send(action, "", "", False))
     # Compare with what this fix has written itself.
     expected = latest.get(action.ref, step.expected)
     for attempt in range(MAX_PATCH_TRIES):
-        old = _current_object(step, writer, expected)
+        old = _current_object(fix, step, writer, expected)
         if not _wait_until_allowed(step, writer, old, until):
-            old = _current_object(step, writer, expected)
+            old = _current_object(fix, step, writer, expected)
         uid, version = _preconditions(step, old)
         try:
             new = _send_with_retry(step, writer, uid, version, until)
@@ -281,13 +314,16 @@ def _execute_step(step: PlanStep, writer: ClusterWriter, until: Instant, latest:
     raise StepError(f"{action.ref.argument} keeps changing")
 
 
-def _current_object(step: PlanStep, writer: ClusterWriter, expected: Obj | None) -> Obj:
+def _current_object(fix: Plan, step: PlanStep, writer: ClusterWriter, expected: Obj | None) -> Obj:
     """Return the present object. Raises StepError if it has changed since the diagnosis or the step no longer applies."""
-    if reason := forbidden_reason(step.action):
+    reason = forbidden_reason(fix.remedy, step.action)
+    if reason is not None:
         raise StepError(f"never done automatically: {reason}")
     obj = writer.read(step.action.ref)
-    if expected is not None and (change := find_drift(expected, obj)):
-        raise StepError(change)
+    if expected is not None:
+        change = find_drift(expected, obj)
+        if change is not None:
+            raise StepError(change)
     if obj is None:
         raise StepError(f"{step.action.ref.argument} does not exist")
     if step.unready and is_ready(obj):
@@ -367,6 +403,8 @@ def _wait_for(action: Wait, writer: ClusterWriter, until: Instant) -> None:
             )
         writer.wait(POLL_INTERVAL)
 
+
+# The result of --fix.
 
 FixState = Literal["needless", "refused", "planned", "declined", "failed", "partly", "done", "fixed"]
 """needless: nothing is wrong. refused: nothing was done, see the message. planned: --dry-run. declined: the user said no.

@@ -6,12 +6,12 @@ from dataclasses import dataclass
 from functools import reduce
 from typing import Any
 
-from quorate.checks.misconfigurations import PUBLISH, expand
-from quorate.checks.resources import AUTOSCALERS, CLASSES
+from quorate.checks.misconfigurations import PUBLISH
+from quorate.checks.resources import AUTOSCALERS, BUDGETS, CLASSES, VOLUMES
 from quorate.diagnose.advice.following import come_back_unchanged, reached_too_late
 from quorate.diagnose.case import Case, names
 from quorate.diagnose.cluster.autoscaling import target_of
-from quorate.diagnose.fixing.executor import SERVER_FIELDS, MissingValueError, Plan, PlanStep, RemedyError
+from quorate.diagnose.fixing.executor import MissingValueError, Plan, PlanStep, RemedyError
 from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.rollouts import (
     KINDS_WITH_REVISIONS,
@@ -21,18 +21,33 @@ from quorate.diagnose.rollouts import (
     template_of,
     undo_patch,
 )
-from quorate.diagnose.workload import REVISION_RESOURCES, Revision
-from quorate.kube import Obj
-from quorate.kube.claims import requested_storage, storage_class_name
-from quorate.kube.objects import containers_in, controller_of, field_at, label_of, name_of, spec_of, status_of, without
-from quorate.kube.pod import condition, is_terminating
+from quorate.diagnose.workload import REVISION_RESOURCES, Revision, pods_on
+from quorate.kube import Obj, go_yaml
+from quorate.kube.claims import reclaim_policy, requested_storage, storage_class_name, volume_name
+from quorate.kube.indexer import key_of
+from quorate.kube.objects import (
+    annotations_of,
+    containers_in,
+    controller_of,
+    field_at,
+    label_of,
+    metadata_of,
+    name_of,
+    owners_of,
+    spec_of,
+    status_of,
+    without,
+)
+from quorate.kube.pod import claim_names, condition, is_active, is_terminating
 from quorate.kube.quantity import add, compare, parse
 from quorate.kube.quota import usage
+from quorate.kube.selectors import selector
+from quorate.kube.stateful_sets import claim_templates, ordinals
 from quorate.model.evidence import ListRequest
 from quorate.model.external_owners import managed_fields_of
-from quorate.model.fix import Create, Delete, Evict, ObjectRef, Patch, Remedy, Wait, cordon, scale
+from quorate.model.fix import Create, Delete, Evict, ObjectRef, Patch, Remedy, Wait, cordon, pod_template_path, scale
 from quorate.model.pod_state import PodState
-from quorate.model.wording import verb
+from quorate.model.wording import plural, verb
 
 
 @dataclass(frozen=True, slots=True)
@@ -216,6 +231,21 @@ def _plan_fix_then_delete(context: RemedyContext) -> Plan:
     )
 
 
+@_remedy("pause")
+def _plan_pause(context: RemedyContext) -> Plan:
+    """Pause the rollout."""
+    obj = context.workload("Deployment")
+    if obj["spec"].get("paused"):
+        raise RemedyError(f"{context.case.resource} is already paused")
+    summary = f"pause {context.case.resource}"
+    return Plan.of(
+        summary,
+        Patch(context.case.ref, {"spec": {"paused": True}}),
+        obj,
+        "pods that fail are still replaced, but changes of the template are not rolled out until you resume it",
+    )
+
+
 @_remedy("resume")
 def _plan_resume(context: RemedyContext) -> Plan:
     """Resume the rollout."""
@@ -356,9 +386,21 @@ def _amounts_text(amounts: Obj | None) -> str:
     return ", ".join(f"{k} {v}" for k, v in sorted((amounts or {}).items())) or "none"
 
 
-def _recreate_parallel(case: Case) -> tuple[PlanStep, ...]:
-    """Return the steps that change the podManagementPolicy, which is immutable, while the pods stay. Raises RemedyError."""
-    obj, meta, ref = case.obj, case.obj["metadata"], case.ref
+GONE = ("uid", "resourceVersion", "generation", "creationTimestamp", "managedFields", "selfLink", "deletionTimestamp")
+IDENTITY = ("spec.selector", "spec.template.metadata.labels")
+
+
+@_remedy(
+    "recreate",
+    {"*": "a field and its new value, e.g. spec.podManagementPolicy=Parallel; in a list spec.LIST.NAME.FIELD"},
+)
+def _plan_recreate(context: RemedyContext) -> Plan:
+    """Re-create the workload without deleting its pods."""
+    case = context.case
+    obj = context.workload("StatefulSet", "Deployment", "DaemonSet")
+    meta = obj["metadata"]
+    if not context.parameters:
+        raise MissingValueError("specify the change: --param spec.FIELD=VALUE, e.g. spec.podManagementPolicy=Parallel")
     if meta.get("finalizers"):
         raise RemedyError(
             f"{case.resource} has finalizers ({', '.join(meta['finalizers'])}): their controllers have to remove them first"
@@ -369,19 +411,61 @@ def _recreate_parallel(case: Case) -> tuple[PlanStep, ...]:
             f"{case.resource} deletes its PVCs when it is deleted (persistentVolumeClaimRetentionPolicy.whenDeleted is Delete): "
             "set that to Retain first"
         )
-    spec = {**case.spec, "podManagementPolicy": "Parallel"}
-    new = {
-        "apiVersion": obj["apiVersion"],
-        "kind": obj["kind"],
-        "metadata": without(meta, *SERVER_FIELDS, "deletionTimestamp"),
-        "spec": spec,
-    }
-    alone = f"delete {case.resource} alone: its pods and PVCs stay (--cascade=orphan)"
-    return (
-        PlanStep(alone, Delete(ref, orphan=True), obj),
-        PlanStep(f"wait until {case.resource} is gone", Wait(ref, "gone", meta["uid"])),
-        PlanStep(f"re-create {case.resource} with podManagementPolicy Parallel", Create(ref, new)),
+    spec: Obj = obj["spec"]
+    for path, value in context.parameters.items():
+        if not path.startswith("spec.") or path.startswith(IDENTITY):
+            raise RemedyError(
+                f"--param {path}: {'its pods would be orphaned' if path.startswith(IDENTITY) else 'only fields under spec can be changed'}"
+            )
+        spec = _set(spec, path.split(".")[1:], _value(value), path)
+    if spec == obj["spec"]:
+        raise RemedyError(f"{case.resource} already has these values")
+    new = {"apiVersion": obj["apiVersion"], "kind": obj["kind"], "metadata": without(meta, *GONE), "spec": spec}
+    ref = ObjectRef.of(obj)
+    changes = ", ".join(f"{p} = {v}" for p, v in context.parameters.items())
+    return Plan(
+        f"re-create {case.resource} without deleting its pods, with {changes}",
+        (
+            PlanStep(
+                f"delete {case.resource} alone: its pods and PVCs stay (--cascade=orphan)",
+                Delete(ref, orphan=True),
+                obj,
+            ),
+            PlanStep(f"wait until {case.resource} is gone", Wait(ref, "gone", meta["uid"])),
+            PlanStep(f"re-create {case.resource} with {changes}", Create(ref, new)),
+        ),
+        (
+            "until it is re-created, failed pods are not replaced",
+            "revisions that the new object does not adopt are lost from its history",
+        ),
     )
+
+
+def _value(text: Any) -> Any:
+    try:
+        return go_yaml.load(text) if isinstance(text, str) else text
+    except go_yaml.YamlError:
+        raise RemedyError(f"not a value: {text}") from None
+
+
+def _set(tree: Obj, path: list[str], value: Any, whole: str) -> Obj:
+    """Return a copy of the tree with this field set. In a list, `path` contains the name of an element."""
+    head, *rest = path
+    if not rest:
+        return {**tree, head: value}
+    child = tree.get(head)
+    if isinstance(child, list):
+        element, *inside = rest
+        names = [str(item.get("name") or metadata_of(item).get("name")) for item in child if isinstance(item, dict)]
+        if element not in names or not inside:
+            raise RemedyError(f"--param {whole}: {head} holds {', '.join(names) or 'nothing'}; write {head}.NAME.FIELD")
+        return {
+            **tree,
+            head: [_set(item, inside, value, whole) if names[i] == element else item for i, item in enumerate(child)],
+        }
+    if child is not None and not isinstance(child, dict):
+        raise RemedyError(f"--param {whole}: {head} holds no fields")
+    return {**tree, head: _set(child or {}, rest, value, whole)}
 
 
 @_remedy("start-together")
@@ -404,12 +488,10 @@ def _plan_start_together(context: RemedyContext) -> Plan:
         steps.append(PlanStep(summaries[0], change, service))
         risks = (f"clients that resolve {name} also get pods that are not ready",)
     if case.ordered:
-        summaries.append(f"re-create {case.resource} without deleting its pods, with podManagementPolicy Parallel")
-        steps += _recreate_parallel(case)
-        risks += (
-            "until it is re-created, failed pods are not replaced",
-            "a Parallel StatefulSet starts and stops pods without waiting for each other",
-        )
+        recreation = _plan_recreate(RemedyContext(case, context.target, {"spec.podManagementPolicy": "Parallel"}))
+        summaries.append(recreation.summary)
+        steps += recreation.steps
+        risks += (*recreation.risks, "a Parallel StatefulSet starts and stops pods without waiting for each other")
     if not steps:
         raise RemedyError(f"{case.resource} already starts its pods in parallel, and service/{name} publishes them")
     return Plan("; ".join(summaries), tuple(steps), risks)
@@ -461,6 +543,24 @@ def _drift(case: Case) -> Plan:
     return Plan(summary, tuple(steps), ("check that the members are in sync: the fix only waits until they are ready",))
 
 
+@_remedy("evict-pod", {"pod": "its name"})
+def _plan_evict_pod(context: RemedyContext) -> Plan:
+    """Evict a pod."""
+    pod = context.pod()
+    summary = f"evict {pod.name}, of {context.case.resource}"
+    return Plan.of(summary, Evict(ObjectRef.of(pod.pod)), pod.pod, "the new pod has the same template")
+
+
+@_remedy("cordon", {"node": "its name"}, needs=(ListRequest("nodes", "cluster"),))
+def _plan_cordon(context: RemedyContext) -> Plan:
+    """Cordon a node."""
+    node = context.object("Node", "node")
+    name = name_of(node)
+    if node["spec"].get("unschedulable"):
+        raise RemedyError(f"{name} is already cordoned")
+    return Plan.of(f"cordon {name}", cordon(name), node, "pods whose volumes are there cannot start anywhere else")
+
+
 @_remedy("uncordon", {"node": "its name"}, needs=(ListRequest("nodes", "cluster"),))
 def _plan_uncordon(context: RemedyContext) -> Plan:
     """Uncordon a node."""
@@ -473,6 +573,68 @@ def _plan_uncordon(context: RemedyContext) -> Plan:
     return Plan.of(
         f"uncordon {name}", cordon(name, False), node, "it may be cordoned because it is broken or under maintenance"
     )
+
+
+@_remedy(
+    "drain",
+    {"node": "its name", "emptydir": "yes: the contents of emptyDir volumes may be lost"},
+    needs=(ListRequest("nodes", "cluster"), ListRequest("pods", "everywhere"), ListRequest(BUDGETS, "everywhere")),
+)
+def _plan_drain(context: RemedyContext) -> Plan:
+    """Drain a node."""
+    case = context.case
+    node = context.object("Node", "node")
+    name = name_of(node)
+    for resource in ("pods", BUDGETS):
+        if not case.evidence.was_read(resource):
+            raise RemedyError(
+                f"{resource} of all namespaces could not be read, so it is not known which pods may leave {name}"
+            )
+    evicted = [p for p in pods_on(case.evidence, name) if _goes(p)]
+    for pod in evicted:
+        _refuse(case, pod, str(context.parameters.get("emptydir") or "no"))
+    steps: list[PlanStep] = []
+    if not node["spec"].get("unschedulable"):
+        steps.append(PlanStep(f"cordon {name}", cordon(name), node))
+    for pod in sorted(evicted, key=key_of):
+        meta, ref = pod["metadata"], ObjectRef.of(pod)
+        steps.append(PlanStep(f"evict {meta['namespace']}/{meta['name']}", Evict(ref), pod, wait_for_budget=True))
+        steps.append(PlanStep(f"wait until {meta['name']} has left {name}", Wait(ref, "gone", meta["uid"])))
+    if not steps:
+        raise RemedyError(f"{name} is cordoned, and no pod is left on it that a drain would evict")
+    return Plan(
+        f"drain {name}: {plural(len(evicted), 'pod')}",
+        tuple(steps),
+        (
+            "the node stays cordoned until you uncordon it",
+            "pods whose volumes are on this node cannot start anywhere else",
+        ),
+    )
+
+
+def _goes(pod: Obj) -> bool:
+    is_daemon = (controller_of(pod) or {}).get("kind") == "DaemonSet"
+    return is_active(pod) and not is_daemon and "kubernetes.io/config.mirror" not in annotations_of(pod)
+
+
+def _refuse(case: Case, pod: Obj, emptydir: str) -> None:
+    """Raise RemedyError if an eviction would lose data, or if a PDB never allows it."""
+    meta = pod["metadata"]
+    pod_name = f"{meta['namespace']}/{meta['name']}"
+    if controller_of(pod) is None:
+        raise RemedyError(f"pod {pod_name} has no controller: after an eviction it is not re-created")
+    if emptydir != "yes" and any(v.get("emptyDir") is not None for v in pod["spec"].get("volumes") or ()):
+        raise RemedyError(
+            f"pod {pod_name} has an emptyDir volume, whose contents would be lost: allow it with --param emptydir=yes"
+        )
+    for budget in case.evidence.list(BUDGETS, meta["namespace"]):
+        status = status_of(budget)
+        expected, required = int(status.get("expectedPods") or 0), int(status.get("desiredHealthy") or 0)
+        if 0 < expected <= required and selector(spec_of(budget).get("selector")).matches(meta.get("labels")):
+            raise RemedyError(
+                f"PDB {name_of(budget)} of {meta['namespace']} never allows an eviction of {meta['name']}: it requires "
+                f"{required} of {expected} pods"
+            )
 
 
 @_remedy("budget", {"budget": "its name"})
@@ -533,9 +695,14 @@ def _plan_quota(context: RemedyContext) -> Plan:
     raised = {k: v for k, v in limits.items() if compare(v, hard[k]) > 0}
     if not raised:
         raise RemedyError(f"quota {name} has room for the missing pods of {case.resource}: raising it would not help")
+    used = status_of(quota).get("used") or {}
     summary = f"raise quota {name}: " + ", ".join(f"{k} from {hard[k]} to {v}" for k, v in sorted(raised.items()))
-    change = Patch(ObjectRef.of(quota), {"spec": {"hard": raised}})
-    return Plan.of(summary, change, quota, "a quota may be there to protect other tenants: ask its owner")
+    step = PlanStep(summary, Patch(ObjectRef.of(quota), {"spec": {"hard": raised}}), quota)
+    facts = tuple(
+        f"{k}: {used.get(k, '?')} of {hard[k]} used, {plural(case.missing_count, 'pod')} of {case.resource} missing"
+        for k in sorted(raised)
+    )
+    return Plan(summary, (step,), ("a quota may be there to protect other tenants: ask its owner",), facts)
 
 
 def _needed(case: Case, quota: Obj, missing: str) -> dict[str, str]:
@@ -572,7 +739,96 @@ def _plan_expand(context: RemedyContext) -> Plan:
     if compare(size, present) <= 0:
         raise RemedyError(f"PVC {name} already requests {present}: a PVC cannot shrink")
     summary = f"expand PVC {name} from {present} to {size}"
+    body = {"spec": {"resources": {"requests": {"storage": size}}}}
     risks = ["a PVC cannot shrink again, and a larger one costs more"]
-    if case.spec.get("volumeClaimTemplates"):
-        risks.append(f"the template of {case.resource} keeps the old size for new replicas")
-    return Plan.of(summary, expand(claim, size), claim, *risks)
+    templates = [str(name_of(t)) for t in case.spec.get("volumeClaimTemplates") or ()]
+    made_from = next((t for t in templates if name.startswith(f"{t}-{case.name}-")), None)
+    if made_from is not None:
+        field = f"spec.volumeClaimTemplates.{made_from}.spec.resources.requests.storage"
+        risks.append(
+            f"the template of {case.resource} keeps the old size for new replicas: change it afterwards with --remedy recreate "
+            f"--param {field}={size}"
+        )
+    return Plan.of(summary, Patch(ObjectRef.of(claim), body), claim, *risks)
+
+
+@_remedy(
+    "remove-claim",
+    {"claim": "its name"},
+    needs=(
+        ListRequest(VOLUMES, "cluster"),
+        ListRequest("volumeattachments.storage.k8s.io", "cluster"),
+        ListRequest("jobs.batch"),
+        ListRequest("cronjobs.batch"),
+    ),
+)
+def _plan_remove_claim(context: RemedyContext) -> Plan:
+    """Delete an unused PVC."""
+    case = context.case
+    claim = context.object("PersistentVolumeClaim", "claim")
+    name = name_of(claim)
+    if is_terminating(claim):
+        raise RemedyError(f"PVC {name} is already terminating")
+    for resource in ("pods", VOLUMES, *MOUNTING):
+        if not case.evidence.was_read(resource, case.namespace):
+            raise RemedyError(f"{resource} could not be read, so PVC {name} may be in use")
+    if user := next(_users(case, claim), ""):
+        raise RemedyError(f"PVC {name} is in use: {user}")
+    volume = case.evidence.get(VOLUMES, "", volume_name(claim))
+    policy = reclaim_policy(volume or {"spec": {}})
+    is_deleted = policy != "Retain"
+    summary = f"delete PVC {name}"
+    risk = (
+        f"its volume {claim['spec'].get('volumeName') or '(none)'} is deleted with it: the data is permanently lost"
+        if is_deleted
+        else "its volume is kept (Retain), released and not bound to a PVC"
+    )
+    return Plan(
+        summary,
+        (PlanStep(summary, Delete(ObjectRef.of(claim)), claim),),
+        (risk,),
+        _holds(claim, volume),
+        needs_yes=True,
+    )
+
+
+def _holds(claim: Obj, volume: Obj | None) -> tuple[str, ...]:
+    meta, status, spec = claim["metadata"], status_of(claim), spec_of(volume or {})
+    size = field_at(status, "capacity").get("storage") or requested_storage(claim)
+    source = field_at(spec, "csi").get("volumeHandle") or "no CSI volume"
+    return (
+        f"PVC {meta['name']} holds {size} of class {storage_class_name(claim) or '(none)'}",
+        f"it was created {meta.get('creationTimestamp') or 'at an unknown time'}, and is {status.get('phase') or 'of unknown phase'}",
+        f"volume {name_of(volume)} ({source}), reclaim policy {reclaim_policy(volume)}"
+        if volume
+        else "its volume was not found, so its reclaim policy is unknown",
+    )
+
+
+MOUNTING = (
+    "statefulsets.apps",
+    "deployments.apps",
+    "daemonsets.apps",
+    "replicasets.apps",
+    "jobs.batch",
+    "cronjobs.batch",
+)
+"""Workloads whose pod template may mount a PVC."""
+
+
+def _users(case: Case, claim: Obj) -> Iterator[str]:
+    """Describe who uses a PVC: its owner, a pod, a workload whose template mounts it, a replica of a StatefulSet, or a node."""
+    name, volume = name_of(claim), volume_name(claim)
+    yield from (f"{owner['kind'].lower()}/{owner.get('name')} owns it" for owner in owners_of(claim))
+    yield from (f"pod {name_of(pod)} mounts it" for pod in case.pods_with_claim(name))
+    for workload in (w for resource in MOUNTING for w in case.listed(resource)):
+        if name in claim_names({"spec": field_at(workload, *pod_template_path(workload["kind"]), "spec")}):
+            yield f"{workload['kind']} {name_of(workload)} mounts it"
+    for members in case.listed("statefulsets.apps"):
+        for template in claim_templates(members):
+            ordinal = name.removeprefix(f"{name_of(template)}-{name_of(members)}-")
+            if ordinal != name and ordinal.isdecimal() and int(ordinal) in ordinals(members):
+                yield f"it belongs to replica {ordinal} of StatefulSet {name_of(members)}"
+    for attached in case.evidence.list("volumeattachments.storage.k8s.io"):
+        if volume and field_at(attached, "spec", "source").get("persistentVolumeName") == volume:
+            yield f"its volume is attached to node {attached['spec'].get('nodeName')}"

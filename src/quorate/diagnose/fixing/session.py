@@ -98,7 +98,7 @@ def _checked(remedy: RemedyKind, values: Values) -> dict[str, Any]:
 def _plan(case: Case, remedy: RemedyKind, target: str, parameters: dict[str, Any]) -> Plan:
     fix = replace(remedy.plan(RemedyContext(case, target, parameters)), remedy=remedy.id)
     for step in fix.steps:
-        reason = forbidden_reason(step.action)
+        reason = forbidden_reason(fix.remedy, step.action)
         if reason is not None:
             raise RemedyError(f"{step.summary}: never done automatically: {reason}")
         owner = _owner(case, step)
@@ -205,7 +205,7 @@ def _read_more(
         return evidence  # it is complete
     resources = set(evidence.read)
     for list_request in dict.fromkeys((*list_requests, *FOR_EVERY_FIX)):
-        if evidence.was_read(list_request.resource, namespace):
+        if evidence.was_read(list_request.resource, namespace) and list_request.scope != "everywhere":
             continue
         found = writer.list_or_code(list_request.resource, namespace if list_request.scope == "namespace" else "")
         if isinstance(found, int):
@@ -241,11 +241,12 @@ class FixTarget:
 
 @dataclass(frozen=True, slots=True)
 class FixRequest:
-    """What to fix and how. `remedy` "": the cause selects it. `values` are those of --param."""
+    """What to fix and how. `remedy` "": the cause selects it. `values` are those of --param. `yes`: execute without asking."""
 
     diagnosis_request: DiagnosisRequest
     remedy: str = ""
     values: dict[str, str] = field(default_factory=dict)
+    yes: bool = False
     dry_run: bool = False
     within: Duration = DEFAULT_TIMEOUT
 
@@ -296,7 +297,8 @@ def fix(
     finding = diagnosis.first
     if not request.remedy and diagnosis.verdict in ("healthy", "progressing"):
         return replace(result, state="needless", after=diagnosis.verdict)
-    result = replace(result, cause=finding.cause if finding else "")
+    if finding is not None:
+        result = replace(result, cause=finding.cause)
     try:
         plan = plan_fix(before.evidence, diagnosis, target.writer, request.remedy, request.values, about)
     except (RemedyError, RequestError) as error:
@@ -309,9 +311,11 @@ def fix(
     agreed = agree(result)
     if request.dry_run:
         return replace(result, state="planned")
+    if plan.needs_yes and not request.yes:
+        return replace(result, message="this cannot be undone: read what it would delete, and confirm it with --yes")
     if not agreed:
         return replace(result, state="declined")
-    # The workloads of a node or a selector may be others afterwards.
+    # A drained node has no workloads any more, so diagnose those that were on it before.
     repeated = replace(
         request.diagnosis_request, targets=tuple((Target(d.kind, d.name, d.namespace), None) for d in before.diagnoses)
     )
@@ -367,6 +371,9 @@ def _wait_until_healthy(
         elif found and target.writer.now - since >= SETTLING_TIME:
             return last
         target.writer.wait(DIAGNOSE_INTERVAL)
+
+
+# The clusters that a fix can work on: a live one, and a simulated one in this process.
 
 
 def live_target(cluster: ClusterClient) -> FixTarget:

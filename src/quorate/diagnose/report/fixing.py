@@ -26,7 +26,7 @@ class FixPrinter:
     def agree(self, result: FixResult) -> bool:
         self._show(*_plan(result))
         self._plan_printed = True
-        if not self._asks_user:
+        if not self._asks_user or (result.fix is not None and result.fix.needs_yes):
             return True
         return output.confirm(f"Apply these changes to {self._where}?", err=self._err)
 
@@ -55,6 +55,7 @@ def _plan(result: FixResult) -> Iterator[Block]:
         diff: list[Block] = [Item(Span(line, DIFF_STYLES.get(line[:1], "dim")), mark="  ") for line in lines]
         diff += [Item((Span("refused ", "bad"), done.message), mark="  ")] if done.message else []
         steps.append(Item(done.step.summary, diff, f"{number}. "))
+    steps += (block for fact in fix.facts for block in labelled("Note", fact, "info"))
     steps += (block for risk in fix.risks for block in labelled("Risk", risk, "warning"))
     yield Paragraph((Span(f"Plan: {fix.summary} ", "strong"), Span(f"({fix.remedy})", "dim")))
     yield Item("", steps, "  ")
@@ -122,7 +123,13 @@ def _result_data(result: FixResult) -> Data:
 
 
 def _plan_data(fix: Plan) -> Data:
-    return {"remedy": fix.remedy, "title": fix.summary, "risks": list(fix.risks)}
+    return {
+        "remedy": fix.remedy,
+        "title": fix.summary,
+        "risks": list(fix.risks),
+        "notes": list(fix.facts),
+        "needsYes": fix.needs_yes,
+    }
 
 
 def _step_data(result: StepResult) -> Data:

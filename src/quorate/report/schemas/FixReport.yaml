@@ -21,6 +21,8 @@ properties:
             remedy: {type: string, description: As --remedy takes it.}
             title: {type: string, description: What it does.}
             risks: {ref: strings, description: "What it costs, or what to check first."}
+            notes: {ref: strings, description: Facts to know before agreeing.}
+            needsYes: {type: boolean, description: "Whether it cannot be undone, and requires --yes."}
         steps:
           description: In order.
           items:
