@@ -9,14 +9,14 @@ NOISE = "ERROR dial tcp 10.9.9.9:8500: connect: connection refused\n" * 4
 OWN = "the journal stays closed\n"
 
 
-@pytest.mark.parametrize(("of_peers", "said"), [(NOISE, OWN), ("started\n", "10.9.9.9")])
-def test_what_ready_peers_also_log_is_no_cause(tmp_path: Path, of_peers: str, said: str) -> None:
+@pytest.mark.parametrize(("of_peers", "words"), [(NOISE, OWN), ("started\n", "10.9.9.9")])
+def test_what_ready_peers_also_log_is_no_cause(tmp_path: Path, of_peers: str, words: str) -> None:
     cluster = Cluster()
     pods = cluster.members("db", runs(), 3)
     cluster.logs["db-0", "main"] = cluster.logs["db-1", "main"] = of_peers
     cluster.fail(pods[2], log=OWN + NOISE)
     first = cluster.first(tmp_path, "sts/db")
-    assert first is not None and said.strip() in first.sentence
+    assert first is not None and words.strip() in first.sentence
     assert ("10.9.9.9" in first.sentence) == (of_peers != NOISE)
 
 

@@ -35,7 +35,7 @@ def dump(tmp_path: Path) -> Input:
     ]
     (tmp_path / "shop/db-0").mkdir(parents=True)
     (tmp_path / "objects.json").write_text(json.dumps({"apiVersion": "v1", "kind": "List", "items": objects}))
-    (tmp_path / "shop/db-0/db.log").write_text("".join(f"line {number}\n" for number in range(100)))
+    (tmp_path / "shop/db-0/db.log").write_text("".join(f"line {number}\n" for number in range(240)))
     return Input(dump=(tmp_path,))
 
 
@@ -71,7 +71,7 @@ def test_what_is_not_shown(dump: Input, target: str, reason: str) -> None:
 
 def test_logs_and_events_that_the_dump_lacks_are_not_empty(dump: Input) -> None:
     pod = evidence.find(given := narrowed(dump, target="pod/db-0"))
-    assert evidence.logs(given, pod, False).splitlines()[1:] == [f"line {number}" for number in range(40, 100)]
+    assert evidence.logs(given, pod, False).splitlines()[1:] == [f"line {number}" for number in range(40, 240)]
     assert "(not in the input)" in evidence.logs(given, pod, True)
     with pytest.raises(QuorateError, match="not in the dump"):
         evidence.events(given, pod)

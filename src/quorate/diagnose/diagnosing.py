@@ -14,7 +14,7 @@ from quorate.diagnose.request import DiagnosisRequest, DiagnosisResult, ShowProg
 from quorate.diagnose.target import UnreadTargetError
 from quorate.kube.clock import Instant
 from quorate.model.evidence import Evidence, ListRequest, UnreadResource
-from quorate.model.secret_values import SecretValues
+from quorate.model.redaction import SecretValues
 from quorate.model.status.calls import status_section
 from quorate.model.target import TargetError, unknown_kind
 from quorate.sources.dump.reader import Dump

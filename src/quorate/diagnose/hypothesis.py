@@ -204,7 +204,7 @@ def _label(obj: Labelled | Obj | str) -> str:
     return obj if isinstance(obj, str) else label_of(obj) if isinstance(obj, dict) else obj.label
 
 
-Seen = str | Observation | Event
+Fact = str | Observation | Event
 """A fact in words, or what has its own place and time. For an event, `where` is the label of its object."""
 
 
@@ -221,7 +221,7 @@ class Assessment:
         self.contradicting: list[EvidenceItem] = []
         self.gaps: list[str] = []
 
-    def add(self, strength: Strength, seen: Seen, where: str = "", at: Instant | None = None) -> "Assessment":
+    def add(self, strength: Strength, seen: Fact, where: str = "", at: Instant | None = None) -> "Assessment":
         if isinstance(seen, Event):
             text, where, at = seen.message, f"event on {where or seen.regarding}", seen.first
         else:
@@ -229,13 +229,13 @@ class Assessment:
         self.supporting.append(EvidenceItem(readable(text), readable(where), at, strength))
         return self
 
-    def proves(self, seen: Seen, where: str = "", at: Instant | None = None) -> "Assessment":
+    def proves(self, seen: Fact, where: str = "", at: Instant | None = None) -> "Assessment":
         return self.add(Strength.PROOF, seen, where, at)
 
-    def suggests(self, seen: Seen, where: str = "", at: Instant | None = None) -> "Assessment":
+    def suggests(self, seen: Fact, where: str = "", at: Instant | None = None) -> "Assessment":
         return self.add(Strength.INDICATION, seen, where, at)
 
-    def notes(self, seen: Seen, where: str = "", at: Instant | None = None) -> "Assessment":
+    def notes(self, seen: Fact, where: str = "", at: Instant | None = None) -> "Assessment":
         return self.add(Strength.NOTE, seen, where, at)
 
     def contradicts(self, text: str, where: str = "", at: Instant | None = None) -> "Assessment":

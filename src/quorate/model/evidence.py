@@ -22,8 +22,7 @@ from quorate.model.manifests import Manifest
 from quorate.model.measurements import ClaimKey, Monitoring, Sign, VolumeStats
 from quorate.model.not_judged import NotJudged
 from quorate.model.operators.translation import Translation
-from quorate.model.redaction import redact
-from quorate.model.secret_values import SecretValues
+from quorate.model.redaction import SecretValues, redact
 from quorate.model.status.answers import Answers
 from quorate.model.workload import Goals
 from quorate.software.log_phrases import Phrase

@@ -7,12 +7,15 @@ Secrets are recognised by their context (`password=`, `://user:...@`) or by thei
 in a sentence has neither. All expressions take linear time: they start at the beginning of a word, or are bounded.
 """
 
+import base64
 import re
 from collections.abc import Iterator, Mapping
+from contextlib import suppress
 from dataclasses import fields, is_dataclass
 from functools import lru_cache
 from typing import Any
 
+from quorate.kube import Obj
 from quorate.kube.regexes import lazy_regex
 
 MASK = "***"
@@ -348,3 +351,34 @@ def _value_span(match: re.Match[str]) -> Iterator[tuple[int, int]]:
     value = groups[group].rstrip(".,:;)]}" if group == "bare" else "\\")
     if not _NO_SECRET.match(value):
         yield match.start(group), match.start(group) + len(value)
+
+
+LONGEST_VALUE = 20_000
+"""Longer values are keys, bundles and releases of Helm, which name no server."""
+
+
+class SecretValues:
+    """The values of Secrets, kept apart from the objects: it has no text form, and no encoder knows it.
+
+    A diagnosis compares the addresses in them with the Services.
+    """
+
+    def __init__(self) -> None:
+        self._values: dict[tuple[str, str], dict[str, str]] = {}
+
+    def __bool__(self) -> bool:
+        return bool(self._values)
+
+    def add(self, secret: Obj) -> None:
+        """Keep the texts of a Secret as it was read, however malformed it is."""
+        meta, data, plain = secret["metadata"], secret.get("data"), secret.get("stringData")
+        values = {str(k): str(v) for k, v in plain.items()} if isinstance(plain, dict) else {}
+        for key, encoded in data.items() if isinstance(data, dict) else ():
+            with suppress(ValueError):
+                values.setdefault(str(key), base64.b64decode(str(encoded), validate=True).decode())
+        if kept := {key: value for key, value in values.items() if 0 < len(value) <= LONGEST_VALUE}:
+            self._values[str(meta.get("namespace") or "default"), str(meta.get("name"))] = kept
+
+    def of(self, namespace: str, name: str) -> dict[str, str]:
+        """Return the values by key; empty if they were not read. Never show them."""
+        return self._values.get((namespace, name), {})

@@ -23,7 +23,7 @@ def cluster(requested: list[tuple[str, str]], **refusals: str) -> Any:
             raise RequestError(refusals[resource])
         return []
 
-    return SimpleNamespace(list=listed, begin=lambda: None, now=1, source="prod")
+    return SimpleNamespace(list=listed, begin=lambda: None, now=1, source="prod", secret_values=None)
 
 
 def test_each_list_is_asked_for_once_and_only_if_it_is_needed() -> None:
@@ -83,4 +83,4 @@ def test_a_log_may_be_empty() -> None:
 def test_a_log_is_cut_although_the_kubelet_ignores_the_limit() -> None:
     evidence = _read_log(b"x" * (LOG_BYTES + 1000))
     assert evidence.logs.get(LOG) == ["x" * LOG_BYTES]
-    assert evidence.remarks == ("the last lines of the log of db-0 are cut after 32 KB",)
+    assert evidence.remarks == ("the last lines of the log of db-0 are cut after 128 KB",)

@@ -37,7 +37,7 @@ from quorate.software.servers import runs_one_of
 
 CLAIMS = ("pods", "persistentvolumeclaims")
 DISCARDS = lazy_regex(
-    r"(?i)empty (?:the data|data directory|volume)|delete (?:only )?its (?:own )?(?:claim|data)|new claim|reinit|pg_rewind|force_re|re-?clone"
+    r"(?i)empty (?:the data|data directory|volume)|delete (?:only )?its (?:own )?(?:claim|data)|new claim|reinit|rewind|force_re|re-?clone"
     r"|\b(?:buil[dt]|provision|copy)\b[^.]{0,40}\ba(?:gain|new)\b|copy that instead|member remove|remove (?:this member|it\b)|formatted"
 )
 """Words with which advice lets a member give up its data, or its place in the group."""

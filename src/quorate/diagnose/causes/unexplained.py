@@ -303,9 +303,9 @@ def _why_unready(case: Case, pod: PodState, event: Event | None) -> tuple[str, s
     answer, summary = _answer(event.message) if event is not None else ("", _WAITS)
     advice = advice_with_rollback(case, summary, *look)
     has_peers = any(case.log_of(p, pod.container) for p in case.in_stage("ready")[:3])
-    said = errors or [p for p in unusual if has_peers or (p.count > 1 and not p.after)]
-    if not said:
+    telling = errors or [p for p in unusual if has_peers or (p.count > 1 and not p.after)]
+    if not telling:
         return "", answer, advice
-    line = f"{'unlike those of its ready peers, ' * has_peers}its log says: {said[-1].text[:300]}"
+    line = f"{'unlike those of its ready peers, ' * has_peers}its log says: {telling[-1].text[:300]}"
     title = "A pod is not ready, and its log says why" if errors or has_peers else ""
-    return title, "; ".join(filter(None, (line + _source_of(case, pod, said[-1].text), answer))), advice
+    return title, "; ".join(filter(None, (line + _source_of(case, pod, telling[-1].text), answer))), advice

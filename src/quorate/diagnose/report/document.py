@@ -279,7 +279,7 @@ def _diagnosis(diagnosis: Diagnosis, view: View, affected: Sequence[Diagnosis] =
     blocks = list(_state(diagnosis))
     if affected:
         blocks.append(_line(f"It also affects {some([d.title for d in affected], MAX_NAMES)}"))
-    for number, finding in enumerate(diagnosis.findings, 1):
+    for number, finding in enumerate(diagnosis.findings if view.verbose else _telling(diagnosis.findings), 1):
         blocks += _finding(number, finding, diagnosis, view)
     blocks += (_folded(log, diagnosis.at) for log in diagnosis.logs)
     if diagnosis.playbook is not None:
@@ -292,6 +292,12 @@ def _diagnosis(diagnosis: Diagnosis, view: View, affected: Sequence[Diagnosis] =
         blocks.append(Section("Timeline", [table((), rows, prose=20)], fold="closed", indent=2))
     blocks += (_line(f"not examined: {unexamined}", "warning") for unexamined in diagnosis.unexamined)
     return Section((head, _since(diagnosis.at, diagnosis.onset)), blocks)
+
+
+def _telling(findings: Sequence[Hypothesis]) -> list[Hypothesis]:
+    """Leave out consequences that only repeat the symptoms, but for one if the cause is in another object."""
+    repeats = [f for f in findings[1:] if f.explained_by and f.is_shallow]
+    return [f for f in findings if f not in repeats[findings[0].caused_by is not None :]]
 
 
 def _folded(log: FoldedLog, now: Instant) -> Section:

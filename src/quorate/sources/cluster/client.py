@@ -16,7 +16,7 @@ from quorate.kube import Obj, api_resources
 from quorate.kube.api_resources import APIResource
 from quorate.kube.clock import Instant
 from quorate.model.evidence import NOT_SERVED
-from quorate.model.secret_values import SecretValues
+from quorate.model.redaction import SecretValues
 from quorate.sources.cluster.connection import (
     CONNECT_TIMEOUT,
     READ_TIMEOUT,

@@ -25,7 +25,7 @@ from quorate.model.evidence import (
 from quorate.model.evidence_time import latest_time, time_of_cluster
 from quorate.model.logs.lines import parse_lines
 from quorate.model.measurements import stats_of_summary
-from quorate.model.secret_values import SecretValues
+from quorate.model.redaction import SecretValues
 from quorate.sources.cluster.client import LOG_BYTES, ClusterClient
 from quorate.sources.cluster.connection import NOT_IN_DUMP, ClusterError, RequestError
 

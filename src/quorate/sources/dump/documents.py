@@ -15,7 +15,7 @@ from quorate.kube import Obj, api_resources, go_yaml
 from quorate.kube.go_yaml import YamlError
 from quorate.kube.regexes import lazy_regex
 from quorate.model.command import without_placeholders
-from quorate.model.secret_values import SecretValues
+from quorate.model.redaction import SecretValues
 from quorate.model.unknown_fields import LINE_BREAK
 from quorate.sources.dump.files import Logs
 

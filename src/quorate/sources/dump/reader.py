@@ -18,7 +18,7 @@ from quorate.model.evidence_time import NOW_HINT, dump_time, latest_time
 from quorate.model.fix import Fix
 from quorate.model.measurements import ClaimKey, VolumeStats, stats_of_summary
 from quorate.model.not_judged import NotJudged
-from quorate.model.secret_values import SecretValues
+from quorate.model.redaction import SecretValues
 from quorate.model.wording import some
 from quorate.sources.dump.documents import ParseError, kind_from_path, parse_documents, unfold
 from quorate.sources.dump.files import (
