@@ -11,7 +11,14 @@ from quorate.diagnose.logs.messages import Meaning, meaning_of
 from quorate.diagnose.network.calls import Call, callers_of, calls_of, ready_behind, servers_of, service_of_host
 from quorate.diagnose.network.settings import Setting, settings_of
 from quorate.diagnose.nodes.states import node_states
-from quorate.diagnose.pods.states import crash_loop_start, fixed_since, has_recovered, is_standby
+from quorate.diagnose.pods.states import (
+    awaited_job,
+    crash_loop_start,
+    fixed_since,
+    has_recovered,
+    is_at_work,
+    is_standby,
+)
 from quorate.diagnose.selection import services_selecting
 from quorate.diagnose.workload import Revision, desired_pods, made_from, pods_of, revisions_of
 from quorate.kube import Obj
@@ -403,6 +410,11 @@ class Case(DiagnosedObject):
         """Nodes whose Ready condition is True."""
         return node_states(self.evidence).ready
 
+    def awaited_job(self, pod: PodState) -> Obj | None:
+        """Return the Job that runs as it should and for which a pod waits before it starts; None if there is none."""
+        job = awaited_job(self.evidence, pod.pod, pod.container) if pod.stage == "init" else None
+        return job if job is not None and is_at_work(self.evidence, job) else None
+
     def in_stage(self, *stages: Stage) -> list[PodState]:
         """Return the pods in these stages. Of a text, those come first of which it shows more than a row of a table."""
         found = [p for p in self.pods if p.stage in stages]
@@ -554,7 +566,7 @@ class Case(DiagnosedObject):
 
     def is_late(self, pod: PodState) -> bool:
         """Whether the pod has been in its stage for longer than its start may take."""
-        return pod.in_stage_for(self.now, self.startup_limit(pod))
+        return pod.in_stage_for(self.now, self.startup_limit(pod)) and not self.awaited_job(pod)
 
     def log_of(self, pod: PodState, container: str | None = None) -> Sequence[LogLine]:
         """Return the log of a container that is most informative, by default of the one that blocks the pod."""

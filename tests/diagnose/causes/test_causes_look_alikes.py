@@ -130,3 +130,21 @@ def pending(image: str, priority: int) -> Obj:
 )
 def test_placeholders_may_wait_for_a_node(image: str, priority: int, verdict: str) -> None:
     assert answer(pending(image, priority)).verdict == verdict
+
+
+@pytest.mark.parametrize("line", ["checking the schema", "12 pending migrations"])
+def test_pods_that_wait_for_a_running_migration_are_in_progress(line: str) -> None:
+    diagnosis = answer(*upgrade(job_fails=False), log={("tickets-web-bbb-x", "wait-for-db"): [line]})
+    assert diagnosis.verdict == "progressing", diagnosis.headline
+    assert "tickets-migrate-12" in diagnosis.headline
+    assert "Do not go back" in diagnosis.findings[0].advice.title
+
+
+def test_pods_that_wait_for_a_failing_migration_lead_to_its_job() -> None:
+    diagnosis = answer(*upgrade(job_fails=True))
+    assert diagnosis.verdict == "problem"
+    assert diagnosis.findings[0].caused_by is not None and diagnosis.findings[0].caused_by.kind == "Job"
+
+
+
+

@@ -17,6 +17,7 @@ from quorate.diagnose.pods.probes import (
     probe_of,
     says_it_serves,
 )
+from quorate.diagnose.pods.states import awaited_job
 from quorate.diagnose.rollouts import advice_with_rollback
 from quorate.diagnose.workload import ROLLED_OUT
 from quorate.kube import Obj
@@ -24,7 +25,7 @@ from quorate.kube.clock import MINUTE, SECOND
 from quorate.kube.objects import has_condition
 from quorate.kube.times import human_duration
 from quorate.model.command import describe
-from quorate.model.fix import Fix, Step, patch_container
+from quorate.model.fix import Fix, ObjectRef, Step, patch_container
 from quorate.model.logs.messages import messages_of
 from quorate.model.pod_state import PodState
 from quorate.model.wording import plural, verb
@@ -183,7 +184,7 @@ def _closed_gates(pod: Obj) -> str:
 @cause("An init container is stuck", "run", "symptom", needs=PROBED)
 def init_stuck(case: Case) -> Hypothesis | None:
     """An init container fails or does not finish, so the application is not started."""
-    pods = [p for p in case.in_stage("init") if p.reason or p.exit or case.is_late(p)]
+    pods = [p for p in case.in_stage("init") if (p.reason or p.exit or case.is_late(p)) and not case.awaited_job(p)]
     if not pods:
         return None
     pod, last = pods[0], "".join(last_log_lines(case, pods[0])[-1:])
@@ -197,8 +198,11 @@ def init_stuck(case: Case) -> Hypothesis | None:
     sentence = f"{clause(pods, 'is')} not started: init container {pod.container} {state}{last and f': {last}'}"
     if pod.exit is None or pod.exit.code == 124:  # of the program timeout
         summary = f"Check what {pod.container} waits for, and which errors it logs"
+    job = awaited_job(case.evidence, pod.pod, pod.container)
+    suspect = ObjectRef.of(job) if job else None
+    sentence += f". It waits for {suspect.label}, which has not succeeded" if suspect else ""
     advice = advice_with_rollback(case, summary, case.show_logs(pod.name, pod.container))
-    return assessment.finding(sentence, advice)
+    return assessment.finding(sentence, advice, suspect=suspect)
 
 
 @cause("The node does not start the pod", "start", "symptom", needs=("pods", "events", "nodes"))

@@ -11,7 +11,7 @@ from quorate.diagnose.rollouts import blocking_pods, last_healthy, newest
 from quorate.diagnose.timeline import last_progress, time_per_pod
 from quorate.diagnose.unfinished_change import unfinished_change
 from quorate.kube.clock import HOUR, MINUTE, SECOND
-from quorate.kube.objects import containers_in, label_of
+from quorate.kube.objects import containers_in, label_of, name_of
 from quorate.kube.pod import condition
 from quorate.kube.times import human_duration
 from quorate.model.command import Command, kubectl
@@ -159,7 +159,7 @@ def _status(case: Case) -> Command:
 def progress_deadline(case: Case) -> Hypothesis | None:
     """The rollout has exceeded progressDeadlineSeconds: its new pods do not become available, for some other reason."""
     progressing = condition(case.obj, "Progressing") or {} if case.kind == "Deployment" else {}
-    if progressing.get("reason") != "ProgressDeadlineExceeded":
+    if progressing.get("reason") != "ProgressDeadlineExceeded" or any(map(case.awaited_job, case.unhealthy_pods)):
         return None
     message = progressing.get("message") or progressing["reason"]
     assessment = Assessment().proves(message, f"{case.label} condition Progressing", transition_at(progressing))
@@ -197,7 +197,12 @@ def rollout_in_progress(case: Case) -> Hypothesis | None:
         return None
     last, each = last_progress(case), time_per_pod(case) or 0
     outlook = f", one every {human_duration(each)}; about {human_duration(each * left)} left" if each else ""
-    if last is not None and case.now - last.at <= _patience(case, each):
+    if job := next((name_of(job) for job in map(case.awaited_job, unhealthy) if job), ""):
+        outlook = f": its new pods wait for Job/{job}, which runs"
+        assessment.proves(f"{unhealthy[0].name} waits for Job/{job}, which runs", f"Job/{job} status")
+        do = f"Wait until Job/{job} is done. Do not go back to an earlier revision, or delete the Job, while it changes the data"
+        advice = Fix(do, (case.show_logs(f"job/{job}", all_containers=True),))
+    elif last is not None and case.now - last.at <= _patience(case, each):
         assessment.proves(f"{last.message} {case.age(last.at)} ago", last.regarding, last.at)
     if any(p.stage in ("crashing", "image", "config", "failed", "lost") for p in unhealthy):
         assessment.contradicts("some of its pods fail")

@@ -323,7 +323,7 @@ def logged_problems(case: Case) -> list[LoggedProblem]:
     troubled = [
         p
         for p in case.unhealthy_pods
-        if p.stage in ("crashing", "failed", "init", "unready") and not case.was_replaced(p)
+        if p.stage in ("crashing", "failed", "init", "unready") and not (case.was_replaced(p) or case.awaited_job(p))
     ]
     unknown = [] if troubled else case.in_stage("unseen")[:MAX_PODS]
     # Each member of a group has data and a log of its own.

@@ -136,6 +136,8 @@ def _ended_lately(case: Case, pod: PodState) -> bool:
     if pod.exit is None or pod.exit.finished is None:
         return pod.stage == "unready"
     run = pod.exit.duration or 0
+    if pod.stage == "ready" and run < MINUTE and pod.running_since is not None:  # It has outlived a crash loop.
+        return case.now - pod.running_since < 3 * run
     return case.now - pod.exit.finished < max(LATELY, min(2 * run, HOUR) if run < LEAKS else 0)
 
 

@@ -22,21 +22,45 @@ from quorate.software.servers import images_where, is_named_after
 
 # The Job for which pods wait before they start: a migration or setup of their application.
 
+_WAITS = lazy_regex(r"(?i)wait|depend|migrat|schema|until|not (?:yet )?ready|pending|initiali[sz]")
 _PREPARES = lazy_regex(r"migrat|schema|set-?up|init|up(?:grad|date)|seed|bootstrap|provision|install|create|config")
 RELEASE = ("app.kubernetes.io/instance", "release", "app.kubernetes.io/part-of")
+
+
+def _unfinished_jobs(evidence: Evidence, obj: Obj) -> list[Obj]:
+    jobs = evidence.list("jobs.batch", namespace_of(obj))
+    return [j for j in jobs if outcome(j) in (None, "Failed") and not j["spec"].get("suspend") and not controller_of(j)]
 
 
 def preparing_job(evidence: Evidence, obj: Obj, created: Instant | None) -> Obj | None:
     """Return the unfinished Job of an object's release that prepares a change which was `created` then."""
     releases = {labels_of(obj).get(key) for key in RELEASE} - {None} or {name_of(obj).partition("-")[0]}
-    for job in evidence.list("jobs.batch", namespace_of(obj)):
-        if outcome(job) not in (None, "Failed") or job["spec"].get("suspend") or controller_of(job):
-            continue
+    for job in _unfinished_jobs(evidence, obj):
         is_own = any(name_of(job).startswith(f"{r}-") or r in map(labels_of(job).get, RELEASE) for r in releases)
         began = created_at(job)
         if is_own and _PREPARES.search(name_of(job)) and (not began or not created or abs(began - created) < HOUR):
             return job
     return None
+
+
+def awaited_job(evidence: Evidence, pod: Obj, container: str) -> Obj | None:
+    """Return the unfinished Job for which an init container waits; None if it is not known to wait for one."""
+    spec = container_named(pod["spec"].get("initContainers") or (), container)
+    if not spec or spec.get("restartPolicy") == "Always":
+        return None
+    log = [line.text for line in log_of(evidence, pod, container)[-20:]]
+    text = " ".join(map(str, (*map(spec.get, ("name", "command", "args", "env")), *log)))
+    named = next((j for j in _unfinished_jobs(evidence, pod) if name_of(j) in re.findall(r"[\w-]+", text)), None)
+    if named or not _WAITS.search(text) or any(m.kind != "migration" for m in messages_of(evidence, pod, container)):
+        return named
+    return preparing_job(evidence, pod, created_at(pod))
+
+
+def is_at_work(evidence: Evidence, job: Obj) -> bool:
+    """Whether the pods of a Job run, and none of them fails or says that something is wrong."""
+    pods = [state_of(p, evidence.now) for p in pods_of(evidence, job)]
+    fails = any(p.restarts or messages_of(evidence, p.pod, c["name"]) for p in pods for c in p.containers)
+    return any(p.stage in ("ready", "unready") for p in pods) and not fails and not job["status"].get("failed")
 
 
 # When a crash loop began. The Ready condition cannot tell: it changes at every restart.
