@@ -35,7 +35,8 @@ def findings_of(case: Case, callers: tuple[str, ...] = ()) -> tuple[list[Hypothe
     problems = {s: problem for s in subjects if (problem := _problem_at(case.evidence, s, (*callers, uid)))}
     found = [replace(f, caused_by=_culprit(f, problems)) for f in found]
     own = [f for f in found if f.caused_by is None or f.caused_by in problems]
-    out = _without_unproven_blame(found, problems)
+    here = {f.cause for f in own if f.counts and f.caused_by is None and not f.is_shallow}
+    out = [f for f in _without_unproven_blame(found, problems) if f.cause not in here]  # else it is said twice
     for finding in rank_findings(own):
         cause = problems[finding.caused_by].cause if finding.caused_by is not None else ""
         if not cause:

@@ -168,7 +168,7 @@ class Hypothesis:
         """A symptom is no cause, however well it is seen, and a message that is only quoted confirms none."""
         if not self.counts or (self.depth == "symptom" and self.severity == "problem"):
             return "cause unknown"
-        return "confirmed" if self.strength == Strength.PROOF and self.depth != "message" else "likely"
+        return "confirmed" if self.strength == Strength.PROOF and not self.is_shallow else "likely"
 
     @property
     def place(self) -> str:

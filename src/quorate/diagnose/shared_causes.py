@@ -230,7 +230,7 @@ def _shared(evidence: Evidence, objects: set[str], diagnoses: list[Diagnosis]) -
 
 
 def _dependent(evidence: Evidence, diagnosis: Diagnosis) -> Dependent:
-    objects = diagnosis.first.objects if diagnosis.first is not None else ()
+    objects = diagnosis.first.objects if diagnosis.first is not None and diagnosis.caused_by is None else ()
     pods = tuple(o.removeprefix("Pod/") for o in objects if o.startswith("Pod/"))
     found = (evidence.get("pods", diagnosis.namespace, name) for name in pods)
     claims = dict.fromkeys(c for pod in found if pod is not None for c in claim_names(pod))

@@ -144,7 +144,3 @@ def test_pods_that_wait_for_a_failing_migration_lead_to_its_job() -> None:
     diagnosis = answer(*upgrade(job_fails=True))
     assert diagnosis.verdict == "problem"
     assert diagnosis.findings[0].caused_by is not None and diagnosis.findings[0].caused_by.kind == "Job"
-
-
-
-

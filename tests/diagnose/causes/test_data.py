@@ -7,7 +7,9 @@ import pytest
 from tests.diagnose.small_cluster import Cluster, runs
 
 from quorate.diagnose.causes.data import DISCARDS
+from quorate.diagnose.diagnosing import diagnose_dump
 from quorate.diagnose.hypothesis import Hypothesis
+from quorate.diagnose.request import DiagnosisRequest
 from quorate.model.kubectl import shell_lines
 from quorate.software.log_phrases import built_in
 
@@ -58,3 +60,10 @@ def test_advice_of_the_catalogue_that_clones_a_member_is_recognised() -> None:
     clones = re.compile("pg_basebackup|reinit|empty data directory|delete only its own|from a backup or a clone")
     advice = [p.advice for p in built_in() if p.kind in ("corrupt", "left-behind", "not-a-member", "other-cluster")]
     assert [text for text in advice if clones.search(text) and not DISCARDS.search(text)] == []
+
+
+def test_a_range_in_a_log_does_not_say_which_member_has_the_newest_data() -> None:
+    """After an unclean stop Galera logs its saved state as -1, and the range of its cache as "Seqno: 1 - 8"."""
+    dump = Path(__file__).parents[1] / "cases" / "lab-galera-all-down.tar.xz"
+    first = diagnose_dump([dump], DiagnosisRequest()).diagnoses[0].first
+    assert first is not None and first.advice.title.startswith("Start no member by force")

@@ -235,7 +235,7 @@ def _expand(problem: LoggedProblem, path: VolumePath) -> Fix:
     if is_enlarged and len(set(map(requested_storage, full))) == 1:  # To double it again could not be taken back.
         do = f"{path.name} has been enlarged since. Do not enlarge it again yet: see whether the error comes back at the new size"
         return Fix(do, (case.describe("pvc", path.name), problem.log_command))
-    do, to_set = "Free space on it, or expand the claim", (f"size={doubled_size(path.claim)}",)
+    do, to_set = "Expand the claim, or let the software free space on it", (f"size={doubled_size(path.claim)}",)
     do += f". {problem.advice('').title}" if problem.phrase.advice else ""
     is_fixed = path.storage_class and not path.storage_class.get("allowVolumeExpansion")
     if is_fixed:

@@ -103,10 +103,9 @@ def _positions(problem: LoggedProblem, pattern: str) -> dict[str, int]:
     found = {}
     for pod in problem.case.pods:
         lines = (line.text for container in pod.containers for line in problem.case.log_of(pod, container["name"]))
-        if numbers := [
-            int(m[1]) for text in lines for m in re.finditer(pattern, text, re.I) if (m[1] or "").isdecimal()
-        ]:
-            found[pod.name] = max(numbers)
+        stated = [m[1] or "" for text in lines for m in re.finditer(pattern, text, re.I)]
+        if stated and stated[-1].isdecimal():  # An earlier position is outdated.
+            found[pod.name] = int(stated[-1])
     return found
 
 

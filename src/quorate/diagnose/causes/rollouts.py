@@ -181,9 +181,11 @@ def unhealthy_surge(case: Case) -> Hypothesis | None:
     return assessment.finding(f"the rollout of {case.label} waits: {fact}", advice)
 
 
-@cause("Nothing is wrong: a change is in progress", "rollout", "symptom", needs=(*OF_SETS, "events", "replicasets"))
+@cause(
+    "A change is in progress, with no problem so far", "rollout", "symptom", needs=(*OF_SETS, "events", "replicasets")
+)
 def rollout_in_progress(case: Case) -> Hypothesis | None:
-    """Nothing is wrong: a change is in progress. The finding estimates how long it still takes."""
+    """A change is in progress, with no problem so far. The finding estimates how long it still takes."""
     unhealthy, assessment, advice = case.unhealthy_pods, Assessment(), Fix("Wait", (_status(case),))
     if case.server_fixed:
         sentence = f"{names(unhealthy)} crashed for want of a server, and {case.server_fixed} since: the next start will tell whether that has helped"

@@ -317,7 +317,7 @@ def _state(diagnosis: Diagnosis) -> Iterator[Block]:
         yield _line("; ".join(shown))
     if is_unknown:
         yield _line(diagnosis.headline, "strong")
-    if diagnosis.members and (diagnosis.verdict == "healthy" or diagnosis.members != NOT_ASKED):
+    if diagnosis.members and (not diagnosis.exit_code or diagnosis.members != NOT_ASKED):
         yield _line(diagnosis.members, "dim")
     if diagnosis.next_steps:
         yield _line("Next, run:" if is_unknown else MORE, blocks=code(shell_lines(diagnosis.next_steps)))

@@ -56,7 +56,7 @@ members:
     if-ordered: true
     unless: safe_to_bootstrap(?::\s*0|:?\s*\.\*|=operator)|wsrep[-_]recover|FORCE_SAFETOBOOTSTRAP=["']?(?:yes|true)
   bootstrap:
-    position: (?:Recovered position|Found saved state|seqno\)?)\W+(?:[0-9a-f-]{36}:)?(-?\d+)
+    position: (?:Recovered position|Found saved state|seqno\)?)[^\w-]+(?:[0-9a-f-]{36}:)?(-?\d+)\b(?! - )
     unreached: failed to open gcomm backend connection
     newest: the highest seqno in grastate.dat on each PVC, or by --wsrep-recover if that is -1
     start: >-

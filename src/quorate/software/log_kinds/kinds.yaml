@@ -141,7 +141,7 @@ dns-loop:
 not-a-member:
   meaning: it is not a member of the cluster, or has lost its member data
   risk: >-
-    leave the template as it is meanwhile: a change restarts the members that serve
+    a change of the template restarts the members that serve: set the update strategy to OnDelete first
   advice: >-
     While the other members have a majority: remove this member from the group with the tool of the software, and add it
     again, so that it copies the data of the others. It must join an existing group, not found a new one

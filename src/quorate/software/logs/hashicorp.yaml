@@ -35,6 +35,9 @@ phrases:
   examples: 'refusing to rejoin cluster because server has been offline for more than the configured server_rejoin_age_max (168h0m0s) - consider wiping your data dir'
 - kind: not-set-up
   pattern: 'Vault is sealed'
+  meaning: 'Vault is sealed'
+  advice: 'Ask the holders of its keys to unseal each member (vault status, vault operator unseal). If it should unseal itself, look in its log for its key service'
+  risk: 'do not initialise it anew or delete its PVC: its secrets would be lost'
   examples: 'Code: 503. Errors: * Vault is sealed'
 - kind: login-denied
   pattern: 'ACL not found|Code: 403\. Errors:|permission denied: invalid token'

@@ -116,7 +116,7 @@ phrases:
 - kind: left-behind
   pattern: 'Could not execute (?:Write|Update|Delete)_rows event on table \S+;|HA_ERR_(?:FOUND_DUPP_KEY|KEY_NOT_FOUND)'
   meaning: 'its rows differ from those of its source, mostly as somebody wrote to this copy, so a change does not fit and replication has stopped'
-  advice: 'Let nobody write to copies (super_read_only=ON), and build this one again from its source. Skipping the change leaves the difference'
+  advice: 'Let nobody write to copies (read_only; in MySQL super_read_only), and build this one again from its source. Skipping the change leaves the difference'
   examples: "Last_SQL_Error: Could not execute Write_rows event on table shop.orders; Duplicate entry '1' for key 'PRIMARY', Error_code: 1062; handler error HA_ERR_FOUND_DUPP_KEY"
 - kind: refused
   pattern: 'Max connect timeout reached while reaching hostgroup {offset}'

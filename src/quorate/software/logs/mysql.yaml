@@ -191,7 +191,7 @@ phrases:
   pattern: '(?:Replica|Slave) SQL\b.*(?:Could not execute|failed executing transaction|Error_code: \d)|(?:replica|slave) SQL thread aborted'
   over: '(?:Replica|Slave) SQL thread .*(?:initialized|starting replication)'
   meaning: 'it cannot apply a change of its source, as its own data differs, and has stopped to follow it'
-  advice: 'Find out who writes to the copy, and set it to super_read_only. Then provision it again from a backup or a clone of its source'
+  advice: 'Find out who writes to the copy, and make it read-only (read_only; in MySQL super_read_only). Then provision it again from a backup or a clone of its source'
   risk: 'to skip the change would only hide that the data differs'
   examples: "[ERROR] [MY-010584] [Repl] Replica SQL for channel '': Could not execute Write_rows event on table shop.orders; Duplicate entry '5' for key 'orders.PRIMARY', Error_code: 1062"
 - kind: left-behind

@@ -122,7 +122,13 @@ phrases:
   examples: 'ERROR:  could not resize shared memory segment "/PostgreSQL.1322" to 8388608 bytes: No space left on device'
 - kind: disk-full
   pattern: 'could not (?:write to|extend|create|write) file "{file}".*No space left on device'
-  examples: 'PANIC:  could not write to file "pg_wal/xlogtemp.29": No space left on device'
+  examples: 'ERROR:  could not extend file "base/16386/16388": No space left on device'
+- kind: disk-full
+  pattern: 'could not (?:write to|create) file "(?P<file>pg_wal/[^"]+)".*No space left on device'
+  meaning: 'its write-ahead log has no more room'
+  advice: 'See what keeps old WAL: an inactive replication slot (pg_replication_slots), or archiving that fails (pg_stat_archiver). Start the consumer of such a slot again'
+  risk: 'delete nothing in pg_wal by hand; if a slot is dropped, its consumer has to copy all data again'
+  examples: 'PANIC:  could not write to file "pg_wal/xlogtemp.66": No space left on device'
 - kind: not-permitted
   pattern: 'data directory "{file}" has wrong ownership'
   meaning: 'its data directory belongs to another user than the one that runs PostgreSQL'
