@@ -165,3 +165,19 @@ def test_changes(old: Obj, new: Obj, expected: list[str]) -> None:
 def test_another_order_of_keys_is_no_change() -> None:
     old, new = {"name": "http", "containerPort": 80}, {"containerPort": 80, "name": "http"}
     assert texts({"ports": [old]}, {"ports": [new]}) == []
+
+
+@pytest.mark.parametrize(("image", "is_advised"), [("mongo:7.0.2", False), ("mongo:6.0.9", True)])
+def test_no_rollback_of_data_that_a_new_version_has_opened(
+    cluster: ScenarioCluster, image: str, is_advised: bool
+) -> None:
+    name = cluster.statefulset(container={"image": "mongo:6.0.1"})
+    cluster.run(HOUR)
+    cluster.set_image(STS, name, image)
+    cluster.annotate_template(STS, name, fault="NeverReady")
+    cluster.run(15 * MINUTE)
+    diagnosis = diagnosis_of(cluster, name)
+    assert diagnosis.first is not None and bool(undo_commands(diagnosis)) == is_advised
+    assert (
+        bool(diagnosis.first.advice.remedies) == is_advised == ("do not roll back" not in diagnosis.first.advice.risk)
+    )

@@ -13,7 +13,7 @@ from quorate.diagnose.workload import Revision
 from quorate.kube import Obj
 from quorate.kube.clock import HOUR, MINUTE, Instant
 from quorate.kube.objects import all_containers_in, annotations_of, labels_of, metadata_of, spec_of, without
-from quorate.kube.pod import condition
+from quorate.kube.pod import claim_names, condition
 from quorate.kube.regexes import lazy_regex
 from quorate.kube.times import human_duration
 from quorate.model.events import created_at, transition_at
@@ -21,6 +21,7 @@ from quorate.model.external_owners import managed_fields_of
 from quorate.model.fix import Fix, Manual, Patch, Remedy, Step
 from quorate.model.pod_state import SETTLED, PodState
 from quorate.model.redaction import may_be_secret
+from quorate.model.upgrades.versions import judge_step
 from quorate.software.configuration import referenced_configs
 
 KINDS_WITH_REVISIONS = ("StatefulSet", "Deployment", "DaemonSet")
@@ -111,12 +112,26 @@ def undo_patch(case: Case, to: Revision) -> Patch:
     return Patch(case.ref, body, "json", revision=to.number)
 
 
+def downgrade_of(case: Case, to: Revision) -> str:
+    """Say why a revision may not read the data that a pod has opened since; else ""."""
+    old = {c.get("name"): c.get("image") or "" for c in spec_of(template_of(case.kind, to)).get("containers") or ()}
+    # One that crashes may have refused the data.
+    opened = (p for p in case.in_stage("ready", "unready") if p.is_healthy or p.was_ready or not p.restarts)
+    for pod, container in ((p, c) for p in opened if claim_names(p.pod) for c in p.containers if c["name"] in old):
+        new, before = container.get("image") or "", old[container["name"]]
+        if new != before and judge_step(new, before).verdict == "unsupported":
+            return f"do not roll back: {pod.name} has run {new} on data that {before} may not read"
+    return ""
+
+
 def with_rollback(case: Case, advice: Fix) -> Fix:
     """Add the way back, if the newest revision introduced the problem: as a command unless the advice has a complete one."""
     to, change = revision_before_trouble(case), unfinished_change(case)
     remedy = Remedy("fix-then-delete" if case.ordered or case.strategy == "OnDelete" else "undo", case.label)
     if to is None or remedy in advice.remedies or (change and Manual(change.go_back) in advice.steps):
         return advice
+    if why := downgrade_of(case, to):
+        return advice if why in advice.risk else replace(advice, risk="; ".join(filter(None, (advice.risk, why))))
     if change is not None:  # It notices another template, and stops.
         steps = (*(s for s in advice.steps if not corrects_template(case, s)), Manual(change.go_back))
         return replace(advice, title=f"{advice.title}. Or abort the {change.kind} in progress", steps=steps)

@@ -279,9 +279,10 @@ class Evidence:
         return [redact(RUNTIME_TIME.sub("", line)) for line in self.timed_log(pod, container, previous)]
 
     def timed_log(self, pod: Obj, container: str, previous: bool = False) -> Sequence[str]:
-        """Return the lines as they were read: a live cluster puts the time before each."""
+        """Return the lines without known passwords: a live cluster puts the time before each."""
         meta = pod["metadata"]
-        return self.logs.get((meta.get("namespace", ""), meta["name"], container, previous), ())
+        namespace = meta.get("namespace", "")
+        return self.secret_values.masked(namespace, self.logs.get((namespace, meta["name"], container, previous), ()))
 
 
 def remembered(function: Callable[Arguments, Result]) -> Callable[Arguments, Result]:

@@ -9,7 +9,7 @@ in a sentence has neither. All expressions take linear time: they start at the b
 
 import base64
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import fields, is_dataclass
 from functools import lru_cache
@@ -355,6 +355,7 @@ def _value_span(match: re.Match[str]) -> Iterator[tuple[int, int]]:
 
 LONGEST_VALUE = 20_000
 """Longer values are keys, bundles and releases of Helm, which name no server."""
+_WORD = lazy_regex(r".{0,7}|[a-z_.-]{8,20}")
 
 
 class SecretValues:
@@ -365,6 +366,7 @@ class SecretValues:
 
     def __init__(self) -> None:
         self._values: dict[tuple[str, str], dict[str, str]] = {}
+        self._passwords: dict[str, set[str]] = {}
 
     def __bool__(self) -> bool:
         return bool(self._values)
@@ -377,7 +379,18 @@ class SecretValues:
             with suppress(ValueError):
                 values.setdefault(str(key), base64.b64decode(str(encoded), validate=True).decode())
         if kept := {key: value for key, value in values.items() if 0 < len(value) <= LONGEST_VALUE}:
-            self._values[str(meta.get("namespace") or "default"), str(meta.get("name"))] = kept
+            namespace = str(meta.get("namespace") or "default")
+            self._values[namespace, str(meta.get("name"))] = kept
+            found = [value.strip() for key, value in kept.items() if _is_secret_name(key)]
+            found += [value[start:end] for value in kept.values() for start, end in _secrets(value)]
+            # "postgres" is a word in logs, too.
+            self._passwords.setdefault(namespace, set()).update(w for w in found if not _WORD.fullmatch(w))
+
+    def masked(self, namespace: str, lines: Sequence[str]) -> Sequence[str]:
+        """Return the lines without the passwords of a namespace, also where they stand alone."""
+        for password in sorted(self._passwords.get(namespace, ()), key=len, reverse=True):
+            lines = [line.replace(password, MASK) for line in lines]
+        return lines
 
     def of(self, namespace: str, name: str) -> dict[str, str]:
         """Return the values by key; empty if they were not read. Never show them."""

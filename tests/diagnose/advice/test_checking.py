@@ -12,7 +12,7 @@ from quorate.diagnose.advice.checking import with_checked_fixes
 from quorate.diagnose.hypothesis import Hypothesis
 from quorate.diagnose.request import DiagnosisRequest, diagnose_evidence
 from quorate.kube.clock import MINUTE
-from quorate.model.fix import Fix, ObjectRef, Patch, Step, patch_pod_spec, restart, scale
+from quorate.model.fix import Delete, Fix, ObjectRef, Patch, Step, patch_pod_spec, restart, scale
 from quorate.model.target import Target
 from quorate.sources.simulated import WorldTransport
 
@@ -98,3 +98,8 @@ def test_the_traps_of_a_rolling_update(policy: str, step: Step, objection: str) 
     cluster.run(5 * MINUTE)
     first = checked(cluster, step)
     assert not first.advice.actions and objection in first.advice.title
+
+
+def test_a_step_that_is_not_sent_is_not_called_accepted(unscheduled: ScenarioCluster) -> None:
+    deletion = Delete(ObjectRef("Pod", NAMESPACE, "db-0"))
+    assert "1 of 2 steps accepted" in checked(unscheduled, ANY_NODE, deletion, live=client_of(unscheduled)).check.text

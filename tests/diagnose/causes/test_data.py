@@ -67,3 +67,11 @@ def test_a_range_in_a_log_does_not_say_which_member_has_the_newest_data() -> Non
     dump = Path(__file__).parents[1] / "cases" / "lab-galera-all-down.tar.xz"
     first = diagnose_dump([dump], DiagnosisRequest()).diagnoses[0].first
     assert first is not None and first.advice.title.startswith("Start no member by force")
+
+
+def test_one_member_with_old_data_does_not_downgrade_the_others(tmp_path: Path) -> None:
+    cluster = Cluster()
+    log = "FATAL:  database files are incompatible with server\nDETAIL:  The data directory was initialized by PostgreSQL version 15, which is not compatible with this version 16.1."
+    cluster.crash(cluster.members("db", runs("postgres:16.1"), 3)[2], log)
+    found = first(cluster, tmp_path)
+    assert found.cause == "data-version" and not found.advice.actions and "Keep the image" in found.advice.title

@@ -87,3 +87,23 @@ def test_no_line_of_a_healthy_database_is_blamed(path: Path) -> None:
     assert any(case.log_of(pod, c["name"]) for case in cases for pod in case.pods for c in pod.containers)
     assert not [found.text for case in cases for found in logged_problems(case)]
     assert not [error.text for case in cases for error in lasting_errors(case) if error.stops_work]
+
+
+def test_stack_frames_in_records_of_their_own_do_not_drown_an_error(tmp_path: Path) -> None:
+    frames = ['{{"level": "info", "msg": "    at shop.Sorter.sort(Sorter.java:{})"}}'] * 30
+    assert cause_of(tmp_path, [REFUSED, *frames] * 8) == "logged-error"
+
+
+def test_a_password_of_a_secret_that_stands_alone_in_a_log_is_masked(tmp_path: Path) -> None:
+    cluster = Cluster()
+    cluster.add("Secret", "login", {})["stringData"] = {"API_TOKEN": "Zebra88xx", "URL": "amqp://ann:Otter77yy@mq"}
+    cluster.crash(cluster.members("sorter", runs())[0], "FATAL neither Zebra88xx nor Otter77yy opens the gate")
+    assert (
+        "neither *** nor *** opens" in (found := repr(cluster.first(tmp_path, "sts/sorter"))) and "Zebra" not in found
+    )
+
+
+def test_a_routine_error_counts_when_it_has_taken_the_place_of_all_work(tmp_path: Path) -> None:
+    routine = "ERROR POST /login failed for parcel {}"
+    assert cause_of(tmp_path, [GOOD] * 20 + [routine] * 8) == "requests-fail"
+    assert cause_of(tmp_path, [GOOD] * 20 + [GOOD, routine] * 8) == ""

@@ -55,7 +55,8 @@ def _check(evidence: Evidence, diagnosis: Diagnosis, finding: Hypothesis, cluste
     if live.passed and copy.is_refused:  # The cluster knows better than its copy.
         return live
     passed = live.passed if live.passed and copy.passed == (FixCheck.ACCEPTED,) else (*live.passed, *copy.passed)
-    return replace(copy, passed=passed, skipped="; ".join(filter(None, (live.skipped, copy.skipped))))
+    untried = "only the rollback was tried" * (len(actions) < len(finding.advice.actions))
+    return replace(copy, passed=passed, skipped="; ".join(filter(None, (untried, live.skipped, copy.skipped))))
 
 
 def _why_not(evidence: Evidence, action: Action) -> str:
@@ -94,4 +95,5 @@ def _dry_run(cluster: "ClusterClient", actions: Sequence[Action]) -> FixCheck:
                 return FixCheck(objection=f"in a dry run {error.message}", is_refused=True)
             return FixCheck(skipped=f"the dry run for {action.ref.argument} has decided nothing: {error.message}")
         sent += 1
-    return FixCheck(passed=("accepted by a server-side dry run",) if sent else ())
+    part = f"{sent} of {len(actions)} steps " * (sent < len(actions))
+    return FixCheck(passed=(f"{part}accepted by a server-side dry run",) if sent else ())

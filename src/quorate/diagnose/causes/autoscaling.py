@@ -36,7 +36,7 @@ from quorate.model.components import component_down
 from quorate.model.events import transition_at
 from quorate.model.external_owners import owner_of_object
 from quorate.model.fix import Delete, Fix, ObjectRef, Patch, Remedy, scale, set_resources
-from quorate.model.logs.messages import messages_of
+from quorate.model.logs.messages import ASIDE, messages_of
 from quorate.model.replication import members_needed, quorum_word
 from quorate.model.unknown_fields import AT_LEAST
 from quorate.model.wording import some, verb
@@ -317,7 +317,8 @@ def called_workload_at_zero(case: Case) -> Hypothesis | None:
         sentence += f", and {some(callers, 3)} {verb(callers, 'calls')} it"
         assessment.suggests(f"{some(callers, 3)} still {verb(callers, 'calls')} it", label_of(services[0]))
     # Nobody can complain about a worker without a Service.
-    misses = (c.message.kind in UNREACHABLE for w in running for c in complaints_of(case.evidence, w))
+    logged = (c.message for w in running for c in complaints_of(case.evidence, w))
+    misses = (m.kind in UNREACHABLE and not ASIDE.search(m.text) for m in logged)
     is_missed = callers or (stops and (not services or case.is_asked_for or any(misses)))
     advice = _start_again(case, max(stops, default=(1, 0))[0])
     title = "" if callers else "A workload is scaled to 0"

@@ -22,7 +22,7 @@ from quorate.diagnose.pods.configuration import (
     maker_of,
 )
 from quorate.diagnose.pods.files import given_file, is_hidden, mounted_files, source_of
-from quorate.diagnose.rollouts import TemplateChange, advice_with_rollback, latest_changes, undo_patch
+from quorate.diagnose.rollouts import TemplateChange, advice_with_rollback, downgrade_of, latest_changes, undo_patch
 from quorate.kube.clock import SECOND
 from quorate.kube.objects import WORKLOADS, label_of, name_of
 from quorate.kube.regexes import lazy_regex
@@ -199,7 +199,8 @@ def _take_back(fault: Fault, change: TemplateChange) -> Fix:
     case, name, old = fault.client, change.what.split()[1], change.old
     if old and not change.is_secret and "@" not in old and not old.startswith("{"):
         return Fix(f"Set {name} back to {old}", (set_env(case.obj, fault.problem.container, {name: old}),))
-    return Fix(f"Give {name} the value that it had", (undo_patch(case, case.revisions[-2]),))
+    why = downgrade_of(case, to := case.revisions[-2])
+    return Fix(f"Give {name} the value that it had", () if why else (undo_patch(case, to),), why)
 
 
 # Settings and files that a log complains about

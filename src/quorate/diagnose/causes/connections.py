@@ -20,7 +20,7 @@ from quorate.diagnose.logs.faults import (
 from quorate.diagnose.logs.problems import failing_without_reason
 from quorate.diagnose.network.settings import Setting, words_of
 from quorate.diagnose.pods.probes import find_flaw, probe_of
-from quorate.diagnose.rollouts import configured_at, latest_changes, undo_patch
+from quorate.diagnose.rollouts import configured_at, downgrade_of, latest_changes, undo_patch
 from quorate.diagnose.workload import workload_of
 from quorate.kube import Obj
 from quorate.kube.clock import SECOND
@@ -169,10 +169,11 @@ def connection_settings_differ(case: Case) -> Hypothesis | None:
     if server is not None and _server_changed_last(fault):
         setting = setting_named(server, fault.kind.settings)
         is_in_template = len(server.revisions) > 1 and (setting is None or setting.holder == server.label)
+        can_undo = is_in_template and not downgrade_of(server, server.revisions[-2])
         fix = Fix(
             f"If {server.label} is to stay as it is, let its clients connect in the new way. Until they do, take its "
             "change back; whether it may do without is for its owner to decide",
-            (undo_patch(server, server.revisions[-2]) if is_in_template else server.show_yaml(),),
+            (undo_patch(server, server.revisions[-2]) if can_undo else server.show_yaml(),),
             "the server restarts",
         )
         because = f"{server.label} was changed last{f': {shown(setting)}' if setting else ''}"

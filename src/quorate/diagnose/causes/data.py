@@ -187,6 +187,9 @@ def data_version(case: Case) -> Hypothesis | None:
     )
     older = f"{tagged[1]}:{version}" if tagged else placeholder("image of that version")
     exact = advice_for(problem)
+    if served := [p for p in case.in_stage("ready") if any(c.get("image") == image for c in p.containers)]:
+        do = f"Keep the image for {names(served)}. Copy the data of {names(problem.pods)}, then upgrade it"
+        return from_log(problem, summary, Fix(do, (problem.log_command,), exact.risk))
     steps = (patch_container(case.obj, problem.container, image=older),) if case.kind in WORKLOADS else ()
     advice = advice_with_rollback(case, exact.title, *steps, risk=exact.risk)
     return from_log(problem, problem.message.meaning if problem.phrase.advice else summary, advice)

@@ -9,7 +9,7 @@ from quorate.diagnose.logs.patterns import Pattern, patterns_of
 from quorate.kube.clock import Instant
 from quorate.kube.regexes import lazy_regex
 from quorate.model.logs.lines import LogLine
-from quorate.model.logs.messages import ASIDE, OVER, QUIET, is_probed, message_in, phrases_for
+from quorate.model.logs.messages import ASIDE, HARMLESS, OVER, QUIET, is_probed, message_in, phrases_for
 from quorate.model.pod_state import PodState
 from quorate.software.log_phrases import built_in_files
 from quorate.software.servers import runs_one_of
@@ -97,7 +97,9 @@ def _errors_of(case: Case, pod: PodState, container: str, is_server: bool) -> It
         if not (pattern.is_error or (replaces and pattern.level != "info" and DENIES.search(pattern.text))):
             continue
         line = pattern.line
-        if ASIDE.search(line.text) or message_in(line, phrases_for([line])) is not None:
+        known = message_in(line, phrases_for([line]))
+        stands_out = known and known.phrase.routine and known.kind != HARMLESS and replaces and not is_server
+        if ASIDE.search(line.text) or (known and not stands_out):
             continue
         well = sum(_count_from(p, pattern.first) for p in patterns if not p.is_error and p is not pattern)
         share = pattern.count / (pattern.count + well)

@@ -86,8 +86,8 @@ def complaints_of(evidence: Evidence, workload: Obj) -> list[Complaint]:
 
 
 def logs_were_read(evidence: Evidence, workload: Obj) -> bool:
-    """Whether there is a log of a running container, which would say what it lacks."""
-    return any(evidence.timed_log(pod, container) for pod, container in _logs(evidence, workload))
+    """Whether there is a log of a container, which would say what it lacks."""
+    return any(evidence.timed_log(*log, previous) for log in _logs(evidence, workload) for previous in (False, True))
 
 
 def host_of(message: LogMessage) -> str:

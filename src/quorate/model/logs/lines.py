@@ -226,7 +226,8 @@ def _messages(text: str) -> Iterator[LogLine]:
         about = _about(fields) if level in ("fatal", "error", "warning") else ""
         has_failed = level in ("fatal", "error") or any(str(fields.get(key)).startswith("50") for key in STATUSES)
         message = _clean(": ".join(t for t in texts if "\n" not in t) + about)
-        yield LogLine(message, level, at, took=_took(text), details=_details(fields) if has_failed else "")
+        is_frame = bool(len(texts) == 1 and texts[0][:1].isspace() and FRAME.match(texts[0][:LONGEST]))
+        yield LogLine(message, level, at, is_frame, _took(text), _details(fields) if has_failed else "")
         # A stack trace in a field has several lines.
         lines = [w for t in texts if "\n" in t for w in t.split("\n") if w.strip()]
         yield from (LogLine(_clean(w), level, at, bool(FRAME.match(w))) for w in lines)

@@ -82,6 +82,7 @@ def save(evidence: Evidence, folder: Path) -> None:
     """Write what was read of a live cluster, readable by its owner alone. Raises DumpError."""
     check_folder(folder)
     logs = evidence.logs if isinstance(evidence.logs, Mapping) else {}
+    masked = evidence.secret_values.masked
     saved = Saved(
         VERSION,
         evidence.now,
@@ -94,7 +95,7 @@ def save(evidence: Evidence, folder: Path) -> None:
         signs=[*evidence.signs],
         members=[MemberAnswers(*key, [*answers]) for key, answers in evidence.answers.items()],
         # A secret can span several lines.
-        logs=[Log(*key, sanitize("\n".join(lines)).splitlines()) for key, lines in logs.items()],
+        logs=[Log(*key, sanitize("\n".join(masked(key[0], lines))).splitlines()) for key, lines in logs.items()],
     )
     items = [obj for resource in evidence.objects.resources() for obj in evidence.list(resource)]
     # The answers come first: objects without them could pass for a healthy group.
